@@ -36,7 +36,8 @@ export function readBack(plan: WorkloadPlan, objects: any[]): WorkloadPlan {
     if (!promised) return;
     conflicts.push({ setting: `${object.kind} ${object.metadata?.name}: ${field}`, got: text(got), expected, guarantee });
   };
-  const find: Find = (kind, name) => objects.map(jobOf).find((object) => object.kind === kind && object.metadata?.name === name);
+  const withJobs = objects.map(jobOf);
+  const find: Find = (kind, name) => withJobs.find((object) => object.kind === kind && object.metadata?.name === name);
 
   const components = plan.components.map((component) => {
     const owner = find(KINDS[component.life], ownerName(plan, component));

@@ -6,6 +6,7 @@ import { Finding, Gap, isService, Mechanism, System, when } from './system';
 import { Automation, OperationPlan } from '../plan';
 import { Skill } from '../props/decision';
 import { Declaration } from '../props/decision-object';
+import { compareMinors } from '../props/version';
 
 /** A mechanism, compared with the answers. Accepted risks are not applied yet. */
 export interface Judged {
@@ -106,7 +107,5 @@ function operatorGaps(projects: readonly Project[], { mayInstallOperators, knows
 
 /** The dates of a version don't apply to a later one. */
 function declaresNewer({ id, version }: Project, declaration?: Declaration): boolean {
-  if (declaration?.operator?.name !== id) return false;
-  const [[major, minor], [knownMajor, knownMinor]] = [declaration.operator.version, version].map((text) => text.split('.').map(Number));
-  return major > knownMajor || major === knownMajor && minor > knownMinor;
+  return declaration?.operator?.name === id && compareMinors(declaration.operator.version, version) > 0;
 }

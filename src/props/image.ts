@@ -25,3 +25,6 @@ export function registryOf(path: string, registry?: string): string | undefined 
   }
   return registry;
 }
+
+/** The default image of the library's own scripts, without its registry. It has bash, and a wget that verifies certificates. */
+export const SCRIPT_IMAGE = 'library/bash:5.2.37';

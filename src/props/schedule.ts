@@ -76,7 +76,7 @@ export function checkedSchedule(path: string, { schedule, timeZone, concurrentRu
     const [what] = Object.entries({ timeZone, concurrentRuns }).find(([, value]) => value !== undefined) ?? [];
     return what === undefined ? undefined : refuse({ path, what, problem: 'it has no effect without a schedule', change: `remove ${what}, or write schedule: '0 3 * * *'` });
   }
-  longestInterval(path, 'schedule', schedule);
+  startsOf(path, 'schedule', schedule);
   if (timeZone !== undefined && !isTimeZone(timeZone)) {
     refuse({ path, what: 'timeZone', got: shown(timeZone), expected: 'a name from the IANA time zone database', change: "write timeZone: 'Europe/Berlin'" });
   }

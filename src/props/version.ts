@@ -13,6 +13,12 @@ export interface SupportedVersions {
   readonly older: { readonly because: string; readonly change: string };
 }
 
+/** Returns a negative number if `a` has an older minor version than `b`, and 0 for the same one. Patch versions are ignored. */
+export function compareMinors(a: string, b: string): number {
+  const [[major, minor], [otherMajor, otherMinor]] = [a, b].map((text) => text.split('.').map(Number));
+  return major - otherMajor || minor - otherMinor;
+}
+
 /**
  * Reads a version for a class such as `KafkaVersion`.
  * @throws if it is not `major.minor.patch`, or too old
@@ -20,9 +26,9 @@ export interface SupportedVersions {
 export function checkedVersion(version: string, { factory: path, suggested, oldest, older }: SupportedVersions): { major: number; minor: number } {
   const got = shown(version);
   if (!/^\d+\.\d+\.\d+$/.test(version)) refuse({ path, what: 'version', got, expected: 'major.minor.patch', change: `write ${path}('${suggested}')` });
-  const [[major, minor], [oldestMajor, oldestMinor]] = [version, oldest].map((text) => text.split('.').map(Number));
-  if ((major - oldestMajor || minor - oldestMinor) < 0) {
+  if (compareMinors(version, oldest) < 0) {
     refuse({ path, what: 'version', got, expected: `${oldest} or later, because ${older.because}`, change: older.change });
   }
+  const [major, minor] = version.split('.').map(Number);
   return { major, minor };
 }

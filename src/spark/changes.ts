@@ -2,6 +2,7 @@ import { DRIVER } from './identity';
 import { Effect } from '../effects/known-kind';
 import { CompareSystems, DeclaredSystem, sameSystem, SystemChange } from '../effects/system-change';
 import { at, mapsOf } from '../manifests/value';
+import { compareMinors } from '../props/version';
 
 /** A stream processor, as its manifests describe it. */
 interface Stream {
@@ -91,8 +92,7 @@ function changed(was: Stream, is: Stream): OfStream[] {
 
 /** Patch versions have the same format of checkpoints. */
 function isOlder(version?: string, than?: string): boolean {
-  const [[major, minor], [otherMajor, otherMinor]] = [version, than].map((text) => String(text).split('.').map(Number));
-  return (major - otherMajor || minor - otherMinor) < 0;
+  return compareMinors(String(version), String(than)) < 0;
 }
 
 function removed({ checkpoints }: Stream, [successor]: DeclaredSystem[]): OfStream {

@@ -1,4 +1,4 @@
-import { checkedVersion } from '../props/version';
+import { checkedVersion, compareMinors } from '../props/version';
 
 /** The oldest version that the library accepts. */
 export const OLDEST_SPARK = '3.5.0';
@@ -43,7 +43,6 @@ export class SparkVersion {
 
   /** Whether it is this minor version or a later one. @internal */
   public _isAtLeast(major: number, minor: number): boolean {
-    const [ownMajor, ownMinor] = this.minor.split('.').map(Number);
-    return (ownMajor - major || ownMinor - minor) >= 0;
+    return compareMinors(this.minor, `${major}.${minor}`) >= 0;
   }
 }

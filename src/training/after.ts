@@ -4,9 +4,8 @@ import { Place } from './places';
 import { starterName } from '../builtin/starter';
 import { refuse } from '../guarantees/message';
 import { AfterPlan, WorkloadPlan } from '../plan';
-import { checkedImage } from '../props/image';
+import { checkedImage, SCRIPT_IMAGE } from '../props/image';
 
-const SCRIPT_IMAGE = 'docker.io/library/bash:5.2.37';
 /** The kinds that report their end in conditions, by API group. */
 const ENDING = ['batch/Job', 'jobset.x-k8s.io/JobSet', 'kubeflow.org/PyTorchJob', 'kubeflow.org/TFJob', 'trainer.kubeflow.org/TrainJob'];
 
@@ -25,7 +24,7 @@ export interface Earlier {
 }
 
 /** Returns the object to wait for. @throws if the job is in another namespace, or has no end that can be observed */
-export function afterPlan(path: string, namespaceName: string, { construct, plan }: Earlier, image = SCRIPT_IMAGE): AfterPlan {
+export function afterPlan(path: string, namespaceName: string, { construct, plan }: Earlier, image = `docker.io/${SCRIPT_IMAGE}`): AfterPlan {
   const complaint = { path, what: 'after' }, other = construct.node.path;
   if (plan.namespaceName !== namespaceName) {
     refuse({

@@ -1,4 +1,5 @@
 import { CassandraOptions } from './cassandra-options';
+import { officialImage } from './cassandra-version';
 import { adminSecret, CQL_PORT, memberHosts, NODE, SYSTEM } from './identity';
 import { KNOWN_VERSIONS } from './known-settings';
 import { memberResources } from './memory';
@@ -12,7 +13,7 @@ import { fullNames } from '../../builtin/names';
 import { passwordsTask } from '../../builtin/passwords';
 import { refuse } from '../../guarantees/message';
 import { Credentials, EndpointRole, RoleTold, WorkloadPlan } from '../../plan';
-import { checkedImage } from '../../props/image';
+import { checkedImage, SCRIPT_IMAGE } from '../../props/image';
 import { required } from '../../props/values';
 import { ownCertificate } from '../clients/credentials';
 import { IDataEngine, PlanRequest } from '../engine';
@@ -43,7 +44,7 @@ export class CassandraEngine implements IDataEngine {
     const ring = ringOf(request, options);
     const { settings, conflicts } = settingsOf(request, ring, options.config ?? {}, KNOWN_VERSIONS.includes(version.version));
     const node = nodeComponent(request, {
-      image: imageOf(request, 'image', options.image, `cassandra:${version.version}`),
+      image: imageOf(request, 'image', options.image, officialImage(version.version)),
       ring,
       resources: memberResources(request, options.heap),
       settings,
@@ -62,7 +63,7 @@ export class CassandraEngine implements IDataEngine {
       site,
       components: [metrics && !operated ? watchedComponent(node, request, metrics) : node],
       commonFiles: NODE,
-      scriptImage: imageOf(request, 'scriptImage', options.scriptImage, 'bash:5.2.37'),
+      scriptImage: imageOf(request, 'scriptImage', options.scriptImage, SCRIPT_IMAGE),
       groups: [ringGroup(request, ring)],
       budgets: replicas > 1 ? [{ components: [NODE], maxUnavailable: 1 }] : [],
       endpoints: [{
@@ -81,7 +82,7 @@ export class CassandraEngine implements IDataEngine {
 }
 
 function imageOf({ path, imageRegistry = 'docker.io' }: PlanRequest, what: string, given: string | undefined, official: string): string {
-  if (given === undefined) return `${imageRegistry}/library/${official}`;
+  if (given === undefined) return `${imageRegistry}/${official}`;
   if (/(^|\/)bitnami\w*\//.test(checkedImage(path, what, given))) {
     refuse({ path, what, problem: `'${given}' has another user and other folders than the official image`, change: `remove ${what}` });
   }

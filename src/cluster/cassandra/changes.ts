@@ -3,6 +3,7 @@ import { WITH_OPERATOR } from './ring';
 import { Contents } from './setup-task';
 import { Effect } from '../../effects/known-kind';
 import { CompareSystems, DeclaredSystem, sameSystem, SystemChange } from '../../effects/system-change';
+import { compareMinors } from '../../props/version';
 import { Transition } from '../transition';
 
 /** The effects of changed keyspaces and users on the data and the clients. */
@@ -42,9 +43,9 @@ export function cassandraScaleIn(ordinals: string): string {
 
 /** A member can't read the files of a newer minor version, and a major version reads only those of the one before. */
 export const cassandraTransition: Transition = (from, to) => {
-  const [[major, minor], [newMajor, newMinor]] = [from, to].map(({ version }) => version.split('.').map(Number));
+  const [[major, minor], [newMajor]] = [from, to].map(({ version }) => version.split('.').map(Number));
   const got = `version ${from.version} -> ${to.version}`;
-  if ((newMajor - major || newMinor - minor) < 0) {
+  if (compareMinors(to.version, from.version) < 0) {
     return [{ got, expected: `Cassandra ${major}.${minor} or later, because older members can't read its files`, change: 'keep the version, or create a new cluster' }];
   }
   return newMajor > major + 1 ? [{ got, expected: 'one major version at a time', change: `upgrade to Cassandra ${major + 1} first` }] : [];

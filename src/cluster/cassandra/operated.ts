@@ -11,6 +11,7 @@ import { MIB } from '../../props/bytes';
 import { backupSpeed, copiesPlan, restorePlan } from '../backups';
 import { ownCertificate } from '../clients/credentials';
 import { PlanRequest } from '../engine';
+import { officialImage } from './cassandra-version';
 
 /** An allowance for one start of a member. During a restore the operator starts each member twice, one after the other. */
 const START_SECONDS = 120;
@@ -79,8 +80,8 @@ function backupPlan(request: PlanRequest, options: NonNullable<CassandraOptions[
   return { ...copies, restoresSeconds, bytesPerSecond: backupSpeed(request.path, options) };
 }
 
-function officialImage(version: string, imageRegistry = 'docker.io'): string {
-  return `${imageRegistry}/library/cassandra:${version}`;
+function jobImage(version: string, imageRegistry = 'docker.io'): string {
+  return `${imageRegistry}/${officialImage(version)}`;
 }
 
 /** The task that fails while the newest backup is too old. */
@@ -90,7 +91,7 @@ function backupAgeTask({ imageRegistry, pods }: PlanRequest, plan: WorkloadPlan,
     name: BACKUP_AGE,
     when: TaskWhen.SCHEDULE,
     schedule: '17 * * * *',
-    image: officialImage(version, imageRegistry),
+    image: jobImage(version, imageRegistry),
     command: ['python3', `/etc/task/files/${BACKUP_AGE}.py`],
     user: CASSANDRA_USER,
     memoryBytes: 128 * MIB,
@@ -113,7 +114,7 @@ export function operatedSetup({ name, version }: WorkloadPlan, task: TaskPlan, i
   const { admin } = operatorRoles(name);
   return {
     ...task,
-    image: officialImage(version, imageRegistry),
+    image: jobImage(version, imageRegistry),
     environment: { ...task.environment, ADMIN: admin },
     secrets: task.secrets?.map((secret) => secret.path === ADMIN_PATH ? { ...secret, secretName: admin } : secret),
   };

@@ -1,6 +1,6 @@
 import { ValkeyOptions } from './valkey-options';
 import { refuse } from '../../guarantees/message';
-import { checkedImage } from '../../props/image';
+import { checkedImage, SCRIPT_IMAGE } from '../../props/image';
 
 /** The images of a cluster. */
 export interface Images {
@@ -18,7 +18,7 @@ export function imagesOf(path: string, options: ValkeyOptions, registry = 'docke
   const images = {
     server: chosen('image', `valkey/valkey:${options.version.version}`),
     proxy: chosen('proxyImage', 'library/haproxy:3.0.26'),
-    script: chosen('scriptImage', 'library/bash:5.2.37'),
+    script: chosen('scriptImage', SCRIPT_IMAGE),
   };
   for (const [what, image] of [['image', images.server], ['proxyImage', images.proxy]]) {
     if (!/(^|\/)(valkey|redis|haproxy):[^@]*alpine/.test(image)) continue;

@@ -1,6 +1,7 @@
 import { CONFIG_FILE, SOURCES_FILE, STATE_PATH, VERSION_FILE, WORKER } from './identity';
 import { Effect } from '../../effects/known-kind';
 import { CompareSystems, DeclaredSystem, sameSystem, SystemChange } from '../../effects/system-change';
+import { compareMinors } from '../../props/version';
 
 /*
  * Kafka Streams finds its offsets, its internal topics and its folder on the volumes by the application id. Each task has one partition of each source
@@ -67,7 +68,7 @@ const NEW_FORMATS = [[4, 0], [4, 3]];
 function downgrade(was: DeclaredSystem, is: DeclaredSystem): OfProcessor[] {
   const [from, to] = [was, is].map(({ name, files }) => files[`${name}-${WORKER}`]?.[VERSION_FILE]?.trim());
   if (from === undefined || to === undefined || !hasStores(was)) return [];
-  const reaches = (version: string, [major, minor]: number[]) => (Number(version.split('.')[0]) - major || Number(version.split('.')[1]) - minor) >= 0;
+  const reaches = (version: string, minor: number[]) => compareMinors(version, minor.join('.')) >= 0;
   const format = NEW_FORMATS.find((first) => reaches(from, first) && !reaches(to, first));
   if (!format) return [];
   const todo = `versions before ${format.join('.')} can't open the stores on the volumes. Let this rule through, and when a pod has the older version, delete `

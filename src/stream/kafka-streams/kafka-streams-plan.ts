@@ -15,7 +15,7 @@ import {
   ComponentLife, ComponentPlan, FarewellPlan, FilePlan, GroupPlan, LossEffect, SecretMountPlan, Takeover, VolumePlan, WorkloadPlan,
 } from '../../plan';
 import { GIB, MIB } from '../../props/bytes';
-import { checkedImage } from '../../props/image';
+import { checkedImage, SCRIPT_IMAGE } from '../../props/image';
 import { propertiesFile } from '../../props/properties-file';
 import { required, shown, wholeNumber } from '../../props/values';
 import { StreamRequest } from '../stream-application';
@@ -124,7 +124,7 @@ function withZone({ path, site: { zones }, imageRegistry = 'docker.io' }: Stream
       change: 'write survives: Failure.NODE, or standbyReplicas: 0 in the application',
     });
   }
-  const image = checkedImage(path, 'scriptImage', options.scriptImage ?? `${imageRegistry}/library/bash:5.2.37`);
+  const image = checkedImage(path, 'scriptImage', options.scriptImage ?? `${imageRegistry}/${SCRIPT_IMAGE}`);
   return { runPath: RUN_PATH, prepare: { zones, image } };
 }
 

@@ -1,5 +1,5 @@
 import { checkOptions, Derived, startOf } from './command';
-import { message, refuse, warn } from '../../guarantees/message';
+import { refuse, warn } from '../../guarantees/message';
 import { DoneWhen, ElasticPlan, FarewellPlan, WorkloadPlan } from '../../plan';
 import { shown, wholeNumber } from '../../props/values';
 import { withoutOverridden } from '../defaults';
@@ -162,22 +162,20 @@ class PyTorchFramework implements ITrainingFramework {
       });
     }
     if (start.by === 'deepspeed' && this.nodes > 1) {
-      const separate = message({
+      warn({
         path,
         what: 'command',
         problem: `the deepspeed launcher starts a separate training on each of the ${this.nodes} nodes, because it needs ssh to connect them`,
         change: `write command: ${written(['torchrun', ...start.program])}, which DeepSpeed supports too`,
       });
-      warn(separate);
     }
     if (start.by === 'accelerate' && this.nodes > 1 && (processes > 1 || command.some((word) => /^--num[-_]machines/.test(word)))) {
-      const same = message({
+      warn({
         path,
         what: 'command',
         problem: `accelerate launch gets the same --machine_rank on all ${this.nodes} nodes, so they don't train together`,
         change: 'start the trainer with torchrun, or pass $PET_NODE_RANK through a shell as in docs/training.md',
       });
-      warn(same);
     }
     if (start.by !== 'torchrun') return;
     checkOptions(path, start.options, this.derived(processes, devices));

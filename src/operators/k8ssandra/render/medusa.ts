@@ -4,6 +4,7 @@ import { Manifest, metadata } from '../../../builtin/manifest';
 import { partName } from '../../../builtin/names';
 import { containerSecurity } from '../../../builtin/pod-security';
 import { ObjectStoreKind, ObjectStoreRequest, StoreKeysRequest, WorkloadPlan } from '../../../plan';
+import { MIB } from '../../../props/bytes';
 import { mostStarts } from '../../../props/schedule';
 
 /* Backups with Medusa. Sources: pkg/medusa/reconcile.go; medusa/storage and medusa/purge.py of https://github.com/thelastpickle/cassandra-medusa/tree/v0.29.1 */
@@ -27,7 +28,7 @@ export function medusa(plan: WorkloadPlan): object | undefined {
   const { name, namespaceName, backup, restore } = plan;
   const file = (key: string) => ({ key, name: serverSecret(plan) });
   const resources = () => ({ limits: { memory: '4Gi' }, requests: { cpu: '100m', memory: '256Mi' } });
-  const megabytes = Math.ceil((backup?.bytesPerSecond ?? 0) / 2 ** 20);
+  const megabytes = Math.ceil((backup?.bytesPerSecond ?? 0) / MIB);
   return {
     // Despite their names, Medusa reads these three as the PEM files of the authority, of its certificate and of its key.
     clientEncryptionStores: { keystoreSecretRef: file('ca.crt'), truststorePasswordSecretRef: file('tls.key'), truststoreSecretRef: file('tls.crt') },
