@@ -17,7 +17,6 @@ export const SPARK_SUITES: readonly Suite[] = [
     ...COMMON,
     name: 'spark-nodes',
     file: 'spark-nodes.test.ts',
-    unproven: true,
     about: 'a batch job of Spark writes its known result although a node is lost',
     declared: () => [RUNS.lostNode, RUNS.lostDriverNode].flatMap(declareBatch),
   },
