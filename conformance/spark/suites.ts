@@ -24,7 +24,6 @@ export const SPARK_SUITES: readonly Suite[] = [
     ...COMMON,
     name: 'spark-runs',
     file: 'spark-runs.test.ts',
-    unproven: true,
     about: 'runs of Spark have a limited number of attempts, add executors on demand, and overlap on a schedule only if that is allowed',
     declared: () => [RUNS.failing, RUNS.dynamic, SERIAL, CONCURRENT].flatMap(declareBatch),
   },
