@@ -1,27 +1,18 @@
 // Reads the definitions of settings from released Kafka versions, and writes them to src/cluster/kafka/setting-definitions.ts: `npx tsx build/kafka-settings.ts`.
 // Needs a JDK and Maven. A test compares the committed file with the recorded definitions. To support another version, add it to VERSIONS.
-import { execFileSync } from 'child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
-import { tmpdir } from 'os';
+import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
+import { runWithJars } from './kafka-jars';
 import { isOwned } from '../src/cluster/kafka/owned-settings';
 
 /** Oldest first. If two versions differ, the newer one counts. */
 const VERSIONS = ['4.2.0', '4.3.1'];
 const RECORDED = join(__dirname, '../test/cluster/kafka/scripts/recorded');
-const POM = join(__dirname, '../conformance/images/kafka/pom.xml');
 const PROGRAMS = { 'settings': 'Settings.java', 'topic-settings': 'TopicSettings.java' };
 
 function record(version: string): void {
-  const libraries = mkdtempSync(join(tmpdir(), 'kafka-'));
-  try {
-    execFileSync('mvn', ['--batch-mode', '--quiet', `--file=${POM}`, `-Dkafka.version=${version}`, 'dependency:copy-dependencies', `-DoutputDirectory=${libraries}`], { stdio: 'inherit' });
-    for (const [name, program] of Object.entries(PROGRAMS)) {
-      writeFileSync(join(RECORDED, `${version}-${name}.txt`), execFileSync('java', ['-cp', `${libraries}/*`, join(RECORDED, program)], { stdio: ['ignore', 'pipe', 'inherit'] }));
-    }
-  } finally {
-    rmSync(libraries, { recursive: true });
-  }
+  const outputs = runWithJars('kafka', version, Object.values(PROGRAMS).map((program) => join(RECORDED, program)));
+  Object.keys(PROGRAMS).forEach((name, at) => writeFileSync(join(RECORDED, `${version}-${name}.txt`), outputs[at]));
 }
 
 /** Returns the settings of all versions as lines: `name TYPE [bounds]`. */

@@ -1,9 +1,10 @@
 import { RUN_PATH, STATE_PATH } from './identity';
+import { isKnown, probablyMeant, TOPIC_PREFIX } from './known-settings';
 import { COMMIT_INTERVAL, Timeouts, TRANSACTION_TIMEOUT } from './timeouts';
 import { Work } from './work';
 import { contentHash } from '../../builtin/content-hash';
 import { FlowServer } from '../../flow';
-import { refuse } from '../../guarantees/message';
+import { refuse, warn } from '../../guarantees/message';
 import { shown, writtenText } from '../../props/values';
 
 /** The variable with the pod's name. */
@@ -89,12 +90,30 @@ function checkConfig(path: string, config: Record<string, string>, server?: Flow
       refuse({ path, what, got: shown(value), expected: 'one line of ASCII text without leading spaces', change: `write '${key}': ${writtenText(value)}` });
     }
     const name = key.replace(CLIENT_PREFIX, '');
-    const [, change] = FROM_PLAN.find(([names]) => names.test(name)) ?? [];
+    const change = declaredBy(key);
     if (change) refuse({ path, what, problem: 'the library derives this setting', change });
     if (server && FROM_CLUSTER.test(name)) refuse({ path, what, problem: `the library derives this setting from the cluster ${server.name}`, change: 'remove it' });
     if (key === 'transaction.timeout.ms') refuse({ path, what, problem: 'Kafka Streams only checks this setting with its prefix', change: `write '${TRANSACTION_TIMEOUT}'` });
     if (SECRET.test(name) && !value.includes('${') && (!name.endsWith('jaas.config') || /(password|secret)\s*=/i.test(value))) {
       refuse({ path, what, problem: 'the secret would be in the manifests', change: 'declare it in secretEnvironment, and write ${env:NAME} in its place' });
     }
+    if (!isKnown(key)) warnOfUnknown(path, key);
+  }
+}
+
+/** Returns how to declare a setting that the library derives. */
+function declaredBy(key: string): string | undefined {
+  return FROM_PLAN.find(([names]) => names.test(key.replace(CLIENT_PREFIX, '')))?.[1];
+}
+
+function warnOfUnknown(path: string, key: string): void {
+  const what = `config['${key}']`;
+  const meant = probablyMeant(key);
+  const correction = meant && (declaredBy(meant) ?? `write '${meant}'`);
+  if (key.startsWith(TOPIC_PREFIX)) {
+    const problem = `Apache Kafka has no topic setting '${key.slice(TOPIC_PREFIX.length)}', so the program can't create its internal topics`;
+    warn({ path, what, problem, change: correction ?? `remove it, or give it a name that does not begin with '${TOPIC_PREFIX}'` });
+  } else if (correction) {
+    warn({ path, what, problem: `Kafka Streams ignores it, but has a setting '${meant}'`, change: `${correction}, unless the program itself reads this name` });
   }
 }

@@ -1,0 +1,31 @@
+// Reads the names of settings from released versions of Kafka Streams, and writes them to src/stream/kafka-streams/setting-names.ts:
+// `npx tsx build/kafka-streams-settings.ts`. Needs a JDK and Maven. A test compares the committed file with the recorded names.
+import { readFileSync, writeFileSync } from 'fs';
+import { join } from 'path';
+import { runWithJars } from './kafka-jars';
+
+/** The newest version, and the last one with the settings that 4.0 removed. */
+const VERSIONS = ['3.9.2', '4.3.1'];
+const OWNERS = ['streams', 'consumer', 'producer', 'admin', 'topic'];
+const RECORDED = join(__dirname, '../test/stream/kafka-streams/recorded');
+
+const recording = (version: string) => join(RECORDED, `${version}-names.txt`);
+
+export function settingNames(): string {
+  const recorded = VERSIONS.flatMap((version) => readFileSync(recording(version), 'utf8').trim().split('\n')).map((line) => line.split(' '));
+  const namesOf = (owner: string) => [...new Set(recorded.filter(([of]) => of === owner).map(([, name]) => name))].sort();
+  return [
+    '// Made by `npx tsx build/kafka-streams-settings.ts`; do not edit.',
+    '',
+    `/** The settings of Kafka Streams ${VERSIONS.join(' and ')}, of its clients and of topics. */`,
+    'export const SETTING_NAMES = {',
+    ...OWNERS.flatMap((owner) => [`  ${owner}: [`, ...namesOf(owner).map((name) => `    '${name}',`), '  ],']),
+    '};',
+    '',
+  ].join('\n');
+}
+
+if (require.main === module) {
+  for (const version of VERSIONS) writeFileSync(recording(version), runWithJars('kafka-streams', version, [join(RECORDED, 'Names.java')])[0]);
+  writeFileSync(join(__dirname, '../src/stream/kafka-streams/setting-names.ts'), settingNames());
+}
