@@ -4,7 +4,7 @@ import { join } from 'path';
 import { head, row, ruleLink } from './markdown';
 import { AlertDefinition, ALERTS, Watched } from '../src/cluster/kafka/alerts';
 import { EXPORTED } from '../src/cluster/kafka/metrics';
-import { ExportedMetric } from '../src/cluster/members/jmx-exporter';
+import { ExportedMetric } from '../src/observability/jmx-exporter';
 
 /** The cluster of the examples. */
 const EVENTS: Watched = {

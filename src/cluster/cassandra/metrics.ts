@@ -1,4 +1,4 @@
-import { counter, ExportedMetric, gauge } from '../members/jmx-exporter';
+import { counter, ExportedMetric, gauge } from '../../observability/jmx-exporter';
 
 /** The exported metrics: https://cassandra.apache.org/doc/5.0/cassandra/managing/operating/metrics.html */
 

@@ -3,10 +3,10 @@ import {
   CLUSTER_LABEL, COMPACTIONS, DROPPED, EXPORTED, FAILED_RANGES, HINTS, LATENCY, LOAD, ONLY, REQUESTS, TIMEOUTS, UNAVAILABLE, UNREPAIRED, UP,
 } from './metrics';
 import { Rule } from '../../guarantees/rule';
+import { AGENT_PATH, ExportedMetric, jmxExporterAgent, jmxExporterFile, jmxExporterSettings, METRICS_PORT } from '../../observability/jmx-exporter';
 import { MetricsRequest } from '../../observability/metrics';
 import { AlertPlan, AlertSeverity, ComponentPlan, DashboardPlan, MonitoringPlan, PanelKind, PanelPlan } from '../../plan';
 import { PlanRequest } from '../engine';
-import { AGENT_PATH, ExportedMetric, jmxExporterAgent, jmxExporterFile, jmxExporterSettings, METRICS_PORT } from '../members/jmx-exporter';
 
 /** The page with the runbooks. The anchor is the alert's name in lower case. */
 const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/cassandra.md';

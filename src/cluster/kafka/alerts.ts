@@ -4,8 +4,8 @@ import {
   UNDER_REPLICATED,
 } from './metrics';
 import { Rule } from '../../guarantees/rule';
+import { ExportedMetric } from '../../observability/jmx-exporter';
 import { AlertPlan, AlertSeverity } from '../../plan';
-import { ExportedMetric } from '../members/jmx-exporter';
 
 /**
  * The alerts of a Kafka cluster. docs/kafka-alerts.md is generated from them; docs/kafka-operations.md contains the runbooks.

@@ -1,5 +1,5 @@
+import { counter, ExportedMetric, ExporterSettings, gauge, jmxExporterFile, jmxExporterSettings } from '../../observability/jmx-exporter';
 import { FilePlan } from '../../plan';
-import { counter, ExportedMetric, ExporterSettings, gauge, jmxExporterFile, jmxExporterSettings } from '../members/jmx-exporter';
 
 /**
  * The exported metrics. The JMX exporter's configuration, the alerts and the dashboard use this list.

@@ -3,10 +3,10 @@ import { Member } from './members';
 import { exporterRules } from './metrics';
 import { dashboard } from './panels';
 import { script } from './scripts';
+import { AGENT_PATH, jmxExporterAgent, METRICS_PORT } from '../../observability/jmx-exporter';
 import { MetricsRequest } from '../../observability/metrics';
 import { ComponentPlan, MonitoringPlan } from '../../plan';
 import { PlanRequest } from '../engine';
-import { AGENT_PATH, jmxExporterAgent, METRICS_PORT } from '../members/jmx-exporter';
 
 /**
  * Monitoring of a Kafka cluster: the JMX exporter's agent in each server, the alerts and the dashboard.

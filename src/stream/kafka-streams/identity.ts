@@ -15,6 +15,7 @@ export const SOURCES_FILE = 'sources.properties';
 export const VERSION_FILE = 'version';
 /** The folder with the settings in `files/`, and with the file `zone`. */
 export const RUN_PATH = '/run/member';
+export const FILES_PATH = `${RUN_PATH}/files`;
 
 /** The name of a topic has at most 249 characters. The rest is for the name of a store and a suffix such as `-repartition`. */
 const LONGEST_ID = 150;

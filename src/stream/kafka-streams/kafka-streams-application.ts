@@ -19,7 +19,6 @@ const UNSUPPORTED: [keyof StreamProcessorProps, string, string][] = [
   ['upgrade', NO_SAVEPOINTS, 'remove upgrade'],
   ['restoreFrom', NO_SAVEPOINTS, 'remove restoreFrom'],
   ['operator', 'Kafka Streams runs on built-in objects only', 'remove operator'],
-  ['metrics', 'the library has no exporter and no alerts for Kafka Streams', "remove metrics, and export the program's JMX metrics yourself"],
 ];
 
 /**

@@ -1,6 +1,6 @@
 import { Size } from 'cdk8s';
 import { brokerConflicts, brokersOf } from './brokers';
-import { CONFIG_FILE, CONFIG_VARIABLE, RUN_PATH, SOURCES_FILE, STATE_PATH, STATE_VOLUME, SYSTEM, VERSION_FILE, WORKER } from './identity';
+import { CONFIG_FILE, CONFIG_VARIABLE, FILES_PATH, RUN_PATH, SOURCES_FILE, STATE_PATH, STATE_VOLUME, SYSTEM, VERSION_FILE, WORKER } from './identity';
 import { KafkaStreamsOptions } from './kafka-streams-options';
 import { javaOptions, podResources, warnOfRocksDb } from './memory';
 import { OPERATIONS } from './operations';
@@ -8,6 +8,7 @@ import { probesOf } from './probes';
 import { POD_VARIABLE, settingsOf } from './settings';
 import { rebalanceSeconds, Timeouts, timeoutsOf } from './timeouts';
 import { checkTuning } from './tuning';
+import { monitoring, watchedComponent } from './watching';
 import { placementOf, Work, workOf } from './work';
 import { FlowServer } from '../../flow';
 import { refuse } from '../../guarantees/message';
@@ -26,11 +27,12 @@ const LONGEST_ZONE = 29;
 
 /** Returns the plan of a Kafka Streams program: one StatefulSet, whose pods are static members of one consumer group. */
 export function kafkaStreamsPlan(request: StreamRequest, options: KafkaStreamsOptions): WorkloadPlan {
-  const { name, namespaceName, promise, site, flows } = request;
+  const { name, namespaceName, promise, site, flows, metrics } = request;
   const { version, config = {} } = options;
   const server = brokersOf(request, config);
   const work = workOf(request, options);
   const timeouts = timeoutsOf(request, options, server);
+  const component = worker(request, options, work, timeouts, server);
   return {
     name,
     namespaceName,
@@ -39,13 +41,14 @@ export function kafkaStreamsPlan(request: StreamRequest, options: KafkaStreamsOp
     ...version.proven ? {} : { unproven: `${SYSTEM} ${version.minor}` },
     promise,
     site,
-    components: [worker(request, options, work, timeouts, server)],
+    components: [metrics ? watchedComponent(component, request, metrics) : component],
     groups: groups(work, timeouts),
     ...flows.length > 0 ? { flows } : {},
     budgets: work.pods > 1 ? [{ components: [WORKER], maxUnavailable: 1, evictsUnready: true }] : [],
     endpoints: [],
     certificates: [],
     tasks: [],
+    ...metrics ? { monitoring: monitoring(request, metrics, work) } : {},
     operations: OPERATIONS,
     changes: { 'recovery/provided': "remove 'commit.interval.ms' from config, or raise recoveryPoint" },
     acceptedRisks: request.acceptedRisks,
@@ -74,7 +77,7 @@ function worker(request: StreamRequest, options: KafkaStreamsOptions, work: Work
     ...probes,
     environment: {
       JAVA_TOOL_OPTIONS: javaOptions(path, options, resources),
-      [CONFIG_VARIABLE]: `${RUN_PATH}/files/${CONFIG_FILE}`,
+      [CONFIG_VARIABLE]: `${FILES_PATH}/${CONFIG_FILE}`,
       [POD_VARIABLE]: POD_PLACEHOLDER,
     },
     ...secretEnvironment.length > 0 ? { secretVariables: secretEnvironment } : {},
@@ -84,7 +87,7 @@ function worker(request: StreamRequest, options: KafkaStreamsOptions, work: Work
       { name: VERSION_FILE, content: `${options.version.version}\n`, rolls: false },
       ...sourcesFile(server),
     ],
-    ...work.overZones ? withZone(request, options) : { filesPath: `${RUN_PATH}/files` },
+    ...work.overZones ? withZone(request, options) : { filesPath: FILES_PATH },
     ...work.stores > 0 ? { volumes: [stateVolume(path, options)] } : {},
     restoresState: true,
     secrets: [...request.secrets, ...secretFiles(path, options)],

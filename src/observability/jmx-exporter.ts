@@ -1,9 +1,8 @@
-import { refuse } from '../../guarantees/message';
-import { MetricsRequest } from '../../observability/metrics';
-import { PUBLISHED_AGENT } from '../../observability/published-agent';
-import { Audience, BorrowedFilePlan, FilePlan, PortPlan } from '../../plan';
-import { checkedImage } from '../../props/image';
-import { PlanRequest } from '../engine';
+import { MetricsRequest } from './metrics';
+import { PUBLISHED_AGENT } from './published-agent';
+import { refuse } from '../guarantees/message';
+import { Audience, BorrowedFilePlan, FilePlan, PortPlan } from '../plan';
+import { checkedImage } from '../props/image';
 
 /** The port in the exporter's examples, which is commonly used. */
 export const METRICS_PORT: PortPlan = { name: 'metrics', number: 9404, audience: Audience.MONITORING };
@@ -15,7 +14,7 @@ export interface ExportedMetric {
   /** Its name. */
   readonly name: string;
   readonly type: 'GAUGE' | 'COUNTER';
-  /** The object name of the MBeans. `*` matches the value of a property, which becomes a label with the property's name. */
+  /** The object name of the MBeans. `*` matches the value of a property, which becomes a label with the property's name and `_` for `-`. */
   readonly bean: string;
   /** The attribute. */
   readonly attribute: string;
@@ -48,7 +47,9 @@ export interface ExporterSettings {
 }
 
 /** Returns the exporter's agent, which an init container copies. `system`: its name in messages. */
-export function jmxExporterAgent({ path, imageRegistry }: PlanRequest, { image, jarPath }: MetricsRequest, system: string): BorrowedFilePlan {
+export function jmxExporterAgent(
+  { path, imageRegistry }: { path: string; imageRegistry?: string }, { image, jarPath }: MetricsRequest, system: string,
+): BorrowedFilePlan {
   if (image === undefined || jarPath === undefined) {
     return refuse({
       path,
@@ -74,10 +75,10 @@ export function jmxExporterSettings(
     const [domain, list] = bean.split(':');
     const properties = list.split(',').map((property) => property.split('='));
     const matched = properties.map(([key, value]) => `${key}=${value === '*' ? `(${only[key]?.join('|') ?? '.+'})` : value}`);
-    const told = properties.filter(([, value]) => value === '*').map(([key], i) => [key, `$${i + 1}`]);
+    const ofBean = properties.filter(([, value]) => value === '*').map(([key], i) => [key.replaceAll('-', '_'), `$${i + 1}`]);
     // such as `kafka.log<type=Log, name=Size, topic=(.+), partition=(.+)><>Value:`
     const pattern = `^${domain.replaceAll('.', '\\.')}<${matched.join(', ')}><>${attribute}:`;
-    return { pattern, name, type, help, labels: { ...labels, ...Object.fromEntries(told), ...own } };
+    return { pattern, name, type, help, labels: { ...labels, ...Object.fromEntries(ofBean), ...own } };
   });
   return { objectNames: [...new Set(metrics.map(({ bean }) => bean))], rules };
 }
