@@ -21,7 +21,7 @@ export function brokersOf(request: StreamRequest, config: Record<string, string>
     });
   }
   const server: FlowServer | undefined = servers[0];
-  if (server ? Object.keys(server.partitions).length === 0 : config['bootstrap.servers'] === undefined) {
+  if (server ? Object.keys(server.partitions).length === 0 : !config['bootstrap.servers']) {
     refuse({
       path,
       what: 'reads',

@@ -2,12 +2,14 @@ import { KafkaStreamsOptions } from './kafka-streams-options';
 import { rebalanceSeconds, Timeouts, TRANSACTION_TIMEOUT } from './timeouts';
 import { Work } from './work';
 import { Problem, refuse, warn } from '../../guarantees/message';
-import { ResourcePlan } from '../../plan';
+import { Delivery, Failure, ResourcePlan } from '../../plan';
 import { MIB } from '../../props/bytes';
 import { StreamRequest } from '../stream-application';
 
 /** A pod needs some seconds to stop, to be created again, and to start Java. */
 const SHORTEST_RESTART_MS = 30_000;
+/** The most requests for which a producer keeps the order of its records. */
+const MOST_IN_FLIGHT = 5;
 
 interface Tuned {
   readonly work: Work;
@@ -20,12 +22,17 @@ type Doubt = Omit<Problem, 'path'>;
 /** Refuses settings with which no pod starts, and warns of values that work against the guarantees. */
 export function checkTuning(request: StreamRequest, options: KafkaStreamsOptions, tuned: Tuned): void {
   const { path } = request;
-  const { sessionMs } = tuned.timeouts;
+  const { sessionMs, transactionMs } = tuned.timeouts;
   for (const [key, value] of Object.entries(options.config ?? {})) {
-    if (!/^((main\.)?consumer\.)?heartbeat\.interval\.ms$/.test(key) || !(Number(value) >= sessionMs)) continue;
-    refuse({ path, what: `config['${key}']`, got: value, expected: `less than the session timeout of ${sessionMs} ms`, change: 'remove it' });
+    const setting = { path, what: `config['${key}']`, got: value, change: 'remove it' };
+    if (/^((main\.)?consumer\.)?heartbeat\.interval\.ms$/.test(key) && Number(value) >= sessionMs) {
+      refuse({ ...setting, expected: `less than the session timeout of ${sessionMs} ms` });
+    }
+    if (transactionMs !== undefined && /^(producer\.)?max\.in\.flight\.requests\.per\.connection$/.test(key) && Number(value) > MOST_IN_FLIGHT) {
+      refuse({ ...setting, expected: `at most ${MOST_IN_FLIGHT}, because Kafka Streams refuses more with exactly-once delivery` });
+    }
   }
-  for (const doubt of [...ofWork(request, options, tuned), ...ofSettings(request, options, tuned)]) {
+  for (const doubt of [...ofWork(request, options, tuned), ...ofSettings(request, options, tuned), ...ofLosses(request, options, tuned)]) {
     warn({ path, ...doubt });
   }
 }
@@ -64,6 +71,29 @@ function* ofSettings({ promise, pods }: StreamRequest, options: KafkaStreamsOpti
     }
     for (const [, name] of value.matchAll(/\$\{env:(\w+)\}/g)) {
       if (!variables.includes(name)) yield { what, problem: `the variable ${name} is not declared`, change: 'add it to secretEnvironment, unless the image sets it' };
+    }
+  }
+}
+
+/** Settings with which state or records are lost, or aborted records are read. */
+function* ofLosses({ promise }: StreamRequest, { config = {} }: KafkaStreamsOptions, { work: { stores } }: Tuned): Generator<Doubt> {
+  const doubt = (key: string, problem: string, change = 'remove it'): Doubt => ({ what: `config['${key}']`, problem, change });
+  for (const [key, value] of Object.entries(config)) {
+    // StreamsConfig overrides the level only if it has no prefix or the prefix `consumer.`
+    if (promise.delivery === Delivery.EXACTLY_ONCE && /^(main|restore|global)\.consumer\.isolation\.level$/.test(key) && value !== 'read_committed') {
+      yield doubt(key, 'that consumer also reads records of aborted transactions, so they can count twice');
+    }
+    if (stores > 0 && key === 'topic.cleanup.policy' && value.includes('delete')) {
+      yield doubt(key, 'it also applies to changelogs, so state that was not updated within their retention is lost at the next restore');
+    }
+    if (key === 'topic.retention.ms' && value !== '-1') {
+      yield doubt(key, 'it also applies to repartition topics, so old records can be deleted before they are processed');
+    }
+    if (promise.survives !== Failure.NONE && key === 'topic.unclean.leader.election.enable' && value.toLowerCase() === 'true') {
+      yield doubt(key, 'the internal topics can lose committed records when a broker fails');
+    }
+    if (promise.survives !== Failure.NONE && key === 'replication.factor' && value === '1') {
+      yield doubt(key, 'the internal topics are lost with one broker', "write '3', or guarantees: { survives: Failure.NONE }");
     }
   }
 }
