@@ -14,12 +14,15 @@ const recording = (version: string) => join(RECORDED, `${version}-names.txt`);
 export function settingNames(): string {
   const recorded = VERSIONS.flatMap((version) => readFileSync(recording(version), 'utf8').trim().split('\n')).map((line) => line.split(' '));
   const namesOf = (owner: string) => [...new Set(recorded.filter(([of]) => of === owner).map(([, name]) => name))].sort();
+  const shared = namesOf('admin').filter((name) => namesOf('consumer').includes(name) && namesOf('producer').includes(name));
+  const list = (owner: string, names: string[]) => [`  ${owner}: [`, ...names.map((name) => `    '${name}',`), '  ],'];
   return [
     '// Made by `npx tsx build/kafka-streams-settings.ts`; do not edit.',
     '',
-    `/** The settings of Kafka Streams ${VERSIONS.join(' and ')}, of its clients and of topics. */`,
+    `/** The settings of Kafka Streams ${VERSIONS.join(' and ')}, of its clients and of topics. \`clients\`: those that all three clients have. */`,
     'export const SETTING_NAMES = {',
-    ...OWNERS.flatMap((owner) => [`  ${owner}: [`, ...namesOf(owner).map((name) => `    '${name}',`), '  ],']),
+    ...list('clients', shared),
+    ...OWNERS.flatMap((owner) => list(owner, namesOf(owner).filter((name) => owner === 'topic' || !shared.includes(name)))),
     '};',
     '',
   ].join('\n');

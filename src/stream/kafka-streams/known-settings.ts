@@ -6,7 +6,8 @@ import { nearest } from '../../guarantees/nearest';
  * to a known one counts as a mistake.
  */
 
-const { streams, consumer, producer, admin, topic } = SETTING_NAMES;
+const { streams, clients, topic } = SETTING_NAMES;
+const [consumer, producer, admin] = [SETTING_NAMES.consumer, SETTING_NAMES.producer, SETTING_NAMES.admin].map((own) => [...clients, ...own]);
 
 /** Kafka Streams passes all settings with this prefix to the brokers when it creates an internal topic. */
 export const TOPIC_PREFIX = 'topic.';
