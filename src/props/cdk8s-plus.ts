@@ -6,13 +6,19 @@ import { refuse } from '../guarantees/message';
 /** The members of a cdk8s-plus workload that this library uses. */
 const WORKLOAD = ['containers', 'metadata', 'toNetworkPolicyPeerConfig'] as const;
 const PEER = ['toNetworkPolicyPeerConfig'] as const;
+const CONNECT_A_JOB = 'list Kafka topics in its reads or writes; otherwise call addUser() and admit(job), and pass it the Secret of the user';
 
 /**
  * Checks that a construct is a cdk8s-plus workload of any version. Each version is a separate package with its own classes, so the function
  * checks the members and not the type. The members that this library uses are the same in all versions.
+ * @param instead how to connect a job or processor of this library, which has no such members
  * @throws if a member is missing
  */
-export function workloadOf(path: string, what: string, value: IConstruct): AbstractPod {
+export function workloadOf(path: string, what: string, value: IConstruct, instead = CONNECT_A_JOB): AbstractPod {
+  if ('mechanism' in Object(value)) {
+    const problem = 'only workloads of cdk8s-plus can get the variables and files of a grant';
+    refuse({ path, what: what.replace('(workload)', () => `(${value.node.path})`), problem, change: instead });
+  }
   return having<AbstractPod>(path, what, value, WORKLOAD, 'a workload of cdk8s-plus', "new Deployment(chart, 'shop', { containers: [...] })");
 }
 

@@ -43,14 +43,15 @@ export class CassandraEngine implements IDataEngine {
     }
     const ring = ringOf(request, options);
     const { settings, conflicts } = settingsOf(request, ring, options.config ?? {}, KNOWN_VERSIONS.includes(version.version));
-    const node = nodeComponent(request, {
+    const member = {
       image: imageOf(request, 'image', options.image, officialImage(version.version)),
       ring,
       resources: memberResources(request, options.heap),
       settings,
       jvmOptions: checkedJvmOptions(path, options.jvmOptions),
       decommissioned: decommissionedOf(request, options, ring),
-    });
+    };
+    const node = nodeComponent(request, member);
     // Drivers learn the members' addresses, and Java's driver checks the names that DNS has for them.
     const hosts = [`${name}.${namespaceName}.svc`, ...memberHosts(request, replicas)].flatMap((host) => fullNames(host, site));
     const plan: WorkloadPlan = {
@@ -76,7 +77,7 @@ export class CassandraEngine implements IDataEngine {
       acceptedRisks: request.acceptedRisks,
       conflicts,
     };
-    if (operated) return operatedPlan(request, options, plan);
+    if (operated) return operatedPlan(request, options, plan, member);
     return this.hasUsers ? plan : { ...plan, tasks: [{ ...passwordsTask(plan, [adminSecret(name)]), ...request.pods ? { pod: request.pods } : {} }] };
   }
 }

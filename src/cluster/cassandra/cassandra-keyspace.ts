@@ -2,6 +2,7 @@ import { IConstruct } from 'constructs';
 import { CassandraUser } from './cassandra-user';
 import { readerRole, writerRole } from './identity';
 import { refuse } from '../../guarantees/message';
+import { workloadOf } from '../../props/cdk8s-plus';
 import { ClusterUsers } from '../clients/cluster-users';
 
 /**
@@ -94,14 +95,8 @@ export class CassandraKeyspace {
       const problem = `'${workload.userName}' is a user, but a grant needs a workload`;
       refuse({ path: this.path, what: 'grant(workload)', problem, change: 'write allowRead(user) or allowReadWrite(user)' });
     }
-    if ('mechanism' in Object(workload)) {
-      refuse({
-        path: this.path,
-        what: `grant(${workload.node.path})`,
-        problem: 'only workloads of cdk8s-plus can get the variables and files of a grant',
-        change: 'call addUser(), allowReadWrite(user) and admit(job), and pass the password of user.secretName: "Jobs and processors" in docs/cassandra.md',
-      });
-    }
-    return this.users.grant(workload, user, { prefix: variablePrefix, values: { CASSANDRA_KEYSPACE: this.keyspaceName } });
+    const forJobs = 'call addUser(), allowReadWrite(user) and admit(job), and pass the password of user.secretName: "Jobs and processors" in docs/cassandra.md';
+    const client = workloadOf(this.path, 'grant(workload)', workload, forJobs);
+    return this.users.grant(client, user, { prefix: variablePrefix, values: { CASSANDRA_KEYSPACE: this.keyspaceName } });
   }
 }

@@ -45,7 +45,7 @@ export function checkedJvmOptions(path: string, options: string[] = []): string[
 }
 
 /** The options that follow those of the image, so that they override them. */
-function serverOptions({ resources: { cpuMillis = 0, cpuLimitMillis = cpuMillis }, jvmOptions }: Node): string[] {
+export function serverOptions({ resources: { cpuMillis = 0, cpuLimitMillis = cpuMillis }, jvmOptions }: Node): string[] {
   const cores = Math.max(2, Math.ceil(cpuLimitMillis / 1000));
   return [
     // cassandra-env.sh and Java count the cores of the node
@@ -63,7 +63,7 @@ function serverOptions({ resources: { cpuMillis = 0, cpuLimitMillis = cpuMillis 
   ];
 }
 
-/** What a new member needs to find its zone. A member with data reads its rack from the volume. */
+/** Returns the variables and permissions with which a new member finds its zone. A member with data reads its rack from the volume. */
 function zoneReading({ name, replicas, site }: PlanRequest, { zones }: Ring): Required<Pick<ComponentPlan, 'environment' | 'permissions'>> {
   if (zones.length === 0) return { environment: {}, permissions: [] };
   const environment = { ZONE_LABEL: site.zoneLabel };

@@ -2,6 +2,7 @@
 
 import { CassandraOptions } from './cassandra-options';
 import { ADMIN_PATH, BACKUP_AGE, CASSANDRA_USER, DATACENTER, MANAGEMENT, NODE } from './identity';
+import { Node, serverOptions } from './node';
 import { WITH_OPERATOR } from './ring';
 import { script } from './scripts';
 import { fullNames } from '../../builtin/names';
@@ -30,7 +31,7 @@ export function checkWithoutOperator({ path }: PlanRequest, { backup, restore }:
 }
 
 /** Returns the plan without the parts that the operator generates itself, and with those that only it can provide. */
-export function operatedPlan(request: PlanRequest, options: CassandraOptions, plan: WorkloadPlan): WorkloadPlan {
+export function operatedPlan(request: PlanRequest, options: CassandraOptions, plan: WorkloadPlan, member: Node): WorkloadPlan {
   const { path, imageRegistry = 'docker.io', metrics } = request;
   if (metrics?.dashboard) {
     refuse({ path, what: 'metrics.dashboard', problem: 'the members of the operator have other metrics than the dashboard reads', change: 'remove dashboard' });
@@ -46,7 +47,7 @@ export function operatedPlan(request: PlanRequest, options: CassandraOptions, pl
   const { commonFiles: _, components: [node], monitoring, ...rest } = plan;
   return {
     ...rest,
-    components: [operatedNode(node, options.image ?? `${imageRegistry}/k8ssandra/cass-management-api:${plan.version}-ubi`)],
+    components: [operatedNode(node, member, options.image ?? `${imageRegistry}/k8ssandra/cass-management-api:${plan.version}-ubi`)],
     certificates: certificates(request),
     ...monitoring && { monitoring: { ...monitoring, ...metrics?.runbooks !== undefined && { runbooks: metrics.runbooks } } },
     ...backup ? { backup } : { changes: { ...plan.changes, 'recovery/provided': "write backup: { store: ObjectStore.s3({ bucket: 'shop-backups' }) }" } },
@@ -56,9 +57,9 @@ export function operatedPlan(request: PlanRequest, options: CassandraOptions, pl
 }
 
 /** Reaper repairs the ring instead of Cassandra's own scheduler. */
-function operatedNode(builtin: ComponentPlan, image: string): ComponentPlan {
+function operatedNode(builtin: ComponentPlan, member: Node, image: string): ComponentPlan {
   const { files: _, command: __, permissions: ___, secrets: ____, environment = {}, ...node } = builtin;
-  const options = environment.SERVER_OPTIONS.split(' ').filter((option) => !option.startsWith('-Dcassandra.autorepair.'));
+  const options = serverOptions(member).filter((option) => !option.startsWith('-Dcassandra.autorepair.'));
   return { ...node, image, environment: { SERVER_OPTIONS: [`-XX:MaxDirectMemorySize=${environment.DIRECT_MEMORY}`, ...options].join(' ') } };
 }
 
