@@ -34,7 +34,7 @@ function shortNames(definitions: Record<string, Schema>): Map<string, string> {
 }
 
 /** Returns the types by name, each as one text: `replicas:int32 template:PodTemplateSpec`. */
-export function fieldTable(definitions: Record<string, Schema>): { kinds: Record<string, string>; types: Record<string, string> } {
+function fieldTable(definitions: Record<string, Schema>): { kinds: Record<string, string>; types: Record<string, string> } {
   const names = shortNames(definitions);
   const types: Record<string, string> = {};
 

@@ -4,7 +4,7 @@ import * as path from 'path';
 import { removeCgroups, runsWithCgroups } from './cluster/cgroups';
 
 /** The parent folder of all runs. */
-export function runsFolder(cache: string): string {
+function runsFolder(cache: string): string {
   return path.join(cache, 'runs');
 }
 

@@ -1,12 +1,12 @@
 // Applications that use a keyspace as documented: the witness, whose acknowledged rows must not be lost, and clients that run single statements.
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { ApiObject, Chart, Duration, JsonPatch, Size } from 'cdk8s';
+import { ApiObject, Chart, Duration, Size } from 'cdk8s';
 import { Cpu, Deployment, EnvValue, ImagePullPolicy } from 'cdk8s-plus-27';
 import { withoutComments } from '../artifacts/comments';
-import { ZONE_LABEL } from '../cluster/zones';
 import { CASSANDRA_IMAGE, PYTHON_LIBRARIES } from '../images/cassandra/recipe';
 import { Api } from '../kubernetes/api';
+import { overZones, RESTRICTED } from '../kubernetes/client-patches';
 import { isReady } from '../kubernetes/status';
 
 export const WITNESS = 'witness', READER = 'report', CLIENT_CONTAINER = 'client';
@@ -44,13 +44,7 @@ export function addClient(chart: Chart, name: string): Deployment {
     resources: { cpu: { request: Cpu.millis(100) }, memory: { request: Size.mebibytes(32), limit: Size.mebibytes(256) } },
     securityContext: { user: 1000, group: 1000, ensureNonRoot: true },
   });
-  ApiObject.of(client).addJsonPatch(
-    // Settings of the pod security level `restricted` that cdk8s-plus can't express.
-    JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
-    JsonPatch.add('/spec/template/spec/containers/0/securityContext/capabilities', { drop: ['ALL'] }),
-    JsonPatch.add('/spec/template/spec/topologySpreadConstraints',
-      [{ topologyKey: ZONE_LABEL, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule', labelSelector: { matchLabels: labels } }]),
-  );
+  ApiObject.of(client).addJsonPatch(...RESTRICTED, overZones(labels));
   return client;
 }
 

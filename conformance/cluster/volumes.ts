@@ -5,7 +5,7 @@ import * as path from 'path';
 import { ZONE_LABEL } from './zones';
 import { Api, KubeObject } from '../kubernetes/api';
 
-export const PROVISIONER = 'conformance/local';
+const PROVISIONER = 'conformance/local';
 
 export const STORAGE_CLASS: KubeObject = {
   apiVersion: 'storage.k8s.io/v1',

@@ -1,11 +1,11 @@
 // Applications that use a database as documented: a client for commands, and the witness, whose acknowledged rows must not be lost.
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { ApiObject, Chart, Duration, JsonPatch, Size } from 'cdk8s';
+import { ApiObject, Chart, Duration, Size } from 'cdk8s';
 import { Cpu, Deployment, EnvValue, ImagePullPolicy, Volume } from 'cdk8s-plus-27';
 import { withoutComments } from '../artifacts/comments';
-import { ZONE_LABEL } from '../cluster/zones';
 import { POSTGRESQL_BIN, POSTGRESQL_IMAGE } from '../images/postgresql/recipe';
+import { overZones, RESTRICTED } from '../kubernetes/client-patches';
 
 export const WITNESS = 'witness', CLIENT_CONTAINER = 'client', PSQL = `${POSTGRESQL_BIN}/psql`;
 
@@ -26,13 +26,7 @@ export function addClient(chart: Chart, name: string, script = 'trap "exit 0" TE
     securityContext: { user: 1000, group: 1000, ensureNonRoot: true },
     volumeMounts: [{ path: '/tmp', volume: Volume.fromEmptyDir(client, 'tmp', 'tmp') }],
   });
-  ApiObject.of(client).addJsonPatch(
-    // Settings of the pod security level `restricted` that cdk8s-plus can't express.
-    JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
-    JsonPatch.add('/spec/template/spec/containers/0/securityContext/capabilities', { drop: ['ALL'] }),
-    JsonPatch.add('/spec/template/spec/topologySpreadConstraints',
-      [{ topologyKey: ZONE_LABEL, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule', labelSelector: { matchLabels: labels } }]),
-  );
+  ApiObject.of(client).addJsonPatch(...RESTRICTED, overZones(labels));
   return client;
 }
 

@@ -1,11 +1,12 @@
 // Moves the data of a server like that of Bitnami's chart into a cluster, with the commands of docs/valkey.md.
 import { ApiObject, App, Chart, Duration, Size } from 'cdk8s';
 import { Deployment, EnvValue, ImagePullPolicy, Secret, Volume } from 'cdk8s-plus-27';
-import { CLIENT, RESTRICTED, SINGLE } from './declaration';
+import { CLIENT, SINGLE } from './declaration';
 import { runDocumented, SECTIONS } from './documented';
 import { PATIENCE_SECONDS, ValkeyWorld } from './world';
 import { VALKEY_IMAGE } from '../images/valkey/recipe';
 import { KubeObject } from '../kubernetes/api';
+import { RESTRICTED } from '../kubernetes/client-patches';
 import { isReady } from '../kubernetes/status';
 import { expected } from '../promises/broken';
 

@@ -1,8 +1,9 @@
 // The declarations for the experiments: a Valkey cluster, and a workload with a grant. They use only the public API of the library.
-import { ApiObject, App, Chart, Duration, JsonPatch, Size } from 'cdk8s';
+import { ApiObject, App, Chart, Duration, Size } from 'cdk8s';
 import { Cpu, Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
 import { REDIS_IMAGE, VALKEY_IMAGE } from '../images/valkey/recipe';
 import { KubeObject } from '../kubernetes/api';
+import { RESTRICTED } from '../kubernetes/client-patches';
 import { DataStorage, Failure, Platform, ValkeyCluster, ValkeyVersion } from 'cdk8s-data';
 
 export const CLUSTER = 'sessions', SERVERS = `${CLUSTER}-server`, CLIENT = 'shop';
@@ -24,12 +25,6 @@ export const REDIS: ValkeyDeclaration = { namespace: 'redis', replicas: 3, image
 /** Their namespace is the one in the commands of docs/valkey.md. */
 export const SINGLE: ValkeyDeclaration = { namespace: 'shop', replicas: 1, crowded: true };
 export const SINGLE_STORE: ValkeyDeclaration = { ...SINGLE, volumes: true };
-
-/** The pod security level `restricted`, in a container of a workload. */
-export const RESTRICTED = [
-  JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
-  JsonPatch.add('/spec/template/spec/containers/0/securityContext/capabilities', { drop: ['ALL'] }),
-];
 
 /** Returns the synthesized manifests in the order of the file. */
 export function declare({ namespace, replicas, volumes, image, readers = [], crowded }: ValkeyDeclaration): KubeObject[] {

@@ -82,7 +82,7 @@ function limited({ goodFrom, badFrom }: PanelPlan): boolean {
 }
 
 /** The JSON model for Grafana. */
-export function dashboardModel(plan: WorkloadPlan, dashboard: DashboardPlan): any {
+function dashboardModel(plan: WorkloadPlan, dashboard: DashboardPlan): any {
   const at = places(dashboard.panels);
   return {
     // identifies the dashboard after changes of its panels or title

@@ -3,7 +3,7 @@ import { Manifest, metadata } from './manifest';
 import { selectorOf } from './names';
 
 /** Returns the metrics port of a component, if it has one. */
-export function metricsPort(plan: WorkloadPlan, component: ComponentPlan) {
+function metricsPort(plan: WorkloadPlan, component: ComponentPlan) {
   return component.ports.find((port) => port.name === plan.monitoring?.port);
 }
 

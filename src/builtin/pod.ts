@@ -23,7 +23,7 @@ import {
 } from './volumes';
 
 /** A pod keeps the files that it started with. So a changed file changes the pod template, unless the plan excludes the file. */
-export const FILES_ANNOTATION = 'cdk8s-data/files';
+const FILES_ANNOTATION = 'cdk8s-data/files';
 
 export function hasPermissions(component: ComponentPlan): boolean {
   return (component.permissions ?? []).length > 0;

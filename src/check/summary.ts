@@ -2,7 +2,7 @@ import { badness, CLASSES, stops } from './change-class';
 import { Judged, Verdict } from './verdict';
 import { count } from '../guarantees/words';
 
-export const NOT_JUDGED = 'not judged';
+const NOT_JUDGED = 'not judged';
 
 /** Returns the class of a finding as text. A finding that was not judged has no meaningful class. */
 export function classText({ class: of, judged }: Judged): string {

@@ -2,8 +2,8 @@ import { CHECKED_ON, Project } from './projects';
 import { Finding, Gap, when } from './system';
 
 /** The limits of the floor. They are this library's judgement, not measurements. */
-export const MOST_TOP_TWO_PERCENT = 80;
-export const MOST_MONTHS_WITHOUT_RELEASE = 9;
+const MOST_TOP_TWO_PERCENT = 80;
+const MOST_MONTHS_WITHOUT_RELEASE = 9;
 
 /** A risk that begins on a known day. */
 export interface DatedRisk extends Finding {

@@ -13,7 +13,7 @@ export function hardCap(component: ComponentPlan, over: Domain): number | undefi
  * placed separately. Components without a hard limit count as evenly distributed, because placement/domains reports them
  * and other rules should not report them again.
  */
-export function mostInOne(plan: WorkloadPlan, group: GroupPlan, over: Domain): number {
+function mostInOne(plan: WorkloadPlan, group: GroupPlan, over: Domain): number {
   return componentsOf(plan, group).reduce((sum, component) => {
     const even = over === Domain.ZONE ? evenShare(component.replicas, Math.max(1, plan.site.zones.length)) : 1;
     return sum + Math.min(component.replicas, hardCap(component, over) ?? even);

@@ -33,7 +33,7 @@ export function sentences(parts: Omit<Complaint, 'path' | 'what'> | Omit<Problem
 }
 
 /** Escapes line breaks, which values from the user may contain. */
-export function oneLine(text: string): string {
+function oneLine(text: string): string {
   return text.replace(/\r?\n|\r/g, '\\n');
 }
 

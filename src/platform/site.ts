@@ -10,7 +10,7 @@ import { shown } from '../props/values';
  * @see https://kubernetes.io/docs/reference/labels-annotations-taints/#topologykubernetesiozone
  */
 export const ZONE_LABEL = 'topology.kubernetes.io/zone';
-export const HOST_LABEL = 'kubernetes.io/hostname';
+const HOST_LABEL = 'kubernetes.io/hostname';
 
 /**
  * The longest time that the cluster autoscaler waits for a pod before it removes the node, in seconds: the default of

@@ -105,7 +105,7 @@ export interface GrantDeclaration {
 // ---- creates constructs from the data
 
 /** The IDs of all rules. */
-export const RULE_IDS = Object.values(Rule).filter((rule): rule is Rule => rule instanceof Rule).map((rule) => rule.id);
+const RULE_IDS = Object.values(Rule).filter((rule): rule is Rule => rule instanceof Rule).map((rule) => rule.id);
 
 function platform({ kind, drainSeconds, ...told }: PlatformDeclaration): Platform {
   const drainLimit = drainSeconds === undefined ? undefined : Duration.seconds(drainSeconds);

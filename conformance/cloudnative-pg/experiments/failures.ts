@@ -23,7 +23,7 @@ async function holdBack(world: CloudNativePgWorld, primary: KubeObject, standbys
 }
 
 /** Kills the primary's node, which is the only one of its zone, while the standbys on other nodes are behind. Returns the former primary. */
-export async function losePrimaryNode(world: CloudNativePgWorld): Promise<{ primary: KubeObject; since: number; regain: () => Promise<void> }> {
+async function losePrimaryNode(world: CloudNativePgWorld): Promise<{ primary: KubeObject; since: number; regain: () => Promise<void> }> {
   const { api, local } = world;
   const primary = await world.primary(), { nodeName } = primary.spec, zone = local.zoneOfNode(nodeName);
   // A real store is outside of the cluster.

@@ -35,7 +35,7 @@ const TASK_CPU = 100;
 const REFUSED = 3;
 
 /** Returns a task with the common properties. `more`: additional files for the script. */
-export function task(home: TaskHome, name: string, duty: Duty, environment: Record<string, string>, secrets: SecretMountPlan[] = [],
+function task(home: TaskHome, name: string, duty: Duty, environment: Record<string, string>, secrets: SecretMountPlan[] = [],
   more: FilePlan[] = []): TaskPlan {
   return {
     name,

@@ -6,7 +6,7 @@ import { PlanRequest } from '../engine';
  * The official image of PostgreSQL has no client for object stores, so pods copy rclone (MIT licence), a static program, from its own image.
  */
 
-export const RCLONE_VERSION = '1.76.0';
+const RCLONE_VERSION = '1.76.0';
 const PROGRAM = '/opt/rclone/rclone';
 const TRUSTED = '/opt/authorities/ca-certificates.crt';
 /** S3 accepts 10,000 parts of an upload, and Azure 50,000. */

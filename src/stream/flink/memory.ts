@@ -178,7 +178,7 @@ function checkedSize(path: string, what: string, given: Size | undefined, least:
 }
 
 /** Formats a size for Flink. */
-export function flinkSize(bytes: number): string {
+function flinkSize(bytes: number): string {
   return bytes % MIB === 0 ? `${bytes / MIB}m` : `${bytes}b`;
 }
 
