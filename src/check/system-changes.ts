@@ -16,5 +16,5 @@ export const SYSTEM_CHANGES: Readonly<Record<string, CompareSystems>> = {
   'valkey': valkeyChanges,
 };
 
-/** What to do before members are removed, for systems in which `draining` does not empty them. */
+/** The steps before members are removed, for systems in which `draining` does not empty them. */
 export const BEFORE_SCALE_IN: ReadonlyMap<string | undefined, (ordinals: string) => string> = new Map([['cassandra', cassandraScaleIn]]);

@@ -35,7 +35,7 @@ function changeOf(changes: SystemChange[]): Change {
   };
 }
 
-/** Whether this library rendered the object for a system whose declarations are compared. */
+/** Whether this library rendered the object for one of the systems that `check` compares. */
 export function isOfSystem(object: KubeObject | undefined): boolean {
   return isOurs(object) && Object.hasOwn(SYSTEM_CHANGES, labelOf(object, NAME_LABEL) ?? '');
 }

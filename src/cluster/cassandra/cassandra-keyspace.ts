@@ -42,7 +42,7 @@ export class CassandraKeyspace {
     return new CassandraKeyspace(path, keyspaceName, schema, users);
   }
 
-  /** The role whose permissions each user with access has. @internal */
+  /** For each user with access, the role that is granted to it. @internal */
   public readonly _roles = new Map<CassandraUser, string>();
 
   private constructor(

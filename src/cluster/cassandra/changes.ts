@@ -35,7 +35,7 @@ function contentsOf(system?: DeclaredSystem): Contents | undefined {
   }
 }
 
-/** What to do before members are removed. */
+/** The steps before members are removed. */
 export function cassandraScaleIn(ordinals: string): string {
   return `fewer members need a controller that decommissions them, which a cluster with ${WITH_OPERATOR} has. `
     + `By hand: keep replicas, run nodetool decommission on one after the other, declare decommissioned: ${ordinals}, and apply`;

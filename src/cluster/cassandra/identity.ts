@@ -35,7 +35,7 @@ export function adminSecret(clusterName: string): string {
   return `${clusterName}-${ADMIN}-password`;
 }
 
-/** The ConfigMap in which the members record who belongs to the ring. */
+/** The ConfigMap that lists the members of the ring. The members write it. */
 export function ringRecord(clusterName: string): string {
   return `${clusterName}-ring`;
 }

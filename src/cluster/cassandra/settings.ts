@@ -30,7 +30,7 @@ function durableWrites({ copies }: Ring): Settings {
   return {
     // With `periodic`, a member acknowledges writes that are not in its log yet.
     commitlog_sync: 'batch',
-    // Most drivers write with LOCAL_ONE unless they are told otherwise.
+    // Most drivers write with LOCAL_ONE by default.
     write_consistency_levels_disallowed: copies > 1 ? ['ANY', 'ONE', 'LOCAL_ONE', ...copies > 3 ? ['TWO'] : []] : ['ANY'],
   };
 }

@@ -8,7 +8,7 @@ import { MIB } from '../../props/bytes';
 export interface Contents {
   /** The statements of each keyspace's schema. */
   readonly keyspaces: Record<string, string[]>;
-  /** The roles whose permissions each user has. */
+  /** For each user, the roles that are granted to it. */
   readonly users: Record<string, string[]>;
 }
 

@@ -16,7 +16,7 @@ export interface GrantVariables {
   readonly values?: ClientVariables;
 }
 
-/** The cluster whose grant has set each variable of a container. */
+/** For each variable of a container, the cluster that set it with a grant. */
 const setBy = new WeakMap<Container, Map<string, IConstruct>>();
 
 /**

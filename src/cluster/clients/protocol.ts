@@ -18,7 +18,7 @@ export interface ClientProtocol<User extends ClientUser> {
   readonly morePorts?: number[];
   /** Whether the engine creates the Secrets with random passwords itself. Otherwise the task `passwords` does. */
   readonly createsPasswords?: boolean;
-  /** Declares the user of a workload whose grant names none. */
+  /** Declares a user for a workload, if its grant names no user. */
   addUser(name: string): User;
   /** The port that accepts the credentials of a user. */
   port(user?: User): number;

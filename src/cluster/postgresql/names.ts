@@ -15,7 +15,7 @@ const TAKEN = /^(postgres|public|none|template[01]|replication|streaming_replica
 /** PostgreSQL cuts names after 63 bytes, and the names of a database's groups are longer than its own. */
 const LONGEST_DATABASE = 63 - readerRole('').length;
 
-/** Returns why a name can't be used as it is, or undefined. */
+/** Returns why a name can't be used unchanged, or undefined. */
 function objection(name: string): string | undefined {
   if (/[A-Z]/.test(name)) return 'PostgreSQL folds capital letters to lower case unless every statement quotes the name';
   if (!/^[a-z]([a-z0-9_]*[a-z0-9])?$/.test(name)) return 'a name without quotes has letters and digits with underscores between them, and begins with a letter';

@@ -21,7 +21,7 @@ const STOP_SECONDS = 300;
 /** An empty cluster has 40 MiB, and each file of the write-ahead log 16 MiB. */
 const LEAST_STORAGE = 512 * MIB;
 
-/** The instances, as far as they are the same with and without an operator. */
+/** Returns the parts of the instances that are the same with and without an operator. */
 export function server(request: PlanRequest, options: PostgresOptions): ComponentPlan {
   const { path, resources, storage, pods, promise, site, replicas } = request;
   const kind = request.operatorName === undefined ? OFFICIAL : OPERATED;

@@ -5,7 +5,7 @@ import { looksLikeRecord, Region, regionsOf } from './regions';
 import { parseResult, Result } from './result';
 import { decoded, readBytes, TextFile } from './text-file';
 
-/** A record as it is on the disk. */
+/** A record that is stored in a file. */
 export interface StoredRecord extends TextFile {
   readonly name: string;
   readonly file: string;

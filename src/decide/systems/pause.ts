@@ -1,7 +1,7 @@
 import { Answers } from '../questions';
 import { Gap, when } from '../system';
 
-/** The gap of a processor whose work pauses when one of its pods restarts. */
+/** Returns a gap if the team needs service during maintenance, because a processor pauses when one of its pods restarts. */
 export function pauseGaps({ servesDuringMaintenance }: Answers): Gap[] {
   const id = 'availability/pause';
   const text = 'the work pauses at each restart of a pod';

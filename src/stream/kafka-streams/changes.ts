@@ -62,7 +62,7 @@ function otherSources(was: DeclaredSystem, is: DeclaredSystem): OfProcessor[] {
   }));
 }
 
-/** The minor versions whose stores older versions can't open. */
+/** The minor versions that changed the format of stores, so that older versions can't open them. */
 const NEW_FORMATS = [[4, 0], [4, 3]];
 
 function downgrade(was: DeclaredSystem, is: DeclaredSystem): OfProcessor[] {

@@ -16,7 +16,7 @@ export type Volume = Pick<Pool, 'storage' | 'bound'>;
 
 const STORAGE_CLASS = 'storage.k8s.io/StorageClass';
 
-/** Provisioners, and names of classes that the input lacks, whose volumes are on the node. */
+/** Matches provisioners of node-local volumes. If the input lacks the StorageClass, its name is matched instead. */
 const LOCAL = /no-provisioner|host-?path|(^|[./-])local([./-]|$)|topolvm|directpv|zfs\.csi\.openebs/i;
 /** Provisioners of file systems, and parameters of disks, that several zones can mount. */
 const REGIONAL = /\befs\b|nfs|filestore|file\.csi|azure-file|cephfs|regional-pd|_ZRS|high-availability/i;

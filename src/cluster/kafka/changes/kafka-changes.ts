@@ -29,7 +29,7 @@ function runsBrokers({ workloads }: DeclaredSystem): boolean {
   return workloads.some(({ component }) => component === BROKER);
 }
 
-/** Such a Job manages the users. Topics and settings are in the operator's resources, whose kinds describe their changes. */
+/** Such a Job manages the users. Topics and settings are in the operator's resources, and their changes are reported with those kinds. */
 function hasJobsBesideOperator({ workloads, resources }: DeclaredSystem): boolean {
   return resources.Kafka !== undefined && workloads.length > 0;
 }

@@ -35,7 +35,7 @@ describe('a pod with an empty volume', () => {
     expect(start(4, {})).toMatchObject({ started: true, seeds: [address(4)], ring: ring('', '', '', '', 'joining'), server: { MAX_HEAP_SIZE: '4096M' } });
   });
 
-  test('founds it again if its first try ended before anybody joined', () => {
+  test('founds it again if its first try ended before another member joined', () => {
     expect(start(0, { ring: ring('joining') })).toMatchObject({ started: true, seeds: [address(0)] });
   });
 
@@ -122,7 +122,7 @@ describe('beside the server', () => {
     expect([record, files['data/joined'], files['home/ready']]).toEqual([ring(M), 'a\n', '']);
   });
 
-  test('a founder that can not do so lets nobody join', () => {
+  test('a founder that can not do so lets no member join', () => {
     const { ring: record, files } = start(0, { ...beside, answers: { ...normal, cqlsh: [null] } });
     expect([record, files['data/joined'], files['home/ready']]).toEqual([ring('joining'), undefined, undefined]);
   });

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'os';
 import { dirname, join } from 'path';
 
-/** What world.py simulates. */
+/** The situation that world.py simulates. */
 export interface Situation {
   /** Files before the start, below the folder of the run. */
   readonly files?: Record<string, string>;
