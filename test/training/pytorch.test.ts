@@ -36,6 +36,12 @@ test('each node has one process for each device, and one process without devices
   expect(variables(job(PyTorch.distributed({ nodes: 1 }))).PET_NPROC_PER_NODE).toBe('1');
 });
 
+test('Trainium can have more processes than devices, because each device has several cores', () => {
+  const platform = Platform.eks({ region: 'us-west-2', storageClass: 'gp3' });
+  const made = job(PyTorch.distributed({ nodes: 1, processesPerNode: 32 }), Accelerator.neuron({ perWorker: 16 }), undefined, { platform });
+  expect(variables(made).PET_NPROC_PER_NODE).toBe('32');
+});
+
 test('a command with one process per node needs no torchrun', () => {
   expect(variables(job(PyTorch.distributed({ nodes: 3 })))).toMatchObject({
     MASTER_ADDR: 'words-r1-node-0.words-r1-node', MASTER_PORT: '29500', RANK: '$(JOB_COMPLETION_INDEX)', WORLD_SIZE: '3', LOCAL_RANK: '0',
@@ -57,6 +63,14 @@ test("DeepSpeed's launcher gives a warning on several nodes, because it starts a
   expect(process.stderr.write).toHaveBeenCalledWith(expect.stringContaining("Write command: ['torchrun', '-m', 'train', '--lr=1']"));
 });
 
+test("DeepSpeed's launcher gives a warning with checkpoints, because it does not pass SIGTERM on", () => {
+  const command = ['deepspeed', 'train.py'], checkpoints = Checkpoints.claim('words', { every: Duration.minutes(10), takes: Duration.seconds(5) });
+  job(PyTorch.distributed({ nodes: 1 }), undefined, '1.34', { command });
+  expect(process.stderr.write).not.toHaveBeenCalledWith(expect.stringContaining('SIGTERM'));
+  job(PyTorch.distributed({ nodes: 1 }), undefined, '1.34', { command, checkpoints, acceptedRisks: [] });
+  expect(process.stderr.write).toHaveBeenCalledWith(expect.stringContaining('no last checkpoint is written'));
+});
+
 test('accelerate launch gives a warning on several nodes, unless a shell passes the number of the node', () => {
   const nodes = PyTorch.distributed({ nodes: 2, processesPerNode: 2 });
   job(nodes, undefined, '1.34', { command: ['sh', '-c', 'exec accelerate launch --machine_rank $PET_NODE_RANK train.py'] });
@@ -66,8 +80,31 @@ test('accelerate launch gives a warning on several nodes, unless a shell passes 
   expect(process.stderr.write).toHaveBeenCalledWith(expect.stringContaining('the same --machine_rank on all 2 nodes'));
 });
 
+describe('a launcher in a script on several nodes', () => {
+  const declare = (script: string) => job(PyTorch.distributed({ nodes: 2, processesPerNode: 2 }), undefined, '1.34', { command: ['bash', '-c', script] });
+
+  test.each([
+    ['cd /app && exec deepspeed --num_gpus 2 train.py --name "a b"', "Write command: ['torchrun', 'train.py', '--name', 'a b']"],
+    ['accelerate launch --config_file fsdp.yaml train.py', 'the same --machine_rank on all 2 nodes'],
+    ['mpirun -np 4 python train.py', 'the MPI launcher runs on each of the 2 nodes'],
+  ])('gives a warning if it does not get the number of the node: %s', (script, text) => {
+    declare(script);
+    expect(process.stderr.write).toHaveBeenCalledWith(expect.stringContaining(text));
+  });
+
+  test.each([
+    'exec deepspeed --no_ssh --hostfile hosts --node_rank $PET_NODE_RANK train.py',
+    'pip install deepspeed accelerate && exec torchrun train.py --deepspeed zero.json',
+    'accelerate env; exec torchrun train.py',
+  ])('gives no warning if the nodes train together: %s', (script) => {
+    declare(script);
+    expect(process.stderr.write).not.toHaveBeenCalled();
+  });
+});
+
 describe('a last checkpoint that takes longer than 30 seconds', () => {
-  const made = (torchVersion?: string) => job(PyTorch.distributed({ nodes: 2, torchVersion }), undefined, '1.34', {
+  const made = (torchVersion?: string, command = ['torchrun', 'train.py']) => job(PyTorch.distributed({ nodes: 2, torchVersion }), undefined, '1.34', {
+    command,
     acceptedRisks: RISKS.slice(0, 1),
     checkpoints: Checkpoints.claim('words', { every: Duration.minutes(10), takes: Duration.seconds(40) }),
     platform: Platform.onPrem({ kubernetesVersion: '1.34', spotLabels: { spot: 'true' } }),
@@ -83,6 +120,38 @@ describe('a last checkpoint that takes longer than 30 seconds', () => {
     expect(() => made('2.11.1')).toThrow('checkpoint/interruptible: the node pods need 40 s for their last checkpoint, but the launcher kills their processes after 30 s');
     expect(variables(made()).TORCH_ELASTIC_SHUTDOWN_TIMEOUT).toBe('55');
     expect(process.stderr.write).toHaveBeenCalledWith(expect.stringContaining('torchrun of PyTorch before 2.12 kills its processes after 30 s'));
+  });
+
+  describe.each([
+    [['sh', '-c', 'exec torchrun train.py']],
+    [['sh', '-c', 'exec accelerate launch --num_processes $((PET_NNODES * PET_NPROC_PER_NODE)) --machine_rank $PET_NODE_RANK train.py']],
+    [['/bin/bash', '-euo', 'pipefail', '-c', 'python prepare.py&&OPTIONS="-a -b" exec python3 -u -m torch.distributed.run train.py 2>&1']],
+    [['bash', '-lc', "# don't buffer\ncd /app\nexec env A=1 \\\n  /opt/bin/torchrun train.py # it's the last"]],
+    [['uv', 'run', 'torchrun', 'train.py']],
+    [['accelerate', 'launch', 'train.py']],
+    [['python', '-m', 'accelerate.commands.launch', 'train.py']],
+  ])('with the command %j', (command) => {
+    const LOST = 'torchrun of PyTorch before 2.12 kills its processes after 30 s, so a last checkpoint of 40 s is lost.';
+
+    test.each([['2.11', 'Use PyTorch 2.12 or later'], [undefined, "Write torchVersion: '2.12'"]])('gives a warning with version %s', (version, change) => {
+      made(version, command);
+      expect(process.stderr.write).toHaveBeenCalledWith(expect.stringContaining(`${LOST} ${change}`));
+    });
+
+    test('is awaited from PyTorch 2.12 on', () => {
+      expect(variables(made('2.12', command)).TORCH_ELASTIC_SHUTDOWN_TIMEOUT).toBe('55');
+      expect(process.stderr.write).not.toHaveBeenCalled();
+    });
+  });
+
+  test.each([
+    [['sh', '-c', 'echo "no launcher; torchrun is not needed" && exec python train.py # or; torchrun train.py']],
+    [['sh', 'start.sh', 'torchrun']],
+    [['sh', '-c']],
+    [['env']],
+  ])('gives no warning without a launcher: %j', (command) => {
+    made('2.11', command);
+    expect(process.stderr.write).not.toHaveBeenCalled();
   });
 });
 
@@ -137,7 +206,7 @@ describe('the command', () => {
   test.each<[string, () => unknown]>([
     ['python for one process', run(three, ['python', '-u', 'train.py'])],
     ['torchrun as a module', run(single, ['/usr/bin/python3.12', '-X', 'faulthandler', '-m', 'torch.distributed.run', '--nproc_per_node=gpu', 'train.py'], EIGHT)],
-    ['an unknown program', run(single, ['accelerate', 'launch', 'train.py'], EIGHT)],
+    ['another launcher', run(single, ['accelerate', 'launch', 'train.py'], EIGHT)],
     ['a shell', run(single, ['sh', '-c', 'torchrun train.py'], EIGHT)],
     ['code as an argument', run(single, ['python', '-c', 'import train'], EIGHT)],
     ['python without arguments', run(single, ['python'], EIGHT)],

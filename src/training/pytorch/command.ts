@@ -13,6 +13,8 @@ export type Start =
   | { readonly by: 'deepspeed'; readonly program: string[] }
   /** By `accelerate launch`, which reads the number of the node from an argument or a file. */
   | { readonly by: 'accelerate' }
+  /** By a launcher of MPI, which connects to the other nodes with ssh. */
+  | { readonly by: 'mpi' }
   /** By an unknown program. */
   | { readonly by: 'other' };
 
@@ -20,6 +22,14 @@ const PYTHON = /(^|\/)python[0-9.]*$/;
 const TORCHRUN = /(^|\/)torchrun$/;
 const DEEPSPEED = /(^|\/)deepspeed$/;
 const ACCELERATE = /(^|\/)accelerate(-launch)?$/;
+const MPI = /(^|\/)(mpirun|mpiexec)$/;
+const SHELL = /(^|\/)(ba|da|a|z)?sh$/;
+/** The option before the script of a shell, alone or with others: `-c`, `-ec`. */
+const SCRIPT_OPTION = /^-[a-z]*c[a-z]*$/;
+/** Words before the program of a command: assignments, keywords of the shell, and programs that start another one, as in `uv run`. */
+const PREFIX = /^(\w+=.*|exec|env|time|if|then|else|do|uv|poetry|run)$/;
+/** A word of a script with its quoted parts, or a character that ends a command. */
+const TOKEN = /(?:[^\s;&|'"]|'[^']*'|"[^"]*")+|[;&|\n]/g;
 /** The module names of torchrun. The second one is older and has the same arguments. */
 const MODULES = ['torch.distributed.run', 'torch.distributed.launch'];
 /** Options of Python that are followed by a value: https://docs.python.org/3/using/cmdline.html */
@@ -37,14 +47,40 @@ export function startOf([program, ...args]: string[]): Start {
   if (TORCHRUN.test(program)) return { by: 'torchrun', options: optionsOf(args) };
   if (DEEPSPEED.test(program)) return { by: 'deepspeed', program: programOfDeepSpeed(args) };
   if (ACCELERATE.test(program)) return { by: 'accelerate' };
+  if (MPI.test(program)) return { by: 'mpi' };
   if (!PYTHON.test(program)) return { by: 'other' };
   for (let at = 0; at < args.length; at++) {
     if (args[at] === '-m' && MODULES.includes(args[at + 1])) return { by: 'torchrun', options: optionsOf(args.slice(at + 2)) };
+    if (args[at] === '-m' && args[at + 1] === 'accelerate.commands.launch') return { by: 'accelerate' };
     if (args[at] === '-m' || !args[at].startsWith('-')) return { by: 'python', program: args.slice(at) };
     if (args[at] === '-c') return { by: 'other' };
     if (PYTHON_VALUES.includes(args[at])) at++;
   }
   return { by: 'other' };
+}
+
+/**
+ * Returns the launcher that a command starts, directly or in the script of `sh -c`. The result is only certain enough for warnings, because
+ * variables and conditions of the script are not evaluated.
+ */
+export function launcherOf(command: string[]): Start | undefined {
+  const words = command.slice(Math.max(0, command.findIndex((word) => !PREFIX.test(word))));
+  if (SHELL.test(words[0])) {
+    const option = words.findIndex((word) => SCRIPT_OPTION.test(word));
+    return option < 0 ? undefined : commandsOf(words[option + 1] ?? '').map(launcherOf).filter((found) => found !== undefined).pop();
+  }
+  const start = startOf(words);
+  return start.by === 'python' || start.by === 'other' ? undefined : start;
+}
+
+/** Splits a script into commands, and these into words without quotes. */
+function commandsOf(script: string): string[][] {
+  const commands: string[][] = [[]];
+  for (const token of script.replace(/(^|\s)#.*/g, '$1').replace(/\\\n/g, ' ').match(TOKEN) ?? []) {
+    if (';&|\n'.includes(token)) commands.push([]);
+    else commands[commands.length - 1].push(token.replace(/['"]/g, ''));
+  }
+  return commands.filter((words) => words.length > 0);
 }
 
 /** Returns the trainer and its arguments in the form that torchrun accepts. */

@@ -1,4 +1,4 @@
-import { checkOptions, Derived, startOf } from './command';
+import { checkOptions, Derived, launcherOf, startOf } from './command';
 import { refuse, warn } from '../../guarantees/message';
 import { DoneWhen, ElasticPlan, FarewellPlan, WorkloadPlan } from '../../plan';
 import { shown, wholeNumber } from '../../props/values';
@@ -26,7 +26,8 @@ export interface DistributedOptions {
   /** The number of nodes, 1 or more. In an elastic job, this is the largest number. */
   readonly nodes: number;
   /**
-   * The number of processes in each node, 1 or more. Each process needs a device, if the nodes have devices.
+   * The number of processes in each node, 1 or more. Each process needs a device, if the nodes have devices. With Trainium, write
+   * the number of cores.
    * @default - one for each device; one without devices
    */
   readonly processesPerNode?: number;
@@ -60,6 +61,13 @@ const MINOR_WITH_SHUTDOWN_TIMEOUT = 12;
 const SHUTDOWN_SLACK = 15;
 /** The default is high, because each node that joins again causes a restart. */
 const MAX_RESTARTS = 100;
+/**
+ * A device with several cores, each of which takes a process. AWS starts 32 processes on the 16 devices of trn1.32xlarge: dp_bert_hf_pretrain of
+ * https://github.com/aws-neuron/aws-neuron-eks-samples
+ */
+const NEURON = 'aws.amazon.com/neuron';
+/** The variables from which a script can read the number of its node. */
+const NODE_NUMBER = /RANK|JOB_COMPLETION_INDEX|HOSTNAME/;
 
 /**
  * Distributed training with PyTorch. `torchrun` starts the processes of each node, and reads its options from environment variables (`PET_*`). The
@@ -135,16 +143,64 @@ class PyTorchFramework implements ITrainingFramework {
   }
 
   private farewell({ path, command, farewell }: TrainingRequest): FarewellPlan {
-    const start = startOf(command);
-    if (start.by !== 'torchrun' || this.waitsLonger || farewell.stopSeconds <= SHUTDOWN_SECONDS) return farewell;
-    if (this.waitsLonger === false) return { ...farewell, killedAfterSeconds: SHUTDOWN_SECONDS };
-    warn(`${path}: checkpoints.takes: torchrun of PyTorch before 2.12 kills its processes after ${SHUTDOWN_SECONDS} s, so a last checkpoint of `
-      + `${farewell.stopSeconds} s is lost. Write torchVersion: '2.12' in PyTorch.distributed if the image has that version or a later one.`);
+    const by = launcherOf(command)?.by;
+    // It has no handler for the signal: deepspeed/launcher/runner.py of DeepSpeed 0.20.
+    if (by === 'deepspeed' && farewell.stopSeconds > 0) {
+      warn({
+        path,
+        what: 'command',
+        problem: 'the deepspeed launcher exits on SIGTERM without passing it to the trainer, so no last checkpoint is written',
+        change: 'start the trainer with torchrun, which DeepSpeed supports too',
+      });
+    }
+    if (by !== 'torchrun' && by !== 'accelerate' || this.waitsLonger || farewell.stopSeconds <= SHUTDOWN_SECONDS) return farewell;
+    // The rule can refuse the job, so it only gets a limit that is certain.
+    if (this.waitsLonger === false && startOf(command).by === 'torchrun') return { ...farewell, killedAfterSeconds: SHUTDOWN_SECONDS };
+    warn({
+      path,
+      what: 'checkpoints.takes',
+      problem: `${by === 'accelerate' ? 'accelerate launch uses torchrun, and ' : ''}torchrun of PyTorch before 2.12 kills its processes after `
+        + `${SHUTDOWN_SECONDS} s, so a last checkpoint of ${farewell.stopSeconds} s is lost`,
+      change: this.waitsLonger === false
+        ? 'use PyTorch 2.12 or later and write its version in torchVersion, or make checkpoints faster'
+        : "write torchVersion: '2.12' in PyTorch.distributed if the image has that version or a later one",
+    });
     return farewell;
   }
 
-  private check({ path, command, fatalExitCodes }: TrainingRequest, processes: number, devices: number): void {
-    if (devices > 0 && processes > devices) {
+  /** Warns about launchers that don't read the variables of torchrun, unless a script passes the number of the node to them. */
+  private checkLauncher(path: string, command: string[], processes: number): void {
+    const launcher = launcherOf(command);
+    const mentions = (text: RegExp) => command.some((word) => text.test(word));
+    if (this.nodes === 1 || startOf(command).by === 'other' && mentions(NODE_NUMBER)) return;
+    if (launcher?.by === 'deepspeed') {
+      warn({
+        path,
+        what: 'command',
+        problem: `the deepspeed launcher starts a separate training on each of the ${this.nodes} nodes, because it needs ssh to connect them`,
+        change: `write command: ${written(['torchrun', ...launcher.program])}, which DeepSpeed supports too`,
+      });
+    }
+    if (launcher?.by === 'mpi') {
+      warn({
+        path,
+        what: 'command',
+        problem: `the MPI launcher runs on each of the ${this.nodes} nodes, and the library creates no ssh keys or host file with which it could connect them`,
+        change: 'start the trainer with torchrun',
+      });
+    }
+    if (launcher?.by === 'accelerate' && (processes > 1 || mentions(/--num[-_]machines/))) {
+      warn({
+        path,
+        what: 'command',
+        problem: `accelerate launch gets the same --machine_rank on all ${this.nodes} nodes, so they don't train together`,
+        change: 'start the trainer with torchrun, or pass $PET_NODE_RANK through a shell as in docs/training.md',
+      });
+    }
+  }
+
+  private check({ path, command, fatalExitCodes, resources }: TrainingRequest, processes: number, devices: number): void {
+    if (devices > 0 && processes > devices && resources.devices?.[NEURON] === undefined) {
       refuse({
         path,
         what: 'framework',
@@ -161,22 +217,7 @@ class PyTorchFramework implements ITrainingFramework {
         change: `write command: ${written(['torchrun', ...start.program])}${this.elastic ? ', or remove elastic' : ', or processesPerNode: 1'}`,
       });
     }
-    if (start.by === 'deepspeed' && this.nodes > 1) {
-      warn({
-        path,
-        what: 'command',
-        problem: `the deepspeed launcher starts a separate training on each of the ${this.nodes} nodes, because it needs ssh to connect them`,
-        change: `write command: ${written(['torchrun', ...start.program])}, which DeepSpeed supports too`,
-      });
-    }
-    if (start.by === 'accelerate' && this.nodes > 1 && (processes > 1 || command.some((word) => /^--num[-_]machines/.test(word)))) {
-      warn({
-        path,
-        what: 'command',
-        problem: `accelerate launch gets the same --machine_rank on all ${this.nodes} nodes, so they don't train together`,
-        change: 'start the trainer with torchrun, or pass $PET_NODE_RANK through a shell as in docs/training.md',
-      });
-    }
+    this.checkLauncher(path, command, processes);
     if (start.by !== 'torchrun') return;
     checkOptions(path, start.options, this.derived(processes, devices));
     const hidden = fatalExitCodes.find((code) => !ITS_OWN(code));
