@@ -8,10 +8,25 @@ import type { StoreUse } from '../store/store';
 /** Connects a workload to its sources, and then to its sinks. */
 export function connect(client: FlowClient, reads: ISource[] = [], writes: ISink[] = []): FlowConnection[] {
   const { path } = client;
+  const source = (given: ISource, at: number) =>
+    required(path, `reads[${at}]`, given, '_connectSource', forAddress(client, given, 'Source') ?? "cluster.addTopic('orders', { partitions: 12 })");
+  const sink = (given: ISink, at: number) =>
+    required(path, `writes[${at}]`, given, '_connectSink', forAddress(client, given, 'Sink') ?? "cluster.addTopic('alerts', { partitions: 12 })");
   return [
-    ...list(path, 'reads', reads).map((source, at) => required(path, `reads[${at}]`, source, '_connectSource', "cluster.addTopic('orders', { partitions: 12 })")._connectSource(client)),
-    ...list(path, 'writes', writes).map((sink, at) => required(path, `writes[${at}]`, sink, '_connectSink', "cluster.addTopic('alerts', { partitions: 12 })")._connectSink(client)),
+    ...list(path, 'reads', reads).map((given, at) => source(given, at)._connectSource(client)),
+    ...list(path, 'writes', writes).map((given, at) => sink(given, at)._connectSink(client)),
   ];
+}
+
+/** Returns the code for a source or sink that is written as an address, such as `s3://shop-lake/clicks`. */
+function forAddress({ stores }: FlowClient, given: unknown, type: 'Source' | 'Sink'): string | undefined {
+  const [, scheme, bucket, account, folder] = /^(\w+):\/\/([\w.-]+)(?:@(\w+))?[^/]*\/*(.*?)\/*$/.exec(typeof given === 'string' ? given : '') ?? [];
+  if (scheme === undefined) return undefined;
+  const path = folder === '' ? '' : `, path: '${folder}'`;
+  if (stores && /^s3[an]?$/.test(scheme)) return `ObjectStore.s3({ bucket: '${bucket}'${path} })`;
+  if (stores && scheme === 'gs') return `ObjectStore.gcs({ bucket: '${bucket}'${path} })`;
+  if (stores && /^abfss?$/.test(scheme)) return `ObjectStore.abfs({ account: '${account ?? '<account>'}', container: '${bucket}'${path}, clientId: '<client id>' })`;
+  return `${type}.external('${bucket}')`;
 }
 
 /** Returns the flows, and what the pods need for them. Topics of the same cluster return the same files, which are mounted once. */

@@ -160,7 +160,7 @@ export class ObjectStore implements IStore, ISource, ISink {
   public static gcs(options: GcsOptions): ObjectStore {
     const path = 'ObjectStore.gcs';
     const { bucket, serviceAccount } = options;
-    check(path, 'bucket', bucket, /^[a-z0-9][a-z0-9._-]{1,220}[a-z0-9]$/, 'lower-case letters, digits, dots, hyphens and underscores', "'shop-flink'");
+    check(path, 'bucket', bucket, /^[a-z0-9][a-z0-9._-]{1,220}[a-z0-9]$/, 'lower-case letters, digits, dots, hyphens and underscores', "'shop-data'");
     if (serviceAccount !== undefined) check(path, 'serviceAccount', serviceAccount, /^[a-z0-9-]+@[a-z0-9.-]+\.gserviceaccount\.com$/, 'the address of an IAM service account', "'fraud@project.iam.gserviceaccount.com'");
     return new ObjectStore({
       kind: ObjectStoreKind.GCS,
@@ -200,7 +200,7 @@ function check(path: string, what: string, got: string, pattern: RegExp, expecte
 
 /** https://docs.aws.amazon.com/AmazonS3/latest/userguide/bucketnamingrules.html */
 function checkBucket(path: string, what: string, got: string): void {
-  check(path, what, got, /^(?!.*\.\.)[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/, '3 to 63 lower-case letters, digits, dots and hyphens', "'shop-flink'");
+  check(path, what, got, /^(?!.*\.\.)[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/, '3 to 63 lower-case letters, digits, dots and hyphens', "'shop-data'");
 }
 
 /** Checks a name prefix. It has no slashes at its ends. */

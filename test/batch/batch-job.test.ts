@@ -94,6 +94,10 @@ test.each<[string, Partial<BatchJobProps>, string]>([
   ['a name that is too long for a CronJob', { ...NIGHTLY, jobName: 'r'.repeat(46) }, 'to 45 characters or fewer'],
   ['a sidecar of the driver', { pods: { sidecars: [{ name: 'proxy' }] } }, "a sidecar would keep the driver's pod running"],
   ['a queue without an operator', { queue: Kueue.existing({ version: '0.19.2' }).queue('reports') }, 'Write operator: SparkOperator.existing({ ... }), or remove queue'],
+  ['an address of S3 as a source', { reads: ['s3a://shop-lake/clicks/' as never] }, "Write reads: [ObjectStore.s3({ bucket: 'shop-lake', path: 'clicks' })]"],
+  ['an address of GCS as a sink', { writes: ['gs://shop-lake' as never] }, "Write writes: [ObjectStore.gcs({ bucket: 'shop-lake' })]"],
+  ['an address of Azure as a source', { reads: ['abfss://lake@shop.dfs.core.windows.net/a/b' as never] }, "abfs({ account: 'shop', container: 'lake', path: 'a/b',"],
+  ['another address as a sink', { writes: ['https://ledger/api' as never] }, "Write writes: [Sink.external('ledger')]"],
   ['a transactional sink', { writes: [Sink.transactional(Sink.external('ledger'))] }, "Spark can't write to ledger in transactions"],
 ])('%s is refused', (_, props, says) => {
   expect(() => report(props)).toThrow(says);
