@@ -1,5 +1,6 @@
+import { MetricsRequest } from '../observability/metrics';
 import {
-  AcceptedRiskPlan, ConfigMountPlan, FlowPlan, PodPlan, QueuePlan, SchedulePlan, SecretMountPlan, SitePlan, WorkloadPlan,
+  AcceptedRiskPlan, ConfigMountPlan, Delivery, FlowPlan, PodPlan, QueuePlan, SchedulePlan, SecretMountPlan, SitePlan, WorkloadPlan,
 } from '../plan';
 import { StoreUse } from '../store/store';
 
@@ -44,6 +45,11 @@ export interface BatchRequest {
    * @default - no guarantee
    */
   readonly recoveryPointSeconds?: number;
+  /**
+   * How often a record takes effect in the target system.
+   * @default - no guarantee
+   */
+  readonly delivery?: Delivery;
   /** Whether it is suspended. */
   readonly suspended: boolean;
   /** The sources that it reads and the sinks that it writes to. */
@@ -74,6 +80,11 @@ export interface BatchRequest {
    * @default - none
    */
   readonly pods?: PodPlan;
+  /**
+   * The metrics exporter and how the metrics are scraped.
+   * @default - no metrics
+   */
+  readonly metrics?: MetricsRequest;
   /** Rules that may be violated. */
   readonly acceptedRisks: AcceptedRiskPlan[];
 }

@@ -4,6 +4,7 @@ import { ISink, ISource } from '../flow';
 import { Risk } from '../guarantees/risk';
 import { IBatchOperator } from '../install/batch-operator';
 import { IWorkQueue } from '../install/work-queue';
+import { Metrics } from '../observability/metrics';
 import { Delivery, PodPlan } from '../plan';
 import { Platform } from '../platform/platform';
 import { DecisionOptions } from '../props/decision';
@@ -102,6 +103,12 @@ export interface BatchJobProps {
    * @default - no operator; a Kubernetes Job or CronJob is created
    */
   readonly operator?: IBatchOperator;
+  /**
+   * Scrapes the driver's metrics, and adds alerts for a run that fails, is missed or makes no progress: `Metrics.ofSystem()`. The alerts also need
+   * kube-state-metrics. Not with `operator`.
+   * @default - no metrics and no alerts
+   */
+  readonly metrics?: Metrics;
   /**
    * Labels, node selectors, tolerations, environment variables and other additions to all pods of the job.
    * @default - none

@@ -21,6 +21,18 @@ const EXAMPLE = "SparkApplication.python({ version: SparkVersion.V4_3_0, image: 
 /**
  * The core construct for a program that reads its input, writes its result and ends. It runs once or on a schedule. A failed run starts again from its
  * beginning.
+ *
+ * @example
+ * import { Duration } from 'cdk8s';
+ * import { BatchJob, ObjectStore, SparkApplication, SparkVersion } from 'cdk8s-data';
+ *
+ * new BatchJob(chart, 'report', {
+ *   schedule: '0 4 * * *',
+ *   application: SparkApplication.python({ version: SparkVersion.V4_3_0, image: 'registry.example.com/report:1.0', file: 'local:///app/report.py' }),
+ *   executors: 8,
+ *   reads: [ObjectStore.s3({ bucket: 'shop-clicks' })],
+ *   deadline: Duration.hours(2),
+ * });
  */
 export class BatchJob extends Construct implements IPodSelector, INetworkPolicyPeer {
   /** The job's name, with its run if it has one: `report-r3`. It is the first part of all object names, except those that all runs share. */
@@ -45,10 +57,11 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
     const mechanism = mechanismOf(path, props, namespaceName, site);
     const queue = props.queue && required(path, 'queue', props.queue, '_queue', "Volcano.existing({ version: '1.15.1' }).queue('reports')")._queue(path, namespaceName, site);
     // a transaction can't span an attempt, so topics get no transactional IDs
-    const flows = joined(connect({ path, name, namespaceName, peer: this, delivery: Delivery.AT_LEAST_ONCE }, props.reads, props.writes));
+    const client = { path, name, namespaceName, peer: this, delivery: Delivery.AT_LEAST_ONCE, stores: true };
+    const flows = joined(connect(client, props.reads, props.writes));
     const request = requestOf({ path, name, workName, namespaceName, site, queue, operatorName: props.operator?.operatorName, ...flows }, props);
     const plan = application.planBatch(request);
-    const conflicts = [...plan.conflicts, ...conflictsOf(request, props.guarantees)];
+    const conflicts = [...plan.conflicts, ...conflictsOf(request)];
     this.workload = new PlannedWorkload(this, { ...plan, conflicts }, mechanism, namingOf(workName, props.run), props.pods);
     props.queue?._attach(this, plan);
     if (props.decision !== undefined) {

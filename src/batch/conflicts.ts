@@ -1,12 +1,11 @@
 import { BatchRequest } from './batch-application';
-import { BatchGuarantees } from './batch-job-props';
 import { refuse } from '../guarantees/message';
 import { ConflictPlan, Delivery, FlowDirection, FlowEnd } from '../plan';
 import { shown } from '../props/values';
 
 /** Returns the declarations that contradict the guarantees. A batch job has no checkpoints: each attempt repeats all of its work. */
-export function conflictsOf(request: BatchRequest, { delivery }: BatchGuarantees = {}): ConflictPlan[] {
-  const { deadlineSeconds, recoveryPointSeconds: mostSeconds } = request;
+export function conflictsOf(request: BatchRequest): ConflictPlan[] {
+  const { delivery, deadlineSeconds, recoveryPointSeconds: mostSeconds } = request;
   const lost = mostSeconds === undefined || (deadlineSeconds ?? Infinity) <= mostSeconds ? [] : [{
     setting: 'deadline',
     got: deadlineSeconds === undefined ? 'no limit' : `${deadlineSeconds} s`,

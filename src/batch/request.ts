@@ -4,7 +4,7 @@ import { refuse } from '../guarantees/message';
 import { acceptedRisks } from '../props/construct';
 import { checkedPods } from '../props/pod';
 import { checkedSchedule } from '../props/schedule';
-import { wholeNumber, wholeSeconds, word } from '../props/values';
+import { required, wholeNumber, wholeSeconds, word } from '../props/values';
 
 const ATTEMPTS = 3;
 
@@ -25,8 +25,8 @@ export function nameOf(path: string, workName: string, { run, schedule }: BatchJ
 /** Returns the validated declaration with all defaults filled in. */
 export function requestOf(found: Found, props: BatchJobProps): BatchRequest {
   const { path, queue } = found;
-  const { run, maxExecutors, attempts = ATTEMPTS, deadline, suspended = false } = props;
-  const { recoveryPoint } = props.guarantees ?? {};
+  const { run, maxExecutors, attempts = ATTEMPTS, deadline, suspended = false, metrics } = props;
+  const { delivery, recoveryPoint } = props.guarantees ?? {};
   const schedule = checkedSchedule(path, props);
   const executors = wholeNumber(path, 'executors', props.executors, maxExecutors === undefined ? 1 : 0);
   if (suspended && !schedule && queue?.heldBackBy !== undefined) {
@@ -45,7 +45,9 @@ export function requestOf(found: Found, props: BatchJobProps): BatchRequest {
     attempts: wholeNumber(path, 'attempts', attempts, 0),
     ...deadline === undefined ? {} : { deadlineSeconds: wholeSeconds(path, 'deadline', deadline, 'Duration.hours(2)') },
     ...recoveryPoint === undefined ? {} : { recoveryPointSeconds: wholeSeconds(path, 'guarantees.recoveryPoint', recoveryPoint, 'Duration.hours(2)') },
+    ...delivery === undefined ? {} : { delivery },
     suspended,
+    ...metrics ? { metrics: required(path, 'metrics', metrics, 'toRequest', 'Metrics.ofSystem()').toRequest() } : {},
     ...props.pods ? { pods: checkedPods(path, props.pods) } : {},
     acceptedRisks: acceptedRisks(path, props.acceptedRisks),
   };

@@ -19,9 +19,9 @@ function namesOf(task: TaskPlan): string[] {
   return [...new Set([task.name, ...exclusiveTasks(task)])];
 }
 
-/** Selects the Prometheus server. */
-function collectors(plan: WorkloadPlan, port: PortPlan): any[] {
-  const collects = port.audience === Audience.MONITORING ? plan.monitoring?.collectorNamespace : undefined;
+/** Selects the Prometheus server. A system may serve its metrics on a port that has another purpose. */
+function collectors({ monitoring }: WorkloadPlan, port: PortPlan): any[] {
+  const collects = port.audience === Audience.MONITORING || port.name === monitoring?.port ? monitoring?.collectorNamespace : undefined;
   return collects === undefined ? [] : [namespacePeer(collects)];
 }
 

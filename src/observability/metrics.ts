@@ -108,7 +108,7 @@ export class Metrics {
   }
 
   /**
-   * The system exports metrics in Prometheus format itself. Flink supports that.
+   * The system exports metrics in Prometheus format itself. Flink and Spark support that.
    *
    * @throws if the namespace is not valid
    */

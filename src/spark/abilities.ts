@@ -35,6 +35,12 @@ export const ABILITIES: Ability[] = [
     way: 'built-in objects',
     otherwise: 'it needs a deadline, which a SparkApplication lacks',
   },
+  {
+    prop: 'metrics',
+    isAsked: ({ metrics }) => metrics !== undefined,
+    way: 'built-in objects',
+    otherwise: 'the alerts read the state of Jobs, which the operator does not create',
+  },
 ];
 
 const TO_USE: Record<Way, string> = {

@@ -2,6 +2,8 @@ import { checkAbilities } from './abilities';
 import { Application, sparkPlan } from './components';
 import { DRIVER, EXECUTOR } from './identity';
 import { BATCH_OPERATIONS } from './operations';
+import { COMMITTER, warnOfRenames } from './s3-commits';
+import { batchMonitoring } from './watching';
 import { BatchRequest } from '../batch';
 import { refuse } from '../guarantees/message';
 import { ComponentLife, DoneWhen, Failure, LossEffect, PodFact, Takeover, UpdateOrder, WorkloadPlan } from '../plan';
@@ -20,6 +22,7 @@ export function batchPlan(request: BatchRequest, application: Application): Work
   }
   const plan = sparkPlan({
     ...request,
+    monitoring: batchMonitoring(request),
     driver: {
       life: ComponentLife.RUN_TO_COMPLETION,
       update: { order: UpdateOrder.REPLACE, ...schedule ? {} : { asks: TO_CHANGE } },
@@ -28,6 +31,9 @@ export function batchPlan(request: BatchRequest, application: Application): Work
       pod: { ...pods, annotations: { ...KEPT, ...pods?.annotations } },
     },
   }, application);
+  if (request.delivery !== undefined) {
+    warnOfRenames(path, (request.stores ?? []).filter(({ written }) => written).map(({ store }) => store), COMMITTER, application.options.config);
+  }
   const group = { servesWith: 1, takeover: Takeover.NOT_NEEDED, holdsState: false };
   return {
     ...plan,

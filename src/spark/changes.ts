@@ -18,11 +18,11 @@ type OfStream = Pick<SystemChange, 'effect' | 'is' | 'path' | 'todo' | 'was'>;
 const LOCATION = 'spark.sql.streaming.checkpointLocation';
 const PARTITIONS = 'spark.sql.shuffle.partitions';
 
-/** Reports how changed manifests affect the checkpoints of stream processors, and the runs of schedules. */
+/** Reports how changed manifests affect the checkpoints of stream processors, and the runs of batch jobs. */
 export const sparkChanges: CompareSystems = (previous, next) => previous.flatMap((system) => {
   const was = streamOf(system);
   const same = sameSystem(system, next);
-  if (!was) return same ? rescheduled(system, same) : [];
+  if (!was) return same ? rescheduled(system, same) : reverted(system, next.filter((other) => !sameSystem(other, previous)));
   const is = same && streamOf(same);
   const changes = is ? changed(was, is) : [removed(was, next.filter((other) => !sameSystem(other, previous) && streamOf(other)))];
   return changes.map((change) => ({ namespace: system.namespace, kind: 'StreamProcessor', name: system.name, ...change }));
@@ -34,6 +34,26 @@ function rescheduled(before: DeclaredSystem, after: DeclaredSystem): SystemChang
   if (was === undefined || is === undefined || was === is) return [];
   const todo = 'if one of the new times lies between the last run and now, a run starts immediately, and may repeat the last one: apply the change before that time';
   return [{ namespace: before.namespace, kind: 'BatchJob', name: before.name, effect: Effect.CONTENTS, path: ['schedule'], was, is, todo }];
+}
+
+/** The Job of an earlier run was deleted with the next release, so a reverted commit creates it again. Only runs such as `r3` have a known order. */
+function reverted(gone: DeclaredSystem, added: DeclaredSystem[]): SystemChange[] {
+  const was = runOf(gone);
+  return added.flatMap((system) => {
+    const is = runOf(system);
+    if (!was || is?.series !== was.series || is.number >= was.number) return [];
+    const todo = `a run with a lower number runs again, and overwrites the output of ${was.run}: to go back to the old program, write it with a new run`;
+    return [{ namespace: system.namespace, kind: 'BatchJob', name: system.name, effect: Effect.RUN_AGAIN, path: ['run'], was: was.run, is: is.run, todo }];
+  });
+}
+
+/** Returns the run of a batch job if it is a letter and a number. `series` is the same for all such runs of the job. */
+function runOf({ namespace, name, workloads, resources }: DeclaredSystem): { series: string; run: string; number: number } | undefined {
+  const [, job, letter, number] = /^(.+)-([a-z])(\d+)$/.exec(name) ?? [];
+  const driver = workloads.find(({ component }) => component === DRIVER);
+  // the ServiceAccount is named after the job without its run
+  const account = driver ? at(JSON.parse(driver.template), 'spec', 'serviceAccountName') : at(resources.SparkApplication, DRIVER, 'serviceAccount');
+  return account === `${job}-${DRIVER}` ? { series: `${namespace}/${job}-${letter}`, run: `${letter}${number}`, number: Number(number) } : undefined;
 }
 
 function streamOf({ workloads, resources: { SparkApplication: application } }: DeclaredSystem): Stream | undefined {

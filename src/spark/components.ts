@@ -1,14 +1,15 @@
 import { checkedConfig } from './config';
 import { executorPods, graceSecondsOf, localVolume } from './executor-pods';
-import { BLOCKS_PORT, dataPath, DRIVER, EVENT_LOGS_PATH, EXECUTOR, RPC_PORT, SPARK_USER, UI_PORT } from './identity';
+import { BLOCKS_PORT, dataPath, DRIVER, EVENT_LOGS_PATH, EXECUTOR, RPC_PORT, SPARK_USER, UI, UI_PORT } from './identity';
 import { memorySettings, podMemory } from './memory';
 import { defaultSettings, driverPermissions, executorSettings, FIXED_SETTINGS } from './settings';
 import { SparkOptions } from './spark-options';
 import { EXECUTOR_POD, SCRIPT_VARIABLES, startOf } from './start';
 import { claimsOf, mountsOf, Place, placeOf, storeSettings, uriOf } from './stores';
+import { METRICS_SETTINGS } from './watching';
 import { BatchRequest } from '../batch';
 import { refuse } from '../guarantees/message';
-import { Audience, ComponentLife, ComponentPlan, FlowEnd, PortPlan, ProgramPlan, ResourcePlan, UpdateOrder, WorkloadPlan } from '../plan';
+import { Audience, ComponentLife, ComponentPlan, FlowEnd, MonitoringPlan, PortPlan, ProgramPlan, ResourcePlan, UpdateOrder, WorkloadPlan } from '../plan';
 import { MIB } from '../props/bytes';
 import { KARPENTER_SPOT } from '../props/nodes';
 import { requestedCpuMillis, resourcesOf } from '../props/resources';
@@ -33,6 +34,7 @@ export interface Work extends Pick<BatchRequest,
   /** The store with the checkpoints of a stream. */
   readonly checkpoints?: Place;
   readonly settings?: Record<string, string>;
+  readonly monitoring?: MonitoringPlan;
   /** The workload type of the driver, and its further fields. */
   readonly driver: Pick<ComponentPlan, 'life' | 'update'> & Partial<ComponentPlan>;
 }
@@ -43,8 +45,8 @@ const BLOCKS: PortPlan = { name: 'blocks', number: BLOCKS_PORT, audience: Audien
 const DRIVER_PORTS: PortPlan[] = [
   { name: 'rpc', number: RPC_PORT, audience: Audience.PEERS, peers: [EXECUTOR] },
   { ...BLOCKS, peers: [EXECUTOR] },
-  // it has no authentication and can end jobs, so only kubectl port-forward reaches it
-  { name: 'ui', number: UI_PORT, audience: Audience.PEERS },
+  // it has no authentication and can end jobs, so only kubectl port-forward and, with metrics, Prometheus reach it
+  { name: UI, number: UI_PORT, audience: Audience.PEERS },
 ];
 
 /** Returns the number of tasks that an executor runs at the same time. */
@@ -54,7 +56,7 @@ export function coresOf(path: string, { coresPerExecutor = 1 }: SparkOptions): n
 
 /** Returns the plan without guarantees and groups. */
 export function sparkPlan(work: Work, application: Application): Omit<WorkloadPlan, 'promise' | 'groups'> {
-  const { path, name, namespaceName, site, flows, acceptedRisks } = work;
+  const { path, name, namespaceName, site, flows, monitoring, acceptedRisks } = work;
   const { options, program } = application;
   const { version, image } = options;
   checkWork(work, options);
@@ -66,12 +68,13 @@ export function sparkPlan(work: Work, application: Application): Omit<WorkloadPl
   const [driver, executor] = [sized(path, DRIVER, 1, application), sized(path, EXECUTOR, cores, application)];
   const { volume, diskBytes } = localVolume(path, options);
   const graceSeconds = graceSecondsOf(site);
-  const config = checkedConfig(path, options.config);
+  const config = checkedConfig(path, options.config, monitoring ? METRICS_SETTINGS : {});
   const settings = {
     ...defaultSettings(version, graceSeconds),
     ...storeSettings(path, version, objects, config),
     ...config,
     ...FIXED_SETTINGS,
+    ...monitoring ? METRICS_SETTINGS : {},
     ...driver.settings,
     ...executor.settings,
     ...executorSettings(work.executors, work.maxExecutors, cores, executor.resources),
@@ -138,6 +141,7 @@ export function sparkPlan(work: Work, application: Application): Omit<WorkloadPl
     endpoints: [],
     certificates: [],
     tasks: [],
+    ...monitoring ? { monitoring } : {},
     acceptedRisks,
     conflicts: [],
   };

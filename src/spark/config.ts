@@ -25,8 +25,8 @@ const REFUSED: [keys: RegExp, problem: string, change: string][] = [
 /** A value that only refers to an environment variable contains no secret. */
 const REFERENCE = /^\$\{env[.:]\w+\}$/;
 
-/** Returns the user's settings. @throws for settings that the library derives, and for secrets */
-export function checkedConfig(path: string, config: Record<string, string> = {}): Record<string, string> {
+/** Returns the user's settings. `ofMetrics`: the settings for `metrics`. @throws for settings that the library derives, and for secrets */
+export function checkedConfig(path: string, config: Record<string, string> = {}, ofMetrics: Record<string, string> = {}): Record<string, string> {
   for (const [key, value] of Object.entries(config)) {
     const what = `config['${key}']`;
     if (!/^spark\.[^\s=]+$/.test(key)) {
@@ -36,6 +36,7 @@ export function checkedConfig(path: string, config: Record<string, string> = {})
     if (/JavaOptions$/.test(key) && /(^|\s)-Xmx/.test(value)) {
       refuse({ path, what, problem: 'Spark rejects -Xmx in these options', change: 'remove it, and write driverResources or executorResources' });
     }
+    if ((ofMetrics[key] ?? value) !== value) refuse({ path, what, problem: `metrics needs the value ${ofMetrics[key]}`, change: 'remove it, or remove metrics' });
     const rules = REFERENCE.test(value) ? REFUSED.slice(0, -1) : REFUSED;
     const [, problem, change] = rules.find(([keys]) => keys.test(key.slice('spark.'.length))) ?? [];
     if (problem && change) refuse({ path, what, problem, change });

@@ -17,6 +17,20 @@ import { IStreamApplication, StreamProcessorProps, StreamRequest } from '../stre
  *
  * A scheduled run reads its time from the variable `SCHEDULED_TIME`. A stream names its queries, and sets their trigger from `CHECKPOINT_EVERY_SECONDS`.
  * The settings for topics are in `/etc/kafka/<cluster>/config`; docs/streaming-spark.md shows how to pass them to Spark.
+ *
+ * @example
+ * import { Size } from 'cdk8s';
+ * import { BatchJob, SparkApplication, SparkVersion } from 'cdk8s-data';
+ *
+ * const application = SparkApplication.jar({
+ *   version: SparkVersion.V4_3_0,
+ *   image: 'registry.example.com/report:1.0',
+ *   jar: 'local:///app/report.jar',
+ *   entryClass: 'shop.Report',
+ *   coresPerExecutor: 4,
+ *   executorResources: { memory: { limit: Size.gibibytes(16) } },
+ * });
+ * new BatchJob(chart, 'report', { run: 'r1', application, executors: 8 });
  */
 export class SparkApplication implements IBatchApplication, IStreamApplication {
   /**

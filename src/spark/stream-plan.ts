@@ -1,7 +1,9 @@
 import { Application, coresOf, sparkPlan } from './components';
 import { checkpointFolder, CHECKPOINTS_PATH, DRIVER, EXECUTOR } from './identity';
 import { STREAM_OPERATIONS } from './operations';
+import { CHECKPOINT_MANAGER, warnOfRenames } from './s3-commits';
 import { placeOf, uriOf } from './stores';
+import { streamMonitoring } from './watching';
 import { refuse } from '../guarantees/message';
 import { ComponentLife, Failure, GroupPlan, LossEffect, Takeover, UpdateOrder, WorkloadPlan } from '../plan';
 import { checkedPods } from '../props/pod';
@@ -16,9 +18,6 @@ export function checkStreamProps(path: string, props: StreamProcessorProps): voi
   for (const what of ['upgrade', 'restoreFrom'] as const) {
     if (props[what] === undefined) continue;
     refuse({ path, what, problem: 'Spark has no savepoints: a changed program continues from the checkpoint', change: `remove ${what}. To start without the old state, write another processorName` });
-  }
-  if (props.metrics) {
-    refuse({ path, what: 'metrics', problem: 'the library has no metrics and alerts for Spark', change: "remove metrics, and configure Spark's own with spark.metrics.conf.* in config" });
   }
 }
 
@@ -40,6 +39,7 @@ export function streamPlan(request: StreamRequest, application: Application): Wo
     workName: name,
     executors,
     checkpoints,
+    monitoring: streamMonitoring(request),
     settings: { 'spark.sql.streaming.checkpointLocation': location },
     driver: {
       life: ComponentLife.MEMBER,
@@ -47,6 +47,7 @@ export function streamPlan(request: StreamRequest, application: Application): Wo
       environment: { CHECKPOINT_DIR: location, CHECKPOINT_EVERY_SECONDS: String(checkpointSeconds) },
     },
   }, application);
+  if (promise.delivery !== undefined) warnOfRenames(path, [state], CHECKPOINT_MANAGER, application.options.config);
   const work: GroupPlan = {
     name: 'work',
     components: [EXECUTOR],

@@ -3,8 +3,8 @@ import { NVIDIA } from './workers';
 import { refuse } from '../guarantees/message';
 import { Rule } from '../guarantees/rule';
 import { Metrics } from '../observability/metrics';
+import { missedSchedule } from '../observability/missed-schedule';
 import { AlertPlan, AlertSeverity, Audience, PanelKind, PanelPlan, WorkloadPlan } from '../plan';
-import { longestInterval } from '../props/schedule';
 import { required } from '../props/values';
 
 /*
@@ -144,16 +144,8 @@ function outcomeAlert({ name, namespaceName, components: [{ name: component, fin
     const failed = `kube_job_failed{namespace="${namespaceName}", job_name=~"${name}-(${component}(-0)?|wait)", condition="true"}`;
     return { name: 'TrainingFailed', rule, forSeconds, expression: `max by (job_name) (${failed}) == 1`, summary: 'the Job {{ $labels.job_name }} has failed' };
   }
-  const cronJob = (metric: string) => `max(kube_cronjob_${metric}{namespace="${namespaceName}", cronjob="${name}-${component}"})`;
-  // one more hour for the change from summer time
-  const longest = longestInterval(name, 'schedule', finish.schedule.cron) + (finish.deadlineSeconds ?? 0) + HOUR;
-  return {
-    name: 'TrainingScheduleMissed',
-    rule,
-    forSeconds,
-    expression: `time() - (${cronJob('status_last_successful_time')} or ${cronJob('created')}) > ${longest} unless ${cronJob('spec_suspend')} == 1`,
-    summary: `no start has succeeded in ${longest} s`,
-  };
+  const { expression, seconds } = missedSchedule(namespaceName, `${name}-${component}`, finish.schedule, finish.deadlineSeconds);
+  return { name: 'TrainingScheduleMissed', rule, forSeconds, expression, summary: `no start has succeeded in ${seconds} s` };
 }
 
 function panels(plan: WorkloadPlan, { gauge, pods, utilization, max }: Series): PanelPlan[] {

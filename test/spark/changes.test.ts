@@ -33,7 +33,14 @@ describe.each([['built-in objects', {}], ['the operator', { operator: OPERATOR }
     expect(text).toMatch(/write a new name in run|declare another run/);
   });
 
+  test('a reverted release is stopped, because its run would start again', () => {
+    expect(judged(report({ ...way, run: 'r10' }), report({ ...way, run: 'r9' })))
+      .toEqual({ worst: 'needs two steps', text: expect.stringContaining('overwrites the output of r10') });
+  });
+
   test.each([
+    ['a run for an earlier day', { run: '2026-03-05' }, { run: '2026-03-01' }],
+    ['a lower run of another job', { run: 'r4' }, { run: 'r1', jobName: 'other' }],
     ['a changed run with a new name', {}, { run: 'r4', application }],
     ['a changed program on a schedule', { schedule: '0 4 * * *' }, { schedule: '0 5 * * *', application }],
   ])('%s passes', (__, was, is) => {

@@ -1,6 +1,6 @@
 import { Duration, Size } from 'cdk8s';
 import { driverOf, events, find, manifestsOf, python, sessions, shop } from './declare';
-import { Delivery, Failure, Metrics, Platform, Risk, Rule, Savepoint, SharedVolume, Sink, StreamProcessorProps } from '../../src';
+import { Delivery, Failure, Platform, Risk, Rule, Savepoint, SharedVolume, Sink, StreamProcessorProps } from '../../src';
 
 test('the driver is the only pod of a StatefulSet, with a checkpoint folder of its own', () => {
   const stream = sessions({ checkpointEvery: Duration.seconds(10) });
@@ -54,7 +54,6 @@ test.each<[string, Partial<StreamProcessorProps>, string]>([
   ['no state', { state: undefined }, 'state: Structured Streaming keeps its offsets in a checkpoint'],
   ['a savepoint to stop with', { upgrade: Savepoint.to('r2') }, 'upgrade: Spark has no savepoints'],
   ['a savepoint to start from', { restoreFrom: Savepoint.named('r2') }, 'restoreFrom: Spark has no savepoints'],
-  ['metrics', { metrics: Metrics.ofSystem() }, 'the library has no metrics and alerts for Spark'],
 ])('%s is refused', (_, props, says) => {
   expect(() => sessions(props)).toThrow(says);
 });

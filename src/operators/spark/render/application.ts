@@ -3,6 +3,7 @@ import { fieldVariable } from '../../../builtin/environment';
 import { launchedTemplate } from '../../../builtin/launched';
 import { orNone } from '../../../builtin/manifest';
 import { selector, serviceAccountName } from '../../../builtin/names';
+import { scrapeAnnotations } from '../../../builtin/pod-monitor';
 import { cpu } from '../../../builtin/quantity';
 import { ComponentPlan, FinishPlan, PodFact, WorkloadPlan } from '../../../plan';
 import { SCRIPT_VARIABLES } from '../../../spark/start';
@@ -82,7 +83,8 @@ function pods(path: string, plan: WorkloadPlan, component: ComponentPlan, settin
 /** Returns the pod template without the command and the variables of the library's scripts. The operator finds Spark's container by its name. */
 function template(path: string, plan: WorkloadPlan, component: ComponentPlan): Fields {
   const environment = Object.fromEntries(Object.entries(component.environment ?? {}).filter(([name]) => !SCRIPT_VARIABLES.includes(name)));
-  const { metadata, spec } = launchedTemplate(path, plan, { ...component, environment, command: undefined, podVariables: undefined });
+  const pod = { ...component.pod, annotations: { ...scrapeAnnotations(plan, component), ...component.pod?.annotations } };
+  const { metadata, spec } = launchedTemplate(path, plan, { ...component, environment, pod, command: undefined, podVariables: undefined });
   const [main, ...sidecars] = spec.containers;
   const run = Object.entries(component.podVariables ?? {}).filter(([, fact]) => fact === PodFact.JOB).map(([name]) => fieldVariable(name, RUN_FIELD));
   return { metadata, spec: { ...spec, containers: [{ ...main, env: [...main.env ?? [], ...run], name: `spark-kubernetes-${component.name}` }, ...sidecars] } };

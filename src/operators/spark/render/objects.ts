@@ -4,6 +4,7 @@ import { acceptedRisks } from '../../../builtin/accepted-risks';
 import { sharedClaims } from '../../../builtin/claim';
 import { KEPT_RUNS } from '../../../builtin/cron-job';
 import { Manifest, metadata } from '../../../builtin/manifest';
+import { monitoringObjects } from '../../../builtin/monitoring';
 import { checkNames, shorten } from '../../../builtin/names';
 import { networkPolicy } from '../../../builtin/network-policy';
 import { componentRoles } from '../../../builtin/role';
@@ -30,8 +31,16 @@ export function sparkObjects(path: string, plan: WorkloadPlan, volcano: boolean)
       ...componentRoles(plan, component),
       networkPolicy(path, plan, component, () => []),
     ]),
+    ...monitoringObjects(withSparksPortName(plan, driver)),
     resource(path, plan, driver, executor, volcano),
   ];
+}
+
+/** Spark adds the ports to the driver's pod, and names that of the web UI `spark-ui` (BasicDriverFeatureStep). */
+function withSparksPortName(plan: WorkloadPlan, driver: ComponentPlan): WorkloadPlan {
+  const { monitoring } = plan, name = 'spark-ui';
+  const ports = driver.ports.map((port) => port.name === monitoring?.port ? { ...port, name } : port);
+  return { ...plan, components: [{ ...driver, ports }], monitoring: monitoring && { ...monitoring, port: name } };
 }
 
 function resource(path: string, plan: WorkloadPlan, driver: ComponentPlan, executor: ComponentPlan, volcano: boolean): Manifest {
