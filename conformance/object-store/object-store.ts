@@ -13,8 +13,8 @@ const NAME = 's3', CLAIM = 'objects', KEYS = 'store-keys', PORT = 7070;
 const PATIENCE_SECONDS = 120;
 
 /** The store as users declare it. */
-export function storeIn(namespace: string): ObjectStore {
-  return ObjectStore.s3Compatible({ bucket: BUCKET, endpoint: `http://${NAME}.${namespace}.svc:${PORT}`, region: 'us-east-1', secretName: KEYS });
+export function storeIn(namespace: string, folder?: string): ObjectStore {
+  return ObjectStore.s3Compatible({ bucket: BUCKET, path: folder, endpoint: `http://${NAME}.${namespace}.svc:${PORT}`, region: 'us-east-1', secretName: KEYS });
 }
 
 function objects(namespace: string): KubeObject[] {

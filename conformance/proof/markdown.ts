@@ -39,6 +39,7 @@ const WORDS: Record<string, (n: number) => string> = {
   repeated: (n) => `${n} tasks repeated`,
   evicted: (n) => `evicted in ${n} s`,
   caughtUp: (n) => `caught up after ${n} s`,
+  resumedAfter: (n) => `writing again after ${n} s`,
   repeatedResults: (n) => `${n} results written twice`,
   rolled: (n) => `rolled out after ${n} s`,
   scaled: (n) => `scaled after ${n} s`,

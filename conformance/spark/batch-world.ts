@@ -1,4 +1,4 @@
-// A batch job that runs applications/shuffle.py.
+// A batch job that runs applications/shuffle.py, or Totals.java.
 import * as fs from 'fs';
 import * as path from 'path';
 import { BatchDeclaration, declareBatch, JOB } from './declaration';
@@ -24,6 +24,13 @@ function knownResult(): string[] {
   return [...totals].map(([key, { count, sum }]) => `${key} ${count} ${sum}`).sort();
 }
 
+/** Compares the text files in a folder with the known result. */
+export function expectKnownResult(folder: string): void {
+  const parts = fs.readdirSync(folder).filter((file) => file.startsWith('part-'));
+  const lines = parts.flatMap((file) => fs.readFileSync(path.join(folder, file), 'utf8').split('\n').filter(Boolean)).sort();
+  expected(lines.join() === knownResult().join(), `the result differs from the known one: ${lines.join(', ')}`);
+}
+
 export class BatchWorld extends SparkWorld {
   private run?: string;
 
@@ -33,9 +40,14 @@ export class BatchWorld extends SparkWorld {
 
   protected get instance(): string { return this.run ? `${JOB}-${this.run}` : JOB; }
 
-  public async apply(declaration: BatchDeclaration): Promise<void> {
-    this.run = declaration.job.run;
-    this.objects = this.defects.reduce((objects, defect) => defect(objects), declareBatch({ ...declaration, namespace: this.namespace }));
+  public apply(declaration: BatchDeclaration): Promise<void> {
+    return this.applyRun(declaration.job.run, declareBatch({ ...declaration, namespace: this.namespace }));
+  }
+
+  /** Applies the manifests of a run, or without one those of a schedule. */
+  public async applyRun(run: string | undefined, manifests: KubeObject[]): Promise<void> {
+    this.run = run;
+    this.objects = this.defects.reduce((objects, defect) => defect(objects), manifests);
     await this.api.applyAll(this.objects);
   }
 
@@ -77,9 +89,7 @@ export class BatchWorld extends SparkWorld {
     });
     const [written] = await this.events<{ repeated: number }>(driver, 'written');
     if (!written) { throw new Broken(`the driver ${driver.metadata.name} did not write the result\n${await this.describe()}`); }
-    const folder = this.output(driver), parts = fs.readdirSync(folder).filter((file) => file.startsWith('part-'));
-    const lines = parts.flatMap((file) => fs.readFileSync(path.join(folder, file), 'utf8').split('\n').filter(Boolean)).sort();
-    expected(lines.join() === knownResult().join(), `the result differs from the known one: ${lines.join(', ')}`);
+    expectKnownResult(this.output(driver));
     return written.repeated;
   }
 

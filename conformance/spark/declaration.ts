@@ -43,16 +43,18 @@ const EVERY_MINUTE = { schedule: '* * * * *', timeZone: 'Europe/Berlin', executo
 export const SERIAL: BatchDeclaration = { namespace: 'serial', job: EVERY_MINUTE };
 export const CONCURRENT: BatchDeclaration = { namespace: 'concurrent', job: { ...EVERY_MINUTE, concurrentRuns: true } };
 
-function chartIn(namespace: string): Chart {
+export function chartIn(namespace: string): Chart {
   const app = new App();
   Platform.onPrem({ zones: ZONES, kubernetesVersion: '1.34', spotLabels: { [SPOT_LABEL]: 'true' }, spotNotice: Duration.minutes(2) }).applyTo(app);
   return new Chart(app, 'spark', { namespace });
 }
 
+/** The resources of a driver or an executor. */
+export const SMALL = { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.gibibytes(1) } };
+
 function program(file: string, props: Partial<SparkPythonOptions>): SparkApplication {
-  const small = { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.gibibytes(1) } };
   return SparkApplication.python({
-    version: SparkVersion.V4_3_0, image: SPARK_IMAGE, file: `local:///app/${file}`, coresPerExecutor: 1, driverResources: small, executorResources: small, ...props,
+    version: SparkVersion.V4_3_0, image: SPARK_IMAGE, file: `local:///app/${file}`, coresPerExecutor: 1, driverResources: SMALL, executorResources: SMALL, ...props,
   });
 }
 

@@ -1,6 +1,9 @@
 // The suites of Spark.
 import { CHANGED_STREAM, CONCURRENT, declareBatch, declareStream, RUNS, SERIAL, STREAM } from './declaration';
+import { watched } from './jars/alerts';
+import { declareDistinct, declareTotals } from './jars/declaration';
 import { SPARK } from '../images/spark/recipe';
+import { SPARK_JARS } from '../images/spark-jars/recipe';
 import type { Suite } from '../suites';
 
 const COMMON = { worlds: [], powerOverNodes: true, nodes: true, objectStore: true, long: true, images: [SPARK] };
@@ -26,6 +29,15 @@ export const SPARK_SUITES: readonly Suite[] = [
     file: 'spark-runs.test.ts',
     about: 'runs of Spark have a limited number of attempts, add executors on demand, and overlap on a schedule only if that is allowed',
     declared: () => [RUNS.failing, RUNS.dynamic, SERIAL, CONCURRENT].flatMap(declareBatch),
+  },
+  {
+    ...COMMON,
+    name: 'spark-jars',
+    file: 'spark-jars.test.ts',
+    about: 'programs of Spark in a jar run with volumes, event logs, metrics, and the committer and the checkpoint file manager for S3',
+    declared: () => [...declareTotals(), ...declareDistinct(), ...Object.values(watched()).flat()],
+    images: [SPARK_JARS],
+    alerts: true,
   },
   {
     ...COMMON,

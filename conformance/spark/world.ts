@@ -22,11 +22,11 @@ export function names(objects: readonly KubeObject[]): string[] {
 
 export abstract class SparkWorld {
   /** The folder with the objects of the bucket. */
-  protected bucket = '';
+  public bucket = '';
   /** The applied objects. */
   public objects: KubeObject[] = [];
 
-  protected constructor(public readonly cluster: LocalCluster, public readonly namespace: string) {}
+  public constructor(public readonly cluster: LocalCluster, public readonly namespace: string) {}
 
   public get api(): Api { return this.cluster.api; }
 
