@@ -110,7 +110,8 @@ function stalled(drivers: string): Alert {
   };
 }
 
-function monitoring(path: string, { image, dashboard, collectorNamespace, scrape, runbooks = RUNBOOKS }: MetricsRequest, alerts: Alert[]): MonitoringPlan {
+function monitoring(path: string, metrics: MetricsRequest, alerts: Alert[]): MonitoringPlan {
+  const { image, dashboard, collectorNamespace, scrape, runbooks = RUNBOOKS } = metrics;
   if (image !== undefined) {
     refuse({ path, what: 'metrics', problem: 'Spark needs no exporter, because it exports its metrics itself', change: 'write metrics: Metrics.ofSystem()' });
   }
