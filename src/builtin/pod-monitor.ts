@@ -29,7 +29,9 @@ export function podMonitorOf(plan: WorkloadPlan, scrape: ScrapePlan, port: strin
     kind: 'PodMonitor',
     metadata: operatorMetadata(plan, scrape),
     spec: {
-      podMetricsEndpoints: [{ interval: scrape.everySeconds === undefined ? undefined : `${scrape.everySeconds}s`, port }],
+      podMetricsEndpoints: [{
+        interval: scrape.everySeconds === undefined ? undefined : `${scrape.everySeconds}s`, path: plan.monitoring?.path, port,
+      }],
       selector: podSelector,
     },
   };
@@ -44,7 +46,7 @@ export function scrapeAnnotations(plan: WorkloadPlan, component: ComponentPlan):
 /** Returns the annotations for a port number. */
 export function scrapeAnnotationsOf({ monitoring }: WorkloadPlan, port: number): Record<string, string> {
   return monitoring?.scrape.way !== ScrapeWay.ANNOTATIONS ? {} : {
-    'prometheus.io/path': '/metrics',
+    'prometheus.io/path': monitoring.path ?? '/metrics',
     'prometheus.io/port': String(port),
     'prometheus.io/scrape': 'true',
   };

@@ -124,8 +124,13 @@ export interface DashboardPlan {
  * How a workload is monitored.
  */
 export interface MonitoringPlan {
-  /** The name of the ports that serve metrics over HTTP at `/metrics`. */
+  /** The name of the ports that serve metrics over HTTP. */
   readonly port: string;
+  /**
+   * The path of the metrics.
+   * @default '/metrics'
+   */
+  readonly path?: string;
   /** The namespace of the Prometheus pods, which may connect to the metrics ports. */
   readonly collectorNamespace: string;
   /** How metrics are scraped. */

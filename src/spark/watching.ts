@@ -13,6 +13,8 @@ import { StreamRequest } from '../stream';
  */
 
 const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/spark-alerts.md';
+/** Since Spark 4.0, another servlet has the path /metrics. */
+const PATH = '/metrics/prometheus';
 const MINUTE = 60;
 const HALF_AN_HOUR = 30 * MINUTE;
 /** Drained nodes cause fewer restarts in half an hour. Kubernetes restarts a container that always fails at least every five minutes. */
@@ -27,7 +29,7 @@ const { CRITICAL, WARNING } = AlertSeverity;
 export const METRICS_SETTINGS: Record<string, string> = {
   'spark.metrics.appStatusSource.enabled': 'true',
   'spark.metrics.conf.driver.sink.prometheusServlet.class': 'org.apache.spark.metrics.sink.PrometheusServlet',
-  'spark.metrics.conf.driver.sink.prometheusServlet.path': '/metrics',
+  'spark.metrics.conf.driver.sink.prometheusServlet.path': PATH,
   // by default the names contain the ID of the application, which changes with each start
   'spark.metrics.namespace': 'spark',
   'spark.sql.streaming.metricsEnabled': 'true',
@@ -118,6 +120,8 @@ function monitoring(path: string, metrics: MetricsRequest, alerts: Alert[]): Mon
   if (dashboard) refuse({ path, what: 'metrics.dashboard', problem: 'there is no dashboard for Spark', change: 'remove dashboard' });
   return {
     port: UI,
+    // without the slash, Spark answers with a redirect
+    path: `${PATH}/`,
     collectorNamespace,
     scrape,
     alerts: alerts.map((alert) => ({ ...alert, rule: Rule.AVAILABILITY_PAUSE.id, runbook: `${runbooks}#${alert.name.toLowerCase()}` })),

@@ -13,7 +13,7 @@ test.each([
   ['a stream on the operator', () => sessions({ metrics, operator: OPERATOR }), 'sessions-driver', 'spark-ui'],
 ])('Prometheus finds the driver of %s, and reaches only the port of its web UI', (_, declare, driver, port) => {
   const work = declare();
-  expect(find(work, 'PodMonitor').spec.podMetricsEndpoints).toEqual([{ port }]);
+  expect(find(work, 'PodMonitor').spec.podMetricsEndpoints).toEqual([{ port, path: '/metrics/prometheus/' }]);
   const admitting = manifestsOf(work).filter((object) => object.kind === 'NetworkPolicy' && JSON.stringify(object).includes('prometheus'));
   expect(admitting.map(({ metadata }) => metadata.name)).toEqual([driver]);
   expect(find(work, 'NetworkPolicy', driver).spec.ingress).toContainEqual({
