@@ -65,7 +65,7 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
     this.workload = new PlannedWorkload(this, { ...plan, conflicts }, mechanism, namingOf(workName, props.run), props.pods);
     props.queue?._attach(this, plan);
     if (props.decision !== undefined) {
-      const features = { schedule: props.schedule, autoscaling: props.maxExecutors, queue, deadline: props.deadline };
+      const features = { schedule: props.schedule, autoscaling: props.maxExecutors, queue, deadline: props.deadline, metrics: props.metrics };
       const needs = Object.entries(features).filter(([, value]) => value !== undefined).map(([feature]) => feature);
       declareDecision(this, props.decision, { kind: 'batch', plan, operator: props.operator, needs });
     }
