@@ -64,6 +64,7 @@ export async function killDriver(world: DistinctWorld): Promise<Figures> {
 export async function metrics(world: DistinctWorld): Promise<Figures> {
   const driver = await world.driver(), served = await servesAlerts(driver, world.objects);
   fs.writeFileSync(`${world.sink}.stop`, '');
-  await world.until('the metrics of the query have ended', async () => ![...(await scrape(driver)).keys()].some((name) => name.includes('_streaming_')));
+  const ofQuery = (name: string) => name.startsWith('metrics_spark_driver_spark_streaming_');
+  await world.until('the metrics of the query have ended', async () => ![...(await scrape(driver)).keys()].some(ofQuery));
   return { metrics: served };
 }
