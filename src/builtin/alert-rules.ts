@@ -1,9 +1,8 @@
-import { Yaml } from 'cdk8s';
 import { AlertPlan, MonitoringPlan, ScrapeWay, WorkloadPlan } from '../plan';
 import { Manifest, metadata } from './manifest';
 import { partName } from './names';
 import { OPERATOR_API, operatorMetadata } from './pod-monitor';
-import { foreignTemplate } from '../manifests/yaml-texts';
+import { embeddedYaml, foreignTemplate } from '../manifests/yaml-texts';
 
 /** Formats seconds as Prometheus does: `15m`, `90s`. */
 function duration(seconds: number): string {
@@ -36,7 +35,7 @@ export function alertRules(plan: WorkloadPlan, monitoring: MonitoringPlan): Mani
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: metadata(plan, name),
-      data: { [`${plan.namespaceName}-${name}.yaml`]: foreignTemplate(Yaml.stringify({ groups: groups(plan, monitoring) })) },
+      data: { [`${plan.namespaceName}-${name}.yaml`]: foreignTemplate(embeddedYaml({ groups: groups(plan, monitoring) })) },
     };
   }
   return {

@@ -1,7 +1,7 @@
-import { Yaml } from 'cdk8s';
 import { ComponentPlan, WorkloadPlan } from '../plan';
 import { podTemplate } from './pod';
 import { claimTemplate, durableVolumes } from './volumes';
+import { embeddedYaml } from '../manifests/yaml-texts';
 
 /**
  * Returns the template of pods that another component creates. The launcher sets the image, the ports, the memory and the CPU. Persistent volumes
@@ -25,7 +25,7 @@ export function withLaunchedPods(path: string, plan: WorkloadPlan, component: Co
   const manifests = plan.components.filter(({ launchedBy }) => launchedBy?.component === component.name).map((launched) => {
     const pod = { apiVersion: 'v1', kind: 'Pod', ...launchedTemplate(path, plan, launched) };
     // JSON drops undefined fields and shared references
-    return [launched.launchedBy!.variable, Yaml.stringify(JSON.parse(JSON.stringify(pod)))];
+    return [launched.launchedBy!.variable, embeddedYaml(JSON.parse(JSON.stringify(pod)))];
   });
   return manifests.length === 0 ? component : { ...component, environment: { ...component.environment, ...Object.fromEntries(manifests) } };
 }

@@ -20,7 +20,7 @@ const INDICATORS = ['<<', '='];
 const ESCAPED = /[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g;
 
 /** Strings that contain `{{` and are templates of a program in the Kubernetes cluster, such as Prometheus. */
-const templates = new Set<string>();
+let templates = new Set<string>();
 
 /**
  * Marks a string as a template of a program in the Kubernetes cluster. Its `{{` is written as `\x7b{`, which every YAML parser converts
@@ -95,4 +95,19 @@ export function keepTexts(): void {
       `${lead}${rest.replace(/\ue000(\d+)\ue001(:?)/g, (__, at: string, colon: string) => quoted(texts[Number(at)], colon ? undefined : ' '.repeat(lead.length + 2)) + colon)}`);
   };
   written.add(Yaml.stringify);
+}
+
+/**
+ * Returns a document as a text for a field of a manifest. The text does not depend on the constructs that were created before. Its templates
+ * are not escaped, because the text as a whole is.
+ */
+export function embeddedYaml(document: unknown): string {
+  keepTexts();
+  const marked = templates;
+  templates = new Set();
+  try {
+    return Yaml.stringify(document);
+  } finally {
+    templates = marked;
+  }
 }
