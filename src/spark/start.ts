@@ -14,8 +14,10 @@ const script = scriptFolder(join(__dirname, 'scripts'));
 
 /** The variable with the manifest of the executors. */
 export const EXECUTOR_POD = 'EXECUTOR_POD';
+/** The variable that selects the executors of earlier drivers. It is absent if the user keeps them. */
+export const EARLIER_EXECUTORS = 'EARLIER_EXECUTORS';
 /** The variables that only the scripts read. */
-export const SCRIPT_VARIABLES = ['EARLIER_EXECUTORS', EXECUTOR_POD, 'POD_NAME', 'SPARK_DRIVER_BIND_ADDRESS'];
+export const SCRIPT_VARIABLES = [EARLIER_EXECUTORS, EXECUTOR_POD, 'POD_NAME', 'SPARK_DRIVER_BIND_ADDRESS'];
 
 /** A driver to start. */
 export interface Start {
@@ -41,16 +43,25 @@ export function startOf(start: Start): Required<Pick<ComponentPlan, 'command' | 
   };
   return {
     command: [
-      'bash', '-c', withoutComments(scripts.map(script).join(''), 'cdk8s-data/lib/spark/scripts'), 'start-driver',
+      ...bash(scripts),
       '--master=k8s://https://kubernetes.default.svc',
       ...sortedKeys(settings).map((key) => `--conf=${key}=${settings[key]}`),
       ...entry === undefined ? [] : [`--class=${entry}`],
       archive!,
       ...words,
     ],
-    environment: deletes ? { EARLIER_EXECUTORS: earlierExecutors(start) } : {},
+    environment: deletes ? { [EARLIER_EXECUTORS]: earlierExecutors(start) } : {},
     podVariables: { POD_NAME: PodFact.NAME, SPARK_DRIVER_BIND_ADDRESS: PodFact.ADDRESS },
   };
+}
+
+/** Returns the command of a driver that Spark creates in cluster mode. It deletes the executors of earlier drivers, and keeps Spark's arguments. */
+export function cleaningCommand(): string[] {
+  return bash(['delete-executors.sh', 'entry-point.sh']);
+}
+
+function bash(scripts: string[]): string[] {
+  return ['bash', '-c', withoutComments(scripts.map(script).join(''), 'cdk8s-data/lib/spark/scripts'), 'start-driver'];
 }
 
 function earlierExecutors({ name, namespaceName, scheduled }: Start): string {

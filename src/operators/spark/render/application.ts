@@ -6,7 +6,7 @@ import { selector, serviceAccountName } from '../../../builtin/names';
 import { scrapeAnnotations } from '../../../builtin/pod-monitor';
 import { cpu } from '../../../builtin/quantity';
 import { ComponentPlan, FinishPlan, PodFact, WorkloadPlan } from '../../../plan';
-import { SCRIPT_VARIABLES } from '../../../spark/start';
+import { cleaningCommand, EARLIER_EXECUTORS, SCRIPT_VARIABLES } from '../../../spark/start';
 
 /*
  * The spec of a SparkApplication: api/v1beta2/sparkapplication_types.go and internal/controller/sparkapplication/submission.go at the tag v2.5.2.
@@ -80,11 +80,16 @@ function pods(path: string, plan: WorkloadPlan, component: ComponentPlan, settin
   };
 }
 
-/** Returns the pod template without the command and the variables of the library's scripts. The operator finds Spark's container by its name. */
+/**
+ * Returns the pod template. The operator finds Spark's container by its name. Of the library's scripts, the driver only keeps the clean-up: the operator
+ * makes the SparkApplication a second owner of the executors, so Kubernetes does not delete them with their driver.
+ */
 function template(path: string, plan: WorkloadPlan, component: ComponentPlan): Fields {
-  const environment = Object.fromEntries(Object.entries(component.environment ?? {}).filter(([name]) => !SCRIPT_VARIABLES.includes(name)));
+  const environment = Object.fromEntries(Object.entries(component.environment ?? {})
+    .filter(([name]) => name === EARLIER_EXECUTORS || !SCRIPT_VARIABLES.includes(name)));
+  const command = EARLIER_EXECUTORS in environment ? cleaningCommand() : undefined;
   const pod = { ...component.pod, annotations: { ...scrapeAnnotations(plan, component), ...component.pod?.annotations } };
-  const { metadata, spec } = launchedTemplate(path, plan, { ...component, environment, pod, command: undefined, podVariables: undefined });
+  const { metadata, spec } = launchedTemplate(path, plan, { ...component, environment, pod, command, podVariables: undefined });
   const [main, ...sidecars] = spec.containers;
   const run = Object.entries(component.podVariables ?? {}).filter(([, fact]) => fact === PodFact.JOB).map(([name]) => fieldVariable(name, RUN_FIELD));
   return { metadata, spec: { ...spec, containers: [{ ...main, env: [...main.env ?? [], ...run], name: `spark-kubernetes-${component.name}` }, ...sidecars] } };
