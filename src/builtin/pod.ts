@@ -18,8 +18,8 @@ import { asksApi, hasFiles, isPrepared, prepareContainer } from './prepare-conta
 import { bytes, cpu } from './quantity';
 import { rankedCommand } from './ranks';
 import {
-  checkMounts, checkShared, configMapMount, configMapVolume, durableVolumes, ephemeralVolume, ephemeralVolumes, memoryVolume, secretMount,
-  secretVolume, sharedMount, sharedVolume, temporaryMount, temporaryVolume, volumeMount,
+  checkMounts, checkShared, configMapMount, configMapVolume, durableVolumes, ephemeralVolume, ephemeralVolumes, memoryVolume, nodeFolderMount,
+  nodeFolderVolume, secretMount, secretVolume, sharedMount, sharedVolume, temporaryMount, temporaryVolume, volumeMount,
 } from './volumes';
 
 /** A pod keeps the files that it started with. So a changed file changes the pod template, unless the plan excludes the file. */
@@ -108,7 +108,7 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
   const all = component.volumes ?? [];
   const secrets = component.secrets ?? [];
   const borrowed = component.borrowed ?? [];
-  const { configs = [], shared = [] } = component;
+  const { configs = [], shared = [], nodeFolders = [] } = component;
   const ownTemporary = !all.some((volume) => volume.path === '/tmp');
   const live = liveFiles(path, plan, component);
 
@@ -123,6 +123,7 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
     ...borrowed.map(borrowedVolume),
     ...secrets.map(secretVolume),
     ...configs.map(configMapVolume),
+    ...nodeFolders.map(nodeFolderVolume),
   ];
   const mounts = [
     ...component.runPath !== undefined ? [{ name: 'run', mountPath: component.runPath }] : [],
@@ -134,6 +135,7 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
     ...borrowed.map(borrowedMount),
     ...secrets.map(secretMount),
     ...configs.map(configMapMount),
+    ...nodeFolders.map(nodeFolderMount),
     ...permitted ? [apiAccessMount()] : [],
   ];
   checkMounts(path, component.name, durableVolumes(component).map((volume) => volume.name), volumes, mounts);

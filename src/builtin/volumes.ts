@@ -1,5 +1,5 @@
 import { refuse } from '../guarantees/message';
-import { ComponentPlan, ConfigMountPlan, SecretMountPlan, SharedVolumePlan, VolumePlan, WorkloadPlan } from '../plan';
+import { ComponentPlan, ConfigMountPlan, NodeFolderPlan, SecretMountPlan, SharedVolumePlan, VolumePlan, WorkloadPlan } from '../plan';
 import { bytes } from './quantity';
 
 /** An in-memory folder for small files that must not outlive the pod. */
@@ -46,6 +46,15 @@ export function sharedVolume({ name, claim }: SharedVolumePlan, all: SharedVolum
 
 export function sharedMount(shared: SharedVolumePlan): any {
   return { name: shared.name, mountPath: shared.path, readOnly: shared.readOnly || undefined };
+}
+
+/** With the type `Directory`, the pod waits for the folder, and the kubelet creates no empty one. */
+export function nodeFolderVolume({ name, source }: NodeFolderPlan): object {
+  return { name, hostPath: { path: source, type: 'Directory' } };
+}
+
+export function nodeFolderMount({ name, path }: NodeFolderPlan): object {
+  return { name, mountPath: path, readOnly: true };
 }
 
 /** Checks that the claim is part of the plan, which defines its access mode. */

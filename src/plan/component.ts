@@ -11,7 +11,9 @@ import { RanksPlan } from './ranks';
 import { ResourcePlan } from './resources';
 import { SweepPlan } from './sweep';
 import { UpdatePlan } from './update';
-import { BorrowedFilePlan, ConfigMountPlan, FilePlan, SecretMountPlan, SecretVariablePlan, SharedVolumePlan, VolumePlan } from './volume';
+import {
+  BorrowedFilePlan, ConfigMountPlan, FilePlan, NodeFolderPlan, SecretMountPlan, SecretVariablePlan, SharedVolumePlan, VolumePlan,
+} from './volume';
 
 /**
  * Workload type of a component.
@@ -225,6 +227,11 @@ export interface ComponentPlan {
    * @default - no limit
    */
   readonly temporaryBytes?: number;
+  /**
+   * Folders of the node that are mounted read-only. Built-in objects and the controllers of training jobs only.
+   * @default - none
+   */
+  readonly nodeFolders?: NodeFolderPlan[];
   /**
    * Secrets that are mounted as files.
    * @default - none

@@ -70,6 +70,18 @@ export interface SharedVolumePlan {
 }
 
 /**
+ * A folder of the node that a component reads, such as the libraries of a driver. The pod security level `baseline` refuses such pods.
+ */
+export interface NodeFolderPlan {
+  /** Name of the volume in the pod. */
+  readonly name: string;
+  /** Absolute path on the node. The pod waits until the folder exists. */
+  readonly source: string;
+  /** Absolute mount path. */
+  readonly path: string;
+}
+
+/**
  * A ConfigMap that is mounted as files but not created with the component. The pods wait until it exists.
  */
 export interface ConfigMountPlan {

@@ -4,6 +4,8 @@ import { Accelerator, JobSetController, Network, Platform, PyTorch, TrainingJobP
 
 const EKS = Platform.eks({ region: 'eu-central-1', storageClass: 'gp3', kubernetesVersion: '1.34' });
 const AKS = Platform.aks({ region: 'eastus', kubernetesVersion: '1.34' });
+const GKE = Platform.gke({ region: 'us-central1' });
+const A4 = Network.gpuDirect({ machineType: 'a4-highgpu-8g' });
 const P5 = Network.efa({ instanceType: 'p5.48xlarge' });
 const IB = Network.rdma({ resource: 'rdma/ib', perWorker: 8 });
 const props = (change: Partial<TrainingJobProps>) => ({ ...gang(4), platform: EKS, accelerators: Accelerator.nvidia({ perWorker: 8 }), ...change });
@@ -55,6 +57,30 @@ describe('EFA', () => {
   });
 });
 
+describe('GPUDirect RDMA on GKE', () => {
+  const networksOf = (network: Network) => JSON.parse(template({ network, platform: GKE }).metadata.annotations['networking.gke.io/interfaces']);
+
+  test('a worker is attached to a network for each GPU, in the zone of the others, and NCCL may only use the plugin', () => {
+    const pod = template({ network: A4, platform: GKE });
+    expect(networksOf(A4)).toHaveLength(9);
+    expect(networksOf(A4)).toEqual(expect.arrayContaining([{ interfaceName: 'eth0', network: 'default' }, { interfaceName: 'eth9', network: 'rdma-7' }]));
+    expect(pod.spec.nodeSelector).toEqual({ 'node.kubernetes.io/instance-type': 'a4-highgpu-8g' });
+    expect(variablesOf(pod)).toMatchObject({ NCCL_NET: 'gIB', NCCL_TUNER_CONFIG_PATH: '/usr/local/gib/configs/tuner_config_a4.txtpb' });
+    expect(together({ network: A4, platform: GKE })).toBe('topology.kubernetes.io/zone');
+  });
+
+  test('the plugin is mounted read-only, and the pod waits until the installer has created its folder', () => {
+    const { volumes, containers: [{ volumeMounts }] } = template({ network: A4, platform: GKE }).spec;
+    expect(volumes).toContainEqual({ name: 'gib', hostPath: { path: '/home/kubernetes/bin/gib', type: 'Directory' } });
+    expect(volumeMounts).toContainEqual({ name: 'gib', mountPath: '/usr/local/gib', readOnly: true });
+  });
+
+  test('the networks can have other names', () => {
+    const networks = [...'abcdefgh'].map((letter) => `roce-${letter}`);
+    expect(networksOf(Network.gpuDirect({ machineType: 'a3-ultragpu-8g', networks }))[1]).toEqual({ interfaceName: 'eth2', network: 'roce-a' });
+  });
+});
+
 test('with InfiniBand, workers on AKS stay in one node pool', () => {
   expect(limits({ network: IB, platform: AKS })['rdma/ib']).toBe('8');
   expect(variablesOf(template({ network: IB, platform: AKS })).NCCL_NET).toBe('IB');
@@ -88,6 +114,10 @@ test.each<[string, () => unknown, string]>([
   ['GPUs on Trainium', () => template({ network: Network.efa({ instanceType: 'trn1.32xlarge' }) }), 'trn1.32xlarge has no GPUs'],
   ['EFA on AKS', () => template({ network: P5, platform: AKS }), 'EFA exists only on AWS'],
   ['InfiniBand on EKS', () => template({ network: IB }), 'AWS has neither InfiniBand nor RoCE'],
-  ['RDMA on GKE', () => template({ network: IB, platform: Platform.gke({ region: 'us-central1' }) }), 'mount no host folders'],
+  ['RDMA on GKE', () => template({ network: IB, platform: GKE }), 'Write network: Network.gpuDirect('],
+  ['GPUDirect on EKS', () => template({ network: A4 }), 'or write network: Network.efa('],
+  ['GPUDirect on another machine', () => Network.gpuDirect({ machineType: 'a3-megagpu-8g' }), 'expected a3-ultragpu-8g or a4-highgpu-8g'],
+  ['GPUDirect with one network', () => Network.gpuDirect({ machineType: 'a4-highgpu-8g', networks: ['rdma-0'] }), 'the names of 8 networks'],
+  ['GPUDirect for half a node', () => template({ network: A4, platform: GKE, accelerators: Accelerator.nvidia({ perWorker: 4 }) }), 'all 8 GPUs, but it has 4'],
   ['a resource without a domain', () => Network.rdma({ resource: 'ib', perWorker: 1 }), "resource: got 'ib'"],
 ])('%s is refused', (_, wrong, error) => expect(wrong).toThrow(error));

@@ -49,7 +49,7 @@ export function efa({ instanceType, interfaces, hugePages }: EfaOptions): (reque
   const pages = hugePages && Math.ceil(required(PATH, 'hugePages', hugePages, 'toKibibytes', 'Size.gibibytes(5)').toKibibytes() / PAGE_KIB);
   return ({ path, site, accelerators, gpus, nccl }) => {
     if (['aks', 'gke'].includes(site.platform)) {
-      refuse({ path, what: 'network', problem: `EFA exists only on AWS, but the platform is ${site.platform}`, change: `write network: Network.${site.platform === 'aks' ? 'rdma({ ... })' : 'tcp()'}` });
+      refuse({ path, what: 'network', problem: `EFA exists only on AWS, but the platform is ${site.platform}`, change: `write network: Network.${site.platform === 'aks' ? 'rdma' : 'gpuDirect'}({ ... })` });
     }
     if (known && accelerators > 0 && gpus === NEURON.test(instanceType)) {
       refuse({ path, what: 'network', problem: `${instanceType} has no ${gpus ? 'GPUs' : 'Neuron devices'}`, change: 'write another instanceType, or other accelerators' });

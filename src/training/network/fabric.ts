@@ -1,4 +1,4 @@
-import { SitePlan } from '../../plan';
+import { NodeFolderPlan, SitePlan } from '../../plan';
 
 /** The job for which a network is configured. */
 export interface FabricRequest {
@@ -19,6 +19,7 @@ export interface Fabric {
   readonly environment?: Record<string, string>;
   readonly nodeSelector?: Record<string, string>;
   readonly annotations?: Record<string, string>;
+  readonly nodeFolders?: NodeFolderPlan[];
   /** The node label whose value must be the same for all pods. */
   readonly togetherBy?: string;
 }

@@ -1,2 +1,2 @@
 export { Network } from './network';
-export type { EfaOptions, RdmaOptions } from './options';
+export type { EfaOptions, GpuDirectOptions, RdmaOptions } from './options';

@@ -1,6 +1,7 @@
 import { efa } from './efa';
 import { Fabric, FabricRequest } from './fabric';
-import { EfaOptions, RdmaOptions } from './options';
+import { gpuDirect } from './gpu-direct';
+import { EfaOptions, GpuDirectOptions, RdmaOptions } from './options';
 import { rdma } from './rdma';
 
 /**
@@ -14,6 +15,15 @@ export class Network {
    */
   public static efa(options: EfaOptions): Network {
     return new Network(efa(options));
+  }
+
+  /**
+   * GPUDirect RDMA on GKE. Each worker gets all adapters of its node, and mounts NCCL's plugin from it. The pod security level `baseline` refuses such
+   * mounts, so the namespace needs an exception. The cluster needs Google's DaemonSet `nccl-rdma-installer`.
+   * @throws if the machine type is not A3 Ultra or A4, or `networks` has not eight names
+   */
+  public static gpuDirect(options: GpuDirectOptions): Network {
+    return new Network(gpuDirect(options));
   }
 
   /**

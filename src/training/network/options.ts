@@ -19,6 +19,19 @@ export interface EfaOptions {
 }
 
 /**
+ * Options of GPUDirect RDMA on GKE.
+ */
+export interface GpuDirectOptions {
+  /** The machine type of the nodes: `a3-ultragpu-8g` or `a4-highgpu-8g`. Pods only run on nodes of this type. */
+  readonly machineType: string;
+  /**
+   * The names of the cluster's eight `Network` objects for RDMA.
+   * @default - `rdma-0` to `rdma-7`
+   */
+  readonly networks?: string[];
+}
+
+/**
  * Options of InfiniBand and RoCE.
  */
 export interface RdmaOptions {

@@ -9,11 +9,7 @@ const NAME = '[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?', DOMAIN = '[a-z0-9]
 /** The platforms on which a device plugin is not enough. */
 const UNSUPPORTED: Record<string, { readonly problem: string; readonly change: string }> = {
   eks: { problem: 'AWS has neither InfiniBand nor RoCE', change: "write network: Network.efa({ instanceType: 'p5.48xlarge' })" },
-  // gpudirect-rdma/nccl-test-a4.yaml of https://github.com/GoogleCloudPlatform/container-engine-accelerators
-  gke: {
-    problem: "GPUDirect RDMA on GKE mounts NCCL's plugin from the node, and the library's pods mount no host folders",
-    change: "write network: Network.tcp(), and add the annotations and volumes of Google's manifests with a patch",
-  },
+  gke: { problem: 'GKE needs its own networks and its own plugin for NCCL', change: "write network: Network.gpuDirect({ machineType: 'a4-highgpu-8g' })" },
 };
 
 /** On AKS, InfiniBand connects the nodes of one node pool: https://azure.github.io/aks-rdma-infiniband/getting-started/prerequisites */

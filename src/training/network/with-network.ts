@@ -27,11 +27,12 @@ export function withNetwork(path: string, site: SitePlan, component: ComponentPl
       ...Object.fromEntries(Object.entries(fabric.environment ?? {}).filter(([name]) => !set.includes(name))),
     },
     pod: { ...pod, annotations: { ...fabric.annotations, ...pod?.annotations }, nodeSelector: { ...pod?.nodeSelector, ...fabric.nodeSelector } },
+    ...fabric.nodeFolders ? { nodeFolders: fabric.nodeFolders } : {},
     ...fabric.togetherBy !== undefined && workersOf(component) > 1 ? { togetherBy: fabric.togetherBy } : {},
   };
 }
 
-const FAST: Record<string, string | undefined> = { eks: "Network.efa({ instanceType: '...' })", gke: undefined };
+const FAST: Record<string, string> = { eks: "Network.efa({ instanceType: '...' })", gke: "Network.gpuDirect({ machineType: '...' })" };
 
 /** In a ring all-reduce, each node sends the gradients up to twice: 2 x 2 GB for a billion parameters of 16 bits, which is 32 Gbit. */
 function warnAboutTcp(path: string, { platform }: SitePlan, component: ComponentPlan): void {
@@ -43,6 +44,6 @@ function warnAboutTcp(path: string, { platform }: SitePlan, component: Component
     what: 'network',
     problem: `the ${workers} workers exchange gradients over TCP. For each billion parameters of 16 bits, their ${workers * acceleratorsOf(component)} GPUs `
       + 'wait for up to 1.3 s in each step at 25 Gbit/s, and 0.08 s at 400 Gbit/s',
-    change: `write network: ${fast === undefined ? '' : `${fast}, or `}Network.tcp() to accept this`,
+    change: `write network: ${fast}, or Network.tcp() to accept this`,
   });
 }
