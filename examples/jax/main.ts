@@ -14,7 +14,7 @@ const common = {
 };
 const checkpoints = Checkpoints.claim('models', { every: Duration.minutes(10), takes: Duration.seconds(20) });
 
-// 30 trials on spot nodes, eight at a time.
+// 30 trials on spot nodes, eight at a time. Each may lose its node ten times.
 const search = new TrainingJob(chart, 'search', {
   ...common,
   run: 'r1',
@@ -24,6 +24,8 @@ const search = new TrainingJob(chart, 'search', {
     { atOnce: 8, maxFailed: 10, trialDeadline: Duration.hours(6), best: BestScore.LOWEST },
   ),
   spot: true,
+  interruptions: 10,
+  countEvictions: true,
   checkpoints,
 });
 
@@ -36,8 +38,8 @@ new TrainingJob(chart, 'evaluation', {
   acceptedRisks: [Risk.accept(Rule.CHECKPOINT_DURABLE, 'the evaluation takes a few minutes')],
 });
 
-// Four nodes with InfiniBand train every night. The deadline ends a start that hangs; the time in the queue does not count.
-const nightly = new TrainingJob(chart, 'nightly', {
+// Four nodes with InfiniBand train every night. A trainer that hangs restarts from its checkpoint. The time in the queue does not count for the deadline.
+new TrainingJob(chart, 'nightly', {
   ...common,
   run: 'r1',
   framework: Jax.distributed({ nodes: 4 }),
@@ -47,9 +49,9 @@ const nightly = new TrainingJob(chart, 'nightly', {
   network: Network.rdma({ resource: 'rdma/ib', perWorker: 8 }),
   schedule: '0 2 * * *',
   deadline: Duration.hours(20),
+  stalledAfter: Duration.minutes(30), // the trainer touches $PROGRESS_FILE after each step
   checkpoints,
   metrics: Metrics.ofSystem({ dashboard: true }),
 });
 
 app.synth();
-process.stderr.write(`${nightly.summary}\n`);

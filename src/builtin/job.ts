@@ -1,5 +1,5 @@
 import { refuse } from '../guarantees/message';
-import { ComponentPlan, DoneWhen, UpdateOrder, WorkloadPlan } from '../plan';
+import { ComponentPlan, DoneWhen, FinishPlan, UpdateOrder, WorkloadPlan } from '../plan';
 import { acceptedRisks } from './accepted-risks';
 import { askingMark, waitingMark } from './change-marks';
 import { hasIndexes } from './indexes';
@@ -17,10 +17,21 @@ const MINOR_WITH_SUCCESS_POLICY = 31;
 /** The default of Kubernetes for `backoffLimit`. */
 const ATTEMPTS = 6;
 
-/** Renders how failures count. An eviction is not a failure of the work, unless the pod exits with one of the codes in `counted`. */
-export function failurePolicy(
-  path: string, part: string, container: string, fatalExitCodes: number[] = [], attempts?: number, uncounted: number[] = [], counted: number[] = [],
-): any {
+/** How the failures of pods count. */
+interface Counting extends Pick<FinishPlan, 'attempts' | 'fatalExitCodes' | 'uncountedExitCodes' | 'countsEvictions'> {
+  /** Exit codes that count even if the pod was evicted. */
+  readonly counted?: number[];
+}
+
+/** Returns how the failures of a component's pods count, including the exit codes of the scripts that start its command. */
+export function countingOf(component: ComponentPlan): Counting {
+  const { fatal, counted } = failingExitCodes(component);
+  return { ...component.finish, fatalExitCodes: fatal, counted };
+}
+
+/** Renders how failures count. By default, an eviction is not a failure of the work. */
+export function failurePolicy(path: string, part: string, container: string, counting: Counting): any {
+  const { attempts, fatalExitCodes = [], uncountedExitCodes: uncounted = [], counted = [], countsEvictions } = counting;
   const wrong = [...fatalExitCodes, ...uncounted].find((code) => !Number.isInteger(code) || code < 1 || code > 255);
   if (wrong !== undefined) {
     refuse({ path, what: `fatalExitCodes of ${part}`, got: String(wrong), expected: 'whole numbers from 1 to 255', change: 'remove it' });
@@ -42,7 +53,7 @@ export function failurePolicy(
     podFailurePolicy: {
       rules: [
         ...onExit('Count', counted),
-        { action: 'Ignore', onPodConditions: [{ type: 'DisruptionTarget', status: 'True' }] },
+        { action: countsEvictions ? 'Count' : 'Ignore', onPodConditions: [{ type: 'DisruptionTarget', status: 'True' }] },
         ...onExit('Ignore', uncounted),
         ...onExit('FailJob', fatalExitCodes),
       ],
@@ -78,10 +89,10 @@ function completion(path: string, plan: WorkloadPlan, component: ComponentPlan):
 /** Renders the failure policy. The API server accepts rules for exit codes only with `restartPolicy: Never`, so not with inPlace. */
 function failures(path: string, component: ComponentPlan): any {
   const { name, finish } = component;
-  const { uncountedExitCodes = [], attempts, inPlace } = finish ?? {};
-  const { fatal, counted } = failingExitCodes(component);
-  if (!inPlace) return failurePolicy(path, name, name, fatal, attempts, uncountedExitCodes, counted);
-  const codes = [...fatal, ...uncountedExitCodes];
+  const counting = countingOf(component);
+  if (!finish?.inPlace) return failurePolicy(path, name, name, counting);
+  const { fatalExitCodes = [], uncountedExitCodes = [], attempts } = counting;
+  const codes = [...fatalExitCodes, ...uncountedExitCodes];
   if (codes.length > 0) {
     refuse({
       path,

@@ -17,6 +17,7 @@ import { containerSecurity, podSecurity } from './pod-security';
 import { asksApi, hasFiles, isPrepared, prepareContainer } from './prepare-container';
 import { bytes, cpu } from './quantity';
 import { rankedCommand } from './ranks';
+import { stallCheck } from './stall';
 import {
   checkMounts, checkShared, configMapMount, configMapVolume, durableVolumes, ephemeralVolume, ephemeralVolumes, memoryVolume, nodeFolderMount,
   nodeFolderVolume, secretMount, secretVolume, sharedMount, sharedVolume, temporaryMount, temporaryVolume, volumeMount,
@@ -58,7 +59,7 @@ function mainContainer(path: string, plan: WorkloadPlan, component: ComponentPla
     command: rankedCommand(path, component)?.map((word) => withOwnName(component, word)),
     env: env.length > 0 ? env : undefined,
     lifecycle: farewell?.command && { preStop: { exec: { command: farewell.command } } },
-    livenessProbe: probe(component.alive),
+    livenessProbe: probe(component.alive ?? stallCheck(component)),
     ports: ports.length > 0 ? ports.map((port) => ({ name: port.name, containerPort: port.number, protocol: 'TCP' })) : undefined,
     readinessProbe: probe(component.gate),
     resources: resources(component.resources),

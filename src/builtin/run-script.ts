@@ -1,6 +1,7 @@
 import { jobName } from './job-name';
 import { partName } from './names';
 import { plainScriptText } from './script-text';
+import { stallVariables } from './stall';
 import { sweepVariables } from './sweep';
 import { ComponentPlan, WorkloadPlan } from '../plan';
 
@@ -18,7 +19,7 @@ const KIB = 1024;
 /** Whether run.sh starts the command: to correct the exit code, to wait for other pods, or to set variables. */
 function isSupervised(component: ComponentPlan): boolean {
   const { command, finish, copiedVariables, sweep } = component;
-  return command !== undefined && (finish?.zeroWhenStopped || copiedVariables !== undefined || sweep !== undefined || waitsForPods(component));
+  return command !== undefined && (finish?.zeroWhenStopped || (copiedVariables ?? sweep ?? finish?.stall) !== undefined || waitsForPods(component));
 }
 
 /** Whether each pod waits for the others before it starts the command. */
@@ -47,6 +48,7 @@ export function supervisedCommand(component: ComponentPlan): string[] | undefine
     ...component.copiedVariables ? ['copy-variables.sh'] : [],
     ...component.sweep ? ['trial.sh'] : [],
     ...waitsForPods(component) ? ['wait-for-pods.sh'] : [],
+    ...component.finish?.stall ? ['progress.sh', 'stalled.sh'] : [],
     'run.sh',
   ];
   return ['sh', '-c', scripts.map(plainScriptText).join(''), 'run', ...component.command!];
@@ -60,6 +62,7 @@ export function runScriptVariables(plan: WorkloadPlan, component: ComponentPlan)
   return {
     ...copiedVariables ? { RUN_COPIES: Object.entries(copiedVariables).map((names) => names.join('=')).sort().join(' ') } : {},
     ...component.sweep ? sweepVariables(component.sweep, component.farewell?.graceSeconds) : {},
+    ...stallVariables(component),
     ...checksTemporary(component) ? { RUN_TEMPORARY_KIB: String(Math.floor(temporaryBytes! / KIB)) } : {},
     ...waitsForPods(component) ? startVariables(component, `${jobName(plan, component)}-0.${service}`, service) : {},
   };

@@ -63,7 +63,7 @@ function starter(path: string, plan: WorkloadPlan, component: ComponentPlan, aft
     kind: 'Job',
     metadata: metadata(plan, starterName(plan), PART, { [ASKS_ANNOTATION]: 'give this job another run too, because it follows another run or has another image' }),
     spec: {
-      ...failurePolicy(path, PART, PART, [EARLIER_FAILED]),
+      ...failurePolicy(path, PART, PART, { fatalExitCodes: [EARLIER_FAILED] }),
       template: {
         metadata: { labels: podLabels(path, PART, labels(plan, PART), { labels: added }) },
         spec: {

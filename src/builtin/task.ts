@@ -81,7 +81,7 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
   ];
   checkMounts(path, part, [], volumes, mounts);
   return {
-    ...failurePolicy(path, part, CONTAINER, task.fatalExitCodes, task.attempts),
+    ...failurePolicy(path, part, CONTAINER, task),
     activeDeadlineSeconds: task.deadlineSeconds,
     template: {
       metadata: {

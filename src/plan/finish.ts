@@ -33,6 +33,16 @@ export interface SchedulePlan {
 }
 
 /**
+ * When a command that makes no progress is stopped. It reports its progress by touching the file in the variable `PROGRESS_FILE`.
+ */
+export interface StallPlan {
+  /** The longest pause in seconds. After it, the pod fails. */
+  readonly seconds: number;
+  /** Whether the first pause begins with the command. Otherwise, a pod is watched once it has touched the file. */
+  readonly fromStart: boolean;
+}
+
+/**
  * When run-to-completion work counts as done or failed.
  */
 export interface FinishPlan {
@@ -58,6 +68,16 @@ export interface FinishPlan {
    * @default - none: every exit code other than 0 counts as a failure, except for evicted pods
    */
   readonly uncountedExitCodes?: number[];
+  /**
+   * Whether evicted pods count as failures.
+   * @default false
+   */
+  readonly countsEvictions?: boolean;
+  /**
+   * The limit for a command that makes no progress. The image needs `sh` and `stat`.
+   * @default - none
+   */
+  readonly stall?: StallPlan;
   /**
    * Whether the command may exit with 0 after SIGTERM although its work is not done. The pod then exits with 143, so that it runs again.
    * @default false

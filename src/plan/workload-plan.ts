@@ -42,6 +42,11 @@ export interface WorkloadPlan {
    * @default - none: the tests cover everything
    */
   readonly unproven?: string;
+  /**
+   * One line for those who review the manifests, such as the cost of a failure. It becomes an annotation.
+   * @default - none
+   */
+  readonly summary?: string;
   /** The guarantees. */
   readonly promise: PromisePlan;
   /** The platform for which the plan is made. */

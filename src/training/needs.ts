@@ -11,6 +11,8 @@ export enum Ability {
   GANG = 'gang scheduling',
   /** Fails immediately after certain exit codes. */
   FATAL_EXIT_CODES = 'fatal exit codes',
+  /** Counts evicted pods as failures. */
+  COUNT_EVICTIONS = 'a limit for evictions',
   /** Stops and fails after a time limit. */
   DEADLINE = 'a deadline',
   /** Can be suspended and resumed. */
@@ -36,6 +38,7 @@ export function neededAbilities(component: ComponentPlan): [Ability, string, str
   return [
     ...ranks?.elastic ? [[Ability.ELASTIC, 'elastic', `${ranks.elastic.fewest} to ${ranks.elastic.most} pods`] as [Ability, string, string]] : [],
     ...codes.length > 0 ? [[Ability.FATAL_EXIT_CODES, 'fatalExitCodes', codes.join(', ')] as [Ability, string, string]] : [],
+    ...finish?.countsEvictions ? [[Ability.COUNT_EVICTIONS, 'countEvictions', 'true'] as [Ability, string, string]] : [],
     ...finish?.deadlineSeconds !== undefined ? [[Ability.DEADLINE, 'deadline', `${finish.deadlineSeconds} seconds`] as [Ability, string, string]] : [],
     ...finish?.suspended ? [[Ability.SUSPEND, 'suspended', 'true'] as [Ability, string, string]] : [],
     ...finish?.doneWhen === DoneWhen.FIRST && roles.length > 1

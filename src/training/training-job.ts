@@ -71,7 +71,7 @@ export class TrainingJob extends Construct {
     return this.workload.plan;
   }
 
-  /** One line about the cost of a lost node in accelerator hours, for the output of a program. */
+  /** One line about the cost of a lost node in accelerator hours, for the output of a program. With accelerators, it is also the annotation `cdk8s-data/summary`. */
   public get summary(): string {
     return `${this.node.path}: ${lostNodeCost(this.asEarlier.plan)}`;
   }

@@ -48,7 +48,7 @@ export interface TrainingJobProps {
    */
   readonly accelerators?: Accelerator;
   /**
-   * The network between the workers: `Network.efa({ ... })`, `Network.rdma({ ... })` or `Network.tcp()`.
+   * The network between the workers: `Network.efa({ ... })`, `Network.gpuDirect({ ... })`, `Network.rdma({ ... })` or `Network.tcp()`.
    * @default - TCP, with a warning if several workers have GPUs
    */
   readonly network?: Network;
@@ -131,10 +131,23 @@ export interface TrainingJobProps {
   readonly attempts?: number;
   /**
    * How often the job may restart because nodes are removed, in addition to `attempts`. Kubernetes counts failed pods without their reason, so the
-   * sum of both is the limit. Evicted pods and pods that exit with 143 are not counted, so only `deadline` limits such restarts.
+   * sum of both is the limit. Evicted pods and pods that exit with 143 count only with `countEvictions`.
    * @default - 20 with `spot`, unless `attempts` is 0 or the job is a sweep; otherwise 0
    */
   readonly interruptions?: number;
+  /**
+   * Whether pods count that are evicted or exit with 143, as after an orderly reclaim or drain. Then `attempts` and `interruptions` limit all
+   * restarts. Suspensions never count. Not with `TrainingOperator`.
+   * @default false
+   */
+  readonly countEvictions?: boolean;
+  /**
+   * Stops a trainer that hangs, so that its accelerators are not idle. In each pod, the trainer touches the file `PROGRESS_FILE` after each step.
+   * If it has not done so for this time, the job restarts from its last checkpoint, which counts as an attempt. The time must be longer than
+   * the start of the trainer, a checkpoint and an evaluation. Whole seconds. The image needs `sh` and `stat`.
+   * @default - only `deadline` ends a trainer that hangs
+   */
+  readonly stalledAfter?: Duration;
   /**
    * How long pods may wait for each other, at the start and after each interruption, until all of them have a node (with `elastic`: `minNodes`).
    * After that, the job fails, and the waiting pods release their nodes. Whole seconds. The image must contain `getent`. It has no effect with

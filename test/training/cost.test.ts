@@ -1,5 +1,5 @@
-import { declare, gang } from './declare';
-import { Accelerator, Network, Platform, PyTorch, Sweep } from '../../src';
+import { declare, gang, objectOf } from './declare';
+import { Accelerator, JobSetController, Network, Platform, PyTorch, Sweep } from '../../src';
 
 const GPUS = { accelerators: Accelerator.nvidia({ perWorker: 8 }), network: Network.tcp() };
 
@@ -17,4 +17,13 @@ test('elastic nodes and other trials do not wait', () => {
 
 test('without checkpoints all work is lost, and without accelerators the workers count', () => {
   expect(declare({ ...gang(4), checkpoints: undefined }).summary).toContain('costs all work so far, and 0.5 worker hours');
+});
+
+test('reviewers find the cost in the manifest of a job with accelerators, outside of the immutable template', () => {
+  const controller = JobSetController.existing({ version: '0.12.0' });
+  for (const object of [objectOf(declare({ ...gang(4), ...GPUS }), 'Job'), objectOf(declare({ ...gang(4), ...GPUS, controller }), 'JobSet')]) {
+    expect(object.metadata.annotations['cdk8s-data/summary']).toMatch(/^a lost node costs up to 5.33 accelerator hours/);
+    expect(JSON.stringify(object.spec)).not.toContain('cdk8s-data/summary');
+  }
+  expect(objectOf(declare(gang(4)), 'Job').metadata.annotations).not.toHaveProperty(['cdk8s-data/summary']);
 });

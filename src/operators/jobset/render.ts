@@ -1,7 +1,6 @@
 import { acceptedRisks } from '../../builtin/accepted-risks';
-import { failurePolicy } from '../../builtin/job';
+import { countingOf, failurePolicy } from '../../builtin/job';
 import { Manifest, metadata } from '../../builtin/manifest';
-import { failingExitCodes } from '../../builtin/run-script';
 import { DoneWhen, RolePlan, WorkloadPlan } from '../../plan';
 import { queueLabels } from '../../renderer/queued';
 import { JOB_SET } from '../training/abilities';
@@ -31,9 +30,9 @@ export function jobSetSpec(
   { container, labels, itself, deadline = training.component.finish?.deadlineSeconds }: JobSetWay = {},
 ): any {
   const { component: { finish }, ranks, startOvers } = training;
-  const { fatal, counted } = failingExitCodes(training.component);
+  const counting = countingOf(training.component);
   const addresses = { firstHost: host(plan, ranks.roles[0], 0), service: plan.name };
-  const lost = fatal.length > 0 ? [{ action: 'FailJobSet', name: 'fatal', onJobFailureReasons: ['PodFailurePolicy'] }] : [];
+  const lost = counting.fatalExitCodes?.length ? [{ action: 'FailJobSet', name: 'fatal', onJobFailureReasons: ['PodFailurePolicy'] }] : [];
   const late = typeof deadline !== 'number' ? [] : [{ action: 'FailJobSet', name: 'late', onJobFailureReasons: ['DeadlineExceeded'] }];
   const rules = [...lost, ...late];
   return {
@@ -49,7 +48,7 @@ export function jobSetSpec(
         template: {
           metadata: labels && { labels },
           spec: {
-            ...failurePolicy(path, role.name, name, fatal, 0, finish?.uncountedExitCodes, counted),
+            ...failurePolicy(path, role.name, name, { ...counting, attempts: 0 }),
             activeDeadlineSeconds: deadline ?? undefined,
             completionMode: 'Indexed',
             completions: role.replicas,

@@ -35,6 +35,7 @@ const VOLCANO_SOURCE = 'https://github.com/volcano-sh/volcano/blob/v1.15.1';
 
 const RESTARTS_EACH = not('restarts each failed pod separately');
 const ANY_CODE = not('can only make all codes below 128 fatal');
+const REPLACES_FREELY = not('replaces a deleted pod without counting it');
 const ONLY_ONCE = {
   [Ability.SWEEP]: not('treats its pods as one training'),
   [Ability.AFTER]: not('starts when it is created'),
@@ -51,6 +52,7 @@ export const BUILT_IN: Runner = {
     [Ability.ELASTIC]: can('by torchrun'),
     [Ability.GANG]: not('needs a queue'),
     [Ability.FATAL_EXIT_CODES]: can('podFailurePolicy'),
+    [Ability.COUNT_EVICTIONS]: can('podFailurePolicy'),
     [Ability.DEADLINE]: can('activeDeadlineSeconds'),
     [Ability.SUSPEND]: can('suspend'),
     [Ability.CHIEF]: can('successPolicy, with Kubernetes 1.31 or later'),
@@ -72,6 +74,7 @@ export const TF_JOB: Runner = {
     [Ability.ELASTIC]: not('needs a fixed number of pods'),
     [Ability.GANG]: can('with Volcano: --gang-scheduler-name'),
     [Ability.FATAL_EXIT_CODES]: ANY_CODE,
+    [Ability.COUNT_EVICTIONS]: REPLACES_FREELY,
     [Ability.DEADLINE]: can('runPolicy.activeDeadlineSeconds'),
     [Ability.SUSPEND]: can('runPolicy.suspend'),
     [Ability.CHIEF]: can('by default'),
@@ -94,6 +97,7 @@ export const PYTORCH_JOB: Runner = {
     [Ability.ELASTIC]: can('elasticPolicy'),
     [Ability.GANG]: can('with Volcano: --gang-scheduler-name'),
     [Ability.FATAL_EXIT_CODES]: ANY_CODE,
+    [Ability.COUNT_EVICTIONS]: REPLACES_FREELY,
     [Ability.DEADLINE]: can('runPolicy.activeDeadlineSeconds'),
     [Ability.SUSPEND]: can('runPolicy.suspend'),
     [Ability.CHIEF]: can('the first node, or any elastic one'),
@@ -116,6 +120,7 @@ export const TRAIN_JOB: Runner = {
     [Ability.ELASTIC]: not('has no field for it'),
     [Ability.GANG]: not('needs a queue'),
     [Ability.FATAL_EXIT_CODES]: can('podFailurePolicy'),
+    [Ability.COUNT_EVICTIONS]: can('podFailurePolicy'),
     [Ability.DEADLINE]: can('activeDeadlineSeconds'),
     [Ability.SUSPEND]: can('suspend'),
     [Ability.CHIEF]: not('has no roles'),
@@ -135,6 +140,7 @@ export const JOB_SET: Runner = {
     [Ability.ELASTIC]: not('restarts all pods when one is lost'),
     [Ability.GANG]: not('needs a queue'),
     [Ability.FATAL_EXIT_CODES]: can('podFailurePolicy'),
+    [Ability.COUNT_EVICTIONS]: can('podFailurePolicy'),
     [Ability.DEADLINE]: can('activeDeadlineSeconds, for each attempt'),
     [Ability.SUSPEND]: can('suspend'),
     [Ability.CHIEF]: can('successPolicy.targetReplicatedJobs'),
@@ -154,6 +160,7 @@ export const VOLCANO_JOB: Runner = {
     [Ability.ELASTIC]: not('restarts all pods when one is lost'),
     [Ability.GANG]: can('minAvailable'),
     [Ability.FATAL_EXIT_CODES]: can('TerminateJob'),
+    [Ability.COUNT_EVICTIONS]: can('always'),
     [Ability.DEADLINE]: not('has no field for it'),
     [Ability.SUSPEND]: not('has no field for it'),
     [Ability.CHIEF]: can('CompleteJob'),
