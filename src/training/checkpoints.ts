@@ -49,7 +49,7 @@ export class Checkpoints {
    * @throws if the size is less than 1 MiB or a duration is not valid
    */
   public static create(size: Size, options: CreatedCheckpointOptions): Checkpoints {
-    return new Checkpoints('Checkpoints.create', SharedVolume.create(size, { storageClass: options.storageClass }), options);
+    return new Checkpoints('Checkpoints.create', SharedVolume.create(size, { storageClass: options?.storageClass }), options);
   }
 
   /**

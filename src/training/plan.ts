@@ -7,9 +7,9 @@ import { TrainingJobProps } from './training-props';
 import { withWasteLimits } from './waste';
 import { withMetrics } from './watching';
 import { acceleratorsOf } from './workers';
-import { refuse } from '../guarantees/message';
+import { refuse, warn } from '../guarantees/message';
 import { ComponentPlan, DoneWhen, WorkloadPlan } from '../plan';
-import { checkedSchedule } from '../props/schedule';
+import { checkedSchedule, longestInterval } from '../props/schedule';
 
 /** Returns the plan of the framework, with the parts that are the same for all frameworks: sweep, network, limits, start and metrics. */
 export function planOf(framework: ITrainingFramework, request: TrainingRequest, props: TrainingJobProps, earlier?: Earlier): WorkloadPlan {
@@ -38,6 +38,15 @@ function withStart(request: TrainingRequest, component: ComponentPlan, props: Tr
         what: 'schedule',
         problem: 'without a deadline, a start that hangs would keep its nodes and block all later starts',
         change: 'write a deadline that is shorter than the time between two starts, such as deadline: Duration.hours(20)',
+      });
+    }
+    const interval = longestInterval(path, 'schedule', schedule.cron);
+    if (deadlineSeconds > interval) {
+      warn({
+        path,
+        what: 'deadline',
+        problem: `a start can run for ${deadlineSeconds} s, but the next one is due after ${interval} s, and is skipped or late`,
+        change: 'write a shorter deadline, or a schedule with fewer starts',
       });
     }
     return { ...component, finish: { ...finish, schedule: { ...schedule, lateSeconds: startSeconds } } };

@@ -1,6 +1,7 @@
 import { Duration, Size } from 'cdk8s';
 import { earlierPlace, RunFolder } from './after';
 import { CheckpointRequest } from './checkpoints';
+import { commandOf } from './command';
 import { DataSet } from './data-set';
 import { withoutOverridden } from './defaults';
 import { TrainingRequest } from './framework';
@@ -14,7 +15,7 @@ import { acceptedRisks } from '../props/construct';
 import { checkedImage } from '../props/image';
 import { spotNodes, STAYING } from '../props/nodes';
 import { resourcesOf } from '../props/resources';
-import { required, shown, wholeNumber, wholeSeconds, word } from '../props/values';
+import { required, wholeNumber, wholeSeconds, word } from '../props/values';
 import { Renderer } from '../renderer/renderer';
 import { IStore } from '../store';
 
@@ -99,7 +100,7 @@ export function requestOf({ path, id, name, namespaceName, site, mechanism, queu
     name,
     namespaceName,
     image: checkedImage(path, 'image', props.image),
-    command: commandOf(path, props.command),
+    command: commandOf(path, props),
     user: wholeNumber(path, 'user', user, 1),
     resources,
     ...props.accelerators?._slice ? { slice: props.accelerators._slice } : {},
@@ -138,13 +139,6 @@ export function requestOf({ path, id, name, namespaceName, site, mechanism, queu
     site,
     acceptedRisks: acceptedRisks(path, props.acceptedRisks),
   };
-}
-
-function commandOf(path: string, command: string[]): string[] {
-  if (!Array.isArray(command) || command.length === 0 || command.some((each) => typeof each !== 'string')) {
-    refuse({ path, what: 'command', got: shown(command), expected: 'a list of strings with the program and its arguments', change: "write command: ['python', 'train.py']" });
-  }
-  return command;
 }
 
 function workerResources(path: string, { resources, accelerators }: TrainingJobProps): ResourcePlan {

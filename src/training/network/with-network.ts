@@ -18,6 +18,9 @@ export function withNetwork(path: string, site: SitePlan, component: ComponentPl
     const selected = pod?.nodeSelector?.[label] ?? value;
     if (selected !== value) refuse({ path, what: 'pods.nodeSelector', got: `${label}: ${selected}`, expected: `${value}, as in network`, change: 'remove this label' });
   }
+  if (pod?.environment?.NCCL_IB_DISABLE === '1' && fabric.environment?.NCCL_NET === 'IB') {
+    warn({ path, what: 'environment.NCCL_IB_DISABLE', problem: 'it forbids NCCL to use the declared network', change: 'remove it, or write network: Network.tcp()' });
+  }
   const set = [...Object.keys(pod?.environment ?? {}), ...secretVariables.map(({ name }) => name)];
   return {
     ...component,

@@ -1,5 +1,5 @@
 import { BestScore, Sweep } from './sweep';
-import { refuse } from '../../guarantees/message';
+import { refuse, warn } from '../../guarantees/message';
 import { ComponentPlan, DoneWhen, RankingPlan } from '../../plan';
 import { required } from '../../props/values';
 import { TrainingRequest } from '../framework';
@@ -34,6 +34,11 @@ export function withSweep({ path, shell, queue }: TrainingRequest, component: Co
   const taken = names.map(variableOf).find((name) => component.pod?.environment?.[name] !== undefined);
   if (taken !== undefined) refuse({ path, what: 'environment', problem: `${taken} is a parameter of the sweep`, change: `remove ${taken}` });
   checkPlaceholders(path, component.command ?? [], names);
+  const [shared, parameter] = Object.entries(component.pod?.environment ?? {})
+    .flatMap(([variable, value]) => names.filter((name) => String(value).includes(`{${name}}`)).map((name) => [variable, name]))[0] ?? [];
+  if (shared !== undefined) {
+    warn({ path, what: `environment.${shared}`, problem: `all trials get the text {${parameter}}, because only the command has placeholders`, change: `read ${variableOf(parameter)} in the trainer` });
+  }
   // each trial is the first and only node of its framework
   const alone = Object.entries({ ...ranks?.environment, ...ranks?.roles[0].environment })
     .map(([name, value]) => [name, value.replace(/\{index\}/g, '0').replace(/\{host:0\}/g, 'localhost')]);
