@@ -2,7 +2,6 @@ import { Given, parseAnswers } from './answers';
 import { needsBackups } from './needs';
 import { Answers, duration } from './questions';
 import { Finding, Gap, isService, System, when } from './system';
-import { unprovenRisks } from './unproven';
 import { count } from '../guarantees/words';
 import { Failure } from '../plan';
 import { DataRole, OnCall, Skill } from '../props/decision';
@@ -30,7 +29,6 @@ export function commonRisks(system: System, answers: Answers, declaration?: Decl
   const { data, onCall, survives, keepsAcknowledgedWrites, replicas } = answers;
   const isRecord = system.kind === 'cluster' && data === DataRole.RECORD;
   return [
-    ...unprovenRisks(system),
     ...when(onCall === OnCall.NONE, { id: 'people/no-owner', text: 'no team responds when it fails' }),
     ...when(isService(system) && survives === Failure.NONE, { id: 'availability/single-point', text: 'a lost node can stop it until a person acts' }),
     ...when(system.kind === 'cluster' && data !== DataRole.CACHE && replicas === 1,

@@ -5,7 +5,6 @@ import { withDefaults } from '../../src/decide/answers';
 import { belowFloor, maturityRisks } from '../../src/decide/maturity';
 import { needsOf } from '../../src/decide/needs';
 import { KUEUE, Project, STRIMZI } from '../../src/decide/projects';
-import { commonRisks } from '../../src/decide/requirements';
 import { isService } from '../../src/decide/system';
 import { SYSTEMS } from '../../src/decide/systems';
 import { CATALOGUE } from '../../src/operators/catalogue';
@@ -28,11 +27,10 @@ test('each cell and each risk has a source, and the pages of this library exist'
   }
 });
 
-test('exactly the systems without a suite in docs/proof.md have that risk (src/decide/unproven.ts lists them)', () => {
+test('each system that can get a YES has a suite in docs/proof.md', () => {
   const proof = readFileSync(join(__dirname, '../../docs/proof.md'), 'utf8');
-  const lacking = SYSTEMS.filter(({ id, kind }) => !proof.includes(`\n## ${kind === 'training' ? kind : id}\n`));
-  expect(SYSTEMS.filter((system) => commonRisks(system, withDefaults(system, {})).some(({ id }) => id === 'library/unproven')).map(({ id }) => id))
-    .toEqual(lacking.map(({ id }) => id));
+  const suites: Record<string, string> = { pytorch: 'training', tensorflow: 'training', jax: 'training-everyday' };
+  expect(SYSTEMS.map(({ id }) => suites[id] ?? id).filter((suite) => !proof.includes(`\n## ${suite}\n`))).toEqual([]);
 });
 
 test('an operator that no test ran has that risk', () => {

@@ -12,8 +12,8 @@ function ask(system: string, answers = '') {
   return {
     verdict,
     gaps: { all: ids(gaps), ...Object.fromEntries(alternatives.map((one) => [one.operator, ids(one.gaps)])) },
-    // facts.test.ts checks these two, which describe this library and not the situation
-    risks: ids(risks).filter((id) => id !== 'library/unproven' && id !== 'operator/not-run'),
+    // facts.test.ts checks this one, which describes this library and not the situation
+    risks: ids(risks).filter((id) => id !== 'operator/not-run'),
     flips: Object.fromEntries(flips.map((flip) => [flip.set, flip.verdict])),
   };
 }
