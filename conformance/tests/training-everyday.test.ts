@@ -7,10 +7,11 @@ import { mustFailWith } from '../promises/must-fail';
 import { recorder } from '../proof/record';
 import { TrainingDeclaration } from '../training/declared';
 import { tryAlerts } from '../training/everyday/alerts';
-import { notWaiting, withoutAffinity, withSharedFolder, withSharedLimit } from '../training/everyday/broken';
-import { failing, ON_FABRIC, ON_SPOT, scheduled, swept, WATCHED } from '../training/everyday/declared';
+import { ignoringEvictions, notWaiting, withoutAffinity, withoutProbe, withSharedFolder, withSharedLimit } from '../training/everyday/broken';
+import { evictable, failing, HANGING, idle, ON_FABRIC, ON_SPOT, overrunning, scheduled, swept, WATCHED } from '../training/everyday/declared';
 import { follow, followFailure, placeTogether, progress, reclaim, repeat, sweep } from '../training/everyday/experiments';
 import { Jobs } from '../training/everyday/jobs';
+import { evictTwice, hang, neverProgress, overrun } from '../training/everyday/waste';
 import { interrupt } from '../training/experiments';
 import { TrainingWorld } from '../training/world';
 
@@ -54,10 +55,21 @@ test('JAX reports its progress, and continues after one of two processes is kill
   ]);
 });
 
+test('limits end trainers that hang and jobs that are evicted too often; without the limits, both continue', async () => {
+  await Promise.all([
+    record('hang', () => hang(world(HANGING), 'r1')),
+    mustFail('no-probe', /not in \d+ s: the job trains/, () => hang(world({ ...HANGING, namespace: 'no-probe' }, withoutProbe), 'r1')),
+    record('never-progress', () => neverProgress(jobs('idle', idle))),
+    record('overrun', () => overrun(jobs('overrun', overrunning))),
+    record('evict-twice', () => evictTwice(jobs('evicted', evictable))),
+    mustFail('free-evictions', /restarted after the second/, () => evictTwice(jobs('free-evictions', evictable, ignoringEvictions))),
+  ]);
+});
+
 test('the pods of a job run in one fabric', () => record('fabric', () => placeTogether(world(ON_FABRIC), 'r1')));
 
 test('without the affinity, the pods run in several fabrics', () =>
-  mustFail('no-affinity', /run in [23] fabrics/, () => placeTogether(world({ ...ON_FABRIC, namespace: 'no-affinity' }, withoutAffinity), 'r1')));
+  mustFail('no-affinity', /run in 3 fabrics/, () => placeTogether(world({ ...ON_FABRIC, namespace: 'no-affinity' }, withoutAffinity), 'r1')));
 
 test('a sweep ranks its trials although one fails, and an evaluation and a report follow it; no job follows one that has failed', async () => {
   const chain = jobs('sweep', swept);

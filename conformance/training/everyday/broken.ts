@@ -33,3 +33,12 @@ export function withSharedFolder(objects: KubeObject[]): KubeObject[] {
     variable.value = variable.value.replace('$(RUN_ID)', 'shared');
   });
 }
+
+export function withoutProbe(objects: KubeObject[]): KubeObject[] {
+  return changed(objects, 'Job', ({ spec }) => delete spec.template.spec.containers[0].livenessProbe);
+}
+
+/** Evictions don't count, which is the default. */
+export function ignoringEvictions(objects: KubeObject[]): KubeObject[] {
+  return changed(objects, 'Job', ({ spec }) => spec.podFailurePolicy.rules.find((rule: object) => 'onPodConditions' in rule).action = 'Ignore');
+}

@@ -32,6 +32,13 @@ export const ON_FABRIC: TrainingDeclaration = {
   props: { network: Network.rdma({ resource: ADAPTER, perWorker: 1, fabricLabel: FABRIC_LABEL }) },
 };
 
+export const HANGING: TrainingDeclaration = { namespace: 'hanging', ...two, command: [...TRAIN, '--hang=40'], props: { stalledAfter: Duration.seconds(45) } };
+
+const asleep = (props: Partial<TrainingJobProps>) => (namespace: string) => declare({ namespace, ...one, command: ['sleep', '600'], props });
+export const idle = asleep({ stalledAfter: Duration.seconds(10), attempts: 1 });
+export const evictable = asleep({ attempts: 0, interruptions: 1, countEvictions: true });
+export const overrunning = asleep({ command: ['sleep', '{seconds}'], sweep: Sweep.grid({ seconds: ['600', '1'] }, { trialDeadline: Duration.seconds(15) }) });
+
 /** Returns a job, the evaluation that follows it, and a report that follows the evaluation. */
 function chain(namespace: string, first: Partial<TrainingJobProps>): KubeObject[] {
   const chart = new Chart(new App(), 'training', { namespace });
@@ -49,5 +56,8 @@ export const failing = (namespace: string) => chain(namespace, { command: ['pyth
 export const scheduled = (namespace: string) => declare({ namespace, ...two, ...fast, props: { schedule: '* * * * *', deadline: Duration.minutes(10) } });
 
 export function allObjects(): KubeObject[] {
-  return [...[WATCHED, ON_SPOT, ON_FABRIC].flatMap((each) => declare(each)), ...[swept, failing, scheduled].flatMap((objects) => objects('any'))];
+  return [
+    ...[WATCHED, ON_SPOT, ON_FABRIC, HANGING].flatMap((each) => declare(each)),
+    ...[swept, failing, scheduled, idle, evictable, overrunning].flatMap((objects) => objects('any')),
+  ];
 }

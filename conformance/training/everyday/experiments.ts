@@ -68,17 +68,22 @@ export async function reclaim(world: TrainingWorld, run: string): Promise<Figure
   }
 }
 
-/** Makes each node a separate fabric with room for all pods. They must choose the same one. */
+/** Makes each node a separate fabric with room for one pod. The other pods must wait until their nodes join the fabric of the first. */
 export async function placeTogether(world: TrainingWorld, run: string): Promise<Figures> {
-  for (const node of await nodeNames(world)) {
+  const nodes = await nodeNames(world);
+  for (const node of nodes) {
     await patchNode(world, node, { metadata: { labels: { [FABRIC_LABEL]: node } } });
-    await patchNode(world, node, { status: { capacity: { [ADAPTER]: '8' }, allocatable: { [ADAPTER]: '8' } } }, '/status');
+    await patchNode(world, node, { status: { capacity: { [ADAPTER]: '1' }, allocatable: { [ADAPTER]: '1' } } }, '/status');
   }
   await world.apply(run);
-  await world.api.until('all pods have a node', world.selection, (all) => all.filter(({ spec }) => spec.nodeName).length === 3, PATIENCE_SECONDS);
-  const fabrics = new Set((await world.pods()).map(({ spec }) => spec.nodeName)).size;
-  expected(fabrics === 1, `the pods run in ${fabrics} fabrics`);
-  return { fabrics };
+  const all = (what: string, holds: (pod: KubeObject) => unknown) =>
+    world.api.until(what, world.selection, (pods) => pods.filter(holds).length === nodes.length, PATIENCE_SECONDS);
+  await all('each pod has a node, or waits for the fabric', ({ spec, status }) => spec.nodeName ?? /pod affinity/.test(JSON.stringify(status.conditions)));
+  const fabrics = (await world.pods()).flatMap(({ spec }) => spec.nodeName ?? []);
+  expected(fabrics.length === 1, `the pods run in ${fabrics.length} fabrics`);
+  for (const node of nodes) { await patchNode(world, node, { metadata: { labels: { [FABRIC_LABEL]: fabrics[0] } } }); }
+  await all('all pods have a node', ({ spec }) => spec.nodeName);
+  return { fabrics: fabrics.length };
 }
 
 /** Runs the sweep whose first trial always fails. */

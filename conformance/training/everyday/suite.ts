@@ -8,7 +8,7 @@ import type { Suite } from '../../suites';
 export const EVERYDAY_TRAINING: Suite = {
   name: 'training-everyday',
   file: 'training-everyday.test.ts',
-  about: 'JAX continues after failures and on spot nodes; sweeps, jobs after others and schedules run as declared; the alerts fire when they should',
+  about: 'JAX continues after failures, after hangs and on spot nodes; sweeps, jobs after others and schedules run as declared; the alerts fire when they should',
   worlds: [],
   declared: () => [...allObjects(), ...Object.values(watchedJobs()).flat()],
   images: [JAX, BASH],
@@ -17,5 +17,4 @@ export const EVERYDAY_TRAINING: Suite = {
   powerOverNodes: true,
   nodes: true,
   long: true,
-  unproven: true,
 };

@@ -1,6 +1,7 @@
 """JAX, data parallel, with one process in each pod. It reports its progress as metrics, and its loss as the score of a trial."""
 import argparse
 import os
+import pathlib
 import sys
 import time
 
@@ -15,7 +16,9 @@ import problem
 
 parser = argparse.ArgumentParser()
 parser.add_argument("--rate", type=float, default=problem.RATE)
-RATE = parser.parse_args().rate
+parser.add_argument("--hang", type=int, help="the step at which the last process hangs, unless it continues from a checkpoint")
+ARGUMENTS = parser.parse_args()
+RATE = ARGUMENTS.rate
 if RATE < 0:
     sys.exit("the rate is negative")
 
@@ -51,12 +54,17 @@ def train():
     weights, velocity = numpy.load(os.path.join(checkpoints.path(begun), "state.npy")) if begun else numpy.zeros((2, problem.WIDTH, 1))
     checkpoints.say("training", start=begun)
     for step in range(begun, problem.STEPS):
+        if step == ARGUMENTS.hang and rank == world - 1 and not begun:
+            checkpoints.say("hanging")
+            time.sleep(3600)
         x, y = (jax.make_array_from_process_local_data(by_rows, part) for part in problem.batch(step, rank, world))
         velocity = problem.MOMENTUM * velocity + numpy.asarray(gradient(weights, x, y))
         weights = weights - RATE * velocity
         time.sleep(problem.STEP_SECONDS)
         STEP.set(step + 1)
         LOSS.set(problem.loss(weights))
+        if "PROGRESS_FILE" in os.environ:
+            pathlib.Path(os.environ["PROGRESS_FILE"]).touch()
         # JAX handles SIGTERM, and all processes get True after the same step.
         stopping = multihost_utils.reached_preemption_sync_point(step)
         if stopping or checkpoints.due() or step + 1 == problem.STEPS:
