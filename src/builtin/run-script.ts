@@ -48,7 +48,7 @@ export function supervisedCommand(component: ComponentPlan): string[] | undefine
     ...component.copiedVariables ? ['copy-variables.sh'] : [],
     ...component.sweep ? ['trial.sh'] : [],
     ...waitsForPods(component) ? ['wait-for-pods.sh'] : [],
-    ...component.finish?.stall ? ['progress.sh', 'stalled.sh'] : [],
+    ...component.finish?.stall ? ['stalled.sh'] : [],
     'run.sh',
   ];
   return ['sh', '-c', scripts.map(plainScriptText).join(''), 'run', ...component.command!];

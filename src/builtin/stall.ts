@@ -14,7 +14,7 @@ export function stallVariables({ finish }: ComponentPlan): Record<string, string
 /** Returns the liveness probe that fails if the command has made no progress for too long. */
 export function stallCheck({ finish }: ComponentPlan): CheckPlan | undefined {
   return finish?.stall && {
-    command: ['sh', '-c', `${plainScriptText('progress.sh')}progresses\n`],
+    command: ['sh', '-c', plainScriptText('progress.sh')],
     everySeconds: Math.min(PROBE_SECONDS, Math.ceil(finish.stall.seconds / 10)),
     timeoutSeconds: PROBE_SECONDS,
   };

@@ -47,9 +47,14 @@ function startsOf(path: string, what: string, schedule: string): { readonly time
  * @throws if it does not consist of five numeric fields, or never starts
  */
 export function longestInterval(path: string, what: string, schedule: string): number {
+  return Math.max(...intervalsOf(path, what, schedule));
+}
+
+/** Returns the different times between two starts of a cron schedule in UTC, in seconds. @throws as `longestInterval` does */
+export function intervalsOf(path: string, what: string, schedule: string): number[] {
   const { times, dates } = startsOf(path, what, schedule);
-  const largestGap = (values: number[]) => values.slice(1).reduce((largest, value, at) => Math.max(largest, value - values[at]), 0);
-  return Math.max(largestGap(times), largestGap(dates) * DAY + times[0] - times[times.length - 1]);
+  const gaps = (values: number[]) => values.slice(1).map((value, at) => value - values[at]);
+  return [...new Set([...gaps(times), ...gaps(dates).map((days) => days * DAY + times[0] - times[times.length - 1])])];
 }
 
 /** Returns how often a cron schedule starts at most on a number of consecutive days. @throws as `longestInterval` does */

@@ -2,33 +2,42 @@ import { TrainingJobProps } from './training-props';
 import { refuse, warn } from '../guarantees/message';
 import { shown } from '../props/values';
 
-/** A reference to a variable of the library, as Kubernetes or a shell writes it. */
-const REFERENCE = /\$[({]?((?:AFTER_)?CHECKPOINT_DIR|DATA_\w+|TRIAL_\w+|RUN_ID|TRAINING_RUN)\b[)}]?/;
-const SHELL = /(^|\/)(ba|da|z)?sh$/;
+export const SHELL = /(^|\/)(ba|da|a|z)?sh$/;
+/** The variables of the library that users pass to a trainer. */
+const VARIABLE = '((?:AFTER_)?CHECKPOINT_\\w+|DATA_\\w+|TRIAL_\\w+|PET_\\w+|RUN_ID|TRAINING_RUN|PROGRESS_FILE|METRICS_PORT|(?:NODE_)?RANK|WORLD_SIZE|MASTER_ADDR)\\b';
+/** A reference to one of them, as Kubernetes or a shell writes it. */
+const REFERENCE = new RegExp(`\\$[({]?${VARIABLE}[)}]?`);
+/** Only the form of Kubernetes, which a shell takes for a command. */
+const IN_PARENTHESES = new RegExp(`\\$\\(${VARIABLE}\\)`);
 
 /** Returns the command of a job. @throws if it is not a list of a program and its arguments */
 export function commandOf(path: string, { command, environment = {} }: TrainingJobProps): string[] {
   if (!Array.isArray(command) || command.length === 0 || command.some((each) => typeof each !== 'string')) {
     refuse({ path, what: 'command', got: shown(command), expected: 'a list of strings with the program and its arguments', change: "write command: ['python', 'train.py']" });
   }
-  const [program, ...rest] = command;
-  if (/^[^/\s]+\s+\S/.test(program)) {
-    const words = [...program.trim().split(/\s+/), ...rest].map(shown).join(', ');
-    refuse({ path, what: 'command', got: `${shown(program)} as the program`, expected: 'a string for each argument', change: `write command: [${words}]` });
-  }
-  if (!command.some((word) => SHELL.test(word))) warnAboutReference(path, 'command', command);
-  warnAboutReference(path, 'environment', Object.values(environment ?? {}));
+  checkProgram(path, command);
+  warnAboutReference(path, 'command', command, command.some((word) => SHELL.test(word)) ? IN_PARENTHESES : REFERENCE);
+  warnAboutReference(path, 'environment', Object.values(environment ?? {}), REFERENCE);
   return command;
 }
 
+/** The name of a program contains no spaces, but its path may. */
+function checkProgram(path: string, [program, ...rest]: string[]): void {
+  if (!/\S\s+\S/.test(program)) return;
+  const words = /["'$&|;<>]/.test(program) ? ['sh', '-c', [program, ...rest].join(' ')] : [...program.trim().split(/\s+/), ...rest];
+  const complaint = { path, what: 'command', problem: `${shown(program)} is taken as the name of the program`, change: `write command: [${words.map(shown).join(', ')}]` };
+  if (/^[^/\s]+\s/.test(program)) refuse(complaint);
+  warn(complaint);
+}
+
 /** The library escapes references, so that each text arrives unchanged. */
-function warnAboutReference(path: string, what: string, texts: string[]): void {
-  const [reference, name] = REFERENCE.exec(texts.join('\n')) ?? [];
+function warnAboutReference(path: string, what: string, texts: string[], form: RegExp): void {
+  const [reference, name] = form.exec(texts.join('\n')) ?? [];
   if (reference === undefined) return;
   warn({
     path,
     what,
-    problem: `the trainer gets the text ${reference}, and not the value of that variable`,
+    problem: `nothing replaces ${reference} with the value of that variable`,
     change: `read ${name} in the trainer, or let a shell insert it: command: ['sh', '-c', 'exec python train.py --output "$${name}"']`,
   });
 }

@@ -9,7 +9,7 @@ import { withMetrics } from './watching';
 import { acceleratorsOf } from './workers';
 import { refuse, warn } from '../guarantees/message';
 import { ComponentPlan, DoneWhen, WorkloadPlan } from '../plan';
-import { checkedSchedule, longestInterval } from '../props/schedule';
+import { checkedSchedule, intervalsOf } from '../props/schedule';
 
 /** Returns the plan of the framework, with the parts that are the same for all frameworks: sweep, network, limits, start and metrics. */
 export function planOf(framework: ITrainingFramework, request: TrainingRequest, props: TrainingJobProps, earlier?: Earlier): WorkloadPlan {
@@ -40,7 +40,7 @@ function withStart(request: TrainingRequest, component: ComponentPlan, props: Tr
         change: 'write a deadline that is shorter than the time between two starts, such as deadline: Duration.hours(20)',
       });
     }
-    const interval = longestInterval(path, 'schedule', schedule.cron);
+    const interval = Math.min(...intervalsOf(path, 'schedule', schedule.cron));
     if (deadlineSeconds > interval) {
       warn({
         path,

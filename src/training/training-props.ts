@@ -137,7 +137,8 @@ export interface TrainingJobProps {
   readonly interruptions?: number;
   /**
    * Whether pods count that are evicted or exit with 143, as after an orderly reclaim or drain. Then `attempts` and `interruptions` limit all
-   * restarts. Suspensions never count. Not with `TrainingOperator`.
+   * restarts; a job whose other pods continue, such as an elastic one, allows that number for each pod. Suspensions never count.
+   * Not with `TrainingOperator`.
    * @default false
    */
   readonly countEvictions?: boolean;

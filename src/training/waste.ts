@@ -1,8 +1,11 @@
 import { TrainingRequest } from './framework';
 import { TrainingJobProps } from './training-props';
-import { refuse } from '../guarantees/message';
+import { refuse, warn } from '../guarantees/message';
 import { ComponentPlan, DoneWhen, StallPlan } from '../plan';
 import { wholeSeconds } from '../props/values';
+
+/** The time for which the nodes of an elastic job wait for each other by default. */
+const RENDEZVOUS_SECONDS = 1800;
 
 /** Returns the component with the limits for trainers that hang, and for nodes that are reclaimed again and again. */
 export function withWasteLimits(request: TrainingRequest, component: ComponentPlan, props: TrainingJobProps): ComponentPlan {
@@ -20,7 +23,8 @@ export function withWasteLimits(request: TrainingRequest, component: ComponentPl
   };
 }
 
-function stallOf({ path, shell, farewell: { stopSeconds } }: TrainingRequest, { ranks, alive }: ComponentPlan, seconds: number): StallPlan {
+function stallOf(request: TrainingRequest, { ranks, alive }: ComponentPlan, seconds: number): StallPlan {
+  const { path, shell, deadlineSeconds = Infinity, farewell: { stopSeconds } } = request;
   const what = 'stalledAfter';
   if (shell === false) refuse({ path, what, problem: 'it needs a shell, because a script checks the progress', change: 'add sh to the image and remove shell' });
   if (alive) refuse({ path, what, problem: 'the framework has its own liveness probe', change: 'remove stalledAfter' });
@@ -32,6 +36,10 @@ function stallOf({ path, shell, farewell: { stopSeconds } }: TrainingRequest, { 
       expected: `more than the ${stopSeconds} s of a checkpoint, which would otherwise stop the trainer`,
       change: `write stalledAfter: Duration.minutes(${Math.max(30, Math.ceil(2 * stopSeconds / 60))})`,
     });
+  }
+  if (seconds >= deadlineSeconds) warn({ path, what, problem: `the deadline of ${deadlineSeconds} s always ends the job first`, change: 'write a shorter time' });
+  if (ranks?.elastic && seconds < RENDEZVOUS_SECONDS) {
+    warn({ path, what, problem: 'it also stops the remaining nodes while they wait for a replacement to reach minNodes', change: 'write Duration.minutes(30) or more' });
   }
   // Some roles, such as parameter servers, never make a step.
   return { seconds, fromStart: (ranks?.roles.length ?? 1) === 1 };

@@ -1,10 +1,10 @@
 import { Size } from 'cdk8s';
 import { declare, gang, objectOf, variablesOf } from './declare';
-import { Accelerator, JobSetController, Network, Platform, PyTorch, TrainingJobProps } from '../../src';
+import { Accelerator, JobSetController, Network, Platform, PyTorch, TensorFlow, TrainingJobProps } from '../../src';
 
 const EKS = Platform.eks({ region: 'eu-central-1', storageClass: 'gp3', kubernetesVersion: '1.34' });
 const AKS = Platform.aks({ region: 'eastus', kubernetesVersion: '1.34' });
-const GKE = Platform.gke({ region: 'us-central1' });
+const GKE = Platform.gke({ region: 'us-central1', kubernetesVersion: '1.34' });
 const A4 = Network.gpuDirect({ machineType: 'a4-highgpu-8g' });
 const P5 = Network.efa({ instanceType: 'p5.48xlarge' });
 const IB = Network.rdma({ resource: 'rdma/ib', perWorker: 8 });
@@ -75,6 +75,13 @@ describe('GPUDirect RDMA on GKE', () => {
     expect(volumeMounts).toContainEqual({ name: 'gib', mountPath: '/usr/local/gib', readOnly: true });
   });
 
+  test('parameter servers and their chief run on other nodes, so they mount no folder of the installer', () => {
+    const framework = TensorFlow.parameterServer({ workers: 4, parameterServers: 1 }), controller = JobSetController.existing({ version: '0.12.0' });
+    const { spec } = objectOf(declare(props({ network: A4, platform: GKE, framework, controller })), 'JobSet');
+    const mounting = spec.replicatedJobs.filter((job: object) => JSON.stringify(job).includes('hostPath'));
+    expect(mounting.map(({ name }: { name: string }) => name)).toEqual(['worker']);
+  });
+
   test('the networks can have other names', () => {
     const networks = [...'abcdefgh'].map((letter) => `roce-${letter}`);
     expect(networksOf(Network.gpuDirect({ machineType: 'a3-ultragpu-8g', networks }))[1]).toEqual({ interfaceName: 'eth2', network: 'roce-a' });
@@ -117,6 +124,7 @@ test.each<[string, () => unknown, string]>([
   ['RDMA on GKE', () => template({ network: IB, platform: GKE }), 'Write network: Network.gpuDirect('],
   ['GPUDirect on EKS', () => template({ network: A4 }), 'or write network: Network.efa('],
   ['GPUDirect on another machine', () => Network.gpuDirect({ machineType: 'a3-megagpu-8g' }), 'expected a3-ultragpu-8g or a4-highgpu-8g'],
+  ['GPUDirect without options', () => Network.gpuDirect(undefined as never), 'machineType: got nothing'],
   ['GPUDirect with one network', () => Network.gpuDirect({ machineType: 'a4-highgpu-8g', networks: ['rdma-0'] }), 'the names of 8 networks'],
   ['GPUDirect for half a node', () => template({ network: A4, platform: GKE, accelerators: Accelerator.nvidia({ perWorker: 4 }) }), 'all 8 GPUs, but it has 4'],
   ['a resource without a domain', () => Network.rdma({ resource: 'ib', perWorker: 1 }), "resource: got 'ib'"],

@@ -34,7 +34,7 @@ test('each trial has its own checkpoints, and the ranking is in the folder of th
 test('each trial is the only node of its framework, and can use several GPUs', () => {
   const { template } = specOf({ framework: PyTorch.distributed({ nodes: 1 }), command: ['torchrun', 'train.py', '--lr={lr}'], accelerators: Accelerator.nvidia({ perWorker: 4 }) });
   expect(variablesOf(template)).toMatchObject({ PET_NNODES: '1', PET_NODE_RANK: '0', PET_MASTER_ADDR: 'localhost', PET_NPROC_PER_NODE: '4' });
-  expect(template.spec.containers[0].command.at(-1)).toBe('--lr={TRIAL_LR}');
+  expect(template.spec.containers[0].command.at(-1)).toBe('--lr=@TRIAL_LR@');
 });
 
 test.each<[string, () => unknown, string | RegExp]>([
@@ -62,3 +62,8 @@ test.each<[string, () => unknown, string | RegExp]>([
     sweep: Sweep.grid(GRID, { best: BestScore.LOWEST }), checkpoints: Checkpoints.store(ObjectStore.s3({ bucket: 'models', region: 'eu-west-1' }), TIMES),
   }), 'they are in an object store'],
 ])('a sweep with %s is refused', (_, wrong, error) => expect(wrong).toThrow(error));
+
+test('braces after a dollar sign are left to the shell and the trainer', () => {
+  const { command } = specOf({ command: ['sh', '-c', 'exec python train.py --lr "${TRIAL_LR}" "$0"', 'name=${lr}'] }).template.spec.containers[0];
+  expect(command.slice(-2)).toEqual(['exec python train.py --lr "${TRIAL_LR}" "$0"', 'name=${lr}']);
+});

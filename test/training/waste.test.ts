@@ -12,9 +12,9 @@ describe('stalledAfter', () => {
   test('a liveness probe watches the file from the start of the trainer, after the pods have waited for each other', () => {
     const { template } = jobOf({ ...gang(4), stalledAfter });
     const [{ livenessProbe, command }] = template.spec.containers;
-    expect(livenessProbe).toMatchObject({ periodSeconds: 20, failureThreshold: 3, exec: { command: ['sh', '-c', expect.stringMatching(/\nprogresses\n$/)] } });
+    expect(livenessProbe).toMatchObject({ periodSeconds: 20, failureThreshold: 3, exec: { command: ['sh', '-c', expect.stringContaining('progress.sh')] } });
     expect(variablesOf(template)).toMatchObject({ PROGRESS_FILE: '/tmp/progress', RUN_STALLED_SECONDS: '1800', RUN_STALLED_FROM_START: 'yes' });
-    expect(command[2].match(/[-a-z]+\.sh/g)).toEqual(['wait-for-pods.sh', 'progress.sh', 'stalled.sh', 'run.sh']);
+    expect(command[2].match(/[-a-z]+\.sh/g)).toEqual(['wait-for-pods.sh', 'stalled.sh', 'run.sh']);
   });
 
   test('without it, pods have no probe', () => expect(mainOf({}).livenessProbe).toBeUndefined());

@@ -1,9 +1,7 @@
-# Defines the test whether a command makes progress. The liveness probe and stalled.sh use it.
-# PROGRESS_FILE: the file that the command touches. Without the file, the command is not watched yet. RUN_STALLED_SECONDS: the longest pause.
-progresses() {
-  last=$(stat -c %Y "$PROGRESS_FILE" 2> /dev/null) || return 0
-  pause=$(($(date +%s) - last))
-  [ "$pause" -gt "$RUN_STALLED_SECONDS" ] || return 0
-  echo "$PROGRESS_FILE was not touched for $pause s" >&2
-  return 1
-}
+# The liveness probe of a command that touches PROGRESS_FILE when it makes progress. Without the file, the command is not watched yet.
+# RUN_STALLED_SECONDS: the longest pause. While the probe fails, a second file tells stalled.sh why the kubelet stops the command.
+last=$(stat -c %Y "$PROGRESS_FILE" 2> /dev/null) || exit 0
+pause=$(($(date +%s) - last))
+[ "$pause" -gt "$RUN_STALLED_SECONDS" ] || exec rm -f "$PROGRESS_FILE.stalled"
+echo "$PROGRESS_FILE was not touched for $pause s" | tee "$PROGRESS_FILE.stalled"
+exit 1

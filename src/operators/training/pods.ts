@@ -34,10 +34,10 @@ export interface Wanted {
   readonly addresses?: { readonly firstHost: string; readonly service: string };
 }
 
-/** Returns a role as a separate component, with its own resources and additions. */
+/** Returns a role as a separate component, with its own resources and additions. Only the nodes of workers have the folders of their drivers. */
 function ofRole({ component }: Training, role: RolePlan): ComponentPlan {
-  const { ranks: _, ...rest } = component;
-  return { ...rest, resources: role.resources ?? component.resources, pod: role.pod ?? component.pod };
+  const { ranks: _, nodeFolders, ...rest } = component;
+  return { ...rest, ...role.resources ? {} : { nodeFolders }, resources: role.resources ?? component.resources, pod: role.pod ?? component.pod };
 }
 
 /** Returns the pod template of a role. */

@@ -14,7 +14,7 @@ export class Network {
    * @throws if the instance type has no EFA, or is not listed and `interfaces` is missing
    */
   public static efa(options: EfaOptions): Network {
-    return new Network(efa(options));
+    return new Network(efa({ ...options }));
   }
 
   /**
@@ -23,7 +23,7 @@ export class Network {
    * @throws if the machine type is not A3 Ultra or A4, or `networks` has not eight names
    */
   public static gpuDirect(options: GpuDirectOptions): Network {
-    return new Network(gpuDirect(options));
+    return new Network(gpuDirect({ ...options }));
   }
 
   /**
@@ -32,7 +32,7 @@ export class Network {
    * @throws if a name is not valid, or `perWorker` is less than 1
    */
   public static rdma(options: RdmaOptions): Network {
-    return new Network(rdma(options));
+    return new Network(rdma({ ...options }));
   }
 
   /** The ordinary network of the pods. It changes no manifest, and turns off the warning about a missing network. */

@@ -1,4 +1,5 @@
 import { refuse } from '../../guarantees/message';
+import { SHELL } from '../command';
 
 /** Valid values for arguments of torchrun that are already set by variables, each with a hint how to change the value. */
 export type Derived = Record<string, { readonly right: string[]; readonly change: string }>;
@@ -23,7 +24,6 @@ const TORCHRUN = /(^|\/)torchrun$/;
 const DEEPSPEED = /(^|\/)deepspeed$/;
 const ACCELERATE = /(^|\/)accelerate(-launch)?$/;
 const MPI = /(^|\/)(mpirun|mpiexec)$/;
-const SHELL = /(^|\/)(ba|da|a|z)?sh$/;
 /** The option before the script of a shell, alone or with others: `-c`, `-ec`. */
 const SCRIPT_OPTION = /^-[a-z]*c[a-z]*$/;
 /** Words before the program of a command: assignments, keywords of the shell, and programs that start another one, as in `uv run`. */

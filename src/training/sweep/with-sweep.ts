@@ -5,6 +5,8 @@ import { required } from '../../props/values';
 import { TrainingRequest } from '../framework';
 
 const variableOf = (parameter: string) => `TRIAL_${parameter.toUpperCase()}`;
+/** After a dollar sign, the braces belong to a shell or to the trainer. */
+const placeholderOf = (parameter: string) => new RegExp(`(?<!\\$)\\{${parameter}\\}`, 'g');
 
 /** Returns a component of one pod as a sweep, in which each trial is such a pod. */
 export function withSweep({ path, shell, queue }: TrainingRequest, component: ComponentPlan, sweep: Sweep): ComponentPlan {
@@ -35,7 +37,7 @@ export function withSweep({ path, shell, queue }: TrainingRequest, component: Co
   if (taken !== undefined) refuse({ path, what: 'environment', problem: `${taken} is a parameter of the sweep`, change: `remove ${taken}` });
   checkPlaceholders(path, component.command ?? [], names);
   const [shared, parameter] = Object.entries(component.pod?.environment ?? {})
-    .flatMap(([variable, value]) => names.filter((name) => String(value).includes(`{${name}}`)).map((name) => [variable, name]))[0] ?? [];
+    .flatMap(([variable, value]) => names.filter((name) => placeholderOf(name).test(value)).map((name) => [variable, name]))[0] ?? [];
   if (shared !== undefined) {
     warn({ path, what: `environment.${shared}`, problem: `all trials get the text {${parameter}}, because only the command has placeholders`, change: `read ${variableOf(parameter)} in the trainer` });
   }
@@ -45,7 +47,7 @@ export function withSweep({ path, shell, queue }: TrainingRequest, component: Co
   return {
     ...rest,
     replicas: Math.min(atOnce, trials.length),
-    command: component.command?.map((word) => names.reduce((text, name) => text.split(`{${name}}`).join(`{${variableOf(name)}}`), word)),
+    command: component.command?.map((word) => names.reduce((text, name) => text.replace(placeholderOf(name), `@${variableOf(name)}@`), word)),
     environment: { ...environment, ...Object.fromEntries(alone) },
     indexedEnvironment: { TRIAL_INDEX: '{index}', ...folder === undefined ? {} : { CHECKPOINT_DIR: `${folder}/trial-{index}` } },
     finish: { ...component.finish, doneWhen: DoneWhen.ALL },

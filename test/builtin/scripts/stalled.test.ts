@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { scriptText } from '../../../src/builtin/script-text';
 import { sweepVariables } from '../../../src/builtin/sweep';
 
-const PROBE = `${scriptText('progress.sh')}progresses`;
-const START = ['progress.sh', 'stalled.sh', 'run.sh'].map(scriptText).join('');
+const PROBE = scriptText('progress.sh');
+const START = scriptText('stalled.sh') + scriptText('run.sh');
 let folder: string, file: string;
 
 /** The machine may run other programs. */
@@ -29,10 +29,13 @@ test('the probe passes before the watch has begun and while the file is touched,
   touchedBefore(20);
   expect(run(PROBE).status).toBe(0);
   touchedBefore(40);
-  expect(run(PROBE)).toMatchObject({ status: 1, stderr: expect.stringMatching(/progress was not touched for 24\d\d s/) });
+  expect(run(PROBE)).toMatchObject({ status: 1, stdout: expect.stringMatching(/progress was not touched for 24\d\d s/) });
 });
 
 test('a restarted container does not inherit the pause of the previous one', () => {
+  touchedBefore(40);
+  run(PROBE);
+  expect(run(START, {}, 'sh', '-c', 'exit 143').status).toBe(143);
   touchedBefore(40);
   expect(run(START, { RUN_STALLED_FROM_START: 'yes' }, 'sh', '-c', PROBE).status).toBe(0);
   expect(existsSync(file)).toBe(true);
@@ -44,16 +47,20 @@ test('the exit code of a command that ends by itself is kept', () => {
   expect([run(START, {}, 'true').status, run(START, {}, 'sh', '-c', 'exit 7').status]).toEqual([0, 7]);
 });
 
-test.each(['sh', 'bash'])('with %s, SIGTERM counts as a failure only for a command that has stalled', async (interpreter) => {
-  const stopped = (minutes: number) => new Promise((resolve) => {
+test.each(['sh', 'bash'])('with %s, SIGTERM counts as a failure only if the last probe has failed, even if the command then touches the file', async (interpreter) => {
+  const stopped = (...pauses: number[]) => new Promise((resolve) => {
     const shell = spawn(interpreter, ['-c', START, 'run', 'sh', '-c', 'echo ready; exec sleep 30'], { env: variables(), stdio: ['ignore', 'pipe', 'ignore'] });
     shell.stdout.once('data', () => {
-      touchedBefore(minutes);
+      for (const minutes of pauses) {
+        touchedBefore(minutes);
+        run(PROBE);
+      }
+      touchedBefore(0);
       shell.kill('SIGTERM');
     });
     shell.on('close', resolve);
   });
-  expect([await stopped(1), await stopped(40)]).toEqual([143, 110]);
+  expect([await stopped(1), await stopped(40), await stopped(40, 1)]).toEqual([143, 110, 143]);
 });
 
 test('a watched trial is still ranked', () => {

@@ -30,8 +30,8 @@ function trial(
 
 const ranked = () => readFileSync(join(folder, 'ranking'), 'utf8').trim().split('\n').map((line) => line.split(' ')[1]);
 
-test.each(['0.1', "it's $(id) * \"a\\n\" `b`", '', '{TRIAL_X}'])('the value %j reaches the variable and the arguments unchanged', async (value) => {
-  const { out } = await trial(['other', value], 1, ['sh', '-c', 'printf "%s|" "$TRIAL_X" "$@"', 'x', '--x={TRIAL_X},{TRIAL_X}', '', '{y} *']);
+test.each(['0.1', "it's $(id) * \"a\\n\" `b`", '', '@TRIAL_X@'])('the value %j reaches the variable and the arguments unchanged', async (value) => {
+  const { out } = await trial(['other', value], 1, ['sh', '-c', 'printf "%s|" "$TRIAL_X" "$@"', 'x', '--x=@TRIAL_X@,@TRIAL_X@', '', '{y} *']);
   expect(out).toContain(`\n${value}|--x=${value},${value}||{y} *|`);
 });
 
@@ -58,4 +58,8 @@ test('a trial that hangs ends at its deadline with a code that counts, even if t
 test('a failed trial keeps its exit code, and is not ranked', async () => {
   expect((await trial(['1'], 0, ['sh', '-c', `${SCORES[2]}; exit 7`])).code).toBe(7);
   expect(existsSync(join(folder, 'ranking'))).toBe(false);
+});
+
+test('a shell in the command reads a parameter with braces', async () => {
+  expect((await trial(['0.1'], 0, ['sh', '-c', 'echo "got ${TRIAL_X}"'])).out).toContain('got 0.1\n');
 });
