@@ -5,6 +5,7 @@ export interface FamiliarName {
 }
 
 const BACKUP = { retention: { prop: 'keep', example: 'Duration.days(90)' } };
+const JOB = { alerts: { prop: 'metrics', example: 'Metrics.ofSystem()' }, timeout: { prop: 'deadline', example: 'Duration.hours(24)' } };
 const SPARK = { args: { prop: 'arguments', example: "['--day', '2026-03-01']" }, sparkConf: { prop: 'config', example: "{ 'spark.sql.shuffle.partitions': '64' }" } };
 
 /** Names that users know from Kubernetes, Helm charts and other tools, by the struct in which users write them. */
@@ -22,7 +23,9 @@ export const FAMILIAR_NAMES: Readonly<Record<string, Readonly<Record<string, Fam
     retention: { prop: 'config', example: "{ 'retention.ms': '604800000' }" },
     replication: { prop: 'replicationFactor', example: '3' },
   },
+  BatchJobProps: JOB,
   TrainingJobProps: {
+    ...JOB,
     env: { prop: 'environment', example: "{ TZ: 'UTC' }" },
     gpus: { prop: 'accelerators', example: 'Accelerator.nvidia({ perWorker: 1 })' },
     backoffLimit: { prop: 'attempts', example: '3' },

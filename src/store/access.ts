@@ -17,10 +17,15 @@ export function accessTo(path: string, site: SitePlan, stores: ObjectStoreReques
   }
   let identity: IdentityPlan | undefined;
   for (const store of stores.filter((each) => each.identity)) {
-    agree(path, 'identity', identity && JSON.stringify(identity), JSON.stringify(store.identity));
+    agree(path, 'identity', identity && nameOf(identity), nameOf(store.identity!));
     identity = knownTo(path, site, store.identity!);
   }
   return { secretVariables: [...secretVariables.values()], ...identity ? { identity } : {} };
+}
+
+/** Returns the role, client ID or account that the user wrote. */
+function nameOf({ annotations = {} }: IdentityPlan): string {
+  return Object.values(annotations).join(', ');
 }
 
 function keysOf({ keys }: ObjectStoreRequest): SecretVariablePlan[] {
@@ -53,6 +58,6 @@ export function agree(path: string, what: string, before: string | undefined, no
     what: `${what} of the stores`,
     got: `${shown(before)} and ${shown(now)}`,
     expected: 'equal values, because the same pods access all stores',
-    change: 'keep checkpoints and data in stores with the same access settings',
+    change: 'write the same in all stores, and give it access to all of them',
   });
 }

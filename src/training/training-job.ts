@@ -92,9 +92,9 @@ export class TrainingJob extends Construct {
 
 /** Hints how to fix rule violations with the props of this construct. */
 const CHANGES: Record<string, string> = {
-  [Rule.GANG_ALL_OR_NOTHING.id]: "write queue: Kueue.existing({ ... }).queue('research'), or controller: Volcano.existing({ ... }), or controller: TrainingOperator.existing({ volcano: true, ... })",
+  [Rule.GANG_ALL_OR_NOTHING.id]: "write queue: Kueue.existing({ version: '0.19.2' }).queue('research'), or controller: Volcano.existing({ ... }), or controller: TrainingOperator.existing({ volcano: true, ... })",
   [Rule.CHECKPOINT_DURABLE.id]: "write checkpoints: Checkpoints.claim('<claim>', { every: Duration.minutes(10), takes: Duration.seconds(40) }), or use Checkpoints.create() or Checkpoints.store()",
-  [Rule.CHECKPOINT_INTERRUPTIBLE.id]: 'make checkpoints faster and write the new time in takes, or write spot: false',
+  [Rule.CHECKPOINT_INTERRUPTIBLE.id]: 'make checkpoints faster and write the new time in takes, or write spot: false, or on GKE declare the spotNotice of your node pool',
   [Rule.SHUTDOWN_DRAIN_LIMIT.id]: 'make checkpoints faster and write the new time in takes, or raise the limit in the cluster and write it in drainLimit of the platform',
 };
 

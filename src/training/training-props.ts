@@ -130,8 +130,8 @@ export interface TrainingJobProps {
    */
   readonly attempts?: number;
   /**
-   * How often the job may restart because nodes are removed, in addition to `attempts`. Kubernetes counts failed pods without their reason, so the
-   * sum of both is the limit. Evicted pods and pods that exit with 143 count only with `countEvictions`.
+   * How often the job, or each trial of a sweep, may restart because nodes are removed. To limit orderly reclaims too, write `countEvictions: true`.
+   * Kubernetes counts failed pods without their reason, so the limit for all failures is the sum of this and `attempts`.
    * @default - 20 with `spot`, unless `attempts` is 0 or the job is a sweep; otherwise 0
    */
   readonly interruptions?: number;

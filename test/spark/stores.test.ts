@@ -60,7 +60,7 @@ test('event logs in a whole bucket have an absolute path', () => {
 
 test('stores that need different access are refused', () => {
   const reads = [ObjectStore.s3({ bucket: 'clicks', roleArn: ROLE })];
-  expect(() => report({ reads, writes: [ObjectStore.s3({ bucket: 'lake', roleArn: `${ROLE}2` })] })).toThrow('identity of the stores');
+  expect(() => report({ reads, writes: [ObjectStore.s3({ bucket: 'lake', roleArn: `${ROLE}2` })] })).toThrow(`identity of the stores: got '${ROLE}' and '${ROLE}2'`);
   expect(() => report({ reads, writes: [minio] })).toThrow('Use keys for all S3 stores, or for none');
   expect(() => report({ writes: [1, 2].map((size) => SharedVolume.create(Size.gibibytes(size))) })).toThrow('two new volumes would both be the claim report-data');
 });

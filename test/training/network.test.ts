@@ -64,7 +64,7 @@ describe('GPUDirect RDMA on GKE', () => {
     const pod = template({ network: A4, platform: GKE });
     expect(networksOf(A4)).toHaveLength(9);
     expect(networksOf(A4)).toEqual(expect.arrayContaining([{ interfaceName: 'eth0', network: 'default' }, { interfaceName: 'eth9', network: 'rdma-7' }]));
-    expect(pod.spec.nodeSelector).toEqual({ 'node.kubernetes.io/instance-type': 'a4-highgpu-8g' });
+    expect(pod.spec.nodeSelector).toEqual({ 'cloud.google.com/gke-accelerator': 'nvidia-b200', 'node.kubernetes.io/instance-type': 'a4-highgpu-8g' });
     expect(variablesOf(pod)).toMatchObject({ NCCL_NET: 'gIB', NCCL_TUNER_CONFIG_PATH: '/usr/local/gib/configs/tuner_config_a4.txtpb' });
     expect(together({ network: A4, platform: GKE })).toBe('topology.kubernetes.io/zone');
   });
@@ -125,6 +125,7 @@ test.each<[string, () => unknown, string]>([
   ['GPUDirect on EKS', () => template({ network: A4 }), 'or write network: Network.efa('],
   ['GPUDirect on another machine', () => Network.gpuDirect({ machineType: 'a3-megagpu-8g' }), 'expected a3-ultragpu-8g or a4-highgpu-8g'],
   ['GPUDirect without options', () => Network.gpuDirect(undefined as never), 'machineType: got nothing'],
+  ['GPUDirect with other GPUs', () => template({ network: A4, platform: GKE, accelerators: Accelerator.nvidia({ perWorker: 8, model: 'nvidia-l4' }) }), 'accelerators.model: got'],
   ['GPUDirect with one network', () => Network.gpuDirect({ machineType: 'a4-highgpu-8g', networks: ['rdma-0'] }), 'the names of 8 networks'],
   ['GPUDirect for half a node', () => template({ network: A4, platform: GKE, accelerators: Accelerator.nvidia({ perWorker: 4 }) }), 'all 8 GPUs, but it has 4'],
   ['a resource without a domain', () => Network.rdma({ resource: 'ib', perWorker: 1 }), "resource: got 'ib'"],

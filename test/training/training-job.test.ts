@@ -285,7 +285,7 @@ describe('pods', () => {
 
   test('on spot nodes need faster checkpoints only if checkpoints are declared', () => {
     expect(() => synth({ spot: true, checkpoints: undefined })).toThrow('on a shared volume. Declare checkpoints, or write spot: false, or accept the risk');
-    expect(() => synth({ spot: true })).toThrow('lost each time. Make checkpoints faster and write the new time in takes, or write spot: false, or accept the risk');
+    expect(() => synth({ spot: true })).toThrow('lost each time. Make checkpoints faster and write the new time in takes, or write spot: false, or on GKE declare the spotNotice of your node pool, or accept');
   });
 
   test('prefer the node selector and the tolerations of the user', () => {
@@ -302,7 +302,7 @@ describe('pods', () => {
 describe('gangs', () => {
   test('without a queue need an accepted risk, because half of the pods could wait for the other half', () => {
     expect(() => synth({ acceptedRisks: [] })).toThrow('gang/all-or-nothing: the 3 pods can only work together, but no queue or scheduler starts all of them or none');
-    expect(() => synth({ acceptedRisks: [] })).toThrow(". Write queue: Kueue.existing({ ... }).queue('research'), or controller: Volcano.existing({ ... }), or controller: TrainingOperator.existing({ volcano: true, ... }), or accept the risk");
+    expect(() => synth({ acceptedRisks: [] })).toThrow(". Write queue: Kueue.existing({ version: '0.19.2' }).queue('research'), or controller: Volcano.existing({ ... }), or controller: TrainingOperator.existing({ volcano: true, ... }), or accept the risk");
   });
 
   test('do not include single pods or elastic nodes', () => {

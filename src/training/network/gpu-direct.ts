@@ -10,8 +10,11 @@ import { shown } from '../../props/values';
  */
 
 const PATH = 'Network.gpuDirect';
-/** For each machine type, the name of its file for NCCL's tuner. */
-const TUNERS: Record<string, string> = { 'a3-ultragpu-8g': 'a3u', 'a4-highgpu-8g': 'a4' };
+/** For each machine type, its GPUs and the name of its file for NCCL's tuner. */
+const MACHINES: Record<string, { readonly model: string; readonly tuner: string }> = {
+  'a3-ultragpu-8g': { model: 'nvidia-h200-141gb', tuner: 'a3u' },
+  'a4-highgpu-8g': { model: 'nvidia-b200', tuner: 'a4' },
+};
 /** Each of these machines has eight GPUs, and an adapter for each. */
 const ADAPTERS = 8;
 const NETWORKS = Array.from({ length: ADAPTERS }, (_, at) => `rdma-${at}`);
@@ -31,10 +34,11 @@ const TUNING = {
 
 /** Checks the options, and returns the function that configures a job. */
 export function gpuDirect({ machineType, networks = NETWORKS }: GpuDirectOptions): (request: FabricRequest) => Fabric {
-  if (!Object.hasOwn(TUNERS, machineType)) {
-    const known = Object.keys(TUNERS);
-    refuse({ path: PATH, what: 'machineType', got: shown(machineType), expected: known.join(' or '), change: `write machineType: '${known[1]}', or network: Network.tcp()` });
+  if (!Object.hasOwn(MACHINES, machineType)) {
+    const expected = Object.keys(MACHINES).join(' or ');
+    refuse({ path: PATH, what: 'machineType', got: shown(machineType), expected, change: 'write network: Network.tcp() if your nodes have another type' });
   }
+  const { model, tuner } = MACHINES[machineType];
   if (!Array.isArray(networks) || new Set(networks).size !== ADAPTERS || networks.length !== ADAPTERS || networks.some((name) => !/^[a-z0-9][-a-z0-9.]*$/.test(name))) {
     refuse({ path: PATH, what: 'networks', got: shown(networks), expected: `the names of ${ADAPTERS} networks, one for each GPU`, change: 'write those that `kubectl get networks` shows for RDMA' });
   }
@@ -57,14 +61,14 @@ export function gpuDirect({ machineType, networks = NETWORKS }: GpuDirectOptions
         change: `write accelerators: Accelerator.nvidia({ perWorker: ${ADAPTERS} })`,
       });
     }
-    const tuned = { ...TUNING, NCCL_NET: 'gIB', NCCL_SOCKET_IFNAME: 'eth0', NCCL_TUNER_CONFIG_PATH: `${PLUGIN}/configs/tuner_config_${TUNERS[machineType]}.txtpb` };
+    const tuned = { ...TUNING, NCCL_NET: 'gIB', NCCL_SOCKET_IFNAME: 'eth0', NCCL_TUNER_CONFIG_PATH: `${PLUGIN}/configs/tuner_config_${tuner}.txtpb` };
     return {
       // Google's manifests request the adapters only through the annotations.
       resources: {},
       annotations: { 'networking.gke.io/default-interface': 'eth0', 'networking.gke.io/interfaces': JSON.stringify(interfaces) },
       nodeFolders: [{ name: 'nvidia', source: '/home/kubernetes/bin/nvidia', path: DRIVER }, { name: 'gib', source: '/home/kubernetes/bin/gib', path: PLUGIN }],
       environment: { LD_LIBRARY_PATH: `${DRIVER}/lib64`, ...nccl ? tuned : {} },
-      nodeSelector: { 'node.kubernetes.io/instance-type': machineType },
+      nodeSelector: { 'cloud.google.com/gke-accelerator': model, 'node.kubernetes.io/instance-type': machineType },
       // a network for RDMA belongs to one zone
       togetherBy: site.zoneLabel,
     };

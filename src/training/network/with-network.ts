@@ -16,7 +16,9 @@ export function withNetwork(path: string, site: SitePlan, component: ComponentPl
   if (!fabric.resources) return component;
   for (const [label, value] of Object.entries(fabric.nodeSelector ?? {})) {
     const selected = pod?.nodeSelector?.[label] ?? value;
-    if (selected !== value) refuse({ path, what: 'pods.nodeSelector', got: `${label}: ${selected}`, expected: `${value}, as in network`, change: 'remove this label' });
+    if (selected === value) continue;
+    const isModel = site.accelerators?.some(({ modelLabel }) => modelLabel === label);
+    refuse({ path, what: isModel ? 'accelerators.model' : 'pods.nodeSelector', got: `${label}: ${selected}`, expected: `${value}, as in network`, change: 'remove it' });
   }
   if (pod?.environment?.NCCL_IB_DISABLE === '1' && fabric.environment?.NCCL_NET === 'IB') {
     warn({ path, what: 'environment.NCCL_IB_DISABLE', problem: 'it forbids NCCL to use the declared network', change: 'remove it, or write network: Network.tcp()' });
