@@ -7,24 +7,37 @@ import { StoreRequest } from '../store/store';
  * The library does not set the replacements, because they need another jar, and refuse other file systems and dynamic partition overwrites.
  */
 
-/** A setting that replaces renames. */
+/** The settings that replace renames. The first one chooses the replacement. */
 interface Replacement {
-  readonly key: string;
+  readonly settings: Record<string, string>;
   /** Spark's part that renames files by default. */
   readonly part: string;
 }
 
-export const COMMITTER: Replacement = { key: 'spark.hadoop.fs.s3a.committer.name', part: 'committer' };
-export const CHECKPOINT_MANAGER: Replacement = { key: 'spark.sql.streaming.checkpointFileManagerClass', part: 'writer of checkpoints' };
+const CLOUD = 'org.apache.spark.internal.io.cloud';
+
+export const COMMITTER: Replacement = {
+  part: 'committer',
+  settings: {
+    'spark.hadoop.fs.s3a.committer.name': 'magic',
+    'spark.sql.parquet.output.committer.class': `${CLOUD}.BindingParquetOutputCommitter`,
+    'spark.sql.sources.commitProtocolClass': `${CLOUD}.PathOutputCommitProtocol`,
+  },
+};
+export const CHECKPOINT_MANAGER: Replacement = {
+  part: 'writer of checkpoints',
+  settings: { 'spark.sql.streaming.checkpointFileManagerClass': `${CLOUD}.AbortableStreamBasedCheckpointFileManager` },
+};
 
 /** Warns if a guarantee of delivery depends on renames in S3. Any value of the setting counts as the user's choice. */
-export function warnOfRenames(path: string, stores: StoreRequest[], { key, part }: Replacement, config: Record<string, string> = {}): void {
+export function warnOfRenames(path: string, stores: StoreRequest[], { settings, part }: Replacement, config: Record<string, string> = {}): void {
   const bucket = stores.find(({ objects }) => objects?.kind === ObjectStoreKind.S3)?.objects?.bucket;
-  if (bucket === undefined || key in config) return;
+  if (bucket === undefined || Object.keys(settings)[0] in config) return;
+  const written = Object.entries(settings).map(([key, value]) => `'${key}': '${value}'`).join(', ');
   warn({
     path,
     what: 'guarantees.delivery',
     problem: `Spark's default ${part} renames files, which is not atomic in the bucket ${bucket}`,
-    change: `add spark-hadoop-cloud to the image, and ${key} to config; "Write to S3" in docs/batch.md has the settings`,
+    change: `add spark-hadoop-cloud to the image, and write config: { ${written} }`,
   });
 }

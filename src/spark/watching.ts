@@ -48,7 +48,7 @@ export function batchMonitoring(request: BatchRequest): MonitoringPlan | undefin
   const shortened = prefix.length + (schedule ? TIME_CHARACTERS : 0) > KEPT_CHARACTERS;
   const pods = shortened ? `${prefix.slice(0, KEPT_CHARACTERS)}[a-z0-9]+` : `${prefix}${schedule ? '[0-9]+-' : ''}[a-z0-9]{5}`;
   const drivers = `namespace="${namespaceName}", pod=~"${pods}"`;
-  return monitoring(path, metrics, [outcome(request), {
+  return monitoring(path, metrics, [...outcomes(request), {
     name: 'SparkDriverPending',
     severity: WARNING,
     expression: `max by (pod) (kube_pod_status_phase{${drivers}, phase="Pending"}) == 1`,
@@ -57,15 +57,23 @@ export function batchMonitoring(request: BatchRequest): MonitoringPlan | undefin
   }, stalled(drivers)]);
 }
 
-/** Failed runs of a schedule remain after later ones succeed, so for a schedule the last success counts. */
-function outcome({ name, namespaceName, schedule, deadlineSeconds }: BatchRequest): Alert {
+/** Failed runs of a schedule remain after later ones succeed, so only those count that were created after the last success. */
+function outcomes({ name, namespaceName, schedule, deadlineSeconds }: BatchRequest): Alert[] {
   const job = `${name}-${DRIVER}`, common = { severity: CRITICAL, forSeconds: 5 * MINUTE };
-  if (!schedule) {
-    const expression = `max(kube_job_failed{namespace="${namespaceName}", job_name="${job}", condition="true"}) == 1`;
-    return { ...common, name: 'SparkRunFailed', expression, summary: `the Job ${job} has failed` };
-  }
+  const jobs = `namespace="${namespaceName}", job_name=~"${job}${schedule ? '-[0-9]+' : ''}"`;
+  const failed = {
+    ...common,
+    name: 'SparkRunFailed',
+    expression: `max by (job_name) (kube_job_failed{${jobs}, condition="true"}) == 1`,
+    summary: 'the Job {{ $labels.job_name }} has failed',
+  };
+  if (!schedule) return [failed];
+  const lastSuccess = `max(kube_cronjob_status_last_successful_time{namespace="${namespaceName}", cronjob="${job}"}) or vector(0)`;
   const { expression, seconds } = missedSchedule(namespaceName, job, schedule, deadlineSeconds);
-  return { ...common, name: 'SparkScheduleMissed', expression, summary: `no run has succeeded in ${seconds} s` };
+  return [
+    { ...failed, expression: `${failed.expression} and max by (job_name) (kube_job_created{${jobs}}) > scalar(${lastSuccess})` },
+    { ...common, name: 'SparkScheduleMissed', expression, summary: `no run has succeeded in ${seconds} s` },
+  ];
 }
 
 /** Returns the monitoring of a stream processor, if it has `metrics`. */

@@ -9,7 +9,7 @@ const flows = { reads: [Source.external('web')], writes };
 const setting = (key: string) => python({ config: { [key]: 'chosen' } });
 
 test('a job that guarantees its delivery to S3 with the default committer gets a warning', () => {
-  expect(warnings(() => report({ writes, guarantees }))).toEqual([expect.stringMatching(/default committer renames files.*shop-lake.*fs.s3a.committer.name/)]);
+  expect(warnings(() => report({ writes, guarantees }))).toEqual([expect.stringMatching(/default committer renames files.*shop-lake.*fs.s3a.committer.name': 'magic'/)]);
 });
 
 test('a stream that guarantees its delivery with the default writer of checkpoints on S3 gets a warning', () => {

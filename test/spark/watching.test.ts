@@ -42,7 +42,7 @@ test.each<[string, Partial<BatchJobProps>, string, string]>([
   ['a run with a long name', { jobName: 'r'.repeat(50) }, `${'r'.repeat(50)}-r3-driver-`, `${'r'.repeat(50)}-r4-driver-`],
   ['a schedule with a long name', { ...NIGHTLY, jobName: 'r'.repeat(45) }, `${'r'.repeat(45)}-driver-29712345-`, `${'r'.repeat(45)}-r3-driver-`],
 ])('the alerts of %s select its drivers, and not those of another run', (_, props, own, other) => {
-  const pods = new RegExp(`^(?:${/pod=~"([^"]*)"/.exec(rules(report({ ...props, metrics }))[1].expr)![1]})$`);
+  const pods = new RegExp(`^(?:${/pod=~"([^"]*)"/.exec(rules(report({ ...props, metrics })).at(-1)!.expr)![1]})$`);
   expect([own, other].map((prefix) => pods.test(`${prefix.slice(0, 58)}bc4de`))).toEqual([true, false]);
 });
 

@@ -36,6 +36,7 @@ const restarts = (values: string) => series('kube_pod_container_status_restarts_
 
 const moment = (what: string, given: Series, at: string, ...firing: Firing[]): Moment => ({ what, series: given, at, firing });
 const stalled = (pod: string): Firing => ({ alert: 'SparkStalled', labels: { pod }, summary: `${pod} has completed no task in 30 minutes` });
+const runFailed = (job: string): Firing => ({ alert: 'SparkRunFailed', labels: { job_name: job }, summary: `the Job ${job} has failed` });
 
 const OF_RUN = [
   moment('tasks complete', work(DRIVER, RISING), '60m'),
@@ -43,7 +44,7 @@ const OF_RUN = [
   moment('no task completes', work(DRIVER, HUNG), '45m', stalled(DRIVER)),
   moment('the run has ended', work(DRIVER, '0+10x19 stale', '1x19 stale'), '60m'),
   moment('other runs have failed, hang or are pending', { ...failed('report-jar2-driver'), ...work(SCHEDULED, HUNG), ...pending(`${JOB}-b-driver-abcde`) }, '60m'),
-  moment('the run has failed', failed(JOB), '10m', { alert: 'SparkRunFailed', summary: `the Job ${JOB} has failed` }),
+  moment('the run has failed', failed(JOB), '10m', runFailed(JOB)),
   moment('the driver waits for a node', pending(DRIVER), '20m'),
   moment('the driver stays pending', pending(DRIVER), '35m',
     { alert: 'SparkDriverPending', labels: { pod: DRIVER }, summary: `the driver ${DRIVER} has been pending for 30 minutes` }),
@@ -51,9 +52,13 @@ const OF_RUN = [
 
 const MISSED = { alert: 'SparkScheduleMissed', summary: 'no run has succeeded in 3720 s' };
 const CREATED = { ...cronJob('created', NEVER), ...cronJob('spec_suspend', NEVER) };
+const RUN_JOB = 'report-driver-29712345';
+const FAILED_RUN = { ...CREATED, ...failed(RUN_JOB), ...series('kube_job_created', `job_name="${RUN_JOB}"`, '120x140') };
 
 const OF_SCHEDULE = [
-  moment('a run has failed, and later ones succeed', { ...CREATED, ...failed('report-driver-29712345'), ...cronJob('status_last_successful_time', '0+30x140') }, '70m'),
+  moment('the first run has failed', FAILED_RUN, '10m', runFailed(RUN_JOB)),
+  moment('the last run has failed', { ...FAILED_RUN, ...cronJob('status_last_successful_time', '60x140') }, '10m', runFailed(RUN_JOB)),
+  moment('a run has failed, and later ones succeed', { ...FAILED_RUN, ...cronJob('status_last_successful_time', '0+30x140') }, '70m'),
   moment('a run hangs, and blocks the later ones', { ...CREATED, ...work(SCHEDULED, HUNG), ...cronJob('status_last_successful_time', '60x140') }, '70m',
     MISSED, stalled(SCHEDULED)),
   moment('no run has ever succeeded', CREATED, '70m', MISSED),
