@@ -2,8 +2,8 @@ import { DRIVER, UI } from './identity';
 import { BatchRequest } from '../batch';
 import { refuse } from '../guarantees/message';
 import { Rule } from '../guarantees/rule';
+import { failedJobs, failedStarts, missedSchedule } from '../observability/job-outcomes';
 import { MetricsRequest } from '../observability/metrics';
-import { missedSchedule } from '../observability/missed-schedule';
 import { AlertPlan, AlertSeverity, MonitoringPlan } from '../plan';
 import { StreamRequest } from '../stream';
 
@@ -57,21 +57,13 @@ export function batchMonitoring(request: BatchRequest): MonitoringPlan | undefin
   }, stalled(drivers)]);
 }
 
-/** Failed runs of a schedule remain after later ones succeed, so only those count that were created after the last success. */
 function outcomes({ name, namespaceName, schedule, deadlineSeconds }: BatchRequest): Alert[] {
   const job = `${name}-${DRIVER}`, common = { severity: CRITICAL, forSeconds: 5 * MINUTE };
-  const jobs = `namespace="${namespaceName}", job_name=~"${job}${schedule ? '-[0-9]+' : ''}"`;
-  const failed = {
-    ...common,
-    name: 'SparkRunFailed',
-    expression: `max by (job_name) (kube_job_failed{${jobs}, condition="true"}) == 1`,
-    summary: 'the Job {{ $labels.job_name }} has failed',
-  };
-  if (!schedule) return [failed];
-  const lastSuccess = `max(kube_cronjob_status_last_successful_time{namespace="${namespaceName}", cronjob="${job}"}) or vector(0)`;
+  const failed = { ...common, name: 'SparkRunFailed', summary: 'the Job {{ $labels.job_name }} has failed' };
+  if (!schedule) return [{ ...failed, expression: failedJobs(namespaceName, job) }];
   const { expression, seconds } = missedSchedule(namespaceName, job, schedule, deadlineSeconds);
   return [
-    { ...failed, expression: `${failed.expression} and max by (job_name) (kube_job_created{${jobs}}) > scalar(${lastSuccess})` },
+    { ...failed, expression: failedStarts(namespaceName, job) },
     { ...common, name: 'SparkScheduleMissed', expression, summary: `no run has succeeded in ${seconds} s` },
   ];
 }

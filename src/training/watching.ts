@@ -2,8 +2,8 @@ import { lostNodeCost } from './cost';
 import { NVIDIA } from './workers';
 import { refuse } from '../guarantees/message';
 import { Rule } from '../guarantees/rule';
+import { failedJobs, failedStarts, missedSchedule } from '../observability/job-outcomes';
 import { Metrics } from '../observability/metrics';
-import { missedSchedule } from '../observability/missed-schedule';
 import { AlertPlan, AlertSeverity, Audience, PanelKind, PanelPlan, WorkloadPlan } from '../plan';
 import { required } from '../props/values';
 
@@ -111,7 +111,7 @@ function alerts(plan: WorkloadPlan, { gauge, pods, inPhase, utilization, max }: 
       forSeconds: HOUR,
       summary: 'pods have been pending for an hour, and none runs',
     },
-    outcomeAlert(plan),
+    ...outcomes(plan),
     ...every === undefined ? [] : [{
       name: 'TrainingCheckpointStale',
       rule: Rule.CHECKPOINT_DURABLE.id,
@@ -137,15 +137,15 @@ function alerts(plan: WorkloadPlan, { gauge, pods, inPhase, utilization, max }: 
   ];
 }
 
-/** Reports a job that has failed. Failed starts of a schedule remain after later ones succeed, so for a schedule the last success counts. */
-function outcomeAlert({ name, namespaceName, components: [{ name: component, finish }] }: WorkloadPlan): Alert {
-  const rule = Rule.AVAILABILITY_PAUSE.id, forSeconds = 5 * MINUTE;
-  if (!finish?.schedule) {
-    const failed = `kube_job_failed{namespace="${namespaceName}", job_name=~"${name}-(${component}(-0)?|wait)", condition="true"}`;
-    return { name: 'TrainingFailed', rule, forSeconds, expression: `max by (job_name) (${failed}) == 1`, summary: 'the Job {{ $labels.job_name }} has failed' };
-  }
-  const { expression, seconds } = missedSchedule(namespaceName, `${name}-${component}`, finish.schedule, finish.deadlineSeconds);
-  return { name: 'TrainingScheduleMissed', rule, forSeconds, expression, summary: `no start has succeeded in ${seconds} s` };
+function outcomes({ name, namespaceName, components: [{ name: component, finish }] }: WorkloadPlan): Alert[] {
+  const job = `${name}-${component}`, common = { rule: Rule.AVAILABILITY_PAUSE.id, forSeconds: 5 * MINUTE };
+  const failed = { ...common, name: 'TrainingFailed', summary: 'the Job {{ $labels.job_name }} has failed' };
+  if (!finish?.schedule) return [{ ...failed, expression: failedJobs(namespaceName, `${name}-(${component}(-0)?|wait)`) }];
+  const { expression, seconds } = missedSchedule(namespaceName, job, finish.schedule, finish.deadlineSeconds);
+  return [
+    { ...failed, expression: failedStarts(namespaceName, job) },
+    { ...common, name: 'TrainingScheduleMissed', expression, summary: `no start has succeeded in ${seconds} s` },
+  ];
 }
 
 function panels(plan: WorkloadPlan, { gauge, pods, utilization, max }: Series): PanelPlan[] {

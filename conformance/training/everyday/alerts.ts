@@ -84,8 +84,13 @@ const OF_GANG = [
 const MISSED = { alert: 'TrainingScheduleMissed', summary: 'no start has succeeded in 3720 s' };
 const CREATED = { ...cronJob('created', NEVER), ...cronJob('spec_suspend', NEVER) };
 
+const START = `${NAME}-1`;
+const FAILED_START = { ...CREATED, ...failed(START), [`kube_job_created{namespace="${namespace}", job_name="${START}"}`]: '120x140' };
+
 const OF_SCHEDULE = [
-  moment('a start has failed, and later ones succeed', { ...CREATED, ...failed(`${NAME}-1`), ...cronJob('status_last_successful_time', '0+30x140') }, '70m'),
+  moment('the last start has failed', { ...FAILED_START, ...cronJob('status_last_successful_time', '60x140') }, '10m',
+    { alert: 'TrainingFailed', labels: { job_name: START }, summary: `the Job ${START} has failed` }),
+  moment('a start has failed, and later ones succeed', { ...FAILED_START, ...cronJob('status_last_successful_time', '0+30x140') }, '70m'),
   moment('starts have stopped succeeding', { ...CREATED, ...cronJob('status_last_successful_time', '60x140') }, '70m', MISSED),
   moment('no start has ever succeeded', CREATED, '70m', MISSED),
   moment('the schedule is suspended', { ...CREATED, ...cronJob('spec_suspend', ALWAYS) }, '70m'),
