@@ -92,6 +92,7 @@ export function proofMarkdown(proof: Proof): string {
     '- The official images. The tests use images with the same names, users, paths and tools, assembled from packages.',
     '  [conformance/images/README.md](../conformance/images/README.md) lists the differences.',
     '- The volumes, zones and load balancers of a cloud. Folders and labels simulate them.',
+    '- GPUs, NCCL and network adapters. All trainers ran on CPUs, and devices were only numbers in the status of nodes.',
     '',
   ].join('\n');
 }
