@@ -36,6 +36,7 @@ same_bytes() {
 same_bytes quickstart examples/quickstart-python/main.py examples/quickstart/main.ts
 same_bytes engine test/python/log_engine.py test/python/log-engine.ts
 
-# A Python program for the first release of the library.
-released=test/fixtures/released/7a4735d/programs
-same_bytes released "$released/quickstart-python/main.py" "$released/quickstart/main.ts"
+# The Python program of each release of the library.
+for release in test/fixtures/released/*/; do
+  same_bytes "$(basename "$release")" "$release/programs/quickstart-python/main.py" "$release/programs/quickstart/main.ts"
+done

@@ -1,12 +1,10 @@
 // A cluster of the library's first release, and the current declaration of the same cluster.
-import * as fs from 'fs';
-import * as path from 'path';
 import { parseAllDocuments } from 'yaml';
 import { KafkaDeclaration } from './declaration';
 import { THREE } from './worlds';
+import { releasedText } from '../../test/released/releases';
 import { KubeObject } from '../kubernetes/api';
 
-const MANIFESTS = path.join(__dirname, '../../test/fixtures/released/7a4735d/clusters');
 const WEEK = String(7 * 24 * 3600 * 1000);
 
 /** The current declaration. A changed broker setting makes the pods restart even if the manifests are otherwise equal. */
@@ -28,5 +26,5 @@ export function releasedChange(): KubeObject[] {
 }
 
 function manifests(name: string): KubeObject[] {
-  return parseAllDocuments(fs.readFileSync(path.join(MANIFESTS, `${name}.k8s.yaml`), 'utf8')).map((document) => document.toJS());
+  return parseAllDocuments(releasedText('7a4735d', `clusters/${name}.k8s.yaml`)).map((document) => document.toJS());
 }

@@ -1,9 +1,10 @@
 import { compiled, incompatibilities, Member, released } from './assembly';
+import { RELEASES } from './releases';
 
-const FIRST = '7a4735d';
+const [FIRST] = RELEASES;
 
-test(`the public API is compatible with that of ${FIRST}`, () => {
-  expect(incompatibilities(released(FIRST), compiled())).toEqual([]);
+test.each(RELEASES)('the public API is compatible with that of %s', (commit) => {
+  expect(incompatibilities(released(commit), compiled())).toEqual([]);
 });
 
 test('removed, renamed and newly required parts of the API are reported', () => {

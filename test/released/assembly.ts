@@ -2,7 +2,7 @@ import { spawnSync } from 'child_process';
 import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
-import { gunzipSync } from 'zlib';
+import { releasedText } from './releases';
 
 const root = join(__dirname, '..', '..');
 
@@ -20,7 +20,7 @@ export interface Assembly {
 
 /** Returns the assembly of a release. `commit` identifies the release. */
 export function released(commit: string): Assembly {
-  return JSON.parse(gunzipSync(readFileSync(join(root, 'test/fixtures/released', commit, 'assembly.json.gz'))).toString());
+  return JSON.parse(releasedText(commit, 'assembly.json'));
 }
 
 /** Returns the assembly that `npm run compile` has written. */

@@ -1,13 +1,16 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
+import { releasedPath, RELEASES, withReleasedManifests } from './releases';
 import { run } from '../../src/cli/main';
 
-const release = join(__dirname, '..', 'fixtures', 'released', '7a4735d');
-const folders = ['--previous', join(release, 'manifests', 'kafka'), join(release, 'manifests', 'quickstart')];
-const before = JSON.parse(readFileSync(join(release, 'check.json'), 'utf8'));
+/** Runs check on the change from the program kafka to the program quickstart. */
+function check(commit: string, options: string[]) {
+  return withReleasedManifests(commit, ['kafka', 'quickstart'], (folder) => run(['check', '--previous', join(folder, 'kafka'), join(folder, 'quickstart'), ...options]));
+}
 
-test('check --json has the fields of the release, and the same verdict', async () => {
-  const { exitCode, out } = await run(['check', '--json', ...folders]);
+test.each(RELEASES)('check --json has the fields of %s, and the same verdict', async (commit) => {
+  const before = JSON.parse(readFileSync(releasedPath(commit, 'check.json'), 'utf8'));
+  const { exitCode, out } = await check(commit, ['--json']);
   const now = JSON.parse(out);
   expect(exitCode).toBe(before.exitCode);
   expect(now).toMatchObject({ format: before.format, exitCode: before.exitCode, worst: before.worst });
@@ -15,11 +18,17 @@ test('check --json has the fields of the release, and the same verdict', async (
   expect(fieldsOf(now.findings)).toEqual(expect.arrayContaining(fieldsOf(before.findings)));
 });
 
-test('check --allow accepts every rule of the release', async () => {
-  const rules = readFileSync(join(release, 'rules.txt'), 'utf8').trim().split('\n');
-  // The two folders have different zones. The release wrongly called that a rolling restart, and had no rule for it.
-  const { exitCode, err } = await run(['check', ...folders, ...[...rules, 'change/fixed-on-disk'].flatMap((rule) => ['--allow', rule])]);
+test.each(RELEASES)('check --allow accepts every rule of %s', async (commit) => {
+  const rules = readFileSync(releasedPath(commit, 'rules.txt'), 'utf8').trim().split('\n');
+  // The two folders have different zones. 7a4735d wrongly called that a rolling restart, and had no rule for it.
+  const { exitCode, err } = await check(commit, [...rules, 'change/fixed-on-disk'].flatMap((rule) => ['--allow', rule]));
   expect({ exitCode, err }).toEqual({ exitCode: 0, err: '' });
+});
+
+test.each(['kafka', 'postgresql'])('decide --check reads the record of 622ad5b for %s, and the decision holds', async (system) => {
+  const { exitCode, out, err } = await run(['decide', system, '--check', '--records', releasedPath('622ad5b', 'decisions'), '--today', '2026-12-25']);
+  expect({ exitCode, err }).toEqual({ exitCode: 0, err: '' });
+  expect(out).toContain(`${system}.md: the decision holds`);
 });
 
 function fieldsOf(findings: object[]): string[] {

@@ -1,27 +1,25 @@
-import { existsSync, mkdtempSync, readdirSync, rmSync } from 'fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
+import { releasedPath, releasedPrograms, RELEASES, withReleasedManifests } from './releases';
 import { run } from '../../src/cli/main';
 
-const release = join(__dirname, '..', 'fixtures', 'released', '7a4735d');
-const programs = readdirSync(join(release, 'programs')).filter((name) => existsSync(join(release, 'programs', name, 'main.ts')));
-
 /** Runs a program in the same way as the CLI of cdk8s. */
-function synth(name: string, outdir: string): void {
+function synth(commit: string, name: string, outdir: string): void {
   process.env.CDK8S_OUTDIR = outdir;
   try {
-    jest.requireActual(join(release, 'programs', name, 'main.ts'));
+    jest.requireActual(releasedPath(commit, 'programs', name, 'main.ts'));
   } finally {
     delete process.env.CDK8S_OUTDIR;
   }
 }
 
 /** Returns the findings of an update from the released manifests that are worse than a rolling restart. */
-async function harmOfUpdate(name: string): Promise<{ object: { kind: string }; rule: string }[]> {
+async function harmOfUpdate(commit: string, name: string): Promise<{ object: { kind: string }; rule: string }[]> {
   const now = mkdtempSync(join(tmpdir(), 'cdk8s-data-'));
   try {
-    synth(name, now);
-    const { out, err } = await run(['check', '--json', '--previous', join(release, 'manifests', name), now]);
+    synth(commit, name, now);
+    const { out, err } = await withReleasedManifests(commit, [name], (folder) => run(['check', '--json', '--previous', join(folder, name), now]));
     expect(err).toBe('');
     return JSON.parse(out).findings.filter((finding: { class: string }) => !['in place', 'rolling restart'].includes(finding.class));
   } finally {
@@ -29,19 +27,32 @@ async function harmOfUpdate(name: string): Promise<{ object: { kind: string }; r
   }
 }
 
-/** The pods of a training run can't be changed, so docs/training.md says to upgrade the library between runs. */
+/** Programs of 7a4735d. The pods of a training run can't be changed, so docs/training.md says to upgrade the library between runs. */
 const CHANGED_RUNS: Record<string, string[]> = {
   'pytorch': ['Job change/job'],
   'tensorflow-aks': ['Job change/job'],
   'tensorflow-operator': ['JobSet change/immutable-field', 'PyTorchJob change/run', 'TFJob change/run', 'TrainJob change/immutable-field'],
 };
 
+const PROGRAMS = RELEASES.flatMap((commit) => releasedPrograms(commit).map((name) => ({ commit, name })))
+  .filter(({ commit, name }) => !(commit === '7a4735d' && name in CHANGED_RUNS));
+
 // The type checker of `npm test` compiles the programs, because test/tsconfig.json includes them.
-test.each(programs.filter((name) => !CHANGED_RUNS[name]))('the released program %s still runs, and its update causes at most a rolling restart', async (name) => {
-  expect(await harmOfUpdate(name)).toEqual([]);
+test.each(PROGRAMS)('the program $name of $commit still runs, and its update causes at most a rolling restart', async ({ commit, name }) => {
+  expect(await harmOfUpdate(commit, name)).toEqual([]);
 });
 
-test.each(Object.entries(CHANGED_RUNS))('the released program %s still runs, and check only reports that its existing runs have other pods', async (name, expected) => {
-  const found = (await harmOfUpdate(name)).map(({ object, rule }) => `${object.kind} ${rule}`);
+test.each(Object.entries(CHANGED_RUNS))('the program %s of 7a4735d still runs, and check only reports that its existing runs have other pods', async (name, expected) => {
+  const found = (await harmOfUpdate('7a4735d', name)).map(({ object, rule }) => `${object.kind} ${rule}`);
   expect([...new Set(found)].sort()).toEqual(expected);
+});
+
+test('a changed grant in the template of a user\'s Job counts as worse than a rolling restart', async () => {
+  const { out } = await withReleasedManifests('622ad5b', ['grants'], (previous) => withReleasedManifests('622ad5b', ['grants'], (changed) => {
+    const file = join(changed, 'grants', 'clients.k8s.yaml');
+    writeFileSync(file, readFileSync(file, 'utf8').replaceAll('name: PGSSLMODE', 'name: PGSSL_MODE'));
+    return run(['check', '--json', '--previous', previous, changed]);
+  }));
+  const jobs = JSON.parse(out).findings.filter(({ rule }: { rule: string }) => rule === 'change/job');
+  expect(new Set(jobs.map(({ object }: { object: { name: string } }) => object.name))).toEqual(new Set(['audit', 'migrate']));
 });

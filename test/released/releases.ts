@@ -1,0 +1,44 @@
+// Reads the files of test/fixtures/released.
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'fs';
+import { tmpdir } from 'os';
+import { basename, join } from 'path';
+import { gunzipSync } from 'zlib';
+
+/** The commits that count as released, oldest first. */
+export const RELEASES = ['7a4735d', '622ad5b'];
+
+export function releasedPath(commit: string, ...path: string[]): string {
+  return join(__dirname, '../fixtures/released', commit, ...path);
+}
+
+/** Returns the text of a compressed file. Its path is given without `.gz`. */
+export function releasedText(commit: string, path: string): string {
+  return gunzipSync(readFileSync(releasedPath(commit, `${path}.gz`))).toString();
+}
+
+/** Returns the names of the programs that have manifests. */
+export function releasedPrograms(commit: string): string[] {
+  return readdirSync(releasedPath(commit, 'manifests'));
+}
+
+/** Returns the files that the release synthesized for a program. */
+export function releasedManifests(commit: string, program: string): { name: string; text: string }[] {
+  return readdirSync(releasedPath(commit, 'manifests', program)).sort().map((file) => {
+    const name = basename(file, '.gz');
+    return { name, text: releasedText(commit, join('manifests', program, name)) };
+  });
+}
+
+/** Unpacks the manifests of a release into a temporary folder, which has a subfolder for each program and exists until `use` has finished. */
+export async function withReleasedManifests<T>(commit: string, programs: string[], use: (folder: string) => Promise<T>): Promise<T> {
+  const folder = mkdtempSync(join(tmpdir(), 'cdk8s-data-'));
+  try {
+    for (const program of programs) {
+      mkdirSync(join(folder, program));
+      for (const { name, text } of releasedManifests(commit, program)) writeFileSync(join(folder, program, name), text);
+    }
+    return await use(folder);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
