@@ -1,5 +1,6 @@
 import { readFileSync } from 'fs';
-import { join, relative } from 'path';
+import { join, relative, sep } from 'path';
+import { RELEASED_FOLDERS } from './released-folders';
 
 /** The folder of the compiled library (`lib`), or `src` if the program runs from the sources. */
 const ROOT = join(__dirname, '..');
@@ -29,11 +30,19 @@ export function plainScriptFolder(folder: string): (name: string) => string {
   return (name) => {
     let text = texts.get(name);
     if (text === undefined) {
-      text = withoutComments(read(name), `cdk8s-data/lib/${relative(ROOT, join(folder, name))}`);
+      text = withoutComments(read(name), `${documentedFolder(folder)}/${name}`);
       texts.set(name, text);
     }
     return text;
   };
+}
+
+/** Returns the folder of the package that manifests name for the scripts of a folder. */
+export function documentedFolder(folder: string): string {
+  const source = relative(ROOT, folder).split(sep).join('/');
+  const released = RELEASED_FOLDERS[source];
+  if (released === undefined) throw new Error(`cdk8s-data: the scripts of ${source} have no path for manifests. Add the folder to RELEASED_FOLDERS.`);
+  return `cdk8s-data/lib/${released}`;
 }
 
 /**

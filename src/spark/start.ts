@@ -4,13 +4,14 @@ import { keepsExecutors } from './settings';
 import { COMPONENT_LABEL, INSTANCE_LABEL, NAME_LABEL } from '../builtin/names';
 import { sortedKeys } from '../manifests/value';
 import { ComponentPlan, PodFact, ProgramPlan } from '../plan';
-import { scriptFolder, withoutComments } from '../script/script-folder';
+import { documentedFolder, scriptFolder, withoutComments } from '../script/script-folder';
 
 /*
  * The command of a driver without an operator. All settings are arguments, so the image's own spark-defaults.conf still applies.
  */
 
-const script = scriptFolder(join(__dirname, 'scripts'));
+const SCRIPTS = join(__dirname, 'scripts');
+const script = scriptFolder(SCRIPTS);
 
 /** The variable with the manifest of the executors. */
 export const EXECUTOR_POD = 'EXECUTOR_POD';
@@ -61,7 +62,7 @@ export function cleaningCommand(): string[] {
 }
 
 function bash(scripts: string[]): string[] {
-  return ['bash', '-c', withoutComments(scripts.map(script).join(''), 'cdk8s-data/lib/spark/scripts'), 'start-driver'];
+  return ['bash', '-c', withoutComments(scripts.map(script).join(''), documentedFolder(SCRIPTS)), 'start-driver'];
 }
 
 function earlierExecutors({ name, namespaceName, scheduled }: Start): string {

@@ -1,0 +1,19 @@
+// Tests the compiled package. Run `npm run compile` first.
+import { readdirSync, readFileSync, statSync } from 'fs';
+import { join } from 'path';
+import { RELEASED_FOLDERS } from '../../src/script/released-folders';
+import { releasedManifests, releasedPrograms } from '../released/releases';
+
+const ROOT = join(__dirname, '../..');
+
+test('the package has each script and folder that the manifests of 622ad5b name', () => {
+  const texts = releasedPrograms('622ad5b').flatMap((program) => releasedManifests('622ad5b', program)).map(({ text }) => text);
+  const named = new Set(texts.flatMap((text) => [...text.matchAll(/# Documented in cdk8s-data\/([-\w./]+)/g)].map(([, path]) => path)));
+  expect(named.size).toBeGreaterThan(40);
+  expect([...named].filter((path) => statSync(join(ROOT, path), { throwIfNoEntry: false }) === undefined)).toEqual([]);
+});
+
+test.each(Object.entries(RELEASED_FOLDERS))('the scripts of src/%s are in lib/%s, with their comments', (folder, released) => {
+  const scriptsIn = (path: string) => readdirSync(path).map((name) => [name, readFileSync(join(path, name), 'utf8')]);
+  expect(scriptsIn(join(ROOT, 'lib', released))).toEqual(scriptsIn(join(ROOT, 'src', folder)));
+});
