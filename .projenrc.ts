@@ -102,7 +102,6 @@ project.eslint?.allowDevDeps('**/conformance/**');
 project.compileTask.prependExec('rm -rf lib');
 project.compileTask.exec('node build/copy-scripts.mjs');
 project.compileTask.exec('node build/entry.mjs');
-project.compileTask.exec('node build/pack.mjs');
 project.npmignore?.include('/lib/**/scripts/*');
 
 // An install from git clones the repository and packs it: npm after `prepare`, pnpm and yarn after `prepack`.

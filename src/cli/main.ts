@@ -1,14 +1,11 @@
 import * as check from '../check/cli';
 import { Answer, failed } from '../command/answer';
 import { isHelp } from '../command/help';
-import { run as runDecide, usage as decideUsage } from '../decide/cli';
+import * as decide from '../decide/cli';
 import { wrong } from '../manifests/usage-error';
 import * as vendor from '../operators/cli';
 import * as types from '../own-operator/types-command';
 import * as survives from '../survives/cli';
-
-/** It imports the tables of all systems, so the package loads it only when it is used (build/pack.mjs). */
-const decide = { get usage() { return decideUsage; }, run: (words: string[]) => runDecide(words) };
 
 const COMMANDS: Record<string, { readonly usage: string; run(words: string[]): Answer | Promise<Answer> }> = {
   survives, check, decide, vendor, types,
