@@ -121,7 +121,7 @@ project.tasks.tryFind('package:python')?.prependSpawn(project.compileTask);
 project.testTask.prependSpawn(project.compileTask);
 
 // The script of the page of `survives` runs in browsers. It has the types of the DOM, which the library must not see.
-const pageScripts = 'src/survives/page/scripts';
+const pageScripts = 'src/cli/survives/page/scripts';
 new javascript.TypescriptConfig(project, {
   fileName: `${pageScripts}/tsconfig.json`,
   include: ['*.mjs'],

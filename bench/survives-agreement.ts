@@ -7,9 +7,9 @@
 
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { readInputs } from '../src/survives/input';
-import { EventName, Report } from '../src/survives/report';
-import { survey } from '../src/survives/survey';
+import { readInputs } from '../src/cli/survives/input';
+import { EventName, Report } from '../src/cli/survives/report';
+import { survey } from '../src/cli/survives/survey';
 
 const GOAL = 0.85;
 

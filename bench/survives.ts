@@ -7,8 +7,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { stringify } from 'yaml';
-import { run } from '../src/survives/cli';
-import { budget, configMap, deployment, resource, spread, statefulSet, ZONE } from '../test/survives/manifests';
+import { run } from '../src/cli/survives/cli';
+import { budget, configMap, deployment, resource, spread, statefulSet, ZONE } from '../test/cli/survives/manifests';
 
 const SYSTEMS = 1000;
 const IMAGES = ['postgresql-repmgr', 'kafka', 'etcd', 'redis-cluster', 'elasticsearch', 'cassandra', 'rabbitmq', 'mongo'];

@@ -7,7 +7,7 @@ import { filesOf, judge, Judged } from './charts/judged';
 import { SET_UPS, SetUp } from './charts/set-ups';
 import { HELM_FLAGS, helmFlag, isChart } from './charts/source';
 import { head, row } from './markdown';
-import { DecidingField, EVENT_WORDS, EventName, EVENTS, Judgement, SystemReport, VERDICT_WORDS } from '../src/survives/report';
+import { DecidingField, EVENT_WORDS, EventName, EVENTS, Judgement, SystemReport, VERDICT_WORDS } from '../src/cli/survives/report';
 
 /** A shell script that writes the manifests of all set-ups to the current folder. */
 export function commands(setUps: Record<string, SetUp[]>): string {

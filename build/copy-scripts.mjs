@@ -2,7 +2,7 @@
 // Scripts are also copied to the paths that manifests name.
 import { copyFileSync, cpSync, mkdirSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { RELEASED_FOLDERS } from '../lib/script/released-folders.js';
+import { RELEASED_FOLDERS } from '../lib/core/script/released-folders.js';
 
 for (const file of readdirSync('src', { recursive: true })) {
   if (file.endsWith('.ts') || file.endsWith('tsconfig.json') || !statSync(join('src', file)).isFile()) continue;

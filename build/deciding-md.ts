@@ -3,15 +3,15 @@
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { head, row } from './markdown';
-import { Given, withDefaults } from '../src/decide/answers';
-import { decide, verdict } from '../src/decide/decision';
-import { belowFloor, expiry } from '../src/decide/maturity';
-import { CHECKED_ON, COMMITS_UNTIL } from '../src/decide/projects';
-import { reportOf } from '../src/decide/report';
-import { Mechanism, System } from '../src/decide/system';
-import { systemNamed, SYSTEMS } from '../src/decide/systems';
-import { reportText } from '../src/decide/text';
-import { OperationPlan } from '../src/plan';
+import { Given, withDefaults } from '../src/cli/decide/answers';
+import { decide, verdict } from '../src/cli/decide/decision';
+import { belowFloor, expiry } from '../src/cli/decide/maturity';
+import { CHECKED_ON, COMMITS_UNTIL } from '../src/cli/decide/projects';
+import { reportOf } from '../src/cli/decide/report';
+import { Mechanism, System } from '../src/cli/decide/system';
+import { systemNamed, SYSTEMS } from '../src/cli/decide/systems';
+import { reportText } from '../src/cli/decide/text';
+import { OperationPlan } from '../src/core/plan';
 
 const DOCS = join(__dirname, '../docs');
 

@@ -1,5 +1,5 @@
 // Rewrites lib/index.js, which jsii compiles from src/index.ts, so that a file is loaded when one of its exports is first read,
-// and writes lib/prop-typos/shapes.json: the names and types of all props, against which src/prop-typos/ compares the declarations of users.
+// and writes lib/core/prop-typos/shapes.json: the names and types of all props, against which src/core/prop-typos/ compares the declarations of users.
 // The declarations for TypeScript (lib/index.d.ts) stay as compiled.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -27,9 +27,9 @@ function index(exported) {
 Object.defineProperty(exports, "__esModule", { value: true });
 // Node.js finds the names of ES module imports in this line.
 ${exported.map(({ name }) => `exports.${name} = `).join('')}void 0;
-require("./prop-typos/exports").defineExports(exports, {
+require("./core/prop-typos/exports").defineExports(exports, {
 ${exported.map(({ name, path }) => `  ${name}: () => require("${path}").${name},`).join('\n')}
-}, () => require("./prop-typos/shapes.json"));
+}, () => require("./core/prop-typos/shapes.json"));
 `;
 }
 
@@ -57,7 +57,7 @@ function valueOf(fqn) {
   return path.reduce((value, member) => value[member], require(name === 'cdk8s-data' ? resolve(LIB, 'index.js') : name));
 }
 
-/** A type as src/prop-typos/shapes.ts describes it. The structs that it mentions are added to the table. */
+/** A type as src/core/prop-typos/shapes.ts describes it. The structs that it mentions are added to the table. */
 function described({ fqn, primitive, collection }) {
   if (collection !== undefined) return described(collection.elementtype) + (collection.kind === 'array' ? '[]' : '{}');
   if (fqn === undefined) return primitive ?? 'any';
@@ -117,5 +117,5 @@ function shapes() {
   return { structs, required, enums, types };
 }
 
-writeFileSync('lib/prop-typos/shapes.json', JSON.stringify(shapes()));
+writeFileSync('lib/core/prop-typos/shapes.json', JSON.stringify(shapes()));
 writeFileSync('lib/index.js', index(definitions()));

@@ -1,13 +1,13 @@
-// Reads the definitions of settings from released Kafka versions, and writes them to src/cluster/kafka/setting-definitions.ts: `npx tsx build/kafka-settings.ts`.
+// Reads the definitions of settings from released Kafka versions, and writes them to src/systems/kafka/setting-definitions.ts: `npx tsx build/kafka-settings.ts`.
 // Needs a JDK and Maven. A test compares the committed file with the recorded definitions. To support another version, add it to VERSIONS.
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { runWithJars } from './kafka-jars';
-import { isOwned } from '../src/cluster/kafka/owned-settings';
+import { isOwned } from '../src/systems/kafka/owned-settings';
 
 /** Oldest first. If two versions differ, the newer one counts. */
 const VERSIONS = ['4.2.0', '4.3.1'];
-const RECORDED = join(__dirname, '../test/cluster/kafka/scripts/recorded');
+const RECORDED = join(__dirname, '../test/systems/kafka/scripts/recorded');
 const PROGRAMS = { 'settings': 'Settings.java', 'topic-settings': 'TopicSettings.java' };
 
 function record(version: string): void {
@@ -37,5 +37,5 @@ export function settingDefinitions(): string {
 
 if (require.main === module) {
   VERSIONS.forEach(record);
-  writeFileSync(join(__dirname, '../src/cluster/kafka/setting-definitions.ts'), settingDefinitions());
+  writeFileSync(join(__dirname, '../src/systems/kafka/setting-definitions.ts'), settingDefinitions());
 }

@@ -1,4 +1,4 @@
-// Reads the names of settings from released versions of Kafka Streams, and writes them to src/stream/kafka-streams/setting-names.ts:
+// Reads the names of settings from released versions of Kafka Streams, and writes them to src/systems/kafka-streams/setting-names.ts:
 // `npx tsx build/kafka-streams-settings.ts`. Needs a JDK and Maven. A test compares the committed file with the recorded names.
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
@@ -7,7 +7,7 @@ import { runWithJars } from './kafka-jars';
 /** The newest version, and the last one with the settings that 4.0 removed. */
 const VERSIONS = ['3.9.2', '4.3.1'];
 const OWNERS = ['streams', 'consumer', 'producer', 'admin', 'topic'];
-const RECORDED = join(__dirname, '../test/stream/kafka-streams/recorded');
+const RECORDED = join(__dirname, '../test/systems/kafka-streams/recorded');
 
 const recording = (version: string) => join(RECORDED, `${version}-names.txt`);
 
@@ -30,5 +30,5 @@ export function settingNames(): string {
 
 if (require.main === module) {
   for (const version of VERSIONS) writeFileSync(recording(version), runWithJars('kafka-streams', version, [join(RECORDED, 'Names.java')])[0]);
-  writeFileSync(join(__dirname, '../src/stream/kafka-streams/setting-names.ts'), settingNames());
+  writeFileSync(join(__dirname, '../src/systems/kafka-streams/setting-names.ts'), settingNames());
 }

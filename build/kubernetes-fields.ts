@@ -1,4 +1,4 @@
-// Writes src/check/schema/kubernetes-fields.json, the types of all fields of Kubernetes' own kinds: `npx tsx build/kubernetes-fields.ts`.
+// Writes src/cli/check/schema/kubernetes-fields.json, the types of all fields of Kubernetes' own kinds: `npx tsx build/kubernetes-fields.ts`.
 // Needs Go, which downloads the sources of Kubernetes as a module. For a newer Kubernetes, change VERSION.
 import { execFileSync } from 'child_process';
 import { readFileSync, writeFileSync } from 'fs';
@@ -70,5 +70,5 @@ if (require.main === module) {
   const { Dir: sources } = JSON.parse(execFileSync('go', ['mod', 'download', '-json', `k8s.io/kubernetes@${VERSION}`], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }));
   const { definitions } = JSON.parse(readFileSync(join(sources, 'api/openapi-spec/swagger.json'), 'utf8'));
   const table = { source: `Kubernetes ${VERSION}, api/openapi-spec/swagger.json`, ...fieldTable(definitions) };
-  writeFileSync(join(__dirname, '../src/check/schema/kubernetes-fields.json'), `${JSON.stringify(table, undefined, 1)}\n`);
+  writeFileSync(join(__dirname, '../src/cli/check/schema/kubernetes-fields.json'), `${JSON.stringify(table, undefined, 1)}\n`);
 }

@@ -3,12 +3,12 @@
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { head, row } from './markdown';
-import { OPERATIONS as CASSANDRA } from '../src/cluster/cassandra/operations';
-import { OPERATIONS } from '../src/cluster/kafka/operations';
-import { OPERATIONS as CONFLUENT } from '../src/operators/confluent/operations';
-import { OPERATIONS as K8SSANDRA } from '../src/operators/k8ssandra/operations';
-import { operations } from '../src/operators/strimzi/operations';
-import { OperationPlan } from '../src/plan';
+import { OperationPlan } from '../src/core/plan';
+import { OPERATIONS as K8SSANDRA } from '../src/systems/cassandra/k8ssandra/operations';
+import { OPERATIONS as CASSANDRA } from '../src/systems/cassandra/operations';
+import { OPERATIONS as CONFLUENT } from '../src/systems/kafka/confluent/operations';
+import { OPERATIONS } from '../src/systems/kafka/operations';
+import { operations } from '../src/systems/kafka/strimzi/operations';
 
 const FILE = join(__dirname, '../docs/kafka-strimzi.md');
 const CONFLUENT_FILE = join(__dirname, '../docs/kafka-confluent.md');

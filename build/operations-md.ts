@@ -6,8 +6,8 @@ import { App, Chart, Size } from 'cdk8s';
 import { held } from './alerts-md';
 import { head, row, ruleLink } from './markdown';
 import { DataStorage, KafkaCluster, KafkaVersion } from '../src';
-import { AlertDefinition, ALERTS } from '../src/cluster/kafka/alerts';
-import { RULES } from '../src/guarantees/rules';
+import { RULES } from '../src/core/guarantees/rules';
+import { AlertDefinition, ALERTS } from '../src/systems/kafka/alerts';
 
 const FILE = join(__dirname, '../docs/kafka-operations.md');
 

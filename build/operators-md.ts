@@ -2,8 +2,8 @@
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { head, row } from './markdown';
-import { CatalogueEntry, oldestVersion } from '../src/install/vendor/entry';
-import { CATALOGUE } from '../src/operators/catalogue';
+import { CATALOGUE } from '../src/catalogue/operators';
+import { CatalogueEntry, oldestVersion } from '../src/operators/vendor/entry';
 
 const FILE = join(__dirname, '../docs/operators.md');
 

@@ -2,9 +2,9 @@
 // It needs Chromium. The committed picture has the font Inter (Debian: fonts-inter).
 import { join } from 'path';
 import { startChromium } from './chromium';
-import { readInputs } from '../src/survives/input';
-import { htmlPage } from '../src/survives/page/page';
-import { survey } from '../src/survives/survey';
+import { readInputs } from '../src/cli/survives/input';
+import { htmlPage } from '../src/cli/survives/page/page';
+import { survey } from '../src/cli/survives/survey';
 
 const ROOT = join(__dirname, '..');
 

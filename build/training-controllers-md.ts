@@ -3,8 +3,8 @@ import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { head, row } from './markdown';
 import { INTEGRATIONS } from '../src/operators/kueue/frameworks';
-import { RUNNERS } from '../src/operators/training/abilities';
-import { Ability } from '../src/training/needs';
+import { RUNNERS } from '../src/systems/training/controllers/abilities';
+import { Ability } from '../src/workloads/training/needs';
 
 const FILE = join(__dirname, '../docs/training-controllers.md');
 

@@ -5,16 +5,16 @@ import { head, row } from './markdown';
 import { API_SERVER_VERSIONS, KUBERNETES_VERSION } from '../conformance/artifacts';
 import { PYTORCH_IMAGE } from '../conformance/images/pytorch/recipe';
 import { TENSORFLOW_IMAGE } from '../conformance/images/tensorflow/recipe';
-import { OLDEST_CASSANDRA, TESTED_CASSANDRA_MINORS } from '../src/cluster/cassandra/cassandra-version';
-import { OLDEST_KAFKA, TESTED_KAFKA_MINORS } from '../src/cluster/kafka/kafka-version';
-import { OLDEST_POSTGRES, TESTED_POSTGRES_MAJORS } from '../src/cluster/postgresql/postgres-version';
-import { OLDEST_VALKEY, TESTED_VALKEY_MINORS } from '../src/cluster/valkey/valkey-version';
-import { oldestVersion } from '../src/install/vendor/entry';
-import { CATALOGUE } from '../src/operators/catalogue';
-import { LOWEST_MINOR } from '../src/platform/kubernetes-version';
-import { OLDEST_SPARK, TESTED_SPARK_MINORS } from '../src/spark/spark-version';
-import { OLDEST_FLINK, TESTED_FLINK_MINORS } from '../src/stream/flink/flink-version';
-import { OLDEST_KAFKA_STREAMS, TESTED_KAFKA_STREAMS_MINORS } from '../src/stream/kafka-streams/kafka-streams-version';
+import { CATALOGUE } from '../src/catalogue/operators';
+import { LOWEST_MINOR } from '../src/core/platform/kubernetes-version';
+import { oldestVersion } from '../src/operators/vendor/entry';
+import { OLDEST_CASSANDRA, TESTED_CASSANDRA_MINORS } from '../src/systems/cassandra/cassandra-version';
+import { OLDEST_FLINK, TESTED_FLINK_MINORS } from '../src/systems/flink/flink-version';
+import { OLDEST_KAFKA, TESTED_KAFKA_MINORS } from '../src/systems/kafka/kafka-version';
+import { OLDEST_KAFKA_STREAMS, TESTED_KAFKA_STREAMS_MINORS } from '../src/systems/kafka-streams/kafka-streams-version';
+import { OLDEST_POSTGRES, TESTED_POSTGRES_MAJORS } from '../src/systems/postgresql/postgres-version';
+import { OLDEST_SPARK, TESTED_SPARK_MINORS } from '../src/systems/spark/spark-version';
+import { OLDEST_VALKEY, TESTED_VALKEY_MINORS } from '../src/systems/valkey/valkey-version';
 
 const FILE = join(__dirname, '../docs/versions.md');
 

@@ -4,10 +4,10 @@ import { join } from 'path';
 import { parse, parseAllDocuments } from 'yaml';
 import { SetUp } from './set-ups';
 import { curlCommand, helmCommand, isChart } from './source';
-import { readManifests } from '../../src/manifests/manifests';
-import { isWorse } from '../../src/survives/judge/explain';
-import { EVENTS, SystemReport } from '../../src/survives/report';
-import { survey } from '../../src/survives/survey';
+import { isWorse } from '../../src/cli/survives/judge/explain';
+import { EVENTS, SystemReport } from '../../src/cli/survives/report';
+import { survey } from '../../src/cli/survives/survey';
+import { readManifests } from '../../src/core/manifests/read/manifests';
 
 export interface Judged {
   readonly setUp: SetUp;

@@ -1,12 +1,12 @@
 // The declarations for the experiments. They use only the public API of the library.
 import { App, Chart, Duration, Size, Testing } from 'cdk8s';
+import { CloudNativePg, DataStorage, Failure, Metrics, Platform, PostgresCluster, PostgresVersion } from 'cdk8s-data';
 import { Cpu } from 'cdk8s-plus-27';
 import { CLOUDNATIVE_PG_VERSION } from '../artifacts';
 import { ZONES } from '../cluster/zones';
 import { KubeObject } from '../kubernetes/api';
 import { storeIn } from '../object-store/object-store';
 import { addClient, addWitness } from '../postgresql/witness';
-import { CloudNativePg, DataStorage, Failure, Metrics, Platform, PostgresCluster, PostgresVersion } from 'cdk8s-data';
 
 /** Not the namespace of the releases, so that the suites show that it can be changed. */
 export const OPERATOR_NAMESPACE = 'database-operators';

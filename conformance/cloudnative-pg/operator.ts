@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { App, Chart, JsonPatch, Size, Testing } from 'cdk8s';
+import { CertManager, CloudNativePg, OperatorInstall, Platform } from 'cdk8s-data';
 import { Cpu } from 'cdk8s-plus-27';
 import { OPERATOR_NAMESPACE } from './declaration';
 import { moveAway, NODES } from './scheduling';
@@ -14,7 +15,6 @@ import { Api, KubeObject } from '../kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../kubernetes/namespace';
 import { isReady } from '../kubernetes/status';
 import { PATIENCE_SECONDS } from '../postgresql/client';
-import { CertManager, CloudNativePg, OperatorInstall, Platform } from 'cdk8s-data';
 
 const PODS = { apiVersion: 'v1', kind: 'Pod', namespace: OPERATOR_NAMESPACE };
 const CONTROLLER = 'cnpg-controller-manager', PLUGIN = 'barman-cloud';

@@ -1,5 +1,5 @@
 // A stream processor in a cluster. Its state is read from its pods and from Flink's REST API.
-import { jobIdOf } from '../../src/stream/flink/identity';
+import { jobIdOf } from '../../src/systems/flink/identity';
 import { LocalCluster } from '../cluster/cluster';
 import { Api, KubeObject, Selection } from '../kubernetes/api';
 import { isReady } from '../kubernetes/status';

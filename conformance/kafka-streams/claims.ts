@@ -1,6 +1,6 @@
 // The claims of the experiments with Kafka Streams.
-import { Claim, claim, DERIVED, ONCE, SURVIVES_ZONE } from '../proof/claim';
 import { Rule } from 'cdk8s-data';
+import { Claim, claim, DERIVED, ONCE, SURVIVES_ZONE } from '../proof/claim';
 
 const STAYS = 'a restart moves no state';
 const proves = claim('kafka-streams');

@@ -1,12 +1,12 @@
 // The programs of the experiments: one instance and its clients.
 import { App, Chart, Size } from 'cdk8s';
+import { DataStorage, Failure, IClusterOperator, Platform, PostgresCluster, PostgresDatabaseOptions, PostgresVersion } from 'cdk8s-data';
 import { Cpu, Secret } from 'cdk8s-plus-27';
 import { addClient, addWitness } from './witness';
 import { ZONES } from '../cluster/zones';
 import { PGVECTOR_IMAGE } from '../images/postgresql/recipe';
 import { KubeObject } from '../kubernetes/api';
 import { storeIn } from '../object-store/object-store';
-import { DataStorage, Failure, IClusterOperator, Platform, PostgresCluster, PostgresDatabaseOptions, PostgresVersion } from 'cdk8s-data';
 
 export const DATABASE = 'orders';
 

@@ -1,4 +1,5 @@
 // The claims of the experiments: the guarantee that each one tests, and the rules that derive the settings for it.
+import { Rule } from 'cdk8s-data';
 import { Claim, claim, DERIVED, KEEPS, ONCE, POINT, SERVES, SURVIVES_NODE, SURVIVES_ZONE } from './claim';
 import { CASSANDRA_CLAIMS } from '../cassandra/claims';
 import { CLOUDNATIVE_PG_CLAIMS } from '../cloudnative-pg/claims';
@@ -7,7 +8,6 @@ import { POSTGRESQL_CLAIMS } from '../postgresql/claims';
 import { SPARK_CLAIMS } from '../spark/claims';
 import { EVERYDAY_TRAINING_CLAIMS } from '../training/everyday/claims';
 import { VALKEY_CLAIMS } from '../valkey/claims';
-import { Rule } from 'cdk8s-data';
 
 const GOES_ON = 'continues from the last checkpoint';
 

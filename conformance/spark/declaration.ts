@@ -1,5 +1,9 @@
 // The declarations for the experiments with Spark. They use only the public API of the library.
 import { App, Chart, Duration, Size } from 'cdk8s';
+import {
+  BatchJob, BatchJobProps, DataStorage, Delivery, Failure, KafkaCluster, Platform, Sink, SparkApplication, SparkPythonOptions, SparkVersion,
+  StreamProcessor,
+} from 'cdk8s-data';
 import { Cpu } from 'cdk8s-plus-27';
 import { ZONES } from '../cluster/zones';
 import { SPARK_IMAGE } from '../images/spark/recipe';
@@ -7,10 +11,6 @@ import { IMAGE as KAFKA_IMAGE, VERSION as KAFKA } from '../kafka/declaration';
 import { addWitness } from '../kafka/witness';
 import { KubeObject } from '../kubernetes/api';
 import { BUCKET, storeIn } from '../object-store/object-store';
-import {
-  BatchJob, BatchJobProps, DataStorage, Delivery, Failure, KafkaCluster, Platform, Sink, SparkApplication, SparkPythonOptions, SparkVersion,
-  StreamProcessor,
-} from 'cdk8s-data';
 
 export const JOB = 'report', PROCESSOR = 'blocks', CLUSTER = 'events', SOURCE = 'orders', SINK = 'blocks';
 export const SPOT_LABEL = 'example.com/spot';

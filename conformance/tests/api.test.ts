@@ -2,6 +2,7 @@
 import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';
+import { KafkaExternalAccess } from 'cdk8s-data';
 import { accept, Acceptance } from '../api/acceptance';
 import { Default } from '../api/compare';
 import { DECLARED_LIMITS, rowsOf } from '../api/declared-limits';
@@ -17,7 +18,6 @@ import { THREE, WATCHED } from '../kafka/worlds';
 import { Api, KubeObject } from '../kubernetes/api';
 import { namespaceOf } from '../kubernetes/namespace';
 import { recorder } from '../proof/record';
-import { KafkaExternalAccess } from 'cdk8s-data';
 
 const record = recorder('api', false);
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'conformance-api-'));

@@ -1,12 +1,12 @@
 // Installs, changes and removes a vendored release of an operator, like a pipeline with pruning. The release is a stand-in with the same structure as
 // the real one, which is on no package registry.
 import { App, Chart, Testing } from 'cdk8s';
-import { strimzi, vendored } from '../../test/install/vendor/stand-ins';
+import { OperatorInstall, Platform, StrimziOperator } from 'cdk8s-data';
+import { strimzi, vendored } from '../../test/operators/vendor/stand-ins';
 import { LocalCluster } from '../cluster/cluster';
 import { Api, KubeObject } from '../kubernetes/api';
 import { namespaceOf } from '../kubernetes/namespace';
 import { recorder } from '../proof/record';
-import { OperatorInstall, Platform, StrimziOperator } from 'cdk8s-data';
 
 const record = recorder('operators', true);
 const HOME = 'operated', SHOPS = ['operated-shop', 'operated-store'];

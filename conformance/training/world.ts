@@ -1,6 +1,7 @@
 // A training job, on which the experiments run.
 import * as fs from 'fs';
 import * as path from 'path';
+import { TrainingJobProps } from 'cdk8s-data';
 import { declare, JOB, LOSS, STEPS, TrainingDeclaration } from './declared';
 import { LocalCluster } from '../cluster/cluster';
 import { volumeFolder } from '../cluster/volumes';
@@ -9,7 +10,6 @@ import { namespaceOf, removeNamespace } from '../kubernetes/namespace';
 import { condition } from '../kubernetes/status';
 import { installObjectStore } from '../object-store/object-store';
 import { Broken } from '../promises/broken';
-import { TrainingJobProps } from 'cdk8s-data';
 
 /** A time limit that is longer than any experiment takes. */
 export const PATIENCE_SECONDS = 600;

@@ -1,6 +1,6 @@
 // The claims of the experiments with Valkey.
-import { Claim, claim, DERIVED, SERVES, SURVIVES_NODE, SURVIVES_ZONE } from '../proof/claim';
 import { Rule } from 'cdk8s-data';
+import { Claim, claim, DERIVED, SERVES, SURVIVES_NODE, SURVIVES_ZONE } from '../proof/claim';
 
 const LIMITED = 'a failure loses at most 15 s of writes', NOT_WIPED = 'an emptied primary does not wipe its replicas';
 const proves = claim('valkey'), control = claim('valkey-controls');

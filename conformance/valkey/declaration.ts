@@ -1,10 +1,10 @@
 // The declarations for the experiments: a Valkey cluster, and a workload with a grant. They use only the public API of the library.
 import { ApiObject, App, Chart, Duration, Size } from 'cdk8s';
+import { DataStorage, Failure, Platform, ValkeyCluster, ValkeyVersion } from 'cdk8s-data';
 import { Cpu, Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
 import { REDIS_IMAGE, VALKEY_IMAGE } from '../images/valkey/recipe';
 import { KubeObject } from '../kubernetes/api';
 import { RESTRICTED } from '../kubernetes/client-patches';
-import { DataStorage, Failure, Platform, ValkeyCluster, ValkeyVersion } from 'cdk8s-data';
 
 export const CLUSTER = 'sessions', SERVERS = `${CLUSTER}-server`, CLIENT = 'shop';
 

@@ -1,11 +1,11 @@
-import * as check from '../check/cli';
-import { Answer, failed } from '../command/answer';
-import { isHelp } from '../command/help';
-import * as decide from '../decide/cli';
-import { wrong } from '../manifests/usage-error';
-import * as vendor from '../operators/cli';
-import * as types from '../own-operator/types-command';
-import * as survives from '../survives/cli';
+import * as check from './check/cli';
+import { Answer, failed } from './command/answer';
+import { isHelp } from './command/help';
+import * as decide from './decide/cli';
+import * as survives from './survives/cli';
+import * as types from './types/cli';
+import * as vendor from './vendor/cli';
+import { wrong } from '../core/manifests/read/usage-error';
 
 const COMMANDS: Record<string, { readonly usage: string; run(words: string[]): Answer | Promise<Answer> }> = {
   survives, check, decide, vendor, types,

@@ -5,7 +5,7 @@ import { Delivered, Delivery } from './delivery';
 import { annotation, isDefinition, isKept } from './marks';
 import { checkedName } from './names';
 import { STAGES } from './stage';
-import { refuse } from '../guarantees/message';
+import { refuse } from '../core/guarantees/message';
 
 const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 const WAVE = 'argocd.argoproj.io/sync-wave';

@@ -3,7 +3,7 @@ import { IConstruct } from 'constructs';
 import { isDefinition, isNamespace, kindOf } from './marks';
 import { objectsOf } from './objects';
 import { Stage, STAGES } from './stage';
-import { message } from '../guarantees/message';
+import { message } from '../core/guarantees/message';
 
 /** The stage of a chart in a layout. */
 export interface Placement {

@@ -1,5 +1,5 @@
 import { App, Chart, Names, YamlOutputType } from 'cdk8s';
-import { refuse } from '../guarantees/message';
+import { refuse } from '../core/guarantees/message';
 
 /** The location of a chart's manifests in the repository. */
 export interface Files {

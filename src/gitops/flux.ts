@@ -6,7 +6,7 @@ import { annotation, isKept } from './marks';
 import { checkedName } from './names';
 import { ResourceHealth } from './resource-health';
 import { StatusCheck } from './status-check';
-import { refuse } from '../guarantees/message';
+import { refuse } from '../core/guarantees/message';
 
 const GROUP = 'kustomize.toolkit.fluxcd.io';
 const PRUNE = `${GROUP}/prune`;

@@ -9,8 +9,8 @@ import { checkedName } from './names';
 import { objectsOf } from './objects';
 import { ResourceHealth } from './resource-health';
 import { Stage, STAGES } from './stage';
-import { refuse, warn } from '../guarantees/message';
-import { watchNames } from '../renderer/unique-names';
+import { refuse, warn } from '../core/guarantees/message';
+import { watchNames } from '../render/unique-names';
 
 /**
  * Properties of a `GitOpsLayout`. At least one chart is required.

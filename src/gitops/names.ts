@@ -1,4 +1,4 @@
-import { refuse } from '../guarantees/message';
+import { refuse } from '../core/guarantees/message';
 
 /** The longest value of a label. Both tools add labels with the names of their objects to everything that they apply. */
 const LIMIT = 63;

@@ -1,4 +1,4 @@
-import { refuse } from '../guarantees/message';
+import { refuse } from '../core/guarantees/message';
 
 /**
  * Options of a check for a condition.

@@ -1,5 +1,5 @@
-import { refuse } from '../guarantees/message';
-import { shown } from '../props/values';
+import { refuse } from '../core/guarantees/message';
+import { shown } from '../core/props/values';
 
 /** @throws if the name is not valid */
 export function checkedQueue(path: string, name: string): string {

@@ -1,7 +1,7 @@
 // Tests the compiled package. Run `npm run compile` first.
 import { readdirSync, readFileSync, statSync } from 'fs';
 import { join } from 'path';
-import { RELEASED_FOLDERS } from '../../src/script/released-folders';
+import { RELEASED_FOLDERS } from '../../src/core/script/released-folders';
 import { releasedManifests, releasedPrograms } from '../released/releases';
 
 const ROOT = join(__dirname, '../..');

@@ -27,14 +27,14 @@ const KAFKA = `
 
 test('a Kafka program loads no other system, operator or package', () => {
   const files = filesOf(KAFKA);
-  expect(files).toContain('cluster/kafka/kafka-cluster.js');
-  expect(files.filter((file) => /^(cluster\/(postgresql|valkey|cassandra)|operators|stream|training|install|gitops|check|\.\.)/.test(file))).toEqual([]);
+  expect(files).toContain('systems/kafka/kafka-cluster.js');
+  expect(files.filter((file) => !/^(index\.js|core\/|render\/|workloads\/cluster\/|systems\/kafka\/(?!strimzi|confluent))/.test(file))).toEqual([]);
 });
 
 test('a file that is imported by its path has the same exports as the package', () => {
-  expect(run("return require('./lib/plan/failure').Failure === require('./lib').Failure")).toBe(true);
+  expect(run("return require('./lib/core/plan/failure').Failure === require('./lib').Failure")).toBe(true);
 });
 
 test('a stack trace names the compiled file', () => {
-  expect(run("try { require('./lib').KafkaVersion.of('four'); } catch (error) { return error.stack; }")).toContain('lib/cluster/kafka/kafka-version.js');
+  expect(run("try { require('./lib').KafkaVersion.of('four'); } catch (error) { return error.stack; }")).toContain('lib/systems/kafka/kafka-version.js');
 });

@@ -3,13 +3,13 @@ import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'fs'
 import { tmpdir } from 'os';
 import { dirname, join } from 'path';
 import { stringify } from 'yaml';
-import { USAGE } from '../../src/check/arguments';
+import { ours } from './check/objects';
+import { USAGE } from '../../src/cli/check/arguments';
+import { usage as decide } from '../../src/cli/decide/cli';
 import { run } from '../../src/cli/main';
-import { usage as decide } from '../../src/decide/cli';
-import { usage } from '../../src/operators/cli';
-import { usage as types } from '../../src/own-operator/types-command';
-import { usage as survives } from '../../src/survives/cli';
-import { ours } from '../check/objects';
+import { usage as survives } from '../../src/cli/survives/cli';
+import { usage as types } from '../../src/cli/types/cli';
+import { usage } from '../../src/cli/vendor/cli';
 
 const REPOSITORY = join(__dirname, '..', '..');
 

@@ -5,7 +5,7 @@ import { join } from 'path';
 import { filesOf } from '../../build/charts/judged';
 import { SET_UPS, SetUp } from '../../build/charts/set-ups';
 import { chartsMarkdown, commands } from '../../build/charts-md';
-import { statefulSet } from '../survives/page/manifests';
+import { statefulSet } from '../cli/survives/page/manifests';
 
 const CHART: SetUp = { id: 'locks', title: 'Locks', source: { name: 'locks', version: '1.2.3', repository: 'https://charts.example.com' } };
 const EXAMPLE: SetUp = { id: 'locks', title: 'Locks', source: { project: 'example/locks', ref: 'v1', paths: ['locks.yaml'] } };

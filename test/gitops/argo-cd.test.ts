@@ -1,7 +1,7 @@
 import { App, Chart, Size } from 'cdk8s';
 import { annotationsOf, argoCd, chartWith, object, REPOSITORY } from './apps';
 import { DataStorage, GitOpsLayout, GitOpsTool, KafkaCluster, KafkaVersion } from '../../src';
-import { golden } from '../builtin/golden';
+import { golden } from '../render/builtin/golden';
 
 const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 

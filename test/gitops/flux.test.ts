@@ -1,7 +1,7 @@
 import { Chart, Duration, JsonPatch, Size } from 'cdk8s';
 import { annotationsOf, chartWith, flux, folders, object } from './apps';
 import { DataStorage, FluxSource, GitOpsLayout, GitOpsTool, KafkaCluster, KafkaVersion } from '../../src';
-import { golden } from '../builtin/golden';
+import { golden } from '../render/builtin/golden';
 
 const PRUNE = 'kustomize.toolkit.fluxcd.io/prune';
 const SUBSTITUTE = 'kustomize.toolkit.fluxcd.io/substitute';

@@ -3,12 +3,12 @@ import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';
 import { Duration } from 'cdk8s';
+import { Metrics } from 'cdk8s-data';
 import { declareDistinct, declareTotals, NAMESPACE, RUN } from './declaration';
 import { KubeObject } from '../../kubernetes/api';
 import { Figures } from '../../proof/record';
 import { Firing, Moment } from '../../watching/moments';
 import { checkRules, Rules, tryMoments } from '../../watching/promtool';
-import { Metrics } from 'cdk8s-data';
 
 export function watched(): Record<'run' | 'schedule' | 'stream', KubeObject[]> {
   const metrics = Metrics.ofSystem();

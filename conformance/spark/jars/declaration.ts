@@ -1,13 +1,13 @@
 // The declarations of programs in a jar. They have the settings for S3 that docs/batch.md recommends.
 import { Duration, Size } from 'cdk8s';
-import { PROGRAMS_JAR, SPARK_JARS_IMAGE } from '../../images/spark-jars/recipe';
-import { KubeObject } from '../../kubernetes/api';
-import { BUCKET, storeIn } from '../../object-store/object-store';
-import { chartIn, JOB, SMALL } from '../declaration';
 import {
   BatchJob, BatchJobProps, Delivery, Failure, Metrics, Scrape, SharedVolume, Sink, Source, SparkApplication, SparkJarOptions, SparkVersion,
   StreamProcessor, StreamProcessorProps,
 } from 'cdk8s-data';
+import { PROGRAMS_JAR, SPARK_JARS_IMAGE } from '../../images/spark-jars/recipe';
+import { KubeObject } from '../../kubernetes/api';
+import { BUCKET, storeIn } from '../../object-store/object-store';
+import { chartIn, JOB, SMALL } from '../declaration';
 
 export const NAMESPACE = 'jars', RUN = 'jar', PROCESSOR = 'distinct', EVENT_LOGS = 'event-logs', CLAIM = `${JOB}-data`;
 const METRICS = Metrics.ofSystem({ scrape: Scrape.annotations() });

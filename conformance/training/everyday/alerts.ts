@@ -3,13 +3,13 @@ import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';
 import { Duration } from 'cdk8s';
+import { Accelerator, Checkpoints, Jax, Metrics, Network, Sweep } from 'cdk8s-data';
 import { WATCHED } from './declared';
 import { KubeObject } from '../../kubernetes/api';
 import { Figures } from '../../proof/record';
 import { Firing, Moment } from '../../watching/moments';
 import { checkRules, Rules, tryMoments } from '../../watching/promtool';
 import { declare, JOB } from '../declared';
-import { Accelerator, Checkpoints, Jax, Metrics, Network, Sweep } from 'cdk8s-data';
 
 /** A gang of two pods, a sweep and a schedule, with GPUs and a checkpoint every 10 minutes. */
 export function watchedJobs(): Record<'gang' | 'sweep' | 'schedule', KubeObject[]> {

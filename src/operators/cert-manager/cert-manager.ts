@@ -3,12 +3,12 @@ import { Construct } from 'constructs';
 import { CertManagerProps } from './props';
 import { CERT_MANAGER } from './release';
 import { certManagerValues } from './values';
-import { existing, ExistingOperator } from '../../install/existing-operator';
-import { checkKubernetes, checkWatches } from '../../install/in-charge';
-import { Installation } from '../../install/installation';
-import { IInstalledOperator } from '../../install/installed-operator';
-import { ExistingOperatorOptions } from '../../install/operator-props';
-import { quantities } from '../../install/resources';
+import { IInstalledOperator } from '../../render/operator/installed-operator';
+import { existing, ExistingOperator } from '../install/existing-operator';
+import { checkKubernetes, checkWatches } from '../install/in-charge';
+import { Installation } from '../install/installation';
+import { ExistingOperatorOptions } from '../install/operator-props';
+import { quantities } from '../install/resources';
 
 /**
  * cert-manager, which issues and renews certificates in Secrets: https://cert-manager.io. Version 1.20.0 or later. A Kubernetes cluster can have only

@@ -1,5 +1,5 @@
 import { ContainerResources } from 'cdk8s-plus-27';
-import { InstalledOperatorProps } from '../../install/operator-props';
+import { InstalledOperatorProps } from '../install/operator-props';
 
 /**
  * Properties of a `CertManager`.

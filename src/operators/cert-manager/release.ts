@@ -1,4 +1,4 @@
-import { CatalogueEntry } from '../../install/vendor/entry';
+import { CatalogueEntry } from '../vendor/entry';
 
 /**
  * cert-manager 1.20.0 and later, whose chart has a single registry setting for all images.

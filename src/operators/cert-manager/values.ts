@@ -1,7 +1,7 @@
 import { CertManagerProps } from './props';
-import { podValues, pullSecrets, unlessEmpty } from '../../install/helm';
-import { Asked } from '../../install/installation';
-import { apart, Quantities } from '../../install/vendor/controller';
+import { podValues, pullSecrets, unlessEmpty } from '../install/helm';
+import { Asked } from '../install/installation';
+import { apart, Quantities } from '../vendor/controller';
 
 /** The components of cert-manager, by their chart labels and their keys in the values. The controller's values are at the top level. */
 const PARTS = { controller: 'controller', webhook: 'webhook', cainjector: 'cainjector' };

@@ -1,6 +1,6 @@
-import { refuse } from '../../guarantees/message';
-import { compareVersions } from '../../install/vendor/entry';
-import { SPARK_WORK } from '../spark/work';
+import { refuse } from '../../core/guarantees/message';
+import { SPARK_WORK } from '../spark-work';
+import { compareVersions } from '../vendor/entry';
 
 /** A kind of work that Kueue can suspend. */
 export interface Integration {

@@ -4,15 +4,15 @@ import { ExistingKueueOptions, KueueProps, KueueQueueOptions } from './props';
 import { KueueQueue } from './queue';
 import { KUEUE } from './release';
 import { kueueValues } from './values';
-import { refuse } from '../../guarantees/message';
-import { existing, ExistingOperator } from '../../install/existing-operator';
-import { InCharge } from '../../install/in-charge';
-import { InstalledOperator } from '../../install/installed-by-construct';
-import { IInstalledOperator } from '../../install/installed-operator';
-import { chosenNamespaces } from '../../install/namespace-choice';
-import { quantities } from '../../install/resources';
-import { checkedNamespace, watchedOf } from '../../install/watches';
-import { IWorkQueue } from '../../install/work-queue';
+import { refuse } from '../../core/guarantees/message';
+import { IInstalledOperator } from '../../render/operator/installed-operator';
+import { IWorkQueue } from '../../render/operator/work-queue';
+import { existing, ExistingOperator } from '../install/existing-operator';
+import { InCharge } from '../install/in-charge';
+import { InstalledOperator } from '../install/installed-by-construct';
+import { chosenNamespaces } from '../install/namespace-choice';
+import { quantities } from '../install/resources';
+import { checkedNamespace, watchedOf } from '../install/watches';
 
 /**
  * A Kueue in a Kubernetes cluster, whether this app installs it or not.

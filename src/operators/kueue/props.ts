@@ -1,4 +1,4 @@
-import { ExistingOperatorOptions, InstalledOperatorProps } from '../../install/operator-props';
+import { ExistingOperatorOptions, InstalledOperatorProps } from '../install/operator-props';
 
 /**
  * The namespaces and kinds of work that Kueue manages.

@@ -1,8 +1,8 @@
 import { INTEGRATIONS } from './frameworks';
-import { IInstalledOperator } from '../../install/installed-operator';
-import { IWorkQueue } from '../../install/work-queue';
-import { QueuePlan, SitePlan } from '../../plan';
-import { checkSees } from '../custom-renderer';
+import { QueuePlan, SitePlan } from '../../core/plan';
+import { IInstalledOperator } from '../../render/operator/installed-operator';
+import { IWorkQueue } from '../../render/operator/work-queue';
+import { checkSees } from '../custom-resources/custom-renderer';
 import { checkedQueue } from '../queue-name';
 
 /** https://kueue.sigs.k8s.io/docs/reference/labels-and-annotations/ */

@@ -1,4 +1,4 @@
-import { CatalogueEntry } from '../../install/vendor/entry';
+import { CatalogueEntry } from '../vendor/entry';
 
 /**
  * Kueue 0.17.0 and later. It is only installed with its chart, which derives the selectors of the webhooks from the configuration.

@@ -1,11 +1,11 @@
 import { Yaml } from 'cdk8s';
 import { gatesOf } from './frameworks';
 import { KueueProps } from './props';
-import { moved, notInChart, podValues, pullSecrets, unlessEmpty } from '../../install/helm';
-import { Asked } from '../../install/installation';
-import { namespaceTerms } from '../../install/namespace-choice';
-import { apart, Quantities } from '../../install/vendor/controller';
-import { Watched } from '../../install/vendor/watched';
+import { moved, notInChart, podValues, pullSecrets, unlessEmpty } from '../install/helm';
+import { Asked } from '../install/installation';
+import { namespaceTerms } from '../install/namespace-choice';
+import { apart, Quantities } from '../vendor/controller';
+import { Watched } from '../vendor/watched';
 
 /** Returns the values for the chart: charts/kueue/values.yaml at the tag v0.19.2. */
 export function kueueValues(

@@ -1,11 +1,11 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { PROMETHEUS_OPERATOR } from './release';
-import { checkedVersion, checkKubernetes } from '../../install/in-charge';
-import { definitionsOf } from '../../install/installation';
-import { VENDOR_FOLDER } from '../../install/vendor/arguments';
-import { Platform } from '../../platform/platform';
-import { watchNames } from '../../renderer/unique-names';
+import { Platform } from '../../core/platform/platform';
+import { watchNames } from '../../render/unique-names';
+import { checkedVersion, checkKubernetes } from '../install/in-charge';
+import { definitionsOf } from '../install/installation';
+import { VENDOR_FOLDER } from '../vendor/release';
 
 /**
  * Properties of `PrometheusDefinitions`.

@@ -1,4 +1,4 @@
-import { CatalogueEntry } from '../../install/vendor/entry';
+import { CatalogueEntry } from '../vendor/entry';
 
 /**
  * The CRDs of the Prometheus operator, which PodMonitor and PrometheusRule need, without the operator itself. The release contains them without

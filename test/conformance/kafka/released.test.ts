@@ -1,7 +1,7 @@
 import { declare } from '../../../conformance/kafka/declaration';
 import { releasedChange, releasedCluster, TAKEN_OVER } from '../../../conformance/kafka/released';
-import { ChangeClass } from '../../../src/check/change-class';
-import { compare } from '../../../src/check/compare';
+import { ChangeClass } from '../../../src/cli/check/change-class';
+import { compare } from '../../../src/cli/check/compare';
 
 test('the update of the released cluster restarts its pods, and does nothing worse', () => {
   const classes = new Set(compare(releasedCluster(), declare(TAKEN_OVER)).map((finding) => finding.class));

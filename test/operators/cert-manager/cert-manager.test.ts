@@ -1,7 +1,7 @@
 import { App, Chart, Size } from 'cdk8s';
 import { stringify } from 'yaml';
 import { CertManager, CertManagerProps, OperatorInstall, Platform } from '../../../src';
-import { certManager, vendored } from '../../install/vendor/stand-ins';
+import { certManager, vendored } from '../vendor/stand-ins';
 
 let install: OperatorInstall;
 beforeAll(async () => { install = OperatorInstall.vendored({ folder: await vendored({ 'cert-manager@1.21.1': certManager() }) }); });

@@ -1,6 +1,6 @@
 import { App, Chart } from 'cdk8s';
 import { Platform, PrometheusDefinitions } from '../../../src';
-import { prometheus, vendored } from '../../install/vendor/stand-ins';
+import { prometheus, vendored } from '../vendor/stand-ins';
 
 test('the CRDs of a vendored Prometheus operator have no namespace and are not pruned', async () => {
   const folder = await vendored({ 'prometheus-operator@0.93.0': prometheus() });

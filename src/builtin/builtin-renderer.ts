@@ -1,9 +1,0 @@
-import { BuiltinWorkload } from './builtin-workload';
-import { Renderer } from '../renderer/renderer';
-
-/** The renderer that creates only built-in Kubernetes objects and needs no operator. */
-export const BUILTIN: Renderer = {
-  name: 'built-in objects',
-  issuesCertificates: false,
-  render: (scope, plan) => new BuiltinWorkload(scope, plan),
-};

@@ -1,0 +1,90 @@
+import { Objection, Transition } from '../core/changes/transition';
+
+/** The first two numbers of a version; the second is 0 where the version has none. */
+type Series = readonly [number, number];
+
+const text = (series: Series) => series.join('.');
+/** Below zero if a is older. */
+const order = (a: Series, b: Series) => a[0] - b[0] || a[1] - b[1];
+
+function seriesOf(version: string): Series | undefined {
+  const numbers = /^v?(\d+)(?:\.(\d+))?/.exec(version);
+  return numbers ? [Number(numbers[1]), Number(numbers[2] ?? 0)] : undefined;
+}
+
+/** A transition that compares series. A version that is not a number, such as `latest`, is not judged. */
+function bySeries(objection: (from: Series, to: Series, got: string) => Objection | undefined): Transition {
+  return (from, to) => {
+    const [was, is] = [from.version, to.version].map(seriesOf);
+    const found = was && is && order(was, is) !== 0 ? objection(was, is, `version ${from.version} -> ${to.version}`) : undefined;
+    return found ? [found] : [];
+  };
+}
+
+function noWayBack(got: string, from: Series): Objection {
+  return { got, expected: `${text(from)} or later, because older servers cannot read the data`, change: 'keep the version, or restore a backup of the older version into a new installation' };
+}
+
+/** https://www.postgresql.org/docs/current/upgrading.html: each major version has its own format of data. Before 10, the first two numbers are the major version. */
+const postgresql = bySeries((from, to, got) => {
+  const major = ([first, second]: Series) => first >= 10 ? `${first}` : `${first}.${second}`;
+  return major(from) === major(to) ? undefined : {
+    got,
+    expected: `PostgreSQL ${major(from)}, because the server does not start on the data of another major version`,
+    change: 'migrate the data with pg_upgrade, or with pg_dump into a new installation',
+  };
+});
+
+/** https://dev.mysql.com/doc/refman/8.4/en/upgrade-paths.html: no step over a long-term series. */
+const MYSQL_LONG_TERM: Series[] = [[5, 6], [5, 7], [8, 0], [8, 4]];
+const mysql = bySeries((from, to, got) => {
+  if (order(to, from) < 0) return noWayBack(got, from);
+  const skipped = MYSQL_LONG_TERM.find((series) => order(from, series) < 0 && order(series, to) < 0);
+  return skipped && { got, expected: `MySQL ${text(skipped)} in between`, change: `upgrade to ${text(skipped)} first` };
+});
+
+/** https://mariadb.com/docs/server/server-management/install-and-upgrade-mariadb/: upgrades may skip versions, downgrades are not supported. */
+const mariadb = bySeries((from, to, got) => order(to, from) < 0 ? noWayBack(got, from) : undefined);
+
+/** https://www.mongodb.com/docs/manual/release-notes/8.0-upgrade-replica-set/: one major release after the other. Before 5.0, 4.0, 4.2 and 4.4 are major releases. */
+const MONGODB_EARLY = ['3.4', '3.6', '4.0', '4.2', '4.4'];
+const mongodb = bySeries((from, to, got) => {
+  const releases = [...MONGODB_EARLY, ...Array.from({ length: Math.max(from[0], to[0], 5) - 4 }, (_, i) => `${i + 5}.0`)];
+  const index = (series: Series) => releases.indexOf(series[0] < 5 ? text(series) : `${series[0]}.0`);
+  const [was, is] = [from, to].map(index);
+  if (was < 0 || is < 0 || was === is) return undefined;
+  if (is < was) return noWayBack(got, from);
+  return is === was + 1 ? undefined : {
+    got, expected: `MongoDB ${releases[was + 1]} in between`, change: `upgrade to ${releases[was + 1]} first, and set featureCompatibilityVersion to it`,
+  };
+});
+
+/** The last minor version of each major version. Only from there can the next major version be reached. */
+function byLastMinor(system: string, last: Record<number, number>): Transition {
+  return bySeries((from, to, got) => {
+    if (order(to, from) < 0) return noWayBack(got, from);
+    if (to[0] === from[0]) return undefined;
+    const minor = last[from[0]] ?? 0;
+    const first = `${from[0]}.${minor}`;
+    if (from[1] < minor) return { got, expected: `${system} ${first} before the next major version`, change: `upgrade to ${first} first` };
+    return to[0] === from[0] + 1 ? undefined : { got, expected: `${system} ${from[0] + 1} in between`, change: `upgrade to the last ${from[0] + 1}.x first` };
+  });
+}
+
+/** https://etcd.io/docs/v3.6/upgrades/upgrading-etcd/: one minor version after the other; https://etcd.io/docs/v3.6/downgrades/ */
+const etcd = bySeries((from, to, got) => {
+  if (order(to, from) < 0) return { got, expected: `etcd ${text(from)}`, change: 'run etcdctl downgrade enable first, and go back by one minor version' };
+  const next: Series = [from[0], from[1] + 1];
+  return order(to, next) === 0 ? undefined : { got, expected: `etcd ${text(next)} in between`, change: `upgrade to ${text(next)} first` };
+});
+
+/** The steps between versions of databases that this library does not render. */
+export const DATABASE_TRANSITIONS: Record<string, Transition> = {
+  elasticsearch: byLastMinor('Elasticsearch', { 5: 6, 6: 8, 7: 17, 8: 18 }),
+  etcd,
+  mariadb,
+  mongodb,
+  mysql,
+  opensearch: byLastMinor('OpenSearch', { 2: 19 }),
+  postgresql,
+};

@@ -1,0 +1,2 @@
+export * from './data-engine';
+export * from './vendored-operator';

@@ -1,0 +1,12 @@
+import { KnownKind } from '../core/changes/known-kind';
+import { K8SSANDRA_KINDS } from '../systems/cassandra/k8ssandra/changes/kinds';
+import { FLINK_KINDS } from '../systems/flink/operator/changes';
+import { CONFLUENT_KINDS } from '../systems/kafka/confluent/changes/kinds';
+import { STRIMZI_KINDS } from '../systems/kafka/strimzi/changes/kinds';
+import { CLOUD_NATIVE_PG_KINDS } from '../systems/postgresql/cloudnative-pg/changes/kinds';
+import { SPARK_KINDS } from '../systems/spark/operator/changes';
+
+/** The custom resources with known effects of changes, by group and kind. For others, the library only knows whether they hold data. */
+export const KNOWN_KINDS: Readonly<Record<string, KnownKind>> = {
+  ...CLOUD_NATIVE_PG_KINDS, ...CONFLUENT_KINDS, ...FLINK_KINDS, ...K8SSANDRA_KINDS, ...SPARK_KINDS, ...STRIMZI_KINDS,
+};

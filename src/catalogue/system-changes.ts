@@ -1,0 +1,20 @@
+import { CompareSystems } from '../core/changes/system-change';
+import { cassandraChanges, cassandraScaleIn } from '../systems/cassandra/changes';
+import { flinkChanges } from '../systems/flink/changes';
+import { kafkaChanges } from '../systems/kafka/changes/kafka-changes';
+import { kafkaStreamsChanges } from '../systems/kafka-streams/changes';
+import { sparkChanges } from '../systems/spark/changes';
+import { valkeyChanges } from '../systems/valkey/changes';
+
+/** The comparison for each system, by the name in the labels of its objects. */
+export const SYSTEM_CHANGES: Readonly<Record<string, CompareSystems>> = {
+  'cassandra': cassandraChanges,
+  'flink': flinkChanges,
+  'kafka': kafkaChanges,
+  'kafka-streams': kafkaStreamsChanges,
+  'spark': sparkChanges,
+  'valkey': valkeyChanges,
+};
+
+/** The steps before members are removed, for systems in which `draining` does not empty them. */
+export const BEFORE_SCALE_IN: ReadonlyMap<string | undefined, (ordinals: string) => string> = new Map([['cassandra', cassandraScaleIn]]);

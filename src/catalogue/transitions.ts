@@ -1,0 +1,13 @@
+import { DATABASE_TRANSITIONS } from './database-transitions';
+import { Transition } from '../core/changes/transition';
+import { cassandraTransition } from '../systems/cassandra/changes';
+import { kafkaTransition } from '../systems/kafka/transition';
+import { valkeyTransition } from '../systems/valkey/changes';
+
+/** The upgrade checks of each system, by the system's name in object labels. */
+export const TRANSITIONS: Record<string, Transition> = {
+  ...DATABASE_TRANSITIONS,
+  cassandra: cassandraTransition,
+  kafka: kafkaTransition,
+  valkey: valkeyTransition,
+};

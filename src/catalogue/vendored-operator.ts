@@ -1,0 +1,84 @@
+import { ApiObject, Chart } from 'cdk8s';
+import { Construct } from 'constructs';
+import { CATALOGUE } from './operators';
+import { refuse } from '../core/guarantees/message';
+import { isClusterScoped, isKnown } from '../core/manifests/kinds';
+import { kindOf, KubeObject } from '../core/manifests/kube-object';
+import { PlannedObject } from '../core/manifests/write/planned-object';
+import { shown } from '../core/props/values';
+import { objectOf } from '../operators/install/installation';
+import { isVersion } from '../operators/vendor/entry';
+import { Part, PARTS } from '../operators/vendor/parts';
+import { readRelease, VENDOR_FOLDER } from '../operators/vendor/release';
+import { keptDefinitions } from '../operators/vendor/render';
+import { isOperatorName, unlisted } from '../operators/vendor/unlisted';
+import { watchNames } from '../render/unique-names';
+
+/**
+ * Properties of a `VendoredOperator`.
+ */
+export interface VendoredOperatorProps {
+  /** The name under which the release was vendored, such as `my-operator`. */
+  readonly operatorName: string;
+  /** The vendored version, such as `1.27.0`. */
+  readonly version: string;
+  /**
+   * The folder with the lock file, relative to the working directory.
+   * @default 'vendor'
+   */
+  readonly folder?: string;
+  /**
+   * The chart for the CustomResourceDefinitions, so that they can be applied first.
+   * @default - the chart of the operator
+   */
+  readonly definitionsIn?: Chart;
+}
+
+/**
+ * An operator for which this library has no construct, installed from a release that `npx cdk8s-data vendor <operator>@<version> --from <source>`
+ * added to the repository. Its objects keep their namespaces; objects without a namespace get that of the chart.
+ */
+export class VendoredOperator extends Construct {
+  /** Its CustomResourceDefinitions. GitOps tools neither prune nor delete them. */
+  public readonly definitions: ApiObject[];
+  private readonly others: ApiObject[];
+
+  /**
+   * @throws if the release is missing in the repository or was changed, or if the library has a construct for this operator
+   */
+  constructor(scope: Construct, id: string, props: VendoredOperatorProps) {
+    super(scope, id);
+    const { path } = this.node;
+    const { operatorName, version, folder = VENDOR_FOLDER, definitionsIn } = props;
+    const known = CATALOGUE.find(({ name }) => name === operatorName);
+    if (known && !known.alsoUnlisted) {
+      refuse({ path, what: 'operatorName', got: shown(operatorName), expected: 'an operator without a separate construct', change: `use ${known.construct}` });
+    }
+    if (!isOperatorName(operatorName)) {
+      refuse({ path, what: 'operatorName', got: shown(operatorName), expected: 'lower case letters, digits and hyphens', change: 'write the name under which the release was vendored' });
+    }
+    if (!isVersion(version)) refuse({ path, what: 'version', got: shown(version), expected: 'a version in the form 1.2.0', change: "write the vendored version, such as '1.27.0'" });
+    const release = readRelease(path, unlisted(operatorName, version), version, folder);
+    const elsewhere = definitionsIn ? new Construct(definitionsIn, `${id}-definitions`) : this;
+    const namespaceName = Chart.of(this).namespace;
+    this.definitions = keptDefinitions(release).map((object) => add(elsewhere, object, undefined));
+    const others = PARTS.filter((part) => part !== Part.DEFINITIONS).flatMap((part) => release[part]);
+    this.others = others.map((object) => add(this, object, namespaceName));
+    watchNames(this);
+    if (definitionsIn) watchNames(elsewhere);
+  }
+
+  /**
+   * Returns an object, for patches. A patched object is marked.
+   * @throws if the object does not exist; the error lists the existing objects
+   */
+  public object(kind: string, name: string): ApiObject {
+    return objectOf(this.node.path, [{ definitions: this.definitions, objects: this.others }], kind, name);
+  }
+}
+
+function add(scope: Construct, object: KubeObject, home: string | undefined): ApiObject {
+  const { name, namespace = isKnown(kindOf(object)) && !isClusterScoped(kindOf(object)) ? home : undefined } = object.metadata;
+  const id = [object.kind, name, ...namespace === undefined ? [] : [namespace]].join('-');
+  return new PlannedObject(scope, id, { ...object, metadata: { ...object.metadata, name, namespace } });
+}

@@ -1,7 +1,0 @@
-import type { World } from './world';
-import { once as onceFor } from '../manifests/once';
-
-export { indexed } from '../manifests/once';
-
-/** Calculates a value once for each argument, by default a World. */
-export const once: <T, Of extends object = World>(compute: (of: Of) => T) => (of: Of) => T = onceFor;

@@ -1,0 +1,71 @@
+import { assign } from './assign';
+import { worldOf } from './change';
+import { badness, ChangeClass } from './change-class';
+import { Difference } from './difference';
+import { Path, pathText } from './path';
+import { RULES } from './rules';
+import { RuleDefinition } from './rules/rule-definition';
+import { Change, World } from './world';
+import { KubeObject, nameText, ObjectName } from '../../core/manifests/kube-object';
+
+/** A change and its effect. */
+export interface Finding {
+  readonly object: ObjectName;
+  /** The path of the field. Empty for an object that was added or removed. */
+  readonly path: string;
+  readonly class: ChangeClass;
+  readonly rule: string;
+  /** Undefined if the field was absent. */
+  readonly was?: unknown;
+  /** Undefined if the field is absent. */
+  readonly is?: unknown;
+  /** The reason, and what to do. */
+  readonly todo?: string;
+  /** False if the effect of the change is not known. */
+  readonly judged: boolean;
+}
+
+/** Compares two sets of manifests. The worst object comes first, and within each object the worst finding. */
+export function compare(previous: KubeObject[], next: KubeObject[]): Finding[] {
+  const world = worldOf(previous, next);
+  return sorted(world.changes.flatMap((change) => judge(change, world)));
+}
+
+/** Judges the differences of an object. The first rule that recognizes a difference judges it. */
+export function judge(change: Change, world: World, rules: RuleDefinition[] = RULES): Finding[] {
+  let open = change.differences;
+  return rules.flatMap((rule) => {
+    const { used, left } = assign(rule.judge(change, open, world), open);
+    open = left;
+    return used.map(({ path, was, is, todo, judged = true }): Finding => ({
+      object: change.name, path: pathText(path), class: rule.class, rule: rule.id, ...shown(change, path, { was, is }), todo, judged,
+    }));
+  });
+}
+
+const HIDDEN = '(hidden)';
+
+/** Hides the values of Secrets. */
+function shown({ kind }: Change, path: Path, { was, is }: { was?: unknown; is?: unknown }): Pick<Difference, 'is' | 'was'> {
+  const hide = (value: unknown) => kind === 'Secret' && ['data', 'stringData'].includes(path[0]) && value !== undefined ? HIDDEN : value;
+  return { was: hide(was), is: hide(is) };
+}
+
+function sorted(findings: Finding[]): Finding[] {
+  const worst = new Map<string, number>();
+  for (const { object, class: of } of findings) worst.set(id(object), Math.max(badness(of), worst.get(id(object)) ?? 0));
+  const order = RULES.map(({ id: rule }) => rule);
+  return findings.sort((a, b) => worst.get(id(b.object))! - worst.get(id(a.object))!
+    || compareText(id(a.object), id(b.object))
+    || badness(b.class) - badness(a.class)
+    || order.indexOf(a.rule) - order.indexOf(b.rule)
+    || compareText(a.path, b.path));
+}
+
+function id(name: ObjectName): string {
+  return `${nameText(name)} ${name.apiVersion}`;
+}
+
+function compareText(a: string, b: string): number {
+  return a < b ? -1 : a > b ? 1 : 0;
+}

@@ -1,0 +1,64 @@
+import { Path, pathOf } from './path';
+import { claimTemplatesOf, templateOf, templatePath } from './workload';
+import { DATABASE_FIELDS } from '../../catalogue/database-fields';
+import { TRANSITIONS } from '../../catalogue/transitions';
+import { Objection } from '../../core/changes/transition';
+import { kindOf, KubeObject } from '../../core/manifests/kube-object';
+import { at, Fields, mapsOf } from '../../core/manifests/value';
+import { databaseOf } from '../../systems/database-images';
+
+/** A database and the field that sets its version. */
+interface Database {
+  readonly path: Path;
+  readonly system: string;
+  readonly version: string;
+  /** How its operator upgrades to another major version. */
+  readonly upgrade?: string;
+}
+
+/** A change between two versions that the stored data does not support. */
+export interface RefusedStep {
+  readonly path: Path;
+  readonly objections: Objection[];
+}
+
+/** Returns the databases with a version change that their data does not support. */
+export function refusedSteps(before: KubeObject, after: KubeObject): RefusedStep[] {
+  const former = databasesIn(before);
+  return databasesIn(after).flatMap((is) => {
+    const was = former.find(({ path, system }) => path.join('\n') === is.path.join('\n') && system === is.system);
+    const objections = was && Object.hasOwn(TRANSITIONS, is.system) ? TRANSITIONS[is.system](was, is) : [];
+    return was && objections.length > 0 ? [{ path: is.path, objections: objections.map((one) => byOperator(one, was, is)) }] : [];
+  });
+}
+
+/** Replaces the general advice by that of the operator if the operator upgrades the data. No operator downgrades it. */
+function byOperator(objection: Objection, was: Database, is: Database): Objection {
+  const isUpgrade = Number.parseFloat(is.version) > Number.parseFloat(was.version);
+  return isUpgrade && is.upgrade !== undefined ? { ...objection, expected: 'a planned upgrade to another major version', change: is.upgrade } : objection;
+}
+
+function databasesIn(object: KubeObject): Database[] {
+  const fields = Object.hasOwn(DATABASE_FIELDS, kindOf(object)) ? DATABASE_FIELDS[kindOf(object)] : [];
+  const ofOperator = fields.flatMap(({ path, system, upgrade }): Database[] => {
+    const value = at(object, ...pathOf(path));
+    const found = system === undefined ? databaseOf(value) : value === undefined ? undefined : { system, version: String(value) };
+    return found ? [{ ...found, path: pathOf(path), upgrade }] : [];
+  });
+  return [...ofOperator, ...inContainers(object)];
+}
+
+/** Only containers that mount a claim are checked. Others are clients, or start without data. */
+function inContainers(object: KubeObject): Database[] {
+  const path = templatePath(kindOf(object));
+  const pod: Fields | undefined = at(templateOf(object), 'spec');
+  if (!path || !pod || kindOf(object).startsWith('batch/')) return [];
+  const claims = [
+    ...claimTemplatesOf(object).map((claim) => at(claim, 'metadata', 'name')),
+    ...mapsOf(pod.volumes).filter((volume) => at(volume, 'persistentVolumeClaim') !== undefined).map(({ name }) => name),
+  ];
+  return mapsOf(pod.containers).flatMap((container): Database[] => {
+    const found = mapsOf(container.volumeMounts).some(({ name }) => claims.includes(name)) ? databaseOf(container.image) : undefined;
+    return found ? [{ ...found, path: [...path, 'spec', 'containers', `[${container.name}]`, 'image'] }] : [];
+  });
+}

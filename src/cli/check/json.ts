@@ -1,0 +1,31 @@
+import { Verdict } from './verdict';
+import { jsonText } from '../../core/manifests/json-text';
+import { Note } from '../../core/manifests/read/manifests';
+
+/** The version of the format. It changes only if programs that read the former one would misread the new one. */
+const FORMAT = 1;
+
+/** Formats the verdict as JSON for programs. docs/changes.md describes the format. */
+export function json(verdict: Verdict, previous: string, next: string, notes: Note[]): string {
+  return `${jsonText({
+    format: FORMAT,
+    previous,
+    next,
+    exitCode: verdict.exitCode,
+    worst: verdict.worst ?? null,
+    findings: verdict.findings.map((finding) => ({
+      object: finding.object,
+      path: finding.path,
+      class: finding.class,
+      rule: finding.rule,
+      was: finding.was,
+      is: finding.is,
+      todo: finding.todo,
+      allowed: finding.allowed,
+      reason: finding.reason,
+      judged: finding.judged,
+    })),
+    notes,
+    warnings: verdict.needless,
+  }, 2)}\n`;
+}

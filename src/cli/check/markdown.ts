@@ -1,0 +1,67 @@
+import { PRESENT } from './change';
+import { stops } from './change-class';
+import { Part, partsOf } from './parts';
+import { classText, conclusionText, countsText, howLetThrough } from './summary';
+import { step } from './value-text';
+import { Judged, Verdict } from './verdict';
+import { count } from '../../core/guarantees/words';
+import { nameText } from '../../core/manifests/kube-object';
+import { Note } from '../../core/manifests/read/manifests';
+
+/** GitHub accepts at most 65,536 characters in a comment. */
+const MOST_ROWS = 30;
+const MOST_FIELDS = 3;
+
+/**
+ * Formats the verdict as a comment on a pull request. Changes that must not be applied are shown, and the others are folded. The text is
+ * empty if nothing changes.
+ */
+export function markdown(verdict: Verdict, folder: string, notes: Note[]): string {
+  const { findings, needless } = verdict;
+  if (findings.length === 0) return '';
+  const parts = partsOf(findings).flat();
+  const stopping = parts.filter(([finding]) => stops(finding.class) && !finding.allowed);
+  const others = parts.filter((part) => !stopping.includes(part));
+  return [
+    `### ${code(folder)}: ${conclusionText(verdict)}`,
+    ...stopping.length > 0 ? [table(stopping)] : [],
+    ...others.length > 0 ? [`<details><summary>${countsText(others.flat())}</summary>`, table(others), '</details>'] : [],
+    ...needless.map(prose),
+    ...notes.length > 0 ? [`${count(notes.length, 'document')} not compared, or not as written: run the command without \`--markdown\` for the list.`] : [],
+  ].join('\n\n') + '\n';
+}
+
+function table(parts: Part[]): string {
+  const more = parts.length - MOST_ROWS;
+  return [
+    '| class | object | change |',
+    '| --- | --- | --- |',
+    ...parts.slice(0, MOST_ROWS).map((part) => `| ${classText(part[0])}${howLetThrough(part[0])} | ${code(nameText(part[0].object))} | ${changeText(part)} |`),
+    ...more > 0 ? [`| | | and ${more} more |`] : [],
+  ].join('\n');
+}
+
+function changeText(part: Part): string {
+  const [{ todo, reason, rule }] = part;
+  const more = part.length - MOST_FIELDS;
+  return [
+    ...part.slice(0, MOST_FIELDS).map(fieldText),
+    ...more > 0 ? [`and ${count(more, 'more field')}`] : [],
+    ...todo === undefined ? [] : [prose(todo)],
+    ...reason === undefined ? [] : [`accepted: ${prose(reason.trim())}`],
+    code(rule),
+  ].join('<br>');
+}
+
+function fieldText({ path, was, is }: Judged): string {
+  return path === '' ? is === PRESENT ? 'added' : 'removed' : code(`${path}: ${step(was, is)}`);
+}
+
+/** Formats a value as code, so that it can't mention a GitHub user or end the table cell. */
+function code(value: string): string {
+  return `\`${value.replace(/`/g, '\'').replace(/\|/g, '\\|').replace(/\s+/g, ' ')}\``;
+}
+
+function prose(value: string): string {
+  return value.replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(/[|*`@]/g, '\\$&').replace(/\s+/g, ' ');
+}

@@ -1,0 +1,36 @@
+import { claimTemplatesOf, templateOf } from './workload';
+import { KubeObject } from '../../core/manifests/kube-object';
+import { at, mapsOf } from '../../core/manifests/value';
+
+/** A claim, or a folder of it, in a container. */
+export interface ClaimMount {
+  readonly container: string;
+  readonly volume: string;
+  /** The name of the claim or of its template. */
+  readonly claim: string;
+  readonly mountPath: string;
+  /** Empty for the whole volume. */
+  readonly subPath: string;
+  readonly readOnly: boolean;
+}
+
+/** Returns the mounts of claims in the containers of a workload. */
+export function claimMountsOf(workload: KubeObject): ClaimMount[] {
+  const pod = at(templateOf(workload), 'spec');
+  const claims = new Map(mapsOf(at(pod, 'volumes')).map((volume) => [volume.name, at(volume, 'persistentVolumeClaim', 'claimName')]));
+  for (const name of claimTemplatesOf(workload).map((claim) => at(claim, 'metadata', 'name'))) claims.set(name, name);
+  return mapsOf(at(pod, 'containers')).flatMap((container) => mapsOf(container.volumeMounts)
+    .filter(({ name }) => typeof claims.get(name) === 'string')
+    .map(({ name, mountPath, subPath, subPathExpr, readOnly }) => ({
+      container: String(container.name),
+      volume: String(name),
+      claim: claims.get(name),
+      mountPath: folderOf(mountPath),
+      subPath: folderOf(subPath || subPathExpr),
+      readOnly: readOnly === true,
+    })));
+}
+
+function folderOf(path: unknown): string {
+  return typeof path === 'string' ? path.replace(/^\.(\/|$)|\/$/g, '') : '';
+}

@@ -1,0 +1,42 @@
+import { RuleDefinition } from './rule-definition';
+import { parseQuantity } from '../../../render/builtin/quantity';
+import { under } from '../change';
+import { ChangeClass } from '../change-class';
+import { Difference } from '../difference';
+import { pathOf } from '../path';
+
+export const CLAIM_TEMPLATES: RuleDefinition = {
+  id: 'change/claim-templates',
+  class: ChangeClass.FORBIDDEN,
+  proves: 'The claim templates of a StatefulSet can\'t be changed, and with them the size, class and access mode of its volumes.',
+  source: 'Kubernetes, pkg/apis/apps/validation/validation.go, ValidateStatefulSetUpdate: '
+    + 'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/apps/validation/validation.go ("updates to statefulset spec for fields other than [...] are forbidden")',
+  judge: ({ kind, before }, open) => {
+    if (kind !== 'apps/StatefulSet' || !before) return [];
+    return under(open, pathOf('spec.volumeClaimTemplates')).filter(differs).map((field) => ({ ...field, todo: todo(field) }));
+  },
+};
+
+function size(field: Difference): [number, number] | undefined {
+  if (field.path[field.path.length - 1] !== 'storage') return undefined;
+  const [was, is] = [parseQuantity(field.was), parseQuantity(field.is)];
+  return was === undefined || is === undefined ? undefined : [was, is];
+}
+
+/** Fields that the API server adds to claim templates: pkg/apis/apps/v1/conversion.go. */
+const NOT_COMPARED = ['apiVersion', 'kind', 'status'];
+
+/** Whether the values differ. `1Gi` and `1024Mi` are equal to the API server. */
+function differs(field: Difference): boolean {
+  const sizes = size(field);
+  return sizes ? sizes[0] !== sizes[1] : !NOT_COMPARED.includes(field.path[3]);
+}
+
+const ANEW = 'then delete the StatefulSet with --cascade=orphan (its pods and claims stay) and apply';
+
+function todo(field: Difference): string {
+  const sizes = size(field);
+  if (!sizes) return `keep it; if it must change, only new claims get the new value: make sure that the existing claims are retained, ${ANEW}`;
+  if (sizes[1] < sizes[0]) return 'a volume can\'t shrink: keep the size, or let the system copy its data to members with smaller volumes';
+  return `enlarge each claim first (kubectl patch pvc; its class must allow expansion), ${ANEW}; let this rule through for that`;
+}

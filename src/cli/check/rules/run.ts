@@ -1,0 +1,29 @@
+import { Judgement, RuleDefinition } from './rule-definition';
+import { Effect } from '../../../core/changes/known-kind';
+import { under } from '../change';
+import { ChangeClass } from '../change-class';
+import { having } from '../known-kinds';
+import { isUnder, pathOf } from '../path';
+
+/** Fields of a training job that may change while it runs. */
+const MUTABLE: Record<string, string[]> = {
+  'kubeflow.org/PyTorchJob': ['spec.pytorchReplicaSpecs.Worker.replicas', 'spec.runPolicy.suspend'],
+  'kubeflow.org/TFJob': ['spec.runPolicy.suspend'],
+};
+
+export const RUN: RuleDefinition = {
+  id: 'change/run',
+  class: ChangeClass.TWO_STEPS,
+  proves: 'All pods of a training run are created from the same template, even if its operator would use a changed template for pods that it creates later. '
+    + 'No change of a batch run makes its operator run it again, and no run is replaced by one with a lower number.',
+  source: 'Kubeflow training-operator, pkg/webhooks (an updated job is validated like a new one) and pkg/controller.v1/common/pod.go (existing pods are not '
+    + 'changed): https://github.com/kubeflow/trainer/tree/v1.9.4/pkg; Kubeflow spark-operator, event_filter.go: '
+    + 'https://github.com/kubeflow/spark-operator/tree/v2.5.2/internal/controller/sparkapplication',
+  judge: (change, open, world) => {
+    const { kind, before, after } = change;
+    if (!before || !after || !Object.hasOwn(MUTABLE, kind)) return having(Effect.RUN_AGAIN, change, open, world);
+    const todo = 'a run can\'t be changed: declare another run with another name; pods that are created later would differ from the existing ones';
+    const mutable = MUTABLE[kind].map(pathOf);
+    return under(open, pathOf('spec')).filter(({ path }) => !mutable.some((one) => isUnder(path, one))).map((field): Judgement => ({ ...field, todo }));
+  },
+};

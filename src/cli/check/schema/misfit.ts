@@ -1,0 +1,62 @@
+import { elementType, FieldType, typeOfField } from './field-types';
+import { isMap } from '../../../core/manifests/value';
+import { Path } from '../path';
+
+/** A value of a type that the API server cannot decode. It holds no value, because it may be in a Secret. */
+export interface Misfit {
+  readonly path: Path;
+  /** The change that fixes it, `Remove the quotes.` */
+  readonly change: string;
+}
+
+/** Text that a later step replaces, such as `${REPLICAS}` of Flux or `<path:...>` of the Vault plugin of Argo CD. */
+const PLACEHOLDER = /[$<{%]/;
+
+const RANGES: Record<string, number> = { int32: 2 ** 31, int64: 2 ** 63 };
+const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
+
+/** Returns all values that do not have the type of their field. Fields that the schema lacks are skipped, because a newer Kubernetes version may have them. */
+export function misfits(type: FieldType, value: unknown, path: Path = []): Misfit[] {
+  if (value === null || value === undefined || type === 'any' || typeof value === 'string' && type !== 'base64' && PLACEHOLDER.test(value)) return [];
+  const change = type.startsWith('[') ? listChange(value) : type.startsWith('{') || /^[A-Z]|\./.test(type) ? mapChange(value) : SCALARS[type]?.(value, type);
+  if (change !== undefined) return [{ path, change }];
+  if (Array.isArray(value)) return value.flatMap((item, i) => misfits(elementType(type), item, [...path, `[${i}]`]));
+  if (!isMap(value)) return [];
+  return Object.entries(value).flatMap(([key, item]) => {
+    const field = typeOfField(type, key);
+    return field === undefined ? [] : misfits(field, item, [...path, key]);
+  });
+}
+
+function listChange(value: unknown): string | undefined {
+  return Array.isArray(value) ? undefined : 'Write a list, each element after a dash, or [] for an empty one.';
+}
+
+function mapChange(value: unknown): string | undefined {
+  return isMap(value) ? undefined : 'Write a map, `key: value`, or {} for an empty one.';
+}
+
+/** Each returns the change that a value of the wrong type needs. */
+const SCALARS: Record<string, (value: unknown, type: string) => string | undefined> = {
+  'string': (value) => typeof value === 'string' ? undefined : typeof value === 'object' ? 'Write text.' : 'Put the value in quotes.',
+  'boolean': (value) => typeof value === 'boolean' ? undefined : ['true', 'false'].includes(value as string) ? 'Remove the quotes.' : 'Write true or false.',
+  'int32': wholeNumber,
+  'int64': wholeNumber,
+  'number': (value) => isNumber(value) ? undefined : 'Write a number without quotes.',
+  'quantity': (value) => isNumber(value) || typeof value === 'string' ? undefined : 'Write a quantity such as 500m or 4Gi.',
+  'int-or-string': (value) => isNumber(value) || typeof value === 'string' ? undefined : 'Write a whole number, or text such as 25%.',
+  'base64': (value) => {
+    if (typeof value !== 'string') return 'Write the value in Base64, or under stringData in quotes.';
+    return BASE64.test(value.replace(/[\r\n]/g, '')) || PLACEHOLDER.test(value) ? undefined : 'Write the value in Base64, or as plain text under stringData.';
+  },
+};
+
+function isNumber(value: unknown): boolean {
+  return typeof value === 'number' || typeof value === 'bigint';
+}
+
+function wholeNumber(value: unknown, type: string): string | undefined {
+  if (typeof value === 'string' && /^[+-]?\d+$/.test(value)) return 'Remove the quotes.';
+  if (!isNumber(value) || typeof value === 'number' && !Number.isInteger(value)) return 'Write a whole number.';
+  return Math.abs(Number(value)) > RANGES[type] ? `Write a number that fits into ${type}.` : undefined;
+}

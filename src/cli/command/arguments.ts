@@ -1,0 +1,44 @@
+import { parseArgs } from 'util';
+import { wrong } from '../../core/manifests/read/usage-error';
+
+/** An option of a command. */
+export interface Option {
+  /** The name of its value in messages, such as `folder`. An option without it takes no value. */
+  readonly value?: string;
+  /** Whether it may be given with several values. */
+  readonly multiple?: boolean;
+}
+
+/** A parsed command line. */
+export interface CommandLine<Name extends string> {
+  /** The values of each option that was given. The list is empty for an option that takes no value. */
+  readonly options: Partial<Record<Name, string[]>>;
+  readonly positionals: string[];
+}
+
+/** Parses the arguments of a command. The strict mode of `parseArgs` is off, because it accepts empty and repeated values, and its errors name no fix. */
+export function parseCommandLine<Name extends string>(command: string, known: Record<Name, Option>, args: string[]): CommandLine<Name> {
+  const types = Object.entries<Option>(known).map(([name, { value }]) => [name, { type: value === undefined ? 'boolean' : 'string' }] as const);
+  const { tokens, positionals } = parseArgs({ args, options: Object.fromEntries(types), strict: false, tokens: true });
+  const options: Partial<Record<Name, string[]>> = {};
+  for (const token of tokens) {
+    if (token.kind !== 'option') continue;
+    const { rawName, value, index } = token;
+    const name = token.name as Name;
+    if (!Object.hasOwn(known, name)) refuse(args[index], `${types.map(([one]) => `--${one}`).join(', ')} or --help`, `see cdk8s-data ${command} --help`);
+    if (known[name].value === undefined) {
+      if (value !== undefined) refuse(args[index], `${rawName} without a value`, 'remove the value');
+      options[name] = [];
+    } else {
+      if (!value || value.startsWith('--')) refuse(`${rawName} without a value`, 'one', `write ${rawName} <${known[name].value}>`);
+      if (options[name] && !known[name].multiple) refuse(`${rawName} twice`, 'one', 'remove one of them');
+      options[name] = [...options[name] ?? [], value];
+    }
+  }
+  return { options, positionals };
+}
+
+/** Throws the error for a wrong command line. */
+export function refuse(got: string, expected: string, change: string): never {
+  wrong('cdk8s-data', 'command', got, expected, change);
+}

@@ -1,0 +1,91 @@
+import { Answers, either, isList, ListName, QuestionName, QUESTIONS, questionsOf, RISK_IDS, SKILLS } from './questions';
+import { isService, System } from './system';
+import { message } from '../../core/guarantees/message';
+import { nearest } from '../../core/guarantees/nearest';
+import { UsageError, wrong } from '../../core/manifests/read/usage-error';
+import { Failure } from '../../core/plan';
+import { DataRole, OnCall, Skill } from '../../core/props/decision';
+
+/** The answers that were given. The others have defaults. */
+export type Given = Partial<Answers>;
+
+const USUAL_REPLICAS = 3;
+const USUAL_TRAINING_PODS = 4;
+const USUAL_ZONES = 3;
+
+/** Fills in the defaults. A default never contradicts a given answer: one replica, for example, survives no failure. */
+export function withDefaults(system: System, given: Given): Answers {
+  const { kind } = system;
+  const data = given.data ?? system.data ?? DataRole.REBUILDABLE;
+  const single = given.replicas === 1 || !isService(system);
+  const survives = given.survives ?? (single ? Failure.NONE : given.zones === 1 ? Failure.NODE : Failure.ZONE);
+  const servesDuringMaintenance = given.servesDuringMaintenance ?? (kind === 'cluster' && survives !== Failure.NONE);
+  const replicated = survives !== Failure.NONE || servesDuringMaintenance;
+  return {
+    data,
+    onCall: OnCall.OFFICE,
+    knows: [Skill.KUBERNETES, Skill.OPERATORS, ...kind === 'cluster' ? [Skill.RESTORES] : [], system.skill].map(({ id }) => id).sort(),
+    mayInstallOperators: false,
+    mayBeManaged: true,
+    grows: false,
+    survives,
+    keepsAcknowledgedWrites: kind === 'cluster' && (data === DataRole.RECORD || data === DataRole.REBUILDABLE && !system.asynchronous),
+    servesDuringMaintenance,
+    recoveryPoint: Infinity,
+    recoveryTime: Infinity,
+    replicas: kind === 'training' ? USUAL_TRAINING_PODS : replicated ? USUAL_REPLICAS : 1,
+    zones: USUAL_ZONES,
+    needs: [],
+    accept: [],
+    ...given,
+  };
+}
+
+/** Parses one answer. `where`: its origin, for errors. */
+export function parseAnswer<Name extends QuestionName>(where: string, system: System, name: Name, text: string): Answers[Name] {
+  const { parse, expected, print } = QUESTIONS[name];
+  const value = parse(text.trim().toLowerCase());
+  if (value === undefined) wrong(where, name, `'${text}'`, expected, `write ${name}=${print(withDefaults(system, {})[name])}`);
+  if (isList(name)) checkItems(where, system, name, value as readonly string[]);
+  return value;
+}
+
+/** Parses the answers of a program or a record. It ignores those that don't affect the system, because one object can describe a team for all workloads. */
+export function parseAnswers(where: string, system: System, texts: Readonly<Record<string, string>>): Given {
+  const given = questionsOf(system.kind).filter((name) => Object.hasOwn(texts, name));
+  return Object.fromEntries(given.map((name) => [name, parseAnswer(where, system, name, texts[name])]));
+}
+
+/** The valid items of a list. */
+export function itemsOf(system: System, name: ListName): readonly string[] {
+  return { knows: SKILLS, accept: RISK_IDS, needs: Object.keys(system.features ?? {}) }[name];
+}
+
+function checkItems(where: string, system: System, name: ListName, items: readonly string[]): void {
+  const known = itemsOf(system, name);
+  for (const item of items.filter((one) => !known.includes(one))) {
+    const expected = name === 'accept' ? 'the id of a risk' : either([...known, 'none']);
+    wrong(where, name, `'${item}'`, expected, `did you mean ${nearest(item, [...known, 'none']).word}?`);
+  }
+}
+
+/** Returns the given answers that can't both be true, with the reason. */
+export function contradiction(given: Given): { names: [QuestionName, QuestionName]; because: string } | undefined {
+  const { data, survives = Failure.NONE, servesDuringMaintenance, recoveryPoint = Infinity, recoveryTime = Infinity, replicas, zones } = given;
+  const recovery = recoveryPoint < Infinity ? 'recoveryPoint' : recoveryTime < Infinity ? 'recoveryTime' : undefined;
+  if (data === DataRole.CACHE && recovery) return { names: ['data', recovery], because: 'a cache fills again, and is not restored' };
+  // Synthesis permits the others with an accepted risk.
+  if (given.accept?.some((id) => /^(availability|placement|quorum|replication)\//.test(id))) return undefined;
+  if (zones === 1 && survives === Failure.ZONE) return { names: ['zones', 'survives'], because: 'no zone is left when the only one is lost' };
+  if (replicas === 1 && survives !== Failure.NONE) return { names: ['replicas', 'survives'], because: 'no member is left when the only one is lost' };
+  if (replicas === 1 && servesDuringMaintenance) return { names: ['replicas', 'servesDuringMaintenance'], because: 'no member serves while the only one restarts' };
+  return undefined;
+}
+
+/** @throws if two answers contradict each other */
+export function checkConsistent(where: string, given: Given): void {
+  const found = contradiction(given);
+  if (found === undefined) return;
+  const [one, other] = found.names.map(<Name extends QuestionName>(name: Name) => `${name}=${QUESTIONS[name].print(given[name]!)}`);
+  throw new UsageError(message({ path: where, what: 'answers', problem: `${one} contradicts ${other}, because ${found.because}`, change: 'change one of them' }));
+}

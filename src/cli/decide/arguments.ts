@@ -1,0 +1,110 @@
+import { QUESTION_NAMES, QuestionName } from './questions';
+import { isService } from './system';
+import { SYSTEMS } from './systems';
+import { nearest } from '../../core/guarantees/nearest';
+import { RECORD_NAME } from '../../core/props/decision-object';
+import { parseCommandLine, refuse } from '../command/arguments';
+
+/** One argument of `--set`. Lists also take `+=` and `-=`. */
+export interface Setting {
+  readonly name: QuestionName;
+  readonly operator: '=' | '+=' | '-=';
+  readonly text: string;
+}
+
+export interface Arguments {
+  /** A system, or a folder with manifests. */
+  readonly subject?: string;
+  readonly settings: readonly Setting[];
+  readonly mode: 'print' | 'write' | 'check';
+  readonly records: string;
+  readonly name?: string;
+  readonly today: string;
+  readonly json: boolean;
+}
+
+/** The folder that `cdk8s synth` writes to. */
+export const SYNTHESIZED = 'dist';
+const RECORDS = 'decisions';
+
+export const USAGE = `cdk8s-data decide [<system> | <folder>]
+
+Answers whether a system should run on Kubernetes and who should operate it, with the reasons, the risks
+that remain, and the changes that would flip the answer.
+
+  <system>             ${SYSTEMS.filter(isService).map(({ id }) => id).join(', ')};
+                       jobs: ${SYSTEMS.filter((system) => !isService(system)).map(({ id }) => id).join(', ')}
+  <folder>             the manifests of a program with the prop decision: a folder, a file, or - for standard input
+                       (default: ${SYNTHESIZED}, and all records that were written for a <system>)
+  --set <name=value>   change an answer; can be repeated. Lists also take += and -=; name=default resets it
+                         data=cache|rebuildable|record   onCall=none|office|always   grows=yes|no
+                         knows=kubernetes,operators,restores,<system>                zones=3   replicas=3
+                         mayInstallOperators=yes|no      mayBeManaged=yes|no         survives=none|node|zone
+                         keepsAcknowledgedWrites=yes|no  servesDuringMaintenance=yes|no
+                         recoveryPoint=5m|unlimited      recoveryTime=4h|unlimited
+                         needs=<feature>,...             accept=<risk>,...
+  --write              write the record ${RECORDS}/<name>.md; your own text in it is kept
+  --check              fail if the answer, the operator or a remaining risk differs from the record
+  --name <name>        the name of the record of a <system> (default: the system)
+  --records <folder>   the folder of the records (default: ${RECORDS})
+  --today <date>       the day with which support dates are compared, such as 2027-03-01 (default: today)
+  --json               print JSON
+  --help               print this text
+
+Exit code: 0, also for NO; 1 if --check finds a difference or no record; 2 if the command is wrong, answers
+contradict each other, or a file cannot be read.
+`;
+
+const OPTIONS = {
+  set: { value: 'name=value', multiple: true },
+  write: {},
+  check: {},
+  name: { value: 'name' },
+  records: { value: 'folder' },
+  today: { value: 'date' },
+  json: {},
+};
+
+export function parseArguments(words: string[]): Arguments {
+  const { options, positionals } = parseCommandLine('decide', OPTIONS, words);
+  const stray = positionals.find((word) => /^\w+[-+]?=/.test(word));
+  if (stray !== undefined) refuse(stray, '--set before each answer', `write --set ${stray}`);
+  if (positionals.length > 1) refuse(positionals.join(', '), 'one system or one folder', 'run the command once for each');
+  if (options.write && options.check) refuse('--write with --check', 'one of them', 'use --write at your desk, and --check in CI');
+  const [name] = options.name ?? [];
+  if (name !== undefined && !RECORD_NAME.test(name)) refuse(`--name '${name}'`, 'at most 100 letters, digits, hyphens and dots', 'write --name orders-db');
+  return {
+    subject: positionals[0],
+    settings: settingsOf(options.set ?? []),
+    mode: options.write ? 'write' : options.check ? 'check' : 'print',
+    records: options.records?.[0] ?? RECORDS,
+    name: name?.replace(/\.md$/i, ''),
+    today: options.today ? checkedDate(options.today[0]) : new Date().toISOString().slice(0, 10),
+    json: options.json !== undefined,
+  };
+}
+
+/** One word may have several answers, as in the line `assumed` of the output. */
+function settingsOf(words: readonly string[]): Setting[] {
+  const settings = words.flatMap((word) => word.trim().split(/[\s,]+(?=[\w-]+\+?=)/)).map(settingOf);
+  const assigned = settings.filter(({ operator }) => operator === '=');
+  for (const { name, text } of assigned) {
+    const other = assigned.find((one) => one.name === name && one.text.toLowerCase() !== text.toLowerCase());
+    if (other) refuse(`--set ${name}=${text} and --set ${name}=${other.text}`, 'one answer to each question', 'remove one of them');
+  }
+  return settings;
+}
+
+function settingOf(word: string): Setting {
+  const [, written, operator, text] = /^([\w-]*?)\s*([-+]?=)\s*(.+)$/s.exec(word) ?? refuse(`--set ${word}`, 'a name and a value', 'write --set onCall=always');
+  const key = written.replace(/[-_]/g, '').toLowerCase();
+  const keys = QUESTION_NAMES.map((name) => name.toLowerCase());
+  const name = QUESTION_NAMES[keys.indexOf(nearest(key, keys).word)];
+  if (!keys.includes(key)) refuse(`--set ${written}`, `one of ${QUESTION_NAMES.join(', ')}`, `did you mean ${name}?`);
+  return { name, operator: operator as Setting['operator'], text };
+}
+
+function checkedDate(text: string): string {
+  if (!/^\d{4}-\d\d-\d\d$/.test(text) || new Date(text).toJSON()?.slice(0, 10) !== text) refuse(`--today ${text}`, 'a date as year-month-day', 'write --today 2027-03-01');
+  return text;
+}

@@ -1,0 +1,125 @@
+import { DECISION_RISKS } from '../../core/guarantees/decision-risks';
+import { Rule } from '../../core/guarantees/rule';
+import { Failure } from '../../core/plan';
+import { DataRole, OnCall, Skill } from '../../core/props/decision';
+import { WorkloadKind } from '../../core/props/decision-object';
+
+/** The input of a decision. Durations are seconds, or Infinity without a guarantee. */
+export interface Answers {
+  readonly data: DataRole;
+  readonly onCall: OnCall;
+  readonly knows: readonly string[];
+  readonly mayInstallOperators: boolean;
+  readonly mayBeManaged: boolean;
+  readonly grows: boolean;
+  readonly survives: Failure;
+  readonly keepsAcknowledgedWrites: boolean;
+  readonly servesDuringMaintenance: boolean;
+  readonly recoveryPoint: number;
+  readonly recoveryTime: number;
+  readonly replicas: number;
+  readonly zones: number;
+  readonly needs: readonly string[];
+  readonly accept: readonly string[];
+}
+
+export type QuestionName = keyof Answers;
+export type ListName = 'knows' | 'needs' | 'accept';
+
+/** How the answers to a question are written. */
+interface Format<T> {
+  readonly expected: string;
+  /** Returns undefined for a text that is no answer. */
+  parse(text: string): T | undefined;
+  print(value: T): string;
+}
+
+export interface Question<T> extends Format<T> {
+  readonly asks: string;
+  /** The workloads that it affects. */
+  readonly kinds: readonly WorkloadKind[];
+}
+
+const UNITS: Readonly<Record<string, number>> = { d: 86400, h: 3600, m: 60, s: 1 };
+const BOOLEANS = new Map([['yes', true], ['true', true], ['no', false], ['false', false]]);
+
+const YES_OR_NO: Format<boolean> = { expected: 'yes or no', parse: (text) => BOOLEANS.get(text), print: (value) => value ? 'yes' : 'no' };
+
+const COUNT: Format<number> = { expected: 'a whole number of 1 or more', parse: (text) => /^[1-9]\d{0,8}$/.test(text) ? Number(text) : undefined, print: String };
+
+const DURATION: Format<number> = {
+  expected: 'a duration such as 90s, 15m, 4h or 3d, or unlimited',
+  parse: (text) => {
+    const [, amount, unit] = /^(\d{1,12}) ?([dhms])$/.exec(text) ?? [];
+    return text === 'unlimited' ? Infinity : amount === undefined ? undefined : Number(amount) * UNITS[unit];
+  },
+  print: (seconds) => {
+    if (seconds === Infinity) return 'unlimited';
+    const [unit, size] = Object.entries(UNITS).find(([, one]) => seconds >= one && seconds % one === 0) ?? ['s', 1];
+    return `${seconds / size}${unit}`;
+  },
+};
+
+/** The items depend on the system, so `checkItems` checks them. */
+const LIST: Format<readonly string[]> = {
+  expected: 'a list with commas, or none',
+  parse: (text) => text === 'none' ? [] : [...new Set(text.split(',').map((item) => item.trim()).filter((item) => item !== ''))].sort(),
+  print: (items) => items.join(',') || 'none',
+};
+
+function oneOf<T extends string>(values: T[]): Format<T> {
+  return { expected: either(values), parse: (text) => values.find((value) => value === text), print: String };
+}
+
+/** `a, b or c`. */
+export function either(words: readonly string[], last = 'or'): string {
+  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`;
+}
+
+const CLUSTERS: WorkloadKind[] = ['cluster'];
+const SERVICES: WorkloadKind[] = ['cluster', 'stream'];
+const ALL: WorkloadKind[] = ['cluster', 'stream', 'training', 'batch'];
+
+/** The questions, in the order in which they are printed. */
+export const QUESTIONS: { readonly [Name in QuestionName]: Question<Answers[Name]> } = {
+  data: { asks: 'What would the loss of the data mean?', kinds: CLUSTERS, ...oneOf(Object.values(DataRole)) },
+  onCall: { asks: 'When does a person respond to an alert?', kinds: ALL, ...oneOf(Object.values(OnCall)) },
+  knows: { asks: 'Which skills does the team have?', kinds: ALL, ...LIST },
+  mayInstallOperators: { asks: 'May operators be installed in the Kubernetes cluster?', kinds: ALL, ...YES_OR_NO },
+  mayBeManaged: { asks: 'Is a managed service available and permitted?', kinds: ALL, ...YES_OR_NO },
+  grows: { asks: 'Does the size change often, about monthly?', kinds: SERVICES, ...YES_OR_NO },
+  survives: { asks: 'Which failure must it survive without a person?', kinds: SERVICES, ...oneOf(Object.values(Failure)) },
+  keepsAcknowledgedWrites: { asks: 'Must all acknowledged writes survive that failure?', kinds: CLUSTERS, ...YES_OR_NO },
+  servesDuringMaintenance: { asks: 'Must it serve during restarts and node drains?', kinds: SERVICES, ...YES_OR_NO },
+  recoveryPoint: { asks: 'How much of the latest data may a disaster lose?', kinds: CLUSTERS, ...DURATION },
+  recoveryTime: { asks: 'How long may it be down after a disaster?', kinds: CLUSTERS, ...DURATION },
+  replicas: { asks: 'How many members or training pods does it have?', kinds: ['cluster', 'training'], ...COUNT },
+  zones: { asks: 'How many zones does the Kubernetes cluster have?', kinds: SERVICES, ...COUNT },
+  needs: { asks: 'Which optional features does it need?', kinds: ['stream', 'training', 'batch'], ...LIST },
+  accept: { asks: 'Which risks are accepted?', kinds: ALL, ...LIST },
+};
+
+export const QUESTION_NAMES = Object.keys(QUESTIONS) as QuestionName[];
+
+export const SKILLS: readonly string[] = Object.values(Skill).filter((skill) => skill instanceof Skill).map(({ id }) => id);
+
+/** The ids that programs can accept. */
+export const RISK_IDS: readonly string[] = [...DECISION_RISKS, ...Object.values(Rule).filter((rule) => rule instanceof Rule).map(({ id }) => id)];
+
+export function questionsOf(kind: WorkloadKind): QuestionName[] {
+  return QUESTION_NAMES.filter((name) => QUESTIONS[name].kinds.includes(kind));
+}
+
+export function isList(name: QuestionName): name is ListName {
+  return QUESTIONS[name].parse === LIST.parse;
+}
+
+/** Returns an answer as `--set` takes it. */
+export function printed<Name extends QuestionName>(name: Name, value: Answers[Name]): string {
+  return QUESTIONS[name].print(value);
+}
+
+/** `90s`, `15m`, `4h`. */
+export function duration(seconds: number): string {
+  return DURATION.print(seconds);
+}

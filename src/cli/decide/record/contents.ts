@@ -1,0 +1,119 @@
+import { Contents } from './layout';
+import { Result, resultMarkdown } from './result';
+import { OperationPlan } from '../../../core/plan';
+import { OnCall, Skill } from '../../../core/props/decision';
+import { Decision, headline } from '../decision';
+import { flipCondition } from '../flips';
+import { Judged } from '../judge';
+import { needsBackups } from '../needs';
+import { duration, either, QUESTIONS } from '../questions';
+import { Origin, reasonsOf, Report } from '../report';
+import { REACTION_SECONDS } from '../requirements';
+import { Finding, when } from '../system';
+import { shortVerdict } from '../text';
+
+const ORIGINS: Readonly<Record<Origin, string>> = { assumed: 'assumed', declared: 'the program', recorded: 'the team', set: 'the team' };
+
+/** Returns the generated parts of a record as Markdown. */
+export function contentsOf(report: Report, result: Result): Contents {
+  const { decision, answers } = report;
+  const before = result.before === undefined ? '' : ` It replaces "${escaped(result.before)}"; the status and other text may still refer to that.`;
+  return {
+    decision: `**${headline(decision)}.** Computed on ${result.decided} for ${decision.system.title}.${before}`,
+    context: table(['Question', 'Answer', 'From'], answers.map(({ name, value, origin }) => [QUESTIONS[name].asks, `\`${name}=${value}\``, ORIGINS[origin]])),
+    ...decision.chosen ? ofMove(report, decision.chosen) : withoutMove(decision),
+    alternatives: alternatives(decision),
+    risks: decision.risks.length > 0 ? list(decision.risks.map((risk) => `\`${risk.id}\`: ${sourced(risk)}`)) : 'None that this library knows.',
+    review: review(report),
+    result: resultMarkdown(result),
+  };
+}
+
+type Move = Pick<Contents, 'solves' | 'problems' | 'team' | 'provider'>;
+
+function ofMove({ subject: { declaration }, decision }: Report, { mechanism, automated, manual }: Judged): Move {
+  const { system, answers } = decision;
+  const operators = mechanism.projects.map(({ title }) => title);
+  const skills = [
+    'Kubernetes',
+    operators.length > 0 && !answers.knows.includes(system.skill.id) ? `the basics of ${system.title}` : system.title,
+    ...when(answers.knows.includes(Skill.OPERATORS.id) && operators.length > 0, 'installing and upgrading operators'),
+    ...when(needsBackups(system, answers), 'restores'),
+  ];
+  return {
+    solves: automated.length > 0 ? `These operations need no person:\n\n${list(automated.map(operation))}` : 'The workload shares nodes and tools with the others in the cluster.',
+    problems: list([
+      'Upgrades of Kubernetes and drains of its nodes restart the pods.',
+      ...when(system.kind === 'cluster', 'Deleting the namespace or the Kubernetes cluster can delete the volumes.'),
+      ...when(operators.length > 0, `The team must run and upgrade ${either(operators, 'and')}. Deleting a CRD deletes all workloads of its kind.`),
+      ...when(system.kind === 'cluster', 'A later change between built-in objects and an operator creates a new, empty cluster.'),
+    ]),
+    team: list([
+      `Needed skills: ${skills.join('; ')}.`,
+      answers.onCall === OnCall.NONE ? 'No team responds to alerts.' : `An alert can wait up to ${duration(REACTION_SECONDS[answers.onCall])} for a person.`,
+      `Changes are commits${system.kind === 'cluster' ? '; `cdk8s-data check` shows their effect before they are applied' : ''}.`,
+      ...manual.map((one) => `Runbook to write, ${operation(one)}`),
+    ]),
+    provider: [
+      `It needs Kubernetes${operators.length > 0 ? ` and ${either(operators, 'and')}` : ''}, and no managed service.`,
+      ...mechanism.projects.filter(({ licence }) => licence).map(({ title, licence }) => `${title} needs ${licence}.`),
+      declaration === undefined ? 'Storage classes, cloud identities and object stores differ between providers.'
+        : declaration.ties.length === 0 ? 'The declaration names no storage class, cloud identity or backup store of a provider.'
+          : `A move to another provider changes ${escaped(either(declaration.ties, 'and'))}.`,
+    ].join(' '),
+  };
+}
+
+function withoutMove({ instead }: Decision): Move {
+  const managed = instead === 'managed-service' || instead === 'other-system';
+  return {
+    solves: 'Nothing yet: on Kubernetes it would have the gaps that are listed under the alternatives.',
+    problems: managed ? 'This library does not judge managed services. Check that the service closes those gaps.' : 'The team must close those gaps without Kubernetes.',
+    team: managed ? 'The provider operates the system. The team still owns its settings, its access rights and its cost.' : 'The team operates the system and its machines.',
+    provider: managed ? 'The system depends on the provider\'s versions, limits and way of exporting data.' : 'It needs no managed service.',
+  };
+}
+
+function alternatives(decision: Decision): string {
+  const { system, answers, gaps, candidates } = decision;
+  const managed = `a managed service is ${system.elsewhere !== undefined ? 'not available' : answers.mayBeManaged ? 'permitted' : 'ruled out'}`;
+  return [
+    ...when(gaps.length > 0, `All ways to run it on Kubernetes have these gaps:\n\n${list(gaps.map(sourced))}`),
+    table(['On Kubernetes', 'Result'], candidates.map((candidate) => [
+      candidate === decision.chosen ? `**${candidate.mechanism.title}**` : candidate.mechanism.title,
+      reasonsOf(candidate, decision).map((text, i) => sourced({ text, source: candidate.gaps[i]?.source })).join('; '),
+    ])),
+    `Outside of Kubernetes: ${managed}; on virtual machines the team does all operations itself. This library judges neither.`,
+  ].join('\n\n');
+}
+
+function review({ decision, flips }: Report): string {
+  return list([
+    ...(decision.chosen?.expiries ?? []).map((expiry) => `On ${expiry.from}, because ${sourced(expiry)}.`),
+    ...flips.map((flip) => `If ${flipCondition(flip, (text) => `\`${text}\``)}, the answer is ${shortVerdict(flip.decision)}.`),
+    'When `cdk8s-data decide --check` fails.',
+  ]);
+}
+
+function operation({ name, how, source }: OperationPlan): string {
+  return sourced({ text: `${name}: ${how}`, source });
+}
+
+/** The pages of this library are not in the user's repository, so they are named and not linked. */
+function sourced({ text, source }: Omit<Finding, 'id'>): string {
+  if (source === undefined) return escaped(text);
+  return `${escaped(text)} (${source.startsWith('https://') ? `[source](${source})` : `\`${source}\` of cdk8s-data`})`;
+}
+
+/** Reasons from programs can contain anything, including the comments that delimit regions. */
+function escaped(text: string): string {
+  return text.replace(/[\s\p{Cc}]+/gu, ' ').replace(/[\\`*_<>[\]|]/g, '\\$&');
+}
+
+function list(items: readonly string[]): string {
+  return items.map((item) => `- ${item}`).join('\n');
+}
+
+function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
+  return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+}

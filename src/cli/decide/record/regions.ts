@@ -1,0 +1,76 @@
+/*
+ * A record is people's text with generated regions between two comments:
+ *
+ *     <!-- cdk8s-data begin <name> <fingerprint> -->
+ *     <!-- cdk8s-data end -->
+ */
+import { createHash } from 'crypto';
+import { message } from '../../../core/guarantees/message';
+import { UsageError } from '../../../core/manifests/read/usage-error';
+
+/** A generated part of a record. */
+export interface Region {
+  readonly name: string;
+  /** The text between the comments. */
+  readonly content: string;
+  /** Whether a person has changed its words. An emptied region is not edited, because no words can be lost. */
+  readonly edited: boolean;
+  readonly line: number;
+  /** Its range in the text, with both comments. */
+  readonly start: number;
+  readonly end: number;
+}
+
+const COMMENT = /(?<=^[ \t\ufeff]*)<!--\s*cdk8s-data\s+(?:end|begin\s+([a-z]+)\s+([0-9a-f]+))\s*-->/gm;
+const LINE_END = /\r\n|\r|\n/;
+
+export const UNDO = 'undo the edit, such as with git restore';
+
+/** Whether a file is a record, even a damaged one or one in an encoding with null bytes. */
+export function looksLikeRecord(bytes: Buffer): boolean {
+  return /cdk8s-data\s+(begin|end)\b/.test(bytes.toString('latin1').replace(/\0/g, ''));
+}
+
+/** Returns a region with its comments, with \n as line ending. */
+export function region(name: string, content: string): string {
+  return `<!-- cdk8s-data begin ${name} ${fingerprint(content)} -->\n\n${content}\n\n<!-- cdk8s-data end -->`;
+}
+
+/** Finds the regions of a record. @throws unless each of the names has exactly one */
+export function regionsOf(file: string, text: string, names: readonly string[]): Region[] {
+  const regions: Region[] = [];
+  const comments = [...text.matchAll(COMMENT)];
+  const lineOf = (index: number) => text.slice(0, index).split(LINE_END).length;
+  for (let i = 0; i < comments.length; i += 2) {
+    const [begin, end] = [comments[i], comments.at(i + 1)];
+    const [comment, name, written] = begin;
+    const line = lineOf(begin.index);
+    if (name === undefined) damaged(`${file}:${line}`, 'the comment "cdk8s-data end" has no "cdk8s-data begin" before it');
+    if (end === undefined || end[1] !== undefined) damaged(`${file}:${line}`, `the generated part '${name}' has no comment "cdk8s-data end"`);
+    if (regions.some((other) => other.name === name)) damaged(`${file}:${line}`, `the generated part '${name}' appears twice`);
+    if (!names.includes(name)) damaged(`${file}:${line}`, `there is no generated part '${name}'`);
+    const content = text.slice(begin.index + comment.length, end.index);
+    regions.push({ name, content, edited: content.trim() !== '' && fingerprint(content) !== written, line, start: begin.index, end: end.index + end[0].length });
+  }
+  const missing = names.find((name) => !regions.some((one) => one.name === name));
+  if (missing !== undefined) damaged(file, `the generated part '${missing}' is missing`);
+  return regions;
+}
+
+/** Replaces the content of the regions, and keeps every other character. A region whose words are unchanged keeps its formatting too. */
+export function withContents(text: string, regions: readonly Region[], contents: Readonly<Record<string, string>>): string {
+  const [lineEnd] = LINE_END.exec(text) ?? ['\n'];
+  return regions.reduceRight((result, { name, content, start, end }) => fingerprint(content) === fingerprint(contents[name])
+    ? result
+    : result.slice(0, start) + region(name, contents[name]).replace(/\n/g, lineEnd) + result.slice(end), text);
+}
+
+/** Throws the error for a record that can't be read. */
+export function damaged(where: string, problem: string, change = UNDO): never {
+  throw new UsageError(message({ path: where, what: 'record', problem, change: `${change}. No file was changed` }));
+}
+
+/** Only letters and digits count, because formatters change spaces, line breaks, list markers, quotes and escapes. */
+function fingerprint(content: string): string {
+  return createHash('sha256').update(content.normalize('NFC').replace(/[^\p{L}\p{N}]+/gu, '')).digest('hex').slice(0, 8);
+}

@@ -1,0 +1,69 @@
+import { parse, stringify } from 'yaml';
+import { damaged, Region, UNDO } from './regions';
+import { isMap } from '../../../core/manifests/value';
+
+/** The version of the format. It changes only if an older command would misread it. */
+const FORMAT = 1;
+
+/** The part of a record that programs read. */
+export interface Result {
+  readonly system: string;
+  /** Whether a program declares the answers, or the record keeps them. */
+  readonly from: 'program' | 'answers';
+  /** The answers that were given, unless a program has them. */
+  readonly answers: Readonly<Record<string, string>>;
+  /** The day on which the result last changed. */
+  readonly decided: string;
+  /** The answer in words. It is not compared, because it names a version. */
+  readonly verdict: string;
+  /** The verdict and date before the answer or the operator last changed. */
+  readonly before?: string;
+  /** `yes`, or `no` with the place to use. */
+  readonly answer: string;
+  readonly operator: string;
+  readonly risks: readonly string[];
+}
+
+/** Compares the answer, the operator and the risks. Other changes, such as a new wording or version, don't reopen a decision. */
+export function differences(recorded: Result, current: Result): string[] {
+  return [
+    ...isReversed(recorded, current) ? [`it was "${recorded.verdict}", and is "${current.verdict}"`] : [],
+    ...current.risks.filter((id) => !recorded.risks.includes(id)).map((id) => `the risk ${id} is new`),
+    ...recorded.risks.filter((id) => !current.risks.includes(id)).map((id) => `the risk ${id} is gone`),
+  ];
+}
+
+/** Whether the answer or the operator has changed. */
+export function isReversed(recorded: Result, current: Result): boolean {
+  return recorded.answer !== current.answer || recorded.operator !== current.operator;
+}
+
+export function resultMarkdown(result: Result): string {
+  return `\`\`\`yaml\n${stringify({ format: FORMAT, ...result }, { lineWidth: 0 })}\`\`\``;
+}
+
+/** Reads the result from its region. @throws if it was edited */
+export function parseResult(file: string, { content, edited, line }: Region): Result {
+  const where = `${file}:${line}`;
+  if (edited) damaged(where, 'the recorded result was edited', `${UNDO}, and change answers with --set or in the program`);
+  const value = parsed(content.replace(/\r\n?/g, '\n').replace(/\u00a0/g, ' ').replace(/^\s*(```|~~~).*$/gm, ''));
+  if (isMap(value) && Number(value.format) > FORMAT) damaged(where, `the format ${value.format} is newer than ${FORMAT}`, 'update cdk8s-data');
+  if (!isResult(value)) damaged(where, 'the recorded result is not the YAML that was written');
+  const { system, from, answers, decided, verdict, before, answer, operator, risks } = value;
+  return { system, from, answers, decided, verdict, before, answer, operator, risks };
+}
+
+function parsed(text: string): unknown {
+  try {
+    return parse(text, { schema: 'failsafe', logLevel: 'error' });
+  } catch {
+    return undefined;
+  }
+}
+
+function isResult(value: unknown): value is Result {
+  if (!isMap(value)) return false;
+  const { system, from, answers, decided, verdict, before = '', answer, operator, risks } = value;
+  return (from === 'program' || from === 'answers') && isMap(answers) && Array.isArray(risks)
+    && [system, decided, verdict, before, answer, operator, ...Object.values(answers), ...risks].every((one) => typeof one === 'string');
+}

@@ -1,0 +1,107 @@
+import { existsSync } from 'fs';
+import { checkConsistent, Given, parseAnswer, parseAnswers, withDefaults } from './answers';
+import { Arguments, Setting, SYNTHESIZED } from './arguments';
+import { Case } from './decision';
+import { Declared, readDeclarations } from './declarations';
+import { either, isList, QuestionName, questionsOf } from './questions';
+import { fileOf, readRecord, readRecords, StoredRecord } from './record/store';
+import { System } from './system';
+import { refuseSystem, systemNamed, SYSTEMS } from './systems';
+import { wrong } from '../../core/manifests/read/usage-error';
+import { refuse } from '../command/arguments';
+
+/** A case with its record. */
+export interface Subject extends Case {
+  readonly name: string;
+  readonly file: string;
+  /** The existing record. It is not read if a program's decision is only printed. */
+  readonly record?: StoredRecord;
+  /** The answers that `--set` changed. */
+  readonly set: readonly QuestionName[];
+}
+
+export interface Subjects {
+  readonly subjects: readonly Subject[];
+  readonly warnings: readonly string[];
+}
+
+/** Returns the decisions that a command line asks for, with its answers applied. */
+export function subjectsOf(asked: Arguments): Subjects {
+  const system = asked.subject === undefined ? undefined : systemNamed(asked.subject);
+  const { subjects, warnings } = system ? { subjects: [ofSystem(system, asked)], warnings: [] } : ofFolder(asked);
+  for (const { name } of asked.settings) {
+    if (subjects.some((subject) => questionsOf(subject.system.kind).includes(name))) continue;
+    const [{ system: { title, kind } }] = subjects;
+    refuse(`--set ${name}, which does not affect ${title}`, either(questionsOf(kind)), 'remove it');
+  }
+  return { subjects: subjects.map((subject) => withSettings(subject, asked.settings)), warnings };
+}
+
+/** The record keeps the answers of a system without a program. */
+function ofSystem(system: System, { name = system.id, records, mode }: Arguments): Subject {
+  const file = fileOf(records, name);
+  const record = readRecord(file);
+  if (record === undefined) return { system, given: {}, name, file, set: [] };
+  const { result } = record;
+  if (result.system === system.id && result.from === 'answers') return ofRecord(record);
+  if (mode === 'print') return { system, given: {}, name, file, set: [] };
+  return wrong(file, 'record', `the decision of ${result.from === 'program' ? 'a program' : 'a team'} about ${result.system}`, `one for the command decide ${system.id}`,
+    `choose another name with --name${result.from === 'program' ? `, or remove ${system.id} from the command` : ''}`);
+}
+
+function ofRecord(record: StoredRecord): Subject {
+  const { name, file, result } = record;
+  const system = systemNamed(result.system) ?? refuseSystem(file, result.system);
+  return { system, given: parseAnswers(file, system, result.answers), name, file, record, set: [] };
+}
+
+function ofProgram(declared: Declared, { records, mode }: Arguments): Subject {
+  const { system, declaration: { name } } = declared;
+  const file = fileOf(records, name);
+  const record = mode === 'print' ? undefined : readRecord(file);
+  if (record && record.result.system !== system.id) {
+    wrong(file, 'record', `a decision about ${record.result.system}`, `one about ${system.id}`, `rename the file, or write decision: { name: '${name}-${system.id}' }`);
+  }
+  return { ...declared, name, file, record, set: [] };
+}
+
+function ofFolder(asked: Arguments): Subjects {
+  const { subject, mode, records: folder } = asked;
+  if (subject !== undefined && subject !== '-' && !/[./\\]/.test(subject) && subject !== SYNTHESIZED && !existsSync(subject)) refuseSystem('cdk8s-data', subject);
+  if (asked.name !== undefined) refuse('--name without a system', 'a system, because a program names its own records', "write decision: { name: '...' } in the program");
+  if (asked.settings.length > 0 && mode !== 'print') {
+    refuse(`--set with --${mode}, but without a system`, 'a system, because the record of a program follows the program', 'change decision in the program, or name a system');
+  }
+  const input = subject ?? SYNTHESIZED;
+  const programs = (subject !== undefined || existsSync(input) ? readDeclarations(input) : []).map((declared) => ofProgram(declared, asked));
+  const others = subject === undefined ? readRecords(folder).filter(({ name }) => !programs.some((one) => one.name === name)) : [];
+  const orphans = others.filter(({ result }) => result.from === 'program');
+  if (orphans.length > 0 && programs.length === 0 && mode === 'check') {
+    wrong(orphans[0].file, 'record', `no declaration in ${input}`, 'the manifests of its program', 'run cdk8s synth first, or delete the record if the system is gone');
+  }
+  const subjects = [...programs, ...others.filter((record) => !orphans.includes(record)).map(ofRecord)];
+  if (subjects.length === 0) {
+    wrong(input, 'decisions', existsSync(input) || input === '-' ? 'no workload with the prop decision' : 'no such folder', 'manifests with one, or a system',
+      `add decision: {} to a workload and run cdk8s synth, or name a system: ${SYSTEMS.map(({ id }) => id).join(', ')}`);
+  }
+  return { subjects, warnings: orphans.map(({ file }) => `${file}: no workload in ${input} has this decision. Delete the record if the system is gone`) };
+}
+
+function withSettings(subject: Subject, settings: readonly Setting[]): Subject {
+  const { system } = subject;
+  const relevant = settings.filter(({ name }) => questionsOf(system.kind).includes(name));
+  const given = relevant.reduce((before, setting) => withSetting(system, before, setting), subject.given);
+  checkConsistent(subject.name, given);
+  return { ...subject, given, set: relevant.map(({ name }) => name) };
+}
+
+function withSetting(system: System, given: Given, { name, operator, text }: Setting): Given {
+  if (operator === '=') {
+    const { [name]: _, ...others } = given;
+    return text.toLowerCase() === 'default' ? others : { ...others, [name]: parseAnswer('--set', system, name, text) };
+  }
+  if (!isList(name)) return refuse(`--set ${name}${operator}${text}`, `${operator} only for knows, needs and accept`, `write --set ${name}=${text}`);
+  const items = parseAnswer('--set', system, name, text);
+  const kept = withDefaults(system, given)[name].filter((item) => !items.includes(item));
+  return { ...given, [name]: [...kept, ...operator === '+=' ? items : []].sort() };
+}

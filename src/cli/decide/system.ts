@@ -1,0 +1,84 @@
+import { Project } from './projects';
+import { Answers } from './questions';
+import { OperationPlan } from '../../core/plan';
+import { DataRole, Skill } from '../../core/props/decision';
+import { Declaration, WorkloadKind } from '../../core/props/decision-object';
+
+/** A risk that remains after the decision. Records compare risks by their ids, so an id must not change between releases. */
+export interface Finding {
+  readonly id: string;
+  readonly text: string;
+  /** A page of this library, or a URL. */
+  readonly source?: string;
+}
+
+/** A reason why a mechanism can't run the system. */
+export interface Gap extends Finding {
+  /** The ids of accepted risks that close the gap. */
+  readonly acceptedBy?: readonly string[];
+  /** Whether virtual machines have the gap too, because it comes from the team, the site or the system itself. */
+  readonly anywhere?: boolean;
+  /** Whether it comes from the system itself, so that most managed services have it too. */
+  readonly inherent?: boolean;
+}
+
+/** A way to run a system: built-in objects, or an operator. */
+export interface Mechanism {
+  /** `built-in`, or the operator's short name. */
+  readonly id: string;
+  readonly title: string;
+  /** The operators that it needs. */
+  readonly projects: readonly Project[];
+  /** The table that `mechanism` of the construct returns. */
+  readonly operations: readonly OperationPlan[];
+  /** The smallest `recoveryPoint` that its backups provide. */
+  readonly leastLossSeconds?: number;
+  /** Gaps and risks that don't follow from the operations. */
+  readonly gaps?: readonly Gap[];
+  readonly risks?: readonly Finding[];
+}
+
+/** The facts about a system that a decision needs. */
+export interface System {
+  /** Its name on the command line, and other names that are accepted. */
+  readonly id: string;
+  readonly aliases?: readonly string[];
+  readonly title: string;
+  readonly kind: WorkloadKind;
+  /** `system` in its plans, if that is not the id. */
+  readonly planned?: string;
+  readonly skill: Skill;
+  /** The usual role of its data. */
+  readonly data?: DataRole;
+  /** Whether it acknowledges writes before they are copied, whatever the settings are. */
+  readonly asynchronous?: boolean;
+  /** The shortest time that a restore takes. */
+  readonly leastRestoreSeconds?: number;
+  /** The answer in place of a managed service, if there is none for this system. */
+  readonly elsewhere?: string;
+  /** The values of `needs`, each with the name of its operation. */
+  readonly features?: Readonly<Record<string, string>>;
+  /** The fewest members that survive a failure or a restart, and the fewest zones that survive the loss of one. */
+  least?(answers: Answers): { readonly replicas?: number; readonly zones: number };
+  /** The gaps of the system itself, which all mechanisms have. */
+  gaps?(answers: Answers): Gap[];
+  /** The mechanisms, beginning with the one that has the fewest parts to run. */
+  mechanisms(answers: Answers, declaration?: Declaration): Mechanism[];
+}
+
+/** Whether it runs continuously, unlike a job. */
+export function isService({ kind }: System): boolean {
+  return kind === 'cluster' || kind === 'stream';
+}
+
+export const BUILT_IN = { id: 'built-in', title: 'built-in objects', projects: [] };
+
+/** The identity of an operator's mechanism. `others`: the operators that it depends on. */
+export function operated(project: Project, ...others: Project[]): Pick<Mechanism, 'id' | 'title' | 'projects'> {
+  return { id: project.id, title: `${project.title} ${project.version}`, projects: [project, ...others] };
+}
+
+/** Returns the items if the condition holds. */
+export function when<T>(condition: boolean, ...items: T[]): T[] {
+  return condition ? items : [];
+}

@@ -1,0 +1,34 @@
+import { rolloutRisks } from './rollout';
+import { Failure } from '../../../core/plan';
+import { DataRole, Skill } from '../../../core/props/decision';
+import { OPERATIONS as ON_OPERATOR } from '../../../systems/cassandra/k8ssandra/operations';
+import { OPERATIONS } from '../../../systems/cassandra/operations';
+import { LEAST_COPY_LOSS_SECONDS, START_SECONDS } from '../../../workloads/cluster/backups';
+import { CASS_OPERATOR, K8SSANDRA } from '../projects';
+import { BUILT_IN, operated, System, when } from '../system';
+
+const PAGE = 'docs/cassandra.md';
+
+export const CASSANDRA: System = {
+  id: 'cassandra',
+  title: 'Cassandra',
+  kind: 'cluster',
+  skill: Skill.CASSANDRA,
+  data: DataRole.RECORD,
+  leastRestoreSeconds: START_SECONDS,
+  // A quorum of three copies survives the loss of one.
+  least: () => ({ replicas: 3, zones: 3 }),
+  gaps: ({ replicas, zones, survives }) => [
+    ...when(replicas === 2, 'two members can\'t hold three copies'),
+    ...when(survives === Failure.ZONE && zones >= 3 && replicas > 2 && replicas % zones !== 0, `the number of members must be a multiple of the ${zones} zones`),
+  ].map((text) => ({ id: 'size/unsupported', text, source: PAGE })),
+  mechanisms: (answers) => [
+    { ...BUILT_IN, operations: OPERATIONS, risks: rolloutRisks(answers, PAGE) },
+    {
+      ...operated(K8SSANDRA, CASS_OPERATOR),
+      operations: ON_OPERATOR,
+      leastLossSeconds: LEAST_COPY_LOSS_SECONDS,
+      risks: [{ id: 'operator/single-replica', text: 'the operator has one pod, and no restarted member starts while it is down', source: 'docs/cassandra-operator.md#the-operator' }],
+    },
+  ],
+};

@@ -1,0 +1,18 @@
+import { pauseGaps } from './pause';
+import { Skill } from '../../../core/props/decision';
+import { operations } from '../../../systems/flink/operations';
+import { operations as onOperator } from '../../../systems/flink/operator/operations';
+import { FLINK_OPERATOR } from '../projects';
+import { BUILT_IN, operated, System } from '../system';
+
+export const FLINK: System = {
+  id: 'flink',
+  title: 'Flink',
+  kind: 'stream',
+  skill: Skill.FLINK,
+  features: { autoscaling: 'autoscaling' },
+  // The leaders are elected by the API server, so a standby in a second zone is enough.
+  least: () => ({ zones: 2 }),
+  gaps: pauseGaps,
+  mechanisms: () => [{ ...BUILT_IN, operations: operations(true) }, { ...operated(FLINK_OPERATOR), operations: onOperator(true) }],
+};

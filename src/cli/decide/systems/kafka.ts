@@ -1,0 +1,27 @@
+import { rolloutRisks } from './rollout';
+import { Failure } from '../../../core/plan';
+import { DataRole, Skill } from '../../../core/props/decision';
+import { OPERATIONS as ON_CONFLUENT } from '../../../systems/kafka/confluent/operations';
+import { OPERATIONS } from '../../../systems/kafka/operations';
+import { operations as onStrimzi } from '../../../systems/kafka/strimzi/operations';
+import { CONFLUENT, STRIMZI } from '../projects';
+import { BUILT_IN, operated, System, when } from '../system';
+
+export const KAFKA: System = {
+  id: 'kafka',
+  title: 'Kafka',
+  kind: 'cluster',
+  skill: Skill.KAFKA,
+  data: DataRole.REBUILDABLE,
+  // A write that must survive a failure waits for two brokers. The controllers vote, so they always need three zones.
+  least: ({ keepsAcknowledgedWrites, survives }) => ({ replicas: keepsAcknowledgedWrites && survives !== Failure.NONE ? 3 : 2, zones: 3 }),
+  mechanisms: (answers) => [
+    { ...BUILT_IN, operations: OPERATIONS, risks: rolloutRisks(answers, 'docs/kafka-changes.md') },
+    {
+      ...operated(STRIMZI),
+      operations: onStrimzi(true),
+      risks: when(answers.servesDuringMaintenance, { id: 'operator/add-on-needed', text: 'without the Drain Cleaner, a node drain can interrupt writes: run it too', source: 'docs/kafka-strimzi.md' }),
+    },
+    { ...operated(CONFLUENT), operations: ON_CONFLUENT },
+  ],
+};

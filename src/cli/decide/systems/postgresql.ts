@@ -1,0 +1,43 @@
+import { Failure } from '../../../core/plan';
+import { DataRole, Skill } from '../../../core/props/decision';
+import { LEAST_ARCHIVE_LOSS_SECONDS } from '../../../systems/postgresql/backups';
+import { OPERATIONS as ON_OPERATOR } from '../../../systems/postgresql/cloudnative-pg/operations';
+import { OPERATIONS } from '../../../systems/postgresql/operations';
+import { LEAST_COPY_LOSS_SECONDS, START_SECONDS } from '../../../workloads/cluster/backups';
+import { CLOUD_NATIVE_PG } from '../projects';
+import { BUILT_IN, operated, System, when } from '../system';
+
+export const POSTGRESQL: System = {
+  id: 'postgresql',
+  aliases: ['postgres', 'pg'],
+  title: 'PostgreSQL',
+  kind: 'cluster',
+  skill: Skill.POSTGRESQL,
+  data: DataRole.RECORD,
+  leastRestoreSeconds: START_SECONDS,
+  // A commit waits for a standby, so two instances must be left.
+  least: ({ keepsAcknowledgedWrites }) => keepsAcknowledgedWrites ? { replicas: 3, zones: 3 } : { replicas: 2, zones: 2 },
+  gaps: ({ replicas, keepsAcknowledgedWrites }) => when(replicas === 2 && keepsAcknowledgedWrites, {
+    id: 'size/unsupported', text: 'each commit waits for the only standby, so its loss stops all writes', source: 'docs/postgresql-operator.md#guarantees', anywhere: true,
+  }),
+  mechanisms: ({ survives, servesDuringMaintenance, replicas }) => [
+    {
+      ...BUILT_IN,
+      operations: OPERATIONS,
+      leastLossSeconds: LEAST_COPY_LOSS_SECONDS,
+      // With either guarantee, the missing failover is the gap.
+      gaps: when(replicas > 1 && survives === Failure.NONE && !servesDuringMaintenance,
+        { id: 'operation/standbys', text: 'only one instance is supported', source: 'docs/postgresql.md#when-do-i-need-an-operator' }),
+    },
+    {
+      ...operated(CLOUD_NATIVE_PG),
+      operations: ON_OPERATOR,
+      leastLossSeconds: LEAST_ARCHIVE_LOSS_SECONDS,
+      risks: when(survives !== Failure.NONE, {
+        id: 'operator/single-replica',
+        text: 'no standby is promoted while the operator is down: run two replicas of it, in different zones',
+        source: 'docs/postgresql-operator.md#the-operator',
+      }),
+    },
+  ],
+};

@@ -1,0 +1,89 @@
+import { queueRisks } from './queue';
+import { Automation, OperationPlan } from '../../../core/plan';
+import { Skill } from '../../../core/props/decision';
+import { BUILT_IN as JOB, JOB_SET, PYTORCH_JOB, Runner, TF_JOB, TRAIN_JOB, VOLCANO_JOB } from '../../../systems/training/controllers/abilities';
+import { Ability, featureOf } from '../../../workloads/training/needs';
+import { needsGang } from '../needs';
+import { JOBSET, KUEUE, Project, TRAINER, TRAINING_OPERATOR, VOLCANO, VOLCANO_SCHEDULER } from '../projects';
+import { BUILT_IN, Finding, Mechanism, operated, System, when } from '../system';
+
+/** The values of `needs`. Gang scheduling follows from the number of pods. */
+const FEATURES = Object.fromEntries(Object.values(Ability).filter((ability) => ability !== Ability.GANG)
+  .map((ability) => [featureOf(ability), ability]));
+
+const LOST_NODE: OperationPlan = {
+  name: 'lost node',
+  automation: Automation.MANUAL,
+  how: 'a dead node keeps its pod until a person or the platform deletes the node or taints it out-of-service',
+  source: 'https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/#non-graceful-node-shutdown',
+};
+
+const SUPERSEDED: Finding = {
+  id: 'operator/superseded', text: 'the training-operator only gets fixes, and Kueue has deprecated its kinds', source: 'docs/training-controllers.md',
+};
+
+/** A controller, with the queue that starts its pods together unless the program declares another. */
+interface Controller {
+  readonly runner: Runner;
+  readonly projects: [Project, ...Project[]];
+  readonly queue?: Project;
+  readonly risks?: Finding[];
+}
+
+const CONTROLLERS: readonly Controller[] = [
+  { runner: JOB_SET, projects: [JOBSET], queue: KUEUE },
+  { runner: VOLCANO_JOB, projects: [VOLCANO] },
+  { runner: TRAIN_JOB, projects: [TRAINER, JOBSET], queue: KUEUE },
+  { runner: PYTORCH_JOB, projects: [TRAINING_OPERATOR], queue: VOLCANO_SCHEDULER, risks: [SUPERSEDED] },
+  { runner: TF_JOB, projects: [TRAINING_OPERATOR], queue: VOLCANO_SCHEDULER, risks: [SUPERSEDED] },
+];
+
+const TITLES: Readonly<Record<string, string>> = { jax: 'JAX', pytorch: 'PyTorch', tensorflow: 'TensorFlow' };
+
+/** The frameworks of training jobs. A Kubernetes Job runs all of them. */
+export const FRAMEWORKS: readonly System[] = JOB.systems.map(framework);
+
+function framework(id: string): System {
+  return {
+    id,
+    title: TITLES[id] ?? id,
+    kind: 'training',
+    skill: Skill.TRAINING,
+    features: FEATURES,
+    mechanisms: (answers, declaration) => {
+      const declaredQueue = [KUEUE, VOLCANO_SCHEDULER].find((queue) => queue.id === declaration?.queue);
+      const needsQueue = needsGang(answers) && !answers.accept.includes('gang/all-or-nothing');
+      return [
+        { ...BUILT_IN, operations: operationsOf(JOB) },
+        { ...operated(KUEUE), title: `Jobs with ${operated(KUEUE).title}`, operations: operationsOf(JOB, KUEUE), risks: queueRisks(KUEUE) },
+        ...CONTROLLERS.filter(({ runner }) => runner.systems.includes(id)).map((controller) => {
+          const declared = controller.projects[0].id === declaration?.operator?.name ? declaredQueue : undefined;
+          return mechanismOf(controller, controller.queue && (declared ?? (needsQueue ? controller.queue : undefined)));
+        }),
+      ];
+    },
+  };
+}
+
+function mechanismOf({ runner, projects, risks = [] }: Controller, queue?: Project): Mechanism {
+  const { id, title } = operated(projects[0]);
+  return {
+    id,
+    title: queue ? `${title} with ${queue.title}` : title,
+    projects: [...projects, ...when(queue !== undefined, queue!)],
+    operations: operationsOf(runner, queue, id === VOLCANO.id),
+    risks: [...risks, ...queueRisks(queue)],
+  };
+}
+
+/** Converts the abilities that the renderers check. `schedules`: whether the controller starts pods together without a queue. */
+function operationsOf({ kind, abilities, sources: [source] }: Runner, queue?: Project, schedules = false): OperationPlan[] {
+  const rows = Object.values(Ability).map((name): OperationPlan => {
+    const { can, how } = abilities[name];
+    if (name !== Ability.GANG || schedules) return { name, automation: can ? Automation.AUTOMATIC : Automation.NONE, how: can ? how : `a ${kind} ${how}`, source };
+    return queue
+      ? { name, automation: Automation.AUTOMATIC, how: `${queue.title} admits a job when there is room for all of its pods`, source: 'docs/training-controllers.md' }
+      : { name, automation: Automation.NONE, how: `a ${kind} needs a queue`, source };
+  });
+  return [...rows, LOST_NODE];
+}

@@ -1,0 +1,33 @@
+import { rolloutRisks } from './rollout';
+import { DataRole, Skill } from '../../../core/props/decision';
+import { operations } from '../../../systems/valkey/operations';
+import { MOST_REPLICAS } from '../../../systems/valkey/replication';
+import { BUILT_IN, System, when } from '../system';
+
+const PAGE = 'docs/valkey.md';
+
+/** The library supports no operator for Valkey; docs/valkey.md has the reasons. */
+export const VALKEY: System = {
+  id: 'valkey',
+  aliases: ['redis'],
+  title: 'Valkey',
+  kind: 'cluster',
+  skill: Skill.VALKEY,
+  data: DataRole.CACHE,
+  asynchronous: true,
+  // The Sentinels vote.
+  least: () => ({ replicas: 3, zones: 3 }),
+  gaps: ({ keepsAcknowledgedWrites, replicas }) => [
+    ...when(keepsAcknowledgedWrites, {
+      id: 'system/asynchronous',
+      text: 'Valkey acknowledges a write before a replica or a disk has it, so a failure can lose it',
+      source: `${PAGE}#lost-writes`,
+      anywhere: true,
+      inherent: true,
+    }),
+    ...when(replicas % 2 === 0 || replicas > MOST_REPLICAS,
+      { id: 'size/unsupported', text: `the number of replicas must be odd and at most ${MOST_REPLICAS}`, source: `${PAGE}#choose-a-shape` }),
+  ],
+  // Too few replicas are a gap of the size, and not of the operations.
+  mechanisms: (answers) => [{ ...BUILT_IN, operations: operations(3), risks: rolloutRisks(answers, PAGE) }],
+};

@@ -1,0 +1,68 @@
+import { existsSync } from 'fs';
+import { isWorse } from './judge/explain';
+import { EventName, EVENTS, Report, SystemReport, Verdict, VERDICTS } from './report';
+import { jsonText } from '../../core/manifests/json-text';
+import { wrong } from '../../core/manifests/read/usage-error';
+import { isMap } from '../../core/manifests/value';
+import { readAccepted } from '../check/accepted';
+
+/** The default file, in the working directory. Its name does not end like that of a YAML file, so kubectl and GitOps tools ignore it. */
+export const ACCEPTED_FILE = 'cdk8s-data.survives';
+
+/** A finding that a person reviewed. */
+export interface Acceptance {
+  /** The system as in the text output: `shop/db`. */
+  readonly system: string;
+  readonly event: EventName;
+  readonly verdict: Verdict;
+  readonly reason: string;
+}
+
+const KEYS = ['system', 'event', 'verdict', 'reason'];
+
+/** Returns the name of a system with its namespace. */
+export function fullNameOf({ namespace, name }: SystemReport): string {
+  return namespace === undefined ? name : `${namespace}/${name}`;
+}
+
+/** Returns the accepted findings. Only a file that is named explicitly must exist. */
+export function acceptedFindings(named?: string): Acceptance[] {
+  return named === undefined && !existsSync(ACCEPTED_FILE) ? [] : readAccepted(named ?? ACCEPTED_FILE, KEYS, checked);
+}
+
+function checked(entry: unknown, place: string): Acceptance {
+  if (!isMap(entry)) return wrong(place, 'accepted finding', jsonText(entry), `a map with ${KEYS.join(', ')}`, 'write "system: " before the system');
+  const unknown = Object.keys(entry).find((key) => !KEYS.includes(key));
+  if (unknown !== undefined) wrong(place, 'accepted finding', `the key ${unknown}`, KEYS.join(', '), 'correct or remove it');
+  const got = (key: string) => entry[key] === undefined || entry[key] === null ? 'nothing' : jsonText(entry[key]);
+  const text = (key: string, change: string): string => typeof entry[key] === 'string' && entry[key].trim() !== '' ? entry[key].trim() : wrong(place, key, got(key), 'a text', change);
+  const oneOf = <Value>(key: string, values: readonly Value[]) =>
+    values.find((value) => value === entry[key]) ?? wrong(place, key, got(key), `one of ${values.join(', ')}`, 'copy the entry from the output of --require');
+  return {
+    system: text('system', 'copy the name from the output'),
+    event: oneOf('event', EVENTS),
+    verdict: oneOf('verdict', VERDICTS),
+    reason: text('reason', 'write why the finding is acceptable'),
+  };
+}
+
+/** An entry accepts its verdict and better ones. `unknown` may be any verdict, so only an entry for `unknown` or for lost data accepts it. */
+function accepts({ system, event, verdict }: Acceptance, found: SystemReport): boolean {
+  const is = found.events[event].verdict;
+  return system === fullNameOf(found) && is !== 'serves' && (is === verdict || (is === 'unknown' ? verdict === 'loses-data' : verdict !== 'unknown' && !isWorse(is, verdict)));
+}
+
+/** Returns the report with the reasons of accepted findings, and a warning for each entry that accepts nothing. */
+export function withAccepted(report: Report, entries: readonly Acceptance[]): { report: Report; warnings: string[] } {
+  const used = new Set<Acceptance>();
+  const systems = report.systems.map((system) => {
+    const events = { ...system.events };
+    for (const entry of entries.filter((one) => accepts(one, system))) {
+      used.add(entry);
+      events[entry.event] = { ...events[entry.event], accepted: entry.reason };
+    }
+    return { ...system, events };
+  });
+  const warnings = entries.filter((entry) => !used.has(entry)).map(({ system, event, verdict }) => `the accepted finding ${system}, ${event}, ${verdict} matches no finding`);
+  return { report: { ...report, systems }, warnings };
+}

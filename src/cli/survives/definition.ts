@@ -1,0 +1,90 @@
+import { Design, Pool, withRole } from './model';
+import { Inventory } from './read/inventory';
+import { Settings } from './read/settings';
+import { DecidingField } from './report';
+import { KubeObject } from '../../core/manifests/kube-object';
+import { indexed } from '../../core/manifests/once';
+
+/** The container of a workload that runs a system. */
+export interface Server {
+  /** The last part of the image's repository: `redis`. */
+  readonly image: string;
+  /** The version in the image's tag: `7.4`. */
+  readonly version?: string;
+  /** The names of the container and the workload, and the pod's labels for its component and role, in lower case. */
+  readonly names: string;
+  readonly command: string;
+  readonly ports: readonly number[];
+  /** The command or the path of its readiness probe. */
+  readonly probe: string;
+  /** The names, images and commands of the pod's other containers. */
+  readonly sidecars: string;
+  readonly settings: Settings;
+}
+
+export type Servers = Pool & Server;
+
+/** A data system: how to recognize its servers, and what they need to serve. */
+export interface SystemDefinition {
+  readonly engine: string;
+  readonly title: string;
+  /** The documents for the behaviour and the defaults in `design`. */
+  readonly sources: readonly string[];
+  /** The names of its usual images. */
+  readonly images: RegExp;
+  /** Signs of a server in any other image, which needs two of them: a word in its name, a port, a command, a variable that no client has. */
+  readonly signs: { readonly name: RegExp; readonly ports: readonly number[]; readonly command: RegExp; readonly variable?: RegExp };
+  /** The images of proxies that clients pass through. Their pools get the role `proxy`, and are not passed to `design`. */
+  readonly proxies?: RegExp;
+  /** The variables with the directory of the data. */
+  readonly dataDirectory?: readonly string[];
+  /** The settings with the addresses of other members, by which workloads are joined into one system. */
+  readonly peers?: readonly string[];
+  /** The roles without data. */
+  readonly stateless?: readonly string[];
+  /** Returns the role, or undefined if the container is no member. */
+  roleOf(server: Server): string | undefined;
+  /** Returns the setting by which the server keeps its data only in memory. */
+  inMemory?(server: Server): DecidingField | undefined;
+  design(servers: readonly Servers[], inventory: Inventory): Design;
+}
+
+/** A system that an operator runs for a custom resource. */
+export interface Managed extends Design {
+  readonly system: SystemDefinition;
+  readonly pools: readonly Pool[];
+  /** The name, if it is not that of the resource. */
+  readonly name?: string;
+  readonly version?: unknown;
+  /** Other resources that add pods. */
+  readonly others?: readonly KubeObject[];
+}
+
+/** An operator with its default configuration. It is assumed to run outside of the failed node or zone. */
+export interface OperatorDefinition {
+  /** The kinds of its custom resources, with their groups. */
+  readonly kinds: readonly string[];
+  readonly sources: readonly string[];
+  read(resource: KubeObject, inventory: Inventory): Managed[];
+}
+
+/** Returns the settings of several workloads together. */
+export function settingsOf(servers: readonly Servers[]): Settings {
+  return Settings.all(servers.map(({ settings }) => settings));
+}
+
+/** Splits workloads by a key, such as the name of a shard. */
+export function splitBy<P>(pools: readonly P[], keyOf: (pool: P) => string): P[][] {
+  return [...indexed(pools, (pool) => [keyOf(pool)]).values()];
+}
+
+/** Whether a label or the end of a name marks the servers as replicas. */
+export function isNamedReplica({ names }: Pick<Server, 'names'>): boolean {
+  return /(^|[ -])(replicas?|standby|secondary|slaves?|followers?|read)( |$)/.test(names);
+}
+
+/** Returns each primary with its replicas. With several primaries the replicas are omitted, because their primary is unknown. */
+export function primariesIn(servers: readonly Servers[]): Servers[][] {
+  const primaries = servers.filter(({ role }) => role !== 'replica');
+  return primaries.length === 1 ? [[...primaries, ...withRole(servers, 'replica')]] : primaries.map((primary) => [primary]);
+}

@@ -1,0 +1,72 @@
+import { Report } from './report';
+import { SYSTEMS } from './systems';
+import { referenceTo } from './words';
+import { message } from '../../core/guarantees/message';
+import { count } from '../../core/guarantees/words';
+import { kindOf } from '../../core/manifests/kube-object';
+import { readInput } from '../../core/manifests/read/folder';
+import { ManifestFile, Manifests, readManifests } from '../../core/manifests/read/manifests';
+import { UsageError } from '../../core/manifests/read/usage-error';
+import { readYaml } from '../../core/manifests/read/yaml';
+import { at, isMap } from '../../core/manifests/value';
+
+const RENDER = 'render the chart first: helm template <release> <chart> -f values.yaml | cdk8s-data survives -';
+
+const EXPORT = 'export the objects with the custom resources of your operators, such as clusters.postgresql.cnpg.io: '
+  + 'kubectl get statefulsets,deployments,pdb,configmaps,pvc,<custom resources> -o yaml | cdk8s-data survives -';
+
+/** Kinds that name manifests which a controller renders in the cluster. */
+const RELEASES = ['helm.toolkit.fluxcd.io/HelmRelease', 'kustomize.toolkit.fluxcd.io/Kustomization', 'argoproj.io/Application', 'helm.cattle.io/HelmChart'];
+
+/** Reads the manifests. If there are none, the error names the kind of input. */
+export function readInputs(inputs: readonly string[]): Manifests {
+  const files = inputs.flatMap((input) => readInput(input, 'manifests'));
+  const manifests = readManifests(files);
+  return manifests.objects.length > 0 ? manifests : stop(inputs, ...mistakeIn(files, manifests));
+}
+
+function mistakeIn(files: readonly ManifestFile[], { notes }: Manifests): [string, string] {
+  if (files.length === 0) return ['the folder has no .yaml, .yml or .json file', 'run cdk8s synth first, or name the folder with the rendered manifests'];
+  const template = templateIn(notes);
+  if (template) return [`${template.file} is a template with {{ }}, not a manifest`, RENDER];
+  const documents = files.flatMap(({ name, text }) => readYaml(text).map(({ value }) => ({ name, value })))
+    .filter(({ value }) => value !== undefined && value !== null);
+  if (documents.length === 0) return ['the input is empty', 'check that the command that renders the manifests succeeds'];
+  const first = (test: (value: unknown) => boolean) => documents.find(({ value }) => test(value))?.name;
+  const kubeconfig = first((value) => at(value, 'kind') === 'Config' || (at(value, 'clusters') !== undefined && at(value, 'contexts') !== undefined));
+  if (kubeconfig) return [`${kubeconfig} is a kubeconfig, and this command connects to no cluster`, EXPORT];
+  const kustomization = first((value) => at(value, 'kind') === 'Kustomization');
+  if (kustomization) return [`${kustomization} is a kustomization, not a manifest`, 'render it first: kustomize build <folder> | cdk8s-data survives -'];
+  const values = first((value) => isMap(value) && value.kind === undefined);
+  if (values) return [`${values} has no apiVersion and kind, so it looks like the values of a chart`, RENDER];
+  return [`the input has no Kubernetes object${notes.length > 0 ? ` (${notes[0].file}: ${notes[0].text})` : ''}`, 'name rendered manifests, such as the output of cdk8s synth or helm template'];
+}
+
+/** Throws the error for manifests without any data system. */
+export function refuseWithoutSystem(inputs: readonly string[], { objects, notes }: Manifests, { unrecognized }: Report): never {
+  const problem = `found no data system in ${count(objects.length, 'object')}`;
+  const release = objects.find((object) => RELEASES.includes(kindOf(object)));
+  if (release) stop(inputs, `${problem}; ${referenceTo(release)} only names other manifests`, 'render them first, with helm template or kustomize build');
+  const template = templateIn(notes);
+  if (template) stop(inputs, `${problem}; ${template.file} is a template with {{ }}`, RENDER);
+  const others = unrecognized.length > 0 ? `; ${unrecognized.slice(0, 3).join(', ')} may hold data, but no known system runs there` : '';
+  stop(inputs, problem + others, `name manifests that run one of ${SYSTEMS.map(({ title }) => title).join(', ')}, or a fork of them`);
+}
+
+/** A template may contain a data system, so a requirement must not pass without it. */
+export function refuseTemplates(inputs: readonly string[], { notes }: Manifests): void {
+  const template = templateIn(notes);
+  if (template) stop(inputs, `--require can't judge ${template.file}, which is a template with {{ }}`, RENDER);
+}
+
+function templateIn(notes: Manifests['notes']): Manifests['notes'][number] | undefined {
+  return notes.find(({ text }) => text.startsWith('a template'));
+}
+
+function stop(inputs: readonly string[], problem: string, change: string): never {
+  throw new UsageError(message({ path: nameOfInput(inputs), what: 'manifests', problem, change }));
+}
+
+export function nameOfInput(inputs: readonly string[]): string {
+  return inputs.map((input) => input === '-' ? 'standard input' : input).join(', ');
+}

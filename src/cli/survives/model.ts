@@ -1,0 +1,136 @@
+/*
+ * A data system as the judgement sees it. Workloads and custom resources become pools of pods; the parts define which pods the system needs.
+ */
+
+import { DecidingField, Storage, Verdict } from './report';
+import { KubeObject } from '../../core/manifests/kube-object';
+import { Fields } from '../../core/manifests/value';
+
+/** The pods of one template, as label selectors see them. */
+export interface Template {
+  readonly source: KubeObject;
+  readonly replicas: number;
+  readonly labels: Record<string, string>;
+}
+
+/** A value with the field that sets it. */
+export interface Fact<Value> {
+  readonly value: Value;
+  readonly field: DecidingField;
+}
+
+/** A disruption budget. The pools that it covers share the object. */
+export interface Budget {
+  /** The number of pods that may be evicted while all are healthy. */
+  readonly allowed: number;
+  readonly field: DecidingField;
+  /** The change that allows an eviction, if it is not the usual one. */
+  readonly change?: string;
+}
+
+/** Whether a Ready pod is a full `member` again, only has an open `port`, or has `started` its process. */
+export type Readiness = 'member' | 'port' | 'started';
+
+/** The changes that keep pods apart, if an operator has its own fields for them. */
+export interface Advice {
+  readonly node?: string;
+  readonly zone?: string;
+}
+
+export interface Pool extends Template {
+  readonly name: string;
+  readonly role: string;
+  readonly replicasField: DecidingField;
+  /** The fields of the pod's spec that restrict its placement, and their path in the source. */
+  readonly scheduling: { readonly spec: Fields; readonly path: string; readonly advice?: Advice };
+  readonly storage: Fact<Storage>;
+  /** Whether the pod can only run on the node that has its volume. */
+  readonly bound: boolean;
+  readonly readiness: Fact<Readiness>;
+  /** The number of pods that a rolling restart stops at once. An `operator` restarts one pod of the system at a time, and waits for it. */
+  readonly restart: Fact<number | 'operator'>;
+  /** The budgets that an operator creates. */
+  readonly budgets: readonly Budget[];
+}
+
+export interface Pod {
+  readonly name: string;
+  readonly pool: Pool;
+  readonly ordinal: number;
+}
+
+/** A pod that does not run. */
+export interface Down {
+  readonly pod: Pod;
+  /** Whether its data is gone. */
+  readonly empty: boolean;
+  /** Whether it can't run again until its zone or node is back. */
+  readonly waits: boolean;
+}
+
+/** The pods of a part that are down at the same time. */
+export interface Outage {
+  readonly down: readonly Down[];
+  /** Pods shut down in order in an `eviction` and a `restart`, so replicas receive their last writes. */
+  readonly cause: 'crash' | 'eviction' | 'restart';
+  /** The zone of each pod, if the outage depends on the placement. */
+  readonly zones?: ReadonlyMap<Pod, string>;
+}
+
+export interface Outcome {
+  readonly verdict: Verdict;
+  readonly reason: string;
+  readonly change?: string;
+  /** The settings that decide it, if they are not those of the part. */
+  readonly fields?: readonly DecidingField[];
+}
+
+/** A condition that the system needs to serve and to keep its data, such as a majority of its voters. */
+export interface Part {
+  readonly pools: readonly Pool[];
+  /** The settings that define it. */
+  readonly fields: readonly DecidingField[];
+  judge(outage: Outage): Outcome;
+}
+
+/** A part that depends on a setting outside of the manifests. A verdict is known only if it is the same in all cases. */
+export interface OpenPart {
+  /** A clause that names the setting: `clients set the copies of each keyspace`. */
+  readonly missing: string;
+  readonly change: string;
+  /** The plausible values, from the least to the most careful. */
+  readonly cases: readonly { readonly when: string; readonly part: Part }[];
+}
+
+/** The structure of one system. */
+export interface Design {
+  readonly parts: readonly (Part | OpenPart)[];
+  /** The engine and its name in texts, if they differ from those of the definition. */
+  readonly engine?: string;
+  readonly title?: string;
+  /** The structure, if the roles don't show it: `with Sentinel`. */
+  readonly form?: string;
+}
+
+export interface System extends Design {
+  readonly name: string;
+  readonly engine: string;
+  readonly title: string;
+  readonly version?: string;
+  readonly objects: readonly KubeObject[];
+  readonly pools: readonly Pool[];
+  readonly sources: readonly string[];
+}
+
+export function sizeOf(pools: readonly Template[]): number {
+  return pools.reduce((sum, { replicas }) => sum + replicas, 0);
+}
+
+export function withRole<P extends Pool>(pools: readonly P[], ...roles: string[]): P[] {
+  return pools.filter(({ role }) => roles.includes(role));
+}
+
+/** Returns the fields of the facts that are set. */
+export function fieldsOf(...facts: (Fact<unknown> | undefined)[]): DecidingField[] {
+  return facts.flatMap((fact) => fact ? [fact.field] : []);
+}

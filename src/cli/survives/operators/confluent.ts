@@ -1,0 +1,53 @@
+import { HOSTNAME, keptApart, poolOf, Spec } from './pools';
+import { jsonText } from '../../../core/manifests/json-text';
+import { nameOf } from '../../../core/manifests/kube-object';
+import { OperatorDefinition } from '../definition';
+import { isZoneKey } from '../judge/rules';
+import { Pool } from '../model';
+import { quorum } from '../parts/quorum';
+import { KAFKA, kafka } from '../systems/kafka';
+import { ZOOKEEPER } from '../systems/zookeeper';
+
+const UNSET = { missing: 'the operator chooses the replication factor', change: 'set default.replication.factor in configOverrides.server' };
+
+/**
+ * Confluent for Kubernetes. Its source is not public, so these are assumptions: a broker is Ready before its replicas are in sync,
+ * the operator restarts one pod at a time, and its default budget allows one eviction.
+ */
+export const CONFLUENT: OperatorDefinition = {
+  kinds: ['platform.confluent.io/Kafka', 'platform.confluent.io/Zookeeper'],
+  sources: [
+    'https://docs.confluent.io/operator/current/co-schedule-workloads.html',
+    'https://github.com/confluentinc/confluent-kubernetes-examples/tree/master/networking/external-access-static-host-based',
+  ],
+
+  read(resource, inventory) {
+    const spec = Spec.of(resource, inventory);
+    if (resource.kind === 'Zookeeper') {
+      const servers = componentOf(spec, 'server');
+      return [{ system: ZOOKEEPER, pools: [servers], parts: [quorum([servers])] }];
+    }
+    const controller = inventory.named('platform.confluent.io/KRaftController', spec.at('dependencies.kRaftController.clusterRef.name').value, resource);
+    const others = controller ? [controller] : [];
+    const [brokers, controllers] = [[componentOf(spec, 'broker')], others.map((other) => componentOf(Spec.of(other, inventory), 'controller'))];
+    const racks = spec.at('rackAssignment.nodeLabels').texts.some(isZoneKey);
+    return [{ system: KAFKA, others, pools: [...brokers, ...controllers], ...kafka(brokers, controllers, spec.at('configOverrides.server').settings, { racks, unset: UNSET }) }];
+  },
+};
+
+function componentOf(spec: Spec, role: string): Pool {
+  const [pod, replicas, type] = [spec.at('podTemplate'), spec.at('replicas').count(1), spec.source.kind.toLowerCase()];
+  // the label has the namespace; without one in the manifest, its own selectors are trusted
+  const clusterId = nameOf(spec.source).namespace ?? /"clusterId":"([^"]*)"/.exec(jsonText(pod.map))?.[1];
+  return poolOf({
+    name: spec.name,
+    role,
+    replicas,
+    labels: [pod.at('labels').value, { 'app': spec.name, type, clusterId, 'platform.confluent.io/type': type, 'confluent-platform': 'true' }],
+    scheduling: pod,
+    rules: spec.map.oneReplicaPerNode === true ? keptApart(pod.map, HOSTNAME, { app: spec.name }) : pod.map,
+    volume: spec.at('storageClass.name').claimOfClass(),
+    readiness: 'port',
+    budget: spec.at('pdb.enabled').value === false ? undefined : spec.at('pdb').budget(replicas.value, { maxUnavailable: 1 }),
+  });
+}

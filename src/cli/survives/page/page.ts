@@ -1,0 +1,68 @@
+import { createHash } from 'crypto';
+import { join } from 'path';
+import { Html, html } from './html';
+import { overview } from './overview';
+import { systemSection } from './system';
+import { legend } from './verdicts';
+import { count } from '../../../core/guarantees/words';
+import { scriptFolder } from '../../../core/script/script-folder';
+import { Report } from '../report';
+
+const script = scriptFolder(join(__dirname, 'scripts'));
+
+/**
+ * The page of `--html`: one file that loads nothing else. Only the what-ifs need its script.
+ *
+ * @param input the files or folders that were read, as the user named them
+ */
+export function htmlPage(report: Report, input: string): string {
+  const { systems } = report;
+  const hasOverview = systems.length > 1;
+  // Browsers hash the text after they have normalized its line ends.
+  const [style, code] = ['page.css', 'page.mjs'].map((name) => script(name).replace(/\r\n/g, '\n'));
+  return html`<!doctype html>
+    <html lang="en">
+    <head>
+      <meta charset="utf-8">
+      <meta http-equiv="Content-Security-Policy" content="${new Html(policy(style, code))}">
+      <meta http-equiv="x-dns-prefetch-control" content="off">
+      <meta name="viewport" content="width=device-width, initial-scale=1">
+      <title>What the data systems survive: ${input}</title>
+      <link rel="icon" href="data:,">
+      <style>${new Html(style)}</style>
+    </head>
+    <body>
+      <header class="title">
+        <h1>What the data systems survive</h1>
+        <p>
+          ${count(systems.length, 'data system')} in <code>${input}</code>, judged by <code>cdk8s-data survives</code>
+          from the manifests alone. Each verdict is the worst case among the placements that they permit.
+        </p>
+      </header>
+      <main>
+        ${hasOverview && [overview(systems), legend()]}
+        ${notJudged(report)}
+        ${systems.map((system, index) => systemSection(system, index, hasOverview))}
+        ${!hasOverview && legend()}
+      </main>
+      <script type="module">${new Html(code)}</script>
+    </body>
+    </html>
+  `.markup;
+}
+
+/** Permits the page's own style and script, and no request. The empty icon keeps browsers from asking a web server for one. */
+function policy(style: string, code: string): string {
+  const hash = (text: string) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
+  return `default-src 'none'; style-src ${hash(style)}; script-src ${hash(code)}; img-src data:; base-uri 'none'; form-action 'none'`;
+}
+
+function notJudged({ notes, unrecognized }: Report): Html | false {
+  return notes.length + unrecognized.length > 0 && html`<section class="card not-judged" aria-labelledby="not-judged">
+    <h2 id="not-judged">Not judged</h2>
+    <ul>
+      ${unrecognized.map((object) => html`<li><code>${object}</code> may hold data, but belongs to no known system.</li>`)}
+      ${notes.map((note) => html`<li><code>${note.file}:${note.line}</code>: ${note.text}</li>`)}
+    </ul>
+  </section>`;
+}

@@ -1,0 +1,43 @@
+import { emptied, interruption } from './outcomes';
+import { majorityOf } from '../../../core/guarantees/arithmetic';
+import { Down, Part, Pool, sizeOf } from '../model';
+import { DecidingField } from '../report';
+import { be, plural, roleOf, share } from '../words';
+
+export interface Quorum {
+  /** Whether every member has each acknowledged write, and not only a majority. */
+  readonly writesToAll?: boolean;
+  /** Whether a member that shuts down in order leaves the group, so that the majority becomes smaller. */
+  readonly shrinks?: boolean;
+  /** The step that a person must take after a majority crashed or all members were down, and the change that avoids it. */
+  readonly recovery?: { readonly step: string; readonly change: string };
+  readonly fields?: readonly DecidingField[];
+}
+
+/** Members that serve while a majority of them runs. */
+export function quorum(pools: readonly Pool[], { writesToAll, shrinks, recovery, fields = [] }: Quorum = {}): Part {
+  const [size, role] = [sizeOf(pools), roleOf(pools)];
+  const majority = majorityOf(size);
+  const change = `run ${size < 3 ? 3 : size + 1 + size % 2} ${plural(role)}`;
+  return {
+    pools,
+    fields,
+    judge({ down, cause }) {
+      const empty = emptied(down).length;
+      if (empty >= (writesToAll ? size : majority)) {
+        const rest = empty < size ? ', and the others may lack the last writes' : '';
+        return { verdict: 'loses-data', reason: `the data of ${share(empty, size, role)} is gone${rest}`, change };
+      }
+      const needs = shrinks && cause !== 'crash' ? 1 : majority;
+      const interrupts = (some: readonly Down[]) => size - some.length < needs;
+      const left = size - down.length;
+      if (!interrupts(down)) return { verdict: 'serves', reason: `${share(left, size, role)} ${be(left)} left, which is a quorum` };
+      const what = `${share(down.length, size, role)} ${be(down.length)} down`;
+      if (recovery && (left === 0 || cause === 'crash') && size > 1) {
+        return { verdict: 'stops-until-repaired', reason: `${what}; ${recovery.step}`, change: left === 0 ? recovery.change : change };
+      }
+      if (size - empty < needs) return { verdict: 'stops-until-repaired', reason: `no majority of the ${size} ${plural(role)} has its data, so a person must restore the quorum`, change };
+      return interruption(down, interrupts, left > 0 ? `there is no majority: ${what}` : what, change);
+    },
+  };
+}

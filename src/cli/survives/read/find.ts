@@ -1,0 +1,71 @@
+import { group, nameOfGroup } from './group';
+import { Inventory } from './inventory';
+import { recognize, Recognized } from './recognize';
+import { textOf } from './selectors';
+import { templateOf, WORKLOAD_KINDS } from './workload';
+import { kindOf, KubeObject, nameOf } from '../../../core/manifests/kube-object';
+import { at, mapsOf } from '../../../core/manifests/value';
+import { holdsData } from '../../check/data-kinds';
+import { claimTemplatesOf } from '../../check/workload';
+import { System, Template } from '../model';
+import { OPERATORS } from '../operators';
+import { anyOf } from '../parts/stateless';
+
+export interface Found {
+  readonly systems: System[];
+  /** The templates of all pods, also of those that belong to no system. Budgets and spread constraints count them. */
+  readonly templates: Template[];
+  readonly unrecognized: KubeObject[];
+}
+
+/** Custom resources for data in a system, and for systems that only process data. */
+const NO_SYSTEM = /(Topic|Database|Queue|Vhost|Node)$|^Flink/;
+
+export function findSystems(inventory: Inventory): Found {
+  const managed = OPERATORS.flatMap((operator) => operator.kinds.flatMap((kind) => inventory.all(kind)).flatMap((resource) =>
+    operator.read(resource, inventory).map(({ system, name, version, others = [], ...rest }): System => ({
+      ...rest,
+      name: name ?? nameOf(resource).name,
+      engine: rest.engine ?? system.engine,
+      title: rest.title ?? system.title,
+      version: /\d+(\.\d+)?/.exec(textOf(version) ?? '')?.[0],
+      objects: [resource, ...others],
+      sources: [...operator.sources, ...system.sources],
+    }))));
+  // the output of `kubectl get` has a custom resource and also the workloads that its operator made
+  const owners = new Set(managed.flatMap(({ objects }) => objects).map((object) => `${object.kind} ${nameOf(object).namespace} ${nameOf(object).name}`));
+  const isOwned = (object: KubeObject) => mapsOf(at(object, 'metadata', 'ownerReferences')).some(({ kind, name }) => owners.has(`${textOf(kind)} ${nameOf(object).namespace} ${textOf(name)}`));
+  const running = inventory.objects.filter((object) => WORKLOAD_KINDS.includes(kindOf(object)) && !isOwned(object))
+    .map((object) => templateOf(object, inventory))
+    .filter(({ replicas }) => replicas !== 0);
+  const groups = group(running.flatMap((template) => recognize(template, inventory)), inventory);
+  const systems = [...groups.map((one) => systemOf(one, inventory)), ...managed];
+  const pools = systems.flatMap((system) => system.pools);
+  const known = new Set([...pools.map(({ source }) => source), ...systems.flatMap(({ objects }) => objects)]);
+  const hasClaims = new Set(running.map(({ source }) => source).filter((source) => claimTemplatesOf(source).length > 0));
+  const mayHoldData = (object: KubeObject) => hasClaims.has(object) || (holdsData(object) && !NO_SYSTEM.test(object.kind));
+  return {
+    systems,
+    templates: [...pools, ...running.filter(({ source }) => !known.has(source))],
+    unrecognized: inventory.objects.filter((object) => !known.has(object) && mayHoldData(object)),
+  };
+}
+
+function systemOf(found: readonly Recognized[], inventory: Inventory): System {
+  const [{ system, version, pool: { image } }] = found;
+  const [servers, proxies] = [false, true].map((wanted) => found.filter(({ isProxy }) => isProxy === wanted).map(({ pool }) => pool));
+  const { parts, form, engine = system.engine, title = system.title } = system.design(servers, inventory);
+  const pools = [...servers, ...proxies];
+  return {
+    name: nameOfGroup(servers.map(({ name }) => name)),
+    engine,
+    title,
+    form,
+    // an image with another name has its own versions
+    version: image.startsWith(engine.slice(0, 4)) ? version : undefined,
+    objects: pools.map(({ source }) => source),
+    pools,
+    parts: [...parts, ...proxies.map((proxy) => anyOf([proxy]))],
+    sources: system.sources,
+  };
+}

@@ -1,0 +1,164 @@
+import { Inventory } from './inventory';
+import { textOf } from './selectors';
+import { KubeObject } from '../../../core/manifests/kube-object';
+import { once } from '../../../core/manifests/once';
+import { at, Fields, isMap, mapOf, mapsOf } from '../../../core/manifests/value';
+import { Fact, OpenPart } from '../model';
+import { fieldOf } from '../words';
+
+/** A text that may contain settings: a file, a script or a command line. */
+interface Text {
+  readonly source: KubeObject;
+  readonly path: string;
+  readonly text: string;
+}
+
+interface Variable extends Text {
+  readonly name: string;
+}
+
+/** Names of ConfigMaps that don't configure the server. */
+const UNRELATED = /kube-root-ca|jmx|metrics|exporter|log4j/;
+
+/**
+ * The settings of a server, wherever they are written. Variables come first, then the command line, configuration files, and scripts.
+ * Names match in any case and with any of `.`, `_` and `-`; a variable may have a prefix, so `min.insync.replicas` finds `KAFKA_MIN_INSYNC_REPLICAS`.
+ */
+export class Settings {
+  /** Reads the settings of a container. Files of the whole pod count, because init containers often copy them. */
+  public static ofContainer(source: KubeObject, pod: Fields, container: Fields, inventory: Inventory): Settings {
+    const missing: string[] = [];
+    const contents = (kind: string, name: unknown, optional: unknown): Variable[] => {
+      const object = inventory.named(kind, name, source);
+      const mayConfigure = kind === 'ConfigMap' ? !UNRELATED.test(textOf(name) ?? '') : /conf/.test(textOf(name) ?? '');
+      if (!object && typeof name === 'string' && optional !== true && mayConfigure) missing.push(`${kind} ${name}`);
+      return object ? entriesOf(object) : [];
+    };
+    const referred = (holder: unknown, configMap: string, secret: string) => [['ConfigMap', configMap], ['Secret', secret]].flatMap(([kind, key]) => {
+      const reference = mapOf(at(holder, key));
+      return contents(kind, reference.name ?? reference.secretName, reference.optional);
+    });
+    const containers = [container, ...mapsOf(pod.initContainers)];
+    const variables = containers.flatMap((one) => [
+      ...mapsOf(one.env).reverse().flatMap(({ name, value, valueFrom }): Variable[] => {
+        if (valueFrom === undefined) return [{ source, name: textOf(name) ?? '', path: `env ${textOf(name)}`, text: textOf(value) ?? '' }];
+        const key = at(valueFrom, 'configMapKeyRef', 'key');
+        return referred(valueFrom, 'configMapKeyRef', '').filter((entry) => entry.name === key).map((entry) => ({ ...entry, name: textOf(name) ?? '' }));
+      }),
+      ...mapsOf(one.envFrom).flatMap((from) => referred(from, 'configMapRef', 'secretRef')),
+    ]);
+    const files = mapsOf(pod.volumes)
+      .flatMap((volume) => [volume, ...mapsOf(at(volume, 'projected', 'sources'))])
+      .flatMap((volume) => referred(volume, 'configMap', 'secret'));
+    const isScript = ({ name, text }: Variable) => name.endsWith('.sh') || text.startsWith('#!');
+    const [command, ...inits] = containers.map((one) => ({ source, path: 'command', text: withoutComments(commandOf(one)) }));
+    const embedded = variables.filter(({ text }) => /[\s=]/.test(text));
+    const texts = [command, ...embedded, ...files.filter((file) => !isScript(file)), ...inits, ...files.filter(isScript)];
+    return new Settings(variables, texts, [...new Set(missing)]);
+  }
+
+  /** Reads a field of a custom resource: a map, which may be nested, a list of lines, or the text of a file. */
+  public static ofField(source: KubeObject, path: string, value: unknown): Settings {
+    if (!isMap(value)) return new Settings([], [{ source, path, text: withoutComments([value].flat().map(textOf).join('\n')) }], []);
+    const flat = (map: Fields, prefix: string): Variable[] => Object.entries(map).flatMap(([key, inner]) =>
+      isMap(inner) ? flat(inner, `${prefix}${key}.`) : [{ source, name: prefix + key, path: `${path}.${prefix}${key}`, text: [inner].flat().map(textOf).join(',') }]);
+    return new Settings(flat(value, ''), [], []);
+  }
+
+  /** Joins settings. The first that has a name decides. */
+  public static all(several: readonly Settings[]): Settings {
+    const missing = new Set(several.flatMap((one) => one.missing));
+    return new Settings(several.flatMap((one) => one.variables), several.flatMap((one) => one.texts), [...missing]);
+  }
+
+  private constructor(
+    private readonly variables: readonly Variable[],
+    private readonly texts: readonly Text[],
+    /** The ConfigMaps and Secrets with configuration that the pod uses and the input lacks: `ConfigMap db`. */
+    public readonly missing: readonly string[],
+  ) {}
+
+  /** Returns the first of the variables that is set. */
+  public variable(...names: string[]): Fact<string> | undefined {
+    const found = names.flatMap((name) => this.variables.filter((variable) => patternsOf(name).variable.test(variable.name)))[0];
+    return found && { value: found.text, field: fieldOf(found.source, found.path, found.text) };
+  }
+
+  /** Returns the first of the settings that is set. Values that a script computes are skipped. */
+  public get(...names: string[]): Fact<string> | undefined {
+    return this.variable(...names) ?? names.flatMap((name) => this.written(name).slice(0, 1))[0];
+  }
+
+  /** Returns the values of a setting in all texts. The last one in a text decides. */
+  public written(name: string): Fact<string>[] {
+    return this.texts.flatMap(({ source, path, text }) => [...text.matchAll(patternsOf(name).text)]
+      .map(([, assigned, spaced, ...forms]) => ({ key: assigned ?? spaced, value: (forms.find((form) => form !== undefined) ?? '').trim() }))
+      .filter(({ value }) => !value.includes('$'))
+      .slice(-1)
+      .map(({ key, value }) => ({ value, field: fieldOf(source, `${path} ${key}`, value) })));
+  }
+
+  public number(...names: string[]): Fact<number> | undefined {
+    const found = this.get(...names);
+    return found && /^\d+$/.test(found.value) ? { value: Number(found.value), field: found.field } : undefined;
+  }
+
+  /** Returns the setting if it is switched on. */
+  public enabled(...names: string[]): Fact<string> | undefined {
+    const found = this.get(...names);
+    return found && /^(true|yes|on|1)$/i.test(found.value) ? found : undefined;
+  }
+
+  /** Returns the first match in the names of variables or in the texts. The value is the first group, or the whole match. */
+  public find(pattern: RegExp): Fact<string> | undefined {
+    for (const { source, path, text } of [...this.variables.map((one) => ({ ...one, text: one.name })), ...this.texts]) {
+      const found = pattern.exec(text);
+      if (found) return { value: found[1] ?? found[0], field: fieldOf(source, path, found[0].trim()) };
+    }
+    return undefined;
+  }
+
+  /** Returns all words that may be the first label of a host name. */
+  public hosts(): Set<string> {
+    return new Set([...this.variables, ...this.texts].flatMap(({ text }) => text.match(/[a-z0-9][a-z0-9-]*/g) ?? []));
+  }
+}
+
+export function commandOf({ command, args }: Fields): string {
+  return [command, args].flat().flatMap((word) => word === '' ? '""' : textOf(word) ?? []).join(' ');
+}
+
+function withoutComments(text: string): string {
+  return text.replace(/^[ \t]*#(?!!).*$/gm, '');
+}
+
+/** The entries of a ConfigMap or Secret. Of a Secret only configuration files are read. */
+const entriesOf = once((source: KubeObject): Variable[] => {
+  const isSecret = source.kind === 'Secret';
+  const decoded = (text: string) => isSecret ? Buffer.from(text, 'base64').toString() : text;
+  return [
+    ...Object.entries(mapOf(source.stringData)).map(([name, text]) => [name, textOf(text) ?? '']),
+    ...Object.entries(mapOf(source.data)).map(([name, text]) => [name, decoded(textOf(text) ?? '')]),
+  ]
+    .filter(([name]) => !isSecret || /\.(conf|cnf|properties|ya?ml|json|hcl|xml|ini)$/.test(name))
+    .map(([name, text]) => ({ source, name, path: name, text: withoutComments(text) }));
+});
+
+const PATTERNS = new Map<string, { variable: RegExp; text: RegExp }>();
+
+function patternsOf(name: string): { variable: RegExp; text: RegExp } {
+  const known = PATTERNS.get(name);
+  if (known) return known;
+  const key = name.replace(/[._-]/g, '[._-]');
+  const value = '(?:"([^"\\n]*)"|\'([^\'\\n]*)\'|\\[([^\\]\\n]*)\\]|([^\\s"\';]+))';
+  // `key=value` and `key: value` may be anywhere; `key value` only at the start of a line or as an option
+  const assigned = `(?<![\\w.$-]|\\$\\{)(?:--|-[DE]|[A-Z_]{1,40}_)?(${key})["']?[ \\t]*[=:]`;
+  const patterns = { variable: new RegExp(`(?:^|_)${key}$`, 'i'), text: new RegExp(`(?:${assigned}|(?:^[ \\t]*|--)(${key})[ \\t])[ \\t]*${value}`, 'gim') };
+  PATTERNS.set(name, patterns);
+  return patterns;
+}
+
+/** Returns the words for a setting that may be in objects that the input lacks, or undefined if it lacks none. */
+export function absence(setting: string, { missing }: Settings): Pick<OpenPart, 'missing' | 'change'> | undefined {
+  return missing.length === 0 ? undefined : { missing: `${setting} may be set in ${missing.join(' or ')}, which the input lacks`, change: `add ${missing.join(' and ')} to the input` };
+}

@@ -1,5 +1,0 @@
-import { join } from 'path';
-import { plainScriptFolder } from '../script/script-folder';
-
-/** Returns a script of the folder `scripts`, with functions for the scripts of all engines. */
-export const memberScript = plainScriptFolder(join(__dirname, 'scripts'));

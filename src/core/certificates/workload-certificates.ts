@@ -1,0 +1,176 @@
+import { Construct } from 'constructs';
+import { Certificates } from './certificates';
+import { CA_VALID, written } from './lifetime';
+import { message, refuse } from '../guarantees/message';
+import { PlainObject } from '../manifests/write/plain-object';
+import { CertificatePlan } from '../plan';
+
+const API_VERSION = 'cert-manager.io/v1';
+
+/**
+ * ECDSA on P-256 in PKCS#8. A server signs once for each connection, and signatures cost it much less than with RSA.
+ * All clients can read it: Kafka and other Java servers try RSA, DSA and EC in turn. Kafka accepts
+ * only PKCS#8, but cert-manager writes PKCS#1 by default.
+ * https://github.com/apache/kafka/blob/4.3.1/clients/src/main/java/org/apache/kafka/common/security/ssl/DefaultSslEngineFactory.java (PemStore)
+ * https://cert-manager.io/docs/reference/api-docs/#cert-manager.io/v1.CertificatePrivateKey
+ */
+const PRIVATE_KEY = { algorithm: 'ECDSA', encoding: 'PKCS8', size: 256 };
+
+export interface WorkloadCertificatesProps {
+  /** The workload's name: the first part of all object names. */
+  readonly workload: string;
+  readonly namespaceName: string;
+  readonly certificates: Certificates;
+  /** The certificates that are known when the workload is created. */
+  readonly plans: CertificatePlan[];
+  readonly labels: Record<string, string>;
+}
+
+/**
+ * The cert-manager objects that create and renew a workload's certificates. There are none if the user provides the Secrets.
+ *
+ * The Secrets don't get the workload's labels (`secretTemplate`). A GitOps tool that selects its objects by label
+ * would otherwise delete them, because they are not in git.
+ */
+export class WorkloadCertificates extends Construct {
+  /** All certificates, including the root. */
+  private readonly known: Array<Pick<CertificatePlan, 'name' | 'secretName'>> = [];
+  private issuer?: { readonly group: string; readonly kind: string; readonly name: string };
+
+  constructor(scope: Construct, id: string, private readonly props: WorkloadCertificatesProps) {
+    super(scope, id);
+    props.plans.forEach((plan) => this.add(plan));
+    this.node.addValidation({ validate: () => this.unusedSecrets() });
+  }
+
+  /** Adds a certificate. Users are declared after the workload. */
+  public add(plan: CertificatePlan): void {
+    const { certificates } = this.props;
+    // a workload without certificates needs no root
+    if (!certificates._secrets) this.issuer ??= certificates._issuer ?? this.renderRoot();
+    this.check(plan);
+    this.known.push(plan);
+    if (this.issuer) {
+      this.render(plan.name, `${this.props.workload}-${plan.name}`, {
+        ...(plan.combined && { additionalOutputFormats: [{ type: 'CombinedPEM' }] }),
+        commonName: plan.commonName,
+        ...(plan.dnsNames.length > 0 && { dnsNames: plan.dnsNames }),
+        duration: written(this.props.certificates._lifetime.valid),
+        issuerRef: this.issuer,
+        ...(plan.keystorePassword !== undefined && { keystores: { jks: { create: true, password: plan.keystorePassword } } }),
+        privateKey: { ...PRIVATE_KEY, rotationPolicy: 'Always' }, // explicit, because the default was Never before 1.18
+        renewBefore: written(this.props.certificates._lifetime.renewBefore),
+        secretName: plan.secretName,
+        ...(plan.secretLabels && { secretTemplate: { labels: plan.secretLabels } }),
+        subject: {
+          organizations: [plan.organization],
+          ...(plan.unit !== undefined && { organizationalUnits: [plan.unit] }),
+        },
+        // Members connect to each other, so they are both servers and clients. `key encipherment` is only used with RSA
+        // (https://www.rfc-editor.org/rfc/rfc5480#section-3).
+        usages: ['digital signature', ...(plan.dnsNames.length > 0 ? ['server auth'] : []), 'client auth'],
+      });
+    }
+  }
+
+  /** Renders a self-signed root, and the issuer that signs with it. */
+  private renderRoot() {
+    const { workload, namespaceName, certificates } = this.props;
+    const name = `${workload}-ca`;
+    const secretName = `${name}-tls`;
+    requireSubject('common name of the root', name, this.node.scope!.node.path);
+    const selfSigned = this.renderIssuer('self-signed', `${workload}-self-signed`, { selfSigned: {} });
+    this.render('root', name, {
+      commonName: name,
+      duration: written(CA_VALID),
+      isCA: true,
+      issuerRef: selfSigned,
+      // The key never changes: members that trust a root with a new key would reject those that still use the old one.
+      privateKey: { ...PRIVATE_KEY, rotationPolicy: 'Never' },
+      // A certificate that is signed just before the root is renewed expires before the root does.
+      renewBefore: written(certificates._lifetime.valid),
+      secretName,
+      subject: { organizations: [namespaceName] },
+      usages: ['cert sign', 'crl sign'],
+    });
+    this.known.push({ name: 'ca', secretName });
+    return this.renderIssuer('issuer', name, { ca: { secretName } });
+  }
+
+  private renderIssuer(id: string, name: string, spec: object) {
+    new PlainObject(this, id, { apiVersion: API_VERSION, kind: 'Issuer', metadata: this.metadata(name), spec });
+    return { group: 'cert-manager.io', kind: 'Issuer', name };
+  }
+
+  private render(id: string, name: string, spec: object) {
+    new PlainObject(this, `certificate-${id}`, {
+      apiVersion: API_VERSION,
+      kind: 'Certificate',
+      metadata: this.metadata(name),
+      // Old requests are not needed. Before 1.18, cert-manager kept all of them by default.
+      spec: { ...spec, revisionHistoryLimit: 1 },
+    });
+  }
+
+  private metadata(name: string) {
+    return { name, namespace: this.props.namespaceName, labels: { ...this.props.labels } };
+  }
+
+  private check(plan: CertificatePlan) {
+    const path = this.node.scope!.node.path;
+    requireSubject(`common name of certificate '${plan.name}'`, plan.commonName, path);
+    requireSubject(`organization of certificate '${plan.name}'`, plan.organization, path);
+    requireSubject(`organizational unit of certificate '${plan.name}'`, plan.unit ?? 'none', path);
+    if (this.known.some((other) => other.name === plan.name)) {
+      refuse({
+        path,
+        what: 'certificates',
+        got: `'${plan.name}' twice`,
+        expected: "a unique name for each certificate ('ca' is the root)",
+        change: 'rename one of them',
+      });
+    }
+    // Two Certificates with the same Secret overwrite each other forever:
+    // https://github.com/cert-manager/cert-manager/pull/6425
+    const rival = this.issuer && this.known.find((other) => other.secretName === plan.secretName);
+    if (rival) {
+      refuse({
+        path,
+        what: `secret of certificate '${plan.name}'`,
+        got: `'${plan.secretName}', which is the Secret of '${rival.name}'`,
+        expected: 'a separate Secret for each certificate',
+        change: 'rename one of them',
+      });
+    }
+  }
+
+  /** Returns errors for Secrets of certificates that don't exist, which are usually typing errors. They are only known at synthesis. */
+  private unusedSecrets(): string[] {
+    const given = Object.keys(this.props.certificates._secrets ?? {});
+    const needed = this.known.map((plan) => plan.name);
+    return given.filter((name) => !needed.includes(name)).map((name) => message({
+      path: this.node.scope!.node.path,
+      what: 'certificates',
+      got: `a Secret for '${name}'`,
+      expected: `Secrets for ${needed.join(', ') || 'nothing'}`,
+      change: `remove '${name}' from Certificates.secrets()`,
+    }));
+  }
+}
+
+/**
+ * Each part of a subject has at most 64 characters; cert-manager's webhook counts bytes.
+ * https://www.rfc-editor.org/rfc/rfc5280#appendix-A.1 (ub-common-name, ub-organization-name, ub-organizational-unit-name)
+ */
+function requireSubject(what: string, value: string, path: string) {
+  const bytes = Buffer.byteLength(value);
+  if (bytes < 1 || bytes > 64) {
+    refuse({
+      path,
+      what,
+      got: `'${value}' (${bytes} bytes)`,
+      expected: '1 to 64 bytes',
+      change: bytes > 64 ? `shorten the names that it consists of by ${bytes - 64}` : 'write a name',
+    });
+  }
+}

@@ -1,0 +1,24 @@
+import { CustomWorkload } from './custom-workload';
+import { SitePlan, WorkloadPlan } from '../../core/plan';
+import { Manifest } from '../../render/builtin/manifest';
+import { IInstalledOperator } from '../../render/operator/installed-operator';
+import { Renderer } from '../../render/renderer';
+
+/** Returns the renderer for training jobs on a version of an operator. */
+export function customRenderer(
+  { operatorName, version }: IInstalledOperator, render: (path: string, plan: WorkloadPlan, name: string) => Manifest[], startsTogether = false,
+): Renderer {
+  const name = `${operatorName} ${version}`;
+  return {
+    name,
+    issuesCertificates: false,
+    startsTogether,
+    render: (scope, plan) => new CustomWorkload(scope, plan, { name, duties: [] }, render(scope.node.path, plan, name)),
+  };
+}
+
+/** @throws if it does not watch the namespace, or does not support the Kubernetes version */
+export function checkSees(operator: IInstalledOperator, path: string, namespaceName: string, site: SitePlan): void {
+  operator.checkWatches(path, namespaceName);
+  operator.checkKubernetes(path, site.kubernetesMinor);
+}

@@ -1,0 +1,106 @@
+import { ApiObject, Lazy } from 'cdk8s';
+import { Construct } from 'constructs';
+import { refuse } from '../../core/guarantees/message';
+import { PlannedObject } from '../../core/manifests/write/planned-object';
+import { ContentPlan, Duty, PrincipalPlan, TaskPlan, WorkloadPlan } from '../../core/plan';
+import { sortedJson } from '../../render/builtin/content-hash';
+import { Manifest } from '../../render/builtin/manifest';
+import { RenderedObjects } from '../../render/builtin/rendered-objects';
+import { TaskJobs } from '../../render/builtin/task-jobs';
+import { Rendering } from '../../render/renderer';
+
+/** An operator: its name for messages, the tasks that it does itself, and how it represents later declarations. */
+export interface Operating {
+  readonly name: string;
+  readonly duties: readonly Duty[];
+  /** Whether tasks with other duties become Jobs beside the custom resources. Otherwise they are refused. */
+  readonly allowsJobs?: boolean;
+  /** Adapts the task of such a Job to the operator's pods. Undefined if tasks need no change. */
+  readonly task?: (planned: TaskPlan) => TaskPlan;
+  /** Renders a resource inside the system. Undefined if the operator supports none. */
+  readonly content?: (plan: WorkloadPlan, content: ContentPlan) => Manifest;
+  /** Renders a user of the system. Undefined if the operator supports none. */
+  readonly principal?: (plan: WorkloadPlan, principal: PrincipalPlan) => Manifest;
+}
+
+/** Renders a plan as an operator's custom resources, with the objects around them. */
+export class CustomWorkload implements Rendering {
+  private readonly path: string;
+  private readonly rendered: RenderedObjects;
+  private readonly jobs: TaskJobs;
+  private readonly principalsInOrder: (() => PrincipalPlan)[] = [];
+
+  constructor(scope: Construct, private readonly plan: WorkloadPlan, private readonly operating: Operating, manifests: Manifest[]) {
+    this.path = scope.node.path;
+    this.rendered = new RenderedObjects(scope, plan.namespaceName);
+    this.jobs = new TaskJobs(this.path, plan, this.rendered);
+    for (const manifest of manifests) this.rendered.add(manifest);
+    for (const task of plan.tasks) this.addTask(task.name, () => task);
+  }
+
+  public get patchedObjects(): PlannedObject[] {
+    return this.rendered.patched;
+  }
+
+  /** The users, for operators that list them in the cluster's resource. */
+  public get principals(): PrincipalPlan[] {
+    return this.principalsInOrder.map((produce) => produce());
+  }
+
+  public get patches(): number {
+    return this.rendered.patches;
+  }
+
+  public object(kind: string, name: string): ApiObject {
+    return this.rendered.object(kind, name);
+  }
+
+  public readBack(): WorkloadPlan {
+    return withPatches(this.plan, this.patchedObjects);
+  }
+
+  public addTask(name: string, produce: () => TaskPlan): void {
+    const { duty } = produce();
+    if (duty !== undefined && this.operating.duties.includes(duty)) return;
+    if (this.operating.allowsJobs) {
+      const { task } = this.operating;
+      this.jobs.addTask(name, task ? () => task(produce()) : produce);
+      return;
+    }
+    refuse({
+      path: this.path,
+      what: `task ${name}`,
+      got: `a task that ${this.operating.name} does not support`,
+      expected: this.operating.duties.length > 0 ? `none, or one of ${this.operating.duties.join(', ')}` : 'none',
+      change: 'run it with a separate Job',
+    });
+  }
+
+  public addContent(produce: () => ContentPlan): void {
+    const { content } = this.operating;
+    if (content) this.addLate(() => content(this.plan, produce()));
+  }
+
+  public addPrincipal(produce: () => PrincipalPlan): void {
+    this.principalsInOrder.push(produce);
+    const { principal } = this.operating;
+    if (principal) this.addLate(() => principal(this.plan, produce()));
+  }
+
+  /** The object's name is known immediately, but its content only at synthesis. */
+  private addLate(produce: () => Manifest): void {
+    this.rendered.add({ ...produce(), spec: Lazy.any({ produce: () => produce().spec }) });
+  }
+}
+
+/** The rules don't read custom resources, so every patch below `spec` counts as a contradiction of the guarantees. */
+function withPatches(plan: WorkloadPlan, patched: PlannedObject[]): WorkloadPlan {
+  const changed = patched.filter((object) => sortedJson(object.rendered().spec) !== sortedJson(object.toJson().spec));
+  const conflicts = changed.map(({ kind, name }) => ({
+    setting: `${kind} ${name}`,
+    got: 'a patch',
+    expected: 'the rendered value, because the rules can\'t check others',
+    guarantee: 'the guarantees',
+  }));
+  return { ...plan, conflicts: [...plan.conflicts, ...conflicts] };
+}

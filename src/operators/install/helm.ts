@@ -1,0 +1,132 @@
+import { ApiObjectProps } from 'cdk8s';
+import { refuse } from '../../core/guarantees/message';
+import { PodPlan, SitePlan } from '../../core/plan';
+import { specAdditions } from '../../render/builtin/pod-additions';
+import { ChartSource } from '../vendor/entry';
+
+/** A Helm chart that a GitOps tool installs. */
+export interface HelmInstallation {
+  readonly chart: ChartSource;
+  readonly version: string;
+  /** The name of the Helm release, and of the objects that install it. */
+  readonly name: string;
+  /** The namespace of the operator. */
+  readonly namespaceName: string;
+  readonly values: Record<string, any>;
+}
+
+const OCI = 'oci://';
+
+/** Returns the pod settings as chart values. Empty values are omitted, because they would override the chart's defaults. */
+export function podValues(path: string, pods: PodPlan | undefined): Record<string, any> {
+  if (pods?.sidecars?.length) {
+    refuse({ path, what: 'pods.sidecars', got: `${pods.sidecars.length}`, expected: 'none, because the chart does not support additional containers', change: 'remove them, or use OperatorInstall.vendored()' });
+  }
+  const { imagePullSecrets: _, ...values } = specAdditions(pods);
+  return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined));
+}
+
+/** Returns the names of pull Secrets as chart values. */
+export function pullSecrets(pods: PodPlan | undefined): Record<string, any> {
+  const { imagePullSecrets } = specAdditions(pods);
+  return imagePullSecrets ? { imagePullSecrets } : {};
+}
+
+/** Rejects pod settings that the chart does not support. `names`: properties of `PodPlan`. */
+export function notInChart(path: string, pods: PodPlan | undefined, ...names: ('annotations' | 'environment' | 'labels' | 'priorityClass')[]): void {
+  const asked = names.find((name) => Object.keys(pods?.[name] ?? {}).length > 0);
+  if (asked === undefined) return;
+  refuse({ path, what: `pods.${asked}`, got: JSON.stringify(pods![asked]), expected: 'none, because the chart does not support it', change: 'remove it' });
+}
+
+/** Replaces the registry of a chart's image. The path stays the same. */
+export function moved(imageRegistry: string | undefined, image: string): Record<string, any> {
+  return imageRegistry === undefined ? {} : { repository: `${imageRegistry}/${image}` };
+}
+
+/** Returns environment variables, sorted by name. */
+export function variables(pods: PodPlan | undefined): Record<string, string>[] {
+  return Object.entries(pods?.environment ?? {}).sort(([a], [b]) => a < b ? -1 : 1).map(([name, value]) => ({ name, value }));
+}
+
+/** Returns the same rule as `apart`, for charts that support affinities but no topology spread constraints. */
+export function apartByAffinity(matchLabels: Record<string, string>, { hostLabel, zoneLabel, zones }: SitePlan): Record<string, any> {
+  const domains = [hostLabel, ...zones.length > 1 ? [zoneLabel] : []];
+  const terms = domains.map((topologyKey) => ({ podAffinityTerm: { labelSelector: { matchLabels }, topologyKey }, weight: 100 }));
+  return { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: terms } };
+}
+
+/** Returns a map with the key, or an empty map if the value is empty. */
+export function unlessEmpty(key: string, value: Record<string, any> | any[] | undefined): Record<string, any> {
+  return value === undefined || Object.keys(value).length === 0 ? {} : { [key]: value };
+}
+
+/**
+ * Argo CD renders the chart, including its folder `crds/`, and applies the result. The Application neither prunes nor has a finalizer, so no
+ * CRD is deleted with the Application, or when the chart removes it. Registry URLs with a scheme need Argo CD 3.1.
+ * https://argo-cd.readthedocs.io/en/stable/user-guide/oci/, https://argo-cd.readthedocs.io/en/stable/user-guide/helm/
+ */
+export function argoApplication(
+  { chart, version, name, namespaceName, values }: HelmInstallation, argo: { readonly namespaceName: string; readonly project: string },
+): ApiObjectProps {
+  const repository = repositoryOf(chart, version);
+  const source = repository.startsWith(OCI) ? { repoURL: `${repository}/${chart.name}`, path: '.' } : { repoURL: repository, chart: chart.name };
+  return application({ name, namespaceName }, argo, { ...source, targetRevision: `${chart.versionPrefix ?? ''}${version}`, helm: { releaseName: name, valuesObject: values } });
+}
+
+/** Returns an Application that never deletes its objects. */
+export function application(
+  { name, namespaceName }: Pick<HelmInstallation, 'name' | 'namespaceName'>, argo: { readonly namespaceName: string; readonly project: string }, source: Record<string, any>,
+): ApiObjectProps {
+  return {
+    apiVersion: 'argoproj.io/v1alpha1',
+    kind: 'Application',
+    metadata: { name, namespace: argo.namespaceName },
+    spec: {
+      destination: { namespace: namespaceName, server: 'https://kubernetes.default.svc' },
+      project: argo.project,
+      source,
+      syncPolicy: { automated: { prune: false, selfHeal: true }, syncOptions: ['ServerSideApply=true'] },
+    },
+  };
+}
+
+function repositoryOf({ repository }: ChartSource, version: string): string {
+  return repository.replaceAll('{version}', version);
+}
+
+/**
+ * Flux installs the chart with Helm, which by default creates CRDs in `crds/` but never updates them. CreateReplace changes that.
+ * https://fluxcd.io/flux/components/helm/helmreleases/#controlling-the-lifecycle-of-custom-resource-definitions
+ */
+export function fluxRelease({ chart, version, name, namespaceName, values }: HelmInstallation, everySeconds: number): ApiObjectProps[] {
+  const metadata = { name, namespace: namespaceName };
+  const interval = `${everySeconds}s`;
+  const chartVersion = `${chart.versionPrefix ?? ''}${version}`;
+  const repository = repositoryOf(chart, version);
+  const oci = repository.startsWith(OCI);
+  const source: ApiObjectProps = oci ? {
+    apiVersion: 'source.toolkit.fluxcd.io/v1',
+    kind: 'OCIRepository',
+    metadata,
+    spec: {
+      interval,
+      layerSelector: { mediaType: 'application/vnd.cncf.helm.chart.content.v1.tar+gzip', operation: 'copy' },
+      ref: { tag: chartVersion },
+      url: `${repository}/${chart.name}`,
+    },
+  } : { apiVersion: 'source.toolkit.fluxcd.io/v1', kind: 'HelmRepository', metadata, spec: { interval, url: repository } };
+  return [source, {
+    apiVersion: 'helm.toolkit.fluxcd.io/v2',
+    kind: 'HelmRelease',
+    metadata,
+    spec: {
+      ...oci ? { chartRef: { kind: 'OCIRepository', name } } : { chart: { spec: { chart: chart.name, version: chartVersion, sourceRef: { kind: 'HelmRepository', name } } } },
+      install: { crds: 'CreateReplace' },
+      interval,
+      releaseName: name,
+      upgrade: { crds: 'CreateReplace' },
+      values,
+    },
+  }];
+}

@@ -1,0 +1,65 @@
+import { refuse, warn } from '../../core/guarantees/message';
+import { declareVersion } from '../../core/platform/kubernetes-version';
+import { shown } from '../../core/props/values';
+import { UNPROVEN_ANNOTATION } from '../../render/builtin/accepted-risks';
+import { CatalogueEntry, compareVersions, isVersion, oldestVersion, sourceOf, versionProblem } from '../vendor/entry';
+import { Watched } from '../vendor/watched';
+
+/** An operator in the cluster, whether this app installs it or not. */
+export interface InCharge {
+  readonly entry: CatalogueEntry;
+  readonly version: string;
+  readonly namespaceName: string;
+  readonly watched: Watched;
+}
+
+/** `installed`: whether the operator runs already, so that the fix can't be another version number. @throws if the version is not supported */
+export function checkedVersion(path: string, entry: CatalogueEntry, version: string, installed = false): string {
+  const problem = versionProblem(entry, String(version));
+  if (!problem) return version;
+  const change = installed ? fixForInstalled(entry, String(version)) : problem.change.replace('write ', 'write version: ');
+  return refuse({ path, what: 'version', got: shown(version), expected: problem.expected, change });
+}
+
+function fixForInstalled(entry: CatalogueEntry, version: string): string {
+  return isVersion(version)
+    ? `upgrade the operator first, for example to ${entry.proven.at(-1)}`
+    : `write the three numbers of the installed version, which must be ${oldestVersion(entry)} or later`;
+}
+
+export function checkWatches(path: string, namespaceName: string, { entry, namespaceName: home, watched }: InCharge): void {
+  if (watched === 'all' || watched.includes(namespaceName)) return;
+  refuse({
+    path,
+    what: 'operator',
+    got: `${entry.construct} in ${home}, which watches ${watched.join(', ')}`,
+    expected: `an operator that watches ${namespaceName}, because it ignores objects in other namespaces`,
+    change: `write watches: [${[...watched, namespaceName].sort().map((name) => `'${name}'`).join(', ')}]`,
+  });
+}
+
+export function checkKubernetes(path: string, minor: number, { entry, version }: Pick<InCharge, 'entry' | 'version'>): void {
+  const least = sourceOf(entry, version)!.leastKubernetesMinor;
+  if (minor >= least) return;
+  refuse({
+    path,
+    what: 'kubernetesVersion',
+    got: `1.${minor}`,
+    expected: `1.${least} or later, which ${entry.construct} ${version} requires`,
+    change: declareVersion(minor),
+  });
+}
+
+/** Returns the watched namespaces, or undefined for all. */
+export function namesOf({ watched }: InCharge): string[] | undefined {
+  return watched === 'all' ? undefined : [...watched];
+}
+
+/** Returns the annotation for versions that this library's tests don't cover, and prints a warning. */
+export function unproven(path: string, entry: CatalogueEntry, version: string): Record<string, string> {
+  const minor = (of: string) => of.split('.').slice(0, 2).join('.');
+  if (entry.proven.some((proven) => minor(proven) === minor(version) && compareVersions(proven, version) <= 0)) return {};
+  const text = `${entry.name} ${version}`;
+  warn(`${path}: version: ${text} is not covered by this library's tests, which use ${entry.proven.join(', ')}. Test it before you use it in production.`);
+  return { [UNPROVEN_ANNOTATION]: text };
+}

@@ -1,6 +1,0 @@
-import { InstalledOperatorProps } from '../../install/operator-props';
-
-/**
- * Properties of a `JobSetController`. With Helm, labels and priority classes of its pods are not supported.
- */
-export interface JobSetControllerProps extends InstalledOperatorProps {}

@@ -1,0 +1,132 @@
+import { ApiObject, Chart } from 'cdk8s';
+import { Construct } from 'constructs';
+import { ResourceScope } from './custom-resource';
+import { newestServed, Resource, ResourceVersion } from './definition';
+import { fit } from './fit';
+import { lostNulls } from './nulls';
+import { typescriptOf } from './typescript';
+import { message, refuse, sentences } from '../../core/guarantees/message';
+import { nearest } from '../../core/guarantees/nearest';
+import { PlannedObject } from '../../core/manifests/write/planned-object';
+import { isObjectName } from '../../core/props/object-name';
+
+/**
+ * Options of a custom resource.
+ */
+export interface CustomObjectOptions {
+  /** The spec, as JSON. */
+  readonly spec: any;
+  /**
+   * The name of the object.
+   * @default - the construct's id
+   */
+  readonly objectName?: string;
+  /**
+   * The version of the custom resource.
+   * @default - the storage version if it is served, otherwise the last version that is served
+   */
+  readonly version?: string;
+  /**
+   * Labels.
+   * @default - none
+   */
+  readonly labels?: Record<string, string>;
+  /**
+   * Annotations.
+   * @default - none
+   */
+  readonly annotations?: Record<string, string>;
+}
+
+/**
+ * A kind of custom resource that an `Operator` defines.
+ */
+export class OperatorResource {
+  /** @internal */
+  public static _of(resource: Resource, path: string, watched?: string[]): OperatorResource {
+    return new OperatorResource(resource, path, watched);
+  }
+
+  private constructor(private readonly resource: Resource, private readonly path: string, private readonly watched?: string[]) {}
+
+  /** The kind. */
+  public get kind(): string {
+    return this.resource.kind;
+  }
+
+  /** The name of the CustomResourceDefinition, such as `caches.example.com`. */
+  public get definitionName(): string {
+    return `${this.resource.plural}.${this.resource.group}`;
+  }
+
+  /**
+   * Creates a custom resource. Its spec is validated against the schema, and written as the API server stores it: with defaults, and with
+   * quantities in canonical form. CEL rules are only evaluated by the API server.
+   *
+   * @throws if the spec is invalid, with a line for each error that contains the path in the spec
+   */
+  public create(scope: Construct, id: string, options: CustomObjectOptions): ApiObject {
+    const path = scope.node.path === '' ? id : `${scope.node.path}/${id}`;
+    const { kind, group, scope: where } = this.resource;
+    const version = this.versionOf(path, options.version);
+    const name = options.objectName ?? id;
+    if (!isObjectName(name)) {
+      refuse({ path, what: 'name', got: `'${name}'`, expected: 'at most 253 lower case letters, digits, hyphens and dots', change: 'set objectName' });
+    }
+    const namespace = where === ResourceScope.CLUSTER ? undefined : this.namespaceOf(path, scope);
+    const { value, misfits } = fit(version.spec, options.spec, 'spec');
+    const wrong = misfits.length > 0 ? misfits : lostNulls(version.spec, value, 'spec');
+    if (wrong.length > 0) {
+      throw new Error(wrong.map(({ path: what, ...rest }) => message({ path, what, ...rest })).join('\n'));
+    }
+    const object = new PlannedObject(scope, id, {
+      apiVersion: `${group}/${version.name}`,
+      kind,
+      metadata: { name, namespace, labels: options.labels, annotations: options.annotations },
+      spec: value,
+    });
+    object.node.addValidation({ validate: () => object.patchCount === 0 ? [] : patched(object, version) });
+    return object;
+  }
+
+  /**
+   * Returns the types of the objects for a controller in TypeScript, as the text of a module without imports.
+   * @param version the version; by default the storage version
+   */
+  public typescript(version?: string): string {
+    const found = version === undefined ? this.stored : this.versionOf(this.path, version);
+    return typescriptOf([{ resource: this.resource, version: found }]);
+  }
+
+  private get stored(): ResourceVersion {
+    return this.resource.versions.find(({ storage }) => storage)!;
+  }
+
+  private versionOf(path: string, name: string | undefined): ResourceVersion {
+    if (name === undefined) return newestServed(this.resource);
+    const served = this.resource.versions.filter((each) => each.served);
+    const names = served.map((each) => each.name);
+    return served.find((each) => each.name === name) ?? refuse({
+      path, what: 'version', got: `'${name}'`, expected: `one that is served: ${names.join(', ')}`, change: `did you mean ${nearest(name, names).word}?`,
+    });
+  }
+
+  private namespaceOf(path: string, scope: Construct): string | undefined {
+    const { namespace } = Chart.of(scope);
+    if (this.watched && (namespace === undefined || !this.watched.includes(namespace))) {
+      refuse({
+        path,
+        what: 'namespace',
+        got: namespace === undefined ? 'none' : `'${namespace}', which the controller does not watch`,
+        expected: `one of ${this.watched.join(', ')}`,
+        change: namespace === undefined ? 'give the chart a namespace' : `add '${namespace}' to watchedNamespaces`,
+      });
+    }
+    return namespace;
+  }
+}
+
+function patched(object: PlannedObject, version: ResourceVersion): string[] {
+  return fit(version.spec, object.toJson().spec, 'spec').misfits.map((misfit) =>
+    `${misfit.path}: ${sentences(misfit)} (after a patch)`);
+}

@@ -1,0 +1,202 @@
+import { ApiObject, Chart } from 'cdk8s';
+import { Construct } from 'constructs';
+import { admissionManifests } from './admission';
+import { controllerPlan, webhookService } from './controller-plan';
+import { definition, Resource, resourceOf, WebhookTarget } from './definition';
+import { definitionFindings } from './definition-check';
+import { readDefinitions } from './given-definition';
+import { claimNames } from './names';
+import { OperatorProps, OperatorWebhook } from './operator-props';
+import { OperatorResource } from './operator-resource';
+import { userRoles } from './user-roles';
+import { Certificates, secretNameOf } from '../../core/certificates/certificates';
+import { WorkloadCertificates } from '../../core/certificates/workload-certificates';
+import { refuse } from '../../core/guarantees/message';
+import { nearest } from '../../core/guarantees/nearest';
+import { verify } from '../../core/guarantees/verify';
+import { UsageError } from '../../core/manifests/read/usage-error';
+import { PlannedObject } from '../../core/manifests/write/planned-object';
+import { WorkloadPlan } from '../../core/plan';
+import { Platform } from '../../core/platform/platform';
+import { required } from '../../core/props/values';
+import { BuiltinWorkload } from '../../render/builtin/builtin-workload';
+import { workloadLabels } from '../../render/builtin/names';
+import { watchNames } from '../../render/unique-names';
+
+/** k8s.io/api, apiextensions/v1, KubeAPIApprovedAnnotation. */
+const APPROVED = 'api-approved.kubernetes.io';
+/** https://cert-manager.io/docs/concepts/ca-injector/ */
+const INJECT_FROM_CERTIFICATE = 'cert-manager.io/inject-ca-from';
+const INJECT_FROM_SECRET = 'cert-manager.io/inject-ca-from-secret';
+
+/** Reads the definitions that other programs generated. Error messages begin with the construct's path. */
+function generated(path: string, places: string[]): Resource[] {
+  try {
+    return readDefinitions(places, 'definitions');
+  } catch (error) {
+    throw error instanceof UsageError ? new Error(`${path}: ${error.message}`) : error;
+  }
+}
+
+/**
+ * An optional tool for a custom operator: the definitions of its custom resources, and the Deployment of the controller that reconciles them, with only the rights that it
+ * needs. You provide the program of the controller.
+ */
+export class Operator extends Construct {
+  /** The name of the operator, from which the names of all objects except the definitions are derived. */
+  public readonly operatorName: string;
+  /** The Kubernetes namespace of the controller. */
+  public readonly namespaceName: string;
+  private readonly base: WorkloadPlan;
+  private readonly resources: Resource[];
+  private readonly watched?: string[];
+  private readonly workload: BuiltinWorkload;
+  private readonly others: PlannedObject[] = [];
+  private readonly certificates?: WorkloadCertificates;
+
+  /**
+   * @throws if the props are invalid. The message contains the construct's path, the problem and a fix. Invalid definitions are reported with a line
+   * for each mistake
+   */
+  constructor(scope: Construct, id: string, props: OperatorProps) {
+    super(scope, id);
+    const path = this.node.path;
+    const { controller, group } = props;
+    const { webhook } = controller;
+    this.operatorName = props.operatorName ?? id;
+    this.namespaceName = Chart.of(this).namespace ?? refuse({
+      path,
+      what: 'namespace',
+      got: 'none',
+      expected: 'a namespace of the chart, because names and rights contain it',
+      change: `write new Chart(app, '${Chart.of(this).node.id}', { namespace: '${id}' })`,
+    });
+    const site = Platform.of(this).toSite();
+    this.resources = [
+      ...(props.resources ?? []).map((resource) => resourceOf(path, group ?? '', resource)),
+      ...props.definitions === undefined ? [] : generated(path, props.definitions),
+    ].map((resource) => ({ ...resource, converts: resource.converts || (webhook?.converting?.includes(resource.kind) ?? false) }));
+    this.watched = controller.watchedNamespaces;
+    this.checkResources(props, site.kubernetesMinor);
+
+    const certificates = webhook && required(path, 'controller.webhook.certificates', webhook.certificates ?? Certificates.selfSigned(), '_lifetime', 'Certificates.selfSigned()');
+    this.base = controllerPlan({
+      path,
+      name: this.operatorName,
+      namespaceName: this.namespaceName,
+      site,
+      resources: this.resources,
+      controller,
+      webhookSecret: certificates && secretNameOf(certificates, this.operatorName, 'webhook', path),
+    });
+    const labels = workloadLabels(this.base);
+    const annotations = {
+      ...props.apiApproval === undefined ? {} : { [APPROVED]: props.apiApproval },
+    };
+    const target = webhook && this.webhookTarget(webhook);
+    const injected = webhook && certificates ? this.injection(webhook, certificates) : {};
+    for (const resource of this.resources) {
+      const manifest = definition(resource, labels, { ...annotations, ...resource.converts ? injected : {} }, target);
+      this.others.push(new PlannedObject(props.definitionsIn ?? this, `${this.operatorName}-definition-${resource.plural}`, manifest));
+    }
+    if (certificates) {
+      this.certificates = new WorkloadCertificates(this, 'certificates', {
+        workload: this.operatorName, namespaceName: this.namespaceName, certificates, plans: this.base.certificates, labels,
+      });
+    }
+    this.workload = new BuiltinWorkload(this, this.base);
+    if (props.userRoles ?? true) {
+      for (const manifest of userRoles(`${this.namespaceName}:${this.operatorName}`, labels, this.resources)) {
+        this.others.push(new PlannedObject(this, `${manifest.kind}-${manifest.metadata!.name}`, manifest));
+      }
+    }
+    if (webhook && target) {
+      const name = `${this.namespaceName}.${this.operatorName}`;
+      const asked = { path, resources: this.resources, webhook, target, watched: this.watched, name, labels, annotations: injected };
+      for (const manifest of admissionManifests(asked)) {
+        this.others.push(new PlannedObject(this, `${manifest.kind}-${name}`, manifest));
+      }
+    }
+    watchNames(this);
+    this.node.addValidation({ validate: () => this.findings() });
+  }
+
+  /** The plan of the controller, as plain data. */
+  public get plan(): WorkloadPlan {
+    return this.base;
+  }
+
+  /**
+   * Returns a kind of custom resource that the operator defines.
+   * @throws if the operator does not define this kind
+   */
+  public resource(kind: string): OperatorResource {
+    const kinds = this.resources.map((each) => each.kind);
+    const found = this.resources.find((each) => each.kind === kind) ?? refuse({
+      path: this.node.path, what: 'resource', got: `'${kind}'`, expected: `one of ${kinds.join(', ')}`, change: `did you mean ${nearest(kind, kinds).word}?`,
+    });
+    return OperatorResource._of(found, this.node.path, this.watched);
+  }
+
+  /**
+   * Returns an object of the operator, so that it can be patched.
+   * @throws if there is no such object, with a list of the existing ones
+   */
+  public object(kind: string, name: string): ApiObject {
+    const certificate = this.certificates?.node.findAll().find((each) => ApiObject.isApiObject(each) && each.kind === kind && each.name === name);
+    return this.others.find((each) => each.kind === kind && each.name === name) ?? certificate as ApiObject ?? this.workload.object(kind, name);
+  }
+
+  private checkResources({ group, apiApproval, controller }: OperatorProps, kubernetesMinor: number): void {
+    const path = this.node.path;
+    if (this.resources.length === 0) {
+      refuse({ path, what: 'resources', got: 'none', expected: 'one custom resource or more', change: 'declare one' });
+    }
+    const kinds = this.resources.map(({ kind }) => kind);
+    const stranger = controller.webhook?.converting?.find((kind) => !kinds.includes(kind));
+    if (stranger !== undefined) {
+      refuse({
+        path, what: 'controller.webhook.converting', got: `'${stranger}'`, expected: `one of ${kinds.join(', ')}`, change: `did you mean ${nearest(stranger, kinds).word}?`,
+      });
+    }
+    const findings = definitionFindings(path, group, apiApproval, this.resources, kubernetesMinor);
+    if (findings.length > 0) throw new Error(findings.join('\n'));
+    claimNames(this, this.resources);
+    const converting = this.resources.find(({ converts }) => converts);
+    if (converting && !controller.webhook) {
+      refuse({
+        path,
+        what: `conversionWebhook of ${converting.kind}`,
+        got: 'true with a controller without a webhook',
+        expected: 'a webhook of the controller that converts objects',
+        change: 'write controller: { webhook: {} }',
+      });
+    }
+  }
+
+  private webhookTarget({ port = 9443, caBundle }: OperatorWebhook): WebhookTarget {
+    if (caBundle !== undefined && !/-----BEGIN CERTIFICATE-----/.test(Buffer.from(caBundle, 'base64').toString())) {
+      refuse({
+        path: this.node.path,
+        what: 'controller.webhook.caBundle',
+        got: caBundle.startsWith('-----') ? 'PEM without Base64' : 'text that is not PEM in Base64',
+        expected: 'certificates as PEM, in Base64',
+        change: 'encode the file: base64 -w0 ca.crt',
+      });
+    }
+    return { service: webhookService(this.operatorName), namespaceName: this.namespaceName, port, caBundle };
+  }
+
+  /** Returns the annotation with which cert-manager writes the certificate authority of the webhook. */
+  private injection({ caBundle }: OperatorWebhook, certificates: Certificates): Record<string, string> {
+    if (caBundle !== undefined) return {};
+    return certificates._secrets
+      ? { [INJECT_FROM_SECRET]: `${this.namespaceName}/${certificates._secrets.webhook}` }
+      : { [INJECT_FROM_CERTIFICATE]: `${this.namespaceName}/${webhookService(this.operatorName)}` };
+  }
+
+  /** Checks the rendered objects against the rules, including patches. */
+  private findings(): string[] {
+    return verify(this.workload.readBack(), this.node.path).errors.map((error) => error.replace(`${this.node.path}: `, ''));
+  }
+}

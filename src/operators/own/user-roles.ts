@@ -1,0 +1,37 @@
+import { ResourceScope } from './custom-resource';
+import { Resource } from './definition';
+import { Manifest } from '../../render/builtin/manifest';
+import { policyRule } from '../../render/builtin/role';
+
+/*
+ * The rights of users. Kubernetes adds these rules to its roles view, edit and admin, each of which includes the previous one:
+ * https://kubernetes.io/docs/reference/access-authn-authz/rbac/#user-facing-roles
+ * As with built-in kinds, none of these roles may write a status.
+ */
+const VERBS: Record<string, string[]> = {
+  view: ['get', 'list', 'watch'],
+  edit: ['create', 'delete', 'patch', 'update'],
+  // this verb deletes all objects of a namespace in one call, so only the administrators of the namespace get it
+  admin: ['deletecollection'],
+};
+
+export function userRoles(prefix: string, labels: Record<string, string>, resources: Resource[]): Manifest[] {
+  const namespaced = resources.filter(({ scope }) => scope === ResourceScope.NAMESPACED);
+  if (namespaced.length === 0) return [];
+  return Object.entries(VERBS).map(([role, verbs]) => ({
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind: 'ClusterRole',
+    metadata: { name: `${prefix}:${role}`, labels: { ...labels, [`rbac.authorization.k8s.io/aggregate-to-${role}`]: 'true' } },
+    rules: namespaced.flatMap((resource) => {
+      const { group: apiGroup, plural } = resource;
+      return [policyRule({ apiGroup, resource: plural, verbs }), ...scales(resource, role)];
+    }),
+  }));
+}
+
+/** Returns the rules for the subresource `scale`, through which users read and change the number of pods. */
+function scales({ group: apiGroup, plural, versions }: Resource, role: string): any[] {
+  if (!versions.some(({ declared }) => declared.scale)) return [];
+  const verbs = role === 'view' ? ['get'] : role === 'edit' ? ['patch', 'update'] : [];
+  return verbs.length > 0 ? [policyRule({ apiGroup, resource: `${plural}/scale`, verbs })] : [];
+}

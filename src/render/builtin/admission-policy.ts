@@ -1,0 +1,51 @@
+import { refuse } from '../../core/guarantees/message';
+import { ComponentPlan, WorkloadPlan } from '../../core/plan';
+
+/*
+ * Common parts of all ValidatingAdmissionPolicies.
+ * https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/
+ */
+
+export const ADMISSION_API = 'admissionregistration.k8s.io/v1';
+
+/** ValidatingAdmissionPolicy is in admissionregistration.k8s.io/v1 since Kubernetes 1.30. */
+const LOWEST_MINOR = 30;
+
+/** CEL: the first ordinal of a StatefulSet. */
+export function firstOrdinal(object: string): string {
+  return `(has(${object}.spec.ordinals) && has(${object}.spec.ordinals.start) ? ${object}.spec.ordinals.start : 0)`;
+}
+
+/** CEL: the declared number of replicas. A Scale object with 0 replicas lacks the field. */
+export function declaredReplicas(object: string): string {
+  return `(has(${object}.spec.replicas) ? ${object}.spec.replicas : 0)`;
+}
+
+/** Selects the workload's namespace. The policies themselves are cluster-scoped. */
+export function inNamespaceOf(plan: WorkloadPlan): object {
+  return { matchLabels: { 'kubernetes.io/metadata.name': plan.namespaceName } };
+}
+
+/** CEL variables. An expression can use the variables before it. */
+export function variablesOf(expressions: Record<string, string>): object[] {
+  return Object.entries(expressions).map(([name, expression]) => ({ name, expression }));
+}
+
+/** A guard in messages: what it guards, the prop that enables it, and the alternative without it. */
+interface Guard {
+  readonly what: string;
+  readonly prop: string;
+  readonly instead: string;
+}
+
+/** @throws if the platform's Kubernetes version has no admission policies */
+export function checkPolicyVersion(path: string, { site }: WorkloadPlan, guarded: ComponentPlan[], guard: Guard): void {
+  if (site.kubernetesMinor >= LOWEST_MINOR) return;
+  refuse({
+    path,
+    what: `guard of ${guard.what} of ${guarded.map(({ name }) => name).join(' and ')}`,
+    got: `Kubernetes 1.${site.kubernetesMinor}`,
+    expected: `1.${LOWEST_MINOR} or later, which has ValidatingAdmissionPolicy in ${ADMISSION_API}`,
+    change: `set the platform's kubernetesVersion if the cluster has 1.${LOWEST_MINOR} or later, or remove ${guard.prop}, and ${guard.instead}`,
+  });
+}

@@ -1,0 +1,47 @@
+import { Manifest, metadata } from './manifest';
+import { partName } from './names';
+import { OPERATOR_API, operatorMetadata } from './pod-monitor';
+import { embeddedYaml, foreignTemplate } from '../../core/manifests/write/yaml-texts';
+import { AlertPlan, MonitoringPlan, ScrapeWay, WorkloadPlan } from '../../core/plan';
+
+/** Formats seconds as Prometheus does: `15m`, `90s`. */
+function duration(seconds: number): string {
+  return seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`;
+}
+
+function alertRule(plan: WorkloadPlan, alert: AlertPlan): any {
+  return {
+    alert: alert.name,
+    expr: alert.expression,
+    ...alert.forSeconds > 0 ? { for: duration(alert.forSeconds) } : {},
+    // aggregating expressions drop all labels, so the labels that identify the workload are added again
+    labels: { namespace: plan.namespaceName, severity: alert.severity, workload: plan.name },
+    annotations: { rule: alert.rule, runbook_url: alert.runbook, summary: foreignTemplate(alert.summary) },
+  };
+}
+
+function groups(plan: WorkloadPlan, { alerts }: MonitoringPlan): any[] {
+  return [{ name: `${plan.namespaceName}/${plan.name}`, rules: alerts.map((alert) => alertRule(plan, alert)) }];
+}
+
+/**
+ * Renders the alerts for Prometheus: as a PrometheusRule for the Prometheus operator, or without the operator as a rule file, which
+ * the user must mount.
+ */
+export function alertRules(plan: WorkloadPlan, monitoring: MonitoringPlan): Manifest {
+  if (monitoring.scrape.way === ScrapeWay.ANNOTATIONS) {
+    const name = partName(plan, 'alerts');
+    return {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: metadata(plan, name),
+      data: { [`${plan.namespaceName}-${name}.yaml`]: foreignTemplate(embeddedYaml({ groups: groups(plan, monitoring) })) },
+    };
+  }
+  return {
+    apiVersion: OPERATOR_API,
+    kind: 'PrometheusRule',
+    metadata: operatorMetadata(plan, monitoring.scrape),
+    spec: { groups: groups(plan, monitoring) },
+  };
+}

@@ -1,0 +1,34 @@
+import { dirname } from 'path';
+import { literal } from './command';
+import { containerSecurity } from './pod-security';
+import { smallResources } from './prepare-container';
+import { bytes } from './quantity';
+import { BorrowedFilePlan, ResourcePlan } from '../../core/plan';
+
+/*
+ * Files from other images. They are not stored in the in-memory folder, because runtime agents have tens of megabytes, which would count against the
+ * memory limit of the container.
+ */
+
+/** Larger than any agent, and small for a node. */
+const MOST_BYTES = 64 * 1024 * 1024;
+
+export function borrowedVolume({ name, bytes: most = MOST_BYTES }: BorrowedFilePlan): any {
+  return { name, emptyDir: { sizeLimit: bytes(most) } };
+}
+
+export function borrowedMount({ name, path }: BorrowedFilePlan): any {
+  return { name, mountPath: dirname(path), readOnly: true };
+}
+
+/** Copies the file with an init container of that image. After a node restart the container runs again and finds a copy that may be write-protected, hence `-f`. */
+export function borrowingContainer(main: ResourcePlan, { name, image, source, path }: BorrowedFilePlan): any {
+  return {
+    name,
+    image,
+    command: ['cp', '-f', source, path].map(literal),
+    resources: smallResources(main),
+    securityContext: containerSecurity(),
+    volumeMounts: [{ name, mountPath: dirname(path) }],
+  };
+}

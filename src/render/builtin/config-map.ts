@@ -1,0 +1,98 @@
+import { Lazy } from 'cdk8s';
+import { askingMark } from './change-marks';
+import { Manifest, metadata } from './manifest';
+import { ownerName, partName } from './names';
+import { prepareScripts } from './prepare-container';
+import { refuse } from '../../core/guarantees/message';
+import { sortedKeys } from '../../core/manifests/value';
+import { ComponentLife, ComponentPlan, FilePlan, TaskPlan, WorkloadPlan } from '../../core/plan';
+
+/** The API server rejects larger ConfigMaps. */
+const MOST_BYTES = 1024 * 1024;
+
+type Files = Record<string, string>;
+
+/** Renders files as the data of a ConfigMap. */
+export function fileData(path: string, part: string, files: FilePlan[], besides: Files = {}): Files {
+  const data: Files = { ...besides };
+  for (const file of files) {
+    if (!/^[-._a-zA-Z0-9]{1,253}$/.test(file.name) || file.name.startsWith('..') || file.name === '.') {
+      refuse({
+        path,
+        what: `file of ${part}`,
+        got: `"${file.name}"`,
+        expected: 'letters, digits, dots, hyphens and underscores, without a folder',
+        change: 'rename it',
+      });
+    }
+    if (data[file.name] !== undefined) {
+      refuse({ path, what: `file ${file.name} of ${part}`, got: 'the same name twice', expected: 'a unique name', change: 'rename it' });
+    }
+    data[file.name] = file.content;
+  }
+  checkSize(path, part, data);
+  const sorted: Files = {};
+  for (const name of sortedKeys(data)) sorted[name] = data[name];
+  return sorted;
+}
+
+function checkSize(path: string, part: string, data: Files): void {
+  const texts = [...Object.keys(data), ...Object.values(data)];
+  // counting the bytes of all scripts is slow, and a text has at most three bytes for each unit of its length
+  if (3 * texts.reduce((sum, text) => sum + text.length, 0) <= MOST_BYTES) return;
+  const size = texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0);
+  if (size > MOST_BYTES) {
+    refuse({ path, what: `files of ${part}`, got: `${size} bytes`, expected: `at most ${MOST_BYTES}`, change: 'move large files into the image' });
+  }
+}
+
+const gathered = new WeakMap<ComponentPlan, Files>();
+
+/** Returns the files that the pods of a component start with: its own files and the scripts of the init container. */
+function configData(path: string, plan: WorkloadPlan, component: ComponentPlan): Files {
+  let data = gathered.get(component);
+  if (!data) {
+    data = fileData(path, component.name, component.files ?? [], component.filesPath === undefined ? prepareScripts(plan) : {});
+    gathered.set(component, data);
+  }
+  return data;
+}
+
+/** Returns the files that restart the pods when they change. */
+export function rollingData(path: string, plan: WorkloadPlan, component: ComponentPlan): Files {
+  const quiet = new Set((component.files ?? []).filter((file) => file.live || file.rolls === false).map((file) => file.name));
+  return Object.fromEntries(Object.entries(configData(path, plan, component)).filter(([name]) => !quiet.has(name)));
+}
+
+/** Whether a component has its own ConfigMap. Others use the ConfigMap of the component with the common files. */
+export function hasConfigMap({ commonFiles }: WorkloadPlan, { name }: ComponentPlan): boolean {
+  return commonFiles === undefined || commonFiles === name;
+}
+
+/** Returns the name of the ConfigMap with the files of a component. */
+export function configMapName(plan: WorkloadPlan, component: ComponentPlan): string {
+  return hasConfigMap(plan, component) ? ownerName(plan, component) : partName(plan, plan.commonFiles!);
+}
+
+/** Renders the ConfigMap of a component. `tasks`: all tasks of the workload, at synthesis. */
+export function configMap(path: string, plan: WorkloadPlan, component: ComponentPlan, tasks: () => TaskPlan[]): Manifest {
+  const data = configData(path, plan, component);
+  return {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: metadata(plan, ownerName(plan, component), component.name, askingMark(component)),
+    // a Job can't be changed, and pods that it creates later must find the files that it was created with
+    immutable: component.life === ComponentLife.RUN_TO_COMPLETION && !component.finish?.schedule ? true : undefined,
+    data: plan.commonFiles === undefined ? data : Lazy.any({ produce: () => commonData(path, plan, data, tasks()) }),
+  };
+}
+
+/** Returns the files of all components and the scripts of all tasks. Several of them may share a file. */
+function commonData(path: string, plan: WorkloadPlan, data: Files, tasks: TaskPlan[]): Files {
+  const more = new Map<string, FilePlan>();
+  for (const file of [...plan.components, ...tasks].flatMap(({ files = [] }) => files)) {
+    const same = data[file.name] ?? more.get(file.name)?.content;
+    if (same !== file.content) more.set(same === undefined ? file.name : `${file.name} again`, file);
+  }
+  return fileData(path, 'all components and tasks', [...more.values()], data);
+}

@@ -1,0 +1,47 @@
+import { Manifest, metadata } from './manifest';
+import { labels, OWN_LABELS, partName } from './names';
+import { SchedulePlan, WorkloadPlan } from '../../core/plan';
+
+/** Renders a task on a schedule. `schedule` and `jobSpec` may be Lazy. Only one run is active at a time. */
+export function cronJob(plan: WorkloadPlan, task: string, schedule: any, jobSpec: any, timeZone?: string): Manifest {
+  return {
+    apiVersion: 'batch/v1',
+    kind: 'CronJob',
+    metadata: metadata(plan, partName(plan, task), task),
+    spec: {
+      concurrencyPolicy: 'Forbid',
+      jobTemplate: { metadata: { labels: labels(plan, task) }, spec: jobSpec },
+      schedule,
+      timeZone,
+    },
+  };
+}
+
+/** The number of successful runs of a schedule that are kept, and of failed ones. By default each failure would delete the logs of the previous one. */
+export const KEPT_RUNS = 3;
+
+/** Returns the CronJob that creates a Job on a schedule, or the Job if there is no schedule. The label of a queue is only on the Jobs. */
+export function scheduledJob(job: Manifest, schedule?: SchedulePlan): Manifest {
+  if (!schedule) return job;
+  const { suspend, ...spec } = job.spec;
+  const all = job.metadata?.labels ?? {};
+  return {
+    apiVersion: 'batch/v1',
+    kind: 'CronJob',
+    metadata: { ...job.metadata, labels: Object.fromEntries(Object.entries(all).filter(([key]) => OWN_LABELS.includes(key))) },
+    spec: {
+      concurrencyPolicy: schedule.concurrent ? 'Allow' : 'Forbid',
+      failedJobsHistoryLimit: KEPT_RUNS,
+      jobTemplate: { metadata: { labels: all }, spec },
+      schedule: schedule.cron,
+      startingDeadlineSeconds: schedule.lateSeconds,
+      suspend,
+      timeZone: schedule.timeZone,
+    },
+  };
+}
+
+/** Returns the Job that a CronJob creates, under the name of the CronJob. Other objects are returned unchanged. */
+export function jobOf(object: any): any {
+  return object.kind === 'CronJob' ? { ...object, kind: 'Job', spec: object.spec?.jobTemplate?.spec } : object;
+}

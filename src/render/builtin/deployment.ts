@@ -1,0 +1,57 @@
+import { acceptedRisks } from './accepted-risks';
+import { Manifest, metadata } from './manifest';
+import { partName, selector } from './names';
+import { podTemplate } from './pod';
+import { durableVolumes } from './volumes';
+import { refuse } from '../../core/guarantees/message';
+import { ComponentPlan, UpdateOrder, WorkloadPlan } from '../../core/plan';
+
+/** Seconds without progress after which a Deployment counts as failed. It must be longer than minReadySeconds. */
+const PROGRESS_SECONDS = 600;
+
+function strategy(path: string, component: ComponentPlan): any {
+  switch (component.update.order) {
+    case UpdateOrder.SURGE:
+      return { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } };
+    case UpdateOrder.SERIAL:
+      return { type: 'RollingUpdate', rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } };
+    case UpdateOrder.ALL_AT_ONCE:
+      return { type: 'Recreate' };
+    default:
+      return refuse({
+        path,
+        what: `update.order of ${component.name}`,
+        got: component.update.order,
+        expected: [UpdateOrder.SURGE, UpdateOrder.SERIAL, UpdateOrder.ALL_AT_ONCE].join(', '),
+        change: 'use one of them',
+      });
+  }
+}
+
+/** Renders a component with interchangeable pods. */
+export function deployment(path: string, plan: WorkloadPlan, component: ComponentPlan): Manifest {
+  const durable = durableVolumes(component);
+  if (durable.length > 0) {
+    refuse({
+      path,
+      what: `volume ${durable[0].name} of ${component.name}`,
+      got: 'a persistent volume',
+      expected: 'none, because the pods of a Deployment have no separate volumes',
+      change: 'use ComponentLife.MEMBER for the component, or set durable: false for the volume',
+    });
+  }
+  const settle = component.update.settleSeconds ?? 0;
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: metadata(plan, partName(plan, component.name), component.name, acceptedRisks(plan)),
+    spec: {
+      minReadySeconds: settle || undefined,
+      progressDeadlineSeconds: settle >= PROGRESS_SECONDS ? settle + PROGRESS_SECONDS : undefined,
+      replicas: component.replicas,
+      selector: { matchLabels: selector(plan, component.name) },
+      strategy: strategy(path, component),
+      template: podTemplate(path, plan, component),
+    },
+  };
+}

@@ -1,0 +1,31 @@
+import { podTemplate } from './pod';
+import { claimTemplate, durableVolumes } from './volumes';
+import { embeddedYaml } from '../../core/manifests/write/yaml-texts';
+import { ComponentPlan, WorkloadPlan } from '../../core/plan';
+
+/**
+ * Returns the template of pods that another component creates. The launcher sets the image, the ports, the memory and the CPU. Persistent volumes
+ * are generic ephemeral volumes, so the launcher needs no permission for claims.
+ */
+export function launchedTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan): any {
+  const { metadata, spec } = podTemplate(path, plan, { ...component, ports: [] });
+  const [{ image: _, resources, ...main }, ...sidecars] = spec.containers;
+  const disk = resources.requests['ephemeral-storage'];
+  const claims = durableVolumes(component)
+    .map((volume) => ({ name: volume.name, ephemeral: { volumeClaimTemplate: { spec: claimTemplate(path, plan, component, volume).spec } } }));
+  const container = { ...main, resources: disk && { requests: { 'ephemeral-storage': disk } } };
+  return { metadata, spec: { ...spec, containers: [container, ...sidecars], volumes: [...spec.volumes ?? [], ...claims] } };
+}
+
+/**
+ * Returns the component with the manifests of the pods that it creates. They are in its environment and not in a ConfigMap, so that a run that is
+ * active during a change keeps the pods that it started with.
+ */
+export function withLaunchedPods(path: string, plan: WorkloadPlan, component: ComponentPlan): ComponentPlan {
+  const manifests = plan.components.filter(({ launchedBy }) => launchedBy?.component === component.name).map((launched) => {
+    const pod = { apiVersion: 'v1', kind: 'Pod', ...launchedTemplate(path, plan, launched) };
+    // JSON drops undefined fields and shared references
+    return [launched.launchedBy!.variable, embeddedYaml(JSON.parse(JSON.stringify(pod)))];
+  });
+  return manifests.length === 0 ? component : { ...component, environment: { ...component.environment, ...Object.fromEntries(manifests) } };
+}

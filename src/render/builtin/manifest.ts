@@ -1,0 +1,26 @@
+import { ApiObjectProps } from 'cdk8s';
+import { labels, lastingLabels, workloadLabels } from './names';
+import { WorkloadPlan } from '../../core/plan';
+
+/** The manifest of an object. */
+export type Manifest = ApiObjectProps;
+
+/** Returns the map, or undefined if it is empty, because the API server drops empty maps. */
+export function orNone<T extends object>(map: T | undefined): T | undefined {
+  return map && Object.keys(map).length > 0 ? map : undefined;
+}
+
+/** Returns the metadata of an object in the workload's namespace. `part`: the component or task to which it belongs. */
+export function metadata(plan: WorkloadPlan, name: string, part?: string, annotations?: Record<string, string>): ApiObjectProps['metadata'] {
+  return {
+    name,
+    namespace: plan.namespaceName,
+    labels: part === undefined ? workloadLabels(plan) : labels(plan, part),
+    annotations: orNone(annotations),
+  };
+}
+
+/** Returns the metadata of an object that outlives a run. */
+export function lastingMetadata(plan: WorkloadPlan, name: string, part?: string, annotations?: Record<string, string>): ApiObjectProps['metadata'] {
+  return { ...metadata(plan, name, part, annotations), labels: lastingLabels(plan, part) };
+}

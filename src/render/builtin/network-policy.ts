@@ -1,0 +1,83 @@
+import { Lazy } from 'cdk8s';
+import { Manifest, metadata } from './manifest';
+import { partName, selector } from './names';
+import { exclusiveTasks } from './task';
+import { refuse } from '../../core/guarantees/message';
+import { Audience, ComponentPlan, PortPlan, TaskPlan, WorkloadPlan } from '../../core/plan';
+
+function podsOf(plan: WorkloadPlan, part: string): any {
+  return { podSelector: { matchLabels: selector(plan, part) } };
+}
+
+/** Selects all pods of a namespace by the label that the API server adds to namespaces. */
+export function namespacePeer(name: string): any {
+  return { namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } } };
+}
+
+/** Selects Jobs of an earlier release, which ran exclusive tasks separately. They need access to exit in order when a newer Job exists. */
+function namesOf(task: TaskPlan): string[] {
+  return [...new Set([task.name, ...exclusiveTasks(task)])];
+}
+
+/** Selects the Prometheus server. A system may serve its metrics on a port that has another purpose. */
+function collectors({ monitoring }: WorkloadPlan, port: PortPlan): any[] {
+  const collects = port.audience === Audience.MONITORING || port.name === monitoring?.port ? monitoring?.collectorNamespace : undefined;
+  return collects === undefined ? [] : [namespacePeer(collects)];
+}
+
+/**
+ * Renders a rule for each port that peers, tasks or Prometheus use. Declared clients get access by additional policies.
+ * A port for all clients has a rule without a source, because it is not defined whether policies see the original or the translated source
+ * address if a load balancer or a node translates it.
+ * https://kubernetes.io/docs/concepts/services-networking/network-policies/#behavior-of-to-and-from-selectors (ipBlock)
+ */
+function ingress(plan: WorkloadPlan, component: ComponentPlan, tasks: TaskPlan[]): any[] | undefined {
+  const rules = component.ports.flatMap((port) => {
+    if (port.audience === Audience.OUTSIDE) return [{ ports: [{ port: port.number, protocol: 'TCP' }] }];
+    const peers = [
+      ...[...new Set(port.peers ?? [])].filter((peer) => !component.anyPortPeers?.includes(peer)).sort().map((peer) => podsOf(plan, peer)),
+      ...tasks.filter((task) => task.uses?.includes(port.name)).flatMap(namesOf).sort().map((task) => podsOf(plan, task)),
+      ...collectors(plan, port),
+    ];
+    return peers.length > 0 ? [{ from: peers, ports: [{ port: port.number, protocol: 'TCP' }] }] : [];
+  });
+  const anyPort = [...new Set(component.anyPortPeers ?? [])].sort().map((peer) => podsOf(plan, peer));
+  const all = anyPort.length > 0 ? [...rules, { from: anyPort }] : rules;
+  return all.length > 0 ? all : undefined;
+}
+
+/** Refuses all connections to the pods of a task. */
+export function closedPolicy(plan: WorkloadPlan, task: string): Manifest {
+  return {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: metadata(plan, partName(plan, task), task),
+    spec: { podSelector: { matchLabels: selector(plan, task) }, policyTypes: ['Ingress'] },
+  };
+}
+
+/** Allows only declared connections. */
+export function networkPolicy(path: string, plan: WorkloadPlan, component: ComponentPlan, tasks: () => TaskPlan[]): Manifest {
+  for (const port of component.ports) {
+    const stranger = (port.peers ?? []).find((peer) => !plan.components.some((candidate) => candidate.name === peer));
+    if (stranger !== undefined) {
+      refuse({
+        path,
+        what: `peers of port ${port.name} of ${component.name}`,
+        got: `"${stranger}"`,
+        expected: `one of ${plan.components.map((candidate) => candidate.name).join(', ')}`,
+        change: 'use an existing component',
+      });
+    }
+  }
+  return {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: metadata(plan, partName(plan, component.name), component.name),
+    spec: {
+      ingress: Lazy.any({ produce: () => ingress(plan, component, tasks()) }),
+      podSelector: { matchLabels: selector(plan, component.name) },
+      policyTypes: ['Ingress'],
+    },
+  };
+}

@@ -1,0 +1,30 @@
+import { plainScriptText } from './script-text';
+import { Duty, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
+
+/**
+ * The task that creates Secrets with random passwords in the cluster, because manifests must not contain passwords. Existing Secrets are kept.
+ */
+export function passwordsTask(plan: WorkloadPlan, secretNames: string[]): TaskPlan {
+  const { image, user } = plan.components[0];
+  return {
+    name: 'passwords',
+    when: TaskWhen.ONCE,
+    duty: Duty.PASSWORDS,
+    image: plan.scriptImage ?? image,
+    command: ['bash', '/etc/task/files/passwords.sh'],
+    user,
+    memoryBytes: 64 * 1024 * 1024,
+    cpuMillis: 50,
+    temporaryBytes: 16 * 1024 * 1024, // the shell's here-strings
+    environment: {
+      SECRETS: secretNames.map((name) => `${name}\n`).join(''),
+      // not the workload's labels: a GitOps tool that selects its objects by app.kubernetes.io/instance would prune the Secret
+      LABELS: 'app.kubernetes.io/managed-by=cdk8s-data\n',
+      NAMESPACE: plan.namespaceName,
+    },
+    files: ['kube-api.sh', 'passwords.sh'].map((name) => ({ name, content: plainScriptText(name) })),
+    // `create` can't be limited to names, but it does not allow reading or changing Secrets
+    permissions: [{ apiGroup: '', resource: 'secrets', verbs: ['create'] }],
+    closed: true,
+  };
+}

@@ -1,0 +1,51 @@
+import { OWN_LABELS } from './names';
+import { refuse } from '../../core/guarantees/message';
+import { PodPlan, TolerationPlan } from '../../core/plan';
+
+function toleration({ key, value, effect }: TolerationPlan): any {
+  return { effect, key, operator: key === undefined || value === undefined ? 'Exists' : 'Equal', value: key === undefined ? undefined : value };
+}
+
+/** Returns the user's additions to the spec of a pod. */
+export function specAdditions(pod: PodPlan | undefined): any {
+  const list = <T>(items: T[] | undefined) => items && items.length > 0 ? items : undefined;
+  return {
+    imagePullSecrets: list(pod?.imagePullSecrets?.map((name) => ({ name }))),
+    nodeSelector: pod?.nodeSelector && Object.keys(pod.nodeSelector).length > 0 ? { ...pod.nodeSelector } : undefined,
+    priorityClassName: pod?.priorityClass,
+    tolerations: list(pod?.tolerations?.map(toleration)),
+  };
+}
+
+/** Merges the user's labels with the library's labels, which selectors use. */
+export function podLabels(path: string, part: string, ours: Record<string, string>, pod: PodPlan | undefined): Record<string, string> {
+  const taken = Object.keys(pod?.labels ?? {}).find((key) => OWN_LABELS.includes(key));
+  if (taken !== undefined) {
+    refuse({
+      path,
+      what: `label ${taken} of ${part}`,
+      got: `"${pod!.labels![taken]}"`,
+      expected: 'a label that the library does not use in selectors',
+      change: 'remove it, or use another key',
+    });
+  }
+  return { ...pod?.labels, ...ours };
+}
+
+/** Merges the user's annotations with those of the library. */
+export function podAnnotations(
+  path: string, part: string, ours: Record<string, string>, pod: PodPlan | undefined,
+): Record<string, string> | undefined {
+  const taken = Object.keys(pod?.annotations ?? {}).find((key) => key.startsWith('cdk8s-data/'));
+  if (taken !== undefined) {
+    refuse({
+      path,
+      what: `annotation ${taken} of ${part}`,
+      got: `"${pod!.annotations![taken]}"`,
+      expected: 'a key outside of cdk8s-data/',
+      change: 'use another key',
+    });
+  }
+  const all = { ...pod?.annotations, ...ours };
+  return Object.keys(all).length > 0 ? all : undefined;
+}

@@ -1,0 +1,174 @@
+import { apiAccessMount, apiAccessVolume } from './api-access';
+import { borrowedMount, borrowedVolume, borrowingContainer } from './borrowed';
+import { literal } from './command';
+import { configMapName, rollingData } from './config-map';
+import { contentHash } from './content-hash';
+import { containerEnvironment } from './environment';
+import { liveFiles } from './live-files';
+import { orNone } from './manifest';
+import { labels, serviceAccountName } from './names';
+import { withOwnName } from './own-name';
+import { affinity, topologySpread } from './placement';
+import { podAnnotations, podLabels, specAdditions } from './pod-additions';
+import { scrapeAnnotations } from './pod-monitor';
+import { containerSecurity, podSecurity } from './pod-security';
+import { asksApi, hasFiles, isPrepared, prepareContainer } from './prepare-container';
+import { bytes, cpu } from './quantity';
+import { rankedCommand } from './ranks';
+import { stallCheck } from './stall';
+import {
+  checkMounts, checkShared, configMapMount, configMapVolume, durableVolumes, ephemeralVolume, ephemeralVolumes, memoryVolume, nodeFolderMount,
+  nodeFolderVolume, secretMount, secretVolume, sharedMount, sharedVolume, temporaryMount, temporaryVolume, volumeMount,
+} from './volumes';
+import { refuse } from '../../core/guarantees/message';
+import { CheckPlan, ComponentLife, ComponentPlan, ResourcePlan, WorkloadPlan } from '../../core/plan';
+
+/** A pod keeps the files that it started with. So a changed file changes the pod template, unless the plan excludes the file. */
+const FILES_ANNOTATION = 'cdk8s-data/files';
+
+export function hasPermissions(component: ComponentPlan): boolean {
+  return (component.permissions ?? []).length > 0;
+}
+
+/** Memory request and limit are equal. */
+export function resources(plan: ResourcePlan): any {
+  const memory = bytes(plan.memoryBytes);
+  const disk = plan.diskBytes === undefined ? {} : { 'ephemeral-storage': bytes(plan.diskBytes) };
+  return {
+    limits: { ...plan.devices, cpu: plan.cpuLimitMillis === undefined ? undefined : cpu(plan.cpuLimitMillis), memory },
+    requests: { ...plan.devices, ...disk, cpu: plan.cpuMillis === undefined ? undefined : cpu(plan.cpuMillis), memory },
+  };
+}
+
+function probe(check: CheckPlan | undefined): any {
+  return check && {
+    exec: check.http ? undefined : { command: check.command.map(literal) },
+    failureThreshold: check.failures ?? 3,
+    httpGet: check.http && { path: check.http.path, port: check.http.port },
+    periodSeconds: check.everySeconds,
+    timeoutSeconds: check.timeoutSeconds,
+  };
+}
+
+function mainContainer(path: string, plan: WorkloadPlan, component: ComponentPlan, mounts: any[]): any {
+  const { farewell, ports } = component;
+  const env = containerEnvironment(path, plan, component);
+  return {
+    name: component.name,
+    image: component.image,
+    command: rankedCommand(path, component)?.map((word) => withOwnName(component, word)),
+    env: env.length > 0 ? env : undefined,
+    lifecycle: farewell?.command && { preStop: { exec: { command: farewell.command } } },
+    livenessProbe: probe(component.alive ?? stallCheck(component)),
+    ports: ports.length > 0 ? ports.map((port) => ({ name: port.name, containerPort: port.number, protocol: 'TCP' })) : undefined,
+    readinessProbe: probe(component.gate),
+    resources: resources(component.resources),
+    securityContext: containerSecurity(),
+    volumeMounts: mounts,
+    workingDir: component.workingDirectory,
+  };
+}
+
+function companions(path: string, component: ComponentPlan, { env, volumeMounts }: any): any[] {
+  return (component.companions ?? []).map(({ name, image = component.image, command, memoryBytes, cpuMillis }) => {
+    if (component.life === ComponentLife.RUN_TO_COMPLETION) {
+      refuse({ path, what: `companions of ${component.name}`, got: name, expected: 'none, because the Job would never end', change: 'remove companions' });
+    }
+    return {
+      name,
+      image,
+      command: command.map((word) => withOwnName(component, word)),
+      env,
+      resources: resources({ memoryBytes, cpuMillis }),
+      securityContext: containerSecurity(),
+      volumeMounts,
+    };
+  });
+}
+
+function checkSidecars(path: string, component: ComponentPlan): void {
+  const names = [component.name, 'prepare', ...(component.borrowed ?? []).map(({ name }) => name)];
+  for (const sidecar of [...component.companions ?? [], ...component.pod?.sidecars ?? []]) {
+    if (typeof sidecar?.name !== 'string' || names.includes(sidecar.name)) {
+      refuse({
+        path,
+        what: `sidecar of ${component.name}`,
+        got: typeof sidecar?.name === 'string' ? `"${sidecar.name}"` : 'no name',
+        expected: `a name other than ${names.join(', ')}`,
+        change: 'rename it',
+      });
+    }
+    names.push(sidecar.name);
+  }
+}
+
+/** Returns the pod template of a component. */
+export function podTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan): any {
+  const prepared = isPrepared(component);
+  const permitted = hasPermissions(component);
+  const all = component.volumes ?? [];
+  const secrets = component.secrets ?? [];
+  const borrowed = component.borrowed ?? [];
+  const { configs = [], shared = [], nodeFolders = [] } = component;
+  const ownTemporary = !all.some((volume) => volume.path === '/tmp');
+  const live = liveFiles(path, plan, component);
+
+  const volumes = [
+    ...component.runPath !== undefined ? [memoryVolume('run')] : [],
+    ...ownTemporary || prepared ? [temporaryVolume(component.temporaryBytes)] : [],
+    ...hasFiles(component) ? [{ name: 'config', configMap: { name: configMapName(plan, component) } }] : [],
+    ...live.volumes,
+    ...permitted || asksApi(plan, component) ? [apiAccessVolume(permitted)] : [],
+    ...ephemeralVolumes(component).map(ephemeralVolume),
+    ...shared.map((volume) => sharedVolume(volume, shared)),
+    ...borrowed.map(borrowedVolume),
+    ...secrets.map(secretVolume),
+    ...configs.map(configMapVolume),
+    ...nodeFolders.map(nodeFolderVolume),
+  ];
+  const mounts = [
+    ...component.runPath !== undefined ? [{ name: 'run', mountPath: component.runPath }] : [],
+    ...hasFiles(component) && !prepared ? [{ name: 'config', mountPath: component.filesPath, readOnly: true }] : [],
+    ...live.mounts,
+    ...ownTemporary ? [temporaryMount()] : [],
+    ...all.map(volumeMount),
+    ...shared.map(sharedMount),
+    ...borrowed.map(borrowedMount),
+    ...secrets.map(secretMount),
+    ...configs.map(configMapMount),
+    ...nodeFolders.map(nodeFolderMount),
+    ...permitted ? [apiAccessMount()] : [],
+  ];
+  checkMounts(path, component.name, durableVolumes(component).map((volume) => volume.name), volumes, mounts);
+  checkShared(path, plan, component);
+  checkSidecars(path, component);
+  const annotations: Record<string, string> = {
+    ...hasFiles(component) ? { [FILES_ANNOTATION]: contentHash(rollingData(path, plan, component), 16) } : {},
+    ...scrapeAnnotations(plan, component),
+  };
+  const copying = borrowed.map((file) => borrowingContainer(component.resources, file));
+  const before = prepared ? [prepareContainer(path, plan, component), ...copying] : copying;
+  const main = mainContainer(path, plan, component, mounts);
+
+  return {
+    metadata: {
+      annotations: podAnnotations(path, component.name, { ...plan.queue?.podAnnotations, ...annotations }, component.pod),
+      labels: podLabels(path, component.name, { ...component.identity?.podLabels, ...labels(plan, component.name) }, component.pod),
+    },
+    spec: {
+      ...specAdditions(component.pod),
+      affinity: affinity(plan, component),
+      automountServiceAccountToken: false,
+      containers: [main, ...companions(path, component, main), ...component.pod?.sidecars ?? []],
+      // otherwise Kubernetes sets variables for each Service of the namespace, which many images read as settings
+      enableServiceLinks: false,
+      initContainers: before.length > 0 ? before : undefined,
+      schedulerName: plan.queue?.scheduler,
+      securityContext: podSecurity(path, component.name, component.user),
+      serviceAccountName: serviceAccountName(plan, component.name),
+      terminationGracePeriodSeconds: component.farewell?.graceSeconds,
+      topologySpreadConstraints: topologySpread(plan, component),
+      volumes: orNone(volumes),
+    },
+  };
+}

@@ -1,0 +1,137 @@
+import { apiAccessMount, apiAuthorityMount } from './api-access';
+import { environment } from './environment';
+import { foundingMarker } from './names';
+import { containerSecurity } from './pod-security';
+import { bytes, cpu } from './quantity';
+import { plainScriptText, scriptText } from './script-text';
+import { durableVolumes, temporaryMount, volumeMount } from './volumes';
+import { refuse } from '../../core/guarantees/message';
+import { ComponentPlan, ResourcePlan, SitePlan, VolumePlan, WorkloadPlan } from '../../core/plan';
+
+/** The label that Kubernetes copies from the node to the pod. Other labels must be read from the node. */
+const ZONE_LABEL = 'topology.kubernetes.io/zone';
+/** Since this version Kubernetes copies the zone of the node to a pod label (KEP-4742, beta and enabled in 1.35). */
+const MINOR_WITH_ZONE_ON_POD = 35;
+/** The folder on the volume in which a member stores the decision about the bootstrap. It must never change, because it is on existing volumes. */
+const FOUNDING_FOLDER = 'founding';
+
+/** The variable with the name of the ConfigMap that records the bootstrap. It stays the same for the lifetime of the system. */
+export const FOUNDING_VARIABLE = 'FOUNDING_MARKER';
+
+/**
+ * The scripts of the init container. Comments are only removed in workloads with common files, because the
+ * ConfigMap of a Job can't be changed.
+ */
+export function prepareScripts({ commonFiles }: WorkloadPlan): Record<string, string> {
+  const read = commonFiles === undefined ? scriptText : plainScriptText;
+  return { 'kube-api.sh': read('kube-api.sh'), 'prepare.sh': read('prepare.sh') };
+}
+
+/** Whether the pods mount a ConfigMap with files or with the scripts of the init container. */
+export function hasFiles(component: ComponentPlan): boolean {
+  return (component.files ?? []).length > 0 || component.prepare !== undefined;
+}
+
+/** Whether the pods have the init container. */
+export function isPrepared(component: ComponentPlan): boolean {
+  return hasFiles(component) && (component.filesPath === undefined || component.prepare !== undefined);
+}
+
+function tellsZone(component: ComponentPlan): boolean {
+  return (component.prepare?.zones ?? []).length > 0;
+}
+
+/** Whether pods have a label with their zone. Otherwise it must be read from the node. */
+export function podsHaveZone({ kubernetesMinor, zoneLabel }: SitePlan): boolean {
+  return kubernetesMinor >= MINOR_WITH_ZONE_ON_POD && zoneLabel === ZONE_LABEL;
+}
+
+/** Whether the init container must read the zone from the node. */
+export function readsNode(plan: WorkloadPlan, component: ComponentPlan): boolean {
+  return tellsZone(component) && !podsHaveZone(plan.site);
+}
+
+export function founds(component: ComponentPlan): boolean {
+  return component.prepare?.founderVolume !== undefined;
+}
+
+/** Whether the init container needs the API server. */
+export function asksApi(plan: WorkloadPlan, component: ComponentPlan): boolean {
+  return founds(component) || readsNode(plan, component);
+}
+
+function founderVolume(path: string, component: ComponentPlan): VolumePlan {
+  const name = component.prepare!.founderVolume!;
+  const volume = durableVolumes(component).find((candidate) => candidate.name === name);
+  if (!volume) {
+    refuse({
+      path,
+      what: `prepare.founderVolume of ${component.name}`,
+      got: `"${name}"`,
+      expected: `one of its persistent volumes: ${durableVolumes(component).map((candidate) => candidate.name).join(', ') || 'it has none'}`,
+      change: 'use an existing persistent volume, or remove founderVolume',
+    });
+  }
+  return volume!;
+}
+
+/** The resources of the init container. They only count if they are larger than those of all containers together. */
+export function smallResources(resources: ResourcePlan): any {
+  const memory = bytes(Math.min(64 * 1024 * 1024, resources.memoryBytes));
+  const part = (millis: number | undefined) => millis === undefined ? undefined : cpu(Math.min(100, millis));
+  return {
+    limits: { cpu: part(resources.cpuLimitMillis), memory },
+    requests: { cpu: part(resources.cpuMillis), memory },
+  };
+}
+
+/** The init container. It copies files, finds the zone, and decides which member bootstraps the system. */
+export function prepareContainer(path: string, plan: WorkloadPlan, component: ComponentPlan): any {
+  const { runPath, prepare } = component;
+  if (runPath === undefined || !runPath.startsWith('/')) {
+    refuse({
+      path,
+      what: `runPath of ${component.name}`,
+      got: runPath === undefined ? 'none' : `"${runPath}"`,
+      expected: 'an absolute path for the files',
+      change: "set it to a folder that the image doesn't use, such as /run/member",
+    });
+  }
+  if (component.filesPath !== undefined) {
+    refuse({ path, what: `filesPath of ${component.name}`, problem: 'it omits the init container, which prepare needs', change: 'remove filesPath' });
+  }
+  const variables: Record<string, string> = { MEMBER_DIR: runPath! };
+  const fields: any[] = [];
+  const mounts: any[] = [
+    { name: 'config', mountPath: '/config', readOnly: true },
+    { name: 'run', mountPath: runPath },
+    temporaryMount(),
+  ];
+  if (tellsZone(component)) {
+    variables.ZONES = prepare!.zones!.join(' ');
+    if (plan.site.zoneLabel !== ZONE_LABEL) variables.ZONE_LABEL = plan.site.zoneLabel;
+    fields.push(readsNode(plan, component)
+      ? { name: 'NODE_NAME', valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: 'spec.nodeName' } } }
+      : { name: 'ZONE', valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: `metadata.labels['${ZONE_LABEL}']` } } });
+  }
+  if (founds(component)) {
+    const volume = founderVolume(path, component);
+    variables.FOUNDING_DIR = `${volume.path}/${FOUNDING_FOLDER}`;
+    // not the workload's labels: a GitOps tool that selects its objects by app.kubernetes.io/instance would prune the ConfigMap
+    variables.FOUNDING_LABELS = 'app.kubernetes.io/managed-by=cdk8s-data';
+    variables[FOUNDING_VARIABLE] = foundingMarker(plan, component);
+    variables.NAMESPACE = plan.namespaceName;
+    mounts.push(volumeMount(volume));
+  }
+  if (asksApi(plan, component)) mounts.push(apiAccessMount(), apiAuthorityMount());
+
+  return {
+    name: 'prepare',
+    image: prepare?.image ?? plan.scriptImage ?? component.image,
+    command: ['bash', '/config/prepare.sh'],
+    env: [...environment(variables), ...fields],
+    resources: smallResources(component.resources),
+    securityContext: containerSecurity(),
+    volumeMounts: mounts,
+  };
+}

@@ -1,0 +1,84 @@
+import { JsonPatch } from 'cdk8s';
+import { Construct } from 'constructs';
+import { lastingObject } from './lasting';
+import { Manifest } from './manifest';
+import { refuse } from '../../core/guarantees/message';
+import { PlannedObject } from '../../core/manifests/write/planned-object';
+
+/** The objects of a workload in the order in which they were created, by kind and name. */
+export class RenderedObjects {
+  private readonly rendered = new Map<string, PlannedObject>();
+  private readonly aliases = new Map<string, () => PlannedObject>();
+
+  /** `namespaceName`: the workload's namespace. Objects in other namespaces are also found by their namespace. */
+  constructor(private readonly scope: Construct, private readonly namespaceName: string) {}
+
+  /** All objects. */
+  public get all(): PlannedObject[] {
+    return [...this.rendered.values()];
+  }
+
+  /** The patched objects. Their content may differ from the plan. */
+  public get patched(): PlannedObject[] {
+    return this.all.filter((object) => object.patchCount > 0);
+  }
+
+  /** The number of patches, over all objects. */
+  public get patches(): number {
+    let count = 0;
+    for (const object of this.rendered.values()) count += object.patchCount;
+    return count;
+  }
+
+  /** Returns an object. */
+  public object(kind: string, name: string): PlannedObject {
+    return this.rendered.get(`${kind} ${name}`) ?? this.aliases.get(`${kind} ${name}`)?.() ?? refuse({
+      path: this.scope.node.path,
+      what: 'object',
+      got: `${kind} ${name}`,
+      expected: `one of ${[...this.rendered.keys()].join(', ')}`,
+      change: 'use an existing object',
+    });
+  }
+
+  /**
+   * Finds an object by the name of an object that it replaced, because users' programs patch the old name.
+   * `paths`: maps changed paths of the old object to the current ones.
+   */
+  public alias(name: string, object: PlannedObject, paths: Record<string, string> = {}): void {
+    const addJsonPatch = (...patches: JsonPatch[]) => object.addJsonPatch(...patches.map((patch) => moved(patch, paths)));
+    // made on demand, because all access to an object gets slower when it becomes a prototype
+    let alias: PlannedObject | undefined;
+    this.aliases.set(`${object.kind} ${name}`, () => alias ??= Object.create(object, { addJsonPatch: { value: addJsonPatch } }));
+  }
+
+  public add(manifest: Manifest, lateName?: () => string): PlannedObject {
+    const { kind, metadata: { name, namespace } = {} } = manifest;
+    const elsewhere = namespace === undefined || namespace === this.namespaceName ? '' : ` in ${namespace}`;
+    const key = `${kind} ${name}${elsewhere}`;
+    if (this.rendered.has(key)) {
+      refuse({
+        path: this.scope.node.path,
+        what: `name of a ${kind}`,
+        got: `"${name}"${elsewhere} twice`,
+        expected: 'unique names: the names of components, tasks and endpoint suffixes are all appended to the name of the workload',
+        change: 'rename one of them',
+      });
+    }
+    const object = lastingObject(this.scope, manifest, () => new PlannedObject(this.scope, key.replace(/ /g, '-'), manifest, lateName));
+    this.rendered.set(key, object);
+    return object;
+  }
+}
+
+/** Returns the same patch with another path. */
+function moved(patch: JsonPatch, paths: Record<string, string>): JsonPatch {
+  const { op, path, value, from } = patch._toJson();
+  const to = (old: string) => paths[old] ?? old;
+  switch (op) {
+    case 'copy': return JsonPatch.copy(to(from), to(path));
+    case 'move': return JsonPatch.move(to(from), to(path));
+    case 'remove': return JsonPatch.remove(to(path));
+    default: return JsonPatch[op as 'add' | 'replace' | 'test'](to(path), value);
+  }
+}

@@ -1,0 +1,79 @@
+import { ADMISSION_API, checkPolicyVersion, declaredReplicas, firstOrdinal, inNamespaceOf, variablesOf } from './admission-policy';
+import { Manifest } from './manifest';
+import { partName, scaleInGuardName, workloadLabels } from './names';
+import { DRAINING_ANNOTATION } from './remembered';
+import { WorkloadPlan } from '../../core/plan';
+
+/*
+ * With this policy the API server refuses to remove members that were not declared as draining before. It applies to all clients.
+ * The requests that a policy sees: https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/ and, for /scale,
+ * pkg/registry/apps/statefulset/storage/storage.go in Kubernetes: a Scale with the StatefulSet's name, and no labels or annotations.
+ */
+
+/** Reads a list of numbers that are separated by commas, and ignores other text. */
+const DRAINING = `(has(oldObject.metadata.annotations) && '${DRAINING_ANNOTATION}' in oldObject.metadata.annotations`
+  + ` ? oldObject.metadata.annotations['${DRAINING_ANNOTATION}'] : '')`;
+
+/** CEL variables. Each can use those before it. A Scale object with 0 replicas has no `replicas`, and a request for the StatefulSet itself has no `subResource`. */
+const VARIABLES: Record<string, string> = {
+  throughScale: 'has(request.subResource) && request.subResource == \'scale\'',
+  firstBefore: firstOrdinal('oldObject'),
+  first: firstOrdinal('object'),
+  endBefore: `variables.firstBefore + ${declaredReplicas('oldObject')}`,
+  end: `variables.first + ${declaredReplicas('object')}`,
+  draining: `${DRAINING}.split(',').map(o, o.trim()).filter(o, o.matches('^[0-9]+$')).map(o, int(o))`,
+  // the ordinals that are removed, from the first to the last
+  drained: 'variables.end in variables.draining'
+    + ' && variables.draining.all(o, o < variables.end || o + 1 >= variables.endBefore || (o + 1) in variables.draining)',
+};
+
+const STEPS = 'declare them as draining, apply, wait until nothing is left on them, and lower replicas in a later change';
+
+const VALIDATIONS = [{
+  expression: 'variables.first == variables.firstBefore',
+  message: 'spec.ordinals can\'t be changed: members would go that nobody emptied',
+}, {
+  expression: '!variables.throughScale || variables.end >= variables.endBefore',
+  message: `members are not taken away through /scale, which does not tell who is draining: in the manifests, ${STEPS}`,
+}, {
+  expression: 'variables.throughScale || variables.end >= variables.endBefore || variables.drained',
+  messageExpression: '\'members from \' + string(variables.end) + \' on are to go, and the annotation '
+    + `${DRAINING_ANNOTATION} of before lists \' + (size(variables.draining) == 0 ? 'none' : variables.draining.map(o, string(o)).join(', ')) + ': ${STEPS}'`,
+}];
+
+/** Renders the policy and its binding for all components with drainsFirst. */
+export function scaleInGuard(path: string, plan: WorkloadPlan): Manifest[] {
+  const guarded = plan.components.filter((component) => component.drainsFirst);
+  if (guarded.length === 0) return [];
+  checkPolicyVersion(path, plan, guarded, { what: 'scale-in', prop: 'guards.scaleIn', instead: 'run cdk8s-data check' });
+  const name = scaleInGuardName(plan);
+  const metadata = { name, labels: workloadLabels(plan) };
+  return [{
+    apiVersion: ADMISSION_API,
+    kind: 'ValidatingAdmissionPolicy',
+    metadata,
+    spec: {
+      // requests that the policy can't evaluate are refused
+      failurePolicy: 'Fail',
+      matchConstraints: {
+        matchPolicy: 'Equivalent',
+        namespaceSelector: inNamespaceOf(plan),
+        resourceRules: [{
+          apiGroups: ['apps'],
+          apiVersions: ['v1'],
+          operations: ['UPDATE'],
+          resourceNames: guarded.map((component) => partName(plan, component.name)),
+          resources: ['statefulsets', 'statefulsets/scale'],
+          scope: 'Namespaced',
+        }],
+      },
+      validations: VALIDATIONS,
+      variables: variablesOf(VARIABLES),
+    },
+  }, {
+    apiVersion: ADMISSION_API,
+    kind: 'ValidatingAdmissionPolicyBinding',
+    metadata,
+    spec: { policyName: name, validationActions: ['Deny'] },
+  }];
+}

@@ -1,0 +1,84 @@
+import { plainScriptText } from './script-text';
+import { refuse } from '../../core/guarantees/message';
+import { Duty, FilePlan, TaskPlan, TaskWhen } from '../../core/plan';
+
+/** Several tasks of the same Job. The renderer treats them as a single task. */
+export interface SharedTask extends TaskPlan {
+  /** The tasks of which only the newest version may run. */
+  readonly exclusiveTasks: string[];
+}
+
+/** The scripts that run the tasks. */
+const RUNNER: FilePlan[] = ['task.sh', 'tasks.sh'].map((name) => ({ name, content: plainScriptText(name) }));
+
+/** Combines the tasks of a Job into one task with the Job's name. */
+export function sharedTask(path: string, job: string, tasks: TaskPlan[]): SharedTask {
+  for (const { name, when, command } of tasks) {
+    if (when === TaskWhen.ONCE && command.join(' ') === `bash /etc/task/files/${name}.sh`) continue;
+    refuse({
+      path,
+      what: `job of task ${name}`,
+      got: `"${job}" with ${when === TaskWhen.ONCE ? `the command ${command.join(' ')}` : 'a schedule'}`,
+      expected: `a task that runs once, with the command bash /etc/task/files/${name}.sh`,
+      change: 'remove job, so that the task gets a separate Job',
+    });
+  }
+  const inOrder = [...tasks].sort((a, b) => turn(a) - turn(b));
+  const exclusiveTasks = tasks.filter(({ exclusive }) => exclusive).map(({ name }) => name);
+  const [{ image, user, pod }] = tasks;
+  return {
+    name: job,
+    when: TaskWhen.ONCE,
+    image,
+    user,
+    ...pod ? { pod } : {},
+    command: ['bash', '/etc/task/files/tasks.sh', ...inOrder.map(({ name }) => name)],
+    memoryBytes: Math.max(...tasks.map(({ memoryBytes }) => memoryBytes)),
+    cpuMillis: Math.max(...tasks.map(({ cpuMillis }) => cpuMillis ?? 0)) || undefined,
+    temporaryBytes: Math.max(...tasks.map(({ temporaryBytes = 0 }) => temporaryBytes)) || undefined,
+    environment: environment(path, job, tasks),
+    files: distinctFiles([...RUNNER, ...tasks.flatMap(({ files }) => files)]),
+    secrets: unique(tasks.flatMap(({ secrets = [] }) => secrets), ({ name }) => name),
+    permissions: tasks.flatMap(({ permissions = [] }) => permissions),
+    fatalExitCodes: unique(tasks.flatMap(({ fatalExitCodes = [] }) => fatalExitCodes), String),
+    uses: unique(tasks.flatMap(({ uses = [] }) => uses), String),
+    leaves: tasks.flatMap(({ leaves = [] }) => leaves),
+    exclusive: exclusiveTasks.length > 0,
+    closed: tasks.some(({ closed }) => closed),
+    exclusiveTasks,
+  };
+}
+
+/** Clients wait for contents and users, so tasks that take long run last. */
+function turn({ duty, takesLong }: TaskPlan): number {
+  if (takesLong) return 2;
+  return duty === Duty.CONTENTS || duty === Duty.PRINCIPALS ? 0 : 1;
+}
+
+function environment(path: string, job: string, tasks: TaskPlan[]): Record<string, string> {
+  const variables: Record<string, string> = {};
+  for (const { name: task, environment: own = {} } of tasks) {
+    for (const [name, value] of Object.entries(own)) {
+      if ((variables[name] ?? value) !== value) {
+        refuse({
+          path,
+          what: `environment variable ${name} of task ${task}`,
+          got: 'a different value than in another task of the same Job',
+          expected: 'the same value in all of them',
+          change: `rename the variable, or remove job: '${job}'`,
+        });
+      }
+      variables[name] = value;
+    }
+  }
+  return variables;
+}
+
+/** Keeps two different files with the same name, so that the renderer reports them. */
+function distinctFiles(files: FilePlan[]): FilePlan[] {
+  return files.filter((file, i) => files.findIndex(({ name, content }) => name === file.name && content === file.content) === i);
+}
+
+function unique<T>(values: T[], key: (value: T) => string): T[] {
+  return [...new Map(values.map((value) => [key(value), value])).values()];
+}

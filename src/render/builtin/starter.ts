@@ -1,0 +1,97 @@
+import { apiAccessMount, apiAccessVolume, apiAuthorityMount } from './api-access';
+import { ASKS_ANNOTATION } from './change-marks';
+import { literal } from './command';
+import { scheduledJob } from './cron-job';
+import { environment } from './environment';
+import { failurePolicy } from './job';
+import { Manifest, metadata } from './manifest';
+import { INSTANCE_LABEL, labels, ownerName, partName, serviceAccountName } from './names';
+import { closedPolicy } from './network-policy';
+import { podLabels, specAdditions } from './pod-additions';
+import { containerSecurity, podSecurity } from './pod-security';
+import { smallResources } from './prepare-container';
+import { policyRule, role } from './role';
+import { plainScriptText } from './script-text';
+import { serviceAccount } from './service-account';
+import { temporaryMount, temporaryVolume } from './volumes';
+import { AfterPlan, ComponentPlan, WorkloadPlan } from '../../core/plan';
+
+/*
+ * A small Job that waits for earlier work, and then creates the component's Job. An init container would hold the accelerators and the quota of a
+ * queue while it waits, and a Job that is resumed in the cluster would differ from git.
+ */
+
+const PART = 'wait';
+/** A CronJob needs a schedule even if it is suspended. This date does not exist. */
+const NEVER = { cron: '0 0 31 2 *', timeZone: 'Etc/UTC' };
+/** The exit code of start-after.sh if the earlier work has failed. */
+const EARLIER_FAILED = 3;
+
+/** Returns the name of the Job that waits. */
+export function starterName(plan: WorkloadPlan): string {
+  return partName(plan, PART);
+}
+
+function rules({ apiVersion, resource, name, starter: before }: AfterPlan, own: string): unknown[] {
+  return [
+    { apiGroup: apiVersion.split('/')[0], resource, verbs: ['get'], resourceNames: [name] },
+    ...before === undefined ? [] : [{ apiGroup: 'batch', resource: 'jobs', verbs: ['get'], resourceNames: [before] }],
+    { apiGroup: 'batch', resource: 'cronjobs', verbs: ['get'], resourceNames: [own] },
+    { apiGroup: 'batch', resource: 'jobs', verbs: ['create'] },
+  ].map(policyRule);
+}
+
+/**
+ * Renders a Job that waits for earlier work. Its template is in a suspended CronJob, so the API server, policies and patches see it when the
+ * manifests are applied.
+ */
+export function waitingJob(path: string, plan: WorkloadPlan, component: ComponentPlan, job: Manifest): Manifest[] {
+  const template = scheduledJob({ ...job, spec: { ...job.spec, suspend: true } }, NEVER);
+  return [template, ...starter(path, plan, component, component.finish!.after!, job.metadata!.labels!)];
+}
+
+/** Renders the Job that waits, with its permissions. `jobLabels`: the labels of the Job that it creates. */
+function starter(path: string, plan: WorkloadPlan, component: ComponentPlan, after: AfterPlan, jobLabels: Record<string, string>): Manifest[] {
+  const own = ownerName(plan, component);
+  // without the label by which GitOps tools find the objects that they prune
+  const created = Object.entries(jobLabels).filter(([key]) => key !== INSTANCE_LABEL).map((label) => label.join('='));
+  const { imagePullSecrets, tolerations, labels: added } = component.pod ?? {};
+  // Its permissions belong to one run, so its ServiceAccount does too.
+  const run = { ...plan, workName: plan.name };
+  return [serviceAccount(run, PART), ...role(run, PART, starterName(plan), rules(after, own)), closedPolicy(plan, PART), {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: metadata(plan, starterName(plan), PART, { [ASKS_ANNOTATION]: 'give this job another run too, because it follows another run or has another image' }),
+    spec: {
+      ...failurePolicy(path, PART, PART, { fatalExitCodes: [EARLIER_FAILED] }),
+      template: {
+        metadata: { labels: podLabels(path, PART, labels(plan, PART), { labels: added }) },
+        spec: {
+          // Tolerations for accelerators are omitted, so that the pod does not keep such a node.
+          ...specAdditions({ imagePullSecrets, tolerations: component.resources.devices ? undefined : tolerations }),
+          automountServiceAccountToken: false,
+          containers: [{
+            name: PART,
+            image: after.image,
+            command: ['bash', '-c', literal(['kube-api.sh', 'start-after.sh'].map(plainScriptText).join(''))],
+            env: environment({
+              AFTER: `/apis/${after.apiVersion}/namespaces/${plan.namespaceName}/${after.resource}/${after.name}`,
+              ...after.starter === undefined ? {} : { AFTER_STARTER: after.starter },
+              JOB: own,
+              LABELS: created.sort().join('\n'),
+              NAMESPACE: plan.namespaceName,
+            }),
+            resources: smallResources({ ...component.resources, cpuMillis: 10 }),
+            securityContext: containerSecurity(),
+            volumeMounts: [temporaryMount(), apiAccessMount(), apiAuthorityMount()],
+          }],
+          enableServiceLinks: false,
+          restartPolicy: 'Never',
+          securityContext: podSecurity(path, PART, component.user),
+          serviceAccountName: serviceAccountName(run, PART),
+          volumes: [temporaryVolume(), apiAccessVolume(false)],
+        },
+      },
+    },
+  }];
+}

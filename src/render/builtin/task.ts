@@ -1,0 +1,112 @@
+import { apiAccessMount, apiAccessVolume, apiAuthorityMount } from './api-access';
+import { borrowedMount, borrowedVolume, borrowingContainer } from './borrowed';
+import { literal } from './command';
+import { fileData } from './config-map';
+import { mergedEnvironment, secretVariable } from './environment';
+import { failurePolicy } from './job';
+import { orNone } from './manifest';
+import { labels, partName, serviceAccountName } from './names';
+import { podAnnotations, podLabels, specAdditions } from './pod-additions';
+import { containerSecurity, podSecurity } from './pod-security';
+import { bytes, cpu } from './quantity';
+import { SharedTask } from './shared-job';
+import { checkMounts, memoryVolume, secretMount, secretVolume, temporaryMount, temporaryVolume } from './volumes';
+import { refuse } from '../../core/guarantees/message';
+import { TaskPlan, WorkloadPlan } from '../../core/plan';
+
+const CONTAINER = 'task';
+/** The label with a Job's name, since Kubernetes 1.27: https://kubernetes.io/docs/reference/labels-annotations-taints/#batch-kubernetes-io-job-name */
+const JOB_NAME = "metadata.labels['batch.kubernetes.io/job-name']";
+const CURRENT_TASK = 'CURRENT_TASK';
+
+export function isPermitted(task: TaskPlan): boolean {
+  return (task.permissions ?? []).length > 0;
+}
+
+/** Returns the scripts of a task. */
+export function taskData(path: string, task: TaskPlan): Record<string, string> | undefined {
+  return orNone(fileData(path, `task ${task.name}`, task.files));
+}
+
+/** Returns the name of the ConfigMap that contains the name of the newest Job of an exclusive task. */
+export function currentName(plan: WorkloadPlan, task: string): string {
+  return `${partName(plan, task)}-current`;
+}
+
+/** Returns the names of the exclusive tasks in a Job. */
+export function exclusiveTasks(task: TaskPlan | SharedTask): string[] {
+  if (!task.exclusive) return [];
+  return 'exclusiveTasks' in task ? task.exclusiveTasks : [task.name];
+}
+
+/** A task that uses the API server or a cloud identity has its own ServiceAccount. Other tasks share that of the component that provides their files. */
+export function identityOf(plan: WorkloadPlan, task: TaskPlan): string {
+  return isPermitted(task) || task.identity ? task.name : plan.commonFiles ?? task.name;
+}
+
+/** Renders the spec of a task's Job. `scripts`: the name of the ConfigMap with its scripts. */
+export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, scripts: string): any {
+  const part = `task ${task.name}`;
+  if (task.command.length === 0) {
+    refuse({ path, what: `command of ${part}`, got: 'none', expected: 'a command', change: 'set command' });
+  }
+  const { secrets = [], borrowed = [], secretVariables = [] } = task;
+  const permitted = isPermitted(task);
+  const env = [
+    ...mergedEnvironment(path, part, task.environment, task.pod?.environment),
+    ...secretVariables.map(secretVariable),
+    ...task.exclusive ? [{ name: CURRENT_TASK, valueFrom: { fieldRef: { fieldPath: JOB_NAME } } }] : [],
+  ];
+  if (env.filter(({ name }) => name === CURRENT_TASK).length > 1) {
+    refuse({ path, what: `environment variable ${CURRENT_TASK} of ${part}`, problem: 'it must not be set, because the library sets it to the name of the Job', change: `remove ${CURRENT_TASK}` });
+  }
+  const memory = bytes(task.memoryBytes);
+  const volumes = [
+    memoryVolume('run'),
+    temporaryVolume(task.temporaryBytes),
+    ...task.files.length > 0 ? [{ name: 'files', configMap: { name: scripts, defaultMode: 0o555 } }] : [],
+    ...task.exclusive ? [{ name: 'current', configMap: { name: currentName(plan, exclusiveTasks(task)[0]), defaultMode: 0o444 } }] : [],
+    ...permitted ? [apiAccessVolume()] : [],
+    ...borrowed.map(borrowedVolume),
+    ...secrets.map(secretVolume),
+  ];
+  const mounts = [
+    { name: 'run', mountPath: '/run/task' },
+    temporaryMount(),
+    ...task.files.length > 0 ? [{ name: 'files', mountPath: '/etc/task/files', readOnly: true }] : [],
+    ...task.exclusive ? [{ name: 'current', mountPath: '/etc/task/current', readOnly: true }] : [],
+    ...permitted ? [apiAccessMount(), apiAuthorityMount()] : [],
+    ...borrowed.map(borrowedMount),
+    ...secrets.map(secretMount),
+  ];
+  checkMounts(path, part, [], volumes, mounts);
+  return {
+    ...failurePolicy(path, part, CONTAINER, task),
+    activeDeadlineSeconds: task.deadlineSeconds,
+    template: {
+      metadata: {
+        annotations: podAnnotations(path, part, {}, task.pod),
+        labels: podLabels(path, part, { ...task.identity?.podLabels, ...labels(plan, task.name) }, task.pod),
+      },
+      spec: {
+        ...specAdditions(task.pod),
+        automountServiceAccountToken: false,
+        containers: [{
+          name: CONTAINER,
+          image: task.image,
+          command: task.command.map(literal),
+          env: env.length > 0 ? env : undefined,
+          resources: { limits: { memory }, requests: { cpu: task.cpuMillis === undefined ? undefined : cpu(task.cpuMillis), memory } },
+          securityContext: containerSecurity(),
+          volumeMounts: mounts,
+        }],
+        enableServiceLinks: false,
+        initContainers: orNone(borrowed.map((file) => borrowingContainer(task, file))),
+        restartPolicy: 'Never',
+        securityContext: podSecurity(path, part, task.user),
+        serviceAccountName: serviceAccountName(plan, identityOf(plan, task)),
+        volumes,
+      },
+    },
+  };
+}

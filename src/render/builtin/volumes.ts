@@ -1,0 +1,133 @@
+import { bytes } from './quantity';
+import { refuse } from '../../core/guarantees/message';
+import { ComponentPlan, ConfigMountPlan, NodeFolderPlan, SecretMountPlan, SharedVolumePlan, VolumePlan, WorkloadPlan } from '../../core/plan';
+
+/** An in-memory folder for small files that must not outlive the pod. */
+export function memoryVolume(name: string): any {
+  return { name, emptyDir: { medium: 'Memory', sizeLimit: bytes(16 * 1024 * 1024) } };
+}
+
+/** The folder /tmp, because the root file system is read-only. `limit`: the size in bytes above which the kubelet evicts the pod. */
+export function temporaryVolume(limit?: number): any {
+  return { name: 'tmp', emptyDir: limit === undefined ? {} : { sizeLimit: bytes(limit) } };
+}
+
+export function temporaryMount(): any {
+  return { name: 'tmp', mountPath: '/tmp' };
+}
+
+/** A Secret with files that only the pod's group can read. The kubelet gives the files to root and that group. */
+export function secretVolume(secret: SecretMountPlan): any {
+  const items = secret.key === undefined ? undefined : [{ key: secret.key, path: secret.key }];
+  return { name: secret.name, secret: { secretName: secret.secretName, defaultMode: 0o440, items, optional: secret.optional || undefined } };
+}
+
+export function secretMount(secret: SecretMountPlan): any {
+  return { name: secret.name, mountPath: secret.path, readOnly: true };
+}
+
+/** A ConfigMap that is not created with the component. */
+export function configMapVolume(config: ConfigMountPlan): any {
+  return { name: config.name, configMap: { name: config.configMapName } };
+}
+
+export function configMapMount(config: ConfigMountPlan): any {
+  return { name: config.name, mountPath: config.path, readOnly: true };
+}
+
+/**
+ * A shared claim. Volumes that a pod only reads are also read-only in the volume source and not just in the mount. Otherwise the kubelet would change the group
+ * of the files, and a disk for many readers would be attached for writing.
+ */
+export function sharedVolume({ name, claim }: SharedVolumePlan, all: SharedVolumePlan[]): any {
+  const reads = all.every((other) => other.claim !== claim || other.readOnly);
+  return { name, persistentVolumeClaim: { claimName: claim, readOnly: reads || undefined } };
+}
+
+export function sharedMount(shared: SharedVolumePlan): any {
+  return { name: shared.name, mountPath: shared.path, readOnly: shared.readOnly || undefined };
+}
+
+/** With the type `Directory`, the pod waits for the folder, and the kubelet creates no empty one. */
+export function nodeFolderVolume({ name, source }: NodeFolderPlan): object {
+  return { name, hostPath: { path: source, type: 'Directory' } };
+}
+
+export function nodeFolderMount({ name, path }: NodeFolderPlan): object {
+  return { name, mountPath: path, readOnly: true };
+}
+
+/** Checks that the claim is part of the plan, which defines its access mode. */
+export function checkShared(path: string, plan: WorkloadPlan, component: ComponentPlan): void {
+  const known = (plan.claims ?? []).map(({ name }) => name);
+  const stranger = (component.shared ?? []).find(({ claim }) => !known.includes(claim));
+  if (stranger === undefined) return;
+  refuse({
+    path,
+    what: `shared volume ${stranger.name} of ${component.name}`,
+    got: `claim "${stranger.claim}"`,
+    expected: `one of the plan's: ${known.join(', ') || 'it has none'}`,
+    change: 'add it to claims',
+  });
+}
+
+/** An emptyDir, which is deleted with the pod. */
+export function ephemeralVolume(volume: VolumePlan): any {
+  return {
+    name: volume.name,
+    emptyDir: {
+      medium: volume.inMemory ? 'Memory' : undefined,
+      sizeLimit: volume.bytes === undefined ? undefined : bytes(volume.bytes),
+    },
+  };
+}
+
+export function volumeMount(volume: VolumePlan): any {
+  return { name: volume.name, mountPath: volume.path };
+}
+
+/** The claim template, from which each member gets a claim. */
+export function claimTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan, volume: VolumePlan): any {
+  if (volume.bytes === undefined) {
+    refuse({
+      path,
+      what: `size of volume ${volume.name} of ${component.name}`,
+      got: 'none',
+      expected: 'a number of bytes, which persistent volumes need',
+      change: 'set bytes',
+    });
+  }
+  return {
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: volume.name },
+    spec: {
+      accessModes: ['ReadWriteOnce'],
+      resources: { requests: { storage: bytes(volume.bytes!) } },
+      storageClassName: volume.storageClass ?? plan.site.storageClass,
+      volumeMode: 'Filesystem',
+    },
+  };
+}
+
+export function durableVolumes(component: ComponentPlan): VolumePlan[] {
+  return (component.volumes ?? []).filter((volume) => volume.durable);
+}
+
+export function ephemeralVolumes(component: ComponentPlan): VolumePlan[] {
+  return (component.volumes ?? []).filter((volume) => !volume.durable);
+}
+
+/** The API server rejects volumes with the same name and mounts with the same path. */
+export function checkMounts(path: string, part: string, claims: string[], volumes: any[], mounts: any[]): void {
+  const names = [...claims, ...volumes.map((volume) => volume.name)];
+  const twice = names.find((name, at) => names.indexOf(name) !== at);
+  if (twice !== undefined) {
+    refuse({ path, what: `volume ${twice} of ${part}`, got: 'the same name twice', expected: 'a unique name', change: 'rename one of them' });
+  }
+  const paths = mounts.map((mount) => mount.mountPath);
+  const again = paths.find((mountPath, at) => paths.indexOf(mountPath) !== at);
+  if (again !== undefined) {
+    refuse({ path, what: `mounts of ${part}`, got: `${again} twice`, expected: 'unique paths', change: 'move one of them' });
+  }
+}

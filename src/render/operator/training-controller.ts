@@ -1,0 +1,14 @@
+import { IInstalledOperator } from './installed-operator';
+import { SitePlan } from '../../core/plan';
+import { Renderer } from '../renderer';
+
+/**
+ * An operator that runs training jobs: `TrainingOperator.existing({ ... })`, or the construct that installs it.
+ */
+export interface ITrainingController extends IInstalledOperator {
+  /**
+   * @throws if it does not watch the namespace, or does not support the Kubernetes version
+   * @internal
+   */
+  _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer;
+}

@@ -1,0 +1,107 @@
+import { ApiObject } from 'cdk8s';
+import { Construct } from 'constructs';
+import { Renderer, Rendering } from './renderer';
+import { Naming, watchNames } from './unique-names';
+import { warn } from '../core/guarantees/message';
+import { verify } from '../core/guarantees/verify';
+import { ConflictPlan, ContentPlan, MechanismPlan, PodPlan, PrincipalPlan, TaskPlan, WorkloadPlan } from '../core/plan';
+
+/**
+ * A plan and its rendered objects. Adds later declarations to both, and checks both against the rules.
+ */
+export class PlannedWorkload {
+  private readonly rendering: Rendering;
+  private readonly tasks = new Map<string, () => TaskPlan>();
+  private readonly contents: (() => ContentPlan)[] = [];
+  private readonly principals: (() => PrincipalPlan)[] = [];
+  private readonly conflicts: ConflictPlan[] = [];
+  private readonly warned = new Set<string>();
+  private checked?: { readonly state: string; readonly errors: string[] };
+
+  /** `pods`: the user's additions to the pods of tasks that are declared later. `naming`: the names from which object names are made. */
+  constructor(
+    private readonly scope: Construct, private readonly base: WorkloadPlan, private readonly operatedBy: Renderer,
+    naming: Naming, private readonly pods?: PodPlan,
+  ) {
+    this.rendering = operatedBy.render(scope, base);
+    watchNames(scope, naming);
+    scope.node.addValidation({ validate: () => this.findings() });
+  }
+
+  /** The plan, including later declarations. */
+  public get plan(): WorkloadPlan {
+    return {
+      ...this.base,
+      tasks: [...this.base.tasks, ...[...this.tasks.values()].map((produce) => produce())],
+      ...(this.contents.length > 0 ? { contents: this.contents.map((produce) => produce()) } : {}),
+      ...(this.principals.length > 0 ? { principals: this.principals.map((produce) => produce()) } : {}),
+      conflicts: [...this.base.conflicts, ...this.conflicts],
+    };
+  }
+
+  /** The mechanism and its supported operations. */
+  public get mechanism(): MechanismPlan {
+    const { name, operations, operationsOf } = this.operatedBy;
+    return { name, operations: operationsOf?.(this.base) ?? operations ?? this.base.operations ?? [] };
+  }
+
+  /** Returns an object. @throws if it does not exist; the error lists the existing objects */
+  public object(kind: string, name: string): ApiObject {
+    return this.rendering.object(kind, name);
+  }
+
+  /** Adds a one-shot task. */
+  public addTask(name: string, produce: () => TaskPlan): void {
+    const placed = () => ({ ...produce(), ...(this.pods ? { pod: this.pods } : {}) });
+    this.tasks.set(name, placed);
+    this.rendering.addTask(name, placed);
+  }
+
+  /** Adds a resource inside the system. */
+  public addContent(produce: () => ContentPlan): void {
+    this.contents.push(produce);
+    this.rendering.addContent(produce);
+  }
+
+  /** Adds a user of the system. */
+  public addPrincipal(produce: () => PrincipalPlan): void {
+    this.principals.push(produce);
+    this.rendering.addPrincipal(produce);
+  }
+
+  /** Adds settings that contradict a guarantee. */
+  public addConflicts(conflicts: ConflictPlan[]): void {
+    this.conflicts.push(...conflicts);
+  }
+
+  /** cdk8s validates the whole app once for each chart, so the result is cached until something changes. */
+  private findings(): string[] {
+    const state = `${this.conflicts.length} ${this.rendering.patches}`;
+    if (this.checked?.state !== state) this.checked = { state, errors: this.check() };
+    return this.checked.errors;
+  }
+
+  /** The objects are only read back after a patch. Without patches they match the plan, as a test checks. */
+  private checkRendered() {
+    const read = this.rendering.readBack();
+    return verify({ ...read, conflicts: [...read.conflicts, ...this.conflicts] }, this.scope.node.path);
+  }
+
+  /** Checks the plan against the rules, and also the objects if they were patched. */
+  private check(): string[] {
+    const { path } = this.scope.node;
+    const planned = verify(this.plan, path);
+    const rendered = this.rendering.patches === 0 ? planned : this.checkRendered();
+    const unproven = this.base.unproven === undefined ? []
+      : [`${path}: version: ${this.base.unproven} is not covered by this library's tests. Test it before you use it in production.`];
+    const needless = planned.warnings.filter((warning) => rendered.warnings.includes(warning));
+    for (const warning of [...needless, ...unproven]) {
+      if (!this.warned.has(warning)) warn(warning);
+      this.warned.add(warning);
+    }
+    const patched = this.rendering.patchedObjects.map(({ kind, name }) => `${kind} ${name}`).join(', ');
+    const broken = rendered.errors.filter((error) => !planned.errors.includes(error)).map((error) => `${error} (after the patch of ${patched})`);
+    // cdk8s adds the path
+    return [...planned.errors, ...broken].map((error) => error.replace(`${path}: `, ''));
+  }
+}

@@ -1,0 +1,61 @@
+import { ApiObject } from 'cdk8s';
+import { Construct } from 'constructs';
+import { Access } from './access';
+import { ContentPlan, OperationPlan, PrincipalPlan, TaskPlan, WorkloadPlan } from '../core/plan';
+
+/**
+ * A renderer that turns a plan into Kubernetes objects: built-in objects, or the custom resources of an operator.
+ */
+export interface Renderer {
+  /** A readable name, such as `Strimzi 1.2.0`. */
+  readonly name: string;
+  /**
+   * Returns the labels and Secrets that clients need.
+   * @default - those of the engine
+   */
+  readonly access?: (plan: WorkloadPlan) => Access;
+  /**
+   * Returns the prefix of the claims' names for a cluster name.
+   * @default - the prefix of the built-in objects
+   */
+  readonly claimPrefix?: (name: string) => string;
+  /**
+   * The operations that it supports, and how far they are automated.
+   * @default - the engine's list for built-in objects
+   */
+  readonly operations?: OperationPlan[];
+  /**
+   * Returns the operations instead, if it runs several kinds of work.
+   * @default - `operations`
+   */
+  readonly operationsOf?: (plan: WorkloadPlan) => OperationPlan[];
+  /**
+   * Whether it starts the members of a gang together or not at all without a queue (gang scheduling).
+   * @default false
+   */
+  readonly startsTogether?: boolean;
+  /** Whether it issues the workload's certificates. */
+  readonly issuesCertificates: boolean;
+  /** @throws if it can't render the plan */
+  render(scope: Construct, plan: WorkloadPlan): Rendering;
+}
+
+/**
+ * The rendered objects of a plan. Later declarations are added one by one. `produce` is called again at synthesis.
+ */
+export interface Rendering {
+  /** The objects that were patched. */
+  readonly patchedObjects: readonly ApiObject[];
+  /** The number of patches, over all objects. */
+  readonly patches: number;
+  /** Returns an object. @throws if there is no object with that name */
+  object(kind: string, name: string): ApiObject;
+  /** Returns the plan that the objects implement, including patches. */
+  readBack(): WorkloadPlan;
+  /** Adds a one-shot task. */
+  addTask(name: string, produce: () => TaskPlan): void;
+  /** Adds a resource inside the system. */
+  addContent(produce: () => ContentPlan): void;
+  /** Adds a user of the system. */
+  addPrincipal(produce: () => PrincipalPlan): void;
+}

@@ -1,0 +1,211 @@
+import { ApiObject, Chart } from 'cdk8s';
+import { IConstruct } from 'constructs';
+import { Complaint, message } from '../core/guarantees/message';
+import type { PlannedObject } from '../core/manifests/write/planned-object';
+import { keepTexts } from '../core/manifests/write/yaml-texts';
+import { Platform } from '../core/platform/platform';
+
+/** The declaration from which the names of a workload's objects follow, for messages. */
+export interface Naming {
+  /** The prop with its value: `processorName 'totals'`. */
+  readonly prop: string;
+  /** A hint how to change it: `give one of them another processorName`. */
+  readonly change: string;
+  /**
+   * The objects that it shares with other runs of the same work.
+   * @default - it has no runs
+   */
+  readonly shared?: SharedNaming;
+}
+
+/** Objects that several runs share: claims and ServiceAccounts. */
+export interface SharedNaming {
+  /** The name of the work. */
+  readonly work: string;
+  /** How a run refers to a claim that another run creates: `Checkpoints.claim('mnist-checkpoints', { ... })`. */
+  readonly claim: (name: string) => string;
+  /** A hint how two runs get different identities. */
+  readonly identity: string;
+}
+
+/** Two objects with the same name. */
+interface Twice {
+  readonly first: ApiObject;
+  readonly second: ApiObject;
+  readonly name: string;
+}
+
+/** The errors, by the construct that reports them. */
+type Found = Map<IConstruct, string[]>;
+
+const watched = new WeakSet<IConstruct>();
+const namings = new WeakMap<IConstruct, Naming>();
+/** The errors of an app, and its number of objects when they were found. */
+const known = new WeakMap<IConstruct, { readonly objects: number; readonly found: Found }>();
+
+/**
+ * Finds objects with the same kind, namespace and name. They would overwrite each other when they are applied, and cdk8s does not notice.
+ * The check runs once for the whole app, because a check per workload would make synthesis quadratic.
+ * `naming`: the declaration that must change if all objects of a workload have conflicting names.
+ */
+export function watchNames(scope: IConstruct, naming?: Naming): void {
+  const root = scope.node.root;
+  keepTexts();
+  if (naming) {
+    namings.set(scope, naming);
+    known.delete(root);
+    // cdk8s validates the app before its workloads, so they need not count its objects again
+    scope.node.addValidation({ validate: () => (known.get(root)?.found ?? foundBefore(root)).get(scope) ?? [] });
+  }
+  if (watched.has(root)) return;
+  watched.add(root);
+  root.node.addValidation({ validate: () => foundBefore(root).get(root) ?? [] });
+}
+
+/** cdk8s validates the app once for each chart. The result is reused until constructs are added to a chart. */
+function foundBefore(root: IConstruct): Found {
+  const objects = count(root);
+  let last = known.get(root);
+  if (last?.objects !== objects) {
+    last = { objects, found: duplicates(root) };
+    known.set(root, last);
+  }
+  return last!.found;
+}
+
+/** Returns the constructs directly below the charts. Each declaration adds some. */
+function count(scope: IConstruct): number {
+  return scope.node.children.reduce((sum, child) => sum + 1 + (Chart.isChart(child) ? count(child) : 0), 0);
+}
+
+function duplicates(root: IConstruct): Found {
+  const seen = new Map<string, ApiObject>();
+  const found: Found = new Map();
+  const say = (scope: IConstruct, text: string) => found.set(scope, [...new Set([...found.get(scope) ?? [], text])]);
+  const ports = new NodePorts();
+  for (const node of root.node.findAll()) {
+    if (!ApiObject.isApiObject(node)) continue;
+    if (node.kind === 'Service' && node.apiGroup === 'core') ports.add(node);
+    // a late name ends with a hash, which is slow to calculate and not needed to compare objects
+    const name = (node as Partial<PlannedObject>).plainName ?? node.metadata.name ?? node.name;
+    const key = `${node.apiGroup}/${node.kind} ${node.metadata.namespace ?? ''}/${name}`;
+    const first = seen.get(key);
+    if (first) {
+      const twice = { first, second: node, name };
+      const owner = workloadOf(node);
+      // cdk8s adds the path, except for the app, which has none
+      if (owner) say(owner, ofWorkload(owner, twice));
+      else say(root, message({ path: node.node.path, ...plain(twice) }));
+    } else {
+      seen.set(key, node);
+    }
+  }
+  for (const { owner, complaint } of ports.complaints()) {
+    if (namings.has(owner)) say(owner, line(complaint));
+    else say(root, message({ path: owner.node.path, ...complaint }));
+  }
+  return found;
+}
+
+interface ServiceWithPorts {
+  readonly service: ApiObject;
+  readonly owner: IConstruct;
+  readonly ports: readonly number[];
+}
+
+interface OwnedComplaint {
+  readonly owner: IConstruct;
+  readonly complaint: Omit<Complaint, 'path'>;
+}
+
+/**
+ * Finds Services with the same node port. Kubernetes assigns each port to only one Service of all namespaces, and rejects the second.
+ * https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport
+ * Parts of an app with different Platforms may be deployed to different Kubernetes clusters, so they are not compared.
+ */
+class NodePorts {
+  private readonly services = new Map<Platform | undefined, ServiceWithPorts[]>();
+
+  public add(service: ApiObject): void {
+    const { spec } = service.toJson();
+    const ports: number[] = (spec?.ports ?? []).map(({ nodePort }: any) => nodePort).filter((port: unknown) => typeof port === 'number');
+    if (ports.length === 0) return;
+    const platform = Platform._appliedTo(service);
+    // a Service may use the same port for several protocols
+    const one = { service, owner: workloadOf(service) ?? service, ports: [...new Set(ports)] };
+    this.services.set(platform, [...this.services.get(platform) ?? [], one]);
+  }
+
+  /** Reports one error for each workload, because overlapping port ranges are a single mistake. */
+  public complaints(): OwnedComplaint[] {
+    return [...this.services.values()].flatMap((services) => {
+      const highest = Math.max(...services.flatMap(({ ports }) => ports));
+      const first = new Map<number, IConstruct>();
+      const complaints = new Map<IConstruct, OwnedComplaint>();
+      for (const { service, owner, ports } of services) {
+        for (const port of ports) {
+          const other = first.get(port);
+          if (!other) first.set(port, owner);
+          else if (!complaints.has(owner)) complaints.set(owner, { owner, complaint: samePort(port, other, highest, owner !== service) });
+        }
+      }
+      return [...complaints.values()];
+    });
+  }
+}
+
+function samePort(port: number, other: IConstruct, highest: number, declared: boolean): Omit<Complaint, 'path'> {
+  return {
+    what: `node port ${port}`,
+    got: `a port that ${other.node.path} already uses`,
+    expected: 'a port that no other Service of the Kubernetes cluster uses',
+    change: `use ports from ${highest + 1} on${declared ? ' (firstNodePort)' : ''}, or apply a Platform to each if they are in different Kubernetes clusters`,
+  };
+}
+
+function plain({ first, second: { kind, metadata }, name }: Twice) {
+  return {
+    what: 'name',
+    got: `${kind} ${metadata.namespace ?? '(no namespace)'}/${name}, which already exists as ${first.node.path}`,
+    expected: 'unique names for objects of the same kind in a namespace',
+    change: 'give one of them another ID, or its chart another namespace',
+  };
+}
+
+/** Returns the workload that declared an object. */
+function workloadOf({ node }: IConstruct): IConstruct | undefined {
+  return [...node.scopes].reverse().find((scope) => namings.has(scope));
+}
+
+/** If two workloads have the same name, all their objects conflict. This is reported once. */
+function ofWorkload(owner: IConstruct, twice: Twice): string {
+  const { first, second: { kind, metadata }, name } = twice;
+  const { prop, change, shared } = namings.get(owner)!;
+  const other = workloadOf(first);
+  if (!other || other === owner) return line(plain(twice));
+  const { prop: others, shared: sharedThere } = namings.get(other)!;
+  if (others === prop) {
+    const got = `${prop} in ${metadata.namespace ?? '(no namespace)'}, which ${other.node.path} already has`;
+    return line({ what: 'name', got, expected: 'a unique name, because the names of all objects begin with it', change });
+  }
+  // names that consist of several parts can be equal by coincidence
+  if (shared === undefined || shared.work !== sharedThere?.work) return line({ ...plain(twice), change });
+  if (kind === 'PersistentVolumeClaim') {
+    return line({
+      what: `claim ${name}`,
+      got: `different properties than in ${other.node.path}`,
+      expected: 'the same size and class, or a claim that is created only once',
+      change: `use the same values here, or ${shared.claim(name)}`,
+    });
+  }
+  return line({
+    what: `${kind} ${name}`,
+    got: `a different cloud identity than in ${other.node.path}`,
+    expected: 'the same identity, because the pods of both use the same ServiceAccount',
+    change: shared.identity,
+  });
+}
+
+function line(complaint: Omit<Complaint, 'path'>): string {
+  return message({ path: '', ...complaint }).slice(': '.length);
+}

@@ -1,0 +1,126 @@
+import { Chart } from 'cdk8s';
+import { Construct, IConstruct } from 'constructs';
+import { CassandraEngine } from './cassandra-engine';
+import { CassandraKeyspace, CassandraKeyspaceOptions } from './cassandra-keyspace';
+import { CassandraOptions } from './cassandra-options';
+import { CassandraUser, CassandraUserOptions } from './cassandra-user';
+import { ADMIN, adminSecret, CQL_PORT, DATACENTER, MANAGEMENT, memberHosts, NODE, SETUP } from './identity';
+import { checkedSchema, checkKeyspaceName } from './keyspace-check';
+import { operatedSetup, operatorRoles } from './operated';
+import { setupTask } from './setup-task';
+import { refuse } from '../../core/guarantees/message';
+import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
+import { passwordOf } from '../../workloads/cluster/clients/credentials';
+import { ShareOptions } from '../../workloads/cluster/clients/shared-user';
+import { ClusterProps } from '../../workloads/cluster/cluster-props';
+import { DataCluster } from '../../workloads/cluster/data-cluster';
+
+/**
+ * Properties of a `CassandraCluster`. `replicas` is the number of members: a multiple of the platform's zones.
+ */
+export interface CassandraClusterProps extends ClusterProps, CassandraOptions {}
+
+/**
+ * Apache Cassandra: one ring in which each zone is a rack, on built-in objects or on k8ssandra-operator. Keyspaces, users and grants are the same for both.
+ */
+export class CassandraCluster extends DataCluster {
+  /** The host names with which drivers find the ring. */
+  public readonly contactPoints: string[];
+  /** The port to which clients connect. It accepts only TLS. */
+  public readonly port: number = CQL_PORT.number;
+  /** The name that drivers need as their local datacenter. */
+  public readonly datacenter: string = DATACENTER;
+  private readonly users: ClusterUsers<CassandraUser>;
+  private readonly keyspaces: CassandraKeyspace[] = [];
+
+  /**
+   * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
+   */
+  constructor(scope: Construct, id: string, props: CassandraClusterProps) {
+    super(scope, id, { ...props, engine: new CassandraEngine(props, true) });
+    const { plan } = this;
+    const operated = props.operator !== undefined;
+    // The names stay the same when members are added, so that no client restarts.
+    this.contactPoints = operated ? [`${plan.name}.${plan.namespaceName}.svc`] : memberHosts(plan, Math.min(3, props.replicas));
+    this.users = this._manageUsers<CassandraUser>({
+      serverCertificate: NODE,
+      reservedUsers: [ADMIN, NODE, 'ca', 'cassandra', ...operated ? [MANAGEMENT, ...Object.values(operatorRoles(plan.name))] : []],
+      addUser: (name) => this.addUser(name),
+      port: () => this.port,
+      files: ({ userName }) => ({
+        cqlshrc: `[authentication]\nusername = ${userName}\n[connection]\nhostname = ${plan.name}.${plan.namespaceName}.svc\nssl = true\n`
+          + `[ssl]\ncertfile = ${this.users.clients.mountPath}/trust/ca.crt\n`,
+      }),
+      variables: ({ userName }, mountPath) => ({
+        CASSANDRA_CONTACT_POINTS: this.contactPoints.join(),
+        CASSANDRA_PORT: String(this.port),
+        CASSANDRA_LOCAL_DATACENTER: this.datacenter,
+        CASSANDRA_CONSISTENCY: 'LOCAL_QUORUM',
+        CASSANDRA_USERNAME: userName,
+        CASSANDRA_PASSWORD: { secretKey: 'password' },
+        CASSANDRA_CA_FILE: `${mountPath}/trust/ca.crt`,
+      }),
+      rights: () => [],
+      principal: (user) => ({ memberOf: this.rolesOf(user) }),
+    });
+    if (!operated) this._addPassword(adminSecret(plan.name));
+    this._addTask(SETUP, () => {
+      const ofUsers = <T>(value: (user: CassandraUser) => T) => Object.fromEntries(this.users.all.map((user) => [user.userName, value(user)]));
+      const keyspaces = Object.fromEntries(this.keyspaces.map(({ keyspaceName, _schema }) => [keyspaceName, _schema]));
+      const task = setupTask(plan, { keyspaces, users: ofUsers((user) => this.rolesOf(user)) }, ofUsers(({ secretName }) => secretName));
+      return operated ? operatedSetup(plan, task, props.imageRegistry) : task;
+    });
+  }
+
+  /**
+   * Declares a keyspace with the cluster's replication factor. Only users with a grant can use it.
+   * @param name lower-case letters, digits and underscores, at most 48
+   * @throws if the name is declared twice or is not valid, or a statement of the schema can't be repeated
+   */
+  public addKeyspace(name: string, options: CassandraKeyspaceOptions = {}): CassandraKeyspace {
+    const { path } = this.node;
+    checkKeyspaceName(path, name);
+    if (this.keyspaces.some(({ keyspaceName }) => keyspaceName === name)) {
+      refuse({ path, what: `addKeyspace('${name}')`, got: 'the same name twice', expected: 'a unique name', change: 'use the result of the first call' });
+    }
+    const keyspace = CassandraKeyspace._of(path, name, checkedSchema(path, name, options), this.users);
+    this.keyspaces.push(keyspace);
+    this._addContent(() => ({ name }));
+    return keyspace;
+  }
+
+  /**
+   * Declares a user. Grants create users themselves, so this is needed for clients outside of this program, and for workloads that share a user.
+   * A user that is removed from the program loses its role.
+   * @param name lower-case letters, digits and hyphens
+   * @throws if the name is declared twice or is not valid
+   */
+  public addUser(name: string, options: CassandraUserOptions = {}): CassandraUser {
+    const authentication = passwordOf(this.node.path, name, options);
+    return this.users.add(name, { authentication, create: (credentials) => CassandraUser._of(name, credentials) });
+  }
+
+  /**
+   * Provides a user to workloads that another team declares in another namespace. The chart gets a copy of the password and the certificate authority,
+   * and a network policy admits the pods.
+   * @param chart a chart with the namespace of the workloads
+   * @throws if the cluster has no `secretSync`
+   */
+  public share(user: CassandraUser, chart: Chart, options: ShareOptions = {}): void {
+    this.users.checkIsOwn('share(user)', user);
+    this.users.clients.share(user, chart, options);
+  }
+
+  /**
+   * Allows connections from a peer that is not declared in this program. The peer must still authenticate.
+   * @param peer pods, namespaces or addresses of any cdk8s-plus version
+   * @throws if it is not such a peer
+   */
+  public admit(peer: IConstruct): void {
+    this.users.clients.admit(peer);
+  }
+
+  private rolesOf(user: CassandraUser): string[] {
+    return this.keyspaces.flatMap(({ _roles }) => _roles.get(user) ?? []).sort();
+  }
+}

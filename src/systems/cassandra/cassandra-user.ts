@@ -1,0 +1,35 @@
+import { ISecret } from 'cdk8s-plus-27';
+import { UserCredentials } from '../../workloads/cluster/clients/credentials';
+
+/**
+ * Options of a user.
+ */
+export interface CassandraUserOptions {
+  /**
+   * An existing Secret with the password under the key `password`, in the cluster's namespace.
+   * @default - a random password is created in the cluster
+   */
+  readonly passwordSecret?: ISecret;
+}
+
+/**
+ * A role of a Cassandra cluster that can log in. It has only the permissions that keyspaces grant to it.
+ */
+export class CassandraUser {
+  /** @internal */
+  public static _of(userName: string, credentials: UserCredentials): CassandraUser {
+    return new CassandraUser(userName, credentials);
+  }
+
+  /** The Secret with its password, under the key `password`. */
+  public readonly secretName: string;
+
+  private constructor(
+    /** The name of its role. */
+    public readonly userName: string,
+    /** The location of its credentials. @internal */
+    public readonly _credentials: UserCredentials,
+  ) {
+    this.secretName = _credentials.secretName;
+  }
+}

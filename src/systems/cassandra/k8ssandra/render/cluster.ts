@@ -1,0 +1,95 @@
+import { managementSecret, serverSecret } from './certificates';
+import { keysAnnotation, medusa, storeOf } from './medusa';
+import { COPIES, DELETE_CLAIMS, PORTS, RESIZE_CLAIMS } from './names';
+import { racks, sharesNodes } from './racks';
+import { needsReaper, REAPER, reaper } from './reaper';
+import { cassandraYaml, jvmOptions } from './settings';
+import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
+import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
+import { environment } from '../../../../render/builtin/environment';
+import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
+import { serviceAccountName } from '../../../../render/builtin/names';
+import { resources } from '../../../../render/builtin/pod';
+import { podAnnotations, specAdditions } from '../../../../render/builtin/pod-additions';
+import { scrapeAnnotationsOf } from '../../../../render/builtin/pod-monitor';
+import { containerSecurity, podSecurity } from '../../../../render/builtin/pod-security';
+import { bytes } from '../../../../render/builtin/quantity';
+import { serviceAccount } from '../../../../render/builtin/service-account';
+import { DATACENTER, TLS_PATH } from '../../identity';
+
+/** The containers that the operator creates. Sources: pkg/reconciliation/construct_podtemplatespec.go of cass-operator, pkg/medusa/reconcile.go. */
+export const CONTAINERS = ['cassandra', 'medusa', 'medusa-restore', 'server-config-init', 'server-config-init-base', 'server-system-logger'];
+
+/** Renders the K8ssandraCluster. Source: apis/k8ssandra/v1alpha1/k8ssandracluster_types.go. */
+export function cluster(path: string, plan: WorkloadPlan): Manifest {
+  const [node] = plan.components;
+  const [volume] = node.volumes!;
+  const { priorityClassName, tolerations } = specAdditions(node.pod);
+  return {
+    apiVersion: 'k8ssandra.io/v1alpha1',
+    kind: 'K8ssandraCluster',
+    metadata: metadata(plan, plan.name, undefined, { ...acceptedRisks(plan), [COPIES]: String(plan.groups[0].copies) }),
+    spec: {
+      auth: true,
+      cassandra: {
+        config: { cassandraYaml: cassandraYaml(node), jvmOptions: jvmOptions(node) },
+        ...containers(node),
+        datacenters: [{ datacenterName: DATACENTER, metadata: { name: plan.name }, size: node.replicas }],
+        // The operator's own fields for TLS need Java keystores, and copy their passwords into the CassandraDatacenter.
+        extraVolumes: { volumes: [{ name: 'tls', secret: { defaultMode: 0o440, secretName: serverSecret(plan) } }] },
+        // Without it, anyone who reaches the management API can create a superuser.
+        managementApiAuth: { manual: { clientSecretName: managementSecret(plan), serverSecretName: managementSecret(plan) } },
+        metadata: { annotations: { [DELETE_CLAIMS]: String(!volume.retain), [RESIZE_CLAIMS]: 'true' }, pods: podMetadata(path, plan) },
+        podPriorityClassName: priorityClassName,
+        podSecurityContext: podSecurity(path, node.name, node.user),
+        racks: racks(plan),
+        readOnlyRootFilesystem: true,
+        resources: resources(node.resources),
+        serverImage: node.image,
+        serverType: 'cassandra',
+        serverVersion: plan.version,
+        serviceAccount: serviceAccountName(plan, node.name),
+        softPodAntiAffinity: sharesNodes(node) || undefined,
+        storageConfig: {
+          cassandraDataVolumeClaimSpec: {
+            accessModes: ['ReadWriteOnce'],
+            resources: { requests: { storage: bytes(volume.bytes!) } },
+            storageClassName: volume.storageClass ?? plan.site.storageClass,
+          },
+        },
+        tolerations,
+      },
+      medusa: medusa(plan),
+      reaper: reaper(path, plan),
+    },
+  };
+}
+
+/** The operator completes containers with these names. Their security contexts make the pods meet the restricted Pod Security Standard. */
+function containers({ pod }: ComponentPlan): object {
+  const own = (name: string, more: object = {}) => ({ name, ...more, securityContext: containerSecurity() });
+  return {
+    containers: [
+      own('cassandra', { env: orNone(environment(pod?.environment)), volumeMounts: [{ mountPath: TLS_PATH, name: 'tls', readOnly: true }] }),
+      own('server-system-logger'),
+      ...pod?.sidecars ?? [],
+    ],
+    initContainers: [own('server-config-init-base', { resources: { limits: { memory: '64Mi' }, requests: { cpu: '50m', memory: '64Mi' } } }), own('server-config-init')],
+  };
+}
+
+function podMetadata(path: string, plan: WorkloadPlan): object | undefined {
+  const [{ name, pod }] = plan.components;
+  // The operator leaves the backup's name in the pods until the datacenter changes. With this annotation, removing `restore` is such a change.
+  const restored = plan.restore && { 'cdk8s-data/restored-from': plan.restore.source };
+  const annotations = podAnnotations(path, name, { ...scrapeAnnotationsOf(plan, PORTS.metrics), ...keysAnnotation(plan), ...restored }, pod);
+  const labels = orNone({ ...pod?.labels, ...storeOf(plan)?.identity?.podLabels });
+  return annotations || labels ? { annotations, labels } : undefined;
+}
+
+/** Renders the ServiceAccounts of the members and of Reaper. The operator has no field for pull Secrets, so the pods get them from there. */
+export function serviceAccounts(plan: WorkloadPlan): Manifest[] {
+  const [{ name, pod }] = plan.components;
+  return [serviceAccount(plan, name, storeOf(plan)?.identity), ...needsReaper(plan) ? [serviceAccount(plan, REAPER)] : []]
+    .map((account) => ({ ...account, imagePullSecrets: specAdditions(pod).imagePullSecrets }));
+}

@@ -1,0 +1,95 @@
+import { managementSecret, serverSecret } from './certificates';
+import { kept } from './kept';
+import { ObjectStoreKind, ObjectStoreRequest, StoreKeysRequest, WorkloadPlan } from '../../../../core/plan';
+import { MIB } from '../../../../core/props/bytes';
+import { mostStarts } from '../../../../core/props/schedule';
+import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { partName } from '../../../../render/builtin/names';
+import { containerSecurity } from '../../../../render/builtin/pod-security';
+
+/* Backups with Medusa. Sources: pkg/medusa/reconcile.go; medusa/storage and medusa/purge.py of https://github.com/thelastpickle/cassandra-medusa/tree/v0.29.1 */
+
+const KEYS = 'store-keys';
+const KEYS_FOLDER = '/etc/store-keys';
+/** The operator's limit for uploads. Medusa's megabyte has 2^20 bytes. */
+const DEFAULT_MEGABYTES_PER_SECOND = 50;
+/** Each member counts its own part of a backup, even if the others failed. So a few failures must not displace all complete backups. */
+const LEAST_DAYS = 7;
+
+/** Returns the only store that Medusa uses, for backups and for restores. */
+export function storeOf({ backup, restore }: WorkloadPlan): ObjectStoreRequest | undefined {
+  return (backup ?? restore)?.store;
+}
+
+/** Renders the field `medusa` of the K8ssandraCluster. */
+export function medusa(plan: WorkloadPlan): object | undefined {
+  const store = storeOf(plan);
+  if (!store) return undefined;
+  const { name, namespaceName, backup, restore } = plan;
+  const file = (key: string) => ({ key, name: serverSecret(plan) });
+  const resources = () => ({ limits: { memory: '4Gi' }, requests: { cpu: '100m', memory: '256Mi' } });
+  const megabytes = Math.ceil((backup?.bytesPerSecond ?? 0) / MIB);
+  return {
+    // Despite their names, Medusa reads these three as the PEM files of the authority, of its certificate and of its key.
+    clientEncryptionStores: { keystoreSecretRef: file('ca.crt'), truststorePasswordSecretRef: file('tls.key'), truststoreSecretRef: file('tls.crt') },
+    containerResources: resources(),
+    initContainerResources: resources(),
+    // With the default of one second, a busy Medusa would make its member unready, and be restarted during a backup.
+    livenessProbe: { failureThreshold: 30, timeoutSeconds: 10 },
+    // The operator's own schedule for purges names the datacenter by `datacenterName`, and then finds none.
+    purgeBackups: false,
+    readinessProbe: { timeoutSeconds: 10 },
+    securityContext: containerSecurity(),
+    serviceProperties: { encryption: { clientSecretName: managementSecret(plan), serverSecretName: managementSecret(plan) } },
+    storageProperties: {
+      ...location(store),
+      ...store.keys ? { storageSecretRef: { name: partName(plan, KEYS) } } : { credentialsType: 'role-based' },
+      // A limit on the age would delete all backups if no new ones are taken.
+      maxBackupCount: backup && mostStarts(name, 'backup.schedule', backup.schedule, Math.max(LEAST_DAYS, backup.keepDays)) + 1,
+      // Medusa restores only from its own folder. Each pod has a subfolder there.
+      prefix: store.path || `${namespaceName}-${restore?.source ?? name}`,
+      transferMaxBandwidth: megabytes > DEFAULT_MEGABYTES_PER_SECOND ? `${megabytes}MB/s` : undefined,
+    },
+  };
+}
+
+function location({ kind, bucket, endpoint, region }: ObjectStoreRequest): object {
+  const common = { bucketName: bucket, region, secure: true, sslVerify: true };
+  if (kind === ObjectStoreKind.GCS) return { ...common, storageProvider: 'google_storage' };
+  if (endpoint === undefined) return { ...common, storageProvider: 's3' };
+  const { protocol, hostname, port } = new URL(endpoint);
+  const secure = protocol === 'https:';
+  return { ...common, host: hostname, port: Number(port || (secure ? 443 : 80)), secure, storageProvider: 's3_compatible' };
+}
+
+/** Returns the annotation with which the operator's webhook mounts the access keys into the containers of Medusa. */
+export function keysAnnotation(plan: WorkloadPlan): Record<string, string> {
+  const keys = storeOf(plan)?.keys;
+  return keys ? { 'k8ssandra.io/inject-secret': JSON.stringify([{ name: keys.secretName, path: KEYS_FOLDER, containers: ['medusa', 'medusa-restore'] }]) } : {};
+}
+
+/**
+ * The operator gives Medusa no variables, only a Secret with a credentials file of AWS. This one contains no keys, but a command that reads them from
+ * the declared Secret. Source: ProcessProvider in credentials.py of botocore.
+ */
+function credentialsFile(plan: WorkloadPlan, { accessKey, secretKey }: StoreKeysRequest): Manifest {
+  const json = '{\\"Version\\": 1, \\"AccessKeyId\\": \\"%s\\", \\"SecretAccessKey\\": \\"%s\\"}';
+  const credentials = `[default]\ncredential_process = sh -c 'printf "${json}" "$(cat ${KEYS_FOLDER}/${accessKey})" "$(cat ${KEYS_FOLDER}/${secretKey})"'\n`;
+  return { apiVersion: 'v1', kind: 'Secret', metadata: metadata(plan, partName(plan, KEYS)), data: { credentials: Buffer.from(credentials).toString('base64') }, type: 'Opaque' };
+}
+
+/** Renders the schedules of backups and of purges, and the credentials file. */
+export function medusaObjects(plan: WorkloadPlan): Manifest[] {
+  const keys = storeOf(plan)?.keys;
+  const schedule = (operationType: string, cronSchedule: string, concurrencyPolicy: string): Manifest => ({
+    apiVersion: 'medusa.k8ssandra.io/v1alpha1',
+    kind: 'MedusaBackupSchedule',
+    metadata: metadata(plan, partName(plan, operationType)),
+    spec: { backupSpec: { backupType: 'differential', cassandraDatacenter: plan.name }, concurrencyPolicy, cronSchedule, operationType },
+  });
+  return [
+    ...keys ? [kept(plan, credentialsFile(plan, keys))] : [],
+    // A purge during which the operator restarts never counts as finished, and would block all later ones.
+    ...plan.backup ? [schedule('backup', plan.backup.schedule, 'Forbid'), schedule('purge', '30 1 * * *', 'Allow')] : [],
+  ];
+}

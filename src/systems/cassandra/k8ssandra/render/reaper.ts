@@ -1,0 +1,69 @@
+import { managementSecret } from './certificates';
+import { WorkloadPlan } from '../../../../core/plan';
+import { orNone } from '../../../../render/builtin/manifest';
+import { serviceAccountName } from '../../../../render/builtin/names';
+import { specAdditions } from '../../../../render/builtin/pod-additions';
+import { scrapeAnnotationsOf } from '../../../../render/builtin/pod-monitor';
+import { containerSecurity, podSecurity } from '../../../../render/builtin/pod-security';
+import { DATACENTER } from '../../identity';
+
+export const REAPER = 'reaper';
+/** The ports of its API and of its metrics. */
+export const REAPER_PORTS = { app: 8080, admin: 8081 };
+export const REAPER_METRICS_PATH = '/prometheusMetrics';
+/** The user that the operator chooses by default: pkg/reaper/deployment.go. */
+const USER = 1000;
+
+/** A single member has no other copies to compare its data with. */
+export function needsReaper({ components: [{ replicas }] }: WorkloadPlan): boolean {
+  return replicas > 1;
+}
+
+/** Returns the name of the Reaper that the operator creates, and of its StatefulSet. */
+export function reaperName({ name }: WorkloadPlan): string {
+  return `${name}-${DATACENTER}-reaper`;
+}
+
+/** Selects the pod of Reaper. */
+export function reaperLabels(plan: WorkloadPlan): Record<string, string> {
+  return { 'k8ssandra.io/reaper': reaperName(plan) };
+}
+
+function podMetadata(plan: WorkloadPlan): object | undefined {
+  const [{ pod }] = plan.components;
+  const scraped = orNone(scrapeAnnotationsOf(plan, REAPER_PORTS.admin));
+  const annotations = orNone({ ...pod?.annotations, ...scraped && { ...scraped, 'prometheus.io/path': REAPER_METRICS_PATH } });
+  const labels = orNone({ ...pod?.labels });
+  return annotations || labels ? { pods: { annotations, labels } } : undefined;
+}
+
+/** Renders the field `reaper` of the K8ssandraCluster. Source: apis/reaper/v1alpha1/reaper_types.go. */
+export function reaper(path: string, plan: WorkloadPlan): object | undefined {
+  if (!needsReaper(plan)) return undefined;
+  const [{ pod, volumes = [] }] = plan.components;
+  const { nodeSelector = {}, tolerations } = specAdditions(pod);
+  const matchExpressions = Object.entries(nodeSelector).map(([key, value]) => ({ key, operator: 'In', values: [value] }));
+  return {
+    ServiceAccountName: serviceAccountName(plan, REAPER),
+    affinity: orNone(matchExpressions)
+      && { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchExpressions }] } } },
+    // Full repairs. The default, incremental repairs, marks the data files, which can only be undone while a member is stopped.
+    autoScheduling: { enabled: true, repairType: 'ADAPTIVE' },
+    deploymentMode: 'SINGLE',
+    heapSize: '512Mi',
+    httpManagement: { enabled: true, keystores: { name: managementSecret(plan) } },
+    initContainerSecurityContext: containerSecurity(),
+    metadata: podMetadata(plan),
+    podSecurityContext: podSecurity(path, REAPER, USER),
+    resources: { limits: { memory: '1Gi' }, requests: { cpu: '100m', memory: '1Gi' } },
+    securityContext: containerSecurity(),
+    // With its own volume, Reaper needs no keyspace and no connection for CQL.
+    storageConfig: {
+      accessModes: ['ReadWriteOnce'],
+      resources: { requests: { storage: '1Gi' } },
+      storageClassName: volumes.find(({ durable }) => durable)?.storageClass ?? plan.site.storageClass,
+    },
+    storageType: 'local',
+    tolerations,
+  };
+}

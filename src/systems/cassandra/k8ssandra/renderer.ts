@@ -1,0 +1,38 @@
+import { OPERATIONS } from './operations';
+import { cluster, serviceAccounts } from './render/cluster';
+import { kept } from './render/kept';
+import { medusaObjects } from './render/medusa';
+import { monitoringObjects } from './render/monitoring';
+import { memberLabels } from './render/names';
+import { clientService, networkPolicies } from './render/network';
+import { checkPlan } from './render/plan-check';
+import { operatedTask } from './render/setup-task';
+import { SitePlan } from '../../../core/plan';
+import { checkSees } from '../../../operators/custom-resources/custom-renderer';
+import { CustomWorkload } from '../../../operators/custom-resources/custom-workload';
+import { isRunBy } from '../../../operators/install/one-operator';
+import { IInstalledOperator } from '../../../render/operator/installed-operator';
+import { Renderer } from '../../../render/renderer';
+
+/** Returns the renderer for a cluster on a version of k8ssandra-operator. `path`: the cluster's path, for messages. */
+export function k8ssandraRenderer(path: string, operator: IInstalledOperator, namespaceName: string, site: SitePlan): Renderer {
+  checkSees(operator, path, namespaceName, site);
+  const name = `${operator.operatorName} ${operator.version}`;
+  return {
+    name,
+    operations: OPERATIONS,
+    issuesCertificates: false,
+    access: (plan) => ({ podLabels: () => memberLabels(plan) }),
+    render: (scope, plan) => {
+      checkPlan(path, plan);
+      isRunBy(scope, operator, plan.namespaceName);
+      // The operator has no kinds for keyspaces and permissions, so the setup task remains a Job.
+      return new CustomWorkload(scope, plan, { name, duties: [], allowsJobs: true, task: (task) => operatedTask(plan, task) }, [
+        ...[...networkPolicies(plan, operator.namespaceName), ...serviceAccounts(plan), clientService(path, plan), cluster(path, plan)]
+          .map((manifest) => kept(plan, manifest)),
+        ...medusaObjects(plan),
+        ...monitoringObjects(plan),
+      ]);
+    },
+  };
+}

@@ -1,0 +1,47 @@
+import { refuse } from '../../core/guarantees/message';
+import { shown } from '../../core/props/values';
+
+/** Checks the name of a keyspace. Upper-case letters would need quotes in each statement. */
+export function checkKeyspaceName(path: string, name: string): void {
+  const what = `addKeyspace(${shown(name)})`;
+  if (typeof name !== 'string' || !/^[a-z][a-z0-9_]{0,47}$/.test(name)) {
+    const valid = String(name).toLowerCase().replace(/[^a-z0-9]+/g, '_').replace(/^[^a-z]+/, '').slice(0, 48) || 'profiles';
+    const expected = 'lower-case letters, digits and underscores that begin with a letter, at most 48';
+    refuse({ path, what, got: shown(name), expected, change: `write addKeyspace('${valid}')` });
+  }
+  if (/^(system(_|$)|reaper_db$)/.test(name)) refuse({ path, what, problem: 'Cassandra and its tools use this name themselves', change: 'rename it' });
+}
+
+/** Returns the statements of a keyspace without their final semicolons. They run again with each change, so they must be repeatable. */
+export function checkedSchema(path: string, name: string, options: { readonly schema?: string[] }): string[] {
+  const complaint = { path, what: `addKeyspace('${name}')` };
+  const { schema = [] } = options;
+  const replication = {
+    problem: 'each keyspace gets NetworkTopologyStrategy with the copies of the cluster, because SimpleStrategy may store all copies of a row in one zone',
+  };
+  for (const prop of ['replication', 'replicationFactor', 'strategy'].filter((each) => each in options)) {
+    refuse({ ...complaint, ...replication, change: `remove ${prop}; the cluster has the prop replicationFactor` });
+  }
+  if (!Array.isArray(schema) || schema.some((statement) => typeof statement !== 'string' || statement.trim() === '')) {
+    const change = "write schema: ['CREATE TABLE IF NOT EXISTS users (id uuid PRIMARY KEY, name text)']";
+    refuse({ ...complaint, got: `the schema ${shown(schema)}`, expected: 'a list of CQL statements', change });
+  }
+  return schema.map((text) => {
+    const statement = text.trim().replace(/[\s;]+$/, '');
+    // without texts and comments
+    const code = statement.replace(/'[^']*'|"[^"]*"|\$\$[^]*?\$\$|\/\*[^]*?\*\/|(--|\/\/).*\n/g, ' ').trim();
+    const start = `'${code.split(/\s+/).slice(0, 3).join(' ')} ...'`;
+    if (/^(CREATE|ALTER)\s+(KEYSPACE|SCHEMA)\b/i.test(code)) refuse({ ...complaint, ...replication, change: `remove ${start} from schema` });
+    if (/[;'"]|--|\/\//.test(code)) {
+      refuse({ ...complaint, problem: `${start} has a second statement, an open quote or a comment at its end`, change: 'write one whole statement in each element of schema' });
+    }
+    if (!/^(CREATE|ALTER)\s+(TABLE|TYPE|(CUSTOM\s+)?INDEX)\b/i.test(code) || /^ALTER\b.*\b(DROP|RENAME)\b/is.test(code)) {
+      const problem = `${start} would run again with each change of keyspaces or users, so schema may only create and extend tables, types and indexes`;
+      refuse({ ...complaint, problem, change: 'run it from a migration tool, or with cqlsh' });
+    }
+    if (/^CREATE\b|\bADD\b/i.test(code) && !/\bIF\s+NOT\s+EXISTS\b/i.test(code)) {
+      refuse({ ...complaint, problem: `${start} would fail when it runs again`, change: 'add IF NOT EXISTS' });
+    }
+    return statement;
+  });
+}

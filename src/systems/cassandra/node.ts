@@ -1,0 +1,134 @@
+import {
+  ADMIN, ADMIN_PATH, adminSecret, CASSANDRA_USER, CQL_PORT, DATA_PATH, DATACENTER, FILES_PATH, INTERNODE_PORT, NODE, ringRecord, RUN_PATH,
+  SINGLE_RACK, TLS_PATH,
+} from './identity';
+import { Ring, ringPlacement } from './ring';
+import { script } from './scripts';
+import { configurationFile, TOKENS } from './settings';
+import { refuse } from '../../core/guarantees/message';
+import { Audience, ComponentLife, ComponentPlan, ResourcePlan, UpdateOrder } from '../../core/plan';
+import { MIB } from '../../core/props/bytes';
+import { shown } from '../../core/props/values';
+import { podsHaveZone } from '../../render/builtin/prepare-container';
+import { tlsSecret } from '../../workloads/cluster/clients/credentials';
+import { PlanRequest } from '../../workloads/cluster/engine';
+import { headlessName } from '../../workloads/cluster/members/addresses';
+import { dataVolume } from '../../workloads/cluster/members/data-volume';
+
+/** The parts of a member that follow from the engine's options. */
+export interface Node {
+  readonly image: string;
+  readonly ring: Ring;
+  readonly resources: ResourcePlan;
+  readonly settings: Record<string, string>;
+  readonly jvmOptions: string[];
+  readonly decommissioned: number[];
+}
+
+/** The start script splits the options at blanks. */
+export function checkedJvmOptions(path: string, options: string[] = []): string[] {
+  for (const option of Array.isArray(options) ? options : [undefined]) {
+    if (typeof option !== 'string' || !/^-\S+$/.test(option)) {
+      const change = "write jvmOptions: ['-XX:MaxGCPauseMillis=200']";
+      refuse({ path, what: 'jvmOptions', got: shown(option ?? options), expected: 'a list of options that begin with a hyphen and have no blanks', change });
+    }
+    const complaint = { path, what: `jvmOptions '${option}'` };
+    if (/^-(Xm[sx]|XX:Max(RAM|HeapSize|DirectMemorySize))/.test(option)) refuse({ ...complaint, problem: 'the rules must know the heap, and buffers outside of it get half of its size', change: 'write heap: Size.gibibytes(4)' });
+    if (/^-Dcassandra\.(replace_|allow_unsafe_|consistent\.|ignore_(dc|rack)|autorepair\.enable|auto_bootstrap|join_ring|initial_token|config[=.]|start_)/.test(option)) {
+      refuse({ ...complaint, problem: 'it would apply to all members, and override how they join and repair the ring', change: 'remove it' });
+    }
+    if (/^-XX:\+Use(Z|Shenandoah|Parallel|Serial)GC$/.test(option) && !options.includes('-XX:-UseG1GC')) {
+      refuse({ ...complaint, problem: 'the image chooses G1, and Java does not start with two collectors', change: "add '-XX:-UseG1GC'" });
+    }
+  }
+  return options;
+}
+
+/** The options that follow those of the image, so that they override them. */
+export function serverOptions({ resources: { cpuMillis = 0, cpuLimitMillis = cpuMillis }, jvmOptions }: Node): string[] {
+  const cores = Math.max(2, Math.ceil(cpuLimitMillis / 1000));
+  return [
+    // cassandra-env.sh and Java count the cores of the node
+    ...['ActiveProcessorCount', 'ParallelGCThreads', 'ConcGCThreads'].map((name) => `-XX:${name}=${cores}`),
+    // a dump of the heap would fill the node's disk
+    '-XX:-HeapDumpOnOutOfMemoryError',
+    // the image's `kill -9` has no effect on process 1
+    '-XX:+ExitOnOutOfMemoryError',
+    '-Dcassandra.autorepair.enable=true',
+    // otherwise a member whose bootstrap was interrupted refuses to try again
+    '-Dcassandra.reset_bootstrap_progress=true',
+    // writes need the acknowledgement of a joining member, by default for five minutes after it has died
+    '-Dcassandra.failed_bootstrap_timeout_ms=60000',
+    ...jvmOptions,
+  ];
+}
+
+/** Returns the variables and permissions with which a new member finds its zone. A member with data reads its rack from the volume. */
+function zoneReading({ name, replicas, site }: PlanRequest, { zones }: Ring): Required<Pick<ComponentPlan, 'environment' | 'permissions'>> {
+  if (zones.length === 0) return { environment: {}, permissions: [] };
+  const environment = { ZONE_LABEL: site.zoneLabel };
+  const pods = { apiGroup: '', resource: 'pods', verbs: ['get'], resourceNames: Array.from({ length: replicas }, (_, at) => `${name}-${NODE}-${at}`) };
+  return podsHaveZone(site) ? { environment, permissions: [pods] } : {
+    environment: { ...environment, READS_NODE: 'true' },
+    permissions: [pods, { apiGroup: '', resource: 'nodes', verbs: ['get'], clusterWide: true }],
+  };
+}
+
+/** The members of the ring. */
+export function nodeComponent(request: PlanRequest, node: Node): ComponentPlan {
+  const { image, ring, resources, settings, decommissioned } = node;
+  const racks = ring.zones.join(' ') || SINGLE_RACK;
+  const zone = zoneReading(request, ring);
+  const record = ringRecord(request.name);
+  const heap = Math.floor((resources.heapBytes ?? 0) / MIB);
+  return {
+    name: NODE,
+    life: ComponentLife.MEMBER,
+    replicas: request.replicas,
+    image,
+    command: ['python3', `${FILES_PATH}/member.py`],
+    user: CASSANDRA_USER,
+    resources,
+    ports: [{ ...CQL_PORT, audience: Audience.CLIENTS, peers: [NODE] }, { ...INTERNODE_PORT, audience: Audience.PEERS, peers: [NODE] }],
+    // Cassandra 5 knows its members by their addresses, and fails if a new pod gets the former address of another (CASSANDRA-19221).
+    stableAddresses: true,
+    environment: {
+      ADMIN,
+      CASSANDRA_LOG_DIR: '/tmp',
+      COPIES: String(ring.copies),
+      DATACENTER,
+      DIRECT_MEMORY: `${Math.floor(heap / 2)}M`,
+      HEADLESS: headlessName(request, NODE),
+      HEAP: `${heap}M`,
+      HOME: RUN_PATH,
+      RACKS: racks,
+      RING: record,
+      SERVER_OPTIONS: serverOptions(node).join(' '),
+      ...zone.environment,
+    },
+    settings,
+    files: [configurationFile(request, settings), ...['common.py', 'member.py', 'logback.xml'].map(script)],
+    filesPath: FILES_PATH,
+    runPath: RUN_PATH,
+    volumes: [dataVolume(DATA_PATH, request.storage)],
+    fixedOnDisk: { racks, replicationFactor: String(ring.copies), tokens: String(TOKENS) },
+    secrets: [
+      { name: 'tls', secretName: tlsSecret(request, NODE), path: TLS_PATH },
+      { name: 'admin', secretName: adminSecret(request.name), path: ADMIN_PATH },
+    ],
+    // `create` can't be limited to a name
+    permissions: [
+      { apiGroup: '', resource: 'configmaps', verbs: ['create'] },
+      { apiGroup: '', resource: 'configmaps', verbs: ['get', 'update'], resourceNames: [record] },
+      ...zone.permissions,
+    ],
+    // member.py writes the file when nodetool has reported the mode NORMAL. There is no liveness probe, because a bootstrap can take days.
+    gate: { command: ['bash', '-c', `test -e ${RUN_PATH}/ready && : </dev/tcp/127.0.0.1/${CQL_PORT.number}`], everySeconds: 5, timeoutSeconds: 5 },
+    farewell: { command: ['timeout', '150', 'nodetool', 'drain'], waitSeconds: 150, stopSeconds: 30, graceSeconds: 180 },
+    placement: ringPlacement(request, ring),
+    update: { order: UpdateOrder.SERIAL },
+    ...decommissioned.length > 0 ? { draining: decommissioned } : {},
+    ...request.drainsFirst ? { drainsFirst: true } : {},
+    ...request.pods ? { pod: request.pods } : {},
+  };
+}

@@ -1,0 +1,122 @@
+/* The differences of a cluster that k8ssandra-operator runs. */
+
+import { CassandraOptions } from './cassandra-options';
+import { officialImage } from './cassandra-version';
+import { ADMIN_PATH, BACKUP_AGE, CASSANDRA_USER, DATACENTER, MANAGEMENT, NODE } from './identity';
+import { Node, serverOptions } from './node';
+import { WITH_OPERATOR } from './ring';
+import { script } from './scripts';
+import { refuse, warn } from '../../core/guarantees/message';
+import { BackupPlan, CertificatePlan, ComponentPlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
+import { MIB } from '../../core/props/bytes';
+import { fullNames } from '../../render/builtin/names';
+import { backupSpeed, copiesPlan, restorePlan } from '../../workloads/cluster/backups';
+import { ownCertificate } from '../../workloads/cluster/clients/credentials';
+import { PlanRequest } from '../../workloads/cluster/engine';
+
+/** An allowance for one start of a member. During a restore the operator starts each member twice, one after the other. */
+const START_SECONDS = 120;
+
+/** Returns the superusers that the operator creates. Each has a Secret with the same name. */
+export function operatorRoles(clusterName: string) {
+  return { admin: `${clusterName}-superuser`, medusa: `${clusterName}-medusa`, reaper: `${clusterName}-reaper` };
+}
+
+/** @throws if a cluster on built-in objects has options that need the operator */
+export function checkWithoutOperator({ path }: PlanRequest, { backup, restore }: CassandraOptions): void {
+  if (backup === undefined && restore === undefined) return;
+  const what = backup === undefined ? 'restore' : 'backup';
+  const problem = 'backups need a controller, which takes a snapshot on all members and restores them while they are stopped';
+  refuse({ path, what, problem, change: `create the cluster with ${WITH_OPERATOR}, or remove ${what}` });
+}
+
+/** Returns the plan without the parts that the operator generates itself, and with those that only it can provide. */
+export function operatedPlan(request: PlanRequest, options: CassandraOptions, plan: WorkloadPlan, member: Node): WorkloadPlan {
+  const { path, imageRegistry = 'docker.io', metrics } = request;
+  if (metrics?.dashboard) {
+    refuse({ path, what: 'metrics.dashboard', problem: 'the members of the operator have other metrics than the dashboard reads', change: 'remove dashboard' });
+  }
+  if (options.config?.auto_repair !== undefined) {
+    refuse({ path, what: "config['auto_repair']", problem: 'Reaper repairs the clusters of the operator, and a second scheduler would repeat its work', change: 'remove it' });
+  }
+  if (options.restore !== undefined) {
+    const problem = 'while it is declared, a member with an empty volume loads the backup, and a cluster that is created again gets its old data';
+    warn({ path, what: 'restore', problem, change: 'remove restore as soon as the setup Job has succeeded' });
+  }
+  const backup = options.backup === undefined ? undefined : backupPlan(request, options.backup);
+  const { commonFiles: _, components: [node], monitoring, ...rest } = plan;
+  return {
+    ...rest,
+    components: [operatedNode(node, member, options.image ?? `${imageRegistry}/k8ssandra/cass-management-api:${plan.version}-ubi`)],
+    certificates: certificates(request),
+    ...monitoring && { monitoring: { ...monitoring, ...metrics?.runbooks !== undefined && { runbooks: metrics.runbooks } } },
+    ...backup ? { backup } : { changes: { ...plan.changes, 'recovery/provided': "write backup: { store: ObjectStore.s3({ bucket: 'shop-backups' }) }" } },
+    tasks: backup && metrics ? [backupAgeTask(request, plan, backup)] : [],
+    ...options.restore !== undefined && { restore: restorePlan(request, options.restore) },
+  };
+}
+
+/** Reaper repairs the ring instead of Cassandra's own scheduler. */
+function operatedNode(builtin: ComponentPlan, member: Node, image: string): ComponentPlan {
+  const { files: _, command: __, permissions: ___, secrets: ____, environment = {}, ...node } = builtin;
+  const options = serverOptions(member).filter((option) => !option.startsWith('-Dcassandra.autorepair.'));
+  return { ...node, image, environment: { SERVER_OPTIONS: [`-XX:MaxDirectMemorySize=${environment.DIRECT_MEMORY}`, ...options].join(' ') } };
+}
+
+function certificates(request: PlanRequest): CertificatePlan[] {
+  const { name, namespaceName, site } = request;
+  // Java's driver checks the name that DNS has for a member's address, which can belong to any of the Services that select it.
+  const services = [name, `${name}-seed-service`, ...['service', 'all-pods-service', 'contact-points-service'].map((suffix) => `${name}-${name}-${suffix}`)];
+  const members = services.map((service) => fullNames(`*.${service}.${namespaceName}.svc`, site)[1]);
+  return [
+    { ...ownCertificate(request, NODE, [...fullNames(`${name}.${namespaceName}.svc`, site), ...members]), combined: true },
+    // Only Medusa's probe checks the name. Reaper reads Java keystores with this password.
+    { ...ownCertificate(request, MANAGEMENT, ['localhost']), keystorePassword: 'changeit' },
+  ];
+}
+
+function backupPlan(request: PlanRequest, options: NonNullable<CassandraOptions['backup']>): BackupPlan {
+  const copies = copiesPlan(request, options);
+  const restoresSeconds = copies.restoresSeconds + 2 * request.replicas * START_SECONDS;
+  return { ...copies, restoresSeconds, bytesPerSecond: backupSpeed(request.path, options) };
+}
+
+function jobImage(version: string, imageRegistry = 'docker.io'): string {
+  return `${imageRegistry}/${officialImage(version)}`;
+}
+
+/** The task that fails while the newest backup is too old. */
+function backupAgeTask({ imageRegistry, pods }: PlanRequest, plan: WorkloadPlan, { losesSeconds }: BackupPlan): TaskPlan {
+  const { name, version, groups: [{ copies }] } = plan;
+  return {
+    name: BACKUP_AGE,
+    when: TaskWhen.SCHEDULE,
+    schedule: '17 * * * *',
+    image: jobImage(version, imageRegistry),
+    command: ['python3', `/etc/task/files/${BACKUP_AGE}.py`],
+    user: CASSANDRA_USER,
+    memoryBytes: 128 * MIB,
+    cpuMillis: 50,
+    environment: { CLUSTER: name, COPIES: String(copies), DATACENTER, HOME: '/run/task', SECONDS: String(losesSeconds) },
+    files: ['common.py', `${BACKUP_AGE}.py`].map(script),
+    permissions: [
+      { apiGroup: 'k8ssandra.io', resource: 'k8ssandraclusters', verbs: ['get'], resourceNames: [name] },
+      { apiGroup: 'medusa.k8ssandra.io', resource: 'medusabackups', verbs: ['list'] },
+    ],
+    attempts: 1,
+    deadlineSeconds: 1800,
+    closed: true,
+    ...pods && { pod: pods },
+  };
+}
+
+/** Lets the setup task log in as the operator's superuser. It keeps the official image, which its scripts are tested with. */
+export function operatedSetup({ name, version }: WorkloadPlan, task: TaskPlan, imageRegistry?: string): TaskPlan {
+  const { admin } = operatorRoles(name);
+  return {
+    ...task,
+    image: jobImage(version, imageRegistry),
+    environment: { ...task.environment, ADMIN: admin },
+    secrets: task.secrets?.map((secret) => secret.path === ADMIN_PATH ? { ...secret, secretName: admin } : secret),
+  };
+}

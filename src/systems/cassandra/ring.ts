@@ -1,0 +1,105 @@
+import { CassandraOptions } from './cassandra-options';
+import { NODE, SINGLE_RACK } from './identity';
+import { majorityOf } from '../../core/guarantees/arithmetic';
+import { refuse } from '../../core/guarantees/message';
+import { count, lowerSurvives } from '../../core/guarantees/words';
+import { Domain, Failure, GroupPlan, LossEffect, PlacementPlan, Takeover, WorkloadPlan } from '../../core/plan';
+import { wholeNumber } from '../../core/props/values';
+import { PlanRequest } from '../../workloads/cluster/engine';
+import { drainingOrdinals } from '../../workloads/cluster/members/draining';
+import { memberPlacement } from '../../workloads/cluster/members/placement';
+
+/** How the copies of the data are distributed. */
+export interface Ring {
+  /** The replication factor of all keyspaces. */
+  readonly copies: number;
+  /** The zones that are racks. Empty if all members are in one rack. */
+  readonly zones: string[];
+}
+
+/** The line that lets an operator run the cluster. */
+export const WITH_OPERATOR = "operator: K8ssandraOperator.existing({ version: '1.32.5', watches: [...] })";
+
+/** @throws if Cassandra can't distribute the copies evenly */
+export function ringOf({ path, replicas, site, promise }: PlanRequest, { replicationFactor, singleRack }: CassandraOptions): Ring {
+  const copies = wholeNumber(path, 'replicationFactor', replicationFactor ?? (replicas === 1 ? 1 : 3), 1, 3);
+  const zones = singleRack || replicas === 1 || site.zones.length < 2 ? [] : [...site.zones].sort();
+  const needsZones = promise.survives === Failure.ZONE;
+  const orOneRack = needsZones ? '' : ', or write singleRack: true';
+  if (replicas < copies) {
+    const enough = zones.length > 0 ? Math.ceil(copies / zones.length) * zones.length : copies;
+    const change = `write replicas: ${enough}${replicationFactor === undefined ? '' : ', or lower replicationFactor'}`;
+    refuse({ path, what: 'replicas', problem: `${copies} copies of each row need ${copies} members, not ${replicas}`, change });
+  }
+  if (singleRack && needsZones) {
+    const problem = 'Cassandra may store all copies of a row in one zone, unless each zone is a rack';
+    refuse({ path, what: 'singleRack', problem, change: `remove singleRack, or ${lowerSurvives(promise)}` });
+  }
+  if (zones.length > 0 && zones.length < copies) {
+    refuse({
+      path,
+      what: 'platform',
+      problem: `${zones.length} zones can't hold ${copies} copies evenly, and Cassandra allocates tokens only for one rack or for at least as many racks as copies`,
+      change: `declare ${copies} zones${zones.length >= 3 ? `, or write replicationFactor: ${zones.length}` : ''}${orOneRack}`,
+    });
+  }
+  if (zones.length > 0 && replicas % zones.length !== 0) {
+    const below = replicas - replicas % zones.length;
+    refuse({
+      path,
+      what: 'replicas',
+      got: String(replicas),
+      expected: `a multiple of the ${count(zones.length, 'zone')}, because each zone is a rack, and the members of a smaller rack hold more data`,
+      change: `write replicas: ${below + zones.length}${below >= copies ? ` or ${below}` : ''}${orOneRack}`,
+    });
+  }
+  return { copies, zones };
+}
+
+/** The zones that are the racks of a planned cluster. Empty if it has one rack. */
+export function racksOf({ components: [node] }: WorkloadPlan): string[] {
+  const racks = node.fixedOnDisk?.racks ?? SINGLE_RACK;
+  return racks === SINGLE_RACK ? [] : racks.split(' ');
+}
+
+/** A member can't change its rack, so racks need equal zones whatever the guarantees are. */
+export function ringPlacement({ promise, site, replicas }: PlanRequest, { zones }: Ring): PlacementPlan[] {
+  return memberPlacement(promise, site, replicas).map((each) => each.over === Domain.ZONE && zones.length > 0 ? { ...each, hard: true } : each);
+}
+
+/** Clients read and write with a quorum of the copies. */
+export function ringGroup({ promise }: PlanRequest, { copies, zones }: Ring): GroupPlan {
+  return {
+    name: 'ring',
+    components: [NODE],
+    copies,
+    servesWith: majorityOf(copies),
+    acknowledgedBy: promise.keepsAcknowledgedWrites ? majorityOf(copies) : 1,
+    ...zones.length > 0 ? { spreadOver: Domain.ZONE } : {},
+    ...copies > 1 ? { takeover: Takeover.SYSTEM, lossOfOne: LossEffect.NOTHING } : { takeover: Takeover.SAME_POD, lossOfOne: LossEffect.PAUSE },
+    holdsState: true,
+  };
+}
+
+/** Returns the members that a person has decommissioned. Kafka's `draining` is refused, because nothing would move the data. */
+export function decommissionedOf({ path, replicas, operatorName }: PlanRequest, options: CassandraOptions, { copies }: Ring): number[] {
+  const { decommissioned = [] } = options;
+  if (operatorName !== undefined && ('draining' in options || decommissioned.length > 0)) {
+    const what = 'draining' in options ? 'draining' : 'decommissioned';
+    refuse({ path, what, problem: 'the operator decommissions members itself', change: `remove ${what}, and lower replicas` });
+  }
+  if ('draining' in options) {
+    refuse({
+      path,
+      what: 'draining',
+      problem: 'fewer members need a controller, which decommissions one after the other and watches each for hours',
+      change: `create the cluster with ${WITH_OPERATOR}, or follow "Fewer members" in docs/cassandra.md`,
+    });
+  }
+  const ordinals = drainingOrdinals(path, 'members', replicas, decommissioned, 'decommissioned');
+  if (replicas - ordinals.length < copies) {
+    const problem = `${count(replicas - ordinals.length, 'member')} can't hold ${count(copies, 'copy', 'copies')} of each row`;
+    refuse({ path, what: 'decommissioned', problem, change: `keep at least ${count(copies, 'member')}` });
+  }
+  return ordinals;
+}

@@ -1,0 +1,116 @@
+import { LEADER, savepointRecord, WORKER } from './identity';
+import { DeclaredSystem } from '../../core/changes/system-change';
+import { at, Fields } from '../../core/manifests/value';
+import { SAVEPOINT_LENGTH } from '../../workloads/stream/savepoint-name';
+
+/** A run of a stream processor, as its manifests describe it: the Job of its leaders, or the operator's object. */
+export interface DeclaredRun {
+  readonly processor: DeclaredSystem;
+  /** Undefined for the first run. */
+  readonly name?: string;
+  /** The path of the savepoint from which it starts, if the declaration contains it. */
+  readonly path?: string;
+  /** The name of that savepoint, if the declaration contains no path. */
+  readonly savepoint?: string;
+  /** Whether it starts from the last state of the previous run if that savepoint does not exist. In manifests of 7a4735d, the leaders wait for it. */
+  readonly recovers: boolean;
+  /** The savepoint with which it is stopped. */
+  readonly upgrade?: string;
+  readonly keepsState: boolean;
+  readonly byOperator: boolean;
+  readonly maxParallelism?: string;
+  readonly stateBackend?: string;
+  /** Whether its checkpoints contain records in flight, which only the same job graph can restore. */
+  readonly unaligned?: boolean;
+  readonly image?: string;
+  /** The folder in the store where it keeps its state. */
+  readonly folder?: string;
+  /** The program, without its arguments and its image. */
+  readonly program: string;
+}
+
+export function runOf(processor: DeclaredSystem): DeclaredRun | undefined {
+  const { name, workloads, files, resources } = processor;
+  const leader = workloads.find(({ component }) => component === LEADER);
+  if (!leader) return resources.FlinkDeployment && operatorsRun(processor, resources.FlinkDeployment);
+  const run = leader.name.slice(`${name}-${LEADER}-`.length);
+  const lines = Object.values(files[leader.name] ?? {}).flatMap((file) => file.split('\n'));
+  const setting = (key: string) => lines.find((line) => line.startsWith(`${key}: `))?.slice(`${key}: `.length).replace(/^"(.*)"$/, '$1');
+  const record = savepointRecord(name, '');
+  const mounted = leader.configMaps.find((configMap) => configMap.startsWith(record));
+  const worker = workloads.find(({ component }) => component === WORKER);
+  return {
+    processor,
+    ...run === '' ? {} : { name: run },
+    path: leader.environment.SAVEPOINT,
+    savepoint: mounted?.slice(record.length),
+    recovers: mounted !== undefined && worker?.command.includes(mounted) === true,
+    upgrade: workloads.map(({ environment }) => environment.RECORD).find((value) => value !== undefined)?.slice(record.length),
+    keepsState: leader.environment.HIGHLY_AVAILABLE === 'true',
+    byOperator: false,
+    maxParallelism: setting('pipeline.max-parallelism'),
+    stateBackend: setting('state.backend.type'),
+    unaligned: setting('execution.checkpointing.unaligned.enabled') === 'true',
+    image: worker?.environment.IMAGE,
+    folder: setting('high-availability.storageDir')?.replace(/\/ha$/, ''),
+    program: leader.command.slice(0, leader.command.indexOf('--')).join(' '),
+  };
+}
+
+function operatorsRun(processor: DeclaredSystem, spec: Fields): DeclaredRun {
+  const maxParallelism = at(spec, 'flinkConfiguration', 'pipeline.max-parallelism');
+  return {
+    processor,
+    path: at(spec, 'job', 'initialSavepointPath'),
+    recovers: false,
+    keepsState: at(spec, 'job', 'upgradeMode') !== 'stateless',
+    byOperator: true,
+    ...maxParallelism === undefined ? {} : { maxParallelism: String(maxParallelism) },
+    program: '',
+  };
+}
+
+/** Formats `restoreFrom` as it is written in a program. */
+export function restoreFrom({ name, path, savepoint = name }: DeclaredRun): string {
+  if (path !== undefined) return `restoreFrom: Savepoint.at('${path}', '${name}')`;
+  return `restoreFrom: Savepoint.named('${savepoint}'${savepoint === name ? '' : `, '${name}'`})`;
+}
+
+/** Whether the run goes back to the savepoint of another run: `Savepoint.named` with two names. That savepoint must exist. */
+export function goesBack({ name, savepoint }: DeclaredRun): boolean {
+  return savepoint !== undefined && savepoint !== name;
+}
+
+/** The age of a run compared with another one, as far as their names show it. */
+export enum RunAge {
+  /** `r9` after `r8`. */
+  NEW = 'new',
+  /** `r7` after `r8`, or the first run. */
+  FORMER = 'former',
+  /** Names such as hashes of commits have no order. */
+  UNKNOWN = 'unknown',
+}
+
+export function ageOf(was: string | undefined, is: string | undefined): RunAge {
+  if (is === undefined) return RunAge.FORMER;
+  if (was === undefined) return RunAge.NEW;
+  const [former, run] = [was, is].map(partsOf);
+  if (!former || !run || former.stem !== run.stem) return RunAge.UNKNOWN;
+  return run.number > former.number ? RunAge.NEW : RunAge.FORMER;
+}
+
+/** Returns a name that none of the runs had: `r10` after `r9` and `r8`. */
+export function nextName(...names: (string | undefined)[]): string {
+  const used = names.filter((name) => name !== undefined);
+  if (used.length === 0) return 'r2';
+  const parts = partsOf(used[0]);
+  if (!parts) return `${used[0].slice(0, SAVEPOINT_LENGTH - 2).replace(/-+$/, '')}-2`;
+  const others = used.map(partsOf).map((other) => other?.stem === parts.stem ? other.number : 0);
+  return `${parts.stem}${Math.max(...others) + 1}`.slice(-SAVEPOINT_LENGTH).replace(/^-+/, '');
+}
+
+/** Splits `r8` into `r` and 8. The hash of a commit can also end with digits, but the rest is rarely equal to that of another hash. */
+function partsOf(name: string): { stem: string; number: number } | undefined {
+  const [, stem, digits] = /^(.*?)(\d+)$/.exec(name) ?? [];
+  return digits === undefined ? undefined : { stem, number: Number(digits) };
+}

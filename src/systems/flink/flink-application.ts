@@ -1,0 +1,62 @@
+import { FlinkJarOptions, FlinkOptions, FlinkPythonOptions } from './flink-options';
+import { flinkPlan, Program } from './flink-plan';
+import { refuse } from '../../core/guarantees/message';
+import { WorkloadPlan } from '../../core/plan';
+import { checkedArguments, checkedClass } from '../../core/props/program';
+import { required, shown } from '../../core/props/values';
+import { IStreamApplication, StreamRequest } from '../../workloads/stream/stream-application';
+
+/** The main class for Python programs: https://nightlies.apache.org/flink/flink-docs-stable/docs/deployment/resource-providers/standalone/docker/ */
+const PYTHON_DRIVER = 'org.apache.flink.client.python.PythonDriver';
+
+/**
+ * A program on Apache Flink 1.20 or later, in application mode: each program has separate leaders (JobManagers) and workers (TaskManagers).
+ */
+export class FlinkApplication implements IStreamApplication {
+  /**
+   * A program in a jar.
+   * @throws if the jar is not a file in the image, such as `local:///opt/flink/usrlib/fraud.jar`
+   */
+  public static jar(options: FlinkJarOptions): FlinkApplication {
+    const path = 'FlinkApplication.jar';
+    const { jar, entryClass, arguments: words = [] } = options;
+    if (typeof jar !== 'string' || !/^local:\/\/(\/[\w.+-]+)+\.jar$/.test(jar)) {
+      refuse({
+        path,
+        what: 'jar',
+        got: shown(jar),
+        expected: 'a file in the image, as local:// and its absolute path, because a jar that each start downloads can change',
+        change: "copy the jar into the image, and write jar: 'local:///opt/flink/usrlib/fraud.jar'",
+      });
+    }
+    const entry = entryClass === undefined ? {} : { entry: checkedClass(path, entryClass) };
+    return new FlinkApplication(options, { archive: jar, ...entry, arguments: checkedArguments(path, words) });
+  }
+
+  /**
+   * A program in Python, with PyFlink.
+   * @throws if the path is not absolute
+   */
+  public static python(options: FlinkPythonOptions): FlinkApplication {
+    const path = 'FlinkApplication.python';
+    const { script, python = 'python3', arguments: words = [] } = options;
+    if (typeof script !== 'string' || !/^(\/[\w.+-]+)+\.(py|zip)$/.test(script)) {
+      const expected = 'the absolute path of a .py or .zip file in the image';
+      refuse({ path, what: 'script', got: shown(script), expected, change: "write script: '/opt/flink/usrlib/fraud.py'" });
+    }
+    if (!/^[\w./+-]+$/.test(python)) refuse({ path, what: 'python', got: shown(python), expected: 'the name or the path of a program', change: "write python: '/usr/bin/python3'" });
+    const own = ['-pyclientexec', python, '-pyexec', python, '-py', script];
+    return new FlinkApplication(options, { entry: PYTHON_DRIVER, arguments: [...own, ...checkedArguments(path, words)] }, true);
+  }
+
+  /** The system's name, `flink`. */
+  public readonly system = 'flink';
+
+  private constructor(private readonly options: FlinkOptions, private readonly program: Program, private readonly python = false) {}
+
+  /** Returns the plan for a declaration. @throws if Flink does not support the declaration */
+  public plan(request: StreamRequest): WorkloadPlan {
+    required(request.path, 'version', this.options.version, 'minor', "FlinkVersion.of('2.3.0')");
+    return flinkPlan(request, this.options, this.program, this.python);
+  }
+}

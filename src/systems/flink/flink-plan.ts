@@ -1,0 +1,374 @@
+import { FlinkOptions, FlinkStateBackend } from './flink-options';
+import { FlinkVersion } from './flink-version';
+import { checkName, clusterIdOf, FLINK_USER, haIdOf, jobIdOf, knownConfigMaps, LEADER, leaderName, recordOf, WORKER } from './identity';
+import {
+  checkedLeaderMemory, checkedWorkerMemory, Division, divisionOf, leaderMemorySettings, MANAGED_FRACTION, workerMemorySettings,
+} from './memory';
+import { operations } from './operations';
+import { leaderPorts, LEADER_RPC, METRICS_PORT_PLAN, REST_PORT, WORKER_RPC, workerPorts } from './ports';
+import { progressOf } from './progress';
+import { savepointTask } from './savepoint-task';
+import { script } from './scripts';
+import {
+  addressSettings, checkedConfig, configFile, identitySettings, jobSettings, LOCAL_RECOVERY_SETTINGS, metricSettings, readable, WORK_PATH,
+} from './settings';
+import { FlinkState, stateOf } from './state';
+import { monitoring } from './watching';
+import { Work, workOf } from './work';
+import { refuse } from '../../core/guarantees/message';
+import {
+  CheckPlan, ComponentLife, ComponentPlan, ConfigMountPlan, Credentials, Domain, DoneWhen, EndpointRole, Failure, FarewellPlan, GroupPlan, LossEffect,
+  PermissionPlan, PlacementPlan, ProgramPlan, ResourcePlan, RoleTold, Takeover, UpdateOrder, VolumePlan, WorkloadPlan,
+} from '../../core/plan';
+import { GIB, MIB } from '../../core/props/bytes';
+import { checkedImage } from '../../core/props/image';
+import { diskBytesOf, requestedCpuMillis, resourcesOf } from '../../core/props/resources';
+import { required } from '../../core/props/values';
+import { storeExample } from '../../core/store/example';
+import { StreamRequest } from '../../workloads/stream/stream-application';
+
+/**
+ * The plan of a Flink application: leaders (JobManagers), of which one is active and the others are standbys, and workers (TaskManagers).
+ */
+
+/** The program of a job, without the savepoint from which it starts. */
+export type Program = Omit<ProgramPlan, 'beginsWith'>;
+
+/** The values that the leaders and the workers of a processor share. */
+interface Processor {
+  readonly request: StreamRequest;
+  readonly options: FlinkOptions;
+  readonly image: string;
+  readonly work: Work;
+  readonly state?: FlinkState;
+  /** Settings that apply with built-in objects and with an operator. */
+  readonly settings: Record<string, string>;
+  readonly program: Program;
+}
+
+const RUN_PATH = '/run/member';
+const SAVEPOINT_PATH = '/etc/flink/savepoint';
+/** The path in the workers' pods at which the files of the leaders' ConfigMap are mounted. */
+const LEADERS_PATH = '/etc/flink/leaders';
+/** The file in it that contains the leaders' image. */
+const IMAGE_FILE = 'image';
+/** The attempts of the leaders' Job. A stream has no end, so the Job must never give up. */
+const FOR_EVER = 2147483647;
+/** `stopSeconds` is Flink's cluster.services.shutdown-timeout. The grace period is twice as long. */
+const FAREWELL: FarewellPlan = { waitSeconds: 0, stopSeconds: 30, graceSeconds: 60 };
+const MOST_WORD_BYTES = 100 * 1024;
+
+/** Returns the plan of a program. `python`: whether it is a Python program, which also needs managed memory for its Python processes. */
+export function flinkPlan(request: StreamRequest, options: FlinkOptions, program: Program, python: boolean): WorkloadPlan {
+  const { path, name, namespaceName, promise, site } = request;
+  const { version } = options;
+  const image = checkedImage(path, 'image', options.image);
+  if (request.state) checkName(request);
+  const work = workOf(path, request.parallelism, options);
+  const backend = backendOf(path, options, request.state !== undefined);
+  const state = request.state && stateOf(request, version, request.state);
+  checkRun(request, program);
+  checkEnvironment(path, options);
+  const settings = readable(path, version, {
+    ...jobSettings(work, backend, state, request.checkpointSeconds),
+    'io.tmp.dirs': WORK_PATH,
+    ...(request.metrics ? metricSettings(`${namespaceName}/${name}`) : {}),
+    ...checkedConfig(path, version, promise.delivery, options.config),
+  });
+  const processor: Processor = { request, options, image, work, settings, program, ...(state ? { state } : {}) };
+  const division = divisionOf(path, options.memory, backend === FlinkStateBackend.HASHMAP && !python ? 0 : MANAGED_FRACTION);
+  const components = [leader(processor), worker(processor, division)];
+  const tasks = request.upgrade && state ? [savepointTask(request, version, image, state, request.upgrade)] : [];
+  return {
+    name,
+    namespaceName,
+    system: 'flink',
+    version: version.version,
+    ...(version.proven ? {} : { unproven: `flink ${version.minor}` }),
+    promise,
+    site,
+    components,
+    groups: groups(processor, components),
+    ...(state && state.claims.length > 0 ? { claims: state.claims } : {}),
+    ...(request.flows.length > 0 ? { flows: request.flows } : {}),
+    budgets: components.filter(({ replicas }) => replicas > 1).map((component) => ({ components: [component.name], maxUnavailable: 1 })),
+    endpoints: [{
+      name: REST_PORT,
+      suffix: REST_PORT,
+      component: LEADER,
+      port: REST_PORT,
+      role: EndpointRole.ANY,
+      told: RoleTold.ALL,
+      encrypted: false,
+      credentials: Credentials.NONE,
+    }],
+    certificates: [],
+    tasks: tasks.map((task) => ({ ...task, ...(request.pods ? { pod: request.pods } : {}) })),
+    ...(request.metrics ? { monitoring: monitoring(request, request.metrics, components) } : {}),
+    operations: operations(state !== undefined),
+    acceptedRisks: request.acceptedRisks,
+    conflicts: [],
+  };
+}
+
+/** Returns the state backend. A processor without state needs no disk, so it keeps its working state on the heap by default. */
+function backendOf(path: string, options: FlinkOptions, keepsState: boolean): FlinkStateBackend {
+  const { stateBackend = keepsState ? FlinkStateBackend.ROCKSDB : FlinkStateBackend.HASHMAP } = options;
+  if (Object.values(FlinkStateBackend).includes(stateBackend)) return stateBackend;
+  return refuse({ path, what: 'stateBackend', got: `'${stateBackend}'`, expected: 'FlinkStateBackend.ROCKSDB or FlinkStateBackend.HASHMAP', change: 'write one of them' });
+}
+
+function checkRun({ path, state, restoreFrom, site }: StreamRequest, program: Program): void {
+  if (restoreFrom && !state) {
+    refuse({ path, what: 'restoreFrom', got: 'a savepoint without state', expected: 'a store for the state of the new run', change: `remove restoreFrom, or write state: ${storeExample(site.platform)}` });
+  }
+  const bytes = program.arguments.reduce((sum, word) => sum + Buffer.byteLength(word), 0);
+  if (bytes > MOST_WORD_BYTES) {
+    refuse({ path, what: 'arguments', got: `${bytes} bytes`, expected: `at most ${MOST_WORD_BYTES}, because they are part of a command line`, change: 'put them into a file in the image' });
+  }
+}
+
+/** Variables that the scripts of this library and of Flink use. Users can't set them. */
+const OWN_VARIABLES = [
+  'AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY', 'CHECK_PORT', 'ENABLE_BUILT_IN_PLUGINS', 'FLINK_BIN_DIR', 'FLINK_CONF_DIR', 'FLINK_HOME', 'FLINK_LIB_DIR',
+  'FLINK_LOG_DIR', 'FLINK_OPT_DIR', 'FLINK_PID_DIR', 'FLINK_PLUGINS_DIR', 'HIGHLY_AVAILABLE', 'HOSTNAME', 'IMAGE', 'IMAGE_FILE', 'MEMBER_DIR', 'PROC',
+  'RESOURCE_ID', 'SAVEPOINT', 'SAVEPOINT_FILE', 'WORK_DIR',
+];
+
+function checkEnvironment(path: string, { environment: plain = {}, secretEnvironment = [] }: FlinkOptions): void {
+  const names = [...Object.keys(plain), ...secretEnvironment.map(({ name }) => name)];
+  for (const [at, name] of names.entries()) {
+    if (/^[A-Za-z_][A-Za-z0-9_]*$/.test(name) && !OWN_VARIABLES.includes(name) && names.indexOf(name) === at) continue;
+    refuse({
+      path,
+      what: 'environment',
+      got: `the name '${name}'${names.indexOf(name) === at ? '' : ' twice'}`,
+      expected: 'unique names of letters, digits and underscores, which the start scripts do not use',
+      change: 'rename it',
+    });
+  }
+}
+
+function leader(processor: Processor): ComponentPlan {
+  const { request, options, program, settings, state } = processor;
+  const { path, restoreFrom, promise } = request;
+  const standby = state !== undefined && promise.survives !== Failure.NONE;
+  const resources = resourcesOf(path, options.leaderResources, 'leaderResources', 'remove it: leaders keep no state on disk');
+  const memory = checkedLeaderMemory(path, resources.memoryBytes ?? 2 * GIB);
+  const own = { ...settings, ...leaderMemorySettings(memory) };
+  const { files, ...rest } = common(processor, own, 'start-leader.sh', leaderCommand(program));
+  return {
+    ...rest,
+    files: [...files, { name: IMAGE_FILE, content: `${processor.image}\n` }],
+    name: LEADER,
+    ...(state ? fixedRun(request) : EXCHANGED),
+    replicas: standby ? 2 : 1,
+    resources: { ...cpuOf(resources, 500), memoryBytes: memory.process, heapBytes: memory.heap },
+    ports: [...leaderPorts(), ...(request.metrics ? [METRICS_PORT_PLAN] : [])],
+    program: { ...program, ...(restoreFrom?.path === undefined ? {} : { beginsWith: restoreFrom.path }) },
+    ...(state ? { permissions: leaderPermissions(request, options.version) } : {}),
+    configs: [...request.configs, ...savepointMount(request)],
+    volumes: [{ name: 'work', path: WORK_PATH, durable: false }],
+    gate: { command: [], http: { port: REST_PORT, path: '/config' }, everySeconds: 5, timeoutSeconds: 5, failures: 3 },
+    alive: alive(),
+    environment: { ...environment(processor, LEADER_RPC), ...(restoreFrom?.path === undefined ? {} : { SAVEPOINT: restoreFrom.path }) },
+    placement: standby ? placement(request, 2) : [],
+  };
+}
+
+const TO_CHANGE = "write restoreFrom: Savepoint.named('...') with a new name, so that the changed program continues from the last checkpoint. To stop the current program with a savepoint first, apply upgrade: Savepoint.to('...') with the same name";
+
+/** Returns the fields of leaders with state. Their metadata is stored under the ID of the run, so a changed program needs a new run. */
+function fixedRun({ restoreFrom }: StreamRequest): Pick<ComponentPlan, 'life' | 'run' | 'update' | 'finish'> {
+  return {
+    life: ComponentLife.RUN_TO_COMPLETION,
+    ...(restoreFrom ? { run: restoreFrom.name } : {}),
+    update: { order: UpdateOrder.REPLACE, asks: TO_CHANGE },
+    finish: { doneWhen: DoneWhen.ANY, attempts: FOR_EVER, inPlace: true },
+  };
+}
+
+/** The fields of a leader without state. It is stopped before the changed one starts, because two at the same time would both read and write. */
+const EXCHANGED: Pick<ComponentPlan, 'life' | 'update'> = { life: ComponentLife.STATELESS, update: { order: UpdateOrder.ALL_AT_ONCE } };
+
+/**
+ * Returns the permissions of leaders. `create`, `list` and `watch` can't be limited to names. The other verbs are limited if the names of the
+ * ConfigMaps are known for the version.
+ */
+function leaderPermissions(request: StreamRequest, { _knownNames: knownNames }: FlinkVersion): PermissionPlan[] {
+  const on = { apiGroup: '', resource: 'configmaps' };
+  const [any, named] = [['create', 'list', 'watch'], ['delete', 'get', 'patch', 'update']];
+  if (!knownNames) return [{ ...on, verbs: [...any, ...named].sort() }];
+  return [{ ...on, verbs: any }, { ...on, verbs: named, resourceNames: knownConfigMaps(request) }];
+}
+
+/** Returns the arguments of start-leader.sh. Everything after `--` is passed to the program, even if it looks like an option of Flink. */
+function leaderCommand({ archive, entry, arguments: words }: Program): string[] {
+  return [...(entry === undefined ? [] : ['--job-classname', entry]), ...(archive === undefined ? [] : ['--jars', archive]), '--', ...words];
+}
+
+/** Returns the mounted ConfigMap with the path from which the leaders start. They wait until the Job of `upgrade` or the first worker creates it. */
+function savepointMount(request: StreamRequest): ConfigMountPlan[] {
+  const record = recordOf(request);
+  return record === undefined ? [] : [{ name: 'savepoint', configMapName: record, path: SAVEPOINT_PATH }];
+}
+
+/** Returns the ConfigMap that the first worker creates. A run that goes back to the savepoint of another run needs an existing ConfigMap. */
+function ownRecord(request: StreamRequest): string | undefined {
+  return request.restoreFrom?.savepoint === undefined ? recordOf(request) : undefined;
+}
+
+/** Returns the arguments of start-worker.sh. */
+function keptRun(request: StreamRequest, state?: FlinkState): string[] {
+  if (!state) return [];
+  const id = haIdOf(request);
+  const record = ownRecord(request);
+  return [state.root, id, jobIdOf(id), request.name, leaderName(request), ...record === undefined ? [] : [record]];
+}
+
+/**
+ * Returns the permissions of workers. They list and watch ConfigMaps to find the active leader. They read only one ConfigMap by name, which contains
+ * the path from which the run starts (conformance/flink/seen.md).
+ */
+function workerPermissions(request: StreamRequest): PermissionPlan[] {
+  const [configMaps, pods] = [{ apiGroup: '', resource: 'configmaps' }, { apiGroup: '', resource: 'pods' }];
+  const record = ownRecord(request);
+  if (record === undefined) return [{ ...configMaps, verbs: ['list', 'watch'] }];
+  return [{ ...configMaps, verbs: ['create', 'list', 'watch'] }, { ...configMaps, verbs: ['get'], resourceNames: [record] }, { ...pods, verbs: ['list'] }];
+}
+
+function worker(processor: Processor, division: Division): ComponentPlan {
+  const { request, options, settings, state, work } = processor;
+  const { ephemeralStorage: _, ...computing } = options.workerResources ?? {};
+  const resources = resourcesOf(request.path, computing, 'workerResources');
+  const diskBytes = diskBytesOf(request.path, options.workerResources, 'workerResources');
+  const memory = checkedWorkerMemory(request.path, resources.memoryBytes ?? 4 * GIB, division);
+  const volume = localVolume(request, options, state);
+  if (volume && diskBytes !== undefined) {
+    refuse({ path: request.path, what: 'workerResources.ephemeralStorage', problem: 'it has no effect with localRecovery, which keeps the state on a volume', change: 'remove it, and write the size in localRecovery.size' });
+  }
+  const disk = diskBytes === undefined ? {} : { diskBytes };
+  const local = volume ? LOCAL_RECOVERY_SETTINGS : {};
+  const { files, ...rest } = common(processor, { ...settings, ...local, ...workerMemorySettings(memory, division) }, 'start-worker.sh', keptRun(request, state));
+  return {
+    ...rest,
+    files: [...files, ...state ? ['keep-run.sh', 'record.sh', 'runs.sh', 'store.sh'].map(script) : []],
+    name: WORKER,
+    life: volume ? ComponentLife.MEMBER : ComponentLife.STATELESS,
+    replicas: work.workers,
+    resources: { ...cpuOf(resources, 1000 * work.slots), memoryBytes: memory.process, heapBytes: memory.frameworkHeap + memory.taskHeap, ...disk },
+    ports: [...workerPorts(), ...(request.metrics ? [METRICS_PORT_PLAN] : [])],
+    ...(state ? { permissions: workerPermissions(request) } : {}),
+    // with state this ConfigMap is immutable, so it always contains the image of the running job
+    configs: [...request.configs, { name: 'leaders', configMapName: leaderName(request), path: LEADERS_PATH }],
+    volumes: [volume ?? { name: 'work', path: WORK_PATH, durable: false, ...diskBytes === undefined ? {} : { bytes: diskBytes } }],
+    gate: check('ready'),
+    alive: alive(),
+    environment: {
+      ...environment(processor, WORKER_RPC),
+      IMAGE: processor.image,
+      IMAGE_FILE: `${LEADERS_PATH}/${IMAGE_FILE}`,
+      ...(volume ? { RESOURCE_ID: 'true' } : {}),
+    },
+    placement: placement(request, work.workers).map((place) => ({ ...place, hard: false })),
+    update: { order: volume ? UpdateOrder.SERIAL : UpdateOrder.ALL_AT_ONCE },
+  };
+}
+
+function localVolume({ path, site }: StreamRequest, { localRecovery }: FlinkOptions, state?: FlinkState): VolumePlan | undefined {
+  if (localRecovery === undefined) return undefined;
+  if (!state) {
+    const expected = 'a store for checkpoints, because a restarted worker recovers its part of a checkpoint';
+    refuse({ path, what: 'localRecovery', got: 'a volume without state', expected, change: `remove localRecovery, or write state: ${storeExample(site.platform)}` });
+  }
+  const { size, storageClass } = required(path, 'localRecovery', localRecovery, 'size', '{ size: Size.gibibytes(50) }');
+  const bytes = required(path, 'localRecovery.size', size, 'toKibibytes', 'Size.gibibytes(50)').toKibibytes() * 1024;
+  if (!(bytes >= GIB)) refuse({ path, what: 'localRecovery.size', got: `${bytes / MIB} MiB`, expected: '1 GiB or more', change: 'write localRecovery: { size: Size.gibibytes(50) }' });
+  // the volume is not retained, because its state can be read from the store again
+  return { name: 'work', path: WORK_PATH, bytes, durable: true, retain: false, ...(storageClass === undefined ? {} : { storageClass }) };
+}
+
+/** Returns the fields that leaders and workers have in common. */
+function common({ request, options, image, state }: Processor, settings: Record<string, string>, start: string, words: string[]) {
+  const { namespaceName, name } = request;
+  const whole = {
+    ...settings,
+    ...(state ? identitySettings(namespaceName, clusterIdOf(request), haIdOf(request)) : {}),
+    ...addressSettings(state ? undefined : `${name}-${LEADER}.${namespaceName}.svc`),
+  };
+  const secretVariables = [...state?.secretVariables ?? [], ...options.secretEnvironment ?? []];
+  return {
+    image,
+    command: ['bash', `${RUN_PATH}/files/${start}`, ...words],
+    user: FLINK_USER,
+    settings,
+    files: [configFile(options.version, whole), ...['log4j-console.properties', 'check.sh', 'flink-member.sh', start].map(script)],
+    runPath: RUN_PATH,
+    secrets: request.secrets,
+    ...(secretVariables.length > 0 ? { secretVariables } : {}),
+    ...state?.pods,
+    farewell: FAREWELL,
+    ...(request.pods ? { pod: request.pods } : {}),
+  };
+}
+
+/** Returns the variables for the scripts. The header of each script describes its variables. */
+function environment({ options, state }: Processor, port: number): Record<string, string> {
+  return {
+    ...options.environment,
+    CHECK_PORT: String(port),
+    HIGHLY_AVAILABLE: String(state !== undefined),
+    WORK_DIR: WORK_PATH,
+    ...(state?.plugin === undefined ? {} : { ENABLE_BUILT_IN_PLUGINS: state.plugin }),
+  };
+}
+
+function check(what: 'ready' | 'alive'): CheckPlan {
+  return { command: ['bash', `${RUN_PATH}/files/check.sh`, what], everySeconds: what === 'ready' ? 5 : 15, timeoutSeconds: 5, failures: what === 'ready' ? 3 : 4 };
+}
+
+const alive = () => check('alive');
+
+function cpuOf(request: { cpuMillis?: number; cpuLimitMillis?: number }, byDefault: number): Pick<ResourcePlan, 'cpuMillis' | 'cpuLimitMillis'> {
+  const { cpuLimitMillis } = request;
+  return { cpuMillis: requestedCpuMillis(request, byDefault), ...(cpuLimitMillis === undefined ? {} : { cpuLimitMillis }) };
+}
+
+/** Returns the limits of pods per node and zone: hard limits if `survives` needs them, otherwise soft limits. */
+function placement({ promise, site }: StreamRequest, replicas: number): PlacementPlan[] {
+  if (replicas === 1) return [];
+  const zones = site.zones.length;
+  return [
+    { over: Domain.HOST, atMost: 1, hard: promise.survives !== Failure.NONE },
+    ...(zones > 1 ? [{ over: Domain.ZONE, atMost: Math.ceil(replicas / zones), hard: promise.survives === Failure.ZONE }] : []),
+  ];
+}
+
+/**
+ * Returns the groups. The leaders elect an active leader through the API server. All state of the workers is also in the store: if a worker is lost,
+ * the work pauses, and continues from the store.
+ */
+function groups({ state, request, work, settings }: Processor, [leaders]: ComponentPlan[]): GroupPlan[] {
+  return [
+    {
+      name: 'leadership',
+      components: [LEADER],
+      copies: leaders.replicas,
+      servesWith: 1,
+      takeover: Takeover.SYSTEM,
+      lossOfOne: LossEffect.PAUSE,
+      holdsState: false,
+      ...(state ? {} : { moreBy: `write state: ${storeExample(request.site.platform)}, so that a standby leader can take over` }),
+    },
+    {
+      name: 'work',
+      components: [WORKER],
+      copies: work.workers,
+      servesWith: Math.ceil(work.parallelism / work.slots),
+      takeover: Takeover.NOT_NEEDED,
+      lossOfOne: LossEffect.PAUSE,
+      holdsState: false,
+      progress: progressOf(request.path, settings, state !== undefined, request.checkpointSeconds),
+    },
+  ];
+}

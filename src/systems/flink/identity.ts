@@ -1,0 +1,77 @@
+import { refuse } from '../../core/guarantees/message';
+import { SAVEPOINT_LENGTH } from '../../workloads/stream/savepoint-name';
+import { StreamRequest } from '../../workloads/stream/stream-application';
+
+/** These names must never change: docs/identity.md. */
+export const LEADER = 'leader';
+export const WORKER = 'worker';
+
+/** The user `flink` of the official image. */
+export const FLINK_USER = 9999;
+
+/**
+ * Returns the name under which a run finds its metadata in the API server. Each run has a different one. Names of processors contain no dots, so this
+ * name can't be equal to that of a run of another processor. Flink derives names of ConfigMaps and values of labels from it
+ * (KubernetesLeaderElectionHaServices), which may contain dots.
+ */
+export function clusterIdOf({ name, restoreFrom }: StreamRequest): string {
+  return restoreFrom === undefined ? name : `${name}.${restoreFrom.name}`;
+}
+
+/** Returns `high-availability.cluster-id`, which defines the folder of the blobs and the job's ID. */
+export function haIdOf(request: StreamRequest): string {
+  return `/${request.namespaceName}/${clusterIdOf(request)}`;
+}
+
+/**
+ * Returns the job's ID, which Flink derives from `high-availability.cluster-id`: its Java hash code in the upper half of 128 bits. Sources: Flink
+ * 1.20.3 (ApplicationDispatcherBootstrap) and 2.3.0 (ApplicationJobUtils).
+ */
+export function jobIdOf(haId: string): string {
+  const hash = [...haId].reduce((sum, letter) => BigInt.asIntN(32, 31n * sum + BigInt(letter.charCodeAt(0))), 0n);
+  return BigInt.asUintN(64, hash).toString(16).padStart(16, '0') + '0'.repeat(16);
+}
+
+/**
+ * Returns the names of the ConfigMaps in which leaders store their metadata (KubernetesLeaderElectionHaServices): the active leader, and the path of
+ * the last checkpoint.
+ */
+export function knownConfigMaps(request: StreamRequest): string[] {
+  const cluster = clusterIdOf(request);
+  return [`${cluster}-${jobIdOf(haIdOf(request))}-config-map`, `${cluster}-cluster-config-map`];
+}
+
+/** Returns the name of the ConfigMap with the path of a savepoint. */
+export function savepointRecord(name: string, savepoint: string): string {
+  return `${name}-savepoint-${savepoint}`;
+}
+
+/**
+ * Returns the name of the ConfigMap with the path from which this run starts. Undefined for the first run, and if the declaration contains the path.
+ */
+export function recordOf({ name, restoreFrom }: StreamRequest): string | undefined {
+  return restoreFrom === undefined || restoreFrom.path !== undefined ? undefined : savepointRecord(name, restoreFrom.savepoint ?? restoreFrom.name);
+}
+
+/** The maximum length of a label's value and of a pod's host name, and therefore of the names of Jobs and their pods. */
+const LABEL_LENGTH = 63;
+/** The longest suffix of a later name: a hash for the Job that stops the processor, or the name of a run and an index for the leaders' pods. */
+const ROOM_FOR_CHANGES = Math.max('-savepoint-0123456789'.length, `-${LEADER}-`.length + SAVEPOINT_LENGTH + '-0'.length);
+const LONGEST_NAME = LABEL_LENGTH - ROOM_FOR_CHANGES;
+
+/** Checks the name of a processor with state. The state is found by this name, so it must be short enough for the suffixes of all later names. */
+export function checkName({ path, name }: StreamRequest): void {
+  if (name.length <= LONGEST_NAME) return;
+  refuse({
+    path,
+    what: name === path.split('/').pop() ? 'id' : 'processorName',
+    got: `'${name}' with ${name.length} characters`,
+    expected: `at most ${LONGEST_NAME}, because the name can't be changed later, and a changed program runs in a Job <name>-${LEADER}-<run>, with up to ${SAVEPOINT_LENGTH} characters for the run`,
+    change: `write processorName: '${name.slice(0, LONGEST_NAME).replace(/-+$/, '')}'`,
+  });
+}
+
+/** Returns the name of the Job with the leaders of a run, and of the ConfigMap with their files. */
+export function leaderName({ name, restoreFrom }: StreamRequest): string {
+  return restoreFrom === undefined ? `${name}-${LEADER}` : `${name}-${LEADER}-${restoreFrom.name}`;
+}

@@ -1,0 +1,99 @@
+import { Construct } from 'constructs';
+import { autoscalerSettings } from './autoscaling';
+import { ExistingFlinkOperatorOptions, FlinkOperatorProps, FlinkWatchOptions } from './props';
+import { FLINK_OPERATOR } from './release';
+import { flinkRenderer } from './renderer';
+import { flinkOperatorValues } from './values';
+import { refuse } from '../../../core/guarantees/message';
+import { SitePlan } from '../../../core/plan';
+import { shown, writtenText } from '../../../core/props/values';
+import { checkSees } from '../../../operators/custom-resources/custom-renderer';
+import { existing, ExistingOperator } from '../../../operators/install/existing-operator';
+import { InCharge } from '../../../operators/install/in-charge';
+import { InstalledOperator } from '../../../operators/install/installed-by-construct';
+import { quantities } from '../../../operators/install/resources';
+import { watchedOf } from '../../../operators/install/watches';
+import { IInstalledOperator } from '../../../render/operator/installed-operator';
+import { IStreamOperator } from '../../../render/operator/stream-operator';
+import { Renderer } from '../../../render/renderer';
+
+/** The operator's mode and settings for stream processors. */
+interface Ways {
+  readonly standalone: boolean;
+  readonly settings: Record<string, string>;
+}
+
+function waysOf(path: string, { standalone = false, autoscaling, settings = {} }: FlinkWatchOptions): Ways {
+  for (const [key, value] of Object.entries(settings)) {
+    if (/^kubernetes\.operator\.[\w.-]+$/.test(key) && typeof value === 'string' && value.trim() !== '') continue;
+    refuse({
+      path,
+      what: `settings['${key}']`,
+      got: shown(value),
+      expected: 'a non-empty text for a setting below kubernetes.operator',
+      change: key.startsWith('kubernetes.operator.') ? `write '${key}': ${writtenText(value)}` : 'move settings of Flink to config of the StreamProcessor',
+    });
+  }
+  return { standalone, settings: { ...autoscalerSettings(path, autoscaling), ...settings } };
+}
+
+/**
+ * Apache Flink's Kubernetes operator, which runs stream processors: https://nightlies.apache.org/flink/flink-kubernetes-operator-docs-stable. Version
+ * 1.15.0 or later, installed with Argo CD or Flux. Its own namespace and those that it watches must exist. It needs cert-manager, unless `webhook` is
+ * false. If its CRDs were deleted, all jobs and the metadata with which they find their checkpoints would be deleted.
+ */
+export class FlinkOperator extends InstalledOperator implements IStreamOperator {
+  /**
+   * Refers to an existing Flink operator, by default in the namespace `flink-operator`. Nothing is rendered.
+   *
+   * @throws if the version is not supported
+   */
+  public static existing(options: ExistingFlinkOperatorOptions): IStreamOperator {
+    const path = 'FlinkOperator.existing';
+    const { version, namespaceName = 'flink-operator', watches, watchesAll } = options;
+    const inCharge = existing(path, FLINK_OPERATOR, version, namespaceName, watchedOf(path, watches, watchesAll, namespaceName));
+    return new ExistingFlinkOperator(inCharge, waysOf(path, options), options.namespaceName !== undefined);
+  }
+
+  private readonly ways: Ways;
+
+  /**
+   * @throws without Argo CD or Flux, if the Kubernetes version is not supported, or if the app has another Flink operator
+   */
+  constructor(scope: Construct, id: string, props: FlinkOperatorProps) {
+    super(scope, id);
+    const { path } = this.node;
+    this.ways = waysOf(path, props);
+    if (props.keystoreSecret !== undefined && props.webhook === false) {
+      refuse({ path, what: 'keystoreSecret', got: `'${props.keystoreSecret}' with webhook: false`, expected: 'no value, because the keystore is for the certificate of the webhook', change: 'remove one of them' });
+    }
+    const resources = { operator: quantities(path, props.resources), webhook: quantities(path, props.webhookResources) };
+    this._install(FLINK_OPERATOR, props, (asked) => {
+      const watched = watchedOf(asked.path, props.watches, props.watchesAll, asked.namespaceName);
+      const values = () => flinkOperatorValues(asked, props, watched, resources);
+      return { watched, environment: {}, controllers: {}, needsCertManager: props.webhook ?? true, values };
+    }, props.certManager);
+  }
+
+  /** @internal */
+  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
+    return mechanismOf(this, path, namespaceName, site, this.ways);
+  }
+}
+
+class ExistingFlinkOperator extends ExistingOperator implements IStreamOperator {
+  constructor(inCharge: InCharge, private readonly ways: Ways, private readonly hasKnownNamespace: boolean) {
+    super(inCharge);
+  }
+
+  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
+    return mechanismOf(this, path, namespaceName, site, this.ways, this.hasKnownNamespace);
+  }
+}
+
+function mechanismOf(
+  operator: IInstalledOperator, path: string, namespaceName: string, site: SitePlan, ways: Ways, hasKnownNamespace = true,
+): Renderer {
+  checkSees(operator, path, namespaceName, site);
+  return flinkRenderer({ version: operator.version, ...hasKnownNamespace ? { operatorNamespace: operator.namespaceName } : {}, ...ways });
+}

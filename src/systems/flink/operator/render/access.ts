@@ -1,0 +1,43 @@
+import { ComponentPlan, PermissionPlan, WorkloadPlan } from '../../../../core/plan';
+import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { partName, selector } from '../../../../render/builtin/names';
+
+const ALL = ['create', 'delete', 'get', 'list', 'patch', 'update', 'watch'];
+
+/**
+ * Returns the permissions of the JobManager. If it creates the workers, it also needs permissions for pods, and for its own Deployment, which owns
+ * them. jobRbacRules of
+ * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/helm/flink-kubernetes-operator/templates/rbac/_helpers.tpl
+ */
+export function leaderPermissions(standalone: boolean, permissions: PermissionPlan[] = []): PermissionPlan[] {
+  // the operator generates the cluster ID, so the ConfigMaps don't have the names in the plan
+  if (standalone) return permissions.length > 0 ? [{ apiGroup: '', resource: 'configmaps', verbs: ALL }] : [];
+  return [
+    { apiGroup: '', resource: 'pods', verbs: ALL },
+    { apiGroup: '', resource: 'configmaps', verbs: ALL },
+    { apiGroup: 'apps', resource: 'deployments', verbs: ALL },
+    { apiGroup: 'apps', resource: 'deployments/finalizers', verbs: ALL },
+  ];
+}
+
+/** Renders a NetworkPolicy for the operator, which reads the job's status from the JobManager and stops the job there. */
+export function operatorPolicy(plan: WorkloadPlan, leader: ComponentPlan, operatorNamespace?: string): Manifest[] {
+  const rest = leader.ports.find(({ name }) => name === 'rest');
+  if (!rest) return [];
+  return [{
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: metadata(plan, `${partName(plan, leader.name)}-operator`, leader.name),
+    spec: {
+      ingress: [{
+        from: [{
+          namespaceSelector: operatorNamespace === undefined ? {} : { matchLabels: { 'kubernetes.io/metadata.name': operatorNamespace } },
+          podSelector: { matchLabels: { 'app.kubernetes.io/name': 'flink-kubernetes-operator' } },
+        }],
+        ports: [{ port: rest.number, protocol: 'TCP' }],
+      }],
+      podSelector: { matchLabels: selector(plan, leader.name) },
+      policyTypes: ['Ingress'],
+    },
+  }];
+}

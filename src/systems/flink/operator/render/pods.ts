@@ -1,0 +1,61 @@
+import { Audience, ComponentPlan, WorkloadPlan } from '../../../../core/plan';
+import { ownerName } from '../../../../render/builtin/names';
+import { podTemplate } from '../../../../render/builtin/pod';
+import { bytes } from '../../../../render/builtin/quantity';
+
+/** The name by which Flink finds its container in a pod template. */
+const CONTAINER = 'flink-main-container';
+const PLUGINS = 'ENABLE_BUILT_IN_PLUGINS';
+/**
+ * The folder to which the image's entry point and the log configuration in the operator's chart write. A volume, because the root file system is
+ * read-only.
+ */
+const LOG_PATH = '/opt/flink/log';
+const PLUGIN_PATH = '/opt/flink/plugins';
+/** Environment variables that only the scripts of built-in objects use. */
+const SCRIPTS = ['CHECK_PORT', 'HIGHLY_AVAILABLE', 'IMAGE', 'IMAGE_FILE', 'RESOURCE_ID', 'SAVEPOINT', 'WORK_DIR'];
+
+/**
+ * An unused volume that keeps the job's jar visible in the image. An operator that creates the workers mounts an empty volume over
+ * `/opt/flink/usrlib`, where the image contains the jar, unless the template has a mount with a path that begins like this.
+ * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/flink-kubernetes-standalone/src/main/java/org/apache/flink/kubernetes/operator/kubeclient/decorators/UserLibMountDecorator.java
+ */
+const UNUSED_LIBRARIES = { name: 'usrlib-unused', path: '/opt/flink/usrlib-unused', durable: false };
+
+/**
+ * Returns the pod template of a component, without the parts that Flink or other fields of the FlinkDeployment define. `leadsStandalone`: whether it
+ * is for the JobManager of an operator that creates the workers.
+ */
+export function flinkTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan, leadsStandalone = false): any {
+  const { settings: _, files: __, runPath: ___, command: ____, gate: _____, alive: ______, farewell, ...rest } = component;
+  const environment = Object.fromEntries(Object.entries(component.environment ?? {}).filter(([name]) => !SCRIPTS.includes(name)));
+  const plugins = (environment[PLUGINS] ?? '').split(';').filter((jar) => jar !== '').map((jar) => jar.replace(/\.jar$/, ''));
+  // the ConfigMaps of built-in objects are not rendered, and pods would wait for them
+  const own = plan.components.map((each) => ownerName(plan, each));
+  const template = podTemplate(path, plan, {
+    ...rest,
+    configs: component.configs?.filter(({ configMapName }) => !own.includes(configMapName)),
+    environment,
+    farewell: farewell && { waitSeconds: farewell.waitSeconds, stopSeconds: farewell.stopSeconds, graceSeconds: farewell.graceSeconds },
+    ports: component.ports.filter(({ audience }) => audience === Audience.MONITORING),
+    volumes: [
+      ...component.volumes ?? [],
+      { name: 'log', path: LOG_PATH, durable: false },
+      ...leadsStandalone ? [UNUSED_LIBRARIES] : [],
+      // the entry point creates a folder for each plugin, and links the jar into it
+      ...plugins.map((plugin, at) => ({ name: `plugin-${at}`, path: `${PLUGIN_PATH}/${plugin}`, durable: false })),
+    ],
+  });
+  const [{ image: _image, resources: _resources, ...main }, ...sidecars] = template.spec.containers;
+  return { ...template, spec: { ...template.spec, containers: [{ ...main, name: CONTAINER }, ...sidecars] } };
+}
+
+/** Returns the resources of a Flink process. The memory is that of the whole process, and not only the heap. */
+export function resource({ resources }: ComponentPlan): any {
+  const { cpuMillis, memoryBytes, diskBytes } = resources;
+  return {
+    cpu: cpuMillis === undefined ? undefined : cpuMillis / 1000,
+    ephemeralStorage: diskBytes === undefined ? undefined : bytes(diskBytes),
+    memory: bytes(memoryBytes),
+  };
+}

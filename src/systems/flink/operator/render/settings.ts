@@ -1,0 +1,129 @@
+import { refuse } from '../../../../core/guarantees/message';
+import { ComponentPlan, PortPlan } from '../../../../core/plan';
+
+/** Settings that have separate fields in a FlinkDeployment. */
+const ELSEWHERE = ['jobmanager.memory.process.size', 'parallelism.default', 'taskmanager.memory.process.size'];
+/**
+ * Settings that the operator's validator rejects.
+ * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/flink-kubernetes-operator/src/main/java/org/apache/flink/kubernetes/operator/validation/DefaultValidator.java
+ */
+const FORBIDDEN = ['high-availability.cluster-id', 'kubernetes.cluster-id', 'kubernetes.namespace'];
+
+const CHECKPOINTS = ['execution.checkpointing.dir', 'state.checkpoints.dir'];
+const SAVEPOINTS = ['execution.checkpointing.savepoint-dir', 'state.savepoints.dir'];
+const OPERATOR = 'kubernetes.operator.';
+
+/** Returns the value of a setting that has several names. */
+function of(settings: Record<string, string>, names: string[]): string | undefined {
+  const name = names.find((each) => (settings[each] ?? '').trim() !== '');
+  return name === undefined ? undefined : settings[name];
+}
+
+/** Whether Flink's high availability is on. Without it, no standby takes over. */
+export function isHighlyAvailable(settings: Record<string, string>): boolean {
+  const type = settings['high-availability.type'] ?? settings['high-availability'];
+  return type !== undefined && type.toUpperCase() !== 'NONE';
+}
+
+/** How a changed job restores its state. */
+export enum UpgradeMode {
+  /** From a savepoint with which the job is stopped. An unhealthy job continues from its last checkpoint. */
+  SAVEPOINT = 'savepoint',
+  /** From the last checkpoint. */
+  LAST_STATE = 'last-state',
+  /** The job starts without state. */
+  STATELESS = 'stateless',
+}
+
+/** Returns the upgrade mode. Only a job that keeps no state starts without state. */
+export function upgradeMode(settings: Record<string, string>, keepsState: boolean): UpgradeMode {
+  if (!keepsState) return UpgradeMode.STATELESS;
+  return of(settings, SAVEPOINTS) === undefined ? UpgradeMode.LAST_STATE : UpgradeMode.SAVEPOINT;
+}
+
+/** The input for the settings. */
+interface Told {
+  /** The version of Flink. */
+  readonly version: string;
+  readonly components: [ComponentPlan, ComponentPlan];
+  readonly keepsState: boolean;
+  readonly added: Record<string, string>;
+}
+
+/** Returns the settings of a FlinkDeployment, sorted. @throws for settings that the operator's validator would reject */
+export function checkedSettings(path: string, { version, components: [leader, worker], keepsState, added }: Told): Record<string, string> {
+  const settings: Record<string, string> = { ...leader.settings, ...worker.settings, ...ports(worker.ports), ...added };
+  const refused = (key: string, expected: string, change: string): never => refuse({ path, what: `config['${key}']`, got: `'${settings[key]}'`, expected, change });
+  const forbidden = FORBIDDEN.find((key) => settings[key] !== undefined);
+  if (forbidden) refused(forbidden, 'no value, because the operator derives it from the name and namespace of the FlinkDeployment', 'remove it');
+  const highlyAvailable = isHighlyAvailable(settings);
+  if (settings[`${OPERATOR}deployment.rollback.enabled`] === 'true' && !highlyAvailable) {
+    refused(`${OPERATOR}deployment.rollback.enabled`, 'a processor with state, because rollbacks need the metadata of highly available leaders', 'declare state, or remove this setting');
+  }
+  if (settings[`${OPERATOR}cluster.health-check.enabled`] === 'true' && settings[`${OPERATOR}jm-deployment-recovery.enabled`] === 'false') {
+    refused(`${OPERATOR}cluster.health-check.enabled`, `${OPERATOR}jm-deployment-recovery.enabled: 'true', with which the operator restarts unhealthy clusters`, 'remove one of the two settings');
+  }
+  if (keepsState && of(settings, CHECKPOINTS) === undefined) {
+    refuse({ path, what: 'state', got: 'no directory for checkpoints', expected: `${CHECKPOINTS[0]}, because a changed job could not restore its state without it`, change: 'declare state' });
+  }
+  const needsSavepoints = ['periodic.savepoint.interval', 'job.upgrade.last-state.max.allowed.checkpoint.age', 'job.savepoint-on-deletion']
+    .map((key) => `${OPERATOR}${key}`).find((key) => settings[key] !== undefined && settings[key] !== 'false');
+  if (needsSavepoints && of(settings, SAVEPOINTS) === undefined) refused(needsSavepoints, `a directory for savepoints: ${SAVEPOINTS[0]}`, 'declare state, or remove this setting');
+  if (leader.replicas > 1 && !highlyAvailable) {
+    refuse({ path, what: 'leaders', got: `${leader.replicas} without high availability`, expected: '1, or a processor with state, because a standby needs the stored metadata of the leader', change: 'declare state' });
+  }
+  checkAutoscaler(settings, refused);
+  if (Number(version.split('.')[0]) >= 2) checkNesting(settings, refused);
+  return Object.fromEntries(Object.keys(settings).filter((key) => !ELSEWHERE.includes(key)).sort().map((key) => [key, settings[key]]));
+}
+
+/**
+ * Flink 2 reads its settings as nested YAML, where a key can't have both a value and keys below it. With such a key the operator would create no
+ * JobManager.
+ * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/flink-kubernetes-operator/src/main/java/org/apache/flink/kubernetes/kubeclient/decorators/FlinkConfMountDecorator.java
+ */
+function checkNesting(settings: Record<string, string>, refused: (key: string, expected: string, change: string) => never): void {
+  for (const key of Object.keys(settings)) {
+    const parts = key.split('.');
+    const outer = parts.map((_, at) => parts.slice(0, at).join('.')).find((name) => name !== '' && settings[name] !== undefined);
+    if (outer) refused(key, `no setting below '${outer}', which has a value, because the operator writes both as nested YAML`, 'remove one of them, or use an alternative name of the setting');
+  }
+}
+
+/**
+ * Returns fixed numbers for ports that Flink would choose at random, because no network policy could allow those. Flink or the operator defines the
+ * others.
+ */
+function ports(all: PortPlan[]): Record<string, string> {
+  const setting = (name: string, key: string) => all.filter((port) => port.name === name).map(({ number }) => [key, String(number)]);
+  return Object.fromEntries([...setting('data', 'taskmanager.data.port'), ...setting('query', 'metrics.internal.query-service.port')]);
+}
+
+const AUTOSCALER = 'job.autoscaler.';
+/**
+ * The limits of the autoscaler's settings.
+ * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/flink-autoscaler/src/main/java/org/apache/flink/autoscaler/validation/AutoscalerValidator.java
+ */
+const BOUNDS: Readonly<Record<string, readonly [number, number]>> = {
+  'observed-scalability.coefficient-min': [0.01, 1],
+  'scale-down.max-factor': [0, Infinity],
+  'scale-up.max-factor': [0, Infinity],
+  'utilization.target': [0, 1],
+};
+const TARGET = 0.7;
+
+/** Whether the autoscaler sets the number of workers. */
+export function isAutoscaled(settings: Record<string, string>): boolean {
+  return settings[`${AUTOSCALER}enabled`] === 'true';
+}
+
+function checkAutoscaler(settings: Record<string, string>, refused: (key: string, expected: string, change: string) => never): void {
+  if (!isAutoscaled(settings)) return;
+  const target = Number(settings[`${AUTOSCALER}utilization.target`] ?? TARGET);
+  for (const [name, [least, most]] of Object.entries({ ...BOUNDS, 'utilization.max': [target, 1] as const, 'utilization.min': [0, target] as const })) {
+    const key = `${AUTOSCALER}${name}`;
+    const got = settings[key];
+    if (got === undefined || (got.trim() !== '' && Number(got) >= least && Number(got) <= most)) continue;
+    refused(key, `a number of ${least} ${most === Infinity ? 'or more' : `to ${most}`}`, 'remove it');
+  }
+}

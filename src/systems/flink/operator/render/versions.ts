@@ -1,0 +1,33 @@
+import { refuse } from '../../../../core/guarantees/message';
+
+/**
+ * The versions of Flink that the CRD of each operator release allows. The API server rejects others.
+ * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/helm/flink-kubernetes-operator/crds/flinkdeployments.flink.apache.org-v1.yml
+ * The CRD also allows versions before 1.15, but the operator's validator rejects them.
+ */
+const FLINK_MINORS: Readonly<Record<string, readonly string[]>> = { '1.15.0': ['1.15', '1.16', '1.17', '1.18', '1.19', '1.20', '2.0', '2.1', '2.2'] };
+
+/** Returns the version in the operator's notation: `v2_2`. @throws if the operator does not support the minor version */
+export function flinkVersion(path: string, operator: string, version: string): string {
+  const minor = version.split('.').slice(0, 2).join('.');
+  const known = FLINK_MINORS[operator];
+  if (known && !known.includes(minor)) {
+    refuse({ path, what: 'version', got: `flink ${version}`, expected: `a version that flink-operator ${operator} supports: ${known.join(', ')}`, change: `use Flink ${known[known.length - 1]} or another version of the operator, or remove operator` });
+  }
+  return `v${minor.replace('.', '_')}`;
+}
+
+/**
+ * Flink 2.0 removed an argument that this release of the operator still passes to highly available JobManagers in the mode `standalone`.
+ * https://issues.apache.org/jira/browse/FLINK-40047
+ */
+export function checkStandalone(path: string, operator: string, version: string, highlyAvailable: boolean): void {
+  if (operator !== '1.15.0' || !highlyAvailable || Number(version.split('.')[0]) < 2) return;
+  refuse({
+    path,
+    what: 'operator',
+    problem: `the JobManager of Flink ${version} exits at startup with standalone: true and a state store, `
+      + `because flink-operator ${operator} passes --host, which Flink 2.0 removed (FLINK-40047)`,
+    change: 'remove standalone from the operator, or use a later version of the operator',
+  });
+}

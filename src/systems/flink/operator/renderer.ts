@@ -1,0 +1,17 @@
+import { operations } from './operations';
+import { flinkDeployment, FlinkWay } from './render/flink-deployment';
+import { CustomWorkload } from '../../../operators/custom-resources/custom-workload';
+import { Renderer } from '../../../render/renderer';
+
+/**
+ * Returns the renderer for stream processors on a version of the Flink operator. For each change, the operator stops the job and restores its state.
+ */
+export function flinkRenderer(way: FlinkWay): Renderer {
+  const name = `flink-operator ${way.version}`;
+  return {
+    name,
+    issuesCertificates: false,
+    operations: operations(way.settings['job.autoscaler.enabled'] === 'true'),
+    render: (scope, plan) => new CustomWorkload(scope, plan, { name, duties: [] }, flinkDeployment(scope.node.path, plan, way)),
+  };
+}

@@ -1,0 +1,191 @@
+import { FlinkStateBackend } from './flink-options';
+import { FlinkVersion } from './flink-version';
+import { BLOB, DATA, LEADER_RPC, METRICS, QUERY, REST, WORKER_RPC } from './ports';
+import { FlinkState } from './state';
+import { Work } from './work';
+import { refuse } from '../../core/guarantees/message';
+import { Delivery } from '../../core/plan';
+import { writtenText } from '../../core/props/values';
+
+/**
+ * Flink's configuration: https://nightlies.apache.org/flink/flink-docs-stable/docs/deployment/config/
+ */
+
+/** The working directory of Flink's processes. */
+export const WORK_PATH = '/var/lib/flink/work';
+
+/**
+ * Returns the settings that apply with built-in objects and with an operator.
+ * - `restart-strategy.type`: a stream has no end, so the job restarts after every failure, at growing intervals.
+ * - `web.*`: the declaration defines the job, so it can't be submitted, cancelled or rescaled in the web UI.
+ * - `execution.checkpointing.externalized-checkpoint-retention`: the last checkpoint is kept, so that a person can restore it if there is no
+ *   savepoint.
+ */
+export function jobSettings(work: Work, backend: FlinkStateBackend, state?: FlinkState, checkpointSeconds?: number): Record<string, string> {
+  return {
+    'parallelism.default': String(work.parallelism),
+    'pipeline.max-parallelism': String(work.maxParallelism),
+    'taskmanager.numberOfTaskSlots': String(work.slots),
+    'restart-strategy.type': 'exponential-delay',
+    'state.backend.type': backend,
+    'web.cancel.enable': 'false',
+    'web.rescale.enable': 'false',
+    'web.submit.enable': 'false',
+    ...(state && checkpointSeconds !== undefined ? {
+      'execution.checkpointing.interval': `${checkpointSeconds} s`,
+      'execution.checkpointing.dir': `${state.root}/checkpoints`,
+      'execution.checkpointing.savepoint-dir': `${state.root}/savepoints`,
+      'execution.checkpointing.externalized-checkpoint-retention': 'RETAIN_ON_CANCELLATION',
+      'execution.checkpointing.incremental': String(backend === FlinkStateBackend.ROCKSDB),
+      'high-availability.type': 'kubernetes',
+      'high-availability.storageDir': `${state.root}/ha`,
+      ...state.settings,
+    } : {}),
+  };
+}
+
+/**
+ * Returns the settings that identify the metadata of a run. A standby finds the metadata by these names when it takes over. Each run has different
+ * names. The results of ended jobs are kept (`delete-on-commit: false`). Otherwise, a standby that takes over after the job was stopped finds no
+ * result, and runs the job again without state (seen on Flink 2.3.0). If there is a result, the standby ends, and so does a Job that is applied
+ * again.
+ */
+export function identitySettings(namespaceName: string, clusterId: string, haId: string): Record<string, string> {
+  return {
+    'kubernetes.cluster-id': clusterId,
+    'kubernetes.namespace': namespaceName,
+    // It also defines the folder of the blobs and the job's ID. The default is the same for all processors that share a store.
+    'high-availability.cluster-id': haId,
+    'job-result-store.delete-on-commit': 'false',
+    'application-result-store.delete-on-commit': 'false',
+  };
+}
+
+/** Returns the settings for addresses and ports. No port is random, so that network policies can contain them. */
+export function addressSettings(rpcAddress?: string): Record<string, string> {
+  return {
+    ...(rpcAddress === undefined ? { 'high-availability.jobmanager.port': String(LEADER_RPC) } : { 'jobmanager.rpc.address': rpcAddress }),
+    'jobmanager.bind-host': '0.0.0.0',
+    'jobmanager.rpc.port': String(LEADER_RPC),
+    'blob.server.port': String(BLOB),
+    'rest.bind-address': '0.0.0.0',
+    'rest.port': String(REST),
+    'taskmanager.bind-host': '0.0.0.0',
+    'taskmanager.rpc.port': String(WORKER_RPC),
+    'taskmanager.data.port': String(DATA),
+    'metrics.internal.query-service.port': String(QUERY),
+    'io.tmp.dirs': `${WORK_PATH}/tmp`,
+    'process.working-dir': `${WORK_PATH}/process`,
+  };
+}
+
+/**
+ * Returns the settings of Flink's Prometheus reporter, which is part of the distribution. Each series has a label with the processor.
+ * - `filterLabelValueCharacters`: by default, the reporter replaces all characters except letters, digits and colons with `_`
+ *   (AbstractPrometheusReporter), also in this label.
+ */
+export function metricSettings(processor: string): Record<string, string> {
+  return {
+    'metrics.reporters': 'prom',
+    'metrics.reporter.prom.factory.class': 'org.apache.flink.metrics.prometheus.PrometheusReporterFactory',
+    'metrics.reporter.prom.filterLabelValueCharacters': 'false',
+    'metrics.reporter.prom.port': String(METRICS),
+    'metrics.reporter.prom.scope.variables.additional': `${PROCESSOR_LABEL}:${processor}`,
+  };
+}
+
+/** The label that identifies the processor, `<namespace>/<name>`. It does not depend on the labels that Prometheus adds when it scrapes. */
+export const PROCESSOR_LABEL = 'flink_processor';
+
+/** The settings for local recovery: a restarted worker reads its state from its volume. */
+export const LOCAL_RECOVERY_SETTINGS = {
+  'execution.checkpointing.local-backup.enabled': 'true',
+  'execution.state-recovery.from-local': 'true',
+};
+
+/** Prefixes of the names of settings that the library derives from the declaration, followed by older names of these settings. */
+const OWNED = [
+  'application-result-store.', 'blob.', 'cluster.id', 'execution.checkpointing.dir', 'execution.checkpointing.interval', 'execution.checkpointing.externalized',
+  'execution.checkpointing.incremental', 'execution.checkpointing.local-backup', 'execution.checkpointing.savepoint-dir', 'execution.checkpointing.storage',
+  'execution.runtime-mode', 'execution.savepoint', 'execution.state-recovery.from-local', 'execution.state-recovery.path', 'execution.target',
+  'high-availability.cluster-id', 'high-availability.jobmanager.', 'high-availability.storageDir', 'high-availability.type', 'io.tmp.dirs',
+  'job-result-store.', 'jobmanager.bind', 'jobmanager.memory.', 'jobmanager.rpc.', 'kubernetes.', 'metrics.internal.query-service', 'metrics.reporter',
+  'parallelism.default', 'pipeline.jars', 'pipeline.max-parallelism', 'process.', 'rest.address', 'rest.bind', 'rest.port', 'restart-strategy.failure-rate',
+  'restart-strategy.fixed-delay', 'restart-strategy.type', 'scheduler-mode', 'state.backend.type', 'state.checkpoints', 'state.savepoints', 'taskmanager.bind',
+  'taskmanager.data.', 'taskmanager.host', 'taskmanager.memory.', 'taskmanager.numberOfTaskSlots', 'taskmanager.resource-id', 'taskmanager.rpc.', 'web.cancel.',
+  'web.rescale.', 'web.submit.',
+  // older names that Flink 1.20 to 2.3 also accept (withDeprecatedKeys and withFallbackKeys of the options)
+  'high-availability.zookeeper.', 'jobmanager.heap.', 'jobmanager.web.', 'library-cache-manager.', 'recovery.', 'savepoints.', 'state.backend.fs.',
+  'state.backend.incremental', 'state.backend.local-recovery', 'state.checkpoint-storage', 'taskmanager.heap.', 'taskmanager.network.memory.',
+  'taskmanager.state.local.', 'taskmanager.tmp.dirs', 'web.address', 'web.port',
+  // the number of failures in a row after which Flink gives up: a stream has no end
+  'restart-strategy.exponential-delay.attempts',
+];
+
+/** Names of derived settings that are also prefixes of settings that users may set. */
+const OWNED_NAMES = ['high-availability', 'restart-strategy', 'state.backend'];
+
+/** Names of settings with secret values, which would be readable in a ConfigMap. The class name of a key provider is not secret. */
+const SECRET = /secret|passw(or)?d|(^|[.-])token($|[.-])|(access|account|private)[.-]?key(?!provider)/i;
+
+/** Returns the user's settings. @throws if a setting is derived, contradicts a guarantee, contains a secret or is not valid */
+export function checkedConfig(
+  path: string, version: FlinkVersion, delivery: Delivery | undefined, config: Record<string, string> = {},
+): Record<string, string> {
+  for (const [key, value] of Object.entries(config)) {
+    const wrong = (expected: string, change: string, got = `'${value}'`): never => refuse({ path, what: `config['${key}']`, got, expected, change });
+    const forbidden = (problem: string, change: string): never => refuse({ path, what: `config['${key}']`, problem, change });
+    if (key.startsWith('kubernetes.operator.')) {
+      forbidden('only the Flink operator reads this setting', `write it in settings of the FlinkOperator: settings: { '${key}': '${value}' }`);
+    }
+    const owner = OWNED.find((prefix) => key.startsWith(prefix));
+    if (owner) forbidden(`a setting that starts with '${owner}' can't be changed, because the library derives it`, 'remove it');
+    if (OWNED_NAMES.includes(key)) forbidden("this setting can't be changed, because the library derives it", 'remove it');
+    if (SECRET.test(key)) {
+      wrong('no secret, because settings are stored in a ConfigMap', "store it in a Secret: secretEnvironment: [{ name: 'KEY', secretName: '...', key: '...' }], or the secretName of the store", 'a value');
+    }
+    if (!/^[A-Za-z][\w.-]*$/.test(key)) {
+      refuse({ path, what: 'config', got: `the name ${JSON.stringify(key)}`, expected: 'letters, digits, dots, underscores and hyphens', change: "write { 'execution.checkpointing.timeout': '20 min' }" });
+    }
+    if (typeof value !== 'string' || !/^[!-~]([ -~]*[!-~])?$/.test(value)) {
+      wrong('one line of ASCII text, without spaces at its ends', `write '${key}': ${writtenText(value)}`, JSON.stringify(value) ?? 'nothing');
+    }
+    if (!version.standardYaml && value.includes('#')) {
+      wrong(`a value without #, because Flink ${version.minor} reads the rest of the line as a comment`, 'remove the #');
+    }
+    if (key === CHECKPOINTING_MODE && delivery === Delivery.EXACTLY_ONCE && value !== 'EXACTLY_ONCE') {
+      wrong('EXACTLY_ONCE, which guarantees.delivery needs', 'remove it, or write guarantees: { delivery: Delivery.AT_LEAST_ONCE }');
+    }
+  }
+  return config;
+}
+
+const CHECKPOINTING_MODE = 'execution.checkpointing.mode';
+
+/**
+ * Returns the settings.
+ * @throws if a value is empty and the version is 1.x, which ignores lines without a value and logs a warning (GlobalConfiguration)
+ */
+export function readable(path: string, version: FlinkVersion, settings: Record<string, string>): Record<string, string> {
+  const empty = version.standardYaml ? undefined : Object.keys(settings).find((key) => settings[key] === '');
+  if (empty === undefined) return settings;
+  return refuse({
+    path,
+    what: `config['${empty}']`,
+    got: 'nothing',
+    expected: `a value, because the store needs one, and Flink ${version.minor} can't read an empty value`,
+    change: `write config: { '${empty}': '...' }, or version: FlinkVersion.V2_3_0`,
+  });
+}
+
+/** Returns the configuration file, sorted by name, in the format of the version: YAML, or the lines of Flink 1.x, which supports no quotes. */
+export function configFile(version: FlinkVersion, settings: Record<string, string>): { name: string; content: string } {
+  const value = (text: string) => !version.standardYaml || (PLAIN.test(text) && !/^null$/i.test(text)) ? text : JSON.stringify(text);
+  return {
+    name: version.standardYaml ? 'config.yaml' : 'flink-conf.yaml',
+    content: Object.keys(settings).sort().map((key) => `${key}: ${value(settings[key])}\n`).join(''),
+  };
+}
+
+/** Text that YAML reads as the same text without quotes, in any context. */
+const PLAIN = /^[A-Za-z0-9/][A-Za-z0-9_./@ -]*(:\/\/?[A-Za-z0-9_./@-]+)?$/;

@@ -1,0 +1,123 @@
+import { FlinkVersion } from './flink-version';
+import { warn } from '../../core/guarantees/message';
+import { ClaimPlan, ComponentPlan, ObjectStoreKind, ObjectStoreRequest, SecretVariablePlan } from '../../core/plan';
+import { SharedVolumeRequest, StoreRequest } from '../../core/store/store';
+import { StreamRequest } from '../../workloads/stream/stream-application';
+
+/** The mount path of a shared volume. */
+const VOLUME_PATH = '/var/lib/flink/state';
+
+/** A store, described as Flink needs it. */
+export interface FlinkState {
+  /**
+   * The folder of this processor, without a slash at its end. It is unique, because Flink would mix the state of several processors in one folder.
+   */
+  readonly root: string;
+  /** Settings of the file system. */
+  readonly settings: Record<string, string>;
+  /** The jar of the file system plugin in the folder `opt` of the distribution. It must have the same version as Flink. */
+  readonly plugin?: string;
+  readonly secretVariables: SecretVariablePlan[];
+  readonly claims: ClaimPlan[];
+  /** Additions to the pods. */
+  readonly pods: Pick<ComponentPlan, 'identity' | 'shared'>;
+}
+
+export function stateOf(request: StreamRequest, version: FlinkVersion, store: StoreRequest): FlinkState {
+  const folder = `${request.namespaceName}/${request.name}`;
+  return store.objects ? objects(request.path, folder, version, store.objects) : volume(folder, request.name, store.volume!);
+}
+
+function objects(path: string, folder: string, version: FlinkVersion, store: ObjectStoreRequest): FlinkState {
+  warnOfRegion(path, store);
+  const { scheme, authority, plugin, settings } = fileSystem(store);
+  return {
+    root: [`${scheme}://${authority}`, store.path, folder].filter((part) => part !== '').join('/'),
+    settings,
+    plugin: `${plugin}-${version.version}.jar`,
+    // The file system reads the keys from environment variables, so they are neither in the configuration nor on a command line.
+    secretVariables: store.keys ? [
+      { name: 'AWS_ACCESS_KEY_ID', secretName: store.keys.secretName, key: store.keys.accessKey },
+      { name: 'AWS_SECRET_ACCESS_KEY', secretName: store.keys.secretName, key: store.keys.secretKey },
+    ] : [],
+    claims: [],
+    pods: store.identity ? { identity: store.identity } : {},
+  };
+}
+
+/**
+ * The AWS SDK in Flink's plugin derives the region from host names that begin with `s3`, also from those of other stores (AwsHostNameUtils.parseRegion).
+ * Stores with another region answer with 400 Bad Request (observed with Flink 2.3.0 and versitygw 1.8.0).
+ */
+function warnOfRegion(path: string, { endpoint, region }: ObjectStoreRequest): void {
+  const [, wrong] = /^https?:\/\/s3[.-]([a-z0-9-]+)\./.exec(endpoint ?? '') ?? [];
+  if (wrong === undefined || region !== undefined) return;
+  warn({
+    path,
+    what: 'state',
+    got: `the endpoint ${endpoint} without a region`,
+    expected: `the region of the store, because Flink would use '${wrong}', a part of the host name, and most stores reject that`,
+    change: "write region: 'us-east-1' in ObjectStore.s3Compatible, or the region that your store has",
+  });
+}
+
+interface FileSystem {
+  readonly scheme: string;
+  readonly authority: string;
+  readonly plugin: string;
+  readonly settings: Record<string, string>;
+}
+
+/**
+ * Returns the plugin and the settings for an object store. Sources:
+ * https://nightlies.apache.org/flink/flink-docs-stable/docs/deployment/filesystems/overview/, and the code of the plugins in Flink 1.20.0 and 2.3.0,
+ * because that page describes few settings. The plugins pass settings that begin with `s3.`, `fs.s3a.` or `fs.azure.` to Hadoop 3.3.4.
+ * - S3: Flink has two plugins, and this one also supports Flink's file sinks. Its default list of credential providers lacks web identities (IRSA).
+ *   The list of the bundled AWS SDK contains them, and also EKS Pod Identity from Flink 1.20.1 on.
+ * - GCS: without a credentials file, the plugin uses the metadata server, so it needs no settings.
+ */
+function fileSystem({ kind, bucket, account, host = `${account}.dfs.core.windows.net`, endpoint, region, identity }: ObjectStoreRequest): FileSystem {
+  switch (kind) {
+    case ObjectStoreKind.S3:
+      return {
+        scheme: 's3',
+        authority: bucket,
+        plugin: 'flink-s3-fs-hadoop',
+        settings: {
+          'fs.s3a.aws.credentials.provider': 'com.amazonaws.auth.DefaultAWSCredentialsProviderChain',
+          ...(region === undefined ? {} : { 's3.endpoint.region': region }),
+          ...(endpoint === undefined ? {} : { 's3.endpoint': endpoint, 's3.path.style.access': 'true' }),
+        },
+      };
+    case ObjectStoreKind.ABFS:
+      return {
+        scheme: 'abfss',
+        authority: `${bucket}@${host}`,
+        plugin: 'flink-azure-fs-hadoop',
+        // The plugin bundles hadoop-azure 3.3.4, which gets the identity from the node. Workload identity needs 3.4.1 (HADOOP-18610).
+        // The provider class has the same name as in Hadoop, because Flink 1.20.0 and 2.3.0 relocate only Hadoop's dependencies. The tenant is
+        // a required setting, but it can be empty: the node then uses its own tenant.
+        settings: {
+          'fs.azure.account.auth.type': 'OAuth',
+          'fs.azure.account.oauth.provider.type': 'org.apache.hadoop.fs.azurebfs.oauth2.MsiTokenProvider',
+          'fs.azure.account.oauth2.msi.tenant': '',
+          ...(identity?.annotations?.[AZURE_CLIENT] === undefined ? {} : { 'fs.azure.account.oauth2.client.id': identity.annotations[AZURE_CLIENT] }),
+        },
+      };
+    case ObjectStoreKind.GCS:
+      return { scheme: 'gs', authority: bucket, plugin: 'flink-gs-fs-hadoop', settings: {} };
+  }
+}
+
+const AZURE_CLIENT = 'azure.workload.identity/client-id';
+
+function volume(folder: string, name: string, { claimName, access, bytes, storageClass }: SharedVolumeRequest): FlinkState {
+  const claim = claimName ?? `${name}-state`;
+  return {
+    root: `file://${VOLUME_PATH}/${folder}`,
+    settings: {},
+    secretVariables: [],
+    claims: [{ name: claim, access, ...(bytes === undefined ? {} : { bytes }), ...(storageClass === undefined ? {} : { storageClass }) }],
+    pods: { shared: [{ name: 'state', claim, path: VOLUME_PATH }] },
+  };
+}

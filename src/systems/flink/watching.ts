@@ -1,0 +1,100 @@
+import { LEADER, WORKER } from './identity';
+import { METRICS_PORT } from './ports';
+import { PROCESSOR_LABEL } from './settings';
+import { refuse } from '../../core/guarantees/message';
+import { Rule } from '../../core/guarantees/rule';
+import { MetricsRequest } from '../../core/metrics/metrics';
+import { AlertPlan, AlertSeverity, ComponentPlan, MonitoringPlan } from '../../core/plan';
+import { StreamRequest } from '../../workloads/stream/stream-application';
+
+/**
+ * The alerts of a processor. They use the metrics of Flink's Prometheus reporter:
+ * https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/metrics/. docs/streaming.md describes what to do for each alert.
+ */
+
+const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/streaming.md';
+const MINUTE = 60;
+/** A restart from a checkpoint takes more than a minute if images are pulled and much state is read. */
+const LONGER_THAN_A_RESTART = 5 * MINUTE;
+/** A pod that was evicted from a drained node runs again by then. */
+const LONGER_THAN_MAINTENANCE = 15 * MINUTE;
+/** The number of checkpoints that are missing in a row. A single one can fail because a worker restarts. */
+const MISSED_CHECKPOINTS = 5;
+const HALF_AN_HOUR = 30 * MINUTE;
+/**
+ * Drained nodes cause fewer restarts in half an hour. A job that fails every three minutes restarts seven times, with the longest pause in between.
+ */
+const RESTARTS = 5;
+const FAILED_CHECKPOINTS = 3;
+
+export function monitoring(request: StreamRequest, metrics: MetricsRequest, components: ComponentPlan[]): MonitoringPlan {
+  const { path } = request;
+  if (metrics.image !== undefined) {
+    refuse({ path, what: 'metrics', problem: 'Flink needs no exporter, because it exports its metrics itself', change: 'write metrics: Metrics.ofSystem()' });
+  }
+  if (metrics.dashboard) {
+    refuse({ path, what: 'metrics.dashboard', got: 'true', expected: 'false, because there is no dashboard for Flink', change: 'remove dashboard' });
+  }
+  return {
+    port: METRICS_PORT,
+    collectorNamespace: metrics.collectorNamespace,
+    scrape: metrics.scrape,
+    alerts: alerts(request, components, metrics.runbooks),
+  };
+}
+
+function alerts({ namespaceName, name, checkpointSeconds }: StreamRequest, components: ComponentPlan[], runbooks = RUNBOOKS): AlertPlan[] {
+  const of = (metric: string) => `flink_jobmanager_${metric}{${PROCESSOR_LABEL}="${namespaceName}/${name}"}`;
+  const replicas = (component: string) => components.find((each) => each.name === component)!.replicas;
+  const alert = (told: Omit<AlertPlan, 'rule' | 'runbook'>, rule: Rule): AlertPlan => ({ ...told, rule: rule.id, runbook: `${runbooks}#${told.name.toLowerCase()}` });
+  const window = Math.max(10 * MINUTE, MISSED_CHECKPOINTS * (checkpointSeconds ?? 0));
+  return [
+    alert({
+      name: 'FlinkJobNotRunning',
+      severity: AlertSeverity.CRITICAL,
+      // no metrics at all count as a job that does not run
+      expression: `(max(${of('job_runningTime')}) or vector(0)) <= 0`,
+      forSeconds: LONGER_THAN_A_RESTART,
+      summary: 'the job does not run',
+    }, Rule.AVAILABILITY_SINGLE_POINT),
+    alert({
+      name: 'FlinkJobRestarting',
+      severity: AlertSeverity.WARNING,
+      // FlinkJobNotRunning does not notice such a job, because it runs between its failures.
+      // A restarted leader counts restarts from 0, but the job's running time is reset in both cases.
+      expression: [`increase(${of('job_numRestarts')}[${HALF_AN_HOUR}s])`, `resets(${of('job_runningTime')}[${HALF_AN_HOUR}s])`]
+        .map((restarts) => `sum(${restarts}) >= ${RESTARTS}`).join(' or '),
+      forSeconds: MINUTE,
+      summary: `the job restarted at least ${RESTARTS} times in half an hour`,
+    }, Rule.AVAILABILITY_PAUSE),
+    ...(checkpointSeconds === undefined ? [] : [alert({
+      name: 'FlinkCheckpointsMissing',
+      severity: AlertSeverity.CRITICAL,
+      // each leader counts from its own start
+      expression: `max(increase(${of('job_numberOfCompletedCheckpoints')}[${window}s])) == 0`,
+      forSeconds: 2 * MINUTE,
+      summary: `no checkpoint in ${window} s: a failure loses all work since the last one`,
+    }, Rule.CHECKPOINT_DURABLE), alert({
+      name: 'FlinkCheckpointsFailing',
+      severity: AlertSeverity.WARNING,
+      expression: `sum(increase(${of('job_numberOfFailedCheckpoints')}[${Math.max(HALF_AN_HOUR, window)}s])) >= ${FAILED_CHECKPOINTS}`,
+      forSeconds: MINUTE,
+      summary: `at least ${FAILED_CHECKPOINTS} checkpoints failed in ${Math.max(HALF_AN_HOUR, window)} s`,
+    }, Rule.CHECKPOINT_DURABLE)]),
+    ...(replicas(LEADER) < 2 ? [] : [alert({
+      name: 'FlinkStandbyMissing',
+      severity: AlertSeverity.WARNING,
+      expression: `(count(${of('Status_JVM_Memory_Heap_Used')}) or vector(0)) < ${replicas(LEADER)}`,
+      forSeconds: LONGER_THAN_MAINTENANCE,
+      summary: `{{ $value }} leaders run, expected ${replicas(LEADER)}: without a standby, the next failure of a leader stops the job until its pod restarts`,
+    }, Rule.AVAILABILITY_SINGLE_POINT)]),
+    alert({
+      name: 'FlinkWorkersMissing',
+      severity: AlertSeverity.WARNING,
+      numberOf: WORKER,
+      expression: `(max(${of('numRegisteredTaskManagers')}) or vector(0)) < ${replicas(WORKER)}`,
+      forSeconds: LONGER_THAN_MAINTENANCE,
+      summary: `{{ $value }} workers are connected to the leader, expected ${replicas(WORKER)}`,
+    }, Rule.AVAILABILITY_PAUSE),
+  ];
+}

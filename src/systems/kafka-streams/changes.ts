@@ -1,0 +1,81 @@
+import { CONFIG_FILE, SOURCES_FILE, STATE_PATH, VERSION_FILE, WORKER } from './identity';
+import { Effect } from '../../core/changes/known-kind';
+import { CompareSystems, DeclaredSystem, sameSystem, SystemChange } from '../../core/changes/system-change';
+import { compareMinors } from '../../core/props/version';
+
+/*
+ * Kafka Streams finds its offsets, its internal topics and its folder on the volumes by the application id. Each task has one partition of each source
+ * topic and of each changelog topic.
+ */
+
+type OfProcessor = Pick<SystemChange, 'effect' | 'is' | 'path' | 'todo' | 'was'>;
+
+/** Reports changes after which a program loses its state, or does not start. */
+export const kafkaStreamsChanges: CompareSystems = (previous, next) => previous.flatMap((was) => {
+  const is = sameSystem(was, next);
+  const changes = is
+    ? [...otherId(was, is), ...otherSources(was, is), ...downgrade(was, is)]
+    : renamed(was, next.filter((one) => !sameSystem(one, previous)));
+  return changes.map((change) => ({ kind: 'StreamProcessor', name: was.name, ...was.namespace === undefined ? {} : { namespace: was.namespace }, ...change }));
+});
+
+function properties({ name, files }: DeclaredSystem, file: string): Map<string, string> {
+  const lines = (files[`${name}-${WORKER}`]?.[file] ?? '').matchAll(/^([^=\n]+)=(.*)$/gm);
+  return new Map([...lines].map(([, key, value]) => [key, value]));
+}
+
+const idOf = (system: DeclaredSystem) => properties(system, CONFIG_FILE).get('application.id');
+
+const STARTS_OVER = 'starts without state and offsets, and processes its topics again from their beginning';
+
+function otherId(was: DeclaredSystem, is: DeclaredSystem): OfProcessor[] {
+  const [from, to] = [was, is].map(idOf);
+  if (from === undefined || to === undefined || from === to) return [];
+  const todo = `with another application id the program ${STARTS_OVER}. Write applicationId: '${from}'. To start over on purpose, declare a second processor`;
+  return [{ effect: Effect.STATE_LOST, path: ['applicationId'], was: from, is: to, todo }];
+}
+
+/** A processor that is removed while another one with the same sources is added. */
+function renamed(was: DeclaredSystem, added: DeclaredSystem[]): OfProcessor[] {
+  const sourcesOf = (system: DeclaredSystem) => [properties(system, CONFIG_FILE).get('bootstrap.servers'), ...properties(system, SOURCES_FILE).keys()].join();
+  const successor = added.find((one) => sourcesOf(one) === sourcesOf(was));
+  if (!successor || added.some((one) => idOf(one) === idOf(was))) return [];
+  const todo = `${successor.name} seems to be its new name. It has another application id, so it ${STARTS_OVER}: write processorName: '${was.name}'`;
+  return [{ effect: Effect.STATE_LOST, path: [], todo }];
+}
+
+function otherSources(was: DeclaredSystem, is: DeclaredSystem): OfProcessor[] {
+  const [from, to] = [was, is].map((system) => properties(system, SOURCES_FILE));
+  const [formerCluster, cluster] = [from, to].map((sources) => [...sources.keys()][0]?.split('/')[0]);
+  if (formerCluster !== undefined && cluster !== undefined && formerCluster !== cluster) {
+    const todo = `its offsets and state are in the cluster ${formerCluster}, and its volumes don't match the topics of ${cluster}. Declare a second processor for that cluster`;
+    return [{ effect: Effect.STATE_LOST, path: ['reads'], was: formerCluster, is: cluster, todo }];
+  }
+  if (!hasStores(was)) return [];
+  return [...from].filter(([topic, partitions]) => to.has(topic) && to.get(topic) !== partitions).map(([topic, partitions]) => ({
+    effect: Effect.UNPREPARED,
+    path: ['reads', `[${topic}]`, 'partitions'],
+    was: Number(partitions),
+    is: Number(to.get(topic)),
+    todo: 'its internal topics keep their partitions, so the program stops with "Existing internal topic has invalid partitions", and keys would move '
+      + `away from their state. Keep partitions: ${partitions}, or declare a new topic and a second processor`,
+  }));
+}
+
+/** The minor versions that changed the format of stores, so that older versions can't open them. */
+const NEW_FORMATS = [[4, 0], [4, 3]];
+
+function downgrade(was: DeclaredSystem, is: DeclaredSystem): OfProcessor[] {
+  const [from, to] = [was, is].map(({ name, files }) => files[`${name}-${WORKER}`]?.[VERSION_FILE]?.trim());
+  if (from === undefined || to === undefined || !hasStores(was)) return [];
+  const reaches = (version: string, minor: number[]) => compareMinors(version, minor.join('.')) >= 0;
+  const format = NEW_FORMATS.find((first) => reaches(from, first) && !reaches(to, first));
+  if (!format) return [];
+  const todo = `versions before ${format.join('.')} can't open the stores on the volumes. Let this rule through, and when a pod has the older version, delete `
+    + `its claim and then the pod, so that it restores its state: kubectl delete --wait=false pvc/state-${was.name}-${WORKER}-N pod/${was.name}-${WORKER}-N`;
+  return [{ effect: Effect.UNPREPARED, path: ['version'], was: from, is: to, todo }];
+}
+
+function hasStores(system: DeclaredSystem): boolean {
+  return properties(system, CONFIG_FILE).get('state.dir')?.startsWith(STATE_PATH) ?? false;
+}

@@ -1,0 +1,33 @@
+import { refuse } from '../../core/guarantees/message';
+import { shown } from '../../core/props/values';
+
+/** These names must never change: docs/identity.md. */
+export const SYSTEM = 'kafka-streams';
+export const WORKER = 'worker';
+export const STATE_VOLUME = 'state';
+export const STATE_PATH = '/var/lib/kafka-streams';
+/** The variable with the path of the settings, which programs read. */
+export const CONFIG_VARIABLE = 'KAFKA_STREAMS_CONFIG';
+export const CONFIG_FILE = 'streams.properties';
+/** The file with the topics that the program reads and their partitions, which `check` compares. */
+export const SOURCES_FILE = 'sources.properties';
+/** The file with the version of Kafka Streams, which `check` compares. */
+export const VERSION_FILE = 'version';
+/** The folder with the settings in `files/`, and with the file `zone`. */
+export const RUN_PATH = '/run/member';
+export const FILES_PATH = `${RUN_PATH}/files`;
+
+/** The name of a topic has at most 249 characters. The rest is for the name of a store and a suffix such as `-repartition`. */
+const LONGEST_ID = 150;
+
+/** Checks an application id. It is the beginning of topic names, and the name of a folder. */
+export function checkedApplicationId(path: string, id: string): string {
+  if (typeof id === 'string' && /^[a-zA-Z0-9][a-zA-Z0-9._-]*$/.test(id) && id.length <= LONGEST_ID) return id;
+  return refuse({
+    path,
+    what: 'applicationId',
+    got: shown(id),
+    expected: `at most ${LONGEST_ID} letters, digits, dots, underscores and hyphens that begin with a letter or digit, because topics are named after it`,
+    change: "write applicationId: 'shop.totals'",
+  });
+}

@@ -1,0 +1,158 @@
+import { Size } from 'cdk8s';
+import { brokerConflicts, brokersOf } from './brokers';
+import { CONFIG_FILE, CONFIG_VARIABLE, FILES_PATH, RUN_PATH, SOURCES_FILE, STATE_PATH, STATE_VOLUME, SYSTEM, VERSION_FILE, WORKER } from './identity';
+import { KafkaStreamsOptions } from './kafka-streams-options';
+import { javaOptions, podResources, warnOfRocksDb } from './memory';
+import { OPERATIONS } from './operations';
+import { probesOf } from './probes';
+import { POD_VARIABLE, settingsOf } from './settings';
+import { rebalanceSeconds, Timeouts, timeoutsOf } from './timeouts';
+import { checkTuning } from './tuning';
+import { monitoring, watchedComponent } from './watching';
+import { placementOf, Work, workOf } from './work';
+import { FlowServer } from '../../core/flow';
+import { refuse } from '../../core/guarantees/message';
+import {
+  ComponentLife, ComponentPlan, FarewellPlan, FilePlan, GroupPlan, LossEffect, SecretMountPlan, Takeover, VolumePlan, WorkloadPlan,
+} from '../../core/plan';
+import { GIB, MIB } from '../../core/props/bytes';
+import { checkedImage, SCRIPT_IMAGE } from '../../core/props/image';
+import { propertiesFile } from '../../core/props/properties-file';
+import { required, shown, wholeNumber } from '../../core/props/values';
+import { StreamRequest } from '../../workloads/stream/stream-application';
+
+const POD_PLACEHOLDER = '{cdk8s-data:pod}';
+/** StreamsConfig.MAX_RACK_AWARE_ASSIGNMENT_TAG_VALUE_LENGTH, without the line break at the end of the file with the zone. */
+const LONGEST_ZONE = 29;
+
+/** Returns the plan of a Kafka Streams program: one StatefulSet, whose pods are static members of one consumer group. */
+export function kafkaStreamsPlan(request: StreamRequest, options: KafkaStreamsOptions): WorkloadPlan {
+  const { name, namespaceName, promise, site, flows, metrics } = request;
+  const { version, config = {} } = options;
+  const server = brokersOf(request, config);
+  const work = workOf(request, options);
+  const timeouts = timeoutsOf(request, options, server);
+  const component = worker(request, options, work, timeouts, server);
+  return {
+    name,
+    namespaceName,
+    system: SYSTEM,
+    version: version.version,
+    ...version.proven ? {} : { unproven: `${SYSTEM} ${version.minor}` },
+    promise,
+    site,
+    components: [metrics ? watchedComponent(component, request, metrics) : component],
+    groups: groups(work, timeouts),
+    ...flows.length > 0 ? { flows } : {},
+    budgets: work.pods > 1 ? [{ components: [WORKER], maxUnavailable: 1, evictsUnready: true }] : [],
+    endpoints: [],
+    certificates: [],
+    tasks: [],
+    ...metrics ? { monitoring: monitoring(request, metrics, work) } : {},
+    operations: OPERATIONS,
+    changes: { 'recovery/provided': "remove 'commit.interval.ms' from config, or raise recoveryPoint" },
+    acceptedRisks: request.acceptedRisks,
+    conflicts: brokerConflicts(request, config, server),
+  };
+}
+
+function worker(request: StreamRequest, options: KafkaStreamsOptions, work: Work, timeouts: Timeouts, server?: FlowServer): ComponentPlan {
+  const { path, name, namespaceName } = request;
+  const { http, applicationId = name, topologyVersion, secretEnvironment = [] } = options;
+  const probes = probesOf(path, http);
+  const address = http && `${name}-${WORKER}.${namespaceName}.svc:${http.port}`;
+  const settings = settingsOf(path, { applicationId, topologyVersion, work, timeouts, server, address }, options.config ?? {});
+  const resources = podResources(path, options, work);
+  checkTuning(request, options, { work, timeouts, resources });
+  warnOfRocksDb(request, options, work, resources, server);
+  return {
+    name: WORKER,
+    life: ComponentLife.MEMBER,
+    replicas: work.pods,
+    image: checkedImage(path, 'image', options.image),
+    ...commandOf(path, options),
+    namePlaceholder: POD_PLACEHOLDER,
+    user: wholeNumber(path, 'user', options.user ?? 1000, 1, 1000),
+    resources,
+    ...probes,
+    environment: {
+      JAVA_TOOL_OPTIONS: javaOptions(path, options, resources),
+      [CONFIG_VARIABLE]: `${FILES_PATH}/${CONFIG_FILE}`,
+      [POD_VARIABLE]: POD_PLACEHOLDER,
+    },
+    ...secretEnvironment.length > 0 ? { secretVariables: secretEnvironment } : {},
+    settings,
+    files: [
+      { name: CONFIG_FILE, content: propertiesFile(settings) },
+      { name: VERSION_FILE, content: `${options.version.version}\n`, rolls: false },
+      ...sourcesFile(server),
+    ],
+    ...work.overZones ? withZone(request, options) : { filesPath: FILES_PATH },
+    ...work.stores > 0 ? { volumes: [stateVolume(path, options)] } : {},
+    restoresState: true,
+    secrets: [...request.secrets, ...secretFiles(path, options)],
+    configs: request.configs,
+    farewell: farewell(timeouts),
+    placement: placementOf(request, work),
+    ...request.pods ? { pod: request.pods } : {},
+  };
+}
+
+/** A thread finishes a running rebalance before it commits and closes its stores. After a SIGKILL, exactly-once delivery discards them. */
+function farewell({ sessionMs }: Timeouts): FarewellPlan {
+  const seconds = rebalanceSeconds(sessionMs);
+  return { waitSeconds: 0, stopSeconds: seconds, graceSeconds: seconds };
+}
+
+function commandOf(path: string, { command }: KafkaStreamsOptions): Pick<ComponentPlan, 'command'> {
+  if (command === undefined) return {};
+  if (Array.isArray(command) && command.length > 0 && command.every((word) => typeof word === 'string')) return { command };
+  return refuse({ path, what: 'command', got: shown(command), expected: 'a list of strings', change: "write command: ['java', '-jar', '/app/totals.jar']" });
+}
+
+function sourcesFile(server?: FlowServer): FilePlan[] {
+  if (!server) return [];
+  const sources = Object.entries(server.partitions).map(([topic, partitions]) => [`${server.name}/${topic}`, String(partitions)]);
+  return [{ name: SOURCES_FILE, content: propertiesFile(Object.fromEntries(sources)), rolls: false }];
+}
+
+/** Returns the init container that writes the zone of the node into a file. */
+function withZone({ path, site: { zones }, imageRegistry = 'docker.io' }: StreamRequest, options: KafkaStreamsOptions): Pick<ComponentPlan, 'prepare' | 'runPath'> {
+  const long = zones.find((zone) => zone.length > LONGEST_ZONE);
+  if (long !== undefined) {
+    refuse({
+      path,
+      what: 'guarantees.survives',
+      problem: `the zone '${long}' has more than ${LONGEST_ZONE} characters, which Kafka Streams refuses in a client tag`,
+      change: 'write survives: Failure.NODE, or standbyReplicas: 0 in the application',
+    });
+  }
+  const image = checkedImage(path, 'scriptImage', options.scriptImage ?? `${imageRegistry}/${SCRIPT_IMAGE}`);
+  return { runPath: RUN_PATH, prepare: { zones, image } };
+}
+
+function stateVolume(path: string, { volume = { size: Size.gibibytes(10) } }: KafkaStreamsOptions): VolumePlan {
+  const { size, storageClass } = required(path, 'volume', volume, 'size', '{ size: Size.gibibytes(50) }');
+  const bytes = required(path, 'volume.size', size, 'toKibibytes', 'Size.gibibytes(50)').toKibibytes() * 1024;
+  if (!(bytes >= GIB)) refuse({ path, what: 'volume.size', got: `${bytes / MIB} MiB`, expected: '1 GiB or more', change: 'write volume: { size: Size.gibibytes(50) }' });
+  return { name: STATE_VOLUME, path: STATE_PATH, bytes, durable: true, retain: false, ...storageClass === undefined ? {} : { storageClass } };
+}
+
+function secretFiles(path: string, { secretFiles: names = [] }: KafkaStreamsOptions): SecretMountPlan[] {
+  if (!Array.isArray(names) || names.some((name) => typeof name !== 'string' || !/^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/.test(name))) {
+    refuse({ path, what: 'secretFiles', got: shown(names), expected: 'a list with names of Secrets', change: "write secretFiles: ['kafka-client']" });
+  }
+  return names.map((secretName, at) => ({ name: `secret-${at}`, secretName, path: `/etc/secrets/${secretName}` }));
+}
+
+/**
+ * Returns the groups. Any pod can take over any task, because the state is in Kafka; standby replicas only make that faster. The tasks of a stopped pod
+ * pause, and continue from their last commit.
+ */
+function groups({ pods, threads }: Work, { commitMs }: Timeouts): GroupPlan[] {
+  const common = { components: [WORKER], copies: pods, servesWith: 1, takeover: Takeover.NOT_NEEDED, holdsState: false };
+  return [
+    { ...common, name: 'members', lossOfOne: LossEffect.NOTHING, moreBy: `write parallelism: ${2 * threads}${threads > 1 ? ', or a lower threadsPerPod' : ''}` },
+    { ...common, name: 'work', lossOfOne: LossEffect.PAUSE, progress: { keptOutside: true, everySeconds: Math.ceil(commitMs / 1000) } },
+  ];
+}

@@ -1,0 +1,119 @@
+import { RUN_PATH, STATE_PATH } from './identity';
+import { isKnown, probablyMeant, TOPIC_PREFIX } from './known-settings';
+import { COMMIT_INTERVAL, Timeouts, TRANSACTION_TIMEOUT } from './timeouts';
+import { Work } from './work';
+import { FlowServer } from '../../core/flow';
+import { refuse, warn } from '../../core/guarantees/message';
+import { shown, writtenText } from '../../core/props/values';
+import { contentHash } from '../../render/builtin/content-hash';
+
+/** The variable with the pod's name. */
+export const POD_VARIABLE = 'KAFKA_STREAMS_POD';
+const POD = `\${env:${POD_VARIABLE}}`;
+
+const PROVIDERS = {
+  'config.providers': 'directory,env',
+  'config.providers.directory.class': 'org.apache.kafka.common.config.provider.DirectoryConfigProvider',
+  'config.providers.env.class': 'org.apache.kafka.common.config.provider.EnvVarConfigProvider',
+};
+
+/** The values from which the settings are derived. */
+export interface Derived {
+  readonly applicationId: string;
+  readonly topologyVersion?: string;
+  readonly work: Work;
+  readonly timeouts: Timeouts;
+  readonly server?: FlowServer;
+  /** The domain of the pods' DNS names and the port of their HTTP server: `totals-worker.shop.svc:8080`. */
+  readonly address?: string;
+}
+
+/** Returns the settings of the program. docs/kafka-streams.md gives the reason for each. */
+export function settingsOf(path: string, derived: Derived, config: Record<string, string>): Record<string, string> {
+  const { applicationId, work, timeouts: { sessionMs, commitMs, transactionMs }, server, address } = derived;
+  checkConfig(path, config, server);
+  return {
+    'acks': 'all',
+    'isolation.level': 'read_committed',
+    'client.id': POD,
+    ...config,
+    ...address === undefined ? {} : { 'application.server': `${POD}.${address}` },
+    ...server ? { ...server.clientSettings, 'replication.factor': String(server.copies) } : {},
+    ...PROVIDERS,
+    'application.id': applicationId,
+    'group.protocol': 'classic', // the protocol `streams` refuses static members, and ignores num.standby.replicas
+    'main.consumer.group.instance.id': `${POD}.${assignmentHash(derived)}`,
+    'main.consumer.session.timeout.ms': String(sessionMs),
+    'num.stream.threads': String(work.threads),
+    'num.standby.replicas': String(work.standbys),
+    ...work.overZones ? { 'client.tag.zone': `\${directory:${RUN_PATH}:zone}`, 'rack.aware.assignment.tags': 'zone' } : {},
+    // a folder below the mount point, because Kafka Streams changes its permissions, which only the owner may do
+    'state.dir': `${work.stores > 0 ? STATE_PATH : '/tmp'}/stores`,
+    'processing.guarantee': transactionMs === undefined ? 'at_least_once' : 'exactly_once_v2',
+    [COMMIT_INTERVAL]: String(commitMs),
+    ...transactionMs === undefined ? {} : { [TRANSACTION_TIMEOUT]: String(transactionMs) },
+  };
+}
+
+/**
+ * Returns a hash of the values on which the assignment of tasks depends, apart from the number of pods. A static member that restarts gets its previous
+ * assignment without a rebalance, whatever has changed (GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin). With another id it is new.
+ */
+function assignmentHash({ topologyVersion = '', work: { stores, standbys, overZones }, server, address = '' }: Derived): string {
+  return contentHash([topologyVersion, stores, standbys, overZones, address, Object.keys(server?.partitions ?? {}).sort()], 6);
+}
+
+/** The prefixes with which StreamsConfig passes a setting to one of its clients. */
+const CLIENT_PREFIX = /^((main\.|restore\.|global\.)?consumer|producer|admin)\./;
+
+const FROM_PLAN: [RegExp, string][] = [
+  [/^(application|group|transactional)\.id$/, 'write applicationId instead'],
+  [/^num\.stream\.threads$/, 'write threadsPerPod instead'],
+  [/^num\.standby\.replicas$/, 'write standbyReplicas instead'],
+  [/^session\.timeout\.ms$/, 'write sessionTimeout instead'],
+  [/^application\.server$/, 'write http: { port: ... } instead'],
+  [/^processing\.guarantee$/, 'write guarantees.delivery of the processor instead'],
+  [/^(rack\.aware\.assignment\.tags|client\.tag\.zone)$/, 'write guarantees: { survives: Failure.ZONE } in the processor instead'],
+  [/^(group\.instance\.id|group\.protocol|state\.dir|acks|config\.providers.*)$/, 'remove it'],
+];
+const FROM_CLUSTER = /^(bootstrap\.servers|security\.protocol|replication\.factor|sasl\..*|ssl\.(key|trust)store\..*)$/;
+const SECRET = /(^|\.)(password|secret|keystore\.key|jaas\.config|auth\.user\.info)$/;
+
+function checkConfig(path: string, config: Record<string, string>, server?: FlowServer): void {
+  for (const [key, value] of Object.entries(config)) {
+    const what = `config['${key}']`;
+    // characters that Java's Properties would interpret: separators and comments in names, spaces before a value, and everything beyond Latin-1
+    if (!/^[A-Za-z][\w.-]*$/.test(key)) {
+      refuse({ path, what: 'config', got: `the name ${shown(key)}`, expected: 'letters, digits, dots, underscores and hyphens', change: "write { 'max.task.idle.ms': '1000' }" });
+    }
+    if (typeof value !== 'string' || !/^([!-~][ -~]*)?$/.test(value)) {
+      refuse({ path, what, got: shown(value), expected: 'one line of ASCII text without leading spaces', change: `write '${key}': ${writtenText(value)}` });
+    }
+    const name = key.replace(CLIENT_PREFIX, '');
+    const change = declaredBy(key);
+    if (change) refuse({ path, what, problem: 'the library derives this setting', change });
+    if (server && FROM_CLUSTER.test(name)) refuse({ path, what, problem: `the library derives this setting from the cluster ${server.name}`, change: 'remove it' });
+    if (key === 'transaction.timeout.ms') refuse({ path, what, problem: 'Kafka Streams only checks this setting with its prefix', change: `write '${TRANSACTION_TIMEOUT}'` });
+    if (SECRET.test(name) && !value.includes('${') && (!name.endsWith('jaas.config') || /(password|secret)\s*=/i.test(value))) {
+      refuse({ path, what, problem: 'the secret would be in the manifests', change: 'declare it in secretEnvironment, and write ${env:NAME} in its place' });
+    }
+    if (!isKnown(key)) warnOfUnknown(path, key);
+  }
+}
+
+/** Returns how to declare a setting that the library derives. */
+function declaredBy(key: string): string | undefined {
+  return FROM_PLAN.find(([names]) => names.test(key.replace(CLIENT_PREFIX, '')))?.[1];
+}
+
+function warnOfUnknown(path: string, key: string): void {
+  const what = `config['${key}']`;
+  const meant = probablyMeant(key);
+  const correction = meant && (declaredBy(meant) ?? `write '${meant}'`);
+  if (key.startsWith(TOPIC_PREFIX)) {
+    const problem = `Apache Kafka has no topic setting '${key.slice(TOPIC_PREFIX.length)}', so the program can't create its internal topics`;
+    warn({ path, what, problem, change: correction ?? `remove it, or give it a name that does not begin with '${TOPIC_PREFIX}'` });
+  } else if (correction) {
+    warn({ path, what, problem: `Kafka Streams ignores it, but has a setting '${meant}'`, change: `${correction}, unless the program itself reads this name` });
+  }
+}

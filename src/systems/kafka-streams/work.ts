@@ -1,0 +1,59 @@
+import { KafkaStreamsOptions } from './kafka-streams-options';
+import { refuse } from '../../core/guarantees/message';
+import { Domain, Failure, PlacementPlan } from '../../core/plan';
+import { wholeNumber } from '../../core/props/values';
+import { StreamRequest } from '../../workloads/stream/stream-application';
+
+/** How the work is distributed. */
+export interface Work {
+  readonly pods: number;
+  readonly threads: number;
+  readonly stores: number;
+  readonly standbys: number;
+  /** Whether the standby replicas of a task are placed in other zones than the task. */
+  readonly overZones: boolean;
+}
+
+/** Checks threads, stores and standby replicas, also against each other. */
+export function workOf({ path, parallelism, promise, site }: StreamRequest, options: KafkaStreamsOptions): Work {
+  const threads = wholeNumber(path, 'threadsPerPod', options.threadsPerPod ?? 1, 1);
+  const stores = wholeNumber(path, 'stateStores', options.stateStores ?? 1, 0, 1);
+  const pods = Math.ceil(parallelism / threads);
+  const byDefault = stores > 0 && pods > 1 && promise.survives !== Failure.NONE ? 1 : 0;
+  const standbys = wholeNumber(path, 'standbyReplicas', options.standbyReplicas ?? byDefault, 0, 1);
+  for (const what of ['standbyReplicas', 'volume'] as const) {
+    if (stores === 0 && options[what]) refuse({ path, what, problem: 'it has no effect with stateStores: 0', change: `remove ${what}` });
+  }
+  if (standbys >= pods) {
+    refuse({
+      path,
+      what: 'standbyReplicas',
+      got: `${standbys} with ${pods} ${pods === 1 ? 'pod' : 'pods'}`,
+      expected: `at most ${pods - 1}, because each copy of a store needs another pod`,
+      change: `write standbyReplicas: ${pods - 1}, or parallelism: ${(standbys + 1) * threads}`,
+    });
+  }
+  return { pods, threads, stores, standbys, overZones: standbys > 0 && promise.survives === Failure.ZONE && site.zones.length > 1 };
+}
+
+/**
+ * Returns the limits of pods per node and zone. Kafka Streams puts the copies of a store into different pods, so one pod per node puts them on different
+ * nodes. Without stores it is enough that the pods don't all run on one node. With stores, the limits don't depend on the number of pods, because
+ * scaling would otherwise restart all pods during its rebalance.
+ */
+export function placementOf({ promise, site }: StreamRequest, { pods, stores }: Work): PlacementPlan[] {
+  if (pods === 1) return [];
+  const zones = site.zones.length;
+  const hard = promise.survives !== Failure.NONE;
+  const overZones = promise.survives === Failure.ZONE ? { atMost: Math.ceil(pods / zones), hard: true, even: true } : { atMost: 1, hard: false };
+  return [
+    { over: Domain.HOST, atMost: stores > 0 || !hard ? 1 : Math.ceil(pods / 2), hard },
+    ...zones > 1 ? [{ over: Domain.ZONE, ...overZones }] : [],
+  ];
+}
+
+/** Returns how many pods remain after the failure in `survives`, in the worst case. */
+export function remainingPods(request: StreamRequest, work: Work): number {
+  const lost = placementOf(request, work).filter(({ hard }) => hard).map(({ atMost }) => atMost);
+  return Math.max(1, work.pods - Math.max(1, ...lost));
+}

@@ -1,0 +1,48 @@
+import { Settings } from './kept-records';
+import { Right } from './rights';
+import { DeclaredSystem } from '../../../core/changes/system-change';
+
+export interface DeclaredTopic {
+  readonly partitions: number;
+  readonly replicas: number;
+  readonly settings: Settings;
+}
+
+/** The topics, users and settings of a cluster, as its Jobs and brokers receive them. */
+export interface Contents {
+  readonly topics: Map<string, DeclaredTopic>;
+  /** By principal. */
+  readonly users: Map<string, Right[]>;
+  readonly revoked: string[];
+  /** Settings that apply to every topic without its own setting. */
+  readonly brokers: Settings;
+}
+
+/** Reads the variables that tasks.ts and live-settings.ts write. In release 7a4735d several Jobs had them. */
+export function contentsOf({ workloads, files }: DeclaredSystem): Contents {
+  const records = (variable: string) => workloads.flatMap(({ environment }) => recordsOf(environment[variable]));
+  const users = new Map<string, Right[]>(records('PRINCIPALS').map((principal) => [principal, []]));
+  for (const record of records('ACLS')) {
+    // a principal may contain spaces
+    const [, operation, type, pattern, name, principal] = /^(\S+) (\S+) (\S+) (\S+) (.+)$/.exec(record) ?? [];
+    if (principal !== undefined) users.set(principal, [...users.get(principal) ?? [], { operation, type, name, prefixed: pattern === 'PREFIXED' }]);
+  }
+  const ofBrokers = Object.values(files).flatMap((file) => recordsOf(file['server.properties']));
+  return {
+    topics: new Map(records('TOPICS').map((record) => {
+      const [name, partitions, replicas, ...settings] = record.split(' ');
+      return [name, { partitions: Number(partitions), replicas: Number(replicas), settings: settingsOf(settings) }];
+    })),
+    users,
+    revoked: records('REVOKED'),
+    brokers: settingsOf([...ofBrokers, ...records('SETTINGS')]),
+  };
+}
+
+function recordsOf(text = ''): string[] {
+  return text.split('\n').map((line) => line.trim()).filter((line) => line !== '');
+}
+
+function settingsOf(pairs: string[]): Settings {
+  return Object.fromEntries(pairs.map((pair) => [pair.split('=')[0], pair.slice(pair.indexOf('=') + 1)]));
+}

@@ -1,0 +1,73 @@
+import { Construct } from 'constructs';
+import { ConfluentOperatorProps, ExistingConfluentOptions } from './props';
+import { CONFLUENT } from './release';
+import { confluentRenderer } from './renderer';
+import { chartVersionOf, confluentValues } from './values';
+import { refuse } from '../../../core/guarantees/message';
+import { SitePlan } from '../../../core/plan';
+import { isNamespaceName } from '../../../core/props/namespace';
+import { existing, ExistingOperator } from '../../../operators/install/existing-operator';
+import { InCharge } from '../../../operators/install/in-charge';
+import { InstalledOperator } from '../../../operators/install/installed-by-construct';
+import { installs } from '../../../operators/install/one-operator';
+import { watchedOf } from '../../../operators/install/watches';
+import { IClusterOperator } from '../../../render/operator/cluster-operator';
+import { Renderer } from '../../../render/renderer';
+
+/**
+ * Confluent for Kubernetes, the commercial operator that runs Kafka as Confluent Server. Version 3.4.0 or later, on Kubernetes 1.28 or later:
+ * https://docs.confluent.io/operator/3.4/release-notes.html. It needs a licence after 30 days.
+ *
+ * This library's tests check the custom resources against their definitions, but don't run the operator.
+ */
+export class ConfluentOperator extends InstalledOperator implements IClusterOperator {
+  /**
+   * Refers to an existing Confluent for Kubernetes, by default in the namespace `confluent`. Nothing is rendered and no files are read.
+   *
+   * @throws if the version is not supported
+   */
+  public static existing(options: ExistingConfluentOptions): IClusterOperator {
+    const path = 'ConfluentOperator.existing';
+    const { version, namespaceName = 'confluent', watches, watchesAll, globalLicense = false } = options;
+    const watched = watchedOf(path, watches, watchesAll, namespaceName);
+    return new ExistingConfluent(existing(path, CONFLUENT, version, namespaceName, watched), globalLicense);
+  }
+
+  private readonly globalLicense: boolean;
+
+  /**
+   * @throws without Argo CD or Flux in `install`, if the Kubernetes version is not supported, or if the app has another Confluent for Kubernetes
+   */
+  constructor(scope: Construct, id: string, props: ConfluentOperatorProps) {
+    super(scope, id);
+    const { path } = this.node;
+    const { licenseSecret } = props;
+    // the value is not printed, because it may be the licence itself
+    if (licenseSecret !== undefined && !isNamespaceName(licenseSecret)) {
+      refuse({ path, what: 'licenseSecret', problem: 'it is not a name of at most 63 lower-case letters, digits and hyphens', change: "write the name of the Secret, such as 'confluent-license'" });
+    }
+    this.globalLicense = licenseSecret !== undefined;
+    this._install(CONFLUENT, props, (asked) => {
+      const named = watchedOf(path, props.watches, props.watchesAll, asked.namespaceName);
+      const watched = named === 'all' ? named : [...new Set([...named, asked.namespaceName])].sort();
+      const chartVersion = chartVersionOf(path, props);
+      return { watched, environment: {}, controllers: {}, chartVersion, values: () => confluentValues(asked, props, watched) };
+    });
+    installs(this, this);
+  }
+
+  /** @internal */
+  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
+    return confluentRenderer(path, this, namespaceName, site, this.globalLicense);
+  }
+}
+
+class ExistingConfluent extends ExistingOperator implements IClusterOperator {
+  constructor(inCharge: InCharge, private readonly globalLicense: boolean) {
+    super(inCharge);
+  }
+
+  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
+    return confluentRenderer(path, this, namespaceName, site, this.globalLicense);
+  }
+}

@@ -1,0 +1,43 @@
+import { CatalogueEntry } from '../../../operators/vendor/entry';
+
+/** The documentation of the supported version. */
+export const DOCS = 'https://docs.confluent.io/operator/3.4';
+
+/** The documentation of the latest version, for pages that were only read there. */
+export const LATEST_DOCS = 'https://docs.confluent.io/operator/current';
+
+/** The API group of Confluent's resources, and the prefix of its labels and annotations. */
+export const GROUP = 'platform.confluent.io';
+
+/** The version of the chart, by the version of the operator. It is also the tag of the operator's image. */
+export const CHART_VERSIONS: Readonly<Record<string, string>> = { '3.4.0': '0.2038.1' };
+
+/**
+ * Confluent for Kubernetes. It is proprietary, so neither its manifests nor its CRDs can be vendored, and it was not run.
+ * Sources: https://docs.confluent.io/operator/3.4/release-notes.html; the values and CRDs of the chart for 3.1.2. Later charts have more CRDs.
+ */
+export const CONFLUENT: CatalogueEntry = {
+  name: 'confluent',
+  construct: 'ConfluentOperator',
+  sources: [{ since: '3.4.0', leastKubernetesMinor: 28 }],
+  alsoUnlisted: true,
+  chart: { repository: 'https://packages.confluent.io/helm', name: 'confluent-for-kubernetes' },
+  definitions: [
+    'clusterlinks', 'cmfrestclasses', 'confluentrolebindings', 'connectors', 'connects', 'controlcenters', 'flinkapplications', 'flinkenvironments',
+    'gateways', 'kafkarestclasses', 'kafkarestproxies', 'kafkas', 'kafkatopics', 'kraftcontrollers', 'kraftmigrationjobs', 'ksqldbs', 'schemaexporters',
+    'schemaimporters', 'schemaregistries', 'schemas', 'usmagents', 'zookeepers',
+  ].map((plural) => `${plural}.${GROUP}`),
+  writtenAs: Object.fromEntries(['kafkarestclasses', 'kafkas', 'kafkatopics', 'kraftcontrollers'].map((plural) => [`${plural}.${GROUP}`, 'v1beta1'])),
+  controllers: [{ name: 'confluent-operator', mayHaveReplicas: true }],
+  watchedByChart: true,
+  ports: [
+    { number: 8090, from: 'operator', to: 'brokers: Admin REST API' },
+    { number: 7777, from: 'operator', to: 'brokers and controllers: Jolokia' },
+    { number: 7778, from: 'monitoring', to: 'operator: metrics' },
+  ],
+  deleting: [
+    'a CRD: every cluster and topic of its kind is deleted; volumes stay only if their StorageClass has reclaimPolicy: Retain',
+    'the operator: clusters continue, but renewed certificates are not loaded; a KafkaTopic that is deleted later waits for its finalizer, so delete topics first',
+  ],
+  proven: ['3.4.0'],
+};

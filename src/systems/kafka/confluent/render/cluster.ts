@@ -1,0 +1,74 @@
+import { isSecured, mutualTls, PORTS, restClient } from './listeners';
+import { memberResource, Operator } from './member';
+import { monitoringObjects } from './monitoring';
+import { networkPolicy } from './network-policy';
+import { brokersHost, restClass } from './topics';
+import { ComponentPlan, PermissionPlan, WorkloadPlan } from '../../../../core/plan';
+import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { partName, serviceAccountName } from '../../../../render/builtin/names';
+import { componentRoles } from '../../../../render/builtin/role';
+import { clientServices } from '../../../../render/builtin/service';
+import { BROKER, CONTROLLER } from '../../identity';
+import { CLIENTS } from '../../listeners';
+
+/** The brokers' init container reads its pod, and the zone of its node. The operator's chart does not grant this. */
+const RACK_PERMISSIONS: PermissionPlan[] = [
+  { apiGroup: '', resource: 'pods', verbs: ['get', 'list'] },
+  { apiGroup: '', resource: 'nodes', verbs: ['get', 'list'], clusterWide: true },
+];
+
+/** Renders a Kafka plan as Confluent's custom resources, with the built-in objects around them. */
+export function confluentCluster(path: string, plan: WorkloadPlan, operator: Operator): Manifest[] {
+  const [controllers, brokers] = [CONTROLLER, BROKER].map((part) => plan.components.find(({ name }) => name === part)!);
+  return [
+    // unlike those of built-in objects, they don't disable the token, because the operator's init container uses it
+    ...plan.components.map(({ name }) => ({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadata(plan, serviceAccountName(plan, name), name) })),
+    ...hasRacks(plan) ? componentRoles(plan, { ...brokers, permissions: RACK_PERMISSIONS }) : [],
+    networkPolicy(plan, operator.namespaceName),
+    kraftController(path, plan, controllers, operator),
+    kafka(path, plan, brokers, operator),
+    restClass(plan),
+    clientService(path, plan),
+    ...monitoringObjects(plan),
+  ];
+}
+
+function hasRacks({ site }: WorkloadPlan): boolean {
+  return site.zones.length > 1;
+}
+
+/** Self-Balancing runs in the controllers and connects to the brokers' listener for replication, so they need its settings too. */
+function kraftController(path: string, plan: WorkloadPlan, controllers: ComponentPlan, operator: Operator): Manifest {
+  return memberResource(path, plan, controllers, operator, 'KRaftController', {
+    clusterID: clusterId(plan, controllers),
+    listeners: isSecured(plan) ? { controller: mutualTls(), replication: { enabled: true, ...mutualTls() } } : undefined,
+  });
+}
+
+/**
+ * With a fixed ID, retained volumes still fit after the resource was created again. Kafka itself creates no IDs that begin with a hyphen,
+ * because command lines take them for options.
+ */
+function clusterId({ builtinOptions }: WorkloadPlan, { environment }: ComponentPlan): string {
+  const id = environment!.CLUSTER_ID;
+  return builtinOptions?.includes('clusterId') ? id : id.replace(/^-/, '_');
+}
+
+function kafka(path: string, plan: WorkloadPlan, brokers: ComponentPlan, operator: Operator): Manifest {
+  const clusterRef = { name: partName(plan, CONTROLLER) };
+  return memberResource(path, plan, brokers, operator, 'Kafka', {
+    rackAssignment: hasRacks(plan) ? { nodeLabels: [plan.site.zoneLabel] } : undefined,
+    ...!isSecured(plan) ? { dependencies: { kRaftController: { clusterRef } } } : {
+      dependencies: { kRaftController: { clusterRef, controllerListener: mutualTls() }, kafkaRest: restClient(plan, brokersHost(plan)) },
+      // the operator opens all three, without authentication unless they are configured
+      listeners: { external: mutualTls(), internal: mutualTls(), replication: mutualTls() },
+      services: { kafkaRest: mutualTls() },
+    },
+  });
+}
+
+/** The Service of built-in objects, without the port for passwords. It uses a port number, because the operator's ports have other names. */
+function clientService(path: string, plan: WorkloadPlan): Manifest {
+  const [service] = clientServices(path, { ...plan, endpoints: plan.endpoints.filter(({ port }) => port === CLIENTS.port) });
+  return { ...service, spec: { ...service.spec, ports: [{ ...service.spec.ports[0], targetPort: PORTS.external }] } };
+}

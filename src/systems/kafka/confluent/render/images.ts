@@ -1,0 +1,63 @@
+import { refuse } from '../../../../core/guarantees/message';
+import { WorkloadPlan } from '../../../../core/plan';
+
+/**
+ * The release of Confluent Platform that contains a release of Kafka. Their patch numbers are independent. Confluent for Kubernetes 3.4 runs both.
+ * Confluent names the pair 4.3 and 8.3 in https://docs.confluent.io/operator/3.4/co-upgrade-cp.html. The pair 4.2 and 8.2 comes from its users.
+ */
+const PLATFORMS: Readonly<Record<string, string>> = { 4.2: '8.2', 4.3: '8.3' };
+
+/** The registry and the release in an image of Confluent Server. */
+const SERVER = /^(?:(.+)\/)?confluentinc\/cp-server:(\d+\.\d+)\.\d+[^/]*$/;
+
+/** Returns the release of Kafka in an image of Confluent Server, if it is known. */
+export function kafkaIn(image: string): string | undefined {
+  const platform = SERVER.exec(image)?.[2];
+  return Object.keys(PLATFORMS).find((kafka) => PLATFORMS[kafka] === platform);
+}
+
+/** Returns the release of the plan's Kafka, such as `4.3`. */
+export function releaseOf({ version }: WorkloadPlan): string {
+  return version.split('.').slice(0, 2).join('.');
+}
+
+/** Rejects versions of Kafka without a known Confluent Platform, and images that contain another version. */
+export function checkVersion(path: string, plan: WorkloadPlan): void {
+  const release = releaseOf(plan);
+  if (PLATFORMS[release] === undefined) {
+    const known = Object.entries(PLATFORMS).map(([kafka, platform]) => `${kafka} (${platform})`).join(', ');
+    refuse({ path, what: 'version', got: `kafka ${plan.version}`, expected: `a release with a known Confluent Platform: ${known}`, change: 'write version: KafkaVersion.V4_3_1' });
+  }
+  const image = declaredImage(plan);
+  if (image === undefined || kafkaIn(image) === release) return;
+  refuse({
+    path,
+    what: 'image',
+    got: `'${image}'`,
+    expected: `Confluent Server ${PLATFORMS[release]}, which contains Kafka ${release}`,
+    change: `write image: 'confluentinc/cp-server:${PLATFORMS[release]}.0', with your registry and patch number, or remove image`,
+  });
+}
+
+/** Returns the images of the members. The tag of the init container is the operator's version. */
+export function memberImages(plan: WorkloadPlan, operatorVersion: string): { readonly application: string; readonly init: string } {
+  const registry = registryOf(plan);
+  return {
+    application: declaredImage(plan) ?? `${registry}/confluentinc/cp-server:${PLATFORMS[releaseOf(plan)]}.0`,
+    init: `${registry}/confluentinc/confluent-init-container:${operatorVersion}`,
+  };
+}
+
+/** Returns the image of the Job, whose scripts need the paths and the output of Apache Kafka's tools. */
+export function toolsImage(plan: WorkloadPlan): string {
+  return `${registryOf(plan)}/apache/kafka:${plan.version}`;
+}
+
+function declaredImage({ builtinOptions, components }: WorkloadPlan): string | undefined {
+  return builtinOptions?.includes('image') ? components[0].image : undefined;
+}
+
+/** The registry of the declared image, or otherwise of the image that the engine chose. */
+function registryOf({ components: [{ image }] }: WorkloadPlan): string {
+  return /^(.+)\/(confluentinc\/cp-server|apache\/kafka):[^/]+$/.exec(image)?.[1] ?? 'docker.io';
+}

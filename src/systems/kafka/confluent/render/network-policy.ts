@@ -1,0 +1,29 @@
+import { PORTS } from './listeners';
+import { WorkloadPlan } from '../../../../core/plan';
+import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { selector, selectorOf } from '../../../../render/builtin/names';
+import { namespacePeer } from '../../../../render/builtin/network-policy';
+import { OPERATOR_LABELS } from '../values';
+
+/**
+ * Admits the members and the operator to all ports, because Confluent does not document which ones they use. The Job and Prometheus get one port
+ * each. Grants add policies for clients. Only this policy keeps clients from the Admin REST API, which accepts their certificates too.
+ */
+export function networkPolicy(plan: WorkloadPlan, operatorNamespace: string): Manifest {
+  const members = { podSelector: selectorOf(plan, plan.components.map(({ name }) => name)) };
+  const rule = (peer: object, port: number) => ({ from: [peer], ports: [{ port, protocol: 'TCP' }] });
+  return {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: metadata(plan, plan.name),
+    spec: {
+      ...members,
+      ingress: [
+        { from: [members, { ...namespacePeer(operatorNamespace), podSelector: { matchLabels: OPERATOR_LABELS } }] },
+        rule({ podSelector: { matchLabels: selector(plan, plan.tasks[0].job!) } }, PORTS.internal),
+        ...plan.monitoring ? [rule(namespacePeer(plan.monitoring.collectorNamespace), PORTS.metrics)] : [],
+      ],
+      policyTypes: ['Ingress'],
+    },
+  };
+}

@@ -1,0 +1,47 @@
+import { isSecured, PORTS, secretOf } from './listeners';
+import { API_VERSION } from './member';
+import { ContentPlan, WorkloadPlan } from '../../../../core/plan';
+import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
+import { fullNames, partName } from '../../../../render/builtin/names';
+import { headlessName } from '../../../../workloads/cluster/members/addresses';
+import { BROKER } from '../../identity';
+import { ADMIN } from '../../subjects';
+import { topicObjectName } from '../../topic-name';
+
+/** The full DNS name of the brokers' headless Service. */
+export function brokersHost(plan: WorkloadPlan): string {
+  return fullNames(headlessName(plan, BROKER), plan.site).at(-1)!;
+}
+
+/** Renders the address and the credentials with which the operator manages topics. */
+export function restClass(plan: WorkloadPlan): Manifest {
+  const address = `${brokersHost(plan)}:${PORTS.rest}`;
+  return {
+    apiVersion: API_VERSION,
+    kind: 'KafkaRestClass',
+    metadata: metadata(plan, plan.name),
+    spec: {
+      kafkaClusterRef: { name: partName(plan, BROKER) },
+      kafkaRest: isSecured(plan)
+        ? { authentication: { type: 'mtls' }, endpoint: `https://${address}`, tls: { secretRef: secretOf(plan, ADMIN) } }
+        : { endpoint: `http://${address}` },
+    },
+  };
+}
+
+/** Renders a KafkaTopic. It names its cluster and its class, because the operator's defaults fail if a namespace has two clusters. */
+export function topic(plan: WorkloadPlan, { name, pieces, copies, settings }: ContentPlan): Manifest {
+  return {
+    apiVersion: API_VERSION,
+    kind: 'KafkaTopic',
+    metadata: metadata(plan, topicObjectName(plan, name)),
+    spec: {
+      configs: orNone(settings),
+      kafkaClusterRef: { name: partName(plan, BROKER) },
+      kafkaRestClassRef: { name: plan.name },
+      name,
+      partitionCount: pieces,
+      replicas: copies,
+    },
+  };
+}

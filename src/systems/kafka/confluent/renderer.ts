@@ -1,0 +1,47 @@
+import { Construct, IConstruct } from 'constructs';
+import { OPERATIONS } from './operations';
+import { LATEST_DOCS } from './release';
+import { checkPlan } from './render/plan-check';
+import { ConfluentWorkload } from './workload';
+import { warn } from '../../../core/guarantees/message';
+import { SitePlan } from '../../../core/plan';
+import { checkSees } from '../../../operators/custom-resources/custom-renderer';
+import { isRunBy } from '../../../operators/install/one-operator';
+import { IInstalledOperator } from '../../../render/operator/installed-operator';
+import { Renderer } from '../../../render/renderer';
+
+/**
+ * Returns the renderer for a cluster on Confluent for Kubernetes. The operator has no users, so clients keep the certificates of built-in objects.
+ * The pods get the labels of built-in objects too.
+ * @param path the cluster's path, for messages
+ * @throws if the operator does not watch the namespace, or does not support the Kubernetes version
+ */
+export function confluentRenderer(
+  path: string, operator: IInstalledOperator, namespaceName: string, site: SitePlan, globalLicense: boolean,
+): Renderer {
+  checkSees(operator, path, namespaceName, site);
+  const name = `${operator.operatorName} ${operator.version}`;
+  return {
+    name,
+    claimPrefix: (cluster) => `data0-${cluster}-`,
+    operations: OPERATIONS,
+    issuesCertificates: false,
+    render: (scope, plan) => {
+      checkPlan(path, plan);
+      isRunBy(scope, operator, namespaceName);
+      const workload = new ConfluentWorkload(scope, plan, { name, version: operator.version, namespaceName: operator.namespaceName, globalLicense });
+      if (!globalLicense) warnOfTrial(scope);
+      return workload;
+    },
+  };
+}
+
+/** The apps that have printed the warning. */
+const warned = new WeakSet<IConstruct>();
+
+function warnOfTrial({ node: { root, path } }: Construct): void {
+  if (warned.has(root)) return;
+  warned.add(root);
+  warn(`${path}: operator: Confluent for Kubernetes needs a commercial licence after 30 days (${LATEST_DOCS}/co-license.md). `
+    + 'If you have one, write licenseSecret in ConfluentOperator, or globalLicense: true in ConfluentOperator.existing().');
+}

@@ -1,0 +1,51 @@
+import { ConfluentOperatorProps } from './props';
+import { CHART_VERSIONS, CONFLUENT } from './release';
+import { refuse } from '../../../core/guarantees/message';
+import { Fields } from '../../../core/manifests/value';
+import { shown } from '../../../core/props/values';
+import { apartByAffinity, podValues, unlessEmpty, variables } from '../../../operators/install/helm';
+import { Asked } from '../../../operators/install/installation';
+import { quantities } from '../../../operators/install/resources';
+import { isVersion } from '../../../operators/vendor/entry';
+import { Watched } from '../../../operators/vendor/watched';
+import { withNodeSelector } from '../node-selector';
+
+/** A label of the operator's pods, unless the chart's value `name` was changed. */
+export const OPERATOR_LABELS = { app: 'confluent-operator' };
+
+/** Returns the values for the chart. */
+export function confluentValues({ path, replicas, site }: Asked, props: ConfluentOperatorProps, watched: Watched): Fields {
+  const { pods, imageRegistry, licenseSecret } = props;
+  const { nodeSelector, ...placement } = podValues(path, pods);
+  const [pullSecret, ...more] = pods?.imagePullSecrets ?? [];
+  if (more.length > 0) {
+    refuse({ path, what: 'pods.imagePullSecrets', got: `${more.length + 1}`, expected: 'only one, because the chart supports no more', change: 'put the credentials of all registries into one Secret' });
+  }
+  return {
+    // kRaftEnabled lets the operator write the cluster ID into PersistentVolumes, which needs cluster-wide permissions
+    ...watched === 'all' ? { namespaced: false, kRaftEnabled: true } : { namespaced: true, namespaceList: watched },
+    ...licenseSecret === undefined ? {} : { license: { secretRef: licenseSecret } },
+    ...imageRegistry === undefined ? {} : { image: { registry: imageRegistry } },
+    ...pullSecret === undefined ? {} : { imagePullSecretRef: pullSecret },
+    ...replicas === undefined ? {} : { replicas },
+    ...unlessEmpty('resources', quantities(path, props.resources)),
+    ...unlessEmpty('affinity', withNodeSelector((replicas ?? 1) > 1 ? apartByAffinity(OPERATOR_LABELS, site) : undefined, nodeSelector)),
+    ...placement,
+    ...unlessEmpty('pod', { ...unlessEmpty('annotations', pods?.annotations), ...unlessEmpty('labels', pods?.labels) }),
+    ...unlessEmpty('customEnvVars', variables(pods)),
+  };
+}
+
+/** Returns the version of the chart. */
+export function chartVersionOf(path: string, { version, chartVersion = CHART_VERSIONS[version] }: ConfluentOperatorProps): string {
+  // the operator's own version is the likely mistake, and no chart has it
+  if (isVersion(String(chartVersion)) && chartVersion !== version) return chartVersion;
+  const { repository, name } = CONFLUENT.chart!;
+  return refuse({
+    path,
+    what: 'chartVersion',
+    got: chartVersion === undefined ? 'none' : shown(chartVersion),
+    expected: `the version of the chart with the app version ${version}, because Confluent numbers its charts separately`,
+    change: `write the chart version that this lists: helm repo add confluentinc ${repository}; helm search repo confluentinc/${name} --versions`,
+  });
+}

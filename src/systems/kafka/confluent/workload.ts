@@ -1,0 +1,49 @@
+import { Construct } from 'constructs';
+import { BROKER } from '../identity';
+import { confluentCluster } from './render/cluster';
+import { toolsImage } from './render/images';
+import { PORTS } from './render/listeners';
+import { Operator } from './render/member';
+import { topic } from './render/topics';
+import { refuse } from '../../../core/guarantees/message';
+import { Credentials, Duty, PrincipalPlan, TaskPlan, WorkloadPlan } from '../../../core/plan';
+import { CustomWorkload } from '../../../operators/custom-resources/custom-workload';
+import { partName } from '../../../render/builtin/names';
+
+/**
+ * The duties without a Job. The operator creates topics, and Self-Balancing moves partitions. A person raises the metadata version: the library's
+ * task raises all features of a release, and `kraft.version` would break the operator's static quorum. Users with passwords are refused.
+ *
+ * The task for settings stays, because Kafka keeps a cluster-wide `min.insync.replicas` that has priority over the members' files.
+ */
+const DUTIES = [Duty.CONTENTS, Duty.SPREAD, Duty.STATE_VERSION, Duty.PASSWORDS];
+
+/** A Kafka cluster as Confluent's custom resources, with a Job for ACLs and cluster-wide settings. */
+export class ConfluentWorkload extends CustomWorkload {
+  private readonly clusterPath: string;
+
+  constructor(scope: Construct, plan: WorkloadPlan, operator: Operator) {
+    const { path } = scope.node;
+    const image = toolsImage(plan);
+    const bootstrap = `${partName(plan, BROKER)}.${plan.namespaceName}.svc:${PORTS.internal}`;
+    const task = (planned: TaskPlan): TaskPlan => ({ ...planned, image, environment: { ...planned.environment, BOOTSTRAP: bootstrap } });
+    // there is no ConfigMap of the members that could contain the Job's scripts
+    const withoutFiles = { ...plan, commonFiles: undefined };
+    const operating = { name: operator.name, duties: DUTIES, allowsJobs: true, content: topic, task };
+    super(scope, withoutFiles, operating, confluentCluster(path, plan, operator));
+    this.clusterPath = path;
+  }
+
+  public addPrincipal(produce: () => PrincipalPlan): void {
+    const { name, credentials } = produce();
+    if (credentials === Credentials.PASSWORD) {
+      refuse({
+        path: this.clusterPath,
+        what: `addUser('${name}').authentication`,
+        problem: 'Confluent for Kubernetes has no listeners for SCRAM',
+        change: 'remove authentication, so that the user gets a certificate',
+      });
+    }
+    super.addPrincipal(produce);
+  }
+}

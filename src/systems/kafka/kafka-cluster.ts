@@ -1,0 +1,321 @@
+import { Chart } from 'cdk8s';
+import { Construct, IConstruct } from 'constructs';
+import { clientProperties, KafkaClientOptions } from './client-properties';
+import { BROKER } from './identity';
+import { checkGroup, sharedPrefixes } from './internal-topics';
+import { KafkaAuthentication } from './kafka-authentication';
+import { KafkaEngine } from './kafka-engine';
+import { KafkaExternalAccess } from './kafka-external-access';
+import { KafkaFlowClient } from './kafka-flow-client';
+import { KafkaOptions } from './kafka-options';
+import { checkedTopic, KafkaTopic, KafkaTopicOptions, TopicHome } from './kafka-topic';
+import { KafkaUser, KafkaUserOptions } from './kafka-user';
+import { checkedTopicSettings } from './known-settings';
+import { CLIENTS, EXTERNAL, Listener, SCRAM } from './listeners';
+import { checkedDraining } from './rebalance';
+import { derivedReplication, replicationConflicts } from './replication';
+import { RESERVED_USERS } from './subjects';
+import { TaskHome, topicsTask, usersTask } from './tasks';
+import { FlowClient } from '../../core/flow/flow-client';
+import { refuse, warn } from '../../core/guarantees/message';
+import { ConflictPlan, Failure } from '../../core/plan';
+import { propertiesFile } from '../../core/props/properties-file';
+import { required } from '../../core/props/values';
+import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
+import { copyName } from '../../workloads/cluster/clients/secret-copies';
+import { ShareOptions } from '../../workloads/cluster/clients/shared-user';
+import { ClusterProps } from '../../workloads/cluster/cluster-props';
+import { DataCluster } from '../../workloads/cluster/data-cluster';
+
+/**
+ * Properties of a `KafkaCluster`.
+ */
+export interface KafkaClusterProps extends ClusterProps, KafkaOptions {}
+
+/**
+ * A Kafka cluster: a `DataCluster` with the Kafka engine, and with topics, users and grants.
+ */
+export class KafkaCluster extends DataCluster {
+  private readonly home: TaskHome;
+  private readonly topics = new Map<string, KafkaTopic>();
+  private readonly users: ClusterUsers<KafkaUser>;
+  private readonly revoked: string[] = [];
+  private warned = false;
+  private readonly warnedOfPrefixes = new Set<string>();
+  private readonly survives: Failure;
+  private readonly flowClients = new Map<string, KafkaFlowClient>();
+  private readonly plaintext: boolean;
+  private readonly replicas: number;
+  private readonly config: Record<string, string>;
+  private readonly external?: KafkaExternalAccess;
+  private readonly knowsSettings: boolean;
+
+  /**
+   * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
+   */
+  constructor(scope: Construct, id: string, props: KafkaClusterProps) {
+    const engine = new KafkaEngine(props);
+    super(scope, id, { ...props, engine });
+    this.plaintext = props.plaintext ?? false;
+    this.replicas = props.replicas - checkedDraining(this.node.path, props.replicas, props.draining).length; // without draining brokers
+    this.config = props.config ?? {};
+    this.survives = this.plan.promise.survives;
+    this.external = props.externalAccess;
+    this.knowsSettings = props.version.proven; // newer versions may have other settings
+    this.users = this._manageUsers<KafkaUser>({
+      serverCertificate: BROKER,
+      reservedUsers: RESERVED_USERS,
+      addUser: (name) => this.addUser(name),
+      port: (user) => listenerOf(user).number,
+      files: (user) => ({ 'client.properties': propertiesFile(this.clientProperties(user)) }),
+      rights: (user) => user._plannedRights(),
+      task: (users) => usersTask(this.home, users, this.revoked),
+    });
+    this.node.addValidation({ validate: () => this.warnOfUnreachable() });
+    this.node.addValidation({ validate: () => this.warnOfPrefixes() });
+    this.home = {
+      name: this.clusterName,
+      namespaceName: this.namespaceName,
+      secretNames: props.certificates?._secrets,
+      image: engine.image(props.imageRegistry),
+      plaintext: this.plaintext,
+    };
+  }
+
+  /**
+   * Declares a topic, which a Job creates and updates. Partitions can be added and settings can change later. A smaller number of
+   * partitions or another replication factor is rejected.
+   */
+  public addTopic(name: string, options: KafkaTopicOptions): KafkaTopic {
+    checkedTopic(this.node.path, name, options, this.replicas);
+    if (this.knowsSettings) checkedTopicSettings(this.node.path, `addTopic('${name}')`, options.config);
+    if (this.topics.has(name)) {
+      refuse({ path: this.node.path, what: `addTopic('${name}')`, problem: 'the topic is declared twice', change: 'use the result of the first call' });
+    }
+    // Topic.hasCollision: metric names contain underscores instead of dots
+    const rival = [...this.topics.keys()].find((other) => other.replace(/\./g, '_') === name.replace(/\./g, '_'));
+    if (rival) {
+      refuse({
+        path: this.node.path,
+        what: `addTopic('${name}')`,
+        problem: `Kafka rejects this name, because it differs from '${rival}' only in dots and underscores`,
+        change: 'use dots or underscores, not both',
+      });
+    }
+    const home: TopicHome = {
+      clusterName: this.clusterName,
+      longestTransactionSeconds: longestTransactionSeconds(this.config),
+      userOf: (workload, given) => this.users.grant(workload, given),
+      clientOf: (client) => this.clientOf(client),
+    };
+    const topic = KafkaTopic._of(home, name, options, options.replicationFactor ?? this.defaultReplicationFactor());
+    if (this.topics.size === 0) this._addTask('topics', () => topicsTask(this.home, [...this.topics.values()]));
+    this.topics.set(name, topic);
+    this._addContent(() => topic._toPlan());
+    this._addConflicts(this.topicConflicts(topic));
+    return topic;
+  }
+
+  /**
+   * Declares a user without permissions.
+   */
+  public addUser(name: string, options: KafkaUserOptions = {}): KafkaUser {
+    if (this.plaintext) {
+      refuse({ path: this.node.path, what: `addUser('${name}')`, problem: 'a user needs client authentication, which plaintext: true disables', change: 'remove plaintext' });
+    }
+    const { successorOf } = options;
+    if (successorOf !== undefined) required(this.node.path, `addUser('${name}').successorOf`, successorOf, 'userName', "cluster.addUser('orders')");
+    if (successorOf && !this.users.has(successorOf)) {
+      refuse({
+        path: this.node.path,
+        what: `addUser('${name}').successorOf`,
+        problem: `the user '${successorOf.userName}' belongs to another cluster`,
+        change: `write addUser('${successorOf.userName}') on this cluster, or remove successorOf`,
+      });
+    }
+    const authentication = options.authentication ?? KafkaAuthentication.certificate();
+    return this.users.add(name, {
+      authentication, create: (credentials) => KafkaUser._of(this.node.path, name, authentication, credentials, successorOf),
+    });
+  }
+
+  /**
+   * Removes all permissions and the password of a user that is no longer declared. Synthesis does not know earlier declarations, so a user
+   * whose declaration is only deleted keeps its permissions.
+   * @param principal the principal in Kafka, `User:shop` or `User:CN=shop,OU=events,O=orders`
+   */
+  public revoke(principal: string): void {
+    if (this._access) {
+      refuse({ path: this.node.path, what: 'revoke', problem: `${this.mechanism.name} itself removes users that are no longer declared`, change: 'remove revoke()' });
+    }
+    if (!/^User:\S+$/.test(principal)) {
+      refuse({ path: this.node.path, what: 'revoke', got: `'${principal}'`, expected: 'a principal', change: "write revoke('User:shop')" });
+    }
+    if (this.users.all.some((user) => user.principal === principal)) {
+      refuse({ path: this.node.path, what: 'revoke', problem: `'${principal}' is still declared`, change: 'remove its addUser() or its grants' });
+    }
+    this.users.addTask();
+    this.revoked.push(principal);
+  }
+
+  /** Returns the bootstrap address for a user. Users with certificates and with passwords have different ports. */
+  public bootstrapServers(user?: KafkaUser): string {
+    return `${this.clusterName}.${this.namespaceName}.svc:${listenerOf(user).number}`;
+  }
+
+  /**
+   * Returns the bootstrap address for clients outside of the Kubernetes cluster.
+   * @throws without `externalAccess`, and for a user with another type of credentials
+   */
+  public externalBootstrapServers(user?: KafkaUser): string {
+    if (!this.external) {
+      refuse({
+        path: this.node.path,
+        what: 'externalBootstrapServers',
+        problem: 'the cluster has no externalAccess',
+        change: "write externalAccess: KafkaExternalAccess.loadBalancer({ bootstrapHost: 'kafka.example.com', ... })",
+      });
+    }
+    const { _bootstrap: bootstrap, _password: password } = this.external;
+    if (user && user.authentication.password !== password) {
+      refuse({
+        path: this.node.path,
+        what: 'externalBootstrapServers',
+        problem: `the user '${user.userName}' has ${authenticationText(!password)}, but externalAccess requires ${authenticationText(password)}`,
+        change: `add a user with ${authenticationText(password)}, or write authentication: ${authenticationText(!password)} in externalAccess`,
+      });
+    }
+    return `${bootstrap.host}:${bootstrap.nodePort ?? EXTERNAL.number}`;
+  }
+
+  /**
+   * Returns the properties of a Java client with which the guarantees hold: the bootstrap address, trusted certificates, credentials,
+   * and writes that are only acknowledged when enough brokers have them (`acks=all`).
+   */
+  public clientProperties(user?: KafkaUser, options: KafkaClientOptions = {}): Record<string, string> {
+    if (user === undefined && !this.plaintext) {
+      refuse({ path: this.node.path, what: 'clientProperties', problem: 'the cluster authenticates its clients, so the properties need a user', change: "write clientProperties(cluster.addUser('shop'))" });
+    }
+    const servers = options.external ? this.externalBootstrapServers(user) : this.bootstrapServers(user);
+    return clientProperties(servers, user, options.mountPath ?? this.users.clients.mountPath);
+  }
+
+  /**
+   * Connects a workload as a user. Credentials, trusted certificates and `client.properties` are mounted under `/etc/kafka/<cluster>` into the
+   * existing containers and sidecars of the workload, but not into other init containers. A network policy allows its connections. Grants call this method.
+   * @param workload a Deployment or another workload of any cdk8s-plus version
+   * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no `secretSync`
+   */
+  public connect(workload: IConstruct, user: KafkaUser): void {
+    this.users.connect(workload, user);
+  }
+
+  /**
+   * Provides a user to workloads that another team declares in another namespace. The chart gets a copy of the credentials and a ConfigMap with
+   * `client.properties`, both named `<user>.<cluster>.<namespace of the cluster>`, and a network policy admits the pods. The other team mounts them, for
+   * example with `SharedUser`.
+   * @param chart a chart with the namespace of the workloads
+   * @throws if the cluster has no `secretSync`
+   */
+  public share(user: KafkaUser, chart: Chart, options: ShareOptions = {}): void {
+    this.users.checkIsOwn('share(user)', user);
+    this.users.clients.share(user, chart, options);
+  }
+
+  /**
+   * Allows connections from a peer that is not declared in this program. A network policy opens the port for the user's credentials. The peer must
+   * still authenticate.
+   * @param peer pods, namespaces or addresses of any cdk8s-plus version: `Namespaces.select(...)`, `NetworkPolicyIpBlock.ipv4(...)`
+   * @param user the user as which the peer authenticates; its credentials decide which port is opened
+   * @throws if it is not such a peer
+   */
+  public admit(peer: IConstruct, user?: KafkaUser): void {
+    this.users.clients.admit(peer, user);
+  }
+
+  /** Connects a stream processor as a client, with a separate user, mounted files and a network policy for all its topics. */
+  private clientOf(client: FlowClient): KafkaFlowClient {
+    let known = this.flowClients.get(client.path);
+    if (known) return known;
+    const user = this.plaintext ? undefined : this.users.addForProcessor(client);
+    checkGroup(client, [...this.flowClients.values()]);
+    const place = { what: `connect(${client.path})`, chart: Chart.of(client.peer), namespaceName: client.namespaceName };
+    const beside = client.namespaceName === this.namespaceName;
+    const configMapName = beside ? `${this.clusterName}-${client.name}-client` : copyName(this, client.name);
+    known = new KafkaFlowClient(beside ? this : place.chart, `flow-${beside ? client.name : configMapName}`, {
+      clusterName: this.clusterName,
+      configMapName,
+      client,
+      user,
+      secrets: user && this.users.clients.copies.secretsIn(place, user),
+      properties: this.clientProperties(user),
+      cluster: { serverSettings: this.config, copies: this.defaultReplicationFactor(), survives: this.survives },
+      mountPath: this.users.clients.mountPath,
+    });
+    this.flowClients.set(client.path, known);
+    this.users.clients.admitAs(`client-${client.name}`, client.peer, user);
+    return known;
+  }
+
+  /** Warns about users that can connect neither from outside nor from inside. This is no error, because their declaration is valid. */
+  private warnOfUnreachable(): string[] {
+    const users = this.users.all.filter((user) => this.external && user.authentication.password !== this.external._password);
+    if (users.length === 0 || this.warned || this.users.clients.isOpenFor(users[0])) return [];
+    this.warned = true;
+    const { userName, authentication: { password } } = users[0];
+    warn({
+      path: this.node.path,
+      what: `addUser('${userName}')`,
+      problem: `no client can log in as this user, because externalAccess does not accept ${authenticationText(password)} and no pod is admitted for it`,
+      change: `give the user ${authenticationText(!password)}, or write authentication: ${authenticationText(password)} in externalAccess, or call admit() for the pods of the client`,
+    });
+    return [];
+  }
+
+  /** Warns once about each processor whose permissions on internal topics cover more than these. */
+  private warnOfPrefixes(): string[] {
+    for (const warning of sharedPrefixes([...this.flowClients.values()], [...this.topics.keys()])) {
+      if (!this.warnedOfPrefixes.has(warning)) warn(warning);
+      this.warnedOfPrefixes.add(warning);
+    }
+    return [];
+  }
+
+  private defaultReplicationFactor(): number {
+    return Number(this.config['default.replication.factor'] ?? derivedReplication(this.replicas).factor);
+  }
+
+  private topicConflicts(topic: KafkaTopic): ConflictPlan[] {
+    const { replicationFactor } = topic.options;
+    const config: Record<string, string> = replicationFactor === undefined ? {} : { 'default.replication.factor': String(replicationFactor) };
+    for (const key of ['min.insync.replicas', 'unclean.leader.election.enable']) {
+      const value = topic.options.config?.[key];
+      if (value !== undefined) config[key] = value;
+    }
+    const { promise, site } = this.plan;
+    const surroundings = { zones: site.zones.length, inherited: this.config };
+    return replicationConflicts(derivedReplication(this.replicas), promise, this.replicas, config, surroundings).map((conflict) => ({
+      ...conflict,
+      setting: conflict.setting.includes('replication.factor')
+        ? `addTopic('${topic.topicName}').replicationFactor`
+        : `addTopic('${topic.topicName}').${conflict.setting}`,
+    }));
+  }
+}
+
+/** The listener for a user's credentials. */
+function listenerOf(user?: KafkaUser): Listener {
+  return user?.authentication.password ? SCRAM : CLIENTS;
+}
+
+function authenticationText(password: boolean): string {
+  return `KafkaAuthentication.${password ? 'scram' : 'certificate'}()`;
+}
+
+/** TransactionStateManagerConfig.TRANSACTIONS_MAX_TIMEOUT_MS_DEFAULT: 15 minutes. */
+const LONGEST_TRANSACTION_MS = 15 * 60 * 1000;
+
+/** The longest transaction timeout. The brokers reject clients that request a longer one. */
+function longestTransactionSeconds(config: Record<string, string>): number {
+  return Math.floor(Number(config['transaction.max.timeout.ms'] ?? LONGEST_TRANSACTION_MS) / 1000);
+}

@@ -1,0 +1,276 @@
+import { featuresTask } from './features';
+import { fixes } from './fixes';
+import { BROKER, BROKER_ID_OFFSET, checkedClusterId, clusterIdOf, CONTROLLER, CONTROLLER_ID_OFFSET } from './identity';
+import { checkExternalAccess, externalNames } from './kafka-external-access';
+import { KafkaOptions } from './kafka-options';
+import { OLDEST_METADATA } from './kafka-version';
+import { endpoints, QUORUM } from './listeners';
+import { configTask } from './live-settings';
+import { Cluster, component, Member } from './members';
+import { BROKER_DEFAULTS, CONTROLLER_DEFAULTS, memberResources } from './memory';
+import { OPERATIONS } from './operations';
+import { checkedDraining, rebalanceTask, spread } from './rebalance';
+import { declaredReplication, derivedReplication, Replication, replicationConflicts, replicationSettings, weakenedSettings } from './replication';
+import { checkedConfig, commonSettings, RACK_SETTINGS } from './settings';
+import { ADMIN, principalOf } from './subjects';
+import { monitoring, watchedComponent } from './watching';
+import { refuse } from '../../core/guarantees/message';
+import { BudgetPlan, CertificatePlan, Domain, Failure, GroupPlan, LossEffect, Takeover, WorkloadPlan } from '../../core/plan';
+import { GIB } from '../../core/props/bytes';
+import { checkedImage } from '../../core/props/image';
+import { resourcesOf } from '../../core/props/resources';
+import { required, wholeNumber } from '../../core/props/values';
+import { fullNames } from '../../render/builtin/names';
+import { ownCertificate } from '../../workloads/cluster/clients/credentials';
+import { storageOf } from '../../workloads/cluster/data-storage';
+import { IDataEngine, PlanRequest, StorageRequest } from '../../workloads/cluster/engine';
+import { memberAddresses, memberNames } from '../../workloads/cluster/members/addresses';
+
+/** Options that only affect the files of the members and the Jobs of this library. */
+const BUILTIN_OPTIONS = ['image', 'clusterId', 'memberSubjects'] as const;
+/** The most members of one kind, because the node IDs of controllers start at 1000. */
+const MOST_MEMBERS = CONTROLLER_ID_OFFSET - BROKER_ID_OFFSET;
+
+/**
+ * Apache Kafka in KRaft mode: brokers that store partitions, and a quorum of controllers that stores the metadata.
+ */
+export class KafkaEngine implements IDataEngine {
+  constructor(public readonly options: KafkaOptions) {}
+
+  public plan(request: PlanRequest): WorkloadPlan {
+    const { options } = this;
+    required(request.path, 'version', options.version, 'minor', "KafkaVersion.of('4.3.1')");
+    const combined = options.combined ?? false;
+    if (combined && options.controllers !== undefined) {
+      refuse({
+        path: request.path,
+        what: 'controllers',
+        problem: 'with combined: true the brokers are the controllers, so there is no separate number',
+        change: 'remove controllers',
+      });
+    }
+    this.checkExternal(request);
+    const config = checkedConfig(request.path, options.version, options.config, request.operatorName);
+    const derived = derivedReplication(request.replicas);
+    const replication = declaredReplication(derived, config);
+    const certificates = this.certificates(request, combined);
+    const cluster = this.cluster(request, certificates, combined);
+    const settings = {
+      ...commonSettings(),
+      ...replicationSettings(derived),
+      ...(request.site.zones.length > 1 ? RACK_SETTINGS : {}),
+      ...config,
+    };
+    const draining = this.draining(request, combined);
+    const members = this.members(request, settings, combined, draining);
+    const home = { ...request, image: cluster.image, plaintext: cluster.plaintext };
+    const moving = spread(request.path, options.rebalance);
+    const tasks = [
+      configTask(home, settings),
+      featuresTask(home, cluster.metadataVersion),
+      rebalanceTask(home, request.replicas, draining, moving),
+    ];
+    const { metrics } = request;
+    const builtinOptions = BUILTIN_OPTIONS.filter((option) => options[option] !== undefined);
+    const plan: WorkloadPlan = {
+      name: request.name,
+      namespaceName: request.namespaceName,
+      system: 'kafka',
+      version: options.version.version,
+      stateVersion: cluster.metadataVersion,
+      ...(options.version.proven ? {} : { unproven: `kafka ${options.version.minor}` }),
+      promise: request.promise,
+      site: request.site,
+      components: members.map((m) => metrics ? watchedComponent(component(cluster, m), request, metrics) : component(cluster, m)),
+      groups: groups(members, replication, request),
+      budgets: budgets(members),
+      endpoints: endpoints(cluster.plaintext, options.externalAccess),
+      certificates,
+      tasks: tasks.map((task) => ({ ...task, ...(request.pods ? { pod: request.pods } : {}) })),
+      spread: moving,
+      commonFiles: BROKER,
+      ...(metrics ? { monitoring: monitoring(members, request, metrics) } : {}),
+      ...(builtinOptions.length > 0 ? { builtinOptions } : {}),
+      operations: OPERATIONS,
+      acceptedRisks: request.acceptedRisks,
+      conflicts: replicationConflicts(derived, request.promise, request.replicas, config, { zones: request.site.zones.length }),
+    };
+    return { ...plan, changes: fixes(plan, options, weakenedSettings(derived, config)) };
+  }
+
+  /** Returns the image of members and Jobs. */
+  public image(imageRegistry?: string): string {
+    const { image, version } = this.options;
+    return image ?? `${imageRegistry ?? 'docker.io'}/apache/kafka:${version.version}`;
+  }
+
+  private cluster(request: PlanRequest, certificates: CertificatePlan[], combined: boolean): Cluster {
+    const { options } = this;
+    const quorum = combined ? BROKER : CONTROLLER;
+    const voters = combined ? this.brokers(request) : this.controllers(request);
+    const { clusterId } = options;
+    return {
+      request,
+      image: checkedImage(request.path, options.image === undefined ? 'imageRegistry' : 'image', this.image(request.imageRegistry)),
+      clusterId: clusterId === undefined ? clusterIdOf(request.namespaceName, request.name) : checkedClusterId(request.path, clusterId),
+      metadataVersion: this.metadataVersion(request.path),
+      plaintext: options.plaintext ?? false,
+      superUsers: certificates.map((c) => this.superUser(c)),
+      bootstrapControllers: memberAddresses(request, quorum, voters, QUORUM.number),
+      ...(options.externalAccess ? { external: options.externalAccess } : {}),
+    };
+  }
+
+  private checkExternal(request: PlanRequest): void {
+    const { externalAccess, plaintext } = this.options;
+    const { path, secretNames } = request;
+    if (externalAccess === undefined) return;
+    checkExternalAccess(path, externalAccess, this.brokers(request), secretNames === undefined);
+    if (plaintext) {
+      refuse({
+        path,
+        what: 'externalAccess',
+        problem: 'plaintext: true would let clients from outside connect without encryption or authentication',
+        change: 'remove plaintext or externalAccess',
+      });
+    }
+  }
+
+  private members(request: PlanRequest, settings: Record<string, string>, combined: boolean, draining: number[]): Member[] {
+    const { options } = this;
+    const controllers: Member = {
+      name: CONTROLLER,
+      roles: ['controller'],
+      replicas: combined ? 1 : this.controllers(request),
+      storage: this.controllerStorage(request),
+      resources: memberResources(request.path, 'controllerResources', resourcesOf(request.path, options.controllerResources, 'controllerResources'), CONTROLLER_DEFAULTS),
+      settings,
+    };
+    const brokers: Member = {
+      name: BROKER,
+      roles: combined ? ['broker', 'controller'] : ['broker'],
+      replicas: this.brokers(request),
+      storage: combined ? this.quorumStorage(request, 'storage', request.storage) : request.storage,
+      resources: memberResources(request.path, 'resources', request.resources, BROKER_DEFAULTS, options.heap),
+      settings,
+      draining,
+    };
+    return combined ? [brokers] : [controllers, brokers];
+  }
+
+  private draining(request: PlanRequest, combined: boolean): number[] {
+    const draining = checkedDraining(request.path, request.replicas, this.options.draining);
+    if (combined && draining.length > 0) {
+      refuse({
+        path: request.path,
+        what: 'draining',
+        problem: "with combined: true brokers can't be drained, because the library can't remove them from the quorum",
+        change: 'keep the brokers, or move to a cluster without combined',
+      });
+    }
+    return draining;
+  }
+
+  private brokers(request: PlanRequest): number {
+    if (request.replicas > MOST_MEMBERS) {
+      refuse({ path: request.path, what: 'replicas', got: String(request.replicas), expected: 'at most 1000 brokers, because the node IDs from 1000 on belong to controllers', change: 'use a second cluster' });
+    }
+    return request.replicas;
+  }
+
+  private controllers(request: PlanRequest): number {
+    const given = this.options.controllers;
+    if (given === undefined) return request.promise.survives === Failure.NONE && !request.promise.servesDuringMaintenance ? 1 : 3;
+    if (given > MOST_MEMBERS) {
+      refuse({ path: request.path, what: 'controllers', got: String(given), expected: `at most ${MOST_MEMBERS}`, change: 'write controllers: 3, or 5 to tolerate the loss of two' });
+    }
+    return wholeNumber(request.path, 'controllers', given, 1, 3);
+  }
+
+  /** Controllers need persistent volumes even if brokers do not: without its metadata the cluster is lost. */
+  private controllerStorage(request: PlanRequest): StorageRequest {
+    const { controllerStorage } = this.options;
+    if (controllerStorage) {
+      return this.quorumStorage(request, 'controllerStorage', storageOf(request.path, controllerStorage.toRequest()));
+    }
+    const { bytes, durable, ...rest } = request.storage;
+    return { ...rest, durable: true, retain: durable ? rest.retain : true, bytes: Math.min(10 * GIB, bytes) };
+  }
+
+  /** A member stores on its disk that it has bootstrapped the quorum. A quorum whose disks are all empty would never start again. */
+  private quorumStorage(request: PlanRequest, what: string, storage: StorageRequest): StorageRequest {
+    if (!storage.durable) {
+      refuse({
+        path: request.path,
+        what,
+        problem: "controllers can't use ephemeral storage, because a quorum with empty disks does not start again",
+        change: `write ${what}: DataStorage.persistent(Size.gibibytes(5))`,
+      });
+    }
+    return storage;
+  }
+
+  private metadataVersion(path: string): string {
+    const { version, metadataVersion } = this.options;
+    if (metadataVersion === undefined) return version.minor;
+    if (!/^[1-9]\d*\.(0|[1-9]\d*)$/.test(metadataVersion)) {
+      refuse({ path, what: 'metadataVersion', got: `'${metadataVersion}'`, expected: 'major.minor', change: `write metadataVersion: '${version.minor}'` });
+    }
+    if (!version.speaks(metadataVersion)) {
+      refuse({
+        path,
+        what: 'metadataVersion',
+        got: `'${metadataVersion}'`,
+        expected: `${OLDEST_METADATA}, the oldest version with which controllers can join automatically, or 4.0 to ${version.minor}, the version of the binaries`,
+        change: Number(metadataVersion.split('.')[0]) < 4 ? 'raise it on the existing cluster first' : 'raise version first, and metadataVersion in a later commit',
+      });
+    }
+    return metadataVersion;
+  }
+
+  private certificates(request: PlanRequest, combined: boolean): CertificatePlan[] {
+    if (this.options.plaintext) return [];
+    const { name, namespaceName, site } = request;
+    const own = (holder: string, dnsNames: string[]) => ownCertificate(request, holder, dnsNames);
+    const { externalAccess } = this.options;
+    const external = externalAccess ? externalNames(externalAccess, request.replicas) : [];
+    return [
+      ...(combined ? [] : [own(CONTROLLER, memberNames(request, CONTROLLER, site))]),
+      own(BROKER, [name, `${name}.${namespaceName}`, ...fullNames(`${name}.${namespaceName}.svc`, site), ...memberNames(request, BROKER, site), ...external]),
+      own(ADMIN, []),
+    ];
+  }
+
+  private superUser(certificate: CertificatePlan): string {
+    const given = this.options.memberSubjects?.[certificate.name];
+    return given === undefined ? principalOf(certificate) : `User:${given}`;
+  }
+}
+
+function groups(members: Member[], replication: Replication, request: PlanRequest): GroupPlan[] {
+  const voters = members.find((m) => m.roles.includes('controller'))!;
+  const majority = Math.floor(voters.replicas / 2) + 1;
+  const overZones = request.site.zones.length > 1 ? { spreadOver: Domain.ZONE } : {};
+  const common = { takeover: Takeover.SYSTEM, lossOfOne: LossEffect.NOTHING, holdsState: true };
+  const odd = Math.max(3, 2 * majority - 1);
+  const moreVoters = odd > voters.replicas ? { moreBy: `write ${voters.name === BROKER ? 'replicas' : 'controllers'}: ${odd}` } : {};
+  return [
+    { ...common, ...moreVoters, name: 'quorum', components: [voters.name], copies: voters.replicas, servesWith: majority, acknowledgedBy: majority, votes: true },
+    {
+      ...common,
+      name: 'partitions',
+      components: [BROKER],
+      copies: replication.factor,
+      servesWith: replication.minInSync,
+      acknowledgedBy: replication.minInSync,
+      electsStale: replication.unclean,
+      ...overZones,
+      ...(request.replicas < 3 ? { moreBy: 'write replicas: 3' } : {}),
+    },
+  ];
+}
+
+/** Brokers and controllers are evicted one at a time: each eviction waits until the previous member is in sync again. A single member has no budget. */
+function budgets(members: Member[]): BudgetPlan[] {
+  return members.filter((m) => m.replicas > 1).map((m) => ({ components: [m.name], maxUnavailable: 1 }));
+}

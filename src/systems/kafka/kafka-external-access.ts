@@ -1,0 +1,241 @@
+import { isIP } from 'net';
+import { KafkaAuthentication } from './kafka-authentication';
+import { refuse } from '../../core/guarantees/message';
+import { ExposedBy, ExposurePlan } from '../../core/plan';
+import { required, shown } from '../../core/props/values';
+
+/**
+ * Options of all types of external access.
+ */
+export interface KafkaExternalAccessOptions {
+  /**
+   * The DNS name that clients connect to first, such as `kafka.example.com`. It must resolve to all brokers.
+   */
+  readonly bootstrapHost: string;
+  /**
+   * How external clients authenticate. All of them use the same listener, and therefore the same type of credentials.
+   * @default KafkaAuthentication.certificate()
+   */
+  readonly authentication?: KafkaAuthentication;
+  /**
+   * Whether external-dns publishes the names, by annotations of the Services. Both annotation prefixes are written: the one of
+   * external-dns up to 0.21, and the one since 0.22.0.
+   * @see https://kubernetes-sigs.github.io/external-dns/latest/docs/sources/service/
+   * @default false - you publish the names by other means
+   */
+  readonly externalDns?: boolean;
+  /**
+   * Further annotations for all Services. Annotations that configure the platform can't be overridden.
+   * @default - none
+   */
+  readonly annotations?: Record<string, string>;
+}
+
+/**
+ * Options of external access through load balancers.
+ */
+export interface KafkaLoadBalancerOptions extends KafkaExternalAccessOptions {
+  /**
+   * The DNS name of each broker. `{ordinal}` is a placeholder for its number, starting at 0: `broker-{ordinal}.kafka.example.com`.
+   */
+  readonly brokerHost: string;
+  /**
+   * Whether the load balancers have public addresses. Otherwise their addresses are in the private network of the platform, such as the VPC or virtual network.
+   * It has no effect with `Platform.onPrem()`, where the address pool of the load balancer decides.
+   * @default false
+   */
+  readonly internet?: boolean;
+  /**
+   * Address ranges (CIDR) from which the load balancers accept connections: `['203.0.113.0/24']`. The platform must support
+   * `loadBalancerSourceRanges`, as AKS, EKS and GKE do. The ranges don't protect the node ports behind the load balancers.
+   * @default - all; on EKS, unless `internet` is true, the ranges of the VPC, which the AWS Load Balancer Controller uses by default
+   * @see https://kubernetes-sigs.github.io/aws-load-balancer-controller/latest/guide/service/annotations/#lb-source-ranges
+   */
+  readonly allowedSourceRanges?: string[];
+  /**
+   * The class of the load balancer, such as `eks.amazonaws.com/nlb`. It can't be changed later.
+   * @default - the Kubernetes cluster's default
+   */
+  readonly loadBalancerClass?: string;
+}
+
+/**
+ * Options of external access through node ports.
+ */
+export interface KafkaNodePortOptions extends KafkaExternalAccessOptions {
+  /**
+   * The DNS name of each broker. `{ordinal}` is a placeholder for its number, starting at 0.
+   * @default - `bootstrapHost`, because all nodes accept connections on all ports
+   */
+  readonly brokerHost?: string;
+  /**
+   * The first node port, from 30000 to 32767. It leads to all brokers, and broker N has the port `firstNodePort + 1 + N`. Keep the following ports free for
+   * further brokers. Since 1.28, Kubernetes assigns the ports from 30000 to 30085 automatically only if no others are free.
+   * @see https://kubernetes.io/docs/concepts/services-networking/service/#avoid-nodeport-collisions
+   */
+  readonly firstNodePort: number;
+}
+
+/** The placeholder for the broker's number. */
+export const ORDINAL = '{ordinal}';
+/** The longest number, because a cluster has at most 1,000 brokers. */
+const LONGEST_ORDINAL = '999';
+/** The default range of kube-apiserver, `--service-node-port-range`. */
+const [LEAST_NODE_PORT, MOST_NODE_PORT] = [30000, 32767];
+
+/**
+ * The limit for names in a certificate. A certificate and its chain are sent in one handshake message, for which Java has a limit of 32 KiB. Half of it is for the names.
+ * https://github.com/openjdk/jdk/blob/master/src/java.base/share/classes/sun/security/ssl/SSLConfiguration.java (jdk.tls.maxHandshakeMessageSize)
+ */
+const MOST_NAME_BYTES = 16 * 1024;
+
+/**
+ * External access to the brokers, for clients outside of the Kubernetes cluster. A Kafka client asks any broker for the addresses of all brokers, and then
+ * connects to the leaders of its partitions. So each broker needs an external address that is known when it starts, and a certificate with that name.
+ */
+export class KafkaExternalAccess {
+  /**
+   * Creates a load balancer for each broker, and one for all of them. The platform charges for each.
+   *
+   * The names must resolve to the load balancers (`externalDns`, or manual DNS records). Requires `Platform.aks()`, `Platform.eks()`, `Platform.gke()` or
+   * `Platform.onPrem()`, which define the annotations of load balancers.
+   *
+   * @throws if a name, range or annotation is not valid
+   */
+  public static loadBalancer(options: KafkaLoadBalancerOptions): KafkaExternalAccess {
+    const path = 'KafkaExternalAccess.loadBalancer';
+    const { bootstrapHost, brokerHost, internet, allowedSourceRanges, loadBalancerClass } = options;
+    checkedHost(path, 'bootstrapHost', bootstrapHost, false);
+    checkedHost(path, 'brokerHost', brokerHost, true);
+    const [before, after] = brokerHost.split(ORDINAL);
+    if (bootstrapHost.startsWith(before) && bootstrapHost.endsWith(after) && /^\d+$/.test(bootstrapHost.slice(before.length, bootstrapHost.length - after.length))) {
+      refuse({ path, what: 'bootstrapHost', problem: `'${bootstrapHost}' is the name of one broker, but must lead to all of them`, change: 'use another name' });
+    }
+    checkedRanges(path, allowedSourceRanges);
+    if (loadBalancerClass !== undefined && !QUALIFIED_NAME.test(loadBalancerClass)) {
+      refuse({ path, what: 'loadBalancerClass', got: shown(loadBalancerClass), expected: 'the name of a class, with an optional prefix', change: "write loadBalancerClass: 'eks.amazonaws.com/nlb', or remove it" });
+    }
+    const exposure = {
+      by: ExposedBy.LOAD_BALANCER,
+      ...common(path, options),
+      ...(internet ? { internet } : {}),
+      ...(allowedSourceRanges ? { sourceRanges: allowedSourceRanges } : {}),
+      ...(loadBalancerClass === undefined ? {} : { loadBalancerClass }),
+    };
+    return new KafkaExternalAccess(asksPassword(path, options), { ...exposure, host: bootstrapHost }, { ...exposure, host: brokerHost });
+  }
+
+  /**
+   * Opens ports on every node, one for each broker and one for all of them. Any node forwards connections to the right broker, so the name may
+   * resolve to any nodes or to an external load balancer. Clients try all addresses of a name. The brokers don't see the client's address.
+   *
+   * @throws if a name, port or annotation is not valid
+   */
+  public static nodePort(options: KafkaNodePortOptions): KafkaExternalAccess {
+    const path = 'KafkaExternalAccess.nodePort';
+    const { bootstrapHost, brokerHost = bootstrapHost, firstNodePort } = options;
+    checkedHost(path, 'bootstrapHost', bootstrapHost, false);
+    if (brokerHost !== bootstrapHost) checkedHost(path, 'brokerHost', brokerHost, true);
+    if (!Number.isInteger(firstNodePort) || firstNodePort < LEAST_NODE_PORT || firstNodePort >= MOST_NODE_PORT) {
+      refuse({
+        path,
+        what: 'firstNodePort',
+        got: shown(firstNodePort),
+        expected: `a whole number from ${LEAST_NODE_PORT} to ${MOST_NODE_PORT}, followed by enough ports for the brokers`,
+        change: `write firstNodePort: ${LEAST_NODE_PORT}`,
+      });
+    }
+    const { publishHost, ...exposure } = { by: ExposedBy.NODE_PORT, ...common(path, options) };
+    const publish = publishHost ? { publishHost } : {};
+    return new KafkaExternalAccess(
+      asksPassword(path, options),
+      { ...exposure, ...publish, host: bootstrapHost, nodePort: firstNodePort },
+      // a name must only be published once
+      { ...exposure, ...(brokerHost === bootstrapHost ? {} : publish), host: brokerHost, nodePort: firstNodePort + 1 },
+    );
+  }
+
+  private constructor(
+    /** @internal Whether clients authenticate with a password. */
+    public readonly _password: boolean,
+    /** @internal The exposure of the bootstrap address. */
+    public readonly _bootstrap: ExposurePlan,
+    /** @internal The exposure of each broker. */
+    public readonly _brokers: ExposurePlan,
+  ) {}
+}
+
+/** Returns the external names for the brokers' certificate. */
+export function externalNames(access: KafkaExternalAccess, replicas: number): string[] {
+  const brokers = Array.from({ length: replicas }, (_, ordinal) => access._brokers.host.replace(ORDINAL, String(ordinal)));
+  return [...new Set([access._bootstrap.host, ...brokers])];
+}
+
+/** Checks limits that depend on the number of brokers. `signed`: whether the certificate is issued for the cluster, or provided by the user. */
+export function checkExternalAccess(path: string, access: KafkaExternalAccess, replicas: number, signed: boolean): void {
+  required(path, 'externalAccess', access, '_bootstrap', "KafkaExternalAccess.loadBalancer({ bootstrapHost: 'kafka.example.com', ... })");
+  const first = access._brokers.nodePort;
+  if (first !== undefined && first + replicas - 1 > MOST_NODE_PORT) {
+    refuse({
+      path,
+      what: 'externalAccess.firstNodePort',
+      problem: `with ${first - 1}, the last of ${replicas} brokers would get the port ${first + replicas - 1}, but node ports end at ${MOST_NODE_PORT}`,
+      change: `write firstNodePort: ${MOST_NODE_PORT - replicas} or less`,
+    });
+  }
+  const bytes = externalNames(access, replicas).reduce((sum, name) => sum + name.length + 2, 0);
+  if (signed && bytes > MOST_NAME_BYTES) {
+    refuse({
+      path,
+      what: 'externalAccess.brokerHost',
+      problem: `the names of ${replicas} brokers take ${bytes} bytes in one certificate, but clients accept at most ${MOST_NAME_BYTES}`,
+      change: 'use a shorter brokerHost, or provide a wildcard certificate with Certificates.secrets()',
+    });
+  }
+}
+
+function common(path: string, { externalDns, annotations }: KafkaExternalAccessOptions): Pick<ExposurePlan, 'publishHost' | 'annotations'> {
+  for (const [key, value] of Object.entries(annotations ?? {})) {
+    if (!QUALIFIED_NAME.test(key) || typeof value !== 'string') {
+      refuse({ path, what: 'annotations', got: `${shown(key)}: ${shown(value)}`, expected: 'the key of an annotation, and text', change: "write { 'example.com/team': 'orders' }" });
+    }
+  }
+  return { ...(externalDns ? { publishHost: true } : {}), ...(annotations ? { annotations: { ...annotations } } : {}) };
+}
+
+function asksPassword(path: string, { authentication = KafkaAuthentication.certificate() }: KafkaExternalAccessOptions): boolean {
+  const { password, secretName } = required(path, 'authentication', authentication, 'password', 'KafkaAuthentication.scram()');
+  if (secretName !== undefined) {
+    refuse({ path, what: 'authentication', problem: `each user has a separate password, so the listener can't use the Secret ${secretName}`, change: 'write KafkaAuthentication.scram()' });
+  }
+  return password;
+}
+
+/** The syntax of label and annotation keys: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/ */
+const QUALIFIED_NAME = /^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
+/** A DNS name. Its last label is not a number, which excludes IP addresses. */
+const DNS_NAME = /^(?=.{1,253}$)([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*(?!\d+$)[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
+
+function checkedHost(path: string, what: string, host: string, ofBroker: boolean): void {
+  const name = typeof host !== 'string' ? '' : ofBroker ? host.replace(ORDINAL, LONGEST_ORDINAL) : host;
+  if (!DNS_NAME.test(name) || (ofBroker && name === host)) {
+    refuse({
+      path,
+      what,
+      got: shown(host),
+      expected: `a DNS name in lower case${ofBroker ? `, with ${ORDINAL} for the broker's number` : ''}, because certificates contain names and addresses can change`,
+      change: `write ${what}: '${ofBroker ? `broker-${ORDINAL}.` : ''}kafka.example.com'`,
+    });
+  }
+}
+
+function checkedRanges(path: string, ranges?: string[]): void {
+  const wrong = ranges?.find((range) => {
+    const [address, bits, ...rest] = String(range).split('/');
+    const most = { 0: -1, 4: 32, 6: 128 }[isIP(address)]!;
+    return rest.length > 0 || !/^\d{1,3}$/.test(bits ?? '') || Number(bits) > most;
+  });
+  if (wrong !== undefined || ranges?.length === 0) {
+    refuse({ path, what: 'allowedSourceRanges', got: ranges!.length === 0 ? 'no range' : shown(wrong), expected: 'address ranges', change: "write allowedSourceRanges: ['203.0.113.0/24'], or remove it to allow all" });
+  }
+}

@@ -1,0 +1,102 @@
+import { Lazy } from 'cdk8s';
+import { ConfigMap } from 'cdk8s-plus-27';
+import { Construct } from 'constructs';
+import { KafkaUser } from './kafka-user';
+import { FlowClient, FlowConnection } from '../../core/flow/flow-client';
+import { FlowServer } from '../../core/flow/flow-server';
+import { refuse } from '../../core/guarantees/message';
+import { SecretMountPlan } from '../../core/plan';
+import { propertiesFile } from '../../core/props/properties-file';
+import { ClientSecrets } from '../../workloads/cluster/clients/secret-copies';
+
+/** The properties of a stream processor's client. */
+interface FlowClientHome {
+  readonly clusterName: string;
+  readonly configMapName: string;
+  readonly client: FlowClient;
+  /** Its Kafka user. Undefined in a plaintext cluster. */
+  readonly user?: KafkaUser;
+  /** The user's Secrets in the namespace of the processor. */
+  readonly secrets?: ClientSecrets;
+  readonly properties: Record<string, string>;
+  /** The facts about the cluster that applications read. */
+  readonly cluster: Pick<FlowServer, 'serverSettings' | 'copies' | 'survives'>;
+  /** The folder with all its files. */
+  readonly mountPath: string;
+}
+
+/**
+ * A stream processor as a client of a Kafka cluster. Like other connected workloads, it finds its files under `/etc/kafka/<cluster>`. In addition it gets
+ * `config/consumer.properties` and `config/producer.properties` with the settings for its flows.
+ */
+export class KafkaFlowClient extends Construct {
+  public readonly user?: KafkaUser;
+  public readonly group: string;
+  public readonly transactionalIdPrefix: string;
+  /** The part of a connection that is the same for all topics. */
+  public readonly common: Pick<FlowConnection, 'secrets' | 'configs' | 'server'>;
+  private readonly partitions: Record<string, number> = {};
+  private readonly config: ConfigMap;
+  private consumes = false;
+  private produces?: { transactionSeconds?: number };
+
+  constructor(scope: Construct, id: string, private readonly home: FlowClientHome) {
+    super(scope, id);
+    const { client, clusterName, configMapName: name, user, mountPath } = home;
+    this.user = user;
+    this.group = client.group ?? client.name;
+    this.transactionalIdPrefix = `${this.group}-`;
+    if (client.internalTopics) user?._allowInternalTopics(`${this.group}-`);
+    this.config = new ConfigMap(this, 'config', {
+      metadata: { name, namespace: client.namespaceName },
+      data: { 'client.properties': propertiesFile(home.properties) },
+    });
+    this.common = {
+      server: { system: 'kafka', name: clusterName, clientSettings: home.properties, partitions: this.partitions, ...home.cluster },
+      configs: [{ name: `kafka-${clusterName}-config`, configMapName: name, path: `${mountPath}/config` }],
+      secrets: home.secrets ? secrets(clusterName, mountPath, home.secrets) : [],
+    };
+  }
+
+  /** The workload. */
+  public get client(): FlowClient {
+    return this.home.client;
+  }
+
+  /** Adds the settings for reading a topic: the processor's consumer group, and only committed records. */
+  public readonly tellConsumer = (topicName: string, partitions: number): void => {
+    this.partitions[topicName] = partitions;
+    if (this.consumes) return;
+    this.consumes = true;
+    const { acks: _, ...properties } = this.home.properties;
+    this.config.addData('consumer.properties', propertiesFile({ ...properties, 'group.id': this.group, 'isolation.level': 'read_committed' }));
+  };
+
+  /** Adds the settings for writing, with the transaction timeout if it writes in transactions. */
+  public readonly tellProducer = (transactionSeconds?: number): void => {
+    const told = this.produces;
+    // the content is complete when all sinks are declared
+    if (told === undefined) this.config.addData('producer.properties', Lazy.any({ produce: () => this.producerProperties() }));
+    if (told?.transactionSeconds !== undefined && transactionSeconds !== undefined && told.transactionSeconds !== transactionSeconds) {
+      refuse({
+        path: this.home.client.path,
+        what: 'writes',
+        problem: `the topics of the cluster ${this.home.clusterName} share one transaction timeout, but ${told.transactionSeconds} s and ${transactionSeconds} s are declared`,
+        change: `write Sink.transactional(topic, { timeout: Duration.seconds(${Math.max(told.transactionSeconds, transactionSeconds)}) }) for each of them`,
+      });
+    }
+    this.produces = { ...told, ...(transactionSeconds === undefined ? {} : { transactionSeconds }) };
+  };
+
+  private producerProperties(): string {
+    const seconds = this.produces?.transactionSeconds;
+    return propertiesFile({ ...this.home.properties, ...(seconds === undefined ? {} : { 'transaction.timeout.ms': String(seconds * 1000) }) });
+  }
+}
+
+function secrets(clusterName: string, mountPath: string, { secretName, trustSecretName }: ClientSecrets): SecretMountPlan[] {
+  return [
+    { name: `kafka-${clusterName}-user`, secretName, path: `${mountPath}/user` },
+    ...(trustSecretName === undefined ? [] : [{ name: `kafka-${clusterName}-trust`, secretName: trustSecretName, path: `${mountPath}/trust` }]),
+  ];
+}

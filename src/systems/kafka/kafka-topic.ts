@@ -1,0 +1,175 @@
+import { IConstruct } from 'constructs';
+import { KafkaFlowClient } from './kafka-flow-client';
+import { KafkaUser } from './kafka-user';
+import { ISink, ISource } from '../../core/flow';
+import { FlowClient, FlowConnection, SinkUse } from '../../core/flow/flow-client';
+import { refuse } from '../../core/guarantees/message';
+import { ContentPlan, Delivery, FlowDirection, FlowEnd } from '../../core/plan';
+import { required } from '../../core/props/values';
+
+/**
+ * Options of a topic.
+ */
+export interface KafkaTopicOptions {
+  /** Number of partitions, 1 or more. It can only grow. New partitions change which partition a key belongs to. */
+  readonly partitions: number;
+  /**
+   * Number of copies of each partition. It can't be changed later without moving data.
+   * @default - derived from the guarantees: 3, or the number of brokers if that is smaller
+   */
+  readonly replicationFactor?: number;
+  /**
+   * Settings of the topic, such as `cleanup.policy` or `retention.ms`. A removed setting returns to the cluster's default.
+   * @default - the cluster's settings
+   */
+  readonly config?: Record<string, string>;
+}
+
+/**
+ * Options of a grant.
+ */
+export interface KafkaGrantOptions {
+  /**
+   * The user as which the workload connects.
+   * @default - a separate user with a client certificate, named after the workload's construct ID
+   */
+  readonly user?: KafkaUser;
+}
+
+/**
+ * Options of a grant to produce.
+ */
+export interface KafkaProduceOptions extends KafkaGrantOptions {
+  /**
+   * The prefix of the transactional IDs that the workload may use.
+   * @default - no transactions
+   */
+  readonly transactionalIdPrefix?: string;
+}
+
+/**
+ * Options of a grant to consume.
+ */
+export interface KafkaConsumeOptions extends KafkaGrantOptions {
+  /** The consumer group. */
+  readonly group: string;
+}
+
+/** The parts of a cluster that a topic uses. */
+export interface TopicHome {
+  readonly clusterName: string;
+  /** The longest transaction timeout in seconds. */
+  readonly longestTransactionSeconds: number;
+  userOf(workload: IConstruct, given?: KafkaUser): KafkaUser;
+  /** Returns the client of a stream processor, which is shared by all topics of the cluster. */
+  clientOf(client: FlowClient): KafkaFlowClient;
+}
+
+/**
+ * A topic of a Kafka cluster. A stream processor can read from it and write to it (`reads`, `writes`). The processor gets a user with a certificate. The user and
+ * the consumer group have the processor's name, and its transactional IDs begin with that name and a hyphen.
+ */
+export class KafkaTopic implements ISource, ISink {
+  /** @internal */
+  public static _of(home: TopicHome, topicName: string, options: KafkaTopicOptions, replicationFactor: number): KafkaTopic {
+    return new KafkaTopic(home, topicName, options, replicationFactor);
+  }
+
+  /** Its name in Kafka. */
+  public readonly topicName: string;
+  /** The options of the topic. */
+  public readonly options: KafkaTopicOptions;
+  /** Number of copies of each partition. */
+  public readonly replicationFactor: number;
+
+  private constructor(private readonly home: TopicHome, topicName: string, options: KafkaTopicOptions, replicationFactor: number) {
+    this.topicName = topicName;
+    this.options = options;
+    this.replicationFactor = replicationFactor;
+  }
+
+  /** The name in messages: `events/orders`. */
+  public get flowName(): string {
+    return `${this.home.clusterName}/${this.topicName}`;
+  }
+
+  /** A topic can be read again, and only committed records are read. @internal */
+  public _connectSource(client: FlowClient): FlowConnection {
+    const { common, user, tellConsumer, group } = this.home.clientOf(client);
+    tellConsumer(this.topicName, this.options.partitions);
+    user?.allowConsume(this.topicName, group);
+    return { flow: { name: this.flowName, direction: FlowDirection.IN, end: FlowEnd.REPLAYABLE }, pieces: this.options.partitions, ...common };
+  }
+
+  /** Uses transactions if exactly-once delivery is guaranteed, unless the sink declares something else. @internal */
+  public _connectSink(client: FlowClient, use: SinkUse = byDefault(client)): FlowConnection {
+    const { common, user, tellProducer, transactionalIdPrefix } = this.home.clientOf(client);
+    const { longestTransactionSeconds: longest } = this.home;
+    const { end, transactionSeconds = client.transactionSeconds ?? longest } = use;
+    const transactional = end === FlowEnd.TRANSACTIONAL;
+    tellProducer(transactional ? transactionSeconds : undefined);
+    user?.allowProduce(this.topicName, transactional ? transactionalIdPrefix : undefined);
+    const times = transactional ? { transactionSeconds, longestTransactionSeconds: longest } : {};
+    return { flow: { name: this.flowName, direction: FlowDirection.OUT, end, ...times }, ...common };
+  }
+
+  /** The topic as part of the plan. @internal */
+  public _toPlan(): ContentPlan {
+    const { partitions: pieces, config: settings } = this.options;
+    return { name: this.topicName, pieces, copies: this.replicationFactor, ...(settings && Object.keys(settings).length > 0 ? { settings } : {}) };
+  }
+
+  /**
+   * Allows a workload to write to the topic. The workload gets a user with the necessary permissions, mounted credentials as
+   * described at `KafkaCluster.connect()`, and a network policy that allows its connections.
+   * @param workload a Deployment or another workload of any cdk8s-plus version
+   * @returns the user as which the workload connects
+   * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no `secretSync`
+   */
+  public grantProduce(workload: IConstruct, options: KafkaProduceOptions = {}): KafkaUser {
+    const user = this.home.userOf(workload, options.user);
+    user.allowProduce(this.topicName, options.transactionalIdPrefix);
+    return user;
+  }
+
+  /**
+   * Allows a workload to read from the topic in a consumer group. Credentials and network policies are those of `grantProduce()`.
+   * @param workload a Deployment or another workload of any cdk8s-plus version
+   * @returns the user as which the workload connects
+   * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no `secretSync`
+   */
+  public grantConsume(workload: IConstruct, options: KafkaConsumeOptions): KafkaUser {
+    const user = this.home.userOf(workload, options?.user);
+    user.allowConsume(this.topicName, options?.group);
+    return user;
+  }
+}
+
+function byDefault({ delivery }: FlowClient): SinkUse {
+  return { end: delivery === Delivery.EXACTLY_ONCE ? FlowEnd.TRANSACTIONAL : FlowEnd.PLAIN };
+}
+
+/** Checks a topic's name and numbers. */
+export function checkedTopic(path: string, name: string, options: KafkaTopicOptions, replicas: number): void {
+  const what = `addTopic('${name}')`;
+  // org.apache.kafka.common.internals.Topic: at most 249 of these characters, and neither '.' nor '..'
+  if (!/^[a-zA-Z0-9._-]{1,249}$/.test(name) || name === '.' || name === '..') {
+    refuse({ path, what, got: `the name '${name}'`, expected: '1 to 249 letters, digits, dots, underscores or hyphens', change: "write addTopic('orders', ...)" });
+  }
+  if (name.startsWith('__')) {
+    refuse({ path, what, problem: "names that start with '__' are reserved for Kafka's own topics", change: `write addTopic('${name.replace(/^_+/, '')}', ...)` });
+  }
+  required(path, what, options, 'partitions', '{ partitions: 12 }');
+  if (!Number.isSafeInteger(options.partitions) || options.partitions < 1) {
+    refuse({ path, what: `${what}.partitions`, got: String(options.partitions), expected: 'a whole number of 1 or more', change: 'write partitions: 12' });
+  }
+  const factor = options.replicationFactor;
+  if (factor !== undefined && (!Number.isSafeInteger(factor) || factor < 1 || factor > replicas)) {
+    refuse({ path, what: `${what}.replicationFactor`, got: String(factor), expected: `a whole number from 1 to ${replicas}, the number of brokers`, change: 'remove replicationFactor' });
+  }
+  for (const [key, value] of Object.entries(options.config ?? {})) {
+    if (!/^[a-z][a-z0-9.]*$/.test(key) || typeof value !== 'string' || !/^\S+$/.test(value)) {
+      refuse({ path, what: `${what}.config['${key}']`, got: JSON.stringify(value) ?? 'nothing', expected: 'a name of lower-case words separated by dots, and a value without spaces', change: typeof value === 'number' ? `write config: { '${key}': '${value}' }` : "write config: { 'retention.ms': '604800000' }" });
+    }
+  }
+}

@@ -1,0 +1,125 @@
+import { KafkaAuthentication } from './kafka-authentication';
+import { principalOf } from './subjects';
+import { refuse } from '../../core/guarantees/message';
+import { RightPlan } from '../../core/plan';
+import { UserCredentials } from '../../workloads/cluster/clients/credentials';
+
+/**
+ * Options of a user.
+ */
+export interface KafkaUserOptions {
+  /**
+   * How the user authenticates.
+   * @default - KafkaAuthentication.certificate()
+   */
+  readonly authentication?: KafkaAuthentication;
+  /**
+   * The user that this one replaces, in the same cluster. While both are declared, both have the permissions of
+   * either. Clients can then move to the new password while the old one still works, because a Kafka user has only one password.
+   * @default - none
+   */
+  readonly successorOf?: KafkaUser;
+}
+
+/**
+ * A permission of a user, in Kafka's terms.
+ */
+export interface KafkaAcl {
+  /** `TOPIC`, `GROUP` or `TRANSACTIONAL_ID`. */
+  readonly resourceType: string;
+  /** The resource name, or a prefix of resource names. */
+  readonly resourceName: string;
+  /** Whether the name is a prefix. */
+  readonly prefixed: boolean;
+  /** The operation, such as `READ`, `WRITE` or `DESCRIBE`. */
+  readonly operation: string;
+}
+
+/**
+ * A user of a Kafka cluster. It has only the permissions that are granted to it.
+ */
+export class KafkaUser {
+  /** @internal */
+  public static _of(
+    path: string, userName: string, authentication: KafkaAuthentication, credentials: UserCredentials, successorOf?: KafkaUser,
+  ): KafkaUser {
+    return new KafkaUser(path, userName, authentication, credentials, successorOf?.acls);
+  }
+
+  /** Its name. */
+  public readonly userName: string;
+  /** The principal in Kafka: `User:CN=shop,OU=events,O=orders`, or `User:shop` with a password. */
+  public readonly principal: string;
+  /** The Secret with its certificate and key, or with its password. */
+  public readonly secretName: string;
+  /** How it authenticates. */
+  public readonly authentication: KafkaAuthentication;
+  /** The location of its credentials. @internal */
+  public readonly _credentials: UserCredentials;
+
+  private constructor(private readonly path: string, userName: string, authentication: KafkaAuthentication, credentials: UserCredentials,
+    private readonly acls = new Map<string, KafkaAcl>()) {
+    const { issued, systemName, secretName } = credentials;
+    this.userName = userName;
+    this.authentication = authentication;
+    this._credentials = credentials;
+    this.principal = issued ? principalOf(issued) : `User:${authentication.password ? '' : 'CN='}${systemName}`;
+    this.secretName = secretName;
+  }
+
+  /** The permissions as part of the plan. @internal */
+  public _plannedRights(): RightPlan[] {
+    const grouped = new Map<string, KafkaAcl[]>();
+    for (const right of this.rights) {
+      const key = [right.resourceType, right.prefixed, right.resourceName].join(' ');
+      grouped.set(key, [...grouped.get(key) ?? [], right]);
+    }
+    return [...grouped.values()].map((acls) => ({
+      resource: acls[0].resourceType, name: acls[0].resourceName, prefixed: acls[0].prefixed, operations: acls.map(({ operation }) => operation),
+    }));
+  }
+
+  /** The permissions, sorted by name. */
+  public get rights(): KafkaAcl[] {
+    return [...this.acls.keys()].sort().map((key) => this.acls.get(key)!);
+  }
+
+  /**
+   * Grants the permission to write to a topic, and to use transactions with IDs that start with a prefix.
+   */
+  public allowProduce(topicName: string, transactionalIdPrefix?: string): void {
+    this.allow('TOPIC', topicName, false, 'DESCRIBE', 'WRITE');
+    if (transactionalIdPrefix !== undefined) this.allow('TRANSACTIONAL_ID', transactionalIdPrefix, true, 'DESCRIBE', 'WRITE');
+  }
+
+  /**
+   * Grants the permission to read a topic in a consumer group.
+   */
+  public allowConsume(topicName: string, group: string): void {
+    if (typeof group !== 'string' || group.length === 0 || /\s/.test(group)) {
+      refuse({ path: this.path, what: `grantConsume('${topicName}').group`, got: JSON.stringify(group) ?? 'nothing', expected: 'the name of a consumer group', change: "write { group: 'billing' }" });
+    }
+    this.allow('TOPIC', topicName, false, 'DESCRIBE', 'READ');
+    this.allow('GROUP', group, false, 'READ');
+  }
+
+  /**
+   * Grants the permissions on the internal topics of Kafka Streams. It needs DELETE to remove processed records from repartition topics.
+   * Transactions are always allowed, so that running pods keep their permissions when the delivery guarantee changes.
+   * @internal
+   */
+  public _allowInternalTopics(prefix: string): void {
+    this.allow('TOPIC', prefix, true, 'CREATE', 'DELETE', 'DESCRIBE', 'DESCRIBE_CONFIGS', 'READ', 'WRITE');
+    this.allow('TRANSACTIONAL_ID', prefix, true, 'DESCRIBE', 'WRITE');
+  }
+
+  private allow(resourceType: string, resourceName: string, prefixed: boolean, ...operations: string[]) {
+    // the Job reads one permission per line, with fields separated by spaces
+    if (!/^\S+$/.test(resourceName)) {
+      refuse({ path: this.path, what: `permission of '${this.userName}'`, got: `${resourceType} ${JSON.stringify(resourceName)}`, expected: 'a name or a prefix without spaces', change: 'remove the spaces' });
+    }
+    for (const operation of operations) {
+      this.acls.set([resourceType, prefixed, resourceName, operation].join(' '), { resourceType, resourceName, prefixed, operation });
+    }
+  }
+}

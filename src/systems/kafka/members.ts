@@ -1,0 +1,165 @@
+import { BROKER_ID_OFFSET, CONTROLLER, CONTROLLER_ID_OFFSET, DATA_PATH, KAFKA_USER } from './identity';
+import { KafkaExternalAccess, ORDINAL } from './kafka-external-access';
+import { brokerListeners, brokerPorts, EXTERNAL, INTERNAL, Listener, QUORUM, quorumListener, quorumPort } from './listeners';
+import { fileSettings } from './live-settings';
+import { commonScript, script } from './scripts';
+import { addressSettings, ADMIN_TLS_PATH, MEMBER_TLS_PATH } from './settings';
+import { ADMIN } from './subjects';
+import { MEMBER_TEMPORARY } from './temporary';
+import { ComponentLife, ComponentPlan, FilePlan, ResourcePlan, SecretMountPlan, UpdateOrder } from '../../core/plan';
+import { propertiesFile } from '../../core/props/properties-file';
+import { tlsSecret } from '../../workloads/cluster/clients/credentials';
+import { PlanRequest, StorageRequest } from '../../workloads/cluster/engine';
+import { headlessName } from '../../workloads/cluster/members/addresses';
+import { dataVolume } from '../../workloads/cluster/members/data-volume';
+import { heapOptions } from '../../workloads/cluster/members/java-heap';
+import { memberPlacement } from '../../workloads/cluster/members/placement';
+
+/**
+ * The components of a Kafka cluster: brokers and controllers.
+ */
+
+/** A type of members, from which a component is created. */
+export interface Member {
+  readonly name: string;
+  readonly roles: string[];
+  readonly replicas: number;
+  readonly storage: StorageRequest;
+  readonly resources: ResourcePlan;
+  readonly settings: Record<string, string>;
+  readonly draining?: number[];
+}
+
+/** The properties that all members of a cluster share. */
+export interface Cluster {
+  readonly request: PlanRequest;
+  readonly image: string;
+  readonly clusterId: string;
+  readonly metadataVersion: string;
+  readonly plaintext: boolean;
+  readonly superUsers: string[];
+  readonly bootstrapControllers: string[];
+  readonly external?: KafkaExternalAccess;
+}
+
+/** The in-memory folder with the files of a member. */
+const RUN_PATH = '/run/member';
+
+/**
+ * The limits for a shutdown in seconds. The preStop hook waits at most 240 s. Then a broker waits up to 300 s for the
+ * controller's consent to its controlled shutdown (`Duration.ofMinutes(5)` in BrokerServer) and flushes its
+ * logs. The total of 600 s is the default limit of cluster autoscalers. A longer wait would also delay the deletion
+ * of a whole cluster. With `guards.rollout` the API server makes rolling restarts wait without a limit.
+ */
+const BROKER_STOP = { waitSeconds: 240, stopSeconds: 330, graceSeconds: 600 };
+/** A single broker can't move its leaderships. Without this shorter limit, its shutdown would wait 300 s for a controller that may have been deleted at the same time. */
+const ALONE = { 'controlled.shutdown.enable': 'false' };
+/** A controller only transfers its leadership. */
+const CONTROLLER_STOP = { waitSeconds: 120, stopSeconds: 30, graceSeconds: 180 };
+
+/**
+ * The time limit for a call of a Kafka tool in the readiness probe and the preStop hook. Each call starts a JVM, which takes
+ * 2 s on an idle core. On a node where six members started at once on two cores, calls with a limit of 20 s never
+ * completed and slowed each other down (observed). The kubelet runs only one probe of a pod at a time, so a long limit has no cost.
+ */
+const CHECK_SECONDS = 60;
+
+/** How long the readiness probe waits for the socket of a starting process, in seconds. Otherwise each start would also wait for the next probe. */
+const LISTEN_SECONDS = 20;
+
+/** Returns a member type as a component of the plan. */
+export function component(cluster: Cluster, member: Member): ComponentPlan {
+  const { request, plaintext } = cluster;
+  const broker = member.roles.includes('broker');
+  const controller = member.roles.includes('controller');
+  const external = broker ? cluster.external : undefined;
+  const zones = request.site.zones.length > 1;
+  const stop = broker ? BROKER_STOP : CONTROLLER_STOP;
+  return {
+    name: member.name,
+    life: ComponentLife.MEMBER,
+    replicas: member.replicas,
+    image: cluster.image,
+    command: ['bash', `${RUN_PATH}/files/${external ? 'external.sh' : 'start.sh'}`],
+    user: KAFKA_USER,
+    resources: member.resources,
+    ports: [...(broker ? brokerPorts(plaintext, external) : []), ...(controller ? [quorumPort(broker)] : [])],
+    environment: environment(cluster, member, stop.waitSeconds),
+    settings: member.settings,
+    files: [
+      serverProperties(cluster, member),
+      // only read when the disk of the first member is formatted, so a change needs no restart
+      { name: 'metadata-version', content: `${cluster.metadataVersion}\n`, rolls: false },
+      commonScript('member.sh'),
+      ...['log4j2.yaml', 'kafka-member.sh', 'start.sh', 'alive.sh', 'ready.sh', 'stop.sh', ...(plaintext ? [] : ['renew.sh']), ...(external ? ['external.sh'] : [])].map(script),
+    ],
+    prepare: {
+      ...(zones ? { zones: request.site.zones } : {}),
+      ...(controller ? { founderVolume: 'data' } : {}),
+    },
+    runPath: RUN_PATH,
+    temporaryBytes: MEMBER_TEMPORARY,
+    volumes: [dataVolume(DATA_PATH, member.storage)],
+    secrets: plaintext ? [] : [
+      tls('member-tls', tlsSecret(request, member.name), MEMBER_TLS_PATH),
+      tls('admin-tls', tlsSecret(request, ADMIN), ADMIN_TLS_PATH),
+    ],
+    gate: { command: ['bash', `${RUN_PATH}/files/ready.sh`], everySeconds: 10, timeoutSeconds: LISTEN_SECONDS + member.roles.length * CHECK_SECONDS + 5, failures: 3 },
+    alive: { command: ['bash', `${RUN_PATH}/files/alive.sh`], everySeconds: 15, timeoutSeconds: 5, failures: 4 },
+    farewell: { command: ['bash', `${RUN_PATH}/files/stop.sh`], ...stop },
+    placement: memberPlacement(request.promise, request.site, member.replicas),
+    update: { order: UpdateOrder.SERIAL, settleSeconds: 10 },
+    ...(member.draining?.length ? { draining: member.draining } : {}),
+    ...(request.drainsFirst ? { drainsFirst: true } : {}),
+    ...(request.pods ? { pod: request.pods } : {}),
+  };
+}
+
+/** Returns the settings that are written into a file. */
+function serverProperties({ plaintext, superUsers, bootstrapControllers: voters, external }: Cluster, member: Member): FilePlan {
+  const broker = member.roles.includes('broker');
+  return {
+    ...(broker ? { name: 'server.properties' } : { name: 'controller.properties', formerName: 'server.properties' }),
+    content: propertiesFile({
+      ...(broker && member.replicas === 1 ? ALONE : {}),
+      ...fileSettings(ofRoles(member)),
+      ...addressSettings(member.roles, voters, plaintext, superUsers, broker ? external : undefined),
+    }),
+  };
+}
+
+/** Controllers apply the default replication factor of topics. A broker with this setting logs a warning that it is ignored (observed with 4.3.1). */
+function ofRoles({ roles, settings }: Member): Record<string, string> {
+  const { 'default.replication.factor': factor, ...rest } = settings;
+  return roles.includes('controller') ? settings : rest;
+}
+
+/** The variables for the scripts kafka-member.sh, start.sh and external.sh, which document them. */
+function environment(cluster: Cluster, member: Member, waitSeconds: number): Record<string, string> {
+  const { request, plaintext } = cluster;
+  const broker = member.roles.includes('broker');
+  const controller = member.roles.includes('controller');
+  const advertised: Listener[] = [...(broker ? brokerListeners(plaintext) : []), ...(controller ? [quorumListener(plaintext)] : [])];
+  return {
+    ADVERTISED: advertised.map((l) => `${l.name}:${l.number}`).join(' '),
+    ...(broker ? { BROKER_PORT: String(INTERNAL.number) } : {}),
+    ...(controller ? { CONTROLLER_PORT: String(QUORUM.number), FOUNDING_DIR: `${DATA_PATH}/founding` } : {}),
+    CLUSTER_ID: cluster.clusterId,
+    ...(broker && cluster.external ? externalAddress(cluster.external) : {}),
+    HEADLESS: headlessName(request, member.name),
+    KAFKA_HEAP_OPTS: heapOptions(member.resources),
+    NODE_ID_OFFSET: String(member.name === CONTROLLER ? CONTROLLER_ID_OFFSET : BROKER_ID_OFFSET),
+    ...(waitSeconds === BROKER_STOP.waitSeconds ? {} : { STOP_WAIT_SECONDS: String(waitSeconds) }),
+    TLS: String(!plaintext),
+  };
+}
+
+/** The variables are the same for all brokers, except for the ordinal, so that adding a broker does not restart the others. */
+function externalAddress({ _brokers: brokers }: KafkaExternalAccess): Record<string, string> {
+  return { EXTERNAL_HOST: brokers.host, EXTERNAL_PORT: brokers.nodePort === undefined ? String(EXTERNAL.number) : `${brokers.nodePort}+${ORDINAL}` };
+}
+
+function tls(name: string, secretName: string, path: string): SecretMountPlan {
+  return { name, secretName, path };
+}
+

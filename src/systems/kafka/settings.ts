@@ -1,0 +1,107 @@
+import { KafkaExternalAccess } from './kafka-external-access';
+import { KafkaVersion } from './kafka-version';
+import { checkedSetting, ignoredSettings } from './known-settings';
+import { brokerListeners, INTERNAL, Listener, QUORUM, quorumListener } from './listeners';
+import { ownerOf } from './owned-settings';
+import { refuse, warn } from '../../core/guarantees/message';
+import { writtenText } from '../../core/props/values';
+
+/**
+ * The content of `server.properties`: settings that apply with every renderer, and settings for
+ * addresses, identity and security with built-in objects.
+ */
+
+/**
+ * Settings of all members for every renderer.
+ * - `auto.create.topics.enable`: topics are declared, so a typing error in a client must not create a topic with default settings.
+ * - `initial.broker.registration.timeout.ms`: by default a broker without a quorum exits after 60 s. After an installation or a cold start
+ *   the controllers may need more time, and each exit doubles the back-off.
+ * - `num.recovery.threads.per.data.dir`: log recovery after a crash runs before the ports open.
+ */
+export function commonSettings(): Record<string, string> {
+  return {
+    'auto.create.topics.enable': 'false',
+    'initial.broker.registration.timeout.ms': '300000',
+    'num.recovery.threads.per.data.dir': '2',
+  };
+}
+
+/** Lets clients read from a copy in their own zone, if zones are known. */
+export const RACK_SETTINGS = { 'replica.selector.class': 'org.apache.kafka.common.replica.RackAwareReplicaSelector' };
+
+/** The folder in which start.sh stores the key and certificates of the member. */
+const KEYSTORE = '/run/member/keystore.pem';
+/** The folder in which the trusted certificates are mounted. */
+export const MEMBER_TLS_PATH = '/etc/kafka/tls/member';
+export const ADMIN_TLS_PATH = '/etc/kafka/tls/admin';
+
+/** Settings for addresses, identity and security. start.sh adds the settings that depend on the pod. */
+export function addressSettings(
+  roles: string[], bootstrapControllers: string[], plaintext: boolean, superUsers: string[], external?: KafkaExternalAccess,
+): Record<string, string> {
+  const broker = roles.includes('broker');
+  const controller = roles.includes('controller');
+  const ofBrokers = broker ? brokerListeners(plaintext, external) : [];
+  const own: Listener[] = [...ofBrokers, ...(controller ? [quorumListener(plaintext)] : [])];
+  const spoken: Listener[] = [...ofBrokers, quorumListener(plaintext)];
+  return {
+    'process.roles': roles.join(','),
+    'controller.quorum.bootstrap.servers': bootstrapControllers.join(','),
+    // a controller with an empty disk has a new directory ID, and Kafka replaces its old entry automatically (KIP-1186)
+    ...(controller ? { 'controller.quorum.auto.join.enable': 'true' } : {}),
+    'controller.listener.names': QUORUM.name,
+    'listeners': own.map((l) => `${l.name}://:${l.number}`).join(','),
+    'listener.security.protocol.map': spoken.map((l) => `${l.name}:${l.protocol}`).join(','),
+    ...(broker ? { 'inter.broker.listener.name': INTERNAL.name } : {}),
+    ...(plaintext ? {} : securitySettings(own, superUsers)),
+  };
+}
+
+function securitySettings(own: Listener[], superUsers: string[]): Record<string, string> {
+  const settings: Record<string, string> = {
+    'ssl.keystore.type': 'PEM',
+    'ssl.keystore.location': KEYSTORE,
+    'ssl.truststore.type': 'PEM',
+    'ssl.truststore.location': `${MEMBER_TLS_PATH}/ca.crt`,
+    'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+    'allow.everyone.if.no.acl.found': 'false',
+    'super.users': superUsers.join(';'),
+  };
+  for (const listener of own) {
+    const prefix = `listener.name.${listener.name.toLowerCase()}`;
+    const password = listener.protocol === 'SASL_SSL';
+    settings[`${prefix}.ssl.client.auth`] = password ? 'none' : 'required';
+    if (password) {
+      settings['sasl.enabled.mechanisms'] = 'SCRAM-SHA-512';
+      settings[`${prefix}.scram-sha-512.sasl.jaas.config`] = 'org.apache.kafka.common.security.scram.ScramLoginModule required;';
+    }
+  }
+  return settings;
+}
+
+/** Rejects settings that are reserved for the library, and invalid values. */
+export function checkedConfig(
+  path: string, version: KafkaVersion, config: Record<string, string> = {}, operatorName?: string,
+): Record<string, string> {
+  for (const [key, value] of Object.entries(config)) {
+    const owner = ownerOf(key);
+    if (owner) {
+      refuse({
+        path,
+        what: `config['${key}']`,
+        problem: `settings that start with '${owner}' can't be set, because the library derives them from names, certificates and the platform`,
+        change: 'remove it',
+      });
+    }
+    // characters that Java's Properties would interpret: separators and comments in names, spaces before a value, and everything beyond Latin-1
+    if (!/^[A-Za-z][\w.-]*$/.test(key)) {
+      refuse({ path, what: 'config', got: `the name ${JSON.stringify(key)}`, expected: 'letters, digits, dots, underscores and hyphens', change: "write { 'log.retention.ms': '604800000' }" });
+    }
+    if (typeof value !== 'string' || !/^([!-~][ -~]*)?$/.test(value)) {
+      refuse({ path, what: `config['${key}']`, got: JSON.stringify(value) ?? 'nothing', expected: 'one line of ASCII text without leading spaces', change: `write '${key}': ${writtenText(value)}` });
+    }
+    if (version.proven) checkedSetting(path, key, value); // newer versions may have other settings
+  }
+  if (version.proven) for (const warning of ignoredSettings(config, operatorName)) warn(`${path}: ${warning}`);
+  return config;
+}

@@ -1,0 +1,26 @@
+import { checkUserName, CLUSTER_LABEL, userObjectName } from './names';
+import { WorkloadPlan } from '../../../../core/plan';
+import { Access } from '../../../../render/access';
+
+/** The label that selects the brokers of a cluster. */
+export const BROKER_PODS = { 'strimzi.io/kind': 'Kafka', 'strimzi.io/broker-role': 'true' };
+
+/** The names and Secrets that Strimzi defines. */
+export function access(path: string, plan: WorkloadPlan): Access {
+  return {
+    podLabels: () => ({ [CLUSTER_LABEL]: plan.name, ...BROKER_PODS }),
+    credentials: (user: string) => {
+      checkUserName(path, plan, user);
+      const name = userObjectName(plan, user);
+      return {
+        systemName: name,
+        secretName: name,
+        certificate: 'user.crt',
+        key: 'user.key',
+        password: 'password',
+        // the user's Secret contains the CA for users, and not the one for brokers
+        trustSecretName: `${plan.name}-cluster-ca-cert`,
+      };
+    },
+  };
+}

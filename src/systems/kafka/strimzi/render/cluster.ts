@@ -1,0 +1,34 @@
+import { BROKER_PODS } from './access';
+import { kafka, movesPartitions } from './kafka';
+import { metricsObjects } from './metrics';
+import { checkNames, CLUSTER_LABEL } from './names';
+import { nodePool } from './node-pool';
+import { checkPlan } from './plan-check';
+import { rebalanceTemplate } from './rebalance';
+import { WorkloadPlan } from '../../../../core/plan';
+import { Manifest } from '../../../../render/builtin/manifest';
+import { clientServices } from '../../../../render/builtin/service';
+
+/**
+ * Renders a Kafka plan as Strimzi's custom resources, with a Service under the name that clients use.
+ * @param topicCopies returns the highest replication factor of the topics, which are declared later
+ * @throws if this version does not support the plan
+ */
+export function strimziCluster(path: string, version: string, plan: WorkloadPlan, topicCopies: () => number): Manifest[] {
+  checkPlan(path, version, plan);
+  checkNames(path, plan);
+  const pools = plan.components.map((component) => nodePool(path, plan, component));
+  return [
+    ...pools,
+    ...movesPartitions(plan) ? rebalanceTemplate(plan) : [],
+    kafka(path, plan, pools, topicCopies),
+    ...clientServices(path, plan).map((service) => toBrokers(plan, service)),
+    ...metricsObjects(plan, { [CLUSTER_LABEL]: plan.name, 'strimzi.io/kind': 'Kafka' }),
+  ];
+}
+
+/** Returns a Service as with built-in objects, which selects the operator's pods. It uses port numbers, because Strimzi's ports have other names. */
+function toBrokers(plan: WorkloadPlan, service: Manifest): Manifest {
+  const ports = service.spec.ports.map((port: any) => ({ ...port, targetPort: port.port }));
+  return { ...service, spec: { ...service.spec, ports, selector: { [CLUSTER_LABEL]: plan.name, ...BROKER_PODS } } };
+}

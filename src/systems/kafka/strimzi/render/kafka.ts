@@ -1,0 +1,99 @@
+import { Lazy } from 'cdk8s';
+import { goalsOfFewZones } from './goals';
+import { listeners } from './listeners';
+import { metricsConfig } from './metrics';
+import { API_VERSION, roles } from './node-pool';
+import { RESTRICTED, userAdditions } from './pods';
+import { autoRebalance } from './rebalance';
+import { checkedSettings } from './settings';
+import { ComponentPlan, Credentials, WorkloadPlan } from '../../../../core/plan';
+import { contentHash } from '../../../../render/builtin/content-hash';
+import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
+import { resources } from '../../../../render/builtin/pod';
+
+/**
+ * Resources of the entity operator. Its JVMs use half of the memory. Strimzi sets no resources by default, and pods without requests are evicted
+ * first.
+ */
+const HELPER = { cpuMillis: 100, memoryBytes: 512 * 1024 * 1024 };
+/** Resources of Cruise Control, which keeps the load of all partitions for one hour in memory. */
+const REBALANCER = { cpuMillis: 100, memoryBytes: 1024 * 1024 * 1024 };
+
+/** The annotation of the StrimziPodSets with a hash of the node pools. */
+const POOLS_ANNOTATION = 'cdk8s-data/pools';
+
+/**
+ * Renders the Kafka resource, with all settings that don't belong to a pool. Strimzi reports a changed pool as observed before it restarts the pool's
+ * nodes. The hash of the pools in the Kafka resource makes it change too, so that its status shows when all restarts are complete. GitOps tools wait
+ * for that.
+ * https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/cluster-operator/src/main/java/io/strimzi/operator/cluster/operator/assembly/KafkaReconciler.java
+ */
+export function kafka(path: string, plan: WorkloadPlan, pools: Manifest[], topicCopies: () => number): Manifest {
+  const brokers = brokersOf(plan);
+  const secured = plan.endpoints.some(({ credentials }) => credentials !== Credentials.NONE);
+  return {
+    apiVersion: API_VERSION,
+    kind: 'Kafka',
+    metadata: metadata(plan, plan.name),
+    spec: {
+      cruiseControl: movesPartitions(plan) ? Lazy.any({ produce: () => cruiseControl(plan, brokers, topicCopies()) }) : undefined,
+      entityOperator: entityOperator(brokers),
+      kafka: {
+        authorization: secured ? { type: 'simple' } : undefined,
+        config: orNone(checkedSettings(path, brokers.settings ?? {})),
+        listeners: listeners(path, plan),
+        metadataVersion: plan.stateVersion,
+        metricsConfig: metricsConfig(plan),
+        rack: plan.site.zones.length > 1 ? { topologyKey: plan.site.zoneLabel } : undefined,
+        template: {
+          podDisruptionBudget: plan.budgets.length > 0 ? { maxUnavailable: atOnce(plan) } : undefined,
+          podSet: { metadata: { annotations: { [POOLS_ANNOTATION]: contentHash(pools.map(({ spec }) => spec), 10) } } },
+        },
+        version: plan.version,
+      },
+    },
+  };
+}
+
+/** Whether to deploy Cruise Control, which needs at least two brokers. */
+export function movesPartitions(plan: WorkloadPlan): boolean {
+  return brokersOf(plan).replicas > 1;
+}
+
+function brokersOf(plan: WorkloadPlan): ComponentPlan {
+  return plan.components.find((component) => roles(plan, component).includes('broker'))!;
+}
+
+/** A single budget covers the pods of all pools, so the strictest one is used. */
+function atOnce({ budgets }: WorkloadPlan): number {
+  return Math.min(...budgets.map(({ maxUnavailable }) => maxUnavailable));
+}
+
+/** Settings for automatic rebalances when brokers are added, and before they are removed. */
+function cruiseControl(plan: WorkloadPlan, component: ComponentPlan, topicCopies: number): any {
+  return {
+    autoRebalance: autoRebalance(plan),
+    config: goalsOfFewZones(plan, component, topicCopies),
+    resources: resources(REBALANCER),
+    template: { cruiseControlContainer: { securityContext: RESTRICTED }, pod: helperPod(component) },
+  };
+}
+
+/** The operators for topics and users. */
+function entityOperator(component: ComponentPlan): any {
+  return {
+    template: {
+      pod: helperPod(component),
+      topicOperatorContainer: { securityContext: RESTRICTED },
+      userOperatorContainer: { securityContext: RESTRICTED },
+    },
+    topicOperator: { resources: resources(HELPER) },
+    userOperator: { resources: resources(HELPER) },
+  };
+}
+
+/** The user's settings for node selection and pull secrets, or undefined if there are none. */
+function helperPod({ pod }: ComponentPlan): any {
+  const additions = userAdditions(pod);
+  return Object.values(additions).some((value) => value !== undefined) ? additions : undefined;
+}

@@ -1,0 +1,57 @@
+import { CLUSTER_LABEL } from './names';
+import { Credentials, EndpointPlan, EndpointRole, ExposedBy, WorkloadPlan } from '../../../../core/plan';
+import { exposureAnnotations } from '../../../../render/builtin/exposed-service';
+import { fullNames } from '../../../../render/builtin/names';
+import { answering } from '../../../../render/builtin/service';
+
+/** The authentication types in Strimzi's notation. */
+const AUTHENTICATION: Record<Credentials, { type: string } | undefined> = {
+  [Credentials.CERTIFICATE]: { type: 'tls' },
+  [Credentials.PASSWORD]: { type: 'scram-sha-512' },
+  [Credentials.NONE]: undefined,
+};
+
+/** Returns a listener for each port that clients use. */
+export function listeners(path: string, plan: WorkloadPlan): any[] {
+  const first = plan.endpoints.filter((endpoint, i, all) => all.findIndex(({ port }) => port === endpoint.port) === i);
+  return first.map((endpoint) => {
+    const { port } = answering(path, plan, endpoint);
+    const exposed = plan.endpoints.filter((other) => other.port === endpoint.port && other.exposure);
+    return {
+      authentication: AUTHENTICATION[endpoint.credentials],
+      configuration: exposed.length > 0 ? outside(path, plan, exposed) : inside(plan),
+      name: port.name,
+      // Strimzi's own policy would allow all clients. This limits it to the cluster's pods, and each client gets a separate policy.
+      networkPolicyPeers: exposed.length > 0 ? undefined : [{ podSelector: { matchLabels: { [CLUSTER_LABEL]: plan.name } } }],
+      port: port.number,
+      tls: endpoint.encrypted,
+      type: exposed.length > 0 ? exposed[0].exposure!.by === ExposedBy.LOAD_BALANCER ? 'loadbalancer' : 'nodeport' : 'internal',
+    };
+  });
+}
+
+/** The names of the Service that clients use. Strimzi must add them to its certificates. */
+function inside({ name, namespaceName, site }: WorkloadPlan): any {
+  return { bootstrap: { alternativeNames: [name, `${name}.${namespaceName}`, ...fullNames(`${name}.${namespaceName}.svc`, site)] } };
+}
+
+/** The external configuration: one address for all brokers, and one for each broker. */
+function outside(path: string, plan: WorkloadPlan, endpoints: EndpointPlan[]): any {
+  const any = endpoints.find(({ role }) => role !== EndpointRole.EACH)!;
+  const each = endpoints.find(({ role }) => role === EndpointRole.EACH)!;
+  const { component } = answering(path, plan, each);
+  const { by, host, nodePort, loadBalancerClass, sourceRanges } = any.exposure!;
+  const byLoadBalancer = by === ExposedBy.LOAD_BALANCER;
+  return {
+    bootstrap: { alternativeNames: [host], annotations: exposureAnnotations(path, plan, any, any.exposure!), nodePort },
+    brokers: Array.from({ length: component.replicas }, (_, broker) => ({
+      advertisedHost: each.exposure!.host.replace('{ordinal}', String(broker)),
+      annotations: exposureAnnotations(path, plan, each, each.exposure!, broker),
+      broker,
+      nodePort: each.exposure!.nodePort === undefined ? undefined : each.exposure!.nodePort + broker,
+    })),
+    class: loadBalancerClass,
+    externalTrafficPolicy: byLoadBalancer ? 'Local' : 'Cluster',
+    loadBalancerSourceRanges: sourceRanges,
+  };
+}

@@ -1,0 +1,73 @@
+import { refuse } from '../../../../core/guarantees/message';
+import { WorkloadPlan } from '../../../../core/plan';
+import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { checkWorkloadName } from '../../../../render/builtin/names';
+
+/**
+ * The names of objects with Strimzi. Pools, topics and users are objects of the namespace, so all names
+ * contain the cluster's name, and two clusters in one namespace never share an object.
+ */
+
+/** The label with the name of the Kafka resource to which an object belongs. */
+export const CLUSTER_LABEL = 'strimzi.io/cluster';
+
+/** The longest label value, host name or Service name. */
+const LABEL_LENGTH = 63;
+/** The longest common name in X.509 certificates, which also limits the names of KafkaUsers with a certificate. */
+const COMMON_NAME_LENGTH = 64;
+
+/** Names of Secrets that Strimzi creates for each cluster. The user operator would overwrite them. */
+const TAKEN_SECRETS = [
+  'cluster-ca', 'cluster-ca-cert', 'clients-ca', 'clients-ca-cert', 'cluster-operator-certs', 'cruise-control-certs', 'cruise-control-api',
+  'entity-topic-operator-certs', 'entity-user-operator-certs', 'kafka-brokers', 'kafka-exporter-certs',
+];
+
+/** Returns the metadata of an object, with the label by which Strimzi finds it. */
+export function ofCluster(plan: WorkloadPlan, name: string, component?: string): Manifest['metadata'] {
+  const own = metadata(plan, name, component);
+  return { ...own, labels: { ...own!.labels, [CLUSTER_LABEL]: plan.name } };
+}
+
+/** Returns the name of a component's node pool. */
+export function poolName(plan: WorkloadPlan, component: string): string {
+  return `${plan.name}-${component}`;
+}
+
+/** Returns the selector of a component's pods. */
+export function poolSelector(plan: WorkloadPlan, component: string): Record<string, string> {
+  return { [CLUSTER_LABEL]: plan.name, 'strimzi.io/pool-name': poolName(plan, component) };
+}
+
+/** Returns the name of a user's object, which is also the name of its Secret and its name in Kafka. */
+export function userObjectName(plan: WorkloadPlan, user: string): string {
+  return `${plan.name}-${user}`;
+}
+
+export function checkUserName(path: string, plan: WorkloadPlan, user: string): void {
+  const name = userObjectName(plan, user);
+  const what = `addUser('${user}')`;
+  if (TAKEN_SECRETS.includes(user)) {
+    refuse({ path, what, got: `a user whose Secret would be ${name}`, expected: 'a Secret name that Strimzi does not use for the cluster itself', change: `write addUser('${user}-app')` });
+  }
+  if (name.length > COMMON_NAME_LENGTH) {
+    refuse({ path, what, got: `the KafkaUser ${name} with ${name.length} characters`, expected: `at most ${COMMON_NAME_LENGTH}, because it is the common name of a certificate`, change: 'shorten the user name or clusterName' });
+  }
+}
+
+/** Checks the longest names that Strimzi derives: host names, labels, Services, and the common name of the topic operator's certificate. */
+export function checkNames(path: string, plan: WorkloadPlan): void {
+  checkWorkloadName(path, plan);
+  const certificate = `${plan.name}-entity-topic-operator`;
+  if (certificate.length > COMMON_NAME_LENGTH) {
+    refuse({ path, what: 'name', got: `the certificate of ${certificate} with ${certificate.length} characters, which Strimzi derives from it`, expected: `at most ${COMMON_NAME_LENGTH}`, change: `shorten ${plan.name} to ${COMMON_NAME_LENGTH - (certificate.length - plan.name.length)} characters, or write clusterName` });
+  }
+  const derived = [
+    `${plan.name}-kafka-external-bootstrap`,
+    ...plan.components.map(({ name }) => `${plan.name}-${poolName(plan, name)}-999`),
+  ];
+  const longest = derived.reduce((a, b) => b.length > a.length ? b : a);
+  if (longest.length > LABEL_LENGTH) {
+    const room = longest.startsWith(`${plan.name}-${plan.name}-`) ? Math.floor((LABEL_LENGTH - (longest.length - 2 * plan.name.length)) / 2) : LABEL_LENGTH - (longest.length - plan.name.length);
+    refuse({ path, what: 'name', got: `${longest} with ${longest.length} characters, which Strimzi derives from it`, expected: `at most ${LABEL_LENGTH}`, change: `shorten ${plan.name} to ${room} characters, or write clusterName` });
+  }
+}

@@ -1,0 +1,73 @@
+import { scrapeAnnotations } from './metrics';
+import { poolSelector } from './names';
+import { refuse } from '../../../../core/guarantees/message';
+import { ComponentPlan, PodPlan, WorkloadPlan } from '../../../../core/plan';
+import { orNone } from '../../../../render/builtin/manifest';
+import { OWN_LABELS } from '../../../../render/builtin/names';
+import { affinity, topologySpread } from '../../../../render/builtin/placement';
+import { specAdditions } from '../../../../render/builtin/pod-additions';
+import { withNodeSelector } from '../../node-selector';
+
+/** The security context for the pod security level `restricted`. Strimzi only sets it if its operator is configured to. */
+export const RESTRICTED = {
+  allowPrivilegeEscalation: false,
+  capabilities: { drop: ['ALL'] },
+  runAsNonRoot: true,
+  seccompProfile: { type: 'RuntimeDefault' },
+};
+
+/**
+ * Returns the pod template of a pool. It contains the placement, which Strimzi does not define itself. `scales`: whether the number of nodes may
+ * change.
+ */
+export function podTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan, scales: boolean): any {
+  const { pod, farewell } = component;
+  if (pod?.sidecars?.length) {
+    refuse({
+      path,
+      what: 'pods.sidecars',
+      got: `${pod.sidecars.length} for ${component.name}`,
+      expected: 'none, because Strimzi does not support additional containers',
+      change: 'remove them, or use built-in objects',
+    });
+  }
+  const taken = Object.keys(pod?.labels ?? {}).find((key) => key.startsWith('strimzi.io/') || OWN_LABELS.includes(key));
+  if (taken !== undefined) {
+    refuse({ path, what: 'pods.labels', got: taken, expected: 'no labels that Strimzi sets itself, because it rejects clusters with labels of strimzi.io', change: 'use another key' });
+  }
+  const labels = poolSelector(plan, component.name);
+  return {
+    pod: {
+      ...userAdditions(pod, affinity(plan, component, labels), scrapeAnnotations(plan)),
+      terminationGracePeriodSeconds: farewell?.graceSeconds,
+      topologySpreadConstraints: topologySpread(plan, component, labels)
+        ?.map((constraint: any) => scales ? forAnyNumber(plan, constraint) : constraint),
+    },
+    kafkaContainer: {
+      env: orNone(Object.entries(pod?.environment ?? {}).map(([name, value]) => ({ name, value }))),
+      securityContext: RESTRICTED,
+    },
+    initContainer: { securityContext: RESTRICTED },
+  };
+}
+
+/**
+ * A topology constraint over zones that does not depend on the number of brokers. Built-in objects limit the pods in a zone by `maxSkew`, so the
+ * limit changes with the number. Strimzi restarts brokers for a changed template before it drains removed brokers. With the new, lower
+ * limit, a restarted broker would find no place in its zone, and the drain would never start.
+ */
+function forAnyNumber({ site }: WorkloadPlan, constraint: any): any {
+  if (constraint.topologyKey !== site.zoneLabel || site.zones.length === 0) return constraint;
+  return { ...constraint, maxSkew: 1, minDomains: constraint.minDomains && site.zones.length };
+}
+
+/** Returns the user's additions in the form of Strimzi's templates, merged with the library's affinity and annotations. */
+export function userAdditions(pod: PodPlan | undefined, ours?: any, annotations: Record<string, string> = {}): any {
+  const { nodeSelector, ...additions } = specAdditions(pod);
+  const metadata = { annotations: orNone({ ...pod?.annotations, ...annotations }), labels: orNone(pod?.labels) };
+  return {
+    ...additions,
+    affinity: withNodeSelector(ours, nodeSelector),
+    metadata: metadata.annotations || metadata.labels ? metadata : undefined,
+  };
+}

@@ -1,0 +1,98 @@
+import { KAFKA_USER } from './identity';
+import { KafkaTopic } from './kafka-topic';
+import { KafkaUser } from './kafka-user';
+import { INTERNAL } from './listeners';
+import { commonScript, script } from './scripts';
+import { ADMIN_TLS_PATH } from './settings';
+import { ADMIN } from './subjects';
+import { TASK_TEMPORARY } from './temporary';
+import { Duty, FilePlan, SecretMountPlan, TaskPlan, TaskWhen } from '../../core/plan';
+import { Owner, tlsSecret } from '../../workloads/cluster/clients/credentials';
+
+/**
+ * The tasks of a cluster, including those for topics, users and permissions. Each can be repeated at any time without further effect.
+ */
+
+/** The properties that all tasks of a cluster share. */
+export interface TaskHome extends Owner {
+  readonly image: string;
+  readonly plaintext: boolean;
+}
+
+/** The Job that runs all tasks. */
+const JOB = 'sync';
+/**
+ * The memory of a task. The heap of a tool may use 60 % of it (kafka-task.sh). `kafka-topics --describe` for 20,000 topics needs a heap of 280 MB and 340 MB
+ * in total. With 230 MB it runs out of memory (measured with 4.3.1).
+ */
+const TASK_MEMORY = 512 * 1024 * 1024;
+/**
+ * The CPU request of a task. Each tool starts a JVM, which takes 2 s of a core. Without a request, calls took 40 to 60 s and timed out on two cores that were busy with
+ * six members (observed).
+ */
+const TASK_CPU = 100;
+/** The exit code of the scripts if the declaration can't be applied and a retry is useless. */
+const REFUSED = 3;
+
+/** Returns a task with the common properties. `more`: additional files for the script. */
+function task(home: TaskHome, name: string, duty: Duty, environment: Record<string, string>, secrets: SecretMountPlan[] = [],
+  more: FilePlan[] = []): TaskPlan {
+  return {
+    name,
+    when: TaskWhen.ONCE,
+    duty,
+    job: JOB,
+    image: home.image,
+    command: ['bash', `/etc/task/files/${name}.sh`],
+    user: KAFKA_USER,
+    memoryBytes: TASK_MEMORY,
+    cpuMillis: TASK_CPU,
+    temporaryBytes: TASK_TEMPORARY,
+    environment: { BOOTSTRAP: `${home.name}-broker.${home.namespaceName}.svc:${INTERNAL.number}`, TLS: String(!home.plaintext), MEMBER_DIR: '/run/task', ...environment },
+    files: [commonScript('member.sh'), script('kafka-member.sh'), script('kafka-task.sh'), script(`${name}.sh`), ...more],
+    secrets: [...(home.plaintext ? [] : [{ name: 'admin-tls', secretName: tlsSecret(home, ADMIN), path: ADMIN_TLS_PATH }]), ...secrets],
+    fatalExitCodes: [REFUSED],
+    closed: true,
+    uses: [INTERNAL.port],
+  };
+}
+
+/** Returns a task of which only the newest version may run. */
+export function exclusiveTask(home: TaskHome, name: string, duty: Duty, environment: Record<string, string>, more: FilePlan[] = []): TaskPlan {
+  return { ...task(home, name, duty, { CURRENT_FILE: '/etc/task/current/name', ...environment }, [], more), exclusive: true };
+}
+
+/** Creates and updates the declared topics. */
+export function topicsTask(home: TaskHome, topics: KafkaTopic[]): TaskPlan {
+  const records = topics.map((t) => [
+    t.topicName,
+    t.options.partitions,
+    t.replicationFactor,
+    ...Object.keys(t.options.config ?? {}).sort().map((key) => `${key}=${t.options.config![key]}`),
+  ].join(' '));
+  return task(home, 'topics', Duty.CONTENTS, { TOPICS: lines(records) });
+}
+
+/** Sets the passwords and permissions of the declared users. */
+export function usersTask(home: TaskHome, users: KafkaUser[], revoked: string[]): TaskPlan {
+  const withPassword = users.filter((u) => u.authentication.password);
+  return task(home, 'users', Duty.PRINCIPALS, {
+    ACLS: lines(users.flatMap((u) => u.rights.map((r) =>
+      [r.operation, r.resourceType, r.prefixed ? 'PREFIXED' : 'LITERAL', r.resourceName, u.principal].join(' ')))),
+    PRINCIPALS: lines(users.map((u) => u.principal)),
+    SCRAM_USERS: lines(withPassword.map((u) => u.userName)),
+    ...(revoked.length === 0 ? {} : { REVOKED: lines(revoked) }),
+  }, withPassword.map((u) => ({
+    name: `user-${u.userName}`.slice(0, 63),
+    secretName: u.secretName,
+    path: `/etc/kafka/users/${u.userName}`,
+    // a Secret that the user provides may be missing, which must not prevent the Job from running its other tasks
+    ...(u.authentication.secretName === undefined ? {} : { optional: true }),
+  })));
+}
+
+/** Formats one record per line. */
+export function lines(records: string[]): string {
+  return records.map((r) => `${r}\n`).join('');
+}
+

@@ -1,0 +1,34 @@
+import { CatalogueEntry } from '../../../../operators/vendor/entry';
+import { CHARTS } from '../release';
+
+/**
+ * The Barman Cloud plugin of CloudNativePG, which adds a container to each instance that copies backups and WAL to an object store. It must run in the
+ * operator's namespace. Sources: manifest.yaml, Taskfile.yml and web/docs/installation.mdx at the tag v0.15.0 of
+ * https://github.com/cloudnative-pg/plugin-barman-cloud, and `kubeVersion` of its chart 0.7.0.
+ */
+export const BACKUP_PLUGIN: CatalogueEntry = {
+  name: 'plugin-barman-cloud',
+  construct: 'CloudNativePg with backupPluginVersion',
+  sources: [{
+    since: '0.15.0',
+    manifests: 'https://github.com/cloudnative-pg/plugin-barman-cloud/releases/download/v{version}/manifest.yaml',
+    leastKubernetesMinor: 29,
+  }],
+  alsoUnlisted: true,
+  chart: { repository: CHARTS, name: 'plugin-barman-cloud' },
+  definitions: ['objectstores.barmancloud.cnpg.io'],
+  writtenAs: { 'objectstores.barmancloud.cnpg.io': 'v1' },
+  needsCertManager: true,
+  namespaces: ['cnpg-system'],
+  versionedImages: ['ghcr.io/cloudnative-pg/plugin-barman-cloud', 'ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar'],
+  tagPrefix: 'v',
+  imageVariables: /^SIDECAR_IMAGE$/,
+  // only the elected pod listens, so a second one would never be ready
+  controllers: [{ name: 'barman-cloud', mayHaveReplicas: false }],
+  ports: [{ number: 9090, from: 'operator', to: 'plugin', deployments: ['barman-cloud'] }],
+  deleting: [
+    'the CRD: every ObjectStore is deleted, and archiving fails; backups stay in the store',
+    'the plugin: instances continue to archive, but the operator no longer reconciles clusters with backups, and promotes none of their standbys',
+  ],
+  proven: ['0.15.0'],
+};

@@ -1,0 +1,33 @@
+import { NEW_ARCHIVE } from './cluster';
+import { Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
+import { SpecChange } from '../../../../operators/custom-resources/spec-change';
+
+/** The effects of changes to a ScheduledBackup. Sources: docs/src/backup.md and api/v1/scheduledbackup_types.go. */
+export const SCHEDULED_BACKUP: KnownKind = {
+  gone: 'no more base backups are taken, so a restore replays more WAL each day; backups stay in the store',
+  consequences: SpecChange.consequences((change) => [
+    ...change.has(Effect.IGNORED, 'cluster', 'the API server refuses it: keep the old value, or add another ScheduledBackup'),
+    ...change.has(Effect.CONTENTS, ['schedule', 'suspend'], 'a restore replays the WAL since the last base backup, so it takes longer with fewer backups'),
+  ]),
+};
+
+/** The effects of changes to an ObjectStore. Sources: web/docs/retention.md and web/docs/usage.md of the plugin. */
+export const OBJECT_STORE: KnownKind = {
+  gone: 'backups stay in the store. A cluster that still names it can\'t archive, and its WAL fills the volume',
+  consequences: SpecChange.consequences((change) => [
+    ...change.has(Effect.UNPREPARED, ['configuration.destinationPath', 'configuration.endpointURL'], NEW_ARCHIVE),
+    ...retention(change),
+    ...change.has(Effect.RESTARTED, 'instanceSidecarConfiguration', 'the instances that use the store restart one at a time, when their cluster is next reconciled'),
+  ]),
+};
+
+const DAYS: Readonly<Record<string, number>> = { d: 1, w: 7, m: 31 };
+
+function retention(change: SpecChange): Consequence[] {
+  const field = 'retentionPolicy';
+  const policies = change.values<string>(field);
+  const [was, is] = policies.map((policy) => policy === undefined ? Infinity : Number.parseInt(policy) * DAYS[String(policy).slice(-1)]);
+  return is < was
+    ? change.has(Effect.EXPIRED, field, `the plugin deletes the backups and the WAL that a restore within the last ${policies[1]} does not need: copy what you still need, then let this rule through`)
+    : change.has(Effect.CONTENTS, field, 'backups are kept at least as long as before');
+}

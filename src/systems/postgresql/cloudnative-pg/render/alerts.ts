@@ -1,0 +1,94 @@
+import { AlertPlan, AlertSeverity, WorkloadPlan } from '../../../../core/plan';
+import { longestInterval } from '../../../../core/props/schedule';
+
+const { CRITICAL, WARNING } = AlertSeverity;
+const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/postgresql-operator.md';
+
+type Alert = Omit<AlertPlan, 'runbook'>;
+
+/** Returns the alerts of a cluster. The operator names instances and their claims `<cluster>-<number>`. */
+export function alerts(plan: WorkloadPlan, runbooks = RUNBOOKS): AlertPlan[] {
+  const select = (label: string) => `{namespace="${plan.namespaceName}",${label}=~"${plan.name}-[0-9]+"}`;
+  const all = [...ofInstances(plan, select('pod')), ofVolumes(select('persistentvolumeclaim')), ...ofBackups(plan, select('pod'))];
+  return all.map((alert) => ({ ...alert, runbook: `${runbooks}#${alert.name.toLowerCase()}` }));
+}
+
+function ofInstances({ components: [{ replicas }], groups: [{ acknowledgedBy = 1 }] }: WorkloadPlan, pods: string): Alert[] {
+  const standbys = `max(cnpg_pg_replication_streaming_replicas${pods})`;
+  return [{
+    name: 'PostgresNoPrimary',
+    rule: 'availability/single-point',
+    severity: CRITICAL,
+    expression: `absent(cnpg_pg_replication_in_recovery${pods} == 0)`,
+    forSeconds: 120,
+    summary: 'No instance accepts writes, or none is scraped.',
+  }, ...acknowledgedBy === 1 ? [] : [{
+    name: 'PostgresCommitsWait',
+    rule: 'replication/acknowledged-copies',
+    severity: CRITICAL,
+    expression: `${standbys} < ${acknowledgedBy - 1}`,
+    forSeconds: 120,
+    summary: `Commits wait, because {{ $value }} of the ${acknowledgedBy - 1} standbys that must confirm them are connected.`,
+  }], ...replicas === 1 ? [] : [{
+    name: 'PostgresStandbyMissing',
+    rule: 'replication/copies',
+    severity: WARNING,
+    expression: `${standbys} < ${replicas - 1}`,
+    forSeconds: 900,
+    summary: `Only {{ $value }} of ${replicas - 1} standbys are connected.`,
+  }, {
+    name: 'PostgresStandbyBehind',
+    rule: 'replication/copies',
+    severity: WARNING,
+    expression: `cnpg_pg_replication_lag${pods} > 300`,
+    forSeconds: 300,
+    summary: '{{ $labels.pod }} is {{ $value }} s behind the primary, so a fail-over to it would be slow.',
+  }], {
+    name: 'PostgresConnectionsNearLimit',
+    rule: 'availability/single-point',
+    severity: WARNING,
+    expression: `sum by (pod) (cnpg_backends_total${pods}) / max by (pod) (cnpg_pg_settings_setting${pods.replace('}', ',name="max_connections"}')}) > 0.9`,
+    forSeconds: 300,
+    summary: '{{ $labels.pod }} uses more than 90 % of max_connections.',
+  }, {
+    name: 'PostgresTransactionIdsOld',
+    rule: 'availability/single-point',
+    severity: WARNING,
+    // the threshold of the operator's sample; autovacuum starts at 200 million, and writes stop at 2 billion
+    expression: `max by (datname) (cnpg_pg_database_xid_age${pods}) > 300000000`,
+    forSeconds: 3600,
+    summary: 'Vacuum does not keep up in the database {{ $labels.datname }}.',
+  }];
+}
+
+function ofVolumes(claims: string): Alert {
+  return {
+    name: 'PostgresVolumeFilling',
+    rule: 'storage/durable',
+    severity: WARNING,
+    expression: `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < 0.15`,
+    forSeconds: 300,
+    summary: 'Less than 15 % of {{ $labels.persistentvolumeclaim }} is free. The server stops when it is full.',
+  };
+}
+
+function ofBackups({ name, backup }: WorkloadPlan, pods: string): Alert[] {
+  if (!backup) return [];
+  const interval = longestInterval(name, 'backup.schedule', backup.schedule);
+  return [{
+    name: 'PostgresArchiveFailing',
+    rule: 'recovery/provided',
+    severity: CRITICAL,
+    expression: `cnpg_pg_stat_archiver_last_failed_time${pods} > cnpg_pg_stat_archiver_last_archived_time${pods} and on (pod) cnpg_pg_replication_in_recovery${pods} == 0`,
+    forSeconds: 300,
+    summary: 'The write-ahead log does not reach the store. A restore would lose the newest writes, and the log fills the volume.',
+  }, {
+    name: 'PostgresBackupOld',
+    rule: 'recovery/provided',
+    severity: WARNING,
+    expression: `time() - (max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp${pods}) or vector(0)) > ${interval}`,
+    // a backup that has started needs this long to end
+    forSeconds: Math.max(3600, backup.restoresSeconds),
+    summary: 'The last scheduled backup has not been completed.',
+  }];
+}

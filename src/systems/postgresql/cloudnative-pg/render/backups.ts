@@ -1,0 +1,113 @@
+import { API_VERSION } from './names';
+import { refuse } from '../../../../core/guarantees/message';
+import { IdentityPlan, ObjectStoreKind, ObjectStoreRequest, RestorePlan, WorkloadPlan } from '../../../../core/plan';
+import { sortedJson } from '../../../../render/builtin/content-hash';
+import { environment } from '../../../../render/builtin/environment';
+import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
+import { partName } from '../../../../render/builtin/names';
+import { SETUP_ROLE } from '../../identity';
+
+/* Backups with the barman plugin: https://cloudnative-pg.io/plugin-barman-cloud/docs/usage/ */
+
+const PLUGIN = 'barman-cloud.cloudnative-pg.io';
+const BACKUPS = 'backups';
+const RESTORE = 'restore';
+
+/**
+ * The folder of a cluster in a store. After an upgrade to another major version the files of the log have the same names again, and would overwrite
+ * those that the older backups need. https://cloudnative-pg.io/docs/1.30/postgres_upgrades
+ */
+function folderOf({ version }: WorkloadPlan, clusterName: string): string {
+  return `${clusterName}-${version.split('.')[0]}`;
+}
+
+/** The fields of the Cluster that archive the write-ahead log. */
+export function archiving(plan: WorkloadPlan): object {
+  const parameters = { barmanObjectName: partName(plan, BACKUPS), serverName: folderOf(plan, plan.name) };
+  return { plugins: plan.backup && [{ enabled: true, isWALArchiver: true, name: PLUGIN, parameters }] };
+}
+
+/** The fields of a Cluster that starts from a backup. */
+export function recovery(plan: WorkloadPlan, { source, before }: RestorePlan): object {
+  const parameters = { barmanObjectName: partName(plan, RESTORE), serverName: folderOf(plan, source) };
+  return {
+    bootstrap: { recovery: { database: SETUP_ROLE, owner: SETUP_ROLE, recoveryTarget: before && { targetTime: before }, source: RESTORE } },
+    externalClusters: [{ name: RESTORE, plugin: { enabled: true, isWALArchiver: false, name: PLUGIN, parameters } }],
+  };
+}
+
+/** Returns the cloud identity of the instances. @throws if the two stores need different ones */
+export function identityOf(path: string, { backup, restore }: WorkloadPlan): IdentityPlan {
+  const [writes, reads] = [backup?.store.identity, restore?.store.identity];
+  if (writes && reads && sortedJson(writes) !== sortedJson(reads)) {
+    refuse({ path, what: 'restore.store', problem: 'it has another cloud identity than backup.store, but all instances have one ServiceAccount', change: 'use the same identity for both stores' });
+  }
+  return writes ?? reads ?? {};
+}
+
+/** Renders the stores and the schedule. */
+export function backupObjects(plan: WorkloadPlan): Manifest[] {
+  const { backup, restore } = plan;
+  return [
+    // without a retention policy, so that the plugin deletes nothing there
+    ...restore ? [objectStore(plan, RESTORE, restore.store)] : [],
+    ...!backup ? [] : [objectStore(plan, BACKUPS, backup.store, `${backup.keepDays}d`), {
+      apiVersion: API_VERSION,
+      kind: 'ScheduledBackup',
+      metadata: metadata(plan, plan.name),
+      spec: {
+        backupOwnerReference: 'self',
+        cluster: { name: plan.name },
+        // Nothing can be restored before the first full backup.
+        immediate: true,
+        method: 'plugin',
+        pluginConfiguration: { name: PLUGIN },
+        // the first field has seconds
+        schedule: `0 ${backup.schedule}`,
+      },
+    }],
+  ];
+}
+
+function objectStore(plan: WorkloadPlan, part: string, store: ObjectStoreRequest, retentionPolicy?: string): Manifest {
+  const { endpoint, region } = store;
+  // A standby asks the cluster's own store for missing files before it is promoted. Asking for several at once only makes the fail-over slower.
+  const maxParallel = part === RESTORE ? 4 : undefined;
+  return {
+    apiVersion: 'barmancloud.cnpg.io/v1',
+    kind: 'ObjectStore',
+    metadata: metadata(plan, partName(plan, part)),
+    spec: {
+      configuration: { ...location(store), data: { compression: 'gzip' }, wal: { compression: 'gzip', maxParallel } },
+      instanceSidecarConfiguration: {
+        env: orNone(environment({
+          ...region && { AWS_DEFAULT_REGION: region },
+          // Many stores that are compatible with S3 reject the checksums that boto3 sends by default.
+          ...endpoint && { AWS_REQUEST_CHECKSUM_CALCULATION: 'when_required', AWS_RESPONSE_CHECKSUM_VALIDATION: 'when_required' },
+        })),
+        resources: { limits: { memory: '1Gi' }, requests: { cpu: '50m', memory: '256Mi' } },
+      },
+      retentionPolicy,
+    },
+  };
+}
+
+/** https://cloudnative-pg.io/plugin-barman-cloud/docs/object_stores/ */
+function location({ kind, bucket, path, endpoint, keys, host }: ObjectStoreRequest): object {
+  const folder = [bucket, path].filter(Boolean).join('/');
+  switch (kind) {
+    case ObjectStoreKind.S3:
+      return {
+        destinationPath: `s3://${folder}`,
+        endpointURL: endpoint,
+        s3Credentials: keys
+          ? { accessKeyId: { key: keys.accessKey, name: keys.secretName }, secretAccessKey: { key: keys.secretKey, name: keys.secretName } }
+          : { inheritFromIAMRole: true },
+      };
+    case ObjectStoreKind.ABFS:
+      // Only the default chain of credentials contains workload identity.
+      return { azureCredentials: { useDefaultAzureCredentials: true }, destinationPath: `https://${host!.replace('.dfs.', '.blob.')}/${folder}` };
+    case ObjectStoreKind.GCS:
+      return { destinationPath: `gs://${folder}`, googleCredentials: { gkeEnvironment: true } };
+  }
+}

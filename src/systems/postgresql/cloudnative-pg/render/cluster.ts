@@ -1,0 +1,92 @@
+import { Lazy } from 'cdk8s';
+import { archiving, identityOf, recovery } from './backups';
+import { METRICS_PORT } from './monitoring';
+import { API_VERSION, clusterLabels, POOLER_LABEL } from './names';
+import { hostRules, managedRoles } from './roles';
+import { ComponentPlan, Domain, PrincipalPlan, WorkloadPlan } from '../../../../core/plan';
+import { KEPT } from '../../../../operators/install/keep';
+import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
+import { environment } from '../../../../render/builtin/environment';
+import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
+import { affinity, topologySpread } from '../../../../render/builtin/placement';
+import { resources } from '../../../../render/builtin/pod';
+import { podAnnotations, specAdditions } from '../../../../render/builtin/pod-additions';
+import { scrapeAnnotationsOf } from '../../../../render/builtin/pod-monitor';
+import { bytes } from '../../../../render/builtin/quantity';
+import { SERVER, SETUP_ROLE } from '../../identity';
+
+/** Renders the Cluster. `principals`: its roles, at synthesis. https://cloudnative-pg.io/docs/1.30/cloudnative-pg.v1 */
+export function cluster(path: string, plan: WorkloadPlan, principals: () => PrincipalPlan[]): Manifest {
+  const [server] = plan.components;
+  const [volume] = server.volumes!;
+  const { secretName } = plan.certificates.find(({ name }) => name === SERVER)!;
+  const { shared_preload_libraries: libraries, ...parameters } = server.settings!;
+  const { imagePullSecrets, priorityClassName } = specAdditions(server.pod);
+  const identity = identityOf(path, plan);
+  const several = server.replicas > 1;
+  return {
+    apiVersion: API_VERSION,
+    kind: 'Cluster',
+    // The Cluster owns the claims, so Kubernetes deletes them with it.
+    metadata: metadata(plan, plan.name, undefined, { ...acceptedRisks(plan), ...volume.retain ? KEPT : {} }),
+    spec: {
+      ...placement(plan, server),
+      ...archiving(plan),
+      ...plan.restore ? recovery(plan, plan.restore) : { bootstrap: { initdb: INITDB } },
+      certificates: { serverCASecret: secretName, serverTLSSecret: secretName },
+      // With one instance, the budget of the primary would block the drain of its node.
+      enablePDB: several,
+      env: orNone(environment(server.pod?.environment)),
+      imageName: server.image,
+      imagePullSecrets,
+      inheritedMetadata: inherited(
+        { ...server.pod?.labels, ...identity.podLabels }, podAnnotations(path, server.name, scrapeAnnotationsOf(plan, METRICS_PORT), server.pod),
+      ),
+      instances: server.replicas,
+      managed: Lazy.any({ produce: () => principals().length > 0 ? { roles: managedRoles(principals()) } : undefined }),
+      postgresql: {
+        parameters,
+        pg_hba: Lazy.any({ produce: () => hostRules(principals()) }),
+        shared_preload_libraries: orNone(libraries?.split(',').map((name) => name.trim()).filter(Boolean)),
+        synchronous: synchronous(plan),
+      },
+      primaryUpdateMethod: several ? 'switchover' : 'restart',
+      priorityClassName,
+      resources: resources(server.resources),
+      serviceAccountTemplate: identity.annotations && { metadata: { annotations: identity.annotations } },
+      // By default a stopping primary waits three minutes for its sessions to end, and accepts no new ones meanwhile.
+      smartShutdownTimeout: 0,
+      stopDelay: server.farewell!.graceSeconds,
+      storage: { size: bytes(volume.bytes!), storageClass: volume.storageClass ?? plan.site.storageClass },
+    },
+  };
+}
+
+const INITDB = { dataChecksums: true, database: SETUP_ROLE, localeCType: 'C.UTF-8', localeCollate: 'C.UTF-8', owner: SETUP_ROLE };
+
+function inherited(labels: Record<string, string>, annotations?: Record<string, string>): object | undefined {
+  return orNone(labels) || annotations ? { annotations, labels: orNone(labels) } : undefined;
+}
+
+/** With `failoverQuorum` the operator promotes a standby only if it is sure to have all acknowledged commits. https://cloudnative-pg.io/docs/1.30/failover */
+function synchronous({ groups: [{ acknowledgedBy = 1 }] }: WorkloadPlan): object | undefined {
+  return acknowledgedBy === 1 ? undefined : { dataDurability: 'required', failoverQuorum: true, method: 'any', number: acknowledgedBy - 1 };
+}
+
+/** By default the operator only prefers different nodes, so the primary and its only synchronous standby could share one. */
+function placement(plan: WorkloadPlan, server: ComponentPlan): object {
+  const { nodeSelector, tolerations } = specAdditions(server.pod);
+  const hard = server.placement?.some((one) => one.over === Domain.HOST && one.hard);
+  // A Job fills each new volume, and so decides its zone. The limit must count the pods of these Jobs too.
+  const labelSelector = { matchExpressions: [{ key: POOLER_LABEL, operator: 'DoesNotExist' }], matchLabels: clusterLabels(plan) };
+  return {
+    affinity: {
+      nodeAffinity: affinity(plan, server)?.nodeAffinity,
+      nodeSelector,
+      podAntiAffinityType: hard ? 'required' : 'preferred',
+      tolerations,
+      topologyKey: plan.site.hostLabel,
+    },
+    topologySpreadConstraints: topologySpread(plan, server)?.map((constraint: object) => ({ ...constraint, labelSelector })),
+  };
+}

@@ -1,0 +1,21 @@
+import { API_VERSION } from './names';
+import { ContentPlan, WorkloadPlan } from '../../../../core/plan';
+import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
+
+/** Renders a Database. If the object is deleted, the database stays. https://cloudnative-pg.io/docs/1.30/declarative_database_management */
+export function database(plan: WorkloadPlan, { name, owner, extensions = [], settings: { locale } = {} }: ContentPlan): Manifest {
+  return {
+    apiVersion: API_VERSION,
+    kind: 'Database',
+    metadata: metadata(plan, `${plan.name}-${name.replace(/_/g, '-')}`),
+    spec: {
+      cluster: { name: plan.name },
+      databaseReclaimPolicy: 'retain',
+      extensions: orNone(extensions.map((extension) => ({ ensure: 'present', name: extension }))),
+      locale,
+      name,
+      owner,
+      template: locale && 'template0',
+    },
+  };
+}

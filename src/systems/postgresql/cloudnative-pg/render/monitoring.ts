@@ -1,0 +1,20 @@
+import { alerts } from './alerts';
+import { instanceLabels } from './names';
+import { ScrapeWay, WorkloadPlan } from '../../../../core/plan';
+import { alertRules } from '../../../../render/builtin/alert-rules';
+import { Manifest } from '../../../../render/builtin/manifest';
+import { podMonitorOf } from '../../../../render/builtin/pod-monitor';
+
+/** The port of the exporter in each instance, named `metrics`. https://cloudnative-pg.io/docs/1.30/monitoring */
+export const METRICS_PORT = 9187;
+
+/** Renders the objects for scraping and alerts. The operator's own PodMonitor is deprecated. */
+export function monitoringObjects(plan: WorkloadPlan): Manifest[] {
+  const { monitoring } = plan;
+  if (!monitoring) return [];
+  return [
+    ...monitoring.scrape.way === ScrapeWay.POD_MONITOR
+      ? [podMonitorOf(plan, monitoring.scrape, monitoring.port, { matchLabels: instanceLabels(plan) })] : [],
+    alertRules(plan, { ...monitoring, alerts: alerts(plan, monitoring.runbooks) }),
+  ];
+}

@@ -1,0 +1,32 @@
+import { METRICS_PORT } from './monitoring';
+import { clusterLabels } from './names';
+import { WorkloadPlan } from '../../../../core/plan';
+import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { selector } from '../../../../render/builtin/names';
+import { namespacePeer } from '../../../../render/builtin/network-policy';
+import { PORT, SETUP } from '../../identity';
+import { OPERATOR_LABELS } from '../values';
+
+/** The port on which an instance reports its state to the operator and to the other instances. https://cloudnative-pg.io/docs/1.30/networking */
+const STATUS_PORT = 8000;
+
+/** Admits the cluster's own pods, the operator, the setup Job and Prometheus. Grants add policies for clients. */
+export function networkPolicy(plan: WorkloadPlan, operatorNamespace: string): Manifest {
+  const pods = (matchLabels: Record<string, string>) => ({ podSelector: { matchLabels } });
+  const rule = (from: object[], ...ports: number[]) => ({ from, ports: ports.map((port) => ({ port, protocol: 'TCP' })) });
+  const own = pods(clusterLabels(plan));
+  return {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: metadata(plan, plan.name),
+    spec: {
+      ...own,
+      ingress: [
+        rule([own, { ...namespacePeer(operatorNamespace), ...pods(OPERATOR_LABELS) }], PORT.number, STATUS_PORT),
+        rule([pods(selector(plan, SETUP))], PORT.number),
+        ...plan.monitoring ? [rule([namespacePeer(plan.monitoring.collectorNamespace)], METRICS_PORT)] : [],
+      ],
+      policyTypes: ['Ingress'],
+    },
+  };
+}

@@ -1,0 +1,61 @@
+import { Lazy } from 'cdk8s';
+import { API_VERSION, POOLER_LABEL } from './names';
+import { poolerHostRules } from './roles';
+import { PrincipalPlan, WorkloadPlan } from '../../../../core/plan';
+import { disruptionBudget } from '../../../../render/builtin/disruption-budget';
+import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
+import { partName } from '../../../../render/builtin/names';
+import { affinity, topologySpread } from '../../../../render/builtin/placement';
+import { resources } from '../../../../render/builtin/pod';
+import { specAdditions } from '../../../../render/builtin/pod-additions';
+import { POOLER } from '../../identity';
+
+/** Settings of PgBouncer that the user can override: https://www.pgbouncer.org/config.html */
+const PARAMETERS = {
+  client_tls_sslmode: 'require',
+  // By default it waits 15 s after a failed login, which each fail-over causes.
+  server_login_retry: '2',
+  // By default the kernel keeps a connection to a lost node for a quarter of an hour or more. These settings end it after 30 s.
+  tcp_keepidle: '15',
+  tcp_keepintvl: '5',
+  tcp_user_timeout: '30000',
+};
+
+/** Renders the Pooler, and the budget that the operator does not create for it. https://cloudnative-pg.io/docs/1.30/connection_pooling */
+export function poolerObjects(path: string, plan: WorkloadPlan, principals: () => PrincipalPlan[]): Manifest[] {
+  const pooler = plan.components.find(({ name }) => name === POOLER);
+  if (!pooler) return [];
+  const { pool_mode: poolMode, ...parameters } = pooler.settings!;
+  const { pod } = pooler;
+  const name = partName(plan, POOLER);
+  const matchLabels = { [POOLER_LABEL]: name };
+  const budgets = plan.budgets.filter(({ components }) => components.includes(POOLER)).map((budget) => disruptionBudget(path, plan, budget));
+  return [{
+    apiVersion: API_VERSION,
+    kind: 'Pooler',
+    metadata: metadata(plan, name, POOLER),
+    spec: {
+      cluster: { name: plan.name },
+      // With hard placement, an additional pod might find no node.
+      deploymentStrategy: pooler.replicas > 1 ? { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 }, type: 'RollingUpdate' } : undefined,
+      instances: pooler.replicas,
+      pgbouncer: {
+        image: pooler.image,
+        parameters: { ...PARAMETERS, ...parameters },
+        pg_hba: Lazy.any({ produce: () => poolerHostRules(principals()) }),
+        poolMode,
+      },
+      template: {
+        metadata: orNone(pod?.labels) || orNone(pod?.annotations)
+          ? { annotations: orNone(pod?.annotations), labels: orNone(pod?.labels) } : undefined,
+        spec: {
+          ...specAdditions(pod),
+          affinity: affinity(plan, pooler, matchLabels),
+          containers: [{ name: 'pgbouncer', resources: resources(pooler.resources) }],
+          topologySpreadConstraints: topologySpread(plan, pooler, matchLabels),
+        },
+      },
+      type: 'rw',
+    },
+  }, ...budgets.map((budget) => ({ ...budget, spec: { ...budget.spec, selector: { matchLabels } } }))];
+}

@@ -1,0 +1,54 @@
+import { Credentials, PrincipalPlan } from '../../../../core/plan';
+import { orNone } from '../../../../render/builtin/manifest';
+import { DECLARED_USERS, SETUP_ROLE } from '../../identity';
+
+const logsIn = ({ credentials }: PrincipalPlan) => credentials !== Credentials.NONE;
+
+/** Renders the managed roles, each after the roles that it is a member of. The defaults are written too, because Argo CD otherwise reports a difference. */
+export function managedRoles(principals: PrincipalPlan[]): object[] {
+  const rank = (principal: PrincipalPlan) => !logsIn(principal) ? 0 : principal.passwordSecret === undefined ? 2 : 1;
+  return [...principals].sort((a, b) => rank(a) - rank(b)).map((principal) => ({
+    connectionLimit: -1,
+    ensure: 'present',
+    inRoles: orNone(principal.memberOf),
+    inherit: true,
+    login: logsIn(principal) || undefined,
+    name: principal.name,
+    passwordSecret: principal.passwordSecret && { name: principal.passwordSecret },
+  }));
+}
+
+/**
+ * Renders the lines of pg_hba.conf, which come before the operator's last line that accepts any password. The operator ignores a role that was removed from
+ * the list, so the role would keep its login. It also keeps its group, by which it is rejected.
+ */
+export function hostRules(principals: PrincipalPlan[]): string[] {
+  const users = loginsOf(principals);
+  return [
+    'hostnossl all all all reject',
+    ...users.length === 0 ? [] : [
+      `hostssl all ${SETUP_ROLE} all scram-sha-256`,
+      // From another database, a writer could drop its own.
+      `hostssl postgres,template1,${SETUP_ROLE} +${DECLARED_USERS} all reject`,
+      `hostssl all ${users} all scram-sha-256`,
+      `hostssl all +${DECLARED_USERS} all reject`,
+    ],
+  ];
+}
+
+/**
+ * Renders the lines of PgBouncer's file of the same format. It would give a removed user one of its open connections to the server. It can't match groups,
+ * so it accepts only the declared users.
+ */
+export function poolerHostRules(principals: PrincipalPlan[]): string[] {
+  const users = loginsOf(principals);
+  const anywhere = (rule: (network: string) => string) => ['0.0.0.0/0', '::/0'].map(rule);
+  return [
+    ...users.length === 0 ? [] : anywhere((network) => `hostssl all ${users} ${network} scram-sha-256`),
+    ...anywhere((network) => `host all all ${network} reject`),
+  ];
+}
+
+function loginsOf(principals: PrincipalPlan[]): string[] {
+  return principals.filter(logsIn).map(({ name }) => name).filter((name) => name !== SETUP_ROLE);
+}

@@ -1,0 +1,38 @@
+import { OPERATIONS } from './operations';
+import { backupObjects } from './render/backups';
+import { cluster } from './render/cluster';
+import { database } from './render/database';
+import { monitoringObjects } from './render/monitoring';
+import { clusterLabels } from './render/names';
+import { networkPolicy } from './render/network-policy';
+import { checkPlan } from './render/plan-check';
+import { poolerObjects } from './render/pooler';
+import { CustomWorkload } from '../../../operators/custom-resources/custom-workload';
+import { isRunBy } from '../../../operators/install/one-operator';
+import { IInstalledOperator } from '../../../render/operator/installed-operator';
+import { Renderer } from '../../../render/renderer';
+
+/** Returns the renderer for clusters on a version of CloudNativePG. `path`: the cluster's path, for messages. */
+export function cloudNativePgRenderer(path: string, operator: IInstalledOperator, lacksPlugin: boolean): Renderer {
+  const name = `${operator.operatorName} ${operator.version}`;
+  return {
+    name,
+    operations: OPERATIONS,
+    // The operator's own authority keeps its key in the same Secret as its certificate, which clients in other namespaces must read.
+    issuesCertificates: false,
+    access: (plan) => ({ podLabels: () => clusterLabels(plan) }),
+    render: (scope, plan) => {
+      checkPlan(path, plan, lacksPlugin);
+      isRunBy(scope, operator, plan.namespaceName);
+      // The operator neither creates passwords nor grants permissions on tables, so the setup task remains a Job.
+      const workload: CustomWorkload = new CustomWorkload(scope, plan, { name, duties: [], allowsJobs: true, content: database }, [
+        networkPolicy(plan, operator.namespaceName),
+        cluster(path, plan, () => workload.principals),
+        ...backupObjects(plan),
+        ...poolerObjects(path, plan, () => workload.principals),
+        ...monitoringObjects(plan),
+      ]);
+      return workload;
+    },
+  };
+}

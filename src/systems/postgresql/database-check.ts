@@ -1,0 +1,33 @@
+import { EXTENSIONS, LOCALES, otherImage } from './official-image';
+import { PostgresDatabaseOptions } from './postgres-database';
+import { refuse } from '../../core/guarantees/message';
+import { shown, written } from '../../core/props/values';
+
+/**
+ * Checks the options of a database.
+ * @param official whether the server runs the official image, whose contents are known
+ */
+export function checkDatabase(path: string, name: string, options: PostgresDatabaseOptions, official: boolean): void {
+  const { extensions = [], initSql = [], locale } = options;
+  const check = (option: string, valid: boolean, got: unknown, expected: string, example: string) => {
+    const what = `addDatabase('${name}').${option}`;
+    if (!valid) refuse({ path, what, got: shown(got), expected, change: `write ${written(what, example)}` });
+  };
+  const texts = (list: unknown, pattern: RegExp) => Array.isArray(list) && list.every((item) => typeof item === 'string' && pattern.test(item));
+  check('extensions', texts(extensions, /^[a-z][a-z0-9_-]*$/), extensions, 'a list of names in lower case', "['pg_trgm']");
+  check('extensions', !extensions.includes('pgvector'), 'pgvector', "'vector', which is the name of that project's extension", "['vector']");
+  check('locale', locale === undefined || texts([locale], /^[\w.@-]+$/), locale, 'the name of a locale', "'en_US.utf8'");
+  if (!texts(initSql, /\S/)) {
+    // without the value, which may be long or contain a password
+    refuse({ path, what: `addDatabase('${name}').initSql`, problem: 'it must be a list of SQL texts', change: "write initSql: ['CREATE TABLE ...']" });
+  }
+  if (initSql.some((sql) => /\b(ROLE|USER)\b[^;]*\bPASSWORD\s+E?'/i.test(sql))) {
+    refuse({ path, what: `addDatabase('${name}').initSql`, problem: 'it contains a password, which would be readable in the manifests', change: 'declare the user with addUser()' });
+  }
+  if (!official) return;
+  check('locale', LOCALES.test(locale ?? 'C'), locale, 'one of the official image: C.UTF-8, C or en_US.utf8', "'en_US.utf8'");
+  const missing = extensions.find((extension) => !EXTENSIONS.includes(extension));
+  if (missing !== undefined) {
+    refuse({ path, what: `addDatabase('${name}').extensions`, problem: `the official image does not contain '${missing}'`, change: otherImage(missing) });
+  }
+}

@@ -1,0 +1,142 @@
+import { Chart } from 'cdk8s';
+import { Construct, IConstruct } from 'constructs';
+import { warnOfSharedIssuer } from './admin-login';
+import { checkDatabase } from './database-check';
+import { DECLARED_USERS, hostName, POOLER, PORT, PRIMARY, SERVER, SETUP, SETUP_ROLE } from './identity';
+import { checkDatabaseName, checkNoGroup, checkUserRole } from './names';
+import { runsOfficialImage } from './official-image';
+import { PostgresDatabase, PostgresDatabaseOptions } from './postgres-database';
+import { PostgresEngine } from './postgres-engine';
+import { PostgresOptions } from './postgres-options';
+import { PostgresUser, PostgresUserOptions } from './postgres-user';
+import { groupsOf } from './setup-sql';
+import { setupTask } from './setup-task';
+import { refuse } from '../../core/guarantees/message';
+import { Credentials } from '../../core/plan';
+import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
+import { passwordOf } from '../../workloads/cluster/clients/credentials';
+import { ShareOptions } from '../../workloads/cluster/clients/shared-user';
+import { ClusterProps } from '../../workloads/cluster/cluster-props';
+import { DataCluster } from '../../workloads/cluster/data-cluster';
+
+/**
+ * Properties of a `PostgresCluster`. `replicas` is the number of instances: exactly 1 without an operator.
+ */
+export interface PostgresClusterProps extends ClusterProps, PostgresOptions {}
+
+/**
+ * PostgreSQL: one instance on built-in objects, or a primary with standbys on CloudNativePG. Databases, users and grants are the same for both.
+ */
+export class PostgresCluster extends DataCluster {
+  /** The host name to which clients connect: that of the pooler, otherwise that of the primary. */
+  public readonly host: string;
+  /** The port to which clients connect. */
+  public readonly port = PORT.number;
+  private readonly users: ClusterUsers<PostgresUser>;
+  private readonly databases: PostgresDatabase[] = [];
+  private readonly officialImage: boolean;
+
+  /**
+   * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
+   */
+  constructor(scope: Construct, id: string, props: PostgresClusterProps) {
+    super(scope, id, { ...props, engine: new PostgresEngine(props, { setup: false }) });
+    const { plan } = this;
+    const operated = props.operator !== undefined;
+    this.host = hostName(plan, props.pooler ? POOLER : PRIMARY);
+    this.officialImage = runsOfficialImage(props, operated);
+    if (!operated) warnOfSharedIssuer(this.node.path, props.certificates);
+    this.users = this._manageUsers<PostgresUser>({
+      serverCertificate: SERVER,
+      reservedUsers: [SERVER, 'ca', 'root'],
+      createsPasswords: true,
+      addUser: (name) => this.addUser(name),
+      port: () => this.port,
+      files: ({ roleName }) => ({
+        url: `postgresql://${roleName}@${this.host}:${this.port}/?sslmode=verify-full&sslrootcert=${this.users.clients.mountPath}/trust/ca.crt`,
+      }),
+      variables: ({ roleName }, mountPath) => ({
+        PGHOST: this.host,
+        PGPORT: String(this.port),
+        PGUSER: roleName,
+        PGPASSWORD: { secretKey: 'password' },
+        PGSSLMODE: 'verify-full',
+        PGSSLROOTCERT: `${mountPath}/trust/ca.crt`,
+      }),
+      rights: () => [],
+      principal: (user) => ({ name: user.roleName, passwordSecret: user.secretName, memberOf: groupsOf(user, this.databases) }),
+    });
+    this.addGroup(DECLARED_USERS);
+    if (operated) {
+      // Only a member of a role may set the permissions for the objects of that role.
+      const memberOf = () => [...this.databases.map(({ ownerRole }) => ownerRole), ...this.users.all.map(({ roleName }) => roleName)];
+      this._addPrincipal(() => ({ name: SETUP_ROLE, credentials: Credentials.PASSWORD, rights: [], memberOf: memberOf() }));
+    }
+    const { initializeAgain } = props;
+    this._addTask(SETUP, () => setupTask(plan, { operated, initializeAgain, databases: this.databases, users: this.users.all }));
+  }
+
+  /**
+   * Declares a database. Only users with a grant can connect to it.
+   * @param name lower-case letters, digits and underscores, at most 56
+   * @throws if the name is declared twice, or would need quotes in SQL
+   */
+  public addDatabase(name: string, options: PostgresDatabaseOptions = {}): PostgresDatabase {
+    const { path } = this.node;
+    checkDatabaseName(path, name);
+    if (this.databases.some(({ databaseName }) => databaseName === name)) {
+      refuse({ path, what: `addDatabase('${name}')`, got: 'the same name twice', expected: 'a unique name', change: 'use the result of the first call' });
+    }
+    for (const { userName } of this.users.all) checkNoGroup(path, userName, name);
+    checkDatabase(path, name, options, this.officialImage);
+    const database = PostgresDatabase._of(path, name, options, this.users);
+    this.databases.push(database);
+    this.addGroup(database.ownerRole);
+    this.addGroup(database.readerRole);
+    const { extensions, locale } = options;
+    this._addContent(() => ({ name, owner: database.ownerRole, ...extensions && { extensions }, ...locale && { settings: { locale } } }));
+    return database;
+  }
+
+  /**
+   * Declares a user. Grants create users themselves, so this is needed for clients outside of this program, and for workloads that share a user.
+   * A user that is removed from the program can't log in any more.
+   * @param name lower-case letters, digits and hyphens. Its role has underscores instead of the hyphens.
+   * @throws if the name is declared twice, or would need quotes in SQL
+   */
+  public addUser(name: string, options: PostgresUserOptions = {}): PostgresUser {
+    const { path } = this.node;
+    return this.users.add(name, {
+      authentication: passwordOf(path, name, options),
+      create: (credentials) => {
+        checkUserRole(path, name);
+        for (const { databaseName } of this.databases) checkNoGroup(path, name, databaseName);
+        return PostgresUser._of(name, credentials, options.passwordSecret !== undefined);
+      },
+    });
+  }
+
+  /**
+   * Provides a user to workloads that another team declares in another namespace. The chart gets a copy of the password and a ConfigMap with the
+   * cluster's URL, both named `<user>.<cluster>.<namespace of the cluster>`, and a network policy admits the pods.
+   * @param chart a chart with the namespace of the workloads
+   * @throws if the cluster has no `secretSync`
+   */
+  public share(user: PostgresUser, chart: Chart, options: ShareOptions = {}): void {
+    this.users.checkIsOwn('share(user)', user);
+    this.users.clients.share(user, chart, options);
+  }
+
+  /**
+   * Allows connections from a peer that is not declared in this program. The peer must still authenticate.
+   * @param peer pods, namespaces or addresses of any cdk8s-plus version: `Namespaces.select(...)`, `NetworkPolicyIpBlock.ipv4(...)`
+   * @throws if it is not such a peer
+   */
+  public admit(peer: IConstruct): void {
+    this.users.clients.admit(peer);
+  }
+
+  private addGroup(name: string): void {
+    this._addPrincipal(() => ({ name, credentials: Credentials.NONE, rights: [] }));
+  }
+}

@@ -1,0 +1,113 @@
+import { IConstruct } from 'constructs';
+import { ownerRole, readerRole } from './identity';
+import { PostgresUser } from './postgres-user';
+import { refuse } from '../../core/guarantees/message';
+import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
+
+/**
+ * Options of a database.
+ */
+export interface PostgresDatabaseOptions {
+  /**
+   * Extensions to create, such as `vector`. The image must contain them. An extension that is removed from the list stays in the database.
+   * @default - none
+   */
+  readonly extensions?: string[];
+  /**
+   * SQL that runs once, in one transaction, as the owner of the database. Later changes have no effect. The manifests contain it, so it must not contain passwords.
+   * @default - none
+   */
+  readonly initSql?: string[];
+  /**
+   * The locale for sorting and comparing text, such as `en_US.utf8`. It can't be changed after the database was created.
+   * @default 'C.UTF-8' - sorts by code point, so a new version of the image's C library can't corrupt indexes
+   */
+  readonly locale?: string;
+}
+
+/**
+ * Options of a grant.
+ */
+export interface PostgresGrantOptions {
+  /**
+   * The user as which the workload connects.
+   * @default - that of an earlier grant, otherwise a new user with the workload's ID
+   */
+  readonly user?: PostgresUser;
+  /**
+   * The beginning of the variables' names: `ORDERS_` gives `ORDERS_PGHOST`. A workload that uses two clusters needs it for one of them.
+   * @default - none
+   */
+  readonly variablePrefix?: string;
+}
+
+/**
+ * A database of a `PostgresCluster`. If it is removed from the program, it stays in PostgreSQL with its data.
+ */
+export class PostgresDatabase {
+  /** @internal */
+  public static _of(path: string, databaseName: string, options: PostgresDatabaseOptions, users: ClusterUsers<PostgresUser>): PostgresDatabase {
+    return new PostgresDatabase(path, databaseName, options, users);
+  }
+
+  /** The group that owns the database. Users with write access are its members. */
+  public readonly ownerRole: string;
+  /** The group that can read all tables. */
+  public readonly readerRole: string;
+  /** The group of each user with access. @internal */
+  public readonly _groups = new Map<PostgresUser, string>();
+
+  private constructor(
+    private readonly path: string,
+    /** Its name. */
+    public readonly databaseName: string,
+    /** @internal */
+    public readonly _options: PostgresDatabaseOptions,
+    private readonly users: ClusterUsers<PostgresUser>,
+  ) {
+    this.ownerRole = ownerRole(databaseName);
+    this.readerRole = readerRole(databaseName);
+  }
+
+  /**
+   * Lets a workload create, read and change all tables. Its sessions act as `ownerRole`. It gets a user with a password, a network policy, and the variables
+   * `PGHOST`, `PGPORT`, `PGDATABASE`, `PGUSER`, `PGPASSWORD`, `PGSSLMODE` and `PGSSLROOTCERT`. Variables that it already has are kept.
+   * @param workload a Deployment or another workload of any cdk8s-plus version
+   * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no `secretSync`
+   */
+  public grantReadWrite(workload: IConstruct, options: PostgresGrantOptions = {}): PostgresUser {
+    const user = this.connect(workload, options);
+    this.allowReadWrite(user);
+    return user;
+  }
+
+  /**
+   * Lets a workload read all tables. It gets the same user and variables as with `grantReadWrite()`.
+   * @param workload a Deployment or another workload of any cdk8s-plus version
+   */
+  public grantRead(workload: IConstruct, options: PostgresGrantOptions = {}): PostgresUser {
+    const user = this.connect(workload, options);
+    this.allowRead(user);
+    return user;
+  }
+
+  /** Gives write access to a user whose clients are not declared in this program. */
+  public allowReadWrite(user: PostgresUser): void {
+    this.users.checkIsOwn('allowReadWrite(user)', user);
+    this._groups.set(user, this.ownerRole);
+  }
+
+  /** Gives read access to a user whose clients are not declared in this program. */
+  public allowRead(user: PostgresUser): void {
+    this.users.checkIsOwn('allowRead(user)', user);
+    if (!this._groups.has(user)) this._groups.set(user, this.readerRole);
+  }
+
+  private connect(workload: IConstruct, { user, variablePrefix }: PostgresGrantOptions): PostgresUser {
+    if (workload instanceof PostgresUser) {
+      const problem = `'${workload.userName}' is a user, but a grant needs a workload`;
+      refuse({ path: this.path, what: 'grant(workload)', problem, change: 'write allowRead(user) or allowReadWrite(user)' });
+    }
+    return this.users.grant(workload, user, { prefix: variablePrefix, values: { PGDATABASE: this.databaseName } });
+  }
+}

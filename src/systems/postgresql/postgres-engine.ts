@@ -1,0 +1,122 @@
+import { backupTask, withRestore } from './backup-tasks';
+import { backupPlan } from './backups';
+import { hostName, POOLER, PORT, PRIMARY, SERVER, SYSTEM } from './identity';
+import { OPERATIONS } from './operations';
+import { pooler, poolerGroup } from './pooler';
+import { PostgresOptions } from './postgres-options';
+import { checkReplication, fixes, replication } from './replication';
+import { server } from './server';
+import { settingConflicts } from './settings-check';
+import { setupTask } from './setup-task';
+import { singleServer } from './single-server';
+import { refuse } from '../../core/guarantees/message';
+import { CertificatePlan, Credentials, EndpointRole, RoleTold, WorkloadPlan } from '../../core/plan';
+import { required } from '../../core/props/values';
+import { fullNames } from '../../render/builtin/names';
+import { restorePlan } from '../../workloads/cluster/backups';
+import { ownCertificate } from '../../workloads/cluster/clients/credentials';
+import { IDataEngine, PlanRequest } from '../../workloads/cluster/engine';
+
+/** The engine for PostgreSQL. `setup`: whether the plan contains the setup task. `PostgresCluster` adds its own, with databases and users. */
+export class PostgresEngine implements IDataEngine {
+  constructor(private readonly options: PostgresOptions, private readonly includes = { setup: true }) {}
+
+  public plan(request: PlanRequest): WorkloadPlan {
+    const { version } = this.options;
+    required(request.path, 'version', version, 'major', 'PostgresVersion.V17');
+    checkReplication(request);
+    const plan = commonPlan(request, this.options);
+    return request.operatorName === undefined ? this.withoutOperator(request, plan) : this.withOperator(request, plan);
+  }
+
+  private withoutOperator(request: PlanRequest, common: WorkloadPlan): WorkloadPlan {
+    const { initializeAgain } = this.options;
+    for (const [what, value] of Object.entries({ pooler: this.options.pooler, metrics: request.metrics })) {
+      if (value === undefined) continue;
+      refuse({ path: request.path, what, problem: 'the official image does not contain the program for it', change: `remove ${what}, or ${fixes(request).operator}` });
+    }
+    const component = singleServer(request, common.components[0], common.certificates[0], initializeAgain);
+    const plan = {
+      ...common,
+      components: [common.restore ? withRestore(request, component, common.restore) : component],
+      operations: OPERATIONS,
+    };
+    const tasks = [
+      ...this.includes.setup ? [setupTask(plan, { operated: false, initializeAgain, databases: [], users: [] })] : [],
+      ...plan.backup ? [backupTask(request, plan, plan.backup)] : [],
+    ];
+    return { ...plan, tasks: tasks.map((task) => ({ ...task, ...request.pods && { pod: request.pods } })) };
+  }
+
+  private withOperator(request: PlanRequest, common: WorkloadPlan): WorkloadPlan {
+    const { path, metrics } = request;
+    if (this.options.initializeAgain !== undefined) {
+      refuse({ path, what: 'initializeAgain', problem: 'an operator fills an empty volume from another instance', change: 'remove initializeAgain' });
+    }
+    if (metrics?.image !== undefined) {
+      refuse({ path, what: 'metrics', problem: 'PostgreSQL does not run on Java', change: 'write metrics: Metrics.ofSystem()' });
+    }
+    const pool = this.options.pooler && pooler(request, this.options.pooler, common.components[0]);
+    const components = [...common.components, ...pool ? [pool] : []];
+    return {
+      ...common,
+      components,
+      groups: [...common.groups, ...pool ? [poolerGroup(pool)] : []],
+      budgets: components.filter(({ replicas }) => replicas > 1).map(({ name }) => ({ components: [name], maxUnavailable: 1 })),
+      // The alerts depend on the operator's exporter, so its renderer adds them.
+      ...metrics && { monitoring: { port: 'metrics', collectorNamespace: metrics.collectorNamespace, scrape: metrics.scrape, alerts: [], ...pagesOf(request) } },
+    };
+  }
+}
+
+function pagesOf({ path, metrics }: PlanRequest): { runbooks?: string } {
+  if (metrics?.dashboard) {
+    refuse({ path, what: 'metrics.dashboard', problem: 'CloudNativePG has its own dashboard for all clusters', change: 'remove dashboard, and import https://github.com/cloudnative-pg/grafana-dashboards' });
+  }
+  return metrics?.runbooks === undefined ? {} : { runbooks: metrics.runbooks };
+}
+
+/** The parts of the plan that apply with and without an operator. */
+function commonPlan(request: PlanRequest, options: PostgresOptions): WorkloadPlan {
+  const { version } = options;
+  const backup = options.backup && backupPlan(request, options.backup);
+  const restore = options.restore && restorePlan(request, options.restore);
+  return {
+    name: request.name,
+    namespaceName: request.namespaceName,
+    system: SYSTEM,
+    version: version.version,
+    ...version.proven ? {} : { unproven: `${SYSTEM} ${version.major}` },
+    promise: request.promise,
+    site: request.site,
+    components: [server(request, options)],
+    groups: [replication(request)],
+    budgets: [],
+    endpoints: [{
+      name: 'primary',
+      suffix: PRIMARY,
+      component: SERVER,
+      port: PORT.name,
+      role: EndpointRole.PRIMARY,
+      told: RoleTold.ALL,
+      encrypted: true,
+      credentials: Credentials.PASSWORD,
+    }],
+    certificates: [serverCertificate(request)],
+    tasks: [],
+    ...backup && { backup },
+    ...restore && { restore },
+    changes: fixes(request, backup !== undefined).byRule,
+    acceptedRisks: request.acceptedRisks,
+    conflicts: settingConflicts(request, options.config),
+  };
+}
+
+/** An operator also has Services for standbys, for all instances and for a pooler, which all show this certificate. */
+function serverCertificate(request: PlanRequest): CertificatePlan {
+  const operated = request.operatorName !== undefined;
+  const names = (operated ? [PRIMARY, 'ro', 'r', POOLER] : [PRIMARY])
+    .flatMap((suffix) => [`${request.name}-${suffix}`, ...fullNames(hostName(request, suffix), request.site)]);
+  // https://cloudnative-pg.io/docs/1.30/certificates
+  return { ...ownCertificate(request, SERVER, names), ...operated && { secretLabels: { 'cnpg.io/reload': 'true' } } };
+}

@@ -1,0 +1,113 @@
+import { Duration, Size } from 'cdk8s';
+import { PostgresVersion } from './postgres-version';
+import { ObjectStore } from '../../core/store/object-store';
+
+/**
+ * Regular backups. Without an operator they are dumps of all databases. With CloudNativePG they are copies of the files together with the
+ * write-ahead log, so that any point in time can be restored.
+ */
+export interface PostgresBackupOptions {
+  /** The store. The backups are in a folder with the cluster's name, so clusters of the same name need different paths. */
+  readonly store: ObjectStore;
+  /**
+   * When backups start: a cron schedule with five numeric fields, in UTC.
+   * @default - at 03:00 on each day, or as often as `guarantees.recoveryPoint` needs
+   */
+  readonly schedule?: string;
+  /**
+   * How long backups are kept: whole days. The newest backup is always kept.
+   * @default Duration.days(30)
+   */
+  readonly keep?: Duration;
+  /**
+   * The data that a backup or a restore processes in one second. `recoveryPoint` and `recoveryTime` are calculated with it, for a full volume.
+   * @default Size.mebibytes(10) - an assumption; replace it with the result of a trial restore
+   */
+  readonly speed?: Size;
+}
+
+/**
+ * The backup from which a new cluster starts.
+ */
+export interface PostgresRestoreOptions {
+  /** The store of the cluster that made the backup. */
+  readonly store: ObjectStore;
+  /** The name of that cluster. Either both clusters have an operator, or neither has. */
+  readonly clusterName: string;
+  /**
+   * A time in UTC, such as `2026-12-25T10:00:00Z`. CloudNativePG restores the data of that moment. Without an operator, the last backup that began before
+   * it is restored.
+   * @default - the newest data
+   */
+  readonly before?: string;
+}
+
+/**
+ * When a pooler gives a connection to the server to another client.
+ */
+export enum PostgresPoolMode {
+  /** When the client disconnects. All features of PostgreSQL work. */
+  SESSION = 'session',
+  /** After each transaction. It serves more clients, but `SET`, `LISTEN` and advisory locks of sessions don't work. */
+  TRANSACTION = 'transaction',
+}
+
+/**
+ * A pool of connections (PgBouncer) in front of the primary.
+ */
+export interface PostgresPoolerOptions {
+  /**
+   * Number of pods.
+   * @default 2
+   */
+  readonly replicas?: number;
+  /**
+   * When a connection is given to another client.
+   * @default PostgresPoolMode.SESSION
+   */
+  readonly mode?: PostgresPoolMode;
+  /**
+   * Settings of PgBouncer, such as `default_pool_size`.
+   * @default - up to 1000 clients in each pod, and PgBouncer's defaults
+   */
+  readonly config?: Record<string, string>;
+}
+
+/**
+ * Options of PostgreSQL.
+ */
+export interface PostgresOptions {
+  /** The version. Data of another major version needs a migration; see docs/postgresql.md. */
+  readonly version: PostgresVersion;
+  /**
+   * An image with further extensions, such as `pgvector/pgvector:0.8.0-pg17`. It must be based on the default image, and contain the same major version.
+   * @default - `postgres` of Docker's official images, based on Debian; with CloudNativePG, the operator's `standard` image
+   */
+  readonly image?: string;
+  /**
+   * Settings by their names in postgresql.conf: `{ max_connections: '200' }`. Without an operator a change restarts the server.
+   * @default - memory settings from the memory limit, and log sizes from the volume's size
+   */
+  readonly config?: Record<string, string>;
+  /**
+   * Regular backups. `guarantees.recoveryPoint` and `guarantees.recoveryTime` need them.
+   * @default - none
+   */
+  readonly backup?: PostgresBackupOptions;
+  /**
+   * The backup from which the cluster starts. It has no effect on a cluster that has data.
+   * @default - the cluster starts empty
+   */
+  readonly restore?: PostgresRestoreOptions;
+  /**
+   * Permits one more initialization after the volume was lost: a word that this cluster has not used before, such as `lost-2026-12`. Without it, a cluster
+   * that once had data refuses to start on an empty volume. It never changes a volume with data. Not with an operator, which copies the data from another instance.
+   * @default - the volume is initialized only once
+   */
+  readonly initializeAgain?: string;
+  /**
+   * A pool of connections, to which granted workloads connect. Only with an operator.
+   * @default - clients connect to the primary
+   */
+  readonly pooler?: PostgresPoolerOptions;
+}

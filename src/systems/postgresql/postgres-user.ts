@@ -1,0 +1,42 @@
+import { ISecret } from 'cdk8s-plus-27';
+import { userRole } from './identity';
+import { UserCredentials } from '../../workloads/cluster/clients/credentials';
+
+/**
+ * Options of a user.
+ */
+export interface PostgresUserOptions {
+  /**
+   * A Secret in the cluster's namespace with the password under the key `password`. CloudNativePG also needs the type `kubernetes.io/basic-auth`, the role's
+   * name under the key `username`, and the label `cnpg.io/reload: "true"`.
+   * @default - a random password is created in the cluster, in the Secret `<cluster>-<user>-password`
+   */
+  readonly passwordSecret?: ISecret;
+}
+
+/**
+ * A role that logs in with a password. It can only use the databases that are granted to it.
+ */
+export class PostgresUser {
+  /** @internal */
+  public static _of(userName: string, credentials: UserCredentials, hasOwnSecret: boolean): PostgresUser {
+    return new PostgresUser(userName, credentials, hasOwnSecret);
+  }
+
+  /** The name of its role in PostgreSQL: the user's name with underscores instead of hyphens. */
+  public readonly roleName: string;
+  /** The Secret with its password, under the key `password`. */
+  public readonly secretName: string;
+
+  private constructor(
+    /** The name under which it was declared. */
+    public readonly userName: string,
+    /** The location of its credentials. @internal */
+    public readonly _credentials: UserCredentials,
+    /** Whether the program names an existing Secret. @internal */
+    public readonly _hasOwnSecret: boolean,
+  ) {
+    this.roleName = userRole(userName);
+    this.secretName = _credentials.secretName;
+  }
+}

@@ -1,0 +1,65 @@
+import { BorrowedFilePlan, IdentityPlan, ObjectStoreKind, ObjectStoreRequest, SecretVariablePlan } from '../../core/plan';
+import { MIB } from '../../core/props/bytes';
+import { PlanRequest } from '../../workloads/cluster/engine';
+
+/*
+ * The official image of PostgreSQL has no client for object stores, so pods copy rclone (MIT licence), a static program, from its own image.
+ */
+
+const RCLONE_VERSION = '1.76.0';
+const PROGRAM = '/opt/rclone/rclone';
+const TRUSTED = '/opt/authorities/ca-certificates.crt';
+/** S3 accepts 10,000 parts of an upload, and Azure 50,000. */
+const MOST_PARTS = 10000;
+
+/** The parts of a pod that reads or writes the backups of a cluster. */
+export interface StoreClient {
+  readonly environment: Record<string, string>;
+  readonly secretVariables: SecretVariablePlan[];
+  readonly borrowed: BorrowedFilePlan[];
+  readonly identity: IdentityPlan;
+}
+
+/** The size of one part of an upload in MiB. rclone keeps parts in memory, and does not know the size of a dump in advance. */
+export function partMebibytes({ storage }: PlanRequest): number {
+  return Math.max(8, Math.ceil(storage.bytes / MIB / MOST_PARTS));
+}
+
+/** Returns the client for the folder of a cluster. Scripts run `$RCLONE`, and find the folder in `$BACKUPS`. */
+export function storeClient(request: PlanRequest, store: ObjectStoreRequest, clusterName: string): StoreClient {
+  const image = `${request.imageRegistry ?? 'docker.io'}/rclone/rclone:${RCLONE_VERSION}`;
+  const { keys, bucket, path, identity = {} } = store;
+  return {
+    environment: {
+      BACKUPS: `:${backend(store, partMebibytes(request)).join(',')}:${[bucket, path, clusterName].filter(Boolean).join('/')}`,
+      RCLONE: PROGRAM,
+      RCLONE_CONFIG: '/dev/null',
+      SSL_CERT_FILE: TRUSTED,
+    },
+    secretVariables: keys === undefined ? [] : [
+      { name: 'AWS_ACCESS_KEY_ID', secretName: keys.secretName, key: keys.accessKey },
+      { name: 'AWS_SECRET_ACCESS_KEY', secretName: keys.secretName, key: keys.secretKey },
+    ],
+    borrowed: [
+      { name: 'rclone', image, source: '/usr/local/bin/rclone', path: PROGRAM, bytes: 256 * MIB },
+      { name: 'authorities', image, source: '/etc/ssl/certs/ca-certificates.crt', path: TRUSTED },
+    ],
+    identity,
+  };
+}
+
+/** The parts of rclone's connection string: https://rclone.org/docs/#connection-strings. The pods need no permission to create buckets. */
+function backend({ kind, endpoint, region, account, host }: ObjectStoreRequest, mebibytes: number): string[] {
+  const parts = [`chunk_size=${mebibytes}M`, 'upload_concurrency=2'];
+  switch (kind) {
+    case ObjectStoreKind.S3:
+      return [
+        's3', ...endpoint === undefined ? ['provider=AWS'] : ['provider=Other', `endpoint="${endpoint}"`], ...region === undefined ? [] : [`region=${region}`],
+        'env_auth', 'no_check_bucket', ...parts,
+      ];
+    case ObjectStoreKind.ABFS:
+      return ['azureblob', `account=${account}`, `endpoint="https://${host!.replace('.dfs.', '.blob.')}"`, 'env_auth', 'no_check_container', ...parts];
+    case ObjectStoreKind.GCS:
+      return ['gcs', 'env_auth', 'bucket_policy_only', 'no_check_bucket'];
+  }
+}

@@ -1,0 +1,73 @@
+import { SERVER } from './identity';
+import { FAILOVER } from './operations';
+import { evenShare } from '../../core/guarantees/arithmetic';
+import { refuse } from '../../core/guarantees/message';
+import { constant } from '../../core/guarantees/words';
+import { Failure, GroupPlan, LossEffect, Takeover } from '../../core/plan';
+import { PlanRequest } from '../../workloads/cluster/engine';
+
+const ONE_INSTANCE = 'guarantees: { survives: Failure.NONE, servesDuringMaintenance: false }';
+
+/** Hints how to mend a declaration: the line that adds the operator, and a hint for each rule. */
+export function fixes(request: PlanRequest, hasBackup = false): { operator: string; byRule: Record<string, string> } {
+  const { namespaceName, operatorName, replicas } = request;
+  const operator = `add operator: CloudNativePg.existing({ version: '1.30.2', watches: ['${namespaceName}'] })`;
+  const three = `write replicas: 3${operatorName === undefined ? ` and ${operator}` : ''}`;
+  return {
+    operator,
+    byRule: {
+      ...replicas === 1 ? { 'availability/single-point': `write ${ONE_INSTANCE}, or ${three}` } : {},
+      'replication/copies': 'use three zones with 3, 5 or more replicas, so that a zone has less than half of them, or write keepsAcknowledgedWrites: false',
+      ...hasBackup ? {} : { 'recovery/provided': "write backup: { store: ObjectStore.s3({ bucket: 'shop-backups' }) }" },
+    },
+  };
+}
+
+/** @throws for more than built-in objects can do, and for synchronous replication that one lost instance would stop */
+export function checkReplication(request: PlanRequest): void {
+  const { path, replicas, promise, operatorName } = request;
+  const { operator } = fixes(request);
+  if (operatorName !== undefined && operatorName !== 'cloudnative-pg') {
+    refuse({ path, what: 'operator', problem: `${operatorName} does not run PostgreSQL`, change: `remove it, and ${operator}` });
+  }
+  const because = `on built-in objects ${FAILOVER.how}: a controller must decide that the primary is lost, and keep it from accepting writes`;
+  if (operatorName === undefined && replicas > 1) {
+    refuse({ path, what: 'replicas', problem: `${replicas} instances need an operator, because ${because}`, change: `${operator}, or write replicas: 1 and ${ONE_INSTANCE}` });
+  }
+  if (operatorName === undefined && promise.survives !== Failure.NONE) {
+    refuse({
+      path,
+      what: 'guarantees.survives',
+      problem: `${constant('Failure', promise.survives)}${promise.survives === Failure.NODE ? ', the default,' : ''} needs an operator, because ${because}`,
+      change: `write replicas: 3 and ${operator}, or write ${ONE_INSTANCE}`,
+    });
+  }
+  if (replicas === 2 && promise.keepsAcknowledgedWrites) {
+    refuse({
+      path,
+      what: 'replicas',
+      problem: 'keepsAcknowledgedWrites makes each commit wait for a standby, so with 2 instances the loss or restart of one stops all writes',
+      change: 'write replicas: 3, or write guarantees: { keepsAcknowledgedWrites: false } and accept that a fail-over can lose the last commits',
+    });
+  }
+}
+
+/**
+ * The instances as a group. A commit waits for as many standbys as the failure can take instances, so that one copy remains. That is also the least number
+ * with which CloudNativePG's quorum check (R + W > N) permits the fail-over: https://cloudnative-pg.io/docs/1.30/failover
+ */
+export function replication({ replicas, promise, site }: PlanRequest): GroupPlan {
+  const lost = promise.survives === Failure.ZONE && site.zones.length > 1 ? evenShare(replicas, site.zones.length) : 1;
+  const acknowledgedBy = replicas > 1 && promise.keepsAcknowledgedWrites ? lost + 1 : 1;
+  return {
+    name: 'instances',
+    components: [SERVER],
+    copies: replicas,
+    servesWith: acknowledgedBy,
+    acknowledgedBy,
+    takeover: replicas > 1 ? Takeover.AGENT : Takeover.SAME_POD,
+    lossOfOne: LossEffect.PAUSE,
+    electsStale: replicas > 1 && acknowledgedBy === 1,
+    holdsState: true,
+  };
+}

@@ -1,0 +1,98 @@
+import { PORT, SERVER, SYSTEM, VOLUME_PATH } from './identity';
+import { PostgresOptions } from './postgres-options';
+import { settings } from './settings';
+import { checkSettings } from './settings-check';
+import { refuse } from '../../core/guarantees/message';
+import { Audience, ComponentLife, ComponentPlan, UpdateOrder } from '../../core/plan';
+import { MIB } from '../../core/props/bytes';
+import { checkedImage } from '../../core/props/image';
+import { requestedCpuMillis } from '../../core/props/resources';
+import { PlanRequest } from '../../workloads/cluster/engine';
+import { dataVolume } from '../../workloads/cluster/members/data-volume';
+import { memberPlacement } from '../../workloads/cluster/members/placement';
+import { databaseOf } from '../database-images';
+
+/** The default images, with their users. The operator's process runs in the same container as the server, and needs memory too. */
+const OFFICIAL = { registry: 'docker.io', name: 'library/postgres', variant: '', user: 999, leastMebibytes: 128 };
+const OPERATED = { registry: 'ghcr.io', name: 'cloudnative-pg/postgresql', variant: '-standard-trixie', user: 26, leastMebibytes: 256 };
+
+/** The longest time for the last checkpoint. If the server is killed, it replays the write-ahead log at its next start. */
+const STOP_SECONDS = 300;
+/** An empty cluster has 40 MiB, and each file of the write-ahead log 16 MiB. */
+const LEAST_STORAGE = 512 * MIB;
+
+/** Returns the parts of the instances that are the same with and without an operator. */
+export function server(request: PlanRequest, options: PostgresOptions): ComponentPlan {
+  const { path, resources, storage, pods, promise, site, replicas } = request;
+  const kind = request.operatorName === undefined ? OFFICIAL : OPERATED;
+  const memoryBytes = resources.memoryBytes ?? 2048 * MIB;
+  if (memoryBytes < kind.leastMebibytes * MIB) {
+    refuse({
+      path,
+      what: 'resources.memory',
+      got: `${Math.floor(memoryBytes / MIB)} MiB`,
+      expected: `${kind.leastMebibytes} MiB or more for the server's processes and their shared memory`,
+      change: `write resources: { memory: { limit: Size.mebibytes(${kind.leastMebibytes}) } }`,
+    });
+  }
+  checkStorage(request);
+  checkNoPassword(request, options);
+  checkSettings(request, options, memoryBytes);
+  return {
+    name: SERVER,
+    life: ComponentLife.MEMBER,
+    replicas,
+    image: options.image === undefined
+      ? `${request.imageRegistry ?? kind.registry}/${kind.name}:${options.version.version}${kind.variant}`
+      : ownImage(request, options.image, options.version.major),
+    user: kind.user,
+    resources: { ...resources, cpuMillis: requestedCpuMillis(resources, 500), memoryBytes },
+    ports: [{ ...PORT, audience: Audience.CLIENTS }],
+    settings: settings(request, memoryBytes, options),
+    volumes: [dataVolume(VOLUME_PATH, storage)],
+    // The program of that name in /usr/bin is a wrapper in Perl.
+    gate: { command: [`/usr/lib/postgresql/${options.version.major}/bin/pg_isready`], everySeconds: 5, timeoutSeconds: 5 },
+    farewell: { waitSeconds: 0, stopSeconds: STOP_SECONDS, graceSeconds: STOP_SECONDS },
+    placement: memberPlacement(promise, site, replicas),
+    update: { order: UpdateOrder.SERIAL },
+    ...pods && { pod: pods },
+  };
+}
+
+/** Charts and the official image take the superuser's password as a text, so people look for such a prop. */
+function checkNoPassword({ path, pods }: PlanRequest, options: PostgresOptions): void {
+  const variables = Object.keys(pods?.environment ?? {}).filter((name) => /^(PG|POSTGRES(QL)?_).*PASSWORD$/.test(name));
+  const [what] = [...Object.keys(options).filter((name) => /password$/i.test(name)), ...variables.map((name) => `pods.environment.${name}`)];
+  if (what === undefined) return;
+  refuse({ path, what, problem: 'a password would be readable in the manifests, and the superuser has none', change: 'remove it, and declare users with addUser() or grants' });
+}
+
+function checkStorage({ path, storage }: PlanRequest): void {
+  const change = 'write storage: DataStorage.persistent(Size.gibibytes(1))';
+  if (!storage.durable) refuse({ path, what: 'storage', problem: 'a new pod would start without the databases and users', change });
+  if (storage.bytes < LEAST_STORAGE) {
+    refuse({ path, what: 'storage', got: `${Math.floor(storage.bytes / MIB)} MiB`, expected: `${LEAST_STORAGE / MIB} MiB or more for the data and the write-ahead log`, change });
+  }
+}
+
+function ownImage({ path, operatorName }: PlanRequest, image: string, major: number): string {
+  checkedImage(path, 'image', image);
+  const known = databaseOf(image);
+  const contained = known?.system === SYSTEM ? parseInt(known.version, 10) : major;
+  if (contained !== major) {
+    refuse({
+      path,
+      what: 'image',
+      problem: `'${image}' contains PostgreSQL ${contained}, which can't read the data of version ${major}`,
+      change: `use an image of version ${major}, or migrate the data as docs/postgresql.md describes and change version too`,
+    });
+  }
+  if (/(^|\/)[^/:@]+(:latest)?$/.test(image)) {
+    refuse({ path, what: 'image', problem: `'${image}' names no version, so a node may pull another major version`, change: `write a tag with the version ${major}` });
+  }
+  const ofOtherKind = operatorName === undefined ? /cloudnative-pg\// : /^(docker\.io\/)?(library\/)?postgres:/;
+  if (/:.*alpine|(^|\/)bitnami\w*\//.test(image) || ofOtherKind.test(image)) {
+    refuse({ path, what: 'image', problem: `'${image}' has other users and programs than the default image`, change: 'remove image, or use one that is based on the default image' });
+  }
+  return image;
+}

@@ -1,0 +1,49 @@
+import { adminLogin, setupLogin } from './admin-login';
+import { initializedSecret, PORT, SETUP } from './identity';
+import { script } from './scripts';
+import { Declared, setupFiles } from './setup-sql';
+import { TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
+import { MIB } from '../../core/props/bytes';
+import { currentName } from '../../render/builtin/task';
+
+/** The declarations that the setup task applies. */
+export interface Setup extends Declared {
+  readonly initializeAgain?: string;
+}
+
+/**
+ * The task that creates passwords and sets the permissions in each database. Without an operator it also creates roles, databases and extensions,
+ * and records that the volume has data.
+ */
+export function setupTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
+  const { operated, users, initializeAgain } = setup;
+  const [{ image, user }] = plan.components;
+  const login = operated ? setupLogin(plan) : adminLogin(plan);
+  const current = currentName(plan, SETUP);
+  const passwords = operated ? [] : users.map(({ roleName, secretName, _hasOwnSecret }, at) =>
+    ({ name: `password-${at}`, secretName, path: `/etc/postgresql/users/${roleName}`, optional: !_hasOwnSecret }));
+  const generated = users.filter(({ _hasOwnSecret }) => !_hasOwnSecret).map(({ roleName, secretName }) => `${roleName}=${secretName}`);
+  return {
+    name: SETUP,
+    when: TaskWhen.ONCE,
+    image,
+    user,
+    command: ['bash', '/etc/task/files/setup.sh'],
+    memoryBytes: 64 * MIB,
+    cpuMillis: 50,
+    temporaryBytes: 16 * MIB,
+    environment: {
+      ...login.environment,
+      ...generated.length > 0 ? { GENERATED: generated.join(' ') } : {},
+      ...operated ? {} : { INITIALIZED: initializedSecret(plan.name, initializeAgain) },
+    },
+    secrets: [...login.secrets, ...passwords],
+    secretVariables: login.secretVariables,
+    files: [script('setup.sh'), ...setupFiles(setup)],
+    // `create` can't be limited to names, but it does not allow reading or changing Secrets
+    permissions: [{ apiGroup: '', resource: 'secrets', verbs: ['create'] }, { apiGroup: '', resource: 'configmaps', verbs: ['get'], resourceNames: [current] }],
+    exclusive: true,
+    closed: true,
+    uses: [PORT.name],
+  };
+}

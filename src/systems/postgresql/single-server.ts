@@ -1,0 +1,46 @@
+import { DATA_PATH, DECLARED_USERS, initializedSecret } from './identity';
+import { script } from './scripts';
+import { refuse } from '../../core/guarantees/message';
+import { CertificatePlan, ComponentPlan } from '../../core/plan';
+import { MIB } from '../../core/props/bytes';
+import { shown } from '../../core/props/values';
+import { PlanRequest } from '../../workloads/cluster/engine';
+
+const FILES = '/etc/postgresql/files';
+
+const HOST_RULES = [
+  'local all postgres peer',
+  // The superuser has no password. Jobs log in with the server's certificate, whose whole subject must match, because other clusters may have the same issuer.
+  'hostssl all postgres all cert clientname=DN map=admin',
+  // From there a user could drop its database, as `rails db:reset` does, but could not create it again.
+  `hostssl postgres,template1 +${DECLARED_USERS} all reject`,
+  'hostssl all all all scram-sha-256',
+];
+
+/** The single instance without an operator: its start script, files and Secrets. */
+export function singleServer(request: PlanRequest, server: ComponentPlan, certificate: CertificatePlan, again?: string): ComponentPlan {
+  if (again !== undefined && (typeof again !== 'string' || !/^[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?$/.test(again))) {
+    refuse({ path: request.path, what: 'initializeAgain', got: shown(again), expected: 'at most 40 lower-case letters, digits and hyphens', change: "write initializeAgain: 'lost-2026-12'" });
+  }
+  return {
+    ...server,
+    // Settings on the command line win over ALTER SYSTEM, so the manifests show what applies.
+    command: ['bash', `${FILES}/start.sh`, ...Object.entries(server.settings!).map(([name, value]) => `--${name}=${value}`)],
+    environment: { PGDATA: DATA_PATH },
+    filesPath: FILES,
+    files: [
+      script('start.sh'),
+      { name: 'pg_hba.conf', content: HOST_RULES.map((line) => `${line}\n`).join('') },
+      { name: 'pg_ident.conf', content: `admin "CN=${certificate.commonName},O=${certificate.organization}" postgres\n` },
+    ],
+    // the folder of the socket
+    runPath: '/run/postgresql',
+    temporaryBytes: 64 * MIB,
+    // Parallel queries need more than the 64 MiB that containers have by default.
+    volumes: [...server.volumes!, { name: 'shm', path: '/dev/shm', durable: false, inMemory: true, bytes: Math.floor(server.resources.memoryBytes / 2 / MIB) * MIB }],
+    secrets: [
+      { name: 'tls', secretName: certificate.secretName, path: '/etc/postgresql/tls' },
+      { name: 'initialized', secretName: initializedSecret(request.name, again), path: '/etc/postgresql/initialized', optional: true },
+    ],
+  };
+}

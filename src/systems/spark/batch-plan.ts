@@ -1,0 +1,50 @@
+import { checkAbilities } from './abilities';
+import { Application, sparkPlan } from './components';
+import { DRIVER, EXECUTOR } from './identity';
+import { BATCH_OPERATIONS } from './operations';
+import { COMMITTER, warnOfRenames } from './s3-commits';
+import { batchMonitoring } from './watching';
+import { refuse } from '../../core/guarantees/message';
+import { ComponentLife, DoneWhen, Failure, LossEffect, PodFact, Takeover, UpdateOrder, WorkloadPlan } from '../../core/plan';
+import { STAYING } from '../../core/props/nodes';
+import { BatchRequest } from '../../workloads/batch';
+
+/** An eviction costs the whole attempt, so neither Karpenter nor the cluster autoscaler removes the driver's node. */
+const KEPT = { ...STAYING, 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };
+const TO_CHANGE = 'write a new name in run, which runs the changed job from its beginning';
+
+/** Returns the plan of a batch job. Its driver runs to completion. */
+export function batchPlan(request: BatchRequest, application: Application): WorkloadPlan {
+  const { path, workName, schedule, attempts, deadlineSeconds, suspended, queue, pods } = request;
+  checkAbilities(request);
+  if (pods?.sidecars?.length) {
+    refuse({ path, what: 'pods.sidecars', problem: "a sidecar would keep the driver's pod running after the program has ended", change: 'remove it, or move it to executorPods of the application' });
+  }
+  const plan = sparkPlan({
+    ...request,
+    monitoring: batchMonitoring(request),
+    driver: {
+      life: ComponentLife.RUN_TO_COMPLETION,
+      update: { order: UpdateOrder.REPLACE, ...schedule ? {} : { asks: TO_CHANGE } },
+      finish: { doneWhen: DoneWhen.ANY, attempts, deadlineSeconds, suspended, schedule },
+      podVariables: { RUN_ID: PodFact.JOB },
+      pod: { ...pods, annotations: { ...KEPT, ...pods?.annotations } },
+    },
+  }, application);
+  if (request.delivery !== undefined) {
+    warnOfRenames(path, (request.stores ?? []).filter(({ written }) => written).map(({ store }) => store), COMMITTER, application.options.config);
+  }
+  const group = { servesWith: 1, takeover: Takeover.NOT_NEEDED, holdsState: false };
+  return {
+    ...plan,
+    workName,
+    queue,
+    // A lost driver interrupts the work. It continues after the failure, not during it.
+    promise: { survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false },
+    groups: [
+      { ...group, name: DRIVER, components: [DRIVER], copies: 1, lossOfOne: LossEffect.START_OVER, startOvers: attempts },
+      { ...group, name: 'work', components: [EXECUTOR], copies: request.maxExecutors ?? request.executors, lossOfOne: LossEffect.NOTHING },
+    ],
+    operations: BATCH_OPERATIONS,
+  };
+}

@@ -1,0 +1,47 @@
+import { SparkOptions } from './spark-options';
+import { refuse } from '../../core/guarantees/message';
+import { PodPlan, SitePlan, VolumePlan } from '../../core/plan';
+import { spotNodes } from '../../core/props/nodes';
+import { checkedPods } from '../../core/props/pod';
+import { diskBytesOf } from '../../core/props/resources';
+import { required } from '../../core/props/values';
+
+/** Spark keeps shuffle data and spills in the volumes whose names begin with `spark-local-dir-` (LocalDirsFeatureStep). */
+const LOCAL = { name: 'spark-local-dir-0', path: '/var/data/spark' };
+const LEAST_KIB = 1024 * 1024;
+/** The longest notice of spot nodes, and enough to move the shuffle data of most executors. */
+const GRACE_SECONDS = 120;
+
+/** Returns the volume for shuffle data, and the space on the node's disk that it needs. */
+export function localVolume(path: string, { localDisk, executorResources }: SparkOptions): { volume: VolumePlan; diskBytes?: number } {
+  const diskBytes = diskBytesOf(path, executorResources, 'executorResources');
+  if (localDisk === undefined) return { volume: { ...LOCAL, durable: false, bytes: diskBytes }, diskBytes };
+  if (diskBytes !== undefined) {
+    refuse({ path, what: 'executorResources.ephemeralStorage', problem: 'it has no effect with localDisk, which keeps the data on a volume', change: 'remove one of them' });
+  }
+  const { size, storageClass } = required(path, 'localDisk', localDisk, 'size', '{ size: Size.gibibytes(100) }');
+  const kib = required(path, 'localDisk.size', size, 'toKibibytes', 'Size.gibibytes(100)').toKibibytes();
+  if (!(kib >= LEAST_KIB)) refuse({ path, what: 'localDisk.size', got: `${kib / 1024} MiB`, expected: '1 GiB or more', change: 'write localDisk: { size: Size.gibibytes(100) }' });
+  return { volume: { ...LOCAL, durable: true, retain: false, bytes: kib * 1024, storageClass } };
+}
+
+/** Returns the seconds in which an evicted executor ends its tasks and moves its data. */
+export function graceSecondsOf({ drainSeconds = Infinity }: SitePlan): number {
+  return Math.min(GRACE_SECONDS, drainSeconds);
+}
+
+/** Returns the additions to the executors: those for all pods, those for spot nodes, and their own. */
+export function executorPods(path: string, site: SitePlan, { spot, executorPods: own }: SparkOptions, all: PodPlan = {}): PodPlan {
+  const parts = [all, spot ? spotNodes(path, site) : {}, checkedPods(path, own) ?? {}];
+  const map = (field: 'labels' | 'annotations' | 'nodeSelector' | 'environment') => Object.assign({}, ...parts.map((part) => part[field]));
+  return {
+    labels: map('labels'),
+    annotations: map('annotations'),
+    nodeSelector: map('nodeSelector'),
+    environment: map('environment'),
+    tolerations: parts.flatMap(({ tolerations = [] }) => tolerations),
+    imagePullSecrets: [...new Set(parts.flatMap(({ imagePullSecrets = [] }) => imagePullSecrets))],
+    sidecars: parts.flatMap(({ sidecars = [] }) => sidecars),
+    priorityClass: own?.priorityClass ?? all.priorityClass,
+  };
+}

@@ -1,0 +1,43 @@
+import { Effect, KnownKind } from '../../../core/changes/known-kind';
+import { keysOf, mapOf } from '../../../core/manifests/value';
+import { SpecChange } from '../../../operators/custom-resources/spec-change';
+
+/*
+ * Changes of the resources of Kubeflow's Spark operator: internal/controller/sparkapplication/event_filter.go and
+ * internal/controller/scheduledsparkapplication/controller.go at the tag v2.5.2 of https://github.com/kubeflow/spark-operator.
+ */
+
+/** The operator submits the application again for each change of another field, even if it has ended. */
+const LIVE_FIELDS = ['suspend', 'timeToLiveSeconds'];
+
+function fieldsOf({ before, after }: SpecChange): string[] {
+  return keysOf(mapOf(before.spec), mapOf(after.spec));
+}
+
+const APPLICATION: KnownKind = {
+  gone: 'its driver and its executors are deleted',
+  consequences: SpecChange.consequences((change) => {
+    const fields = fieldsOf(change).filter((field) => !LIVE_FIELDS.includes(field));
+    const [restarts] = change.values('restartPolicy.type');
+    return [
+      ...change.has(Effect.RESTARTED, 'suspend', 'the operator deletes the driver of a suspended application, and submits it again when it is resumed'),
+      ...restarts === 'Always'
+        ? change.has(Effect.RESTARTED, fields, 'the operator deletes the driver and submits the program again; a stream continues from its checkpoint')
+        : change.has(Effect.RUN_AGAIN, fields, 'the operator stops the run and starts it from its beginning, even if it has already succeeded: to do that on purpose, declare another run'),
+    ];
+  }),
+};
+
+const SCHEDULE: KnownKind = {
+  gone: 'its runs are deleted with it, including an active one',
+  consequences: SpecChange.consequences((change) => [
+    ...change.has(Effect.CONTENTS, ['schedule', 'timeZone'], 'the operator starts the next run at the time that it has already planned, and uses the new schedule after that'),
+    ...change.has(Effect.CONTENTS, 'suspend', 'a schedule that is resumed starts a run immediately if it has missed one'),
+    ...change.has(Effect.CONTENTS, fieldsOf(change).filter((field) => !['schedule', 'suspend', 'timeZone'].includes(field)), 'it applies from the next run on'),
+  ]),
+};
+
+export const SPARK_KINDS: Record<string, KnownKind> = {
+  'sparkoperator.k8s.io/ScheduledSparkApplication': SCHEDULE,
+  'sparkoperator.k8s.io/SparkApplication': APPLICATION,
+};

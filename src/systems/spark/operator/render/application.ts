@@ -1,0 +1,96 @@
+import { ComponentPlan, FinishPlan, PodFact, WorkloadPlan } from '../../../../core/plan';
+import { literal } from '../../../../render/builtin/command';
+import { fieldVariable } from '../../../../render/builtin/environment';
+import { launchedTemplate } from '../../../../render/builtin/launched';
+import { orNone } from '../../../../render/builtin/manifest';
+import { selector, serviceAccountName } from '../../../../render/builtin/names';
+import { scrapeAnnotations } from '../../../../render/builtin/pod-monitor';
+import { cpu } from '../../../../render/builtin/quantity';
+import { cleaningCommand, EARLIER_EXECUTORS, SCRIPT_VARIABLES } from '../../start';
+
+/*
+ * The spec of a SparkApplication: api/v1beta2/sparkapplication_types.go and internal/controller/sparkapplication/submission.go at the tag v2.5.2.
+ * The pods are described by templates, which Spark reads, and not by the fields that the operator's webhook applies.
+ */
+
+type Fields = Record<string, unknown>;
+
+/** The fields of a SparkApplication that queues depend on. */
+export interface ApplicationSpec extends Fields {
+  readonly driver: Fields;
+  readonly executor: Fields & { readonly instances?: number };
+  readonly dynamicAllocation?: { readonly minExecutors: number } & Fields;
+}
+
+/** Settings that are fields of the resource, because the operator and the queues read them there. */
+const AS_FIELDS = /^spark\.((driver|executor)\.(cores|instances|memory|memoryOverhead)|kubernetes\.executor\.(request|limit)\.cores|dynamicAllocation\.(enabled|m..Executors|shuffleTracking\.enabled))$/;
+/** The label with the name of the SparkApplication, which differs for each run of a schedule. */
+const RUN_FIELD = "metadata.labels['sparkoperator.k8s.io/app-name']";
+/** The pause before the first new submission. The operator multiplies it by the number of submissions. */
+const RETRY_SECONDS = 10;
+/** A stream is submitted without a limit, and that number is only reset by a change. */
+const STREAM_RETRY_SECONDS = 1;
+
+/** Returns the spec of a SparkApplication, or the template of a scheduled one. */
+export function applicationSpec(path: string, plan: WorkloadPlan, driver: ComponentPlan, executor: ComponentPlan): ApplicationSpec {
+  const { settings = {}, program, image, finish } = driver;
+  const number = (key: string) => settings[`spark.${key}`] === undefined ? undefined : Number(settings[`spark.${key}`]);
+  const least = number('dynamicAllocation.minExecutors');
+  return {
+    // they become arguments of the driver's container
+    arguments: orNone(program!.arguments.map(literal)),
+    driver: pods(path, plan, driver, settings),
+    dynamicAllocation: least === undefined ? undefined
+      : { enabled: true, maxExecutors: number('dynamicAllocation.maxExecutors'), minExecutors: least, shuffleTrackingEnabled: true },
+    executor: { ...pods(path, plan, executor, settings), instances: number('executor.instances') },
+    image,
+    mainApplicationFile: program!.archive,
+    mainClass: program!.entry,
+    mode: 'cluster',
+    restartPolicy: restartPolicy(finish),
+    sparkConf: Object.fromEntries(Object.entries(settings).filter(([key]) => !AS_FIELDS.test(key))),
+    sparkVersion: plan.version,
+    type: program!.entry === undefined ? 'Python' : 'Scala',
+  };
+}
+
+/** A stream has no end, so it also starts again if its program returns. */
+function restartPolicy(finish?: FinishPlan): Fields {
+  const seconds = finish ? RETRY_SECONDS : STREAM_RETRY_SECONDS;
+  const pauses = { onFailureRetryInterval: seconds, onSubmissionFailureRetryInterval: seconds };
+  if (!finish) return { ...pauses, type: 'Always' };
+  const { attempts } = finish;
+  return attempts ? { ...pauses, onFailureRetries: attempts, onSubmissionFailureRetries: attempts, type: 'OnFailure' } : { type: 'Never' };
+}
+
+/** Returns the spec of the driver or the executors. */
+function pods(path: string, plan: WorkloadPlan, component: ComponentPlan, settings: Record<string, string>): Fields {
+  const { name, resources: { cpuMillis = 1000, cpuLimitMillis } } = component;
+  const cores = Number(settings[`spark.${name}.cores`] ?? 1);
+  return {
+    coreLimit: cpuLimitMillis === undefined ? undefined : cpu(cpuLimitMillis),
+    coreRequest: cpu(cpuMillis),
+    cores,
+    // The operator copies the labels of the resource to the pods, and GitOps tools may change those. These replace them, so network policies still match.
+    labels: selector(plan, name),
+    memory: settings[`spark.${name}.memory`],
+    memoryOverhead: settings[`spark.${name}.memoryOverhead`],
+    serviceAccount: serviceAccountName(plan, name),
+    template: template(path, plan, component),
+  };
+}
+
+/**
+ * Returns the pod template. The operator finds Spark's container by its name. Of the library's scripts, the driver only keeps the clean-up: the operator
+ * makes the SparkApplication a second owner of the executors, so Kubernetes does not delete them with their driver.
+ */
+function template(path: string, plan: WorkloadPlan, component: ComponentPlan): Fields {
+  const environment = Object.fromEntries(Object.entries(component.environment ?? {})
+    .filter(([name]) => name === EARLIER_EXECUTORS || !SCRIPT_VARIABLES.includes(name)));
+  const command = EARLIER_EXECUTORS in environment ? cleaningCommand() : undefined;
+  const pod = { ...component.pod, annotations: { ...scrapeAnnotations(plan, component), ...component.pod?.annotations } };
+  const { metadata, spec } = launchedTemplate(path, plan, { ...component, environment, pod, command, podVariables: undefined });
+  const [main, ...sidecars] = spec.containers;
+  const run = Object.entries(component.podVariables ?? {}).filter(([, fact]) => fact === PodFact.JOB).map(([name]) => fieldVariable(name, RUN_FIELD));
+  return { metadata, spec: { ...spec, containers: [{ ...main, env: [...main.env ?? [], ...run], name: `spark-kubernetes-${component.name}` }, ...sidecars] } };
+}

@@ -1,0 +1,76 @@
+import { applicationSpec } from './application';
+import { queued } from './queue';
+import { refuse } from '../../../../core/guarantees/message';
+import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
+import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
+import { sharedClaims } from '../../../../render/builtin/claim';
+import { KEPT_RUNS } from '../../../../render/builtin/cron-job';
+import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { monitoringObjects } from '../../../../render/builtin/monitoring';
+import { checkNames, shorten } from '../../../../render/builtin/names';
+import { networkPolicy } from '../../../../render/builtin/network-policy';
+import { componentRoles } from '../../../../render/builtin/role';
+import { serviceAccount } from '../../../../render/builtin/service-account';
+
+const API_VERSION = 'sparkoperator.k8s.io/v1beta2';
+/** The name of a scheduled run has at most 63 characters, and ends with a hyphen and the time in nanoseconds. */
+const SCHEDULED_LENGTH = 63 - 20;
+
+/** Renders a SparkApplication or a ScheduledSparkApplication with its ServiceAccounts, permissions and network policies. */
+export function sparkObjects(path: string, plan: WorkloadPlan, volcano: boolean): Manifest[] {
+  const driver = plan.components.find(({ program }) => program);
+  const executor = plan.components.find(({ launchedBy }) => launchedBy);
+  if (plan.system !== 'spark' || !driver || !executor) {
+    return refuse({ path, what: 'operator', got: `spark-operator for ${plan.system}`, expected: 'spark', change: 'remove operator, or use one that supports the system' });
+  }
+  checkNames(path, plan);
+  return [
+    ...sharedClaims(plan),
+    ...plan.components.flatMap((component) => [
+      serviceAccount(plan, component.name, component.identity),
+      ...componentRoles(plan, component),
+      networkPolicy(path, plan, component, () => []),
+    ]),
+    ...monitoringObjects(withSparksPortName(plan, driver)),
+    resource(path, plan, driver, executor, volcano),
+  ];
+}
+
+/** Spark adds the ports to the driver's pod, and names that of the web UI `spark-ui` (BasicDriverFeatureStep). */
+function withSparksPortName(plan: WorkloadPlan, driver: ComponentPlan): WorkloadPlan {
+  const { monitoring } = plan, name = 'spark-ui';
+  const ports = driver.ports.map((port) => port.name === monitoring?.port ? { ...port, name } : port);
+  return { ...plan, components: [{ ...driver, ports }], monitoring: monitoring && { ...monitoring, port: name } };
+}
+
+function resource(path: string, plan: WorkloadPlan, driver: ComponentPlan, executor: ComponentPlan, volcano: boolean): Manifest {
+  const { schedule, suspended } = driver.finish ?? {};
+  const { labels, spec } = queued(path, plan, applicationSpec(path, plan, driver, executor), { driver, executor, volcano });
+  const own = metadata(plan, plan.name, undefined, acceptedRisks(plan));
+  // the operator copies the labels of a schedule to its runs, so they are also in the queue
+  const common = { apiVersion: API_VERSION, metadata: { ...own, labels: { ...labels, ...own!.labels } } };
+  const suspend = suspended || undefined;
+  if (!schedule) return { ...common, kind: 'SparkApplication', spec: { ...spec, suspend } };
+  if (plan.name.length > SCHEDULED_LENGTH) {
+    refuse({
+      path,
+      what: 'name',
+      got: `"${plan.name}" with ${plan.name.length} characters`,
+      expected: `at most ${SCHEDULED_LENGTH}, because the operator adds the time of each run`,
+      change: shorten(plan, plan.name.length - SCHEDULED_LENGTH),
+    });
+  }
+  return {
+    ...common,
+    kind: 'ScheduledSparkApplication',
+    spec: {
+      concurrencyPolicy: schedule.concurrent ? 'Allow' : 'Forbid',
+      failedRunHistoryLimit: KEPT_RUNS,
+      schedule: schedule.cron,
+      successfulRunHistoryLimit: KEPT_RUNS,
+      suspend,
+      template: spec,
+      timeZone: schedule.timeZone,
+    },
+  };
+}

@@ -1,0 +1,15 @@
+import { BATCH_OPERATIONS, STREAM_OPERATIONS } from './operations';
+import { sparkObjects } from './render/objects';
+import { CustomWorkload } from '../../../operators/custom-resources/custom-workload';
+import { Renderer } from '../../../render/renderer';
+
+/** Returns the renderer for a version of the Spark operator. `volcano`: whether the operator creates PodGroups. */
+export function sparkRenderer(version: string, volcano: boolean): Renderer {
+  const name = `spark-operator ${version}`;
+  return {
+    name,
+    issuesCertificates: false,
+    operationsOf: ({ components }) => components.some(({ finish }) => finish) ? BATCH_OPERATIONS : STREAM_OPERATIONS,
+    render: (scope, plan) => new CustomWorkload(scope, plan, { name, duties: [] }, sparkObjects(scope.node.path, plan, volcano)),
+  };
+}

@@ -1,0 +1,71 @@
+import { Construct } from 'constructs';
+import { ExistingSparkOperatorOptions, SparkOperatorProps } from './props';
+import { SPARK_OPERATOR } from './release';
+import { sparkRenderer } from './renderer';
+import { sparkOperatorValues } from './values';
+import { SitePlan } from '../../../core/plan';
+import { checkSees } from '../../../operators/custom-resources/custom-renderer';
+import { existing, ExistingOperator } from '../../../operators/install/existing-operator';
+import { InCharge } from '../../../operators/install/in-charge';
+import { InstalledOperator } from '../../../operators/install/installed-by-construct';
+import { quantities } from '../../../operators/install/resources';
+import { watchedOf } from '../../../operators/install/watches';
+import { IBatchOperator } from '../../../render/operator/batch-operator';
+import { IStreamOperator } from '../../../render/operator/stream-operator';
+import { Renderer } from '../../../render/renderer';
+
+/**
+ * A Spark operator in a Kubernetes cluster, whether this app installs it or not. It runs batch jobs and stream processors.
+ */
+export interface ISparkOperator extends IBatchOperator, IStreamOperator {}
+
+/**
+ * Kubeflow's Spark operator, which runs batch jobs and stream processors: https://github.com/kubeflow/spark-operator. Version 2.5.0 or later,
+ * installed with Argo CD or Flux. Its own namespace and those that it watches must exist. It creates the certificate of its webhook itself.
+ */
+export class SparkOperator extends InstalledOperator implements ISparkOperator {
+  /**
+   * Refers to an existing Spark operator, by default in the namespace `spark-operator`. Nothing is rendered.
+   *
+   * @throws if the version is not supported
+   */
+  public static existing(options: ExistingSparkOperatorOptions): ISparkOperator {
+    const path = 'SparkOperator.existing';
+    const { version, namespaceName = 'spark-operator', watches, watchesAll, volcano = false } = options;
+    const watched = watchedOf(path, watches, watchesAll, namespaceName);
+    return new ExistingSparkOperator(existing(path, SPARK_OPERATOR, version, namespaceName, watched), volcano);
+  }
+
+  private readonly volcano: boolean;
+
+  /**
+   * @throws without Argo CD or Flux, if the Kubernetes version is not supported, or if the app has another Spark operator
+   */
+  constructor(scope: Construct, id: string, props: SparkOperatorProps) {
+    super(scope, id);
+    const { path } = this.node;
+    this.volcano = props.volcano ?? false;
+    const resources = { controller: quantities(path, props.resources), webhook: quantities(path, props.webhookResources) };
+    this._install(SPARK_OPERATOR, props, (asked) => {
+      const watched = watchedOf(asked.path, props.watches, props.watchesAll, asked.namespaceName);
+      return { watched, environment: {}, controllers: {}, values: () => sparkOperatorValues(asked, props, watched, resources) };
+    });
+  }
+
+  /** @internal */
+  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
+    checkSees(this, path, namespaceName, site);
+    return sparkRenderer(this.version, this.volcano);
+  }
+}
+
+class ExistingSparkOperator extends ExistingOperator implements ISparkOperator {
+  constructor(inCharge: InCharge, private readonly volcano: boolean) {
+    super(inCharge);
+  }
+
+  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
+    checkSees(this, path, namespaceName, site);
+    return sparkRenderer(this.version, this.volcano);
+  }
+}

@@ -1,0 +1,96 @@
+import { batchPlan } from './batch-plan';
+import { Application } from './components';
+import { SparkJarOptions, SparkOptions, SparkPythonOptions } from './spark-options';
+import { checkStreamProps, streamPlan } from './stream-plan';
+import { FlowOptions } from '../../core/flow/flow-client';
+import { refuse } from '../../core/guarantees/message';
+import { WorkloadPlan } from '../../core/plan';
+import { checkedImage } from '../../core/props/image';
+import { checkedArguments, checkedClass } from '../../core/props/program';
+import { required, shown } from '../../core/props/values';
+import { BatchRequest, IBatchApplication } from '../../workloads/batch';
+import { IStreamApplication, StreamProcessorProps, StreamRequest } from '../../workloads/stream';
+
+/**
+ * A program on Apache Spark 3.5 or later, for a `BatchJob` or, with Structured Streaming, for a `StreamProcessor`. Each program has its own driver, which
+ * creates its executors through the Kubernetes API. A driver may create and delete all pods of its namespace, so give Spark a namespace of its own.
+ *
+ * A scheduled run reads its time from the variable `SCHEDULED_TIME`. A stream names its queries, and sets their trigger from `CHECKPOINT_EVERY_SECONDS`.
+ * The settings for topics are in `/etc/kafka/<cluster>/config`; docs/streaming-spark.md shows how to pass them to Spark.
+ *
+ * @example
+ * import { Size } from 'cdk8s';
+ * import { BatchJob, SparkApplication, SparkVersion } from 'cdk8s-data';
+ *
+ * const application = SparkApplication.jar({
+ *   version: SparkVersion.V4_3_0,
+ *   image: 'registry.example.com/report:1.0',
+ *   jar: 'local:///app/report.jar',
+ *   entryClass: 'shop.Report',
+ *   coresPerExecutor: 4,
+ *   executorResources: { memory: { limit: Size.gibibytes(16) } },
+ * });
+ * new BatchJob(chart, 'report', { run: 'r1', application, executors: 8 });
+ */
+export class SparkApplication implements IBatchApplication, IStreamApplication {
+  /**
+   * A program in a jar, written in Scala or Java.
+   * @throws if the jar is not a file in the image, such as `local:///app/sessions.jar`
+   */
+  public static jar(options: SparkJarOptions): SparkApplication {
+    const path = 'SparkApplication.jar';
+    const archive = checkedFile(path, 'jar', options.jar, 'jar');
+    return new SparkApplication(applicationOf(path, options, archive, checkedClass(path, options.entryClass)));
+  }
+
+  /**
+   * A program in Python, with PySpark.
+   * @throws if the file is not in the image, such as `local:///app/report.py`
+   */
+  public static python(options: SparkPythonOptions): SparkApplication {
+    const path = 'SparkApplication.python';
+    return new SparkApplication(applicationOf(path, options, checkedFile(path, 'file', options.file, 'py')));
+  }
+
+  /** The system's name, `spark`. */
+  public readonly system = 'spark';
+
+  private constructor(private readonly application: Application) {}
+
+  /** Returns the plan of a batch job. @throws if Spark does not support the declaration */
+  public planBatch(request: BatchRequest): WorkloadPlan {
+    return batchPlan(request, this.application);
+  }
+
+  /** Returns the plan of a stream processor. @throws if Spark does not support the declaration */
+  public plan(request: StreamRequest): WorkloadPlan {
+    return streamPlan(request, this.application);
+  }
+
+  /** @internal */
+  public _accept(path: string, props: StreamProcessorProps): FlowOptions {
+    checkStreamProps(path, props);
+    return { stores: true };
+  }
+}
+
+function applicationOf(path: string, options: SparkOptions, archive: string, entry?: string): Application {
+  required(path, 'version', options.version, 'minor', 'SparkVersion.V4_3_0');
+  const [, tagged] = /^(?:docker\.io\/)?(?:apache\/|library\/)?spark:(\d+\.\d+)\./.exec(checkedImage(path, 'image', options.image)) ?? [];
+  if (tagged !== undefined && tagged !== options.version.minor) {
+    refuse({ path, what: 'version', got: `${options.version.version} with the image ${options.image}`, expected: 'the version in the image', change: 'change one of them' });
+  }
+  const program = { archive, ...entry === undefined ? {} : { entry }, arguments: checkedArguments(path, options.arguments ?? []) };
+  return { options, program, python: entry === undefined };
+}
+
+function checkedFile(path: string, what: string, file: string, ending: string): string {
+  if (typeof file === 'string' && /^local:\/\/(\/[\w.+-]+)+$/.test(file) && file.endsWith(`.${ending}`) && !file.startsWith('local:///tmp/')) return file;
+  return refuse({
+    path,
+    what,
+    got: shown(file),
+    expected: `a .${ending} file in the image and outside of /tmp, as local:// and its absolute path, because a file that each start downloads can change`,
+    change: `copy it into the image, and write ${what}: 'local:///app/report.${ending}'`,
+  });
+}

@@ -1,0 +1,128 @@
+import { Size } from 'cdk8s';
+import { ContainerResources } from 'cdk8s-plus-27';
+import { SparkVersion } from './spark-version';
+import { PodPlan, SecretVariablePlan } from '../../core/plan';
+import { IStore } from '../../core/store';
+
+/**
+ * How the memory of a pod is divided. The heap gets the rest.
+ */
+export interface SparkMemoryOptions {
+  /**
+   * Memory beside the heap, as a multiple of the heap: more than 0. It is at least 384 MiB. Raise it if pods are killed with `OOMKilled`.
+   * @default - as in Spark: 0.1 for a jar, and 0.4 for Python, whose processes use this memory
+   */
+  readonly overheadFactor?: number;
+  /**
+   * Memory of each executor that Spark manages outside of the heap (`spark.memory.offHeap.size`).
+   * @default - none
+   */
+  readonly offHeap?: Size;
+}
+
+/**
+ * The volume of each executor for shuffle data and spills.
+ */
+export interface SparkLocalDiskOptions {
+  /** The size of the volume: 1 GiB or more. */
+  readonly size: Size;
+  /**
+   * Name of the StorageClass.
+   * @default - the StorageClass of the platform
+   */
+  readonly storageClass?: string;
+}
+
+/**
+ * Options of all Spark applications.
+ */
+export interface SparkOptions {
+  /** The version of Spark in the image. */
+  readonly version: SparkVersion;
+  /**
+   * The image with Spark and the program: the official image (`docker.io/apache/spark`) with the program added, and with the jars for the object stores
+   * and for Kafka if the program uses them. The file system is read-only, except for the working directory `/tmp`.
+   */
+  readonly image: string;
+  /**
+   * Arguments of the program.
+   * @default - none
+   */
+  readonly arguments?: string[];
+  /**
+   * The number of tasks that an executor runs at the same time: 1 or more. They share its memory.
+   * @default 1
+   */
+  readonly coresPerExecutor?: number;
+  /**
+   * CPU and memory of the driver. The memory is that of the whole pod: 896 MiB or more.
+   * @default - one core, 2 GiB
+   */
+  readonly driverResources?: ContainerResources;
+  /**
+   * CPU, memory and disk of each executor. The memory is that of the whole pod: 896 MiB or more. `ephemeralStorage` is the space on the node's disk for
+   * shuffle data and spills. An executor that uses more is evicted.
+   * @default - `coresPerExecutor` cores, 4 GiB of memory, no limit for the disk
+   */
+  readonly executorResources?: ContainerResources;
+  /**
+   * How the memory of the pods is divided.
+   * @default - Spark's defaults
+   */
+  readonly memory?: SparkMemoryOptions;
+  /**
+   * Gives each executor a volume for shuffle data and spills, which is created and deleted with its pod.
+   * @default - the executors use the disks of their nodes
+   */
+  readonly localDisk?: SparkLocalDiskOptions;
+  /**
+   * Whether the executors run on interruptible nodes (spot nodes). The driver avoids nodes with the platform's `spotLabels`, and
+   * Karpenter's spot nodes.
+   * @default false
+   */
+  readonly spot?: boolean;
+  /**
+   * Labels, node selectors, tolerations and other additions to the executors only, on top of `pods` of the job or processor.
+   * @default - none
+   */
+  readonly executorPods?: PodPlan;
+  /**
+   * The store for event logs, which Spark's history server reads. In an object store the folder must exist.
+   * @default - no event logs: the web UI ends with the driver
+   */
+  readonly eventLogs?: IStore;
+  /**
+   * Environment variables of the driver and the executors.
+   * @default - none
+   */
+  readonly environment?: Record<string, string>;
+  /**
+   * Environment variables with values from Secrets.
+   * @default - none
+   */
+  readonly secretEnvironment?: SecretVariablePlan[];
+  /**
+   * Additional settings of Spark. Settings that the library derives are rejected, and so are settings that contain secrets.
+   * @see https://spark.apache.org/docs/latest/configuration.html
+   * @default - none
+   */
+  readonly config?: Record<string, string>;
+}
+
+/**
+ * A program in a jar.
+ */
+export interface SparkJarOptions extends SparkOptions {
+  /** The path of the jar in the image: `local:///app/sessions.jar`. */
+  readonly jar: string;
+  /** The full name of the class with the program's `main` method. */
+  readonly entryClass: string;
+}
+
+/**
+ * A program in Python.
+ */
+export interface SparkPythonOptions extends SparkOptions {
+  /** The path of the program in the image: `local:///app/report.py`. */
+  readonly file: string;
+}

@@ -1,0 +1,79 @@
+import { Application, coresOf, sparkPlan } from './components';
+import { checkpointFolder, CHECKPOINTS_PATH, DRIVER, EXECUTOR } from './identity';
+import { STREAM_OPERATIONS } from './operations';
+import { CHECKPOINT_MANAGER, warnOfRenames } from './s3-commits';
+import { placeOf, uriOf } from './stores';
+import { streamMonitoring } from './watching';
+import { refuse } from '../../core/guarantees/message';
+import { ComponentLife, Failure, GroupPlan, LossEffect, Takeover, UpdateOrder, WorkloadPlan } from '../../core/plan';
+import { checkedPods } from '../../core/props/pod';
+import { storeExample } from '../../core/store/example';
+import { StreamProcessorProps, StreamRequest } from '../../workloads/stream';
+
+/** Platforms that delete the Node object of a machine that is gone. */
+const DELETE_LOST_NODES = ['aks', 'eks', 'gke'];
+
+/** Refuses props that Spark has no use for. */
+export function checkStreamProps(path: string, props: StreamProcessorProps): void {
+  for (const what of ['upgrade', 'restoreFrom'] as const) {
+    if (props[what] === undefined) continue;
+    refuse({ path, what, problem: 'Spark has no savepoints: a changed program continues from the checkpoint', change: `remove ${what}. To start without the old state, write another processorName` });
+  }
+}
+
+/**
+ * Returns the plan of a stream processor. Its driver is the only member of a StatefulSet, which never runs two pods at the same time. Two drivers
+ * would write the same checkpoint.
+ */
+export function streamPlan(request: StreamRequest, application: Application): WorkloadPlan {
+  const { path, name, namespaceName, site, state, checkpointSeconds, promise } = request;
+  if (!state) {
+    return refuse({ path, what: 'state', problem: 'Structured Streaming keeps its offsets in a checkpoint that must outlive the driver', change: `write state: ${storeExample(site.platform)}` });
+  }
+  const checkpoints = placeOf(state, `${name}-state`, () => CHECKPOINTS_PATH);
+  const location = uriOf(checkpoints, checkpointFolder(namespaceName, name));
+  const executors = Math.ceil(request.parallelism / coresOf(path, application.options));
+  const plan = sparkPlan({
+    ...request,
+    pods: checkedPods(path, request.pods),
+    workName: name,
+    executors,
+    checkpoints,
+    monitoring: streamMonitoring(request),
+    settings: { 'spark.sql.streaming.checkpointLocation': location },
+    driver: {
+      life: ComponentLife.MEMBER,
+      update: { order: UpdateOrder.SERIAL },
+      environment: { CHECKPOINT_DIR: location, CHECKPOINT_EVERY_SECONDS: String(checkpointSeconds) },
+    },
+  }, application);
+  if (promise.delivery !== undefined) warnOfRenames(path, [state], CHECKPOINT_MANAGER, application.options.config);
+  const work: GroupPlan = {
+    name: 'work',
+    components: [EXECUTOR],
+    copies: executors,
+    servesWith: 1,
+    takeover: Takeover.NOT_NEEDED,
+    lossOfOne: LossEffect.PAUSE,
+    holdsState: false,
+    progress: { keptOutside: true, everySeconds: checkpointSeconds },
+  };
+  return { ...plan, promise, groups: [driverGroup(request), work], operations: STREAM_OPERATIONS };
+}
+
+/** A pod of a StatefulSet on a lost node is replaced when the Node object is deleted. During the outage of a zone, no platform guarantees that. */
+function driverGroup({ site, promise }: StreamRequest): GroupPlan {
+  const replaced = promise.survives === Failure.NONE || (promise.survives === Failure.NODE && DELETE_LOST_NODES.includes(site.platform));
+  return {
+    name: DRIVER,
+    components: [DRIVER],
+    copies: 1,
+    servesWith: 1,
+    takeover: replaced ? Takeover.NOT_NEEDED : Takeover.SAME_POD,
+    lossOfOne: LossEffect.PAUSE,
+    holdsState: false,
+    moreBy: DELETE_LOST_NODES.includes(site.platform)
+      ? 'write survives: Failure.NODE, because the platform replaces lost nodes but not those of a lost zone'
+      : 'use a platform that deletes the Node objects of lost machines, so that the driver is replaced',
+  };
+}

@@ -1,0 +1,129 @@
+import { DRIVER, UI } from './identity';
+import { refuse } from '../../core/guarantees/message';
+import { Rule } from '../../core/guarantees/rule';
+import { failedJobs, failedStarts, missedSchedule } from '../../core/metrics/job-outcomes';
+import { MetricsRequest } from '../../core/metrics/metrics';
+import { AlertPlan, AlertSeverity, MonitoringPlan } from '../../core/plan';
+import { BatchRequest } from '../../workloads/batch';
+import { StreamRequest } from '../../workloads/stream';
+
+/*
+ * The metrics and alerts of Spark. The alerts read the driver's PrometheusServlet (https://spark.apache.org/docs/latest/monitoring.html#metrics) and
+ * kube-state-metrics. docs/spark-alerts.md describes what to do for each.
+ */
+
+const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/spark-alerts.md';
+/** Since Spark 4.0, another servlet has the path /metrics. */
+const PATH = '/metrics/prometheus';
+const MINUTE = 60;
+const HALF_AN_HOUR = 30 * MINUTE;
+/** Drained nodes cause fewer restarts in half an hour. Kubernetes restarts a container that always fails at least every five minutes. */
+const RESTARTS = 4;
+/** Kubernetes shortens the name of a Job to this length in the names of its pods. */
+const KEPT_CHARACTERS = 58;
+/** A CronJob ends the names of its Jobs with the time in minutes. */
+const TIME_CHARACTERS = '29712345-'.length;
+const { CRITICAL, WARNING } = AlertSeverity;
+
+/** The settings with which the driver serves its metrics. */
+export const METRICS_SETTINGS: Record<string, string> = {
+  'spark.metrics.appStatusSource.enabled': 'true',
+  'spark.metrics.conf.driver.sink.prometheusServlet.class': 'org.apache.spark.metrics.sink.PrometheusServlet',
+  'spark.metrics.conf.driver.sink.prometheusServlet.path': PATH,
+  // by default the names contain the ID of the application, which changes with each start
+  'spark.metrics.namespace': 'spark',
+  'spark.sql.streaming.metricsEnabled': 'true',
+  'spark.ui.enabled': 'true',
+  // the metrics share their port with the web UI, which has no authentication
+  'spark.ui.killEnabled': 'false',
+};
+
+type Alert = Omit<AlertPlan, 'rule' | 'runbook'>;
+
+/** Returns the monitoring of a batch job, if it has `metrics`. */
+export function batchMonitoring(request: BatchRequest): MonitoringPlan | undefined {
+  const { path, name, namespaceName, schedule, metrics } = request;
+  if (!metrics) return undefined;
+  const prefix = `${name}-${DRIVER}-`;
+  const shortened = prefix.length + (schedule ? TIME_CHARACTERS : 0) > KEPT_CHARACTERS;
+  const pods = shortened ? `${prefix.slice(0, KEPT_CHARACTERS)}[a-z0-9]+` : `${prefix}${schedule ? '[0-9]+-' : ''}[a-z0-9]{5}`;
+  const drivers = `namespace="${namespaceName}", pod=~"${pods}"`;
+  return monitoring(path, metrics, [...outcomes(request), {
+    name: 'SparkDriverPending',
+    severity: WARNING,
+    expression: `max by (pod) (kube_pod_status_phase{${drivers}, phase="Pending"}) == 1`,
+    forSeconds: HALF_AN_HOUR,
+    summary: 'the driver {{ $labels.pod }} has been pending for 30 minutes',
+  }, stalled(drivers)]);
+}
+
+function outcomes({ name, namespaceName, schedule, deadlineSeconds }: BatchRequest): Alert[] {
+  const job = `${name}-${DRIVER}`, common = { severity: CRITICAL, forSeconds: 5 * MINUTE };
+  const failed = { ...common, name: 'SparkRunFailed', summary: 'the Job {{ $labels.job_name }} has failed' };
+  if (!schedule) return [{ ...failed, expression: failedJobs(namespaceName, job) }];
+  const { expression, seconds } = missedSchedule(namespaceName, job, schedule, deadlineSeconds);
+  return [
+    { ...failed, expression: failedStarts(namespaceName, job) },
+    { ...common, name: 'SparkScheduleMissed', expression, summary: `no run has succeeded in ${seconds} s` },
+  ];
+}
+
+/** Returns the monitoring of a stream processor, if it has `metrics`. */
+export function streamMonitoring({ path, name, namespaceName, checkpointSeconds = 0, metrics }: StreamRequest): MonitoringPlan | undefined {
+  if (!metrics) return undefined;
+  // the pod of the operator has no ordinal
+  const driver = `namespace="${namespaceName}", pod=~"${name}-${DRIVER}(-0)?"`;
+  // Each active query has this gauge, with the milliseconds of its last micro-batch.
+  const latency = `max({__name__=~"metrics_spark_driver_spark_streaming_.+_latency_Value", ${driver}})`;
+  const slow = Math.max(MINUTE, 2 * checkpointSeconds);
+  return monitoring(path, metrics, [{
+    name: 'SparkStreamNotRunning',
+    severity: CRITICAL,
+    expression: `absent(${latency})`,
+    forSeconds: 10 * MINUTE,
+    summary: 'no query has run for 10 minutes',
+  }, {
+    name: 'SparkStreamRestarting',
+    severity: CRITICAL,
+    // Kubernetes restarts the container, and the operator replaces the pod
+    expression: `max(changes(kube_pod_container_status_restarts_total{${driver}}[30m])) >= ${RESTARTS} `
+      + `or changes(max(kube_pod_created{${driver}})[30m:1m]) >= ${RESTARTS}`,
+    forSeconds: 0,
+    summary: 'the driver restarted {{ $value }} times in 30 minutes',
+  }, {
+    name: 'SparkStreamSlow',
+    severity: WARNING,
+    expression: `${latency} / 1000 > ${slow}`,
+    forSeconds: HALF_AN_HOUR,
+    summary: `a micro-batch takes {{ $value }} s, expected one every ${checkpointSeconds} s`,
+  }, stalled(driver)]);
+}
+
+/** The range is longer than two scrapes. A stream without input has no active job. */
+function stalled(drivers: string): Alert {
+  const of = (metric: string) => `metrics_spark_driver_${metric}{${drivers}}`;
+  return {
+    name: 'SparkStalled',
+    severity: WARNING,
+    expression: `max by (pod) (changes(${of('appStatus_tasks_completedTasks_Count')}[150s])) == 0 `
+      + `and max by (pod) (${of('DAGScheduler_job_activeJobs_Value')}) > 0`,
+    forSeconds: HALF_AN_HOUR,
+    summary: '{{ $labels.pod }} has completed no task in 30 minutes',
+  };
+}
+
+function monitoring(path: string, metrics: MetricsRequest, alerts: Alert[]): MonitoringPlan {
+  const { image, dashboard, collectorNamespace, scrape, runbooks = RUNBOOKS } = metrics;
+  if (image !== undefined) {
+    refuse({ path, what: 'metrics', problem: 'Spark needs no exporter, because it exports its metrics itself', change: 'write metrics: Metrics.ofSystem()' });
+  }
+  if (dashboard) refuse({ path, what: 'metrics.dashboard', problem: 'there is no dashboard for Spark', change: 'remove dashboard' });
+  return {
+    port: UI,
+    // without the slash, Spark answers with a redirect
+    path: `${PATH}/`,
+    collectorNamespace,
+    scrape,
+    alerts: alerts.map((alert) => ({ ...alert, rule: Rule.AVAILABILITY_PAUSE.id, runbook: `${runbooks}#${alert.name.toLowerCase()}` })),
+  };
+}

@@ -1,0 +1,102 @@
+import { Training } from './asked';
+import { refuse } from '../../../core/guarantees/message';
+import { ComponentPlan, RolePlan, WorkloadPlan } from '../../../core/plan';
+import { sharedClaims } from '../../../render/builtin/claim';
+import { literal } from '../../../render/builtin/command';
+import { Manifest } from '../../../render/builtin/manifest';
+import { monitoringObjects } from '../../../render/builtin/monitoring';
+import { shorten } from '../../../render/builtin/names';
+import { networkPolicy } from '../../../render/builtin/network-policy';
+import { podTemplate } from '../../../render/builtin/pod';
+import { startVariables, supervisedCommand, waitsForPods } from '../../../render/builtin/run-script';
+import { serviceAccount } from '../../../render/builtin/service-account';
+
+/** The requirements of a controller for its pods. */
+export interface Wanted {
+  /** The name of the training container. */
+  readonly container: string;
+  /**
+   * The name of the port through which the nodes find each other.
+   * @default - the name in the plan
+   */
+  readonly port?: string;
+  /** The environment variables, with `{index}` for the node's number in its role. */
+  readonly told: Record<string, string>;
+  /**
+   * The pod field that contains the node's number in its role.
+   * @default - the field of an indexed Job
+   */
+  readonly indexField?: string;
+  /**
+   * The host name of the first pod, and the headless Service of all pods. With them, the pods wait for each other until the start deadline.
+   * @default - the command starts immediately
+   */
+  readonly addresses?: { readonly firstHost: string; readonly service: string };
+}
+
+/** Returns a role as a separate component, with its own resources and additions. Only the nodes of workers have the folders of their drivers. */
+function ofRole({ component }: Training, role: RolePlan): ComponentPlan {
+  const { ranks: _, nodeFolders, ...rest } = component;
+  return { ...rest, ...role.resources ? {} : { nodeFolders }, resources: role.resources ?? component.resources, pod: role.pod ?? component.pod };
+}
+
+/** Returns the pod template of a role. */
+export function rankTemplate(path: string, plan: WorkloadPlan, training: Training, role: RolePlan, wanted: Wanted): any {
+  const { container, port, indexField, addresses } = wanted;
+  const waits = addresses !== undefined && waitsForPods(training.component);
+  const start = waits ? startVariables(training.component, addresses.firstHost, addresses.service, role === training.ranks.roles[0]) : {};
+  const told = { ...wanted.told, ...start };
+  const indexed = Object.fromEntries(Object.entries(told).filter(([, value]) => value.includes('{index}')));
+  const plain = Object.fromEntries(Object.entries(told).filter(([name]) => indexed[name] === undefined));
+  const component = ofRole(training, role);
+  const template = podTemplate(path, plan, { ...component, environment: { ...component.environment, ...plain }, indexedEnvironment: indexed });
+  const [first, ...sidecars] = template.spec.containers;
+  const meeting = training.ranks.port;
+  const main = {
+    ...first,
+    name: container,
+    command: waits ? supervisedCommand(training.component)?.map(literal) : first.command,
+    ports: first.ports?.map((one: any) => one.name === meeting && port !== undefined ? { ...one, name: port } : one),
+    env: first.env?.map((one: any) => indexField !== undefined && one.name === 'JOB_COMPLETION_INDEX'
+      ? { name: one.name, valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: indexField } } } : one),
+  };
+  return { ...template, spec: { ...template.spec, containers: [main, ...sidecars] } };
+}
+
+/**
+ * Returns the environment variables of the nodes, with the host names that the controller assigns. Variables that the controller sets itself are
+ * omitted.
+ */
+export function toldTo(
+  { ranks }: Training, role: RolePlan, host: (role: RolePlan, index: number) => string, itself: (name: string) => boolean = () => false,
+): Record<string, string> {
+  const hosts = ranks.roles.flatMap((each) => Array.from({ length: each.replicas }, (_, index) => host(each, index)));
+  const all = Object.entries({ ...ranks.environment, ...role.environment }).filter(([name]) => !itself(name));
+  return Object.fromEntries(all.map(([name, value]) => [name, value.replace(/\{host:(\d+)\}/g, (_, index) => hosts[Number(index)])]));
+}
+
+/** Renders the claims, the ServiceAccount, the network policies and the monitoring of a training job. */
+export function around(path: string, plan: WorkloadPlan, { component }: Training): Manifest[] {
+  return [
+    ...sharedClaims(plan),
+    serviceAccount(plan, component.name, component.identity),
+    ...component.ports.length > 0 ? [networkPolicy(path, plan, component, () => [])] : [],
+    ...monitoringObjects(plan),
+  ];
+}
+
+/** The longest label value, host name or Service name. */
+const LENGTH = 63;
+
+/** @throws if the controller would derive a pod or Service name that is too long. `of`: returns the longest name for a plan's name */
+export function checkLength(path: string, plan: WorkloadPlan, what: string, of: (name: string) => string): void {
+  const longest = of(plan.name);
+  if (longest.length <= LENGTH) return;
+  refuse({
+    path,
+    what: 'name',
+    got: `the ${what} ${longest} with ${longest.length} characters`,
+    expected: `at most ${LENGTH}`,
+    change: shorten(plan, longest.length - LENGTH),
+  });
+}

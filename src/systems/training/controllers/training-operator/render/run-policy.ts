@@ -1,0 +1,41 @@
+import { refuse } from '../../../../../core/guarantees/message';
+import { WorkloadPlan } from '../../../../../core/plan';
+import { VOLCANO_SCHEDULER } from '../../../../../operators/volcano-queue';
+import { Training } from '../../asked';
+
+/**
+ * Returns how a job of the training-operator runs and ends. The operator counts restarts of containers, and the job fails when their number reaches
+ * the limit: pkg/core/job.go at the tag v1.9.4. Finished jobs are kept, because a GitOps tool would create them again and repeat the training.
+ */
+export function runPolicy(path: string, plan: WorkloadPlan, training: Training, gangs: boolean): any {
+  const { component: { finish }, ranks, startOvers } = training;
+  const { queue } = plan;
+  const byVolcano = queue?.scheduler === VOLCANO_SCHEDULER;
+  if (byVolcano && !gangs) {
+    refuse({
+      path,
+      what: 'queue',
+      got: `${queue!.name}, a queue of ${queue!.keptBy}, for a training-operator without volcano: true`,
+      expected: 'a training-operator that creates PodGroups, because it runs with --gang-scheduler-name=volcano',
+      change: 'write volcano: true where the operator is declared, if it runs with this option',
+    });
+  }
+  const attempts = finish?.attempts ?? startOvers;
+  const fewest = ranks.elastic?.fewest ?? training.component.replicas;
+  return {
+    activeDeadlineSeconds: finish?.deadlineSeconds,
+    backoffLimit: attempts === 0 ? 0 : attempts + 1,
+    // Pods that still run when the job is done or has failed are deleted, because they would keep their devices. The others are kept with their logs.
+    cleanPodPolicy: 'Running',
+    schedulingPolicy: gangs ? { minAvailable: fewest, queue: byVolcano ? queue!.name : undefined } : undefined,
+    suspend: finish?.suspended || undefined,
+  };
+}
+
+/**
+ * Adds the deadline of the job to its pods. The operator checks the deadline only when an object changes, because its timer is a FakeWorkQueue:
+ * pkg/controller.v1/pytorch/pytorchjob_controller.go at the tag v1.9.4. A job that hangs changes nothing, until the kubelet stops one of its pods.
+ */
+export function withDeadline({ component: { finish } }: Training, template: any): any {
+  return { ...template, spec: { ...template.spec, activeDeadlineSeconds: finish?.deadlineSeconds } };
+}

@@ -1,0 +1,313 @@
+import { checkOptions, Derived, launcherOf, startOf } from './command';
+import { refuse, warn } from '../../../core/guarantees/message';
+import { DoneWhen, ElasticPlan, FarewellPlan, WorkloadPlan } from '../../../core/plan';
+import { shown, wholeNumber } from '../../../core/props/values';
+import { withoutOverridden } from '../../../workloads/training/defaults';
+import { ITrainingFramework, TrainingRequest } from '../../../workloads/training/framework';
+import { gangPlan } from '../../../workloads/training/gang';
+
+/**
+ * Options of an elastic job, in which nodes can join and leave.
+ */
+export interface ElasticOptions {
+  /** The smallest number of nodes with which the job continues: from 1 to `nodes`. */
+  readonly minNodes: number;
+  /**
+   * How often the processes may restart from the last checkpoint because nodes joined or left, or because a process failed.
+   * @default 100
+   */
+  readonly maxRestarts?: number;
+}
+
+/**
+ * Options of distributed training. Each node is a pod with one or more processes.
+ */
+export interface DistributedOptions {
+  /** The number of nodes, 1 or more. In an elastic job, this is the largest number. */
+  readonly nodes: number;
+  /**
+   * The number of processes in each node, 1 or more. Each process needs a device, if the nodes have devices. With Trainium, write
+   * the number of cores.
+   * @default - one for each device; one without devices
+   */
+  readonly processesPerNode?: number;
+  /**
+   * Makes the job elastic: it continues while nodes join and leave.
+   * @default - not elastic: the job needs all nodes
+   */
+  readonly elastic?: ElasticOptions;
+  /**
+   * The version of PyTorch in the image, `2.12`. Before 2.12, torchrun kills its processes 30 seconds after the stop signal.
+   * @default - unknown: the library prints a warning if a checkpoint takes longer
+   */
+  readonly torchVersion?: string;
+}
+
+/**
+ * The port of the first node. These are the defaults of torchrun, without and with elastic nodes:
+ * https://docs.pytorch.org/docs/stable/elastic/run.html
+ */
+const STATIC_PORT = 29500;
+const ELASTIC_PORT = 29400;
+/**
+ * How long the nodes wait for each other, in seconds. The default of torchrun is 10 minutes, which is also the longest delay before Kubernetes
+ * replaces a failed pod. Some nodes would therefore give up just before the others are ready.
+ */
+const JOIN_SECONDS = 1800;
+/** How long torchrun waits for its processes after SIGTERM by default. Since PyTorch 2.12, this can be configured: torch/distributed/run.py */
+const SHUTDOWN_SECONDS = 30;
+const MINOR_WITH_SHUTDOWN_TIMEOUT = 12;
+/** Additional seconds for torchrun itself. The grace period of the pod is 30 seconds longer than a checkpoint. */
+const SHUTDOWN_SLACK = 15;
+/** The default is high, because each node that joins again causes a restart. */
+const MAX_RESTARTS = 100;
+/**
+ * A device with several cores, each of which takes a process. AWS starts 32 processes on the 16 devices of trn1.32xlarge: dp_bert_hf_pretrain of
+ * https://github.com/aws-neuron/aws-neuron-eks-samples
+ */
+const NEURON = 'aws.amazon.com/neuron';
+/** The variables from which a script can read the number of its node. */
+const NODE_NUMBER = /RANK|JOB_COMPLETION_INDEX|HOSTNAME/;
+
+/**
+ * Distributed training with PyTorch. `torchrun` starts the processes of each node, and reads its options from environment variables (`PET_*`). The
+ * command begins with it: `['torchrun', 'train.py']`. With one process in each node, the command may also start the trainer directly:
+ * `['python', 'train.py']`. Exit codes of the trainer are only available without torchrun, which exits with 1 for every error.
+ */
+export class PyTorch {
+  /**
+   * Distributed training. All nodes connect to the address of the first node, which never changes.
+   * @throws if `nodes` is less than 1, or less than `elastic.minNodes`
+   */
+  public static distributed(options: DistributedOptions): ITrainingFramework {
+    const path = 'PyTorch.distributed';
+    const { processesPerNode, elastic } = options;
+    const nodes = wholeNumber(path, 'nodes', options.nodes, 1);
+    if (processesPerNode !== undefined) wholeNumber(path, 'processesPerNode', processesPerNode, 1);
+    return new PyTorchFramework(nodes, processesPerNode, elastic && bounds(path, nodes, elastic), canWaitLonger(path, options.torchVersion));
+  }
+
+  private constructor() {}
+}
+
+/** Returns whether torchrun can be configured to wait longer than 30 seconds. Undefined if the version is unknown. */
+function canWaitLonger(path: string, version?: string): boolean | undefined {
+  if (version === undefined) return undefined;
+  const [, major, minor] = /^(\d+)\.(\d+)(\.\d+)?$/.exec(version) ?? refuse({
+    path, what: 'torchVersion', got: shown(version), expected: 'a version of PyTorch', change: "write torchVersion: '2.12'",
+  });
+  return Number(major) > 2 || Number(major) === 2 && Number(minor) >= MINOR_WITH_SHUTDOWN_TIMEOUT;
+}
+
+function bounds(path: string, nodes: number, { minNodes, maxRestarts = MAX_RESTARTS }: ElasticOptions): ElasticPlan {
+  wholeNumber(path, 'elastic.minNodes', minNodes, 1);
+  if (minNodes > nodes) {
+    refuse({ path, what: 'elastic.minNodes', got: `${minNodes} of ${nodes} nodes`, expected: `${nodes} or fewer`, change: `write nodes: ${minNodes}, or minNodes: ${nodes}` });
+  }
+  return { fewest: minNodes, most: nodes, restarts: wholeNumber(path, 'elastic.maxRestarts', maxRestarts, 0) };
+}
+
+/** Nodes that are connected by torchrun. */
+class PyTorchFramework implements ITrainingFramework {
+  constructor(
+    private readonly nodes: number, private readonly processesPerNode?: number, private readonly elastic?: ElasticPlan,
+    private readonly waitsLonger?: boolean,
+  ) {}
+
+  public plan(request: TrainingRequest): WorkloadPlan {
+    const { nodes, elastic } = this;
+    const devices = Object.values(request.resources.devices ?? {}).reduce((sum, count) => sum + Number(count), 0);
+    const processes = this.processesPerNode ?? Math.max(1, devices);
+    this.check(request, processes, devices);
+    const environment = withoutOverridden(request, {
+      PET_NPROC_PER_NODE: String(processes),
+      ...elastic ? elasticEnvironment(request.name, elastic) : staticEnvironment(nodes),
+      ...!elastic && processes === 1 ? processEnvironment(nodes) : {},
+      ...this.shutdownEnvironment(request),
+    });
+    return gangPlan({ ...request, farewell: this.farewell(request) }, {
+      system: 'pytorch',
+      component: 'node',
+      port: elastic ? ELASTIC_PORT : STATIC_PORT,
+      ranks: { strategy: 'distributed', roles: [{ name: 'node', replicas: nodes }], port: 'rendezvous', processes, ...elastic ? { elastic } : {}, environment },
+      // Elastic nodes connect through the first node. When that one is done, a node that joins late would wait for it until the timeout.
+      doneWhen: elastic ? DoneWhen.FIRST : DoneWhen.ALL,
+      ...!elastic && processes === 1 ? { copiedVariables: LIGHTNING } : {},
+    });
+  }
+
+  /** Returns the variable that makes torchrun wait for a last checkpoint, if its default is too short. */
+  private shutdownEnvironment({ farewell: { stopSeconds } }: TrainingRequest): Record<string, string> {
+    if (stopSeconds <= SHUTDOWN_SECONDS || this.waitsLonger === false) return {};
+    return { TORCH_ELASTIC_SHUTDOWN_TIMEOUT: String(stopSeconds + SHUTDOWN_SLACK) };
+  }
+
+  private farewell({ path, command, farewell }: TrainingRequest): FarewellPlan {
+    const by = launcherOf(command)?.by;
+    // It has no handler for the signal: deepspeed/launcher/runner.py of DeepSpeed 0.20.
+    if (by === 'deepspeed' && farewell.stopSeconds > 0) {
+      warn({
+        path,
+        what: 'command',
+        problem: 'the deepspeed launcher exits on SIGTERM without passing it to the trainer, so no last checkpoint is written',
+        change: 'start the trainer with torchrun, which DeepSpeed supports too',
+      });
+    }
+    if (by !== 'torchrun' && by !== 'accelerate' || this.waitsLonger || farewell.stopSeconds <= SHUTDOWN_SECONDS) return farewell;
+    // The rule can refuse the job, so it only gets a limit that is certain.
+    if (this.waitsLonger === false && startOf(command).by === 'torchrun') return { ...farewell, killedAfterSeconds: SHUTDOWN_SECONDS };
+    warn({
+      path,
+      what: 'checkpoints.takes',
+      problem: `${by === 'accelerate' ? 'accelerate launch uses torchrun, and ' : ''}torchrun of PyTorch before 2.12 kills its processes after `
+        + `${SHUTDOWN_SECONDS} s, so a last checkpoint of ${farewell.stopSeconds} s is lost`,
+      change: this.waitsLonger === false
+        ? 'use PyTorch 2.12 or later and write its version in torchVersion, or make checkpoints faster'
+        : "write torchVersion: '2.12' in PyTorch.distributed if the image has that version or a later one",
+    });
+    return farewell;
+  }
+
+  /** Warns about launchers that don't read the variables of torchrun, unless a script passes the number of the node to them. */
+  private checkLauncher(path: string, command: string[], processes: number): void {
+    const launcher = launcherOf(command);
+    const mentions = (text: RegExp) => command.some((word) => text.test(word));
+    if (this.nodes === 1 || startOf(command).by === 'other' && mentions(NODE_NUMBER)) return;
+    if (launcher?.by === 'deepspeed') {
+      warn({
+        path,
+        what: 'command',
+        problem: `the deepspeed launcher starts a separate training on each of the ${this.nodes} nodes, because it needs ssh to connect them`,
+        change: `write command: ${written(['torchrun', ...launcher.program])}, which DeepSpeed supports too`,
+      });
+    }
+    if (launcher?.by === 'mpi') {
+      warn({
+        path,
+        what: 'command',
+        problem: `the MPI launcher runs on each of the ${this.nodes} nodes, and the library creates no ssh keys or host file with which it could connect them`,
+        change: 'start the trainer with torchrun',
+      });
+    }
+    if (launcher?.by === 'accelerate' && (processes > 1 || mentions(/--num[-_]machines/))) {
+      warn({
+        path,
+        what: 'command',
+        problem: `accelerate launch gets the same --machine_rank on all ${this.nodes} nodes, so they don't train together`,
+        change: 'start the trainer with torchrun, or pass $PET_NODE_RANK through a shell as in docs/training.md',
+      });
+    }
+  }
+
+  private check({ path, command, fatalExitCodes, resources }: TrainingRequest, processes: number, devices: number): void {
+    if (devices > 0 && processes > devices && resources.devices?.[NEURON] === undefined) {
+      refuse({
+        path,
+        what: 'framework',
+        problem: `each process needs a device, but processesPerNode is ${processes} and accelerators.perWorker is ${devices}`,
+        change: `write processesPerNode: ${devices}, or remove it`,
+      });
+    }
+    const start = startOf(command);
+    if (start.by === 'python' && (processes > 1 || this.elastic)) {
+      refuse({
+        path,
+        what: 'command',
+        problem: `${written(command)} starts a single process on each node, but ${this.elastic ? 'elastic nodes' : `${processes} processes per node`} need torchrun`,
+        change: `write command: ${written(['torchrun', ...start.program])}${this.elastic ? ', or remove elastic' : ', or processesPerNode: 1'}`,
+      });
+    }
+    this.checkLauncher(path, command, processes);
+    if (start.by !== 'torchrun') return;
+    checkOptions(path, start.options, this.derived(processes, devices));
+    const hidden = fatalExitCodes.find((code) => !ITS_OWN(code));
+    if (hidden !== undefined) {
+      refuse({
+        path,
+        what: 'fatalExitCodes',
+        problem: `exit code ${hidden} can't identify a fatal error, because torchrun exits with 1 for every error of the trainer`,
+        change: `remove ${hidden} from fatalExitCodes${this.elastic || processes > 1 ? '' : ', or start the trainer with python instead of torchrun'}`,
+      });
+    }
+  }
+
+  /** Returns the valid values for the arguments of torchrun. */
+  private derived(processes: number, devices: number): Derived {
+    const { nodes, elastic } = this;
+    const none = { right: [], change: '' };
+    const common: Derived = {
+      'nnodes': elastic
+        ? { right: [`${elastic.fewest}:${elastic.most}`], change: 'set nodes and elastic.minNodes in PyTorch.distributed()' }
+        : { right: [String(nodes), `${nodes}:${nodes}`], change: 'set nodes in PyTorch.distributed()' },
+      'nproc-per-node': { right: [String(processes), ...processes === devices ? ['gpu', 'auto'] : []], change: 'set processesPerNode in PyTorch.distributed()' },
+    };
+    if (elastic) {
+      return {
+        ...common,
+        'max-restarts': { right: [String(elastic.restarts)], change: 'set elastic.maxRestarts in PyTorch.distributed()' },
+        'rdzv-backend': { right: ['c10d'], change: '' },
+        'rdzv-endpoint': none,
+        'rdzv-id': none,
+        'standalone': none,
+      };
+    }
+    return {
+      ...common,
+      'node-rank': { right: nodes === 1 ? ['0'] : [], change: '' },
+      'master-addr': none,
+      'master-port': { right: [String(STATIC_PORT)], change: '' },
+      'rdzv-backend': { right: ['static'], change: 'write elastic if nodes can join and leave' },
+      'rdzv-endpoint': none,
+      ...nodes === 1 ? {} : { standalone: none },
+    };
+  }
+}
+
+/**
+ * Exit codes that don't come from the trainer: wrong arguments of torchrun, errors of the shell, and signals. Torchrun exits with 1 for all errors.
+ */
+const ITS_OWN = (code: number) => [2, 126, 127].includes(code) || code > 128;
+
+/** Formats a command as it is written in a program. */
+function written(command: string[]): string {
+  return `[${command.map(shown).join(', ')}]`;
+}
+
+/**
+ * Lightning reads the number of the node from NODE_RANK if torchrun does not start it: src/lightning/fabric/plugins/environments/lightning.py of
+ * https://github.com/Lightning-AI/pytorch-lightning. Each renderer sets PET_NODE_RANK, and the user may have set NODE_RANK.
+ */
+const LIGHTNING = { NODE_RANK: 'PET_NODE_RANK' };
+
+/** Returns the variables from which torchrun reads its options. */
+function staticEnvironment(nodes: number): Record<string, string> {
+  return {
+    PET_NNODES: String(nodes),
+    PET_NODE_RANK: '{index}',
+    PET_MASTER_ADDR: '{host:0}',
+    PET_MASTER_PORT: String(STATIC_PORT),
+    PET_RDZV_CONF: `timeout=${JOIN_SECONDS}`,
+  };
+}
+
+/**
+ * Returns the variables that `init_process_group` reads. With them, a single process in each node needs no torchrun, which hides exit codes:
+ * https://docs.pytorch.org/docs/stable/distributed.html#environment-variable-initialization
+ */
+function processEnvironment(nodes: number): Record<string, string> {
+  return { MASTER_ADDR: '{host:0}', MASTER_PORT: String(STATIC_PORT), RANK: '{index}', WORLD_SIZE: String(nodes), LOCAL_RANK: '0' };
+}
+
+function elasticEnvironment(name: string, { fewest, most, restarts }: ElasticPlan): Record<string, string> {
+  return {
+    PET_NNODES: `${fewest}:${most}`,
+    PET_MAX_RESTARTS: String(restarts),
+    PET_RDZV_BACKEND: 'c10d',
+    PET_RDZV_ENDPOINT: `{host:0}:${ELASTIC_PORT}`,
+    PET_RDZV_ID: name,
+    PET_RDZV_CONF: `join_timeout=${JOIN_SECONDS}`,
+    // If all rounds share a store, nodes from the previous round don't publish their address again. A node that joins later waits for it until the
+    // timeout, and then all nodes fail: next_rendezvous in torch/distributed/elastic/rendezvous/dynamic_rendezvous.py, seen with PyTorch 2.6.
+    TORCH_DISABLE_SHARE_RDZV_TCP_STORE: '1',
+  };
+}

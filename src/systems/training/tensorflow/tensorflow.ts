@@ -1,0 +1,132 @@
+import { ContainerResources } from 'cdk8s-plus-27';
+import { EVALUATOR, rolesOf, TASK_PORT, Tasks } from './tf-config';
+import { refuse } from '../../../core/guarantees/message';
+import { DoneWhen, RolePlan, WorkloadPlan } from '../../../core/plan';
+import { ResourceRequest, resourcesOf } from '../../../core/props/resources';
+import { wholeNumber } from '../../../core/props/values';
+import { sortedJson } from '../../../render/builtin/content-hash';
+import { ITrainingFramework, TrainingRequest } from '../../../workloads/training/framework';
+import { gangPlan } from '../../../workloads/training/gang';
+import { DISK_HINT } from '../../../workloads/training/request';
+
+/**
+ * Options of synchronous training.
+ */
+export interface MultiWorkerOptions {
+  /** The number of workers, 1 or more. The first worker also writes the checkpoints. */
+  readonly workers: number;
+}
+
+/**
+ * Options of training with parameter servers. A chief coordinates the workers, and the parameter servers store the variables of the model.
+ */
+export interface ParameterServerOptions {
+  /** The number of workers, 1 or more. */
+  readonly workers: number;
+  /** The number of parameter servers, 1 or more. */
+  readonly parameterServers: number;
+  /**
+   * Whether an additional task evaluates the checkpoints during the training.
+   * @default false
+   */
+  readonly evaluator?: boolean;
+  /**
+   * The resources of the chief. Only with a controller that has a template for each role.
+   * @default - the resources of a worker, without accelerators
+   */
+  readonly chiefResources?: ContainerResources;
+  /**
+   * The resources of each parameter server. Only with a controller that has a template for each role.
+   * @default - the resources of a worker, without accelerators
+   */
+  readonly parameterServerResources?: ContainerResources;
+  /**
+   * Whether all roles have the same resources as the workers, including accelerators. This is required for accelerators in a Kubernetes Job, which
+   * has only one template for all pods. The accelerators of the other roles are then idle. Some controllers have a template for each role and don't
+   * need it.
+   * @default false: only workers have accelerators
+   */
+  readonly alike?: boolean;
+}
+
+/**
+ * TensorFlow's strategies for training on several machines. The variable TF_CONFIG describes the cluster to the processes.
+ */
+export class TensorFlow {
+  /**
+   * Synchronous training: `tf.distribute.MultiWorkerMirroredStrategy`. The job is done when all workers are done.
+   * @throws if there are no workers
+   */
+  public static multiWorker(options: MultiWorkerOptions): ITrainingFramework {
+    const workers = wholeNumber('TensorFlow.multiWorker', 'workers', options.workers, 1);
+    return new TensorFlowFramework('multi-worker', [{ name: 'worker', replicas: workers }], DoneWhen.ALL, {});
+  }
+
+  /**
+   * Training with parameter servers: `tf.distribute.ParameterServerStrategy`. One chief coordinates the training. When it is done, the job is done,
+   * and the workers and parameter servers are stopped, because they never end by themselves. In a Kubernetes Job, this needs Kubernetes 1.31.
+   * @throws if there are no workers, or no parameter servers
+   */
+  public static parameterServer(options: ParameterServerOptions): ITrainingFramework {
+    const path = 'TensorFlow.parameterServer';
+    const tasks = [
+      { name: 'chief', replicas: 1 },
+      { name: 'worker', replicas: wholeNumber(path, 'workers', options.workers, 1) },
+      { name: 'ps', replicas: wholeNumber(path, 'parameterServers', options.parameterServers, 1) },
+      ...options.evaluator ? [{ name: 'evaluator', replicas: 1 }] : [],
+    ];
+    const { alike = false, chiefResources, parameterServerResources } = options;
+    const others: Record<string, ResourceRequest> = alike ? {} : {
+      chief: resourcesOf(path, chiefResources, 'chiefResources', DISK_HINT),
+      ps: resourcesOf(path, parameterServerResources, 'parameterServerResources', DISK_HINT),
+      evaluator: {},
+    };
+    const own = alike && [chiefResources, parameterServerResources].find((resources) => resources !== undefined);
+    if (own) {
+      refuse({ path, what: 'alike', got: 'true and the resources of a role', expected: 'only one of them', change: 'remove alike, or the resources of the roles' });
+    }
+    return new TensorFlowFramework('parameter-server', tasks, DoneWhen.FIRST, others);
+  }
+
+  private constructor() {}
+}
+
+/** A cluster of tasks with roles. */
+class TensorFlowFramework implements ITrainingFramework {
+  constructor(
+    private readonly strategy: string, private readonly tasks: Tasks[], private readonly doneWhen: DoneWhen,
+    /** The resources of the roles that differ from those of the workers. */
+    private readonly others: Record<string, ResourceRequest>,
+  ) {}
+
+  public plan(request: TrainingRequest): WorkloadPlan {
+    const { devices, ...bare } = request.resources;
+    const other = (resources: ResourceRequest): Pick<RolePlan, 'resources' | 'pod'> =>
+      ({ resources: { ...bare, ...given(resources) }, ...devices ? { pod: request.podsWithoutDevices } : {} });
+    const ranks = rolesOf(this.tasks).map((role) => this.others[role.name] ? { ...role, ...other(this.others[role.name]) } : role);
+    const apart = ranks.find((role) => role.resources && sortedJson(role.resources) !== sortedJson(request.resources));
+    if (apart && request.oneTemplate) {
+      refuse({
+        path: request.path,
+        what: 'framework',
+        got: `different resources for the role ${apart.name}${devices ? ', which has no accelerators' : ''}`,
+        expected: 'the same resources for all roles, because all pods of a Kubernetes Job have the same template',
+        change: 'write alike: true in TensorFlow.parameterServer({ ... }), without resources of the roles, or controller: JobSetController.existing({ ... })',
+      });
+    }
+    // The training can start without the evaluator.
+    const training = this.tasks.filter(({ name }) => name !== EVALUATOR);
+    return gangPlan(request, {
+      system: 'tensorflow',
+      component: 'task',
+      port: TASK_PORT,
+      ranks: { strategy: this.strategy, roles: ranks, port: 'grpc', startPods: training.reduce((sum, { replicas }) => sum + replicas, 0) },
+      doneWhen: this.doneWhen,
+    });
+  }
+}
+
+/** Removes undefined values. */
+function given(resources: ResourceRequest): ResourceRequest {
+  return Object.fromEntries(Object.entries(resources).filter(([, value]) => value !== undefined));
+}

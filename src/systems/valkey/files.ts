@@ -1,0 +1,88 @@
+import { join } from 'path';
+import { SENTINEL_PORT, SENTINEL_SERVICE, SERVER_PORT, TLS_PATH } from './identity';
+import { Memory } from './memory';
+import { MAX_LAG_SECONDS, replicasToWrite } from './replication';
+import { FilePlan } from '../../core/plan';
+import { plainScriptFolder } from '../../core/script/script-folder';
+
+const text = plainScriptFolder(join(__dirname, 'scripts'));
+
+/** Returns a file of the folder `scripts`. */
+export function script(name: string): FilePlan {
+  return { name, content: text(name) };
+}
+
+/** The values from which the settings of a server are derived. */
+export interface ServerSettings {
+  readonly replicas: number;
+  readonly durable: boolean;
+  readonly memory: Memory;
+  readonly eviction: string;
+  readonly config: Record<string, string>;
+}
+
+type Setting = [name: string, value: string | number];
+
+function settingsFile(name: string, settings: Setting[]): FilePlan {
+  return { name, content: settings.map((setting) => `${setting.join(' ')}\n`).join('') };
+}
+
+/** Clients log in with passwords, so they need no certificates. */
+const TLS: Setting[] = [
+  ['port', 0],
+  ['tls-cert-file', `${TLS_PATH}/tls.crt`],
+  ['tls-key-file', `${TLS_PATH}/tls.key`],
+  ['tls-ca-cert-file', `${TLS_PATH}/ca.crt`],
+  ['tls-auth-clients', 'no'],
+  ['tls-replication', 'yes'],
+];
+
+/** https://github.com/valkey-io/valkey/blob/8.0.1/sentinel.conf */
+const SENTINEL: Setting[] = [
+  ['tls-port', SENTINEL_PORT],
+  // names stay the same when a pod is replaced, and the certificate contains them
+  ['sentinel resolve-hostnames', 'yes'],
+  ['sentinel announce-hostnames', 'yes'],
+  [`sentinel down-after-milliseconds ${SENTINEL_SERVICE}`, 5000],
+  // a failed election is repeated after twice this time
+  [`sentinel failover-timeout ${SENTINEL_SERVICE}`, 10000],
+  // all replicas at once, because the new primary accepts no writes without them
+  [`sentinel parallel-syncs ${SENTINEL_SERVICE}`, 9],
+];
+
+/** https://github.com/valkey-io/valkey/blob/8.0.1/valkey.conf. The names are those that Redis 7.2 has too. A later line replaces an earlier one. */
+function serverSettings({ replicas, durable, memory, eviction, config }: ServerSettings): Setting[] {
+  const replicated: Setting[] = [
+    ['min-replicas-to-write', replicasToWrite(replicas)],
+    ['min-replicas-max-lag', MAX_LAG_SECONDS],
+    ['repl-backlog-size', `${memory.backlog}mb`],
+    ['repl-diskless-sync-delay', 1],
+    // a cache leaves no keys on the disk of its node
+    ['rdb-del-sync-files', 'yes'],
+  ];
+  return [
+    ['tls-port', SERVER_PORT],
+    ['maxmemory', `${memory.data}mb`],
+    ['maxmemory-policy', eviction],
+    // slow clients are disconnected before their buffers displace the keys
+    ['maxmemory-clients', '25%'],
+    ['client-output-buffer-limit replica', `${memory.replicaBuffer}mb 0 0`],
+    ['appendonly', durable ? 'yes' : 'no'],
+    ['save', '""'],
+    ['dbfilename', 'sync.rdb'],
+    // otherwise a replica ignores the signal while it writes its first append-only file
+    ['shutdown-on-sigterm', 'force'],
+    ...replicas > 1 ? replicated : [],
+    ...Object.entries(config).sort(([a], [b]) => a < b ? -1 : 1),
+  ];
+}
+
+/** Returns the settings and scripts of the pods. A change of them restarts the pods. */
+export function serverFiles(settings: ServerSettings): FilePlan[] {
+  return [
+    settingsFile('tls.conf', TLS),
+    settingsFile('valkey.conf', serverSettings(settings)),
+    ...['common.sh', 'server.sh', 'ready.sh', 'stop.sh'].map(script),
+    ...settings.replicas > 1 ? [settingsFile('sentinel.conf', SENTINEL), ...['sentinel.sh', 'proxy.sh', 'haproxy.cfg'].map(script)] : [],
+  ];
+}

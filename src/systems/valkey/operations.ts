@@ -1,0 +1,30 @@
+import { Automation, OperationPlan } from '../../core/plan';
+
+const { AUTOMATIC, HELPER, MANUAL, NONE } = Automation;
+const PROOF = 'docs/proof.md#valkey';
+const PAGE = 'docs/valkey.md';
+
+const REPLICATED: OperationPlan[] = [
+  { name: 'safe restart', automation: HELPER, how: 'one pod at a time; the primary pauses writes and hands over to a replica that has all of them', source: PROOF },
+  { name: 'safe drain', automation: HELPER, how: 'a PodDisruptionBudget, and the same handover', source: PROOF },
+  { name: 'failover', automation: AUTOMATIC, how: 'the Sentinels promote a replica, and the proxies lead clients to it', source: PROOF },
+  { name: 'zone awareness', automation: HELPER, how: 'hard placement limits spread the pods equally over the zones', source: PROOF },
+  { name: 'data to new members', automation: AUTOMATIC, how: 'a new pod copies all keys from the primary; there is no sharding', source: PROOF },
+  { name: 'lost disk', automation: MANUAL, how: 'with storage, delete the claim and the pod; an empty server starts as a replica, also if it was the primary', source: PROOF },
+];
+
+const SINGLE: OperationPlan[] = [
+  { name: 'failover', automation: NONE, how: 'the same pod must come back; replicas: 3 adds Sentinel', source: PAGE },
+];
+
+/** The operations on Valkey with built-in objects. */
+export function operations(replicas: number): OperationPlan[] {
+  return [
+    ...replicas > 1 ? REPLICATED : SINGLE,
+    { name: 'upgrade', automation: HELPER, how: 'the pods restart one at a time', source: PAGE },
+    { name: 'users and rights', automation: HELPER, how: 'a Job creates the passwords, and the servers load changed users without a restart', source: PROOF },
+    { name: 'certificates', automation: HELPER, how: 'cert-manager renews them, and the servers load them without a restart', source: PROOF },
+    { name: 'larger volumes', automation: MANUAL, how: 'with storage, enlarge the claims and create the StatefulSet again', source: 'docs/kafka-changes.md#enlarge-volumes' },
+    { name: 'backup', automation: MANUAL, how: 'valkey-cli --rdb writes a snapshot', source: PAGE },
+  ];
+}

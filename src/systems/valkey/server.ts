@@ -1,0 +1,62 @@
+import { ADMIN, DATA_PATH, FILES_PATH, passwordSecret, PROXY_PORT, SENTINEL_PORT, SERVER, SERVER_PORT, TLS_PATH, VALKEY_USER } from './identity';
+import { Images } from './images';
+import { Audience, CompanionPlan, ComponentLife, ComponentPlan, FilePlan, PortPlan, UpdateOrder } from '../../core/plan';
+import { MIB } from '../../core/props/bytes';
+import { requestedCpuMillis } from '../../core/props/resources';
+import { tlsSecret } from '../../workloads/cluster/clients/credentials';
+import { PlanRequest } from '../../workloads/cluster/engine';
+import { headlessName } from '../../workloads/cluster/members/addresses';
+import { dataVolume } from '../../workloads/cluster/members/data-volume';
+import { memberPlacement } from '../../workloads/cluster/members/placement';
+
+/** The name of the port behind the Service. It is the same with and without a proxy, so that the Service reaches both kinds of pods during a change. */
+export const CLIENT_PORT_NAME = 'client';
+
+const run = (script: string) => ['bash', `${FILES_PATH}/${script}`];
+
+function ports(replicas: number): PortPlan[] {
+  const audience = Audience.CLIENTS;
+  return replicas === 1 ? [{ name: CLIENT_PORT_NAME, number: SERVER_PORT, audience }] : [
+    { name: CLIENT_PORT_NAME, number: PROXY_PORT, audience },
+    { name: 'server', number: SERVER_PORT, audience, peers: [SERVER] },
+    { name: 'sentinel', number: SENTINEL_PORT, audience, peers: [SERVER] },
+  ];
+}
+
+/** A Service can only select the primary by a label, which needs an operator, or by readiness, which would block restarts and drains. So each pod has a proxy. */
+function companions(images: Images): CompanionPlan[] {
+  return [
+    { name: 'sentinel', command: run('sentinel.sh'), memoryBytes: 64 * MIB, cpuMillis: 50 },
+    { name: 'proxy', image: images.proxy, command: run('proxy.sh'), memoryBytes: 128 * MIB, cpuMillis: 100 },
+  ];
+}
+
+/** The pods with the servers. With several of them, each also runs a Sentinel and a proxy. */
+export function serverComponent(request: PlanRequest, images: Images, memoryBytes: number, files: FilePlan[]): ComponentPlan {
+  const { replicas, resources, storage } = request;
+  return {
+    name: SERVER,
+    life: ComponentLife.MEMBER,
+    replicas,
+    image: images.server,
+    command: run('server.sh'),
+    ...replicas > 1 ? { companions: companions(images) } : {},
+    user: VALKEY_USER,
+    resources: { cpuMillis: requestedCpuMillis(resources, 250), cpuLimitMillis: resources.cpuLimitMillis, memoryBytes },
+    ports: ports(replicas),
+    environment: { HEADLESS: headlessName(request, SERVER), REPLICAS: String(replicas) },
+    secretVariables: [{ name: 'REDISCLI_AUTH', secretName: passwordSecret(request.name, ADMIN), key: 'password' }],
+    files,
+    filesPath: FILES_PATH,
+    volumes: [dataVolume(DATA_PATH, storage), { name: 'run', path: '/tmp', bytes: 16 * MIB, durable: false, inMemory: true }],
+    secrets: [{ name: 'tls', secretName: tlsSecret(request, SERVER), path: TLS_PATH }],
+    // No liveness probe: the Sentinels replace a primary that hangs, and a restart would empty a cache that is only busy.
+    gate: { command: run('ready.sh'), everySeconds: 3, timeoutSeconds: 30 },
+    // The limits of stop.sh, with time for servers that don't answer; then `shutdown-timeout`, and the last write to the volume.
+    farewell: { command: run('stop.sh'), waitSeconds: 90, stopSeconds: 20, graceSeconds: 110 },
+    placement: memberPlacement(request.promise, request.site, replicas),
+    update: { order: UpdateOrder.SERIAL },
+    fullCopies: true,
+    ...request.pods ? { pod: request.pods } : {},
+  };
+}

@@ -1,0 +1,78 @@
+import { refuse } from '../../core/guarantees/message';
+import { nearest } from '../../core/guarantees/nearest';
+import { shown, writtenText } from '../../core/props/values';
+
+/** The settings of Valkey 8.1 (`CONFIG GET *`) that concern neither addresses, files, logins nor the choice of the primary. */
+const TUNABLE = `
+  acllog-max-len active-defrag-cycle-max active-defrag-cycle-min active-defrag-cycle-us active-defrag-ignore-bytes active-defrag-max-scan-fields
+  active-defrag-threshold-lower active-defrag-threshold-upper active-expire-effort activedefrag activerehashing aof-load-truncated
+  aof-rewrite-incremental-fsync aof-timestamp-enabled aof-use-rdb-preamble appendfsync auto-aof-rewrite-min-size auto-aof-rewrite-percentage
+  busy-reply-threshold client-output-buffer-limit client-query-buffer-limit commandlog-execution-slower-than commandlog-large-reply-max-len
+  commandlog-large-request-max-len commandlog-reply-larger-than commandlog-request-larger-than commandlog-slow-execution-max-len databases
+  extended-redis-compatibility hash-max-listpack-entries hash-max-listpack-value hide-user-data-from-log hll-sparse-max-bytes hz io-threads
+  jemalloc-bg-thread latency-monitor-threshold latency-tracking latency-tracking-info-percentiles lazyfree-lazy-eviction lazyfree-lazy-expire
+  lazyfree-lazy-server-del lazyfree-lazy-user-del lazyfree-lazy-user-flush lfu-decay-time lfu-log-factor list-compress-depth list-max-listpack-size
+  loadmodule locale-collate log-format log-timestamp-format loglevel lua-time-limit max-new-connections-per-cycle max-new-tls-connections-per-cycle
+  maxclients maxmemory-clients maxmemory-eviction-tenacity maxmemory-samples no-appendfsync-on-rewrite notify-keyspace-events prefetch-batch-max-size
+  proto-max-bulk-len rdb-save-incremental-fsync rdbchecksum rdbcompression repl-backlog-size repl-backlog-ttl repl-disable-tcp-nodelay
+  repl-diskless-sync-delay repl-timeout replica-lazy-flush sanitize-dump-payload set-max-intset-entries set-max-listpack-entries set-max-listpack-value
+  slowlog-log-slower-than slowlog-max-len stream-node-max-bytes stream-node-max-entries tcp-backlog tcp-keepalive timeout tls-ciphers tls-ciphersuites
+  tls-prefer-server-ciphers tls-protocols tls-session-cache-size tls-session-cache-timeout tls-session-caching tracking-table-max-keys
+  zset-max-listpack-entries zset-max-listpack-value
+`.trim().split(/\s+/);
+
+/** Settings that the library derives, with the way to declare them. */
+const DERIVED: [RegExp, string][] = [
+  [/^maxmemory$/, 'set resources.memory, or maxMemory'],
+  [/^maxmemory-policy$/, 'write eviction: ValkeyEviction.ALL_KEYS_LFU, or another policy'],
+  [/^(appendonly|appenddirname|appendfilename|save|dir|dbfilename)$/, 'remove it; storage: DataStorage.persistent() makes the servers write to volumes'],
+  [/^(min-(replicas|slaves)-|replica|slave|repl-|cluster-|sentinel|shutdown-)/, 'remove it, because the guarantees depend on it'],
+  [/^(port|bind|unixsocket|tls-|acl|include|daemonize|supervised|rename-command|protected-mode)/, 'remove it, because probes and clients depend on it'],
+];
+
+const PASSWORDS = /^(requirepass|(master|primary)(auth|user)|user|tls-.*-pass)$/;
+
+const NOT_IN_REDIS = /^(active-defrag-cycle-us|commandlog-|extended-redis-|hide-user-data-|log-|max-new-|prefetch-)/;
+
+const oneOf = (...words: string[]) => ({ expected: `one of ${words.join(', ')}`, usual: words[0], accepts: (value: string) => words.includes(value) });
+const atLeast = (least: number, usual: number, because: string) =>
+  ({ expected: `${least} or more, because ${because}`, usual: String(usual), accepts: (value: string) => /^[1-9]\d*$/.test(value) && Number(value) >= least });
+
+/** The values of settings that are often changed, or on which the pods depend. */
+const VALUES = new Map([
+  ['appendfsync', oneOf('everysec', 'always', 'no')],
+  ['loglevel', oneOf('notice', 'debug', 'verbose', 'warning', 'nothing')],
+  ['maxclients', atLeast(200, 10000, 'probes, replicas and Sentinels need 100 connections')],
+  ['repl-timeout', atLeast(11, 60, 'an idle primary pings its replicas every 10 s')],
+]);
+
+/** The server that reads the settings. */
+interface Reader {
+  /** Whether the library knows the settings of its version. */
+  readonly knowsNames: boolean;
+  readonly isRedis: boolean;
+}
+
+/** Checks the user's settings, because a server with an invalid one does not start. */
+export function checkedSettings(path: string, config: Record<string, string>, { knowsNames, isRedis }: Reader): Record<string, string> {
+  for (const [name, value] of Object.entries(config)) {
+    const complaint = { path, what: `config['${name}']` };
+    if (PASSWORDS.test(name.toLowerCase())) {
+      refuse({ ...complaint, problem: 'the manifests would contain a password in plain text', change: 'remove it, and call addUser() or a grant, whose passwords are created in the cluster' });
+    }
+    if (typeof value !== 'string' || !/^[ -~]+$/.test(value)) {
+      refuse({ ...complaint, got: shown(value), expected: 'a text of one line', change: `write '${name}': ${value === '' ? '\'""\'' : writtenText(value)}` });
+    }
+    const values = VALUES.get(name);
+    if (values && !values.accepts(value)) refuse({ ...complaint, got: shown(value), expected: values.expected, change: `write '${name}': '${values.usual}'` });
+    if (isRedis && NOT_IN_REDIS.test(name)) refuse({ ...complaint, problem: 'Redis 7.2 does not have this setting', change: 'remove it' });
+    if (TUNABLE.includes(name)) continue;
+    const derived = DERIVED.find(([pattern]) => pattern.test(name));
+    if (derived) refuse({ ...complaint, problem: 'the library derives this setting', change: derived[1] });
+    if (!/^[a-z][a-z0-9.-]*$/.test(name) || (knowsNames && !name.includes('.'))) { // the settings of modules contain a dot
+      const { word, distance } = nearest(name.toLowerCase(), TUNABLE);
+      refuse({ ...complaint, problem: 'it is not among the settings that can be changed', change: distance <= 3 ? `write '${word}'` : 'remove it' });
+    }
+  }
+  return config;
+}

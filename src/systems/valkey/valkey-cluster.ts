@@ -1,0 +1,192 @@
+import { Chart, Size } from 'cdk8s';
+import { Construct, IConstruct } from 'constructs';
+import { ADMIN, PROXY_PORT, SENTINEL_PORT, SENTINEL_SERVICE, SERVER, SERVER_PORT } from './identity';
+import { imagesOf } from './images';
+import { usersTask } from './users-task';
+import { DEFAULT_MEMORY_BYTES, ValkeyEngine } from './valkey-engine';
+import { ValkeyOptions } from './valkey-options';
+import { ValkeyUser } from './valkey-user';
+import { Guarantees } from '../../core/guarantees/guarantees';
+import { refuse } from '../../core/guarantees/message';
+import { Failure } from '../../core/plan';
+import { resourcesOf } from '../../core/props/resources';
+import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
+import { ShareOptions } from '../../workloads/cluster/clients/shared-user';
+import { CommonClusterProps } from '../../workloads/cluster/cluster-props';
+import { DataCluster } from '../../workloads/cluster/data-cluster';
+import { DataStorage } from '../../workloads/cluster/data-storage';
+import { memberAddresses } from '../../workloads/cluster/members/addresses';
+
+/**
+ * Properties of a `ValkeyCluster`. `replicas` counts the primary too: 1, or 3, 5 or 7 with Sentinel.
+ *
+ * The defaults of `guarantees` differ from those of other clusters: `keepsAcknowledgedWrites` is false, and true is refused. One instance survives no
+ * failure and does not serve during maintenance.
+ */
+export interface ValkeyClusterProps extends CommonClusterProps, ValkeyOptions {
+  /**
+   * The volume of each server, with at least twice the size of `maxMemory`. With `DataStorage.persistent()`, servers log each write and sync the log
+   * every second, so the data survives a stop of all pods.
+   * @default - none: a cache, whose data is only in memory
+   */
+  readonly storage?: DataStorage;
+}
+
+/**
+ * Options of all grants.
+ */
+export interface ValkeyConnectOptions {
+  /**
+   * The user that gets the permission.
+   * @default - the user of an earlier grant to the workload, otherwise a new user with the workload's ID
+   */
+  readonly user?: ValkeyUser;
+  /**
+   * The text before the names of the environment variables, for workloads that use several clusters: `QUEUE_` gives `QUEUE_VALKEY_HOST`.
+   * @default - none
+   */
+  readonly variablePrefix?: string;
+}
+
+/**
+ * Options of a grant for keys.
+ */
+export interface ValkeyGrantOptions extends ValkeyConnectOptions {
+  /** The keys, as a glob-style pattern: `session:*`, or `*` for all. */
+  readonly keys: string;
+}
+
+/**
+ * Options of a grant for channels.
+ */
+export interface ValkeyChannelOptions extends ValkeyConnectOptions {
+  /** The channels, as a glob-style pattern: `news.*`, or `*` for all. */
+  readonly channels: string;
+}
+
+/**
+ * Valkey or Redis, as a cache or with volumes: one server, or a primary with replicas that Sentinel promotes. One address leads to the primary.
+ */
+export class ValkeyCluster extends DataCluster {
+  /** The host name that leads to the primary: `sessions.shop.svc`. */
+  public readonly host: string;
+  /** The port of that address. It accepts only TLS. */
+  public readonly port: number = SERVER_PORT;
+  /** The addresses of the Sentinels, for clients that connect to the primary directly. Empty with one instance. */
+  public readonly sentinels: string[];
+  /** The name under which the Sentinels know the primary. */
+  public readonly sentinelService: string = SENTINEL_SERVICE;
+  private readonly users: ClusterUsers<ValkeyUser>;
+
+  /**
+   * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
+   */
+  constructor(scope: Construct, id: string, props: ValkeyClusterProps) {
+    super(scope, id, {
+      ...withoutOperator(`${scope.node.path}/${id}`, props),
+      engine: new ValkeyEngine(props, true),
+      guarantees: guaranteesOf(props),
+      storage: props.storage ?? roomForSnapshots(`${scope.node.path}/${id}`, props),
+    });
+    const owner = { name: this.clusterName, namespaceName: this.namespaceName };
+    const replicated = props.replicas > 1;
+    const { script } = imagesOf(this.node.path, props, props.imageRegistry);
+    this.host = `${this.clusterName}.${this.namespaceName}.svc`;
+    this.sentinels = replicated ? memberAddresses(owner, SERVER, props.replicas, SENTINEL_PORT) : [];
+    this.users = this._manageUsers<ValkeyUser>({
+      serverCertificate: SERVER,
+      reservedUsers: [ADMIN, SERVER, 'ca', 'default'],
+      addUser: (name) => this.addUser(name),
+      port: () => SERVER_PORT,
+      morePorts: replicated ? [PROXY_PORT, SENTINEL_PORT] : [],
+      files: ({ userName }) => ({ url: `rediss://${userName}@${this.host}:${this.port}` }),
+      variables: ({ userName }, mountPath) => ({
+        VALKEY_HOST: this.host,
+        VALKEY_PORT: String(this.port),
+        VALKEY_USERNAME: userName,
+        VALKEY_PASSWORD: { secretKey: 'password' },
+        VALKEY_CA_FILE: `${mountPath}/trust/ca.crt`,
+      }),
+      rights: (user) => user._plannedRights(),
+      task: (users) => usersTask(owner, script, users),
+      createsPasswords: true,
+    });
+    this.users.addTask();
+  }
+
+  /**
+   * Declares a user without permissions. Its password is created in the cluster. A user that is no longer declared is disconnected and removed.
+   */
+  public addUser(name: string): ValkeyUser {
+    return this.users.add(name, { authentication: { password: true }, create: (credentials) => ValkeyUser._of(this.node.path, name, credentials) });
+  }
+
+  /**
+   * Lets a cdk8s-plus workload read keys. Its containers get the variables `VALKEY_HOST`, `VALKEY_PORT`, `VALKEY_USERNAME`, `VALKEY_PASSWORD` and
+   * `VALKEY_CA_FILE`, and the network policy admits its pods.
+   * @returns the workload's user
+   */
+  public grantRead(workload: IConstruct, options: ValkeyGrantOptions): ValkeyUser {
+    const user = this.connect(workload, options);
+    user.allowRead(options?.keys);
+    return user;
+  }
+
+  /**
+   * Lets a cdk8s-plus workload read, write and delete keys. It is connected as by `grantRead()`.
+   * @returns the workload's user
+   */
+  public grantReadWrite(workload: IConstruct, options: ValkeyGrantOptions): ValkeyUser {
+    const user = this.connect(workload, options);
+    user.allowReadWrite(options?.keys);
+    return user;
+  }
+
+  /**
+   * Lets a cdk8s-plus workload publish and subscribe to channels. It is connected as by `grantRead()`.
+   * @returns the workload's user
+   */
+  public grantChannels(workload: IConstruct, options: ValkeyChannelOptions): ValkeyUser {
+    const user = this.connect(workload, options);
+    user.allowChannels(options?.channels);
+    return user;
+  }
+
+  /**
+   * Admits pods that are no workloads of this program in the network policy. They need the Secret of a user.
+   * @param peer pods or namespaces of cdk8s-plus, such as `Pods.select()`
+   */
+  public admit(peer: IConstruct): void {
+    this.users.clients.admit(peer);
+  }
+
+  /**
+   * Provides the password of a user and the certificate authority in the namespace of a chart, and admits pods of that namespace.
+   * @throws if the cluster has no `secretSync`
+   */
+  public share(user: ValkeyUser, chart: Chart, options: ShareOptions = {}): void {
+    this.users.checkIsOwn('share(user)', user);
+    this.users.clients.share(user, chart, options);
+  }
+
+  private connect(workload: IConstruct, { user, variablePrefix }: ValkeyConnectOptions = {}): ValkeyUser {
+    return this.users.grant(workload, user, { prefix: variablePrefix });
+  }
+}
+
+function withoutOperator(path: string, props: ValkeyClusterProps): ValkeyClusterProps {
+  if (props.operator === undefined) return props;
+  return refuse({ path, what: 'operator', problem: 'the library supports no operator for Valkey, because Sentinel does the failover', change: 'remove operator' });
+}
+
+function guaranteesOf({ replicas, guarantees = {} }: ValkeyClusterProps): Guarantees {
+  const single = replicas === 1;
+  const { survives = single ? Failure.NONE : undefined, servesDuringMaintenance = !single, keepsAcknowledgedWrites = false } = guarantees;
+  return { ...guarantees, survives, servesDuringMaintenance, keepsAcknowledgedWrites };
+}
+
+/** A replica of a cache stores the snapshot that it receives on its node, and deletes the former one afterwards. */
+function roomForSnapshots(path: string, { resources }: ValkeyClusterProps): DataStorage {
+  const memoryBytes = resourcesOf(path, resources).memoryBytes ?? DEFAULT_MEMORY_BYTES;
+  return DataStorage.ephemeral(Size.kibibytes(Math.max(1024, Math.ceil(2 * memoryBytes / 1024))));
+}

@@ -1,0 +1,75 @@
+import { serverFiles } from './files';
+import { SERVER, SERVER_PORT, SYSTEM } from './identity';
+import { imagesOf } from './images';
+import { checkVolume, memoryOf } from './memory';
+import { operations } from './operations';
+import { checkReplication, replicationGroup } from './replication';
+import { CLIENT_PORT_NAME, serverComponent } from './server';
+import { checkedSettings } from './user-settings';
+import { usersTask } from './users-task';
+import { ValkeyEviction, ValkeyOptions } from './valkey-options';
+import { refuse } from '../../core/guarantees/message';
+import { Credentials, EndpointRole, RoleTold, WorkloadPlan } from '../../core/plan';
+import { MIB } from '../../core/props/bytes';
+import { required, shown } from '../../core/props/values';
+import { fullNames } from '../../render/builtin/names';
+import { ownCertificate } from '../../workloads/cluster/clients/credentials';
+import { IDataEngine, PlanRequest } from '../../workloads/cluster/engine';
+import { memberNames } from '../../workloads/cluster/members/addresses';
+
+export const DEFAULT_MEMORY_BYTES = 1024 * MIB;
+
+/** Valkey: one server, or a primary with replicas and Sentinel. */
+export class ValkeyEngine implements IDataEngine {
+  /** @param hasUsers whether the construct adds the task `users` itself */
+  constructor(private readonly options: ValkeyOptions, private readonly hasUsers = false) {}
+
+  public plan(request: PlanRequest): WorkloadPlan {
+    const { options } = this;
+    const { path, name, namespaceName, replicas, storage: { durable }, site } = request;
+    const version = required(path, 'version', options.version, 'minor', 'ValkeyVersion.V8');
+    checkReplication(request);
+    const images = imagesOf(path, options, request.imageRegistry);
+    const memoryBytes = request.resources.memoryBytes ?? DEFAULT_MEMORY_BYTES;
+    const memory = memoryOf(path, memoryBytes, durable || replicas > 1, options.maxMemory);
+    if (durable || replicas > 1) checkVolume(path, request.storage, memory);
+    const config = checkedSettings(path, options.config ?? {}, { knowsNames: version.proven, isRedis: images.isRedis });
+    const files = serverFiles({ replicas, durable, memory, eviction: evictionOf(path, options, durable), config });
+    const serviceNames = [name, `${name}.${namespaceName}`, ...fullNames(`${name}.${namespaceName}.svc`, site)];
+    return {
+      name,
+      namespaceName,
+      system: SYSTEM,
+      version: version.version,
+      ...version.proven ? {} : { unproven: `valkey ${version.minor}` },
+      promise: request.promise,
+      site,
+      components: [serverComponent(request, images, memoryBytes, files)],
+      commonFiles: SERVER,
+      groups: [replicationGroup(replicas)],
+      budgets: replicas > 1 ? [{ components: [SERVER], maxUnavailable: 1 }] : [],
+      endpoints: [{
+        name: 'primary',
+        component: SERVER,
+        port: CLIENT_PORT_NAME,
+        servicePort: SERVER_PORT,
+        role: EndpointRole.ANY,
+        told: RoleTold.ALL,
+        encrypted: true,
+        credentials: Credentials.PASSWORD,
+      }],
+      certificates: [ownCertificate(request, SERVER, [...serviceNames, ...memberNames(request, SERVER, site)])],
+      tasks: this.hasUsers ? [] : [{ ...usersTask(request, images.script, []), ...request.pods ? { pod: request.pods } : {} }],
+      operations: operations(replicas),
+      acceptedRisks: request.acceptedRisks,
+      conflicts: [],
+    };
+  }
+}
+
+/** Valkey's own default is `noeviction`, with which a full cache refuses writes. */
+function evictionOf(path: string, { eviction }: ValkeyOptions, durable: boolean): ValkeyEviction {
+  if (eviction === undefined) return durable ? ValkeyEviction.NONE : ValkeyEviction.ALL_KEYS_LRU;
+  if (Object.values(ValkeyEviction).includes(eviction)) return eviction;
+  return refuse({ path, what: 'eviction', got: shown(eviction), expected: 'a value of ValkeyEviction', change: 'write eviction: ValkeyEviction.ALL_KEYS_LRU' });
+}

@@ -1,0 +1,129 @@
+import { refuse } from '../../core/guarantees/message';
+import { RightPlan } from '../../core/plan';
+import { shown } from '../../core/props/values';
+import { UserCredentials } from '../../workloads/cluster/clients/credentials';
+
+/** Commands that change the scripts and functions of all users, but are not in the category `dangerous`. */
+const SHARED = ['function|delete', 'function|flush', 'function|load', 'function|restore', 'script|flush'];
+
+/** The commands that are refused by default and don't administer the server. */
+const ALLOWABLE = ['client|list', 'flushall', 'flushdb', 'keys', 'restore', 'sort', 'sort_ro', 'swapdb', ...SHARED];
+
+/** The prefix of a pattern in an ACL rule: https://valkey.io/topics/acl/#key-permissions */
+const READ = '%R~', READ_WRITE = '~', CHANNELS = '&';
+
+/**
+ * A user of a Valkey cluster. It has only the permissions that are granted to it.
+ */
+export class ValkeyUser {
+  /** @internal */
+  public static _of(path: string, userName: string, credentials: UserCredentials): ValkeyUser {
+    return new ValkeyUser(path, userName, credentials);
+  }
+
+  /** Its name. */
+  public readonly userName: string;
+  /** The Secret with its password, under the key `password`. */
+  public readonly secretName: string;
+  /** The location of its credentials. @internal */
+  public readonly _credentials: UserCredentials;
+  private readonly patterns = { [READ]: new Set<string>(), [READ_WRITE]: new Set<string>(), [CHANNELS]: new Set<string>() };
+  private readonly commands = new Set<string>();
+
+  private constructor(private readonly path: string, userName: string, credentials: UserCredentials) {
+    this.userName = userName;
+    this.secretName = credentials.secretName;
+    this._credentials = credentials;
+  }
+
+  /** Its ACL rules, such as `~session:*`. Clients need INFO and ROLE to check a connection. */
+  public get rules(): string[] {
+    const writes = this.patterns[READ_WRITE];
+    const listed = (prefix: keyof typeof this.patterns) => {
+      const patterns = this.patterns[prefix];
+      // a server refuses any pattern after the one for all keys or channels
+      return (patterns.has('*') ? ['*'] : [...patterns].sort()).map((pattern) => `${prefix}${pattern}`);
+    };
+    return [
+      ...writes.has('*') ? [] : listed(READ),
+      ...listed(READ_WRITE),
+      ...listed(CHANNELS),
+      '+@all',
+      ...['@dangerous', 'script|debug', ...SHARED].map((commands) => `-${commands}`),
+      ...writes.size > 0 ? [] : ['-@write'],
+      ...['info', 'role', ...[...this.commands].sort()].map((command) => `+${command}`),
+    ];
+  }
+
+  /**
+   * Allows reading keys.
+   * @param keys a glob-style pattern, such as `session:*`
+   */
+  public allowRead(keys: string): void {
+    this.allow(READ, 'keys', keys);
+  }
+
+  /**
+   * Allows reading, writing and deleting keys.
+   * @param keys a glob-style pattern, such as `session:*`
+   */
+  public allowReadWrite(keys: string): void {
+    this.allow(READ_WRITE, 'keys', keys);
+  }
+
+  /**
+   * Allows publishing and subscribing.
+   * @param channels a glob-style pattern, such as `news.*`
+   */
+  public allowChannels(channels: string): void {
+    this.allow(CHANNELS, 'channels', channels);
+  }
+
+  /**
+   * Allows a command that is slow or ignores the patterns of keys.
+   * @param command `keys`, `sort`, `sort_ro`, `restore`, `flushdb`, `flushall`, `swapdb`, `client|list`, `script|flush`, or
+   * `function|` with `load`, `delete`, `flush` or `restore`
+   */
+  public allowCommand(command: string): void {
+    if (!ALLOWABLE.includes(String(command).toLowerCase())) {
+      refuse({
+        path: this.path,
+        what: `allowCommand() of '${this.userName}'`,
+        got: shown(command),
+        expected: `one of ${ALLOWABLE.join(', ')}, because other commands are either allowed already or administer the server`,
+        change: /^config/i.test(command) ? 'declare the setting in config, and turn off the client\'s own use of CONFIG' : 'remove the call',
+      });
+    }
+    this.commands.add(command.toLowerCase());
+  }
+
+  /** The permissions as part of the plan. @internal */
+  public _plannedRights(): RightPlan[] {
+    const rights = (names: Set<string>, resource: string, ...operations: string[]) =>
+      [...names].sort().map((name) => ({ resource, name, prefixed: false, operations }));
+    return [
+      ...rights(this.patterns[READ], 'KEYS', 'READ'),
+      ...rights(this.patterns[READ_WRITE], 'KEYS', 'READ', 'WRITE'),
+      ...rights(this.patterns[CHANNELS], 'CHANNELS', 'PUBLISH', 'SUBSCRIBE'),
+      ...rights(this.commands, 'COMMAND', 'RUN'),
+    ];
+  }
+
+  /** An ACL file separates rules by spaces and has no quoting. One invalid rule would make the servers refuse the whole file. */
+  private allow(prefix: keyof typeof this.patterns, what: string, pattern: string): void {
+    if (typeof pattern !== 'string' || !/^[!-~]+$/.test(pattern)) {
+      refuse({
+        path: this.path,
+        what: `${what} of '${this.userName}'`,
+        got: shown(pattern),
+        expected: 'a pattern of ASCII characters without spaces',
+        change: `write { ${what}: '${this.userName}:*' }, or '*' for all ${what}; make one grant for each pattern`,
+      });
+    }
+    if (/^[~&]|\*,/.test(pattern)) {
+      const problem = `'${pattern}' is one pattern, in which commas and a leading ~ or & are ordinary characters`;
+      refuse({ path: this.path, what: `${what} of '${this.userName}'`, problem, change: 'omit the prefix of ACL files, and make one grant for each pattern' });
+    }
+    this.patterns[prefix].add(pattern);
+  }
+}

@@ -1,0 +1,42 @@
+import { checkedVersion } from '../../core/props/version';
+
+/** The oldest version that the library accepts. */
+export const OLDEST_VALKEY = '8.1.0';
+/** Minor versions that this library's tests run on a real cluster. */
+export const TESTED_VALKEY_MINORS = ['8.1'];
+
+/**
+ * A Valkey version.
+ */
+export class ValkeyVersion {
+  /** Valkey 8.1.9. This library's tests run its minor version on real clusters. */
+  public static readonly V8 = ValkeyVersion.of('8.1.9');
+
+  /**
+   * Returns any version from 8.1 on. A newer minor version is accepted and marked as untested in the manifests.
+   * @param version `major.minor.patch`
+   * @throws below 8.1. Redis 7.2 is declared with `image`.
+   */
+  public static of(version: string): ValkeyVersion {
+    return new ValkeyVersion(version);
+  }
+
+  /** The full version, such as `8.1.9`. */
+  public readonly version: string;
+  /** The minor version, such as `8.1`. */
+  public readonly minor: string;
+  /** Whether this library's tests cover this minor version. */
+  public readonly proven: boolean;
+
+  private constructor(version: string) {
+    const { major, minor } = checkedVersion(version, {
+      factory: 'ValkeyVersion.of',
+      suggested: '8.1.9',
+      oldest: OLDEST_VALKEY,
+      older: { because: 'older versions are not tested', change: "write ValkeyVersion.V8; for Redis 7.2, add image: 'docker.io/library/redis:7.2.16'" },
+    });
+    this.version = version;
+    this.minor = `${major}.${minor}`;
+    this.proven = TESTED_VALKEY_MINORS.includes(this.minor);
+  }
+}

@@ -1,0 +1,125 @@
+import { ApiObject } from 'cdk8s';
+import { INetworkPolicyPeer, IPodSelector, LabelSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
+import { Construct } from 'constructs';
+import { BatchJobProps } from './batch-job-props';
+import { conflictsOf } from './conflicts';
+import { nameOf, requestOf } from './request';
+import { connect, joined } from '../../core/flow/connect';
+import { Delivery, MechanismPlan, SitePlan, WorkloadPlan } from '../../core/plan';
+import { Platform } from '../../core/platform/platform';
+import { namespaceOf } from '../../core/props/construct';
+import { declareDecision } from '../../core/props/decision-object';
+import { required } from '../../core/props/values';
+import { BUILTIN } from '../../render/builtin/builtin-renderer';
+import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
+import { PlannedWorkload } from '../../render/planned-workload';
+import { Renderer } from '../../render/renderer';
+import { Naming } from '../../render/unique-names';
+
+const EXAMPLE = "SparkApplication.python({ version: SparkVersion.V4_3_0, image: 'registry.example.com/report:1', file: 'local:///app/report.py' })";
+
+/**
+ * The core construct for a program that reads its input, writes its result and ends. It runs once or on a schedule. A failed run starts again from its
+ * beginning.
+ *
+ * @example
+ * import { Duration } from 'cdk8s';
+ * import { BatchJob, ObjectStore, SparkApplication, SparkVersion } from 'cdk8s-data';
+ *
+ * new BatchJob(chart, 'report', {
+ *   schedule: '0 4 * * *',
+ *   application: SparkApplication.python({ version: SparkVersion.V4_3_0, image: 'registry.example.com/report:1.0', file: 'local:///app/report.py' }),
+ *   executors: 8,
+ *   reads: [ObjectStore.s3({ bucket: 'shop-clicks' })],
+ *   deadline: Duration.hours(2),
+ * });
+ */
+export class BatchJob extends Construct implements IPodSelector, INetworkPolicyPeer {
+  /** The job's name, with its run if it has one: `report-r3`. It is the first part of all object names, except those that all runs share. */
+  public readonly jobName: string;
+  /** Its Kubernetes namespace. */
+  public readonly namespaceName: string;
+  private readonly system: string;
+  private readonly workload: PlannedWorkload;
+
+  /**
+   * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
+   */
+  constructor(scope: Construct, id: string, props: BatchJobProps) {
+    super(scope, id);
+    const { path } = this.node;
+    const workName = props.jobName ?? id;
+    const name = this.jobName = nameOf(path, workName, props);
+    const namespaceName = this.namespaceName = namespaceOf(this);
+    const application = required(path, 'application', props.application, 'planBatch', EXAMPLE);
+    this.system = application.system;
+    const site = required(path, 'platform', props.platform ?? Platform.of(this), 'toSite', 'Platform.onPrem()').toSite();
+    const mechanism = mechanismOf(path, props, namespaceName, site);
+    const queue = props.queue && required(path, 'queue', props.queue, '_queue', "Volcano.existing({ version: '1.15.1' }).queue('reports')")._queue(path, namespaceName, site);
+    // a transaction can't span an attempt, so topics get no transactional IDs
+    const client = { path, name, namespaceName, peer: this, delivery: Delivery.AT_LEAST_ONCE, stores: true };
+    const flows = joined(connect(client, props.reads, props.writes));
+    const request = requestOf({ path, name, workName, namespaceName, site, queue, operatorName: props.operator?.operatorName, ...flows }, props);
+    const plan = application.planBatch(request);
+    const conflicts = [...plan.conflicts, ...conflictsOf(request)];
+    this.workload = new PlannedWorkload(this, { ...plan, conflicts }, mechanism, namingOf(workName, props.run), props.pods);
+    props.queue?._attach(this, plan);
+    if (props.decision !== undefined) {
+      const features = { schedule: props.schedule, autoscaling: props.maxExecutors, queue, deadline: props.deadline, metrics: props.metrics };
+      const needs = Object.entries(features).filter(([, value]) => value !== undefined).map(([feature]) => feature);
+      declareDecision(this, props.decision, { kind: 'batch', plan, operator: props.operator, needs });
+    }
+  }
+
+  /** The plan of the job as plain data. */
+  public get plan(): WorkloadPlan {
+    return this.workload.plan;
+  }
+
+  /** The operator or the built-in objects that run the job, with their operations and how far these are automated. */
+  public get mechanism(): MechanismPlan {
+    return this.workload.mechanism;
+  }
+
+  /**
+   * Returns an object of the job, for patches. A patched object is marked, and the rules check it with the patches.
+   * @throws if the object does not exist; the error lists the existing objects
+   */
+  public object(kind: string, name: string): ApiObject {
+    return this.workload.object(kind, name);
+  }
+
+  /** The selector of all its pods: drivers and executors. */
+  public toPodSelectorConfig(): PodSelectorConfig {
+    const labels = { [NAME_LABEL]: this.system, [INSTANCE_LABEL]: this.jobName };
+    return { labelSelector: LabelSelector.of({ labels }), namespaces: { names: [this.namespaceName] } };
+  }
+
+  /** The job as a peer in other network policies. */
+  public toNetworkPolicyPeerConfig(): NetworkPolicyPeerConfig {
+    return { podSelector: this.toPodSelectorConfig() };
+  }
+
+  /** The job as a pod selector. */
+  public toPodSelector(): IPodSelector | undefined {
+    return this;
+  }
+}
+
+/** A schedule and several single runs of a job can exist at the same time. */
+function namingOf(job: string, run?: string): Naming {
+  return {
+    prop: run === undefined ? `jobName '${job}'` : `jobName '${job}' and run '${run}'`,
+    change: 'give one of them another run, or another jobName',
+    shared: {
+      work: job,
+      claim: (name) => `SharedVolume.existing('${name}')`,
+      identity: 'use the same cloud identity for the stores of both, or give one of them another jobName',
+    },
+  };
+}
+
+function mechanismOf(path: string, { operator }: BatchJobProps, namespaceName: string, site: SitePlan): Renderer {
+  if (operator === undefined) return BUILTIN;
+  return required(path, 'operator', operator, '_mechanism', "SparkOperator.existing({ version: '2.5.2', watches: ['reports'] })")._mechanism(path, namespaceName, site);
+}

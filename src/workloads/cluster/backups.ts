@@ -1,0 +1,84 @@
+import { Duration, Size } from 'cdk8s';
+import { PlanRequest } from './engine';
+import { refuse } from '../../core/guarantees/message';
+import { BackupPlan, ObjectStoreRequest, RestorePlan } from '../../core/plan';
+import { longestInterval } from '../../core/props/schedule';
+import { required, shown, written } from '../../core/props/values';
+import { ObjectStore } from '../../core/store/object-store';
+
+/** The prop `backup` of a cluster. */
+interface DeclaredBackup {
+  readonly store: ObjectStore;
+  readonly schedule?: string;
+  readonly keep?: Duration;
+  readonly speed?: Size;
+}
+
+/** The prop `restore` of a cluster. */
+interface DeclaredRestore {
+  readonly store: ObjectStore;
+  readonly clusterName: string;
+  readonly before?: string;
+}
+
+const DAY = 24 * 3600;
+/** Schedules by their interval in seconds, from the rarest to the most frequent. */
+const SCHEDULES: [number, string][] = [
+  [DAY, '0 3 * * *'],
+  ...[12, 8, 6, 4, 3, 2].map((hours): [number, string] => [hours * 3600, `0 */${hours} * * *`]),
+  [3600, '0 * * * *'],
+  ...[30, 15, 5].map((minutes): [number, string] => [minutes * 60, `*/${minutes} * * * *`]),
+];
+/** An allowance for creating volumes, pulling images and starting pods. */
+export const START_SECONDS = 300;
+
+/** The smallest `recoveryPoint` that the derived schedules provide, if a copy takes one second. */
+export const LEAST_COPY_LOSS_SECONDS = SCHEDULES[SCHEDULES.length - 1][0] + 1;
+
+/** Returns the bytes that a backup or a restore processes in one second. */
+export function backupSpeed(path: string, { speed }: DeclaredBackup): number {
+  const bytes = required(path, 'backup.speed', speed ?? Size.mebibytes(10), 'toKibibytes', 'Size.mebibytes(50)').toKibibytes() * 1024;
+  return bytes > 0 ? bytes : refuse({ path, what: 'backup.speed', got: '0', expected: 'the data of one second', change: 'write backup: { speed: Size.mebibytes(50) }' });
+}
+
+/** Returns backups that are copies of the data at their start, with the recovery point and time that they provide for a full volume. */
+export function copiesPlan({ path, promise, storage }: PlanRequest, options: DeclaredBackup): BackupPlan {
+  const store = storeOf(path, 'backup.store', options.store);
+  const copySeconds = Math.ceil(storage.bytes / backupSpeed(path, options));
+  // A copy has the data of its start, and can only be restored after its end.
+  const allowed = (promise.recoveryPointSeconds ?? Infinity) - copySeconds;
+  const [, derived] = SCHEDULES.find(([seconds]) => seconds <= allowed) ?? SCHEDULES[SCHEDULES.length - 1];
+  const schedule = options.schedule ?? derived;
+  const interval = longestInterval(path, 'backup.schedule', schedule);
+  return {
+    store,
+    schedule,
+    keepDays: keepDays(path, options.keep),
+    // A copy does not start while the previous one runs.
+    losesSeconds: Math.max(interval, copySeconds) + copySeconds,
+    restoresSeconds: START_SECONDS + copySeconds,
+  };
+}
+
+/** Returns the backup from which a cluster starts. */
+export function restorePlan({ path }: PlanRequest, { store, clusterName, before }: DeclaredRestore): RestorePlan {
+  if (typeof clusterName !== 'string' || !/^[a-z]([-a-z0-9]*[a-z0-9])?$/.test(clusterName)) {
+    refuse({ path, what: 'restore.clusterName', got: shown(clusterName), expected: 'the name of the cluster that made the backup', change: "write restore: { clusterName: 'shop' }" });
+  }
+  if (before !== undefined && (typeof before !== 'string' || new Date(before).toJSON() !== before.replace(/Z$/, '.000Z'))) {
+    refuse({ path, what: 'restore.before', got: shown(before), expected: 'a time in UTC with whole seconds', change: "write restore: { before: '2026-12-25T10:00:00Z' }" });
+  }
+  return { store: storeOf(path, 'restore.store', store), source: clusterName, ...before && { before } };
+}
+
+function storeOf(path: string, what: string, store: ObjectStore): ObjectStoreRequest {
+  const example = "ObjectStore.s3({ bucket: 'shop-backups' })";
+  return required(path, what, store, 'toRequest', example).toRequest().objects
+    ?? refuse({ path, what, got: 'a volume', expected: 'an object store, which outlives the Kubernetes cluster', change: `write ${written(what, example)}` });
+}
+
+function keepDays(path: string, keep = Duration.days(30)): number {
+  const days = required(path, 'backup.keep', keep, 'toSeconds', 'Duration.days(30)').toSeconds({ integral: false }) / DAY;
+  if (Number.isInteger(days) && days >= 1) return days;
+  return refuse({ path, what: 'backup.keep', got: `${days * DAY} s`, expected: 'whole days, at least one', change: `write backup: { keep: Duration.days(${Math.max(1, Math.ceil(days))}) }` });
+}

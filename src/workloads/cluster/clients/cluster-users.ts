@@ -1,0 +1,167 @@
+import { IConstruct } from 'constructs';
+import { ClientAccess, ClientTarget } from './client-access';
+import { GrantVariables } from './client-variables';
+import { credentialsOf, Owner, userCertificate } from './credentials';
+import { ClientProtocol, ClientUser, NewUser } from './protocol';
+import { SecretCopies } from './secret-copies';
+import { SecretSync } from './secret-sync';
+import { checkedUser } from './user-name';
+import { FlowClient } from '../../../core/flow/flow-client';
+import { Complaint, refuse } from '../../../core/guarantees/message';
+import { CertificatePlan, PrincipalPlan, TaskPlan } from '../../../core/plan';
+import { workloadOf } from '../../../core/props/cdk8s-plus';
+import { Access } from '../../../render/access';
+
+/** The parts of a `DataCluster` that its users need. */
+export interface UsersHome extends Owner {
+  readonly system: string;
+  readonly access?: Access;
+  readonly secretSync?: SecretSync;
+  addTask(name: string, produce: () => TaskPlan): void;
+  addCertificate(plan: CertificatePlan): void;
+  addPassword(secretName: string): void;
+  addPrincipal(produce: () => PrincipalPlan): void;
+}
+
+/** The users of a cluster of any system: checks their names, creates their credentials, and chooses the user of a grant. */
+export class ClusterUsers<User extends ClientUser> {
+  /** The files and network policies of clients. */
+  public readonly clients: ClientAccess<User>;
+  private readonly users = new Map<string, User>();
+  private readonly ownTrust = new Set<User>();
+  private hasTask = false;
+
+  constructor(private readonly cluster: ClientTarget, private readonly home: UsersHome, private readonly protocol: ClientProtocol<User>) {
+    const copies = new SecretCopies<User>(cluster, home.secretSync, (user) => this.readableTrust(user));
+    this.clients = new ClientAccess(cluster, home.system, protocol, copies);
+  }
+
+  /** All users, in the order of their declaration. */
+  public get all(): User[] {
+    return [...this.users.values()];
+  }
+
+  public has(user: User): boolean {
+    return this.users.get(user.userName) === user;
+  }
+
+  /** Declares a user, with its certificate or password. */
+  public add(name: string, { authentication, create }: NewUser<User>): User {
+    const { home, protocol } = this;
+    checkedUser(this.cluster.node.path, name, protocol.reservedUsers);
+    if (this.users.has(name)) {
+      this.refuse({ what: `addUser('${name}')`, got: 'the same name twice', expected: 'a unique name', change: 'use the result of the first call' });
+    }
+    const credentials = credentialsOf(home, name, authentication, protocol.serverCertificate, home.access);
+    if (credentials.issued) this.checkSecretIsGiven(name, `also a Secret for '${name}'`);
+    const user = create(credentials);
+    this.addTask();
+    this.users.set(name, user);
+    if (credentials.issued) home.addCertificate(credentials.issued);
+    const { password, secretName: passwordSecret } = authentication;
+    if (password && passwordSecret === undefined && !protocol.createsPasswords) home.addPassword(credentials.secretName);
+    const given = passwordSecret === undefined ? {} : { passwordSecret };
+    home.addPrincipal(() => ({ name, credentials: credentials.kind, ...given, rights: protocol.rights(user), ...protocol.principal?.(user) }));
+    return user;
+  }
+
+  /** Adds the task that creates users, unless it exists. */
+  public addTask(): void {
+    if (!this.hasTask && this.protocol.task) this.home.addTask('users', () => this.protocol.task!(this.all));
+    this.hasTask = true;
+  }
+
+  /**
+   * Connects a workload for a grant, and returns its user: the given one, that of an earlier grant, or a new one with the workload's ID.
+   * @param variables how the grant's environment variables differ from those of the protocol
+   */
+  public grant(workload: IConstruct, given?: User, variables?: GrantVariables): User {
+    const client = workloadOf(this.cluster.node.path, 'grant(workload)', workload);
+    const user = given ?? this.clients.userOf(client) ?? this.addForWorkload(client);
+    this.connect(workload, user, variables);
+    return user;
+  }
+
+  /** Connects a workload as a user of this cluster. */
+  public connect(workload: IConstruct, user: User, variables?: GrantVariables): void {
+    const client = workloadOf(this.cluster.node.path, 'connect(workload)', workload);
+    this.checkIsOwn(`connect(${workload.node.path})`, user);
+    this.clients.connect(client, user);
+    this.clients.setVariables(client, user, variables);
+  }
+
+  /** Declares the user of a stream processor. */
+  public addForProcessor({ name, path }: FlowClient): User {
+    const what = `connect(${path})`;
+    if (this.users.has(name)) {
+      this.refuse({
+        what,
+        got: `the user '${name}' for it, which already exists`,
+        expected: 'a separate user for each processor',
+        change: `write processorName: '${name}-2', or rename the other user`,
+      });
+    }
+    checkedUser(this.cluster.node.path, name, this.protocol.reservedUsers, {
+      what, got: 'a processor whose name is used as the user name ', written: (other) => `processorName: '${other}'`,
+    });
+    return this.protocol.addUser(name);
+  }
+
+  /** @throws if the user belongs to another cluster */
+  public checkIsOwn(what: string, user: User): void {
+    if (typeof user?.userName !== 'string') {
+      this.refuse({ what, got: typeof user === 'string' ? `the name '${user}'` : 'no user', expected: 'a user', change: 'pass the result of addUser()' });
+    }
+    if (this.has(user)) return;
+    this.refuse({
+      what,
+      got: `the user '${user.userName}' of another cluster`,
+      expected: 'a user of this cluster, because clusters don\'t share certificates and passwords',
+      change: `write addUser('${user.userName}') on this cluster`,
+    });
+  }
+
+  private addForWorkload({ node }: IConstruct): User {
+    const name = node.id.toLowerCase();
+    const what = `grant(${node.path})`;
+    if (this.users.has(name)) {
+      this.refuse({
+        what,
+        got: `the user '${name}' for it, which ${this.clients.holderOf(name) ?? 'addUser()'} already uses`,
+        expected: 'a separate user for each workload, unless one is shared explicitly',
+        change: `write { user: cluster.addUser('${name}-2') }, or the one that grants returned before`,
+      });
+    }
+    checkedUser(this.cluster.node.path, name, this.protocol.reservedUsers, {
+      what, got: 'a workload whose ID is used as the user name ', written: (other) => `{ user: cluster.addUser('${other}') }`,
+    });
+    return this.protocol.addUser(name);
+  }
+
+  /**
+   * Returns a Secret with the certificate authority that another namespace may read. On built-in objects, users with a password find the authority
+   * in the members' Secret. That Secret also contains the members' key, and a Role can't be limited to one key of a Secret. So such a user gets a
+   * certificate too, of which only `ca.crt` is copied.
+   */
+  private readableTrust(user: User): string | undefined {
+    const { userName, _credentials: { trustSecretName } } = user;
+    if (this.home.access?.credentials || trustSecretName === undefined) return trustSecretName;
+    const certificate = userCertificate(this.home, userName);
+    if (!this.ownTrust.has(user)) {
+      this.checkSecretIsGiven(userName, `also a Secret for '${userName}' with only ca.crt, because other namespaces must not read the Secret of the members`);
+      this.home.addCertificate(certificate);
+      this.ownTrust.add(user);
+    }
+    return certificate.secretName;
+  }
+
+  private checkSecretIsGiven(name: string, expected: string): void {
+    const given = this.home.secretNames;
+    if (!given || Object.hasOwn(given, name)) return;
+    this.refuse({ what: `addUser('${name}')`, got: `Secrets for ${Object.keys(given).join(', ') || 'nothing'}`, expected, change: `add '${name}' to Certificates.secrets()` });
+  }
+
+  private refuse(problem: Omit<Complaint, 'path'>): never {
+    return refuse({ path: this.cluster.node.path, ...problem });
+  }
+}

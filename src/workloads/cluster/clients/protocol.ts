@@ -1,0 +1,41 @@
+import { ClientVariables } from './client-variables';
+import { Authentication, UserCredentials } from './credentials';
+import { PrincipalPlan, RightPlan, TaskPlan } from '../../../core/plan';
+
+/** A user of a data system. */
+export interface ClientUser {
+  readonly userName: string;
+  readonly _credentials: UserCredentials;
+}
+
+/** The part of users and grants that differs between systems. An engine's construct passes it to `DataCluster._manageUsers()`. */
+export interface ClientProtocol<User extends ClientUser> {
+  /** The short name of the certificate that the members show to clients. */
+  readonly serverCertificate: string;
+  /** Names that users can't have, because the cluster uses them for its own Secrets and logins. */
+  readonly reservedUsers: string[];
+  /** Further ports that all clients may connect to. */
+  readonly morePorts?: number[];
+  /** Whether the engine creates the Secrets with random passwords itself. Otherwise the task `passwords` does. */
+  readonly createsPasswords?: boolean;
+  /** Declares a user for a workload, if its grant names no user. */
+  addUser(name: string): User;
+  /** The port that accepts the credentials of a user. */
+  port(user?: User): number;
+  /** The configuration files of a user's clients, by name. They are mounted as `config/`, beside `user/` and `trust/`. */
+  files(user: User): Record<string, string>;
+  /** The environment variables of a user's clients. `mountPath`: the folder with `config/`, `user/` and `trust/`. */
+  variables?(user: User, mountPath: string): ClientVariables;
+  /** The permissions of a user inside the system. */
+  rights(user: User): RightPlan[];
+  /** Further fields of a user in the plan, such as its groups. */
+  principal?(user: User): Partial<PrincipalPlan>;
+  /** The task `users`, which creates the users and their permissions on built-in objects. Undefined if the engine creates them in another way. */
+  task?(users: User[]): TaskPlan;
+}
+
+/** A user to declare. `create` returns the system's own object for it. */
+export interface NewUser<User> {
+  readonly authentication: Authentication;
+  create(credentials: UserCredentials): User;
+}

@@ -1,0 +1,208 @@
+import { ApiObject } from 'cdk8s';
+import { INetworkPolicyPeer, IPodSelector, LabelSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
+import { Construct } from 'constructs';
+import { ClusterUsers, UsersHome } from './clients/cluster-users';
+import { ClientProtocol, ClientUser } from './clients/protocol';
+import { DataClusterProps } from './cluster-props';
+import { storageOf } from './data-storage';
+import { Certificates, secretNameOf } from '../../core/certificates/certificates';
+import { WorkloadCertificates } from '../../core/certificates/workload-certificates';
+import { resolveGuarantees } from '../../core/guarantees/guarantees';
+import { refuse } from '../../core/guarantees/message';
+import { CertificatePlan, ComponentLife, ConflictPlan, ContentPlan, MechanismPlan, PrincipalPlan, SitePlan, TaskPlan, WorkloadPlan } from '../../core/plan';
+import { Platform } from '../../core/platform/platform';
+import { acceptedRisks, namespaceOf } from '../../core/props/construct';
+import { declareDecision } from '../../core/props/decision-object';
+import { registryOf } from '../../core/props/image';
+import { checkedPods } from '../../core/props/pod';
+import { resourcesOf } from '../../core/props/resources';
+import { required, wholeNumber } from '../../core/props/values';
+import { Access } from '../../render/access';
+import { BUILTIN } from '../../render/builtin/builtin-renderer';
+import { selector, workloadLabels } from '../../render/builtin/names';
+import { passwordsTask } from '../../render/builtin/passwords';
+import { PlannedWorkload } from '../../render/planned-workload';
+import { Renderer } from '../../render/renderer';
+
+/**
+ * The core construct for a data system, such as Kafka, on built-in Kubernetes objects or with an operator. You declare the guarantees; the engine derives the
+ * settings, and synthesis checks the plan and the objects against the library's rules.
+ */
+export class DataCluster extends Construct implements IPodSelector, INetworkPolicyPeer {
+  /** The cluster's name, which is the first part of all object names. */
+  public readonly clusterName: string;
+  /** Its Kubernetes namespace. */
+  public readonly namespaceName: string;
+  /** Labels and Secrets that an operator defines. Undefined if those of the engine apply. @internal */
+  protected readonly _access?: Access;
+  private readonly base: WorkloadPlan;
+  private readonly workload: PlannedWorkload;
+  private readonly certificates?: WorkloadCertificates;
+  private readonly credentialSources: Pick<UsersHome, 'secretNames' | 'secretSync'>;
+  private readonly passwords: string[] = [];
+  private readonly lateCertificates: CertificatePlan[] = [];
+
+  /**
+   * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
+   */
+  constructor(scope: Construct, id: string, props: DataClusterProps) {
+    super(scope, id);
+    const path = this.node.path;
+    this.clusterName = props.clusterName ?? id;
+    this.namespaceName = namespaceOf(this);
+    const certificates = required(path, 'certificates', props.certificates ?? Certificates.selfSigned(), '_lifetime', 'Certificates.selfSigned()');
+    const platform = required(path, 'platform', props.platform ?? Platform.of(this), 'toSite', 'Platform.onPrem()');
+    if (props.platform) platform.applyTo(this);
+    const mechanism = mechanismOf(path, props, this.namespaceName, platform.toSite());
+    required(path, 'engine', props.engine, 'plan', "DataEngine.kafka({ version: KafkaVersion.of('4.3.1') })");
+    required(path, 'storage', props.storage, 'toRequest', 'DataStorage.persistent(Size.gibibytes(100))');
+    const metrics = props.metrics && required(path, 'metrics', props.metrics, 'toRequest', 'Metrics.jmxExporter()').toRequest();
+    const secretSync = props.secretSync && required(path, 'secretSync', props.secretSync, '_refreshMinutes', 'SecretSync.externalSecrets()');
+    this.credentialSources = { secretNames: certificates._secrets, secretSync };
+    const derived = props.engine.plan({
+      path,
+      name: this.clusterName,
+      namespaceName: this.namespaceName,
+      replicas: wholeNumber(path, 'replicas', props.replicas, 1, 3),
+      storage: storageOf(path, props.storage.toRequest()),
+      resources: resourcesOf(path, props.resources),
+      promise: resolveGuarantees(props.guarantees, path),
+      site: platform.toSite(),
+      pods: checkedPods(path, props.pods),
+      imageRegistry: registryOf(path, props.imageRegistry),
+      secretNames: certificates._secrets,
+      ...(metrics ? { metrics } : {}),
+      ...(mechanism.claimPrefix ? { claimPrefix: mechanism.claimPrefix(this.clusterName) } : {}),
+      ...(props.operator ? { operatorName: props.operator.operatorName } : {}),
+      drainsFirst: props.guards?.scaleIn ?? false,
+      acceptedRisks: acceptedRisks(path, props.acceptedRisks),
+    });
+    this.base = props.guards?.rollout ? withGuardedRollouts(derived) : derived;
+    if (metrics && !this.base.monitoring) {
+      refuse({ path, what: 'metrics', got: `metrics of ${this.base.system}`, expected: 'none, because its engine supports no metrics exporter', change: 'remove metrics, and monitor the cluster by other means' });
+    }
+    checkGuards(path, props, this.base);
+    if (!mechanism.issuesCertificates) {
+      this.certificates = new WorkloadCertificates(this, 'certificates', {
+        workload: this.clusterName,
+        namespaceName: this.namespaceName,
+        certificates,
+        plans: this.base.certificates.map((plan) => ({ ...plan, secretName: secretNameOf(certificates, this.clusterName, plan.name, path) })),
+        labels: workloadLabels(this.base),
+      });
+    }
+    this.workload = new PlannedWorkload(this, this.base, mechanism, { prop: `clusterName '${this.clusterName}'`, change: 'give one of them another clusterName, or its chart another namespace' }, props.pods);
+    this._access = mechanism.access?.(this.base);
+    if (props.decision !== undefined) declareDecision(this, props.decision, { kind: 'cluster', plan: this.base, operator: props.operator, replicas: props.replicas });
+  }
+
+  /** The plan of the cluster as plain data, including its tasks. */
+  public get plan(): WorkloadPlan {
+    return { ...this.workload.plan, certificates: [...this.base.certificates, ...this.lateCertificates] };
+  }
+
+  /** The operator or the built-in objects that run the cluster, with the supported operations and how far they are automated. */
+  public get mechanism(): MechanismPlan {
+    return this.workload.mechanism;
+  }
+
+  /**
+   * Returns an object of the cluster, for patches. A patched object is marked, and the rules check its patched content.
+   * @throws if the object does not exist; the error lists the existing objects
+   */
+  public object(kind: string, name: string): ApiObject {
+    const certificate = this.certificates?.node.findAll().find((o) => ApiObject.isApiObject(o) && o.kind === kind && o.name === name);
+    return certificate as ApiObject ?? this.workload.object(kind, name);
+  }
+
+  /** The selector of the pods that clients connect to. */
+  public toPodSelectorConfig(): PodSelectorConfig {
+    const { component } = this.base.endpoints[0];
+    const labels = this._access?.podLabels(component) ?? selector(this.base, component);
+    return { labelSelector: LabelSelector.of({ labels }), namespaces: { names: [this.namespaceName] } };
+  }
+
+  /** The cluster as a peer in other network policies. */
+  public toNetworkPolicyPeerConfig(): NetworkPolicyPeerConfig {
+    return { podSelector: this.toPodSelectorConfig() };
+  }
+
+  /** The cluster as a pod selector. */
+  public toPodSelector(): IPodSelector | undefined {
+    return this;
+  }
+
+  /** @internal */
+  protected _addTask(name: string, produce: () => TaskPlan): void {
+    this.workload.addTask(name, produce);
+  }
+
+  /** Gives the cluster users, credentials and grants. A subclass calls it once. @internal */
+  protected _manageUsers<User extends ClientUser>(protocol: ClientProtocol<User>): ClusterUsers<User> {
+    return new ClusterUsers(this, {
+      ...this.credentialSources,
+      name: this.clusterName,
+      namespaceName: this.namespaceName,
+      system: this.base.system,
+      access: this._access,
+      addTask: (name, produce) => this._addTask(name, produce),
+      addCertificate: (plan) => this.addLateCertificate(plan),
+      addPassword: (secretName) => this._addPassword(secretName),
+      addPrincipal: (produce) => this._addPrincipal(produce),
+    }, protocol);
+  }
+
+  /** Adds a user or a group of the system. @internal */
+  protected _addPrincipal(produce: () => PrincipalPlan): void {
+    this.workload.addPrincipal(produce);
+  }
+
+  /** Adds a resource inside the system. @internal */
+  protected _addContent(produce: () => ContentPlan): void {
+    this.workload.addContent(produce);
+  }
+
+  /** @internal */
+  protected _addConflicts(conflicts: ConflictPlan[]): void {
+    this.workload.addConflicts(conflicts);
+  }
+
+  /** Adds a Secret with a random password, which is created in the cluster. @internal */
+  protected _addPassword(secretName: string): void {
+    if (this.passwords.length === 0) this._addTask('passwords', () => passwordsTask(this.base, this.passwords));
+    this.passwords.push(secretName);
+  }
+
+  private addLateCertificate(plan: CertificatePlan): void {
+    this.certificates!.add(plan);
+    this.lateCertificates.push(plan);
+  }
+}
+
+/** Returns the renderer of the operator, or the one for built-in Kubernetes objects. */
+function mechanismOf(path: string, props: DataClusterProps, namespaceName: string, site: SitePlan): Renderer {
+  if (props.operator === undefined) return BUILTIN;
+  const mechanism = required(path, 'operator', props.operator, '_mechanism', "StrimziOperator.existing({ version: '1.2.0', watches: ['orders'] })")._mechanism(path, namespaceName, site);
+  if (mechanism.issuesCertificates && props.certificates !== undefined) {
+    refuse({ path, what: 'certificates', got: `certificates together with ${mechanism.name}`, expected: 'none, because the operator issues certificates itself', change: 'remove certificates' });
+  }
+  return mechanism;
+}
+
+/** The guard only checks whether pods are Ready, so it works with all engines. */
+function withGuardedRollouts(plan: WorkloadPlan): WorkloadPlan {
+  const components = plan.components.map((component) => component.life === ComponentLife.MEMBER ? { ...component, guardedRollout: true } : component);
+  return { ...plan, components };
+}
+
+/** Custom engines may not support drainsFirst. The guard would then have no effect. */
+function checkGuards(path: string, { guards }: DataClusterProps, plan: WorkloadPlan): void {
+  if (!guards?.scaleIn || plan.components.some((component) => component.drainsFirst)) return;
+  refuse({
+    path,
+    what: 'guards.scaleIn',
+    got: `true with ${plan.system}`,
+    expected: 'an engine that sets drainsFirst for its components',
+    change: 'remove guards.scaleIn, or make the engine copy drainsFirst from the request',
+  });
+}

@@ -1,0 +1,70 @@
+import { Size } from 'cdk8s';
+import { StorageRequest } from './engine';
+import { refuse } from '../../core/guarantees/message';
+import { required, shown } from '../../core/props/values';
+
+/**
+ * Options of persistent storage.
+ */
+export interface PersistentStorageOptions {
+  /**
+   * The name of the StorageClass. It should create volumes in the zone of their pod (`WaitForFirstConsumer`).
+   * @default - the class of the platform
+   */
+  readonly storageClass?: string;
+  /**
+   * Whether claims are kept when the cluster is scaled in or deleted.
+   * @default true
+   */
+  readonly retain?: boolean;
+}
+
+/**
+ * The storage of each member.
+ */
+export class DataStorage {
+  /**
+   * A persistent volume for each member.
+   * @param size the size of each volume: 1 MiB or more. Volumes can only grow, if their class supports it.
+   */
+  public static persistent(size: Size, options: PersistentStorageOptions = {}): DataStorage {
+    const { storageClass } = options;
+    if (storageClass !== undefined && !/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/.test(storageClass)) {
+      refuse({ path: 'DataStorage.persistent', what: 'storageClass', got: shown(storageClass), expected: 'the name of a StorageClass', change: "write storageClass: 'fast'" });
+    }
+    return new DataStorage({
+      durable: true,
+      bytes: sizeOf('DataStorage.persistent', size),
+      storageClass,
+      retain: options.retain ?? true,
+    });
+  }
+
+  /**
+   * The local disk of the node. Its data is deleted with the pod. It violates `keepsAcknowledgedWrites` for members with
+   * state: accept the risk `Rule.STORAGE_DURABLE`, or lower the guarantee.
+   * @param limit the limit of each member; a pod that exceeds it is evicted
+   */
+  public static ephemeral(limit: Size): DataStorage {
+    return new DataStorage({ durable: false, bytes: sizeOf('DataStorage.ephemeral', limit), retain: false });
+  }
+
+  private constructor(private readonly request: StorageRequest) {}
+
+  /** Returns the storage as plain data, for engines. */
+  public toRequest(): StorageRequest {
+    return this.request;
+  }
+}
+
+function sizeOf(path: string, size: Size): number {
+  return required(path, 'size', size, 'toKibibytes', 'Size.gibibytes(100)').toKibibytes() * 1024;
+}
+
+/** Checks the size of the storage. */
+export function storageOf(path: string, storage: StorageRequest): StorageRequest {
+  if (!(storage.bytes >= 1024 * 1024)) {
+    refuse({ path, what: 'storage', got: `${storage.bytes} bytes`, expected: '1 MiB or more', change: 'write storage: DataStorage.persistent(Size.gibibytes(100))' });
+  }
+  return storage;
+}

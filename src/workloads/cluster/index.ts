@@ -1,0 +1,7 @@
+export * from './clients/secret-sync';
+export * from './clients/shared-user';
+export * from './cluster-guards';
+export * from './cluster-props';
+export * from './data-cluster';
+export * from './data-storage';
+export * from './engine';

@@ -1,0 +1,14 @@
+import { VolumePlan } from '../../../core/plan';
+import { StorageRequest } from '../engine';
+
+/** The volume `data` of a member, mounted at `path`. */
+export function dataVolume(path: string, { bytes, durable, retain, storageClass }: StorageRequest): VolumePlan {
+  return {
+    name: 'data',
+    path,
+    bytes,
+    durable,
+    ...(durable ? { retain } : {}),
+    ...(storageClass === undefined ? {} : { storageClass }),
+  };
+}

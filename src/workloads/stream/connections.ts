@@ -1,0 +1,31 @@
+import { StreamProcessorProps } from './stream-processor-props';
+import { connect, joined } from '../../core/flow/connect';
+import { FlowClient, FlowConnection } from '../../core/flow/flow-client';
+import { refuse, warn } from '../../core/guarantees/message';
+import { FlowDirection } from '../../core/plan';
+
+/** Connects a processor to its sources and sinks, and returns the flows and the files to mount. */
+export function connections(path: string, { reads, writes, parallelism }: StreamProcessorProps, client: FlowClient) {
+  const all = connect(client, reads, writes);
+  const stored = all.find(({ store }) => store)?.flow;
+  if (stored && !client.stores) {
+    const [what, type] = stored.direction === FlowDirection.IN ? ['reads', 'Source'] : ['writes', 'Sink'];
+    refuse({ path, what, problem: `this application can't be given access to the store ${stored.name}`, change: `write ${type}.external('${stored.name}'), and configure the access in the program` });
+  }
+  warnOfIdleReaders(path, parallelism, all.filter(({ flow }) => flow.direction === FlowDirection.IN));
+  const servers = [...new Set(all.flatMap(({ server }) => server ?? []))];
+  return { ...joined(all), ...(servers.length > 0 ? { servers } : {}) };
+}
+
+/** Warns if the parallelism is higher than the number of partitions. Each partition has one reader, so the other readers get no records. */
+function warnOfIdleReaders(path: string, parallelism: number, sources: FlowConnection[]): void {
+  const partitions = sources.reduce((sum, { pieces = Infinity }) => sum + pieces, 0);
+  if (sources.length === 0 || !(parallelism > partitions)) return;
+  warn({
+    path,
+    what: 'parallelism',
+    got: `${parallelism}, and ${partitions} ${partitions === 1 ? 'partition' : 'partitions'} in all topics that it reads`,
+    expected: `at most ${partitions}, because the other readers get no records`,
+    change: `write parallelism: ${partitions}, or give the topics more partitions`,
+  });
+}

@@ -1,0 +1,74 @@
+import { SAVEPOINT_LENGTH } from './savepoint-name';
+import { refuse } from '../../core/guarantees/message';
+import { shown } from '../../core/props/values';
+
+/**
+ * A savepoint as plain data, for applications.
+ */
+export interface SavepointRequest {
+  /** The name of the run that starts from the savepoint, `r8`. */
+  readonly name: string;
+  /**
+   * The path of the savepoint.
+   * @default - unknown at synthesis: the pods read it from a ConfigMap
+   */
+  readonly path?: string;
+  /**
+   * The name of the savepoint, if it differs from the name of the run that starts from it.
+   * @default - name
+   */
+  readonly savepoint?: string;
+}
+
+/**
+ * The complete state of a stream processor at one moment, from which a changed program can continue. Its name identifies the run that starts from it.
+ */
+export class Savepoint {
+  /**
+   * A new savepoint, with which the processor is stopped, for `upgrade`.
+   * @param name the name of the run that will start from it: at most 12 lower-case letters, digits and hyphens; it can be used only once
+   * @throws if the name is not valid
+   */
+  public static to(name: string): Savepoint {
+    return new Savepoint({ name: checkedName('Savepoint.to', name) });
+  }
+
+  /**
+   * The last state of the previous run, for `restoreFrom`: the savepoint of `Savepoint.to` with the same name or, if there is none, the last
+   * checkpoint. To roll back, pass the name of the savepoint from which the faulty run started, and a new name for the run.
+   * @param name the name of the savepoint
+   * @param run the name of the run that starts from it, which can be used only once; the default is the name of the savepoint
+   * @throws if one of the names is not valid
+   */
+  public static named(name: string, run?: string): Savepoint {
+    const savepoint = checkedName('Savepoint.named', name);
+    if (run === undefined || run === name) return new Savepoint({ name: savepoint });
+    return new Savepoint({ name: checkedName('Savepoint.named', run), savepoint });
+  }
+
+  /**
+   * A savepoint or a retained checkpoint with a known path, for `restoreFrom`, such as a savepoint that was taken manually or by another processor.
+   * @param path the path that the system reported: `s3://shop-flink/fraud/savepoints/r8/savepoint-5c8a1e-1234567890ab`
+   * @param name the name of the run that starts from it
+   * @throws if the path or the name is not valid
+   */
+  public static at(path: string, name: string): Savepoint {
+    if (typeof path !== 'string' || !/^[a-z][a-z0-9+.-]*:\/*[^\s/]\S*$/.test(path)) {
+      refuse({ path: 'Savepoint.at', what: 'path', got: shown(path), expected: 'an address with a scheme', change: "write 's3://shop-flink/fraud/savepoints/r8/savepoint-5c8a1e-1234567890ab'" });
+    }
+    return new Savepoint({ name: checkedName('Savepoint.at', name), path });
+  }
+
+  private constructor(private readonly request: SavepointRequest) {}
+
+  /** Returns the savepoint as plain data. */
+  public toRequest(): SavepointRequest {
+    return this.request;
+  }
+}
+
+/** Checks a name. It is the last part of the names of Jobs, ConfigMaps and a folder. */
+function checkedName(path: string, name: string): string {
+  if (typeof name === 'string' && /^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(name) && name.length <= SAVEPOINT_LENGTH) return name;
+  return refuse({ path, what: 'name', got: shown(name), expected: `at most ${SAVEPOINT_LENGTH} lower-case letters, digits and hyphens, beginning and ending with a letter or a digit`, change: "write 'r8'" });
+}

@@ -1,0 +1,97 @@
+import { SavepointRequest } from './savepoint';
+import type { StreamProcessorProps } from './stream-processor-props';
+import { FlowOptions } from '../../core/flow/flow-client';
+import { FlowServer } from '../../core/flow/flow-server';
+import { MetricsRequest } from '../../core/metrics/metrics';
+import { AcceptedRiskPlan, ConfigMountPlan, FlowPlan, PodPlan, PromisePlan, SecretMountPlan, SitePlan, WorkloadPlan } from '../../core/plan';
+import { StoreRequest, StoreUse } from '../../core/store/store';
+
+/**
+ * A validated declaration with all defaults filled in. An application creates a plan from it.
+ */
+export interface StreamRequest {
+  /** The construct's path, for messages. */
+  readonly path: string;
+  /** The processor's name. */
+  readonly name: string;
+  /** Its Kubernetes namespace. */
+  readonly namespaceName: string;
+  /** The number of parallel instances of the program: 1 or more. */
+  readonly parallelism: number;
+  /**
+   * The store for its state.
+   * @default - none: the state is lost with the pods
+   */
+  readonly state?: StoreRequest;
+  /**
+   * The interval between checkpoints in seconds. Only with `state`.
+   * @default - no checkpoints
+   */
+  readonly checkpointSeconds?: number;
+  /** The sources that it reads and the sinks that it writes to. */
+  readonly flows: FlowPlan[];
+  /**
+   * The declared clusters to which these belong.
+   * @default - none
+   */
+  readonly servers?: FlowServer[];
+  /**
+   * The object stores and shared volumes among them.
+   * @default - none
+   */
+  readonly stores?: StoreUse[];
+  /** Secrets that its pods need to connect to them. */
+  readonly secrets: SecretMountPlan[];
+  /** ConfigMaps that its pods need to connect to them. */
+  readonly configs: ConfigMountPlan[];
+  /**
+   * The savepoint with which it is stopped.
+   * @default - none: it continues to run
+   */
+  readonly upgrade?: SavepointRequest;
+  /**
+   * The savepoint from which this run starts.
+   * @default - none: the first run, which starts without state
+   */
+  readonly restoreFrom?: SavepointRequest;
+  /** The guarantees. */
+  readonly promise: PromisePlan;
+  /** The platform. */
+  readonly site: SitePlan;
+  /**
+   * The user's additions to the pods.
+   * @default - none
+   */
+  readonly pods?: PodPlan;
+  /**
+   * Registry, with an optional path, that replaces the one of the application's default images.
+   * @default - the registry of the application's images
+   */
+  readonly imageRegistry?: string;
+  /**
+   * The metrics exporter and how the metrics are scraped.
+   * @default - no metrics
+   */
+  readonly metrics?: MetricsRequest;
+  /** Rules that may be violated. */
+  readonly acceptedRisks: AcceptedRiskPlan[];
+}
+
+/**
+ * A program and the stream processing system that runs it. An application turns a declaration into a plan. It creates no Kubernetes objects,
+ * and always returns the same plan for the same request.
+ */
+export interface IStreamApplication {
+  /** The system's name in lower case, as in the plan: `flink`. Network policies select the pods by it, and are created before the plan. */
+  readonly system: string;
+  /**
+   * Returns the plan for a declaration.
+   * @throws if the system does not support the declaration
+   */
+  plan(request: StreamRequest): WorkloadPlan;
+  /**
+   * Is called before the props are checked and the flows are connected. Refuses props that the system does not support, and returns how it uses flows.
+   * @internal
+   */
+  _accept?(path: string, props: StreamProcessorProps): FlowOptions;
+}

@@ -1,0 +1,42 @@
+import { Duration } from 'cdk8s';
+import { resolveGuarantees } from '../../core/guarantees/guarantees';
+import { refuse } from '../../core/guarantees/message';
+import { Delivery, Failure, PromisePlan } from '../../core/plan';
+import { shown } from '../../core/props/values';
+
+/**
+ * The guarantees of a stream processor.
+ */
+export interface StreamGuarantees {
+  /**
+   * The largest failure from which it recovers automatically: it pauses, and then continues from its last checkpoint. `NODE` and `ZONE` need a
+   * standby leader on another node or in another zone.
+   * @default Failure.NODE
+   */
+  readonly survives?: Failure;
+  /**
+   * How often a record takes effect in the target system, after failures.
+   * @default - no guarantee
+   */
+  readonly delivery?: Delivery;
+  /**
+   * Whether clients notice nothing of restarts, upgrades and node drains. The rule `availability/pause` reports `true`, because the work pauses each
+   * time.
+   * @default false
+   */
+  readonly servesDuringMaintenance?: boolean;
+  /**
+   * The most work that may be repeated after a failure. `checkpointEvery` must not be longer.
+   * @default - no guarantee
+   */
+  readonly recoveryPoint?: Duration;
+}
+
+/** @throws if a value is not valid, which is possible in programs without type checks */
+export function resolveStreamGuarantees(guarantees: StreamGuarantees = {}, path: string): PromisePlan {
+  const { delivery, survives, servesDuringMaintenance = false, recoveryPoint } = guarantees;
+  if (delivery !== undefined && !Object.values(Delivery).includes(delivery)) {
+    refuse({ path, what: 'guarantees.delivery', got: shown(delivery), expected: 'Delivery.AT_LEAST_ONCE or Delivery.EXACTLY_ONCE', change: 'use one of them' });
+  }
+  return { ...resolveGuarantees({ survives, servesDuringMaintenance, recoveryPoint }, path), ...(delivery === undefined ? {} : { delivery }) };
+}

@@ -1,0 +1,109 @@
+import { Duration } from 'cdk8s';
+import { Savepoint } from './savepoint';
+import { IStreamApplication } from './stream-application';
+import { StreamGuarantees } from './stream-guarantees';
+import { ISink, ISource } from '../../core/flow';
+import { Risk } from '../../core/guarantees/risk';
+import { Metrics } from '../../core/metrics/metrics';
+import { PodPlan } from '../../core/plan';
+import { Platform } from '../../core/platform/platform';
+import { DecisionOptions } from '../../core/props/decision';
+import { IStore } from '../../core/store';
+import { IStreamOperator } from '../../render/operator/stream-operator';
+
+/**
+ * Properties of a `StreamProcessor`.
+ */
+export interface StreamProcessorProps {
+  /**
+   * The program, and the system that runs it: `FlinkApplication.jar({ ... })`, `KafkaStreamsApplication.image({ ... })`,
+   * `SparkApplication.jar({ ... })`, or a custom application.
+   */
+  readonly application: IStreamApplication;
+  /** The number of parallel instances of the program: a whole number of 1 or more. With Flink and `state`, a change needs a new run: `restoreFrom`. */
+  readonly parallelism: number;
+  /**
+   * The store for its state: checkpoints, savepoints, and the metadata with which a standby leader takes over. Required for Spark. Not for Kafka Streams,
+   * which keeps its state in topics.
+   * @default - none: after each failure, the processor starts without state. This is a risk that must be accepted
+   */
+  readonly state?: IStore;
+  /**
+   * The interval between checkpoints: whole seconds, from 1 second to 1 day. A failure repeats at most this much work. Only with `state`.
+   * @default Duration.minutes(1)
+   */
+  readonly checkpointEvery?: Duration;
+  /**
+   * The sources that it reads from: topics of a `KafkaCluster`, `Source.external(...)`. For topics, the processor gets a user with read permissions,
+   * mounted credentials, and a network policy that allows its connections. Spark also reads an `ObjectStore` or a `SharedVolume`, and writes to them.
+   * @default - no declared sources
+   */
+  readonly reads?: ISource[];
+  /**
+   * The sinks that it writes to: topics of a `KafkaCluster`, `Sink.external(...)`. `Sink.transactional(...)`, `Sink.idempotent(...)` and
+   * `Sink.atLeastOnce(...)` declare how it writes to a sink. By default, it writes to topics in transactions if `guarantees.delivery` is exactly
+   * once.
+   * @default - no declared sinks
+   */
+  readonly writes?: ISink[];
+  /**
+   * The guarantees of the processor. The library derives settings from them and checks them at synthesis.
+   * @default - survives the loss of a node; no delivery guarantee
+   */
+  readonly guarantees?: StreamGuarantees;
+  /**
+   * Facts about the team, from which `cdk8s-data decide` answers whether the processor should run on Kubernetes, and with which operator.
+   * @default - none: the command ignores the processor
+   */
+  readonly decision?: DecisionOptions;
+  /**
+   * The operator that runs the processor: `FlinkOperator.existing({ ... })`, `SparkOperator.existing({ ... })`.
+   * @default - no operator; built-in Kubernetes objects are created
+   */
+  readonly operator?: IStreamOperator;
+  /**
+   * Stops the processor with a savepoint: `Savepoint.to('r8')`. Apply it in a separate commit, without other changes, before a change that can't
+   * start from a checkpoint, such as another state backend.
+   * @default - none
+   */
+  readonly upgrade?: Savepoint;
+  /**
+   * The state from which this run starts: `Savepoint.named('r8')`. Each change of the program, its arguments, parallelism or version needs a new
+   * name. Keep the value until the next change. Flink only.
+   * @default - none: the first run, which starts without state
+   */
+  readonly restoreFrom?: Savepoint;
+  /**
+   * The exporter of the processor's metrics: `Metrics.ofSystem()` for Flink, `Metrics.jmxExporter()` for Kafka Streams. It also adds scraping, alerts
+   * and network access for Prometheus.
+   * Flink loads its reporter at the start, so adding it to a running processor with state needs a new name in `restoreFrom`, or an operator.
+   * @default - none: no metrics and no alerts
+   */
+  readonly metrics?: Metrics;
+  /**
+   * Labels, node selectors, tolerations, environment variables, sidecars and other additions to all pods of the processor.
+   * @default - none
+   */
+  readonly pods?: PodPlan;
+  /**
+   * The platform: its zones, storage classes and Kubernetes version.
+   * @default - the platform that is applied to an enclosing construct, otherwise Kubernetes 1.27 without known zones
+   */
+  readonly platform?: Platform;
+  /**
+   * Rules that may be violated, each with a reason. The manifests contain them.
+   * @default - none
+   */
+  readonly acceptedRisks?: Risk[];
+  /**
+   * Registry, with an optional path, that replaces the one of the application's default image: `registry.example.com/mirror`.
+   * @default - the registry of the application's image
+   */
+  readonly imageRegistry?: string;
+  /**
+   * The processor's name, which is the first part of all object names and the name of its folder in the store. If you change it, a new processor is
+   * created, which starts without state. With `state` it has at most 41 characters, because the names of later runs are longer.
+   * @default - the construct's ID
+   */
+  readonly processorName?: string;
+}

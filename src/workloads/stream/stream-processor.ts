@@ -1,0 +1,160 @@
+import { ApiObject, Duration } from 'cdk8s';
+import { INetworkPolicyPeer, IPodSelector, LabelSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
+import { Construct } from 'constructs';
+import { connections } from './connections';
+import { IStreamApplication, StreamRequest } from './stream-application';
+import { resolveStreamGuarantees } from './stream-guarantees';
+import { StreamProcessorProps } from './stream-processor-props';
+import { FlowOptions } from '../../core/flow/flow-client';
+import { refuse } from '../../core/guarantees/message';
+import { Automation, Delivery, MechanismPlan, PromisePlan, SitePlan, WorkloadPlan } from '../../core/plan';
+import { Platform } from '../../core/platform/platform';
+import { acceptedRisks, namespaceOf } from '../../core/props/construct';
+import { declareDecision } from '../../core/props/decision-object';
+import { registryOf } from '../../core/props/image';
+import { required, wholeNumber } from '../../core/props/values';
+import { storeExample } from '../../core/store/example';
+import { BUILTIN } from '../../render/builtin/builtin-renderer';
+import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
+import { PlannedWorkload } from '../../render/planned-workload';
+import { Renderer } from '../../render/renderer';
+
+const EXAMPLE = "FlinkApplication.jar({ version: FlinkVersion.of('2.3.0'), image: 'registry.example.com/fraud:1', jar: 'local:///opt/flink/usrlib/fraud.jar', entryClass: 'shop.Fraud' })";
+
+/**
+ * The core construct for a program that continuously reads records, keeps state and writes results. The application derives the settings from the declared guarantees, and
+ * the library's rules check the plan and the objects at synthesis.
+ */
+export class StreamProcessor extends Construct implements IPodSelector, INetworkPolicyPeer {
+  /** The processor's name, which is the first part of all object names. */
+  public readonly processorName: string;
+  /** Its Kubernetes namespace. */
+  public readonly namespaceName: string;
+  private readonly workload: PlannedWorkload;
+  private readonly application: IStreamApplication;
+
+  /**
+   * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
+   */
+  constructor(scope: Construct, id: string, props: StreamProcessorProps) {
+    super(scope, id);
+    const path = this.node.path;
+    this.processorName = props.processorName ?? id;
+    this.namespaceName = namespaceOf(this);
+    this.application = required(path, 'application', props.application, 'plan', EXAMPLE);
+    const flowOptions = this.application._accept?.(path, props) ?? {};
+    const platform = required(path, 'platform', props.platform ?? Platform.of(this), 'toSite', 'Platform.onPrem()');
+    const promise = resolveStreamGuarantees(props.guarantees, path);
+    const mechanism = mechanismOf(path, props, this.namespaceName, platform.toSite());
+    const plan = this.application.plan(this.request(path, props, promise, platform.toSite(), flowOptions));
+    const naming = { prop: `processorName '${this.processorName}'`, change: 'give one of them another processorName, or its chart another namespace' };
+    this.workload = new PlannedWorkload(this, plan, mechanism, naming, props.pods);
+    if (props.decision !== undefined) {
+      const scales = this.mechanism.operations.some(({ name, automation }) => name === 'autoscaling' && automation === Automation.AUTOMATIC);
+      declareDecision(this, props.decision, { kind: 'stream', plan, operator: props.operator, needs: scales ? ['autoscaling'] : [] });
+    }
+  }
+
+  /** The plan of the processor as plain data. */
+  public get plan(): WorkloadPlan {
+    return this.workload.plan;
+  }
+
+  /** The operator or the built-in objects that run the processor, with their operations and how far these are automated. */
+  public get mechanism(): MechanismPlan {
+    return this.workload.mechanism;
+  }
+
+  /**
+   * Returns an object of the processor, for patches. A patched object is marked, and the rules check it with the patches.
+   * @throws if the object does not exist; the error lists the existing objects
+   */
+  public object(kind: string, name: string): ApiObject {
+    return this.workload.object(kind, name);
+  }
+
+  /** The selector of all its pods: leaders, workers and tasks. */
+  public toPodSelectorConfig(): PodSelectorConfig {
+    const labels = { [NAME_LABEL]: this.application.system, [INSTANCE_LABEL]: this.processorName };
+    return { labelSelector: LabelSelector.of({ labels }), namespaces: { names: [this.namespaceName] } };
+  }
+
+  /** The processor as a peer in other network policies. */
+  public toNetworkPolicyPeerConfig(): NetworkPolicyPeerConfig {
+    return { podSelector: this.toPodSelectorConfig() };
+  }
+
+  /** The processor as a pod selector. */
+  public toPodSelector(): IPodSelector | undefined {
+    return this;
+  }
+
+  private request(path: string, props: StreamProcessorProps, promise: PromisePlan, site: SitePlan, flowOptions: FlowOptions): StreamRequest {
+    const { upgrade, restoreFrom, metrics } = props;
+    const state = props.state && required(path, 'state', props.state, 'toRequest', storeExample(site.platform)).toRequest();
+    const stop = upgrade && required(path, 'upgrade', upgrade, 'toRequest', "Savepoint.to('r8')").toRequest();
+    const begin = restoreFrom && required(path, 'restoreFrom', restoreFrom, 'toRequest', "Savepoint.named('r8')").toRequest();
+    if (stop?.path !== undefined) {
+      refuse({ path, what: 'upgrade', got: `the location ${stop.path}`, expected: 'only a name, because the location is derived from it', change: `write upgrade: Savepoint.to('${stop.name}')` });
+    }
+    if (stop && stop.name === begin?.name) {
+      refuse({
+        path,
+        what: 'upgrade',
+        got: `'${stop.name}', from which this run started`,
+        expected: 'a new name, because the savepoint has the name of the next run',
+        change: `remove upgrade until the next change, or write Savepoint.to('${stop.name}-2')`,
+      });
+    }
+    if (stop && !state) {
+      refuse({ path, what: 'upgrade', got: 'a savepoint without state', expected: 'no savepoint, because a processor without state can be changed directly', change: `remove upgrade, or write state: ${storeExample(site.platform)}` });
+    }
+    return {
+      path,
+      name: this.processorName,
+      namespaceName: this.namespaceName,
+      parallelism: wholeNumber(path, 'parallelism', props.parallelism, 1),
+      ...(state ? { state } : {}),
+      ...checkpoints(path, site.platform, props),
+      ...connections(path, props, {
+        path,
+        name: this.processorName,
+        namespaceName: this.namespaceName,
+        peer: this,
+        delivery: promise.delivery ?? Delivery.AT_LEAST_ONCE,
+        ...flowOptions,
+      }),
+      ...(stop ? { upgrade: stop } : {}),
+      ...(begin ? { restoreFrom: begin } : {}),
+      promise,
+      site,
+      ...(props.pods ? { pods: props.pods } : {}),
+      imageRegistry: registryOf(path, props.imageRegistry),
+      ...(metrics ? { metrics: required(path, 'metrics', metrics, 'toRequest', 'Metrics.ofSystem()').toRequest() } : {}),
+      acceptedRisks: acceptedRisks(path, props.acceptedRisks),
+    };
+  }
+}
+
+/** Returns the operator's renderer, or the renderer of built-in Kubernetes objects. */
+function mechanismOf(path: string, { operator }: StreamProcessorProps, namespaceName: string, site: SitePlan): Renderer {
+  if (operator === undefined) return BUILTIN;
+  return required(path, 'operator', operator, '_mechanism', "FlinkOperator.existing({ version: '1.15.0', watches: ['orders'] })")._mechanism(path, namespaceName, site);
+}
+
+const DEFAULT_CHECKPOINTS = Duration.minutes(1);
+/** One day. A longer interval is probably a mistake in the unit. */
+const LONGEST_SECONDS = 24 * 3600;
+
+function checkpoints(path: string, platform: string, { state, checkpointEvery }: StreamProcessorProps): { checkpointSeconds?: number } {
+  if (state === undefined) {
+    if (checkpointEvery === undefined) return {};
+    refuse({ path, what: 'checkpointEvery', got: 'an interval without state', expected: 'a store for the checkpoints', change: `remove checkpointEvery, or write state: ${storeExample(platform)}` });
+  }
+  const every = required(path, 'checkpointEvery', checkpointEvery ?? DEFAULT_CHECKPOINTS, 'toSeconds', 'Duration.minutes(1)');
+  const seconds = every.toSeconds({ integral: false });
+  if (!Number.isInteger(seconds) || seconds < 1 || seconds > LONGEST_SECONDS) {
+    refuse({ path, what: 'checkpointEvery', got: `${seconds} s`, expected: 'whole seconds, from 1 second to 1 day', change: 'write checkpointEvery: Duration.minutes(1)' });
+  }
+  return { checkpointSeconds: seconds };
+}

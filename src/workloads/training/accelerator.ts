@@ -1,0 +1,148 @@
+import { DeviceSlice } from './framework';
+import { refuse } from '../../core/guarantees/message';
+import { PodPlan, SitePlan } from '../../core/plan';
+import { shown, wholeNumber } from '../../core/props/values';
+
+/**
+ * Options of accelerators.
+ */
+export interface AcceleratorOptions {
+  /** The number of devices for each worker: 1 or more. */
+  readonly perWorker: number;
+  /**
+   * The model, as in the node labels of the platform: `nvidia-l4` on GKE, `NVIDIA-A100-SXM4-80GB` with GPU feature discovery.
+   * @default - any model
+   */
+  readonly model?: string;
+}
+
+/**
+ * Options of Google TPUs.
+ */
+export interface TpuOptions {
+  /** The number of chips for each worker. It must be the number of chips in a machine of the slice. */
+  readonly perWorker: number;
+  /** The model, `tpu-v6e-slice`. */
+  readonly model: string;
+  /** The topology, which describes how the chips of the slice are connected: `2x4`. */
+  readonly topology: string;
+}
+
+/**
+ * Accelerators of the workers, such as GPUs. Request and limit are equal, because Kubernetes only assigns whole devices. The platform defines the
+ * taints and labels of the nodes that have them.
+ */
+export class Accelerator {
+  /** NVIDIA GPUs, `nvidia.com/gpu`. @throws if `perWorker` is less than 1 */
+  public static nvidia(options: AcceleratorOptions): Accelerator {
+    return new Accelerator('Accelerator.nvidia', 'nvidia.com/gpu', options.perWorker, options.model);
+  }
+
+  /** AMD GPUs, `amd.com/gpu`. @throws if `perWorker` is less than 1 */
+  public static amd(options: AcceleratorOptions): Accelerator {
+    return new Accelerator('Accelerator.amd', 'amd.com/gpu', options.perWorker, options.model);
+  }
+
+  /**
+   * Google TPUs, `google.com/tpu`. GKE only. If a slice has several machines, the job must have one worker for each of them.
+   * @see https://cloud.google.com/kubernetes-engine/docs/concepts/plan-tpus
+   * @throws if `perWorker` is less than 1, or does not divide the number of chips in the slice
+   */
+  public static tpu(options: TpuOptions): Accelerator {
+    chipsOf(options);
+    return new Accelerator('Accelerator.tpu', 'google.com/tpu', options.perWorker, options.model, options.topology);
+  }
+
+  /** AWS Trainium and Inferentia, `aws.amazon.com/neuron`. EKS only. @throws if `perWorker` is less than 1 */
+  public static neuron(options: AcceleratorOptions): Accelerator {
+    return new Accelerator('Accelerator.neuron', 'aws.amazon.com/neuron', options.perWorker, options.model);
+  }
+
+  private constructor(
+    private readonly path: string,
+    private readonly resource: string,
+    private readonly perWorker: number,
+    private readonly model?: string,
+    private readonly topology?: string,
+  ) {
+    wholeNumber(path, 'perWorker', perWorker, 1);
+  }
+
+  /** The extended resources of a worker. @internal */
+  public get _devices(): Record<string, string> {
+    return { [this.resource]: String(this.perWorker) };
+  }
+
+  /** The slice that several workers share, each on a different machine. Undefined if each worker has a whole slice. @internal */
+  public get _slice(): DeviceSlice | undefined {
+    const { topology, perWorker } = this;
+    const workers = topology === undefined ? 1 : chips(topology) / perWorker;
+    return workers > 1 ? { topology: topology!, workers } : undefined;
+  }
+
+  /**
+   * Returns the node selector and the tolerations for nodes with these accelerators. Both are empty if the platform is unknown.
+   * @throws if the platform does not have these accelerators, or no node label for the model
+   * @internal
+   */
+  public _nodes(path: string, site: SitePlan): PodPlan {
+    const { accelerators: known } = site;
+    const here = known?.find(({ resource }) => resource === this.resource);
+    if (known && !here) {
+      refuse({
+        path,
+        what: 'accelerators',
+        got: `${this.resource} on ${site.platform}`,
+        expected: `a device that this platform has: ${known.map(({ resource }) => resource).join(', ')}`,
+        change: 'choose another accelerator, or another platform',
+      });
+    }
+    return {
+      nodeSelector: { ...this.label(path, site, 'model', this.model, here?.modelLabel), ...this.label(path, site, 'topology', this.topology, here?.topologyLabel) },
+      tolerations: here?.taints ?? [],
+    };
+  }
+
+  private label(path: string, site: SitePlan, what: string, value?: string, label?: string): Record<string, string> {
+    if (value === undefined) return {};
+    if (label === undefined) {
+      refuse({
+        path,
+        what: `accelerators.${what}`,
+        got: `${shown(value)} of ${this.resource} on ${site.platform}`,
+        expected: `none, because no node label of this platform contains the ${what}`,
+        change: `remove ${what}, and select your node pool by a label: pods: { nodeSelector: { ... } }`,
+      });
+    }
+    if (!/^[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/.test(value)) {
+      refuse({ path: this.path, what, got: shown(value), expected: `a value of the node label ${label}`, change: `use a value that \`kubectl get nodes -L ${label}\` shows` });
+    }
+    return { [label!]: value };
+  }
+}
+
+const TOPOLOGY = /^[1-9][0-9]*(x[1-9][0-9]*){1,2}$/;
+
+/** Returns the number of chips in a slice: 16 for `4x4`. */
+function chips(topology: string): number {
+  return topology.split('x').reduce((product, side) => product * Number(side), 1);
+}
+
+/** Checks the number of chips for each worker. All machines of a slice have the same number. */
+function chipsOf({ topology, perWorker }: TpuOptions): void {
+  const path = 'Accelerator.tpu';
+  if (!TOPOLOGY.test(topology)) {
+    refuse({ path, what: 'topology', got: shown(topology), expected: 'two or three numbers with x between them', change: "write topology: '2x4'" });
+  }
+  wholeNumber(path, 'perWorker', perWorker, 1);
+  const all = chips(topology);
+  if (all % perWorker !== 0) {
+    refuse({
+      path,
+      what: 'perWorker',
+      got: `${perWorker} of the ${all} chips of ${topology}`,
+      expected: 'the number of chips in each machine, which must divide the number in the slice',
+      change: `write ${perWorker > all ? `perWorker: ${all}` : 'perWorker: 1, 4 or 8, as in the machine type'}, or another topology`,
+    });
+  }
+}

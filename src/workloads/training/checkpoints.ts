@@ -1,0 +1,93 @@
+import { Duration, Size } from 'cdk8s';
+import { refuse } from '../../core/guarantees/message';
+import { required } from '../../core/props/values';
+import { IStore, StoreRequest } from '../../core/store';
+import { SharedVolume } from '../../core/store/shared-volume';
+
+/**
+ * How often checkpoints are written, and how long this takes.
+ */
+export interface CheckpointOptions {
+  /**
+   * The interval between checkpoints, 1 second or more. A failure costs at most this much work, plus the time to restart. The trainer must read the
+   * interval from the variable `CHECKPOINT_EVERY_SECONDS`. The library can't check whether it does.
+   */
+  readonly every: Duration;
+  /** The longest time that a checkpoint takes, from the stop signal to the last byte. The grace period of the pods is 30 seconds longer. */
+  readonly takes: Duration;
+}
+
+/**
+ * Options of checkpoints on a new claim.
+ */
+export interface CreatedCheckpointOptions extends CheckpointOptions {
+  /**
+   * The name of the StorageClass. It must support volumes for many nodes: Azure Files, EFS, Filestore, NFS, CephFS.
+   * @default - the class of the platform. Synthesis fails if that class is known to support only one node, as on AKS, EKS and GKE
+   */
+  readonly storageClass?: string;
+}
+
+/** The options of checkpoints as plain data. */
+export interface CheckpointRequest {
+  readonly store: StoreRequest;
+  readonly everySeconds: number;
+  readonly takesSeconds: number;
+}
+
+/**
+ * The store for the checkpoints of a training job. Each run has a separate folder there. The variable `CHECKPOINT_DIR` contains its location.
+ */
+export class Checkpoints {
+  /** Checkpoints on an existing claim that many nodes can mount. @throws if the name of the claim or a duration is not valid */
+  public static claim(claimName: string, options: CheckpointOptions): Checkpoints {
+    return new Checkpoints('Checkpoints.claim', SharedVolume.existing(claimName), options);
+  }
+
+  /**
+   * Checkpoints on a new claim that many nodes can mount and that outlives the runs.
+   * @throws if the size is less than 1 MiB or a duration is not valid
+   */
+  public static create(size: Size, options: CreatedCheckpointOptions): Checkpoints {
+    return new Checkpoints('Checkpoints.create', SharedVolume.create(size, { storageClass: options?.storageClass }), options);
+  }
+
+  /**
+   * Checkpoints in any store, such as an object store or a shared volume that only one node can mount. The trainer must support the address:
+   * TensorFlow's `tf.io.gfile` supports `gs://`, but not `abfss://`.
+   * @throws if a duration is not valid
+   */
+  public static store(store: IStore, options: CheckpointOptions): Checkpoints {
+    return new Checkpoints('Checkpoints.store', store, options);
+  }
+
+  private readonly request: CheckpointRequest;
+
+  private constructor(path: string, store: IStore, options: CheckpointOptions) {
+    this.request = {
+      store: required(path, 'store', store, 'toRequest', "ObjectStore.s3({ bucket: 'models' })").toRequest(),
+      everySeconds: seconds(path, 'every', options.every),
+      takesSeconds: seconds(path, 'takes', options.takes),
+    };
+    if (this.request.takesSeconds > this.request.everySeconds) {
+      refuse({
+        path,
+        what: 'takes',
+        got: `${this.request.takesSeconds} s for a checkpoint every ${this.request.everySeconds} s`,
+        expected: 'at most the interval between checkpoints',
+        change: 'write a longer interval in every',
+      });
+    }
+  }
+
+  /** @internal */
+  public _toRequest(): any {
+    return this.request;
+  }
+}
+
+function seconds(path: string, what: string, duration: Duration): number {
+  const got = required(path, what, duration, 'toSeconds', 'Duration.minutes(10)').toSeconds({ integral: false });
+  if (!(got >= 1)) refuse({ path, what, got: `${got} seconds`, expected: '1 second or more', change: `write ${what}: Duration.minutes(1)` });
+  return Math.ceil(got);
+}

@@ -1,0 +1,14 @@
+import { IStore } from '../../core/store';
+
+/**
+ * Data that a job only reads.
+ */
+export interface DataSet {
+  /**
+   * The name: lower-case letters, digits and hyphens. The variable `DATA_<NAME>` contains the location of the data: a folder (`/data/<name>`) or an
+   * address in an object store (`s3://bucket/path`).
+   */
+  readonly name: string;
+  /** The store of the data: an existing claim (`SharedVolume.existing`), or an object store. */
+  readonly store: IStore;
+}

@@ -1,0 +1,17 @@
+import { PodPlan, SecretVariablePlan } from '../../core/plan';
+
+/** The props in which the user sets environment variables. */
+interface UserVariables {
+  readonly environment?: Record<string, string>;
+  readonly pods?: PodPlan;
+  readonly secretVariables?: SecretVariablePlan[];
+}
+
+/** Variables of the library that the job also works without, so the user may set them. */
+const DEFAULTS = ['AWS_DEFAULT_REGION', 'HOME', 'PET_RDZV_CONF', 'PYTHONUNBUFFERED', 'TORCH_ELASTIC_SHUTDOWN_TIMEOUT', 'USER', 'XDG_CACHE_HOME'];
+
+/** Returns the variables without the defaults that the user overrides. */
+export function withoutOverridden(user: UserVariables, variables: Record<string, string>): Record<string, string> {
+  const set = [...Object.keys({ ...user.pods?.environment, ...user.environment }), ...(user.secretVariables ?? []).map(({ name }) => name)];
+  return Object.fromEntries(Object.entries(variables).filter(([name]) => !(DEFAULTS.includes(name) && set.includes(name))));
+}

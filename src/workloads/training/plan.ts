@@ -1,0 +1,64 @@
+import { afterPlan, Earlier } from './after';
+import { lostNodeCost } from './cost';
+import { ITrainingFramework, TrainingRequest } from './framework';
+import { withNetwork } from './network/with-network';
+import { withSweep } from './sweep/with-sweep';
+import { TrainingJobProps } from './training-props';
+import { withWasteLimits } from './waste';
+import { withMetrics } from './watching';
+import { acceleratorsOf } from './workers';
+import { refuse, warn } from '../../core/guarantees/message';
+import { ComponentPlan, DoneWhen, WorkloadPlan } from '../../core/plan';
+import { checkedSchedule, intervalsOf } from '../../core/props/schedule';
+
+/** Returns the plan of the framework, with the parts that are the same for all frameworks: sweep, network, limits, start and metrics. */
+export function planOf(framework: ITrainingFramework, request: TrainingRequest, props: TrainingJobProps, earlier?: Earlier): WorkloadPlan {
+  const { path, site } = request;
+  const planned = framework.plan(request);
+  const [first, ...others] = planned.components;
+  const trials = props.sweep === undefined ? first : withSweep(request, first, props.sweep);
+  const limited = withWasteLimits(request, withNetwork(path, site, trials, props.network), props);
+  const whole = { ...planned, components: [withStart(request, limited, props, earlier), ...others] };
+  const plan = acceleratorsOf(first) > 0 ? { ...whole, summary: lostNodeCost(whole) } : whole;
+  return props.metrics === undefined ? plan : withMetrics(path, plan, props.metrics);
+}
+
+/** Returns the component with its schedule, or the job that it waits for. */
+function withStart(request: TrainingRequest, component: ComponentPlan, props: TrainingJobProps, earlier?: Earlier): ComponentPlan {
+  const { path, namespaceName, deadlineSeconds, startSeconds } = request;
+  // Two starts at the same time would share the headless Service.
+  const schedule = checkedSchedule(path, { schedule: props.schedule, timeZone: props.timeZone });
+  const finish = { doneWhen: DoneWhen.ALL, ...component.finish };
+  if (!earlier) {
+    if (props.scriptImage !== undefined) refuse({ path, what: 'scriptImage', problem: 'it has no effect without after', change: 'remove scriptImage' });
+    if (!schedule) return component;
+    if (deadlineSeconds === undefined) {
+      refuse({
+        path,
+        what: 'schedule',
+        problem: 'without a deadline, a start that hangs would keep its nodes and block all later starts',
+        change: 'write a deadline that is shorter than the time between two starts, such as deadline: Duration.hours(20)',
+      });
+    }
+    const interval = Math.min(...intervalsOf(path, 'schedule', schedule.cron));
+    if (deadlineSeconds > interval) {
+      warn({
+        path,
+        what: 'deadline',
+        problem: `a start can run for ${deadlineSeconds} s, but the next one is due after ${interval} s, and is skipped or late`,
+        change: 'write a shorter deadline, or a schedule with fewer starts',
+      });
+    }
+    return { ...component, finish: { ...finish, schedule: { ...schedule, lateSeconds: startSeconds } } };
+  }
+  if (schedule) refuse({ path, what: 'after', problem: 'a job starts either after another one or on a schedule', change: 'remove after or schedule' });
+  if (props.suspended) {
+    refuse({
+      path,
+      what: 'suspended',
+      problem: 'a job with after is created in the cluster, so later changes of its declaration do not reach it',
+      change: 'remove suspended, and set spec.suspend of the Job with kubectl',
+    });
+  }
+  return { ...component, finish: { ...finish, after: afterPlan(path, namespaceName, earlier, props.scriptImage) } };
+}

@@ -1,0 +1,83 @@
+import { BestScore, Sweep } from './sweep';
+import { refuse, warn } from '../../../core/guarantees/message';
+import { ComponentPlan, DoneWhen, RankingPlan } from '../../../core/plan';
+import { required } from '../../../core/props/values';
+import { TrainingRequest } from '../framework';
+
+const variableOf = (parameter: string) => `TRIAL_${parameter.toUpperCase()}`;
+/** After a dollar sign, the braces belong to a shell or to the trainer. */
+const placeholderOf = (parameter: string) => new RegExp(`(?<!\\$)\\{${parameter}\\}`, 'g');
+
+/** Returns a component of one pod as a sweep, in which each trial is such a pod. */
+export function withSweep({ path, shell, queue }: TrainingRequest, component: ComponentPlan, sweep: Sweep): ComponentPlan {
+  const declared = required(path, 'sweep', sweep, '_toRequest', "Sweep.grid({ lr: ['0.1', '0.01'] })")._toRequest();
+  const { trials, atOnce = trials.length, maxFailed, best, trialSeconds } = declared;
+  if (queue && declared.atOnce === undefined) {
+    refuse({
+      path,
+      what: 'sweep',
+      problem: `the queue would start the sweep only when it has quota for all ${trials.length} trials together`,
+      change: 'write atOnce in the options of the sweep',
+    });
+  }
+  const { ranks, environment: { CHECKPOINT_DIR: folder, ...environment } = {}, ...rest } = component;
+  if (component.replicas > 1 || ranks?.elastic) {
+    refuse({
+      path,
+      what: 'sweep',
+      problem: `each trial is one pod, but the framework ${ranks?.elastic ? 'is elastic' : `has ${component.replicas}`}`,
+      change: `declare the framework with one node${ranks?.elastic ? ' and without elastic' : ''}, or a TrainingJob for each trial`,
+    });
+  }
+  if (shell === false) {
+    refuse({ path, what: 'shell', problem: 'a sweep needs a shell, because a script sets the parameters of each trial', change: 'add sh to the image and remove shell' });
+  }
+  const names = Object.keys(trials[0] ?? {}).sort();
+  const taken = names.map(variableOf).find((name) => component.pod?.environment?.[name] !== undefined);
+  if (taken !== undefined) refuse({ path, what: 'environment', problem: `${taken} is a parameter of the sweep`, change: `remove ${taken}` });
+  checkPlaceholders(path, component.command ?? [], names);
+  const [shared, parameter] = Object.entries(component.pod?.environment ?? {})
+    .flatMap(([variable, value]) => names.filter((name) => placeholderOf(name).test(value)).map((name) => [variable, name]))[0] ?? [];
+  if (shared !== undefined) {
+    warn({ path, what: `environment.${shared}`, problem: `all trials get the text {${parameter}}, because only the command has placeholders`, change: `read ${variableOf(parameter)} in the trainer` });
+  }
+  // each trial is the first and only node of its framework
+  const alone = Object.entries({ ...ranks?.environment, ...ranks?.roles[0].environment })
+    .map(([name, value]) => [name, value.replace(/\{index\}/g, '0').replace(/\{host:0\}/g, 'localhost')]);
+  return {
+    ...rest,
+    replicas: Math.min(atOnce, trials.length),
+    command: component.command?.map((word) => names.reduce((text, name) => text.replace(placeholderOf(name), `@${variableOf(name)}@`), word)),
+    environment: { ...environment, ...Object.fromEntries(alone) },
+    indexedEnvironment: { TRIAL_INDEX: '{index}', ...folder === undefined ? {} : { CHECKPOINT_DIR: `${folder}/trial-{index}` } },
+    finish: { ...component.finish, doneWhen: DoneWhen.ALL },
+    sweep: {
+      trials: trials.map((trial) => ({ environment: Object.fromEntries(names.map((name) => [variableOf(name), trial[name]])) })),
+      ...maxFailed === undefined ? {} : { maxFailed },
+      ...trialSeconds === undefined ? {} : { trialSeconds },
+      ...best === undefined ? {} : { ranking: rankingOf(path, best, folder) },
+    },
+  };
+}
+
+/** An argument such as `--lr={rate}` for a parameter with another name would reach all trials unchanged. */
+function checkPlaceholders(path: string, command: string[], names: string[]): void {
+  for (const word of command) {
+    // Other braces may belong to the trainer, as in a pattern for file names.
+    const [, name] = /^(?:[-+\w.]+=)?\{([a-z]\w*)\}$/i.exec(word) ?? [];
+    if (name === undefined || names.includes(name)) continue;
+    refuse({ path, what: 'command', got: word, expected: `a parameter of the sweep: ${names.join(', ') || 'it has none'}`, change: `add ${name} to the sweep, or correct the name` });
+  }
+}
+
+function rankingOf(path: string, best: BestScore, folder?: string): RankingPlan {
+  if (!folder?.startsWith('/')) {
+    refuse({
+      path,
+      what: 'sweep.best',
+      problem: `the ranking is a file beside the checkpoints, but ${folder === undefined ? 'the job has none' : 'they are in an object store'}`,
+      change: "write checkpoints: Checkpoints.claim('<claim>', { ... }), or remove best and compare the metric training_loss",
+    });
+  }
+  return { folder: folder!, highestFirst: best === BestScore.HIGHEST };
+}

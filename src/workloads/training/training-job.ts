@@ -1,0 +1,122 @@
+import { ApiObject } from 'cdk8s';
+import { Construct } from 'constructs';
+import { Earlier } from './after';
+import { lostNodeCost } from './cost';
+import { Ability, featureOf, neededAbilities } from './needs';
+import { planOf } from './plan';
+import { requestOf, runFolder } from './request';
+import { TrainingJobProps } from './training-props';
+import { refuse } from '../../core/guarantees/message';
+import { Rule } from '../../core/guarantees/rule';
+import { MechanismPlan, SitePlan, WorkloadPlan } from '../../core/plan';
+import { Platform } from '../../core/platform/platform';
+import { namespaceOf } from '../../core/props/construct';
+import { declareDecision } from '../../core/props/decision-object';
+import { required, shown, word } from '../../core/props/values';
+import { BUILTIN } from '../../render/builtin/builtin-renderer';
+import { PlannedWorkload } from '../../render/planned-workload';
+import { Renderer } from '../../render/renderer';
+import { Naming } from '../../render/unique-names';
+
+/**
+ * The core construct for one run of a training job. Its pods train a model together, and each of them has an index and a stable name. If a pod is lost, the job restarts
+ * from its last checkpoint. A run can't be changed: each new run is a separate job.
+ */
+export class TrainingJob extends Construct {
+  /**
+   * The job's name with its run, `mnist-r7`, which is the first part of all object names. Only the objects that all runs share have names without the
+   * run.
+   */
+  public readonly jobName: string;
+  /** Its Kubernetes namespace. */
+  public readonly namespaceName: string;
+  private readonly workload: PlannedWorkload;
+  private readonly asEarlier: Earlier;
+
+  /**
+   * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
+   */
+  constructor(scope: Construct, id: string, props: TrainingJobProps) {
+    super(scope, id);
+    const { path } = this.node;
+    const name = props.jobName ?? id;
+    this.jobName = `${name}-${word(path, 'run', props.run, 'r7')}`;
+    this.namespaceName = namespaceOf(this);
+    const site = required(path, 'platform', props.platform ?? Platform.of(this), 'toSite', 'Platform.onPrem()').toSite();
+    const mechanism = mechanismOf(path, props, this.namespaceName, site);
+    const queue = props.queue && required(path, 'queue', props.queue, '_queue', "Kueue.existing({ version: '0.19.2' }).queue('research')")._queue(path, this.namespaceName, site);
+    const framework = required(path, 'framework', props.framework, 'plan', 'TensorFlow.multiWorker({ workers: 4 })');
+    const earlier = props.after?.asEarlier;
+    if (props.after && !earlier) {
+      const got = Construct.isConstruct(props.after) ? `the ${Object(props.after).constructor.name} ${props.after.node.path}` : shown(props.after);
+      refuse({ path, what: 'after', got, expected: 'another TrainingJob', change: 'pass the result of new TrainingJob(), or remove after and apply this job later' });
+    }
+    const declared = { path, id: name, name: this.jobName, namespaceName: this.namespaceName, site, mechanism, queue, earlier: earlier?.checkpoints };
+    const changes = props.checkpoints ? CHANGES : CHANGES_WITHOUT_CHECKPOINTS;
+    const plan: WorkloadPlan = { ...planOf(framework, requestOf(declared, props), props, earlier), workName: name, changes };
+    this.asEarlier = { construct: this, plan, checkpoints: runFolder(path, name, props) };
+    this.workload = new PlannedWorkload(this, plan, mechanism, namingOf(name, props.run), props.pods);
+    props.queue?._attach(this, plan);
+    if (props.decision !== undefined) {
+      const [component] = plan.components;
+      // The default exit codes don't apply with a controller.
+      const needs = neededAbilities(component).filter(([ability]) => ability !== Ability.FATAL_EXIT_CODES || props.fatalExitCodes)
+        .map(([ability]) => featureOf(ability));
+      declareDecision(this, props.decision, { kind: 'training', plan, operator: props.controller, replicas: component.replicas, needs });
+    }
+  }
+
+  /** The plan of the job as plain data. */
+  public get plan(): WorkloadPlan {
+    return this.workload.plan;
+  }
+
+  /** One line about the cost of a lost node in accelerator hours, for the output of a program. With accelerators, it is also the annotation `cdk8s-data/summary`. */
+  public get summary(): string {
+    return `${this.node.path}: ${lostNodeCost(this.asEarlier.plan)}`;
+  }
+
+  /** The operator or the built-in objects that run the job, with their operations and how far these are automated. */
+  public get mechanism(): MechanismPlan {
+    return this.workload.mechanism;
+  }
+
+  /**
+   * Returns an object of the job, for patches. A patched object is marked, and the rules check it with the patches.
+   * @throws if the object does not exist; the error lists the existing objects
+   */
+  public object(kind: string, name: string): ApiObject {
+    return this.workload.object(kind, name);
+  }
+}
+
+/** Hints how to fix rule violations with the props of this construct. */
+const CHANGES: Record<string, string> = {
+  [Rule.GANG_ALL_OR_NOTHING.id]: "write queue: Kueue.existing({ version: '0.19.2' }).queue('research'), or controller: Volcano.existing({ ... }), or controller: TrainingOperator.existing({ volcano: true, ... })",
+  [Rule.CHECKPOINT_DURABLE.id]: "write checkpoints: Checkpoints.claim('<claim>', { every: Duration.minutes(10), takes: Duration.seconds(40) }), or use Checkpoints.create() or Checkpoints.store()",
+  [Rule.CHECKPOINT_INTERRUPTIBLE.id]: 'make checkpoints faster and write the new time in takes, or write spot: false, or on GKE declare the spotNotice of your node pool',
+  [Rule.SHUTDOWN_DRAIN_LIMIT.id]: 'make checkpoints faster and write the new time in takes, or raise the limit in the cluster and write it in drainLimit of the platform',
+};
+
+const CHANGES_WITHOUT_CHECKPOINTS: Record<string, string> = {
+  ...CHANGES,
+  [Rule.CHECKPOINT_INTERRUPTIBLE.id]: 'declare checkpoints, or write spot: false',
+};
+
+/** Several runs of a job can exist at the same time, because each has a different name. */
+function namingOf(job: string, run: string): Naming {
+  return {
+    prop: `jobName '${job}' and run '${run}'`,
+    change: 'give one of them another run, or another jobName',
+    shared: {
+      work: job,
+      claim: (name) => `Checkpoints.claim('${name}', { ... })`,
+      identity: 'use the same cloud identity for the stores of both, or give one of them another jobName',
+    },
+  };
+}
+
+function mechanismOf(path: string, { controller }: TrainingJobProps, namespaceName: string, site: SitePlan): Renderer {
+  if (controller === undefined) return BUILTIN;
+  return required(path, 'controller', controller, '_mechanism', "TrainingOperator.existing({ version: '1.9.3' })")._mechanism(path, namespaceName, site);
+}

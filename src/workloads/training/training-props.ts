@@ -1,0 +1,222 @@
+import { Duration, Size } from 'cdk8s';
+import { ContainerResources } from 'cdk8s-plus-27';
+import { Accelerator } from './accelerator';
+import { Checkpoints } from './checkpoints';
+import { DataSet } from './data-set';
+import { ITrainingFramework } from './framework';
+import { Network } from './network';
+import { Sweep } from './sweep';
+import type { TrainingJob } from './training-job';
+import { Risk } from '../../core/guarantees/risk';
+import { Metrics } from '../../core/metrics/metrics';
+import { PodPlan, SecretVariablePlan } from '../../core/plan';
+import { Platform } from '../../core/platform/platform';
+import { DecisionOptions } from '../../core/props/decision';
+import { IStore } from '../../core/store';
+import { ITrainingController } from '../../render/operator/training-controller';
+import { IWorkQueue } from '../../render/operator/work-queue';
+
+/**
+ * Properties of a `TrainingJob`.
+ */
+export interface TrainingJobProps {
+  /**
+   * The name of this run, `r7`: lower-case letters, digits and hyphens. It is the last part of the job's name, so each run is a separate job. The API
+   * server rejects changes of a job, so a new image, command or number of workers needs a new run.
+   */
+  readonly run: string;
+  /** How its processes work together: `PyTorch.distributed({ nodes: 4 })`, `Jax.distributed(...)`, `TensorFlow.multiWorker(...)`, or a custom framework. */
+  readonly framework: ITrainingFramework;
+  /**
+   * The image with the trainer, its framework and a shell (`sh`). The file system is read-only, except for `/tmp`, `/dev/shm`, the cache and the
+   * checkpoints. Caches must be in one of these folders, so `HOME` is `/tmp` and `USER` is `trainer`, unless `environment` sets them.
+   */
+  readonly image: string;
+  /** The command and its arguments. All pods have the same: `['python', 'train.py']`, for PyTorch `['torchrun', 'train.py']`. */
+  readonly command: string[];
+  /**
+   * Whether the image contains `sh`. Without it, the command starts directly: `startDeadline` has no effect, `NODE_RANK` is not set, and a trainer
+   * that exits with 0 after SIGTERM counts as complete.
+   * @default true
+   */
+  readonly shell?: boolean;
+  /** The resources of one worker. Memory is required, and its request and limit are equal. CPU is only limited if `cpu.limit` is set. */
+  readonly resources: ContainerResources;
+  /**
+   * The accelerators of the workers, such as GPUs.
+   * @default - none: the workers compute on CPUs
+   */
+  readonly accelerators?: Accelerator;
+  /**
+   * The network between the workers: `Network.efa({ ... })`, `Network.gpuDirect({ ... })`, `Network.rdma({ ... })` or `Network.tcp()`.
+   * @default - TCP, with a warning if several workers have GPUs
+   */
+  readonly network?: Network;
+  /**
+   * Runs the job once for each trial of a sweep, as one Job. The framework must have one node. Needs Kubernetes 1.29, and no `controller`.
+   * @default - one training
+   */
+  readonly sweep?: Sweep;
+  /**
+   * A job in the same namespace that must succeed first; of a sweep, all trials must end and one must succeed. Until then, this job holds no node
+   * and no quota. The variable `AFTER_CHECKPOINT_DIR` contains the location of that job's checkpoints. Not with `schedule` or `controller`.
+   * The manifests hold this job as the template of a suspended CronJob. An evaluation without checkpoints must accept `Rule.CHECKPOINT_DURABLE`.
+   * @default - the job starts immediately
+   */
+  readonly after?: TrainingJob;
+  /**
+   * The image of the pod that waits for `after`. It needs bash, and a wget that verifies certificates.
+   * @default - docker.io/library/bash:5.2.37
+   */
+  readonly scriptImage?: string;
+  /**
+   * Repeats the job on a cron schedule: `'0 3 * * *'`. Each start has its own folder for checkpoints, named after the variable `RUN_ID`. A start
+   * waits for the previous one, and is skipped after `startDeadline`. Changes apply to the next start, without another `run`. Needs `deadline`, and no
+   * `controller`.
+   * @default - the job runs once
+   */
+  readonly schedule?: string;
+  /**
+   * The time zone of `schedule`: `Europe/Berlin`.
+   * @default 'Etc/UTC'
+   */
+  readonly timeZone?: string;
+  /**
+   * Scrapes the trainer's metrics at the port `METRICS_PORT`, and adds alerts and optionally a dashboard: `Metrics.ofSystem()`. The trainer serves
+   * the gauges `training_step`, `training_loss` and `training_checkpoint_step`.
+   * @default - no metrics and no alerts
+   */
+  readonly metrics?: Metrics;
+  /**
+   * The size limit of `/dev/shm`, through which the processes of a pod exchange data. It is in memory and counts against the memory limit of the pod.
+   * @default - only the memory limit of the pod
+   */
+  readonly sharedMemory?: Size;
+  /**
+   * The size limit of `/tmp`. A pod that writes more is evicted, which counts as a failure.
+   * @default - 50 GiB
+   */
+  readonly temporaryStorage?: Size;
+  /**
+   * A shared volume for caches, such as downloaded models. It outlives the pods and the runs. The variable `XDG_CACHE_HOME` contains its path,
+   * `/cache`.
+   * @default - none: caches are in `/tmp` and are lost with each pod
+   */
+  readonly cache?: IStore;
+  /**
+   * The store for checkpoints, and how often they are written.
+   * @default - none: a failure loses all progress. This is a risk that must be accepted (`Rule.CHECKPOINT_DURABLE`)
+   */
+  readonly checkpoints?: Checkpoints;
+  /**
+   * Data that the job reads.
+   * @default - no declared data
+   */
+  readonly data?: DataSet[];
+  /**
+   * Environment variables with plain values. Variables that the job or its framework needs can't be overridden.
+   * @default - none
+   */
+  readonly environment?: Record<string, string>;
+  /**
+   * Environment variables with values from existing Secrets.
+   * @default - none
+   */
+  readonly secretVariables?: SecretVariablePlan[];
+  /**
+   * How often the job may restart from its last checkpoint before it counts as failed: 0 or more. If pods need each other, the failure of one
+   * restarts all of them, and counts as one attempt.
+   * @default 3
+   */
+  readonly attempts?: number;
+  /**
+   * How often the job, or each trial of a sweep, may restart because nodes are removed. To limit orderly reclaims too, write `countEvictions: true`.
+   * Kubernetes counts failed pods without their reason, so the limit for all failures is the sum of this and `attempts`.
+   * @default - 20 with `spot`, unless `attempts` is 0 or the job is a sweep; otherwise 0
+   */
+  readonly interruptions?: number;
+  /**
+   * Whether pods count that are evicted or exit with 143, as after an orderly reclaim or drain. Then `attempts` and `interruptions` limit all
+   * restarts; a job whose other pods continue, such as an elastic one, allows that number for each pod. Suspensions never count.
+   * Not with `TrainingOperator`.
+   * @default false
+   */
+  readonly countEvictions?: boolean;
+  /**
+   * Stops a trainer that hangs, so that its accelerators are not idle. In each pod, the trainer touches the file `PROGRESS_FILE` after each step.
+   * If it has not done so for this time, the job restarts from its last checkpoint, which counts as an attempt. The time must be longer than
+   * the start of the trainer, a checkpoint and an evaluation. Whole seconds. The image needs `sh` and `stat`.
+   * @default - only `deadline` ends a trainer that hangs
+   */
+  readonly stalledAfter?: Duration;
+  /**
+   * How long pods may wait for each other, at the start and after each interruption, until all of them have a node (with `elastic`: `minNodes`).
+   * After that, the job fails, and the waiting pods release their nodes. Whole seconds. The image must contain `getent`. It has no effect with
+   * `TrainingOperator` and `Volcano`.
+   * @default - 1 hour, with `spot` 3 hours
+   */
+  readonly startDeadline?: Duration;
+  /**
+   * The longest time that the job may run, from its first pod on. Whole seconds.
+   * @default - no limit
+   */
+  readonly deadline?: Duration;
+  /**
+   * Exit codes after which the job fails immediately, because another attempt can't succeed. With `torchrun`, the exit code of a pod is that of
+   * torchrun, which is 1 for every error of the trainer.
+   * @default - 2, 126 and 127: wrong arguments or a missing script (Python), a command that is missing or can't be executed (shell); none with a
+   * controller
+   */
+  readonly fatalExitCodes?: number[];
+  /**
+   * Whether the job is suspended: no pods are created, and running pods stop after a checkpoint. With `schedule`, only further starts are prevented.
+   * @default false
+   */
+  readonly suspended?: boolean;
+  /**
+   * Whether the job runs on interruptible nodes (spot nodes), which can be removed at any time. Only with checkpoints.
+   * @default false
+   */
+  readonly spot?: boolean;
+  /**
+   * The queue in which the job waits until there is capacity for all of its pods.
+   * @default - none: some pods may hold nodes while they wait for the others. With several pods, this is a risk that must be accepted
+   * (`Rule.GANG_ALL_OR_NOTHING`)
+   */
+  readonly queue?: IWorkQueue;
+  /**
+   * The operator that runs the job. The same declaration is then rendered as the operator's custom resource.
+   * @default - no operator; a Kubernetes Job is created
+   */
+  readonly controller?: ITrainingController;
+  /**
+   * Numeric user and group ID of the processes, never 0.
+   * @default 1000
+   */
+  readonly user?: number;
+  /**
+   * Labels, node selectors, tolerations, sidecars and other additions to all pods of the job.
+   * @default - none
+   */
+  readonly pods?: PodPlan;
+  /**
+   * The platform: its nodes, storage classes and Kubernetes version.
+   * @default - the platform that is applied to an enclosing construct, otherwise Kubernetes 1.27
+   */
+  readonly platform?: Platform;
+  /**
+   * Rules that may be violated, each with a reason. The manifests contain them.
+   * @default - none
+   */
+  readonly acceptedRisks?: Risk[];
+  /**
+   * Facts about the team, from which `cdk8s-data decide` answers whether the job should run on Kubernetes, and with which operator.
+   * @default - none: the command ignores the job
+   */
+  readonly decision?: DecisionOptions;
+  /**
+   * The job's name without the run.
+   * @default - the construct's ID
+   */
+  readonly jobName?: string;
+}

@@ -1,0 +1,166 @@
+import { lostNodeCost } from './cost';
+import { NVIDIA } from './workers';
+import { refuse } from '../../core/guarantees/message';
+import { Rule } from '../../core/guarantees/rule';
+import { failedJobs, failedStarts, missedSchedule } from '../../core/metrics/job-outcomes';
+import { Metrics } from '../../core/metrics/metrics';
+import { AlertPlan, AlertSeverity, Audience, PanelKind, PanelPlan, WorkloadPlan } from '../../core/plan';
+import { required } from '../../core/props/values';
+
+/*
+ * The alerts and the dashboard of a training job. They read three gauges of the trainer, the phases of pods from kube-state-metrics, and the
+ * utilization of GPUs from NVIDIA's DCGM exporter. docs/training-progress.md describes them.
+ */
+
+const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/training-progress.md';
+const PORT = { name: 'metrics', number: 9404, audience: Audience.MONITORING };
+const MINUTE = 60;
+/** Longer than a trainer usually needs to load its data, compile its model, or evaluate. */
+const HALF_AN_HOUR = 30 * MINUTE;
+const HOUR = 60 * MINUTE;
+/** Longer than a new node with a large image usually needs. */
+const LONGER_THAN_A_START = 15 * MINUTE;
+const IDLE_PERCENT = 5;
+/** Kubernetes shortens a longer name of a Job in the names of its pods, which also contain an index and a suffix. */
+const KEPT_CHARACTERS = 50;
+
+type Alert = Omit<AlertPlan, 'severity' | 'runbook'>;
+
+/** The queries for the series of one job. */
+interface Series {
+  /** The utilization of each pod's least busy GPU in percent. Undefined without NVIDIA GPUs. */
+  readonly utilization?: string;
+  /** The aggregation of the trainer's gauges: the processes of a gang report the same values, the trials of a sweep don't. */
+  readonly max: string;
+  gauge(name: string): string;
+  /** The number of pods in a phase. */
+  pods(phase: string): string;
+  /** For each pod, whether it is in a phase. */
+  inPhase(phase: string): string;
+}
+
+/** Returns the plan with the port, the alerts and the dashboard for the trainer's metrics. */
+export function withMetrics(path: string, plan: WorkloadPlan, declared: Metrics): WorkloadPlan {
+  const { image, scrape, collectorNamespace, dashboard, runbooks = RUNBOOKS } = required(path, 'metrics', declared, 'toRequest', 'Metrics.ofSystem()').toRequest();
+  if (image !== undefined) {
+    refuse({ path, what: 'metrics', problem: 'the trainer serves its metrics itself, without the JMX exporter', change: 'write metrics: Metrics.ofSystem()' });
+  }
+  const [component, ...others] = plan.components;
+  const series = seriesOf(plan);
+  return {
+    ...plan,
+    components: [
+      { ...component, ports: [...component.ports, PORT], environment: { ...component.environment, METRICS_PORT: String(PORT.number) } },
+      ...others,
+    ],
+    monitoring: {
+      port: PORT.name,
+      collectorNamespace,
+      scrape,
+      alerts: alerts(plan, series).map((alert) => ({ ...alert, severity: AlertSeverity.WARNING, runbook: `${runbooks}#${alert.name.toLowerCase()}` })),
+      ...dashboard ? { dashboard: { title: `Training ${plan.namespaceName}/${plan.name}`, panels: panels(plan, series) } } : {},
+    },
+  };
+}
+
+function seriesOf({ name, namespaceName, components: [component] }: WorkloadPlan): Series {
+  // Controllers name pods after their role, and PyTorchJob calls them master and worker.
+  const parts = [...new Set([component.name, ...component.ranks?.roles.map((role) => role.name) ?? [], 'master', 'worker'])];
+  const job = `${name}-${component.name}`;
+  const names = job.length > KEPT_CHARACTERS ? `${job.slice(0, Math.min(name.length + 1, KEPT_CHARACTERS))}.*` : `${name}-(${parts.join('|')})-[0-9].*`;
+  const labels = (prefix = '') => `${prefix}namespace="${namespaceName}", ${prefix}pod=~"${names}"`;
+  // Prometheus renames the labels of the exporter's series, unless it is configured to honor them.
+  const gpus = `DCGM_FI_DEV_GPU_UTIL{${labels()}} or label_replace(DCGM_FI_DEV_GPU_UTIL{${labels('exported_')}}, "pod", "$1", "exported_pod", "(.*)")`;
+  const inPhase = (phase: string) => `max by (pod) (kube_pod_status_phase{${labels()}, phase="${phase}"})`;
+  return {
+    inPhase,
+    gauge: (gauge) => `training_${gauge}{${labels()}}`,
+    pods: (phase) => `sum(${inPhase(phase)})`,
+    utilization: component.resources.devices?.[NVIDIA] === undefined ? undefined : `min by (pod) (${gpus})`,
+    max: component.sweep ? 'max by (pod) ' : 'max',
+  };
+}
+
+function alerts(plan: WorkloadPlan, { gauge, pods, inPhase, utilization, max }: Series): Alert[] {
+  const { components: [{ sweep, replicas, ranks, farewell }], groups: [group] } = plan;
+  const every = group?.progress?.everySeconds;
+  const needed = sweep ? 1 : ranks?.elastic?.fewest ?? replicas;
+  // The second part ends the alert with the pod. The range is longer than two scrapes.
+  const unchanged = (name: string) => `${max}(changes(${gauge(name)}[150s]) and ${gauge(name)}) == 0`;
+  const of = sweep ? ' in {{ $labels.pod }}' : '';
+  const stale = Math.max(10 * MINUTE, 2 * (every ?? 0) + (farewell?.stopSeconds ?? 0));
+  return [
+    {
+      name: 'TrainingStalled',
+      rule: Rule.AVAILABILITY_PAUSE.id,
+      expression: unchanged('step'),
+      forSeconds: HALF_AN_HOUR,
+      summary: `no step in 30 minutes${of}`,
+    },
+    {
+      name: 'TrainingProgressMissing',
+      rule: Rule.AVAILABILITY_PAUSE.id,
+      expression: sweep ? `${inPhase('Running')} == 1 unless on (pod) ${gauge('step')}` : `${pods('Running')} >= ${needed} unless count(${gauge('step')})`,
+      forSeconds: HALF_AN_HOUR,
+      summary: sweep ? '{{ $labels.pod }} runs, but does not report training_step' : 'the pods run, but none reports training_step',
+    },
+    {
+      name: 'TrainingNotStarting',
+      rule: Rule.AVAILABILITY_PAUSE.id,
+      expression: `${pods('Pending')} > 0 and ${pods('Running')} == 0`,
+      forSeconds: HOUR,
+      summary: 'pods have been pending for an hour, and none runs',
+    },
+    ...outcomes(plan),
+    ...every === undefined ? [] : [{
+      name: 'TrainingCheckpointStale',
+      rule: Rule.CHECKPOINT_DURABLE.id,
+      // a trainer that has not begun has no work to save
+      expression: `${unchanged('checkpoint_step')} and ${max}(${gauge('step')}) > ${max}(${gauge('checkpoint_step')})`,
+      forSeconds: stale,
+      summary: `no checkpoint in ${stale} s${of}, expected one every ${every} s`,
+    }],
+    ...needed < 2 ? [] : [{
+      name: 'TrainingGangIncomplete',
+      rule: Rule.GANG_ALL_OR_NOTHING.id,
+      expression: `0 < ${pods('Running')} < ${needed} and ${pods('Pending')} > 0`,
+      forSeconds: LONGER_THAN_A_START,
+      summary: `{{ $value }} of ${needed} pods run, and hold their nodes while the others are pending`,
+    }],
+    ...utilization === undefined ? [] : [{
+      name: 'TrainingAcceleratorsIdle',
+      rule: Rule.AVAILABILITY_PAUSE.id,
+      expression: `${utilization} < ${IDLE_PERCENT}`,
+      forSeconds: HALF_AN_HOUR,
+      summary: `a GPU of {{ $labels.pod }} was less than ${IDLE_PERCENT}% busy for 30 minutes`,
+    }],
+  ];
+}
+
+function outcomes({ name, namespaceName, components: [{ name: component, finish }] }: WorkloadPlan): Alert[] {
+  const job = `${name}-${component}`, common = { rule: Rule.AVAILABILITY_PAUSE.id, forSeconds: 5 * MINUTE };
+  const failed = { ...common, name: 'TrainingFailed', summary: 'the Job {{ $labels.job_name }} has failed' };
+  if (!finish?.schedule) return [{ ...failed, expression: failedJobs(namespaceName, `${name}-(${component}(-0)?|wait)`) }];
+  const { expression, seconds } = missedSchedule(namespaceName, job, finish.schedule, finish.deadlineSeconds);
+  return [
+    { ...failed, expression: failedStarts(namespaceName, job) },
+    { ...common, name: 'TrainingScheduleMissed', expression, summary: `no start has succeeded in ${seconds} s` },
+  ];
+}
+
+function panels(plan: WorkloadPlan, { gauge, pods, utilization, max }: Series): PanelPlan[] {
+  const legend = plan.components[0].sweep ? '{{pod}}' : plan.name;
+  const panel = (kind: PanelKind, title: string, description: string, expression: string, unit = 'short', named = legend): PanelPlan =>
+    ({ kind, title, description, unit, queries: [{ expression, legend: named }] });
+  const { STAT, TIME_SERIES } = PanelKind;
+  return [
+    panel(STAT, 'Running pods', 'The pods that hold their resources.', pods('Running'), 'short', 'running'),
+    panel(STAT, 'Pending pods', 'The pods that wait for a node or an image.', pods('Pending'), 'short', 'pending'),
+    panel(STAT, 'Steps without a checkpoint', `The steps that a failure would repeat; ${lostNodeCost(plan)}.`,
+      `max(${max}(${gauge('step')}) - ${max}(${gauge('checkpoint_step')}))`, 'short', 'steps'),
+    panel(TIME_SERIES, 'Loss', 'The loss that each pod reports.', gauge('loss'), 'short', '{{pod}}'),
+    panel(TIME_SERIES, 'Step', 'The completed steps. After a failure, they continue from the last checkpoint.', `${max}(${gauge('step')})`),
+    panel(TIME_SERIES, 'Steps per second', 'The speed over five minutes.', `${max}(clamp_min(deriv(${gauge('step')}[5m]), 0))`),
+    ...utilization === undefined ? [] : [panel(TIME_SERIES, 'GPU utilization', 'The least busy GPU of each pod.', utilization, 'percent', '{{pod}}')],
+  ];
+}

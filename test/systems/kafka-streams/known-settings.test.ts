@@ -1,0 +1,54 @@
+import { readFileSync } from 'fs';
+import { join } from 'path';
+import { declare, synth, warnings } from './declare';
+import { settingNames } from '../../../build/kafka-streams-settings';
+import { isKnown } from '../../../src/systems/kafka-streams/known-settings';
+
+const warningsOf = (...keys: string[]) => warnings(() => declare({ options: { config: Object.fromEntries(keys.map((key) => [key, '1'])) } }));
+
+test('the list of names is the recorded one; run `npx tsx build/kafka-streams-settings.ts`', () => {
+  expect(readFileSync(join(__dirname, '../../../src/systems/kafka-streams/setting-names.ts'), 'utf8')).toBe(settingNames());
+});
+
+test.each([
+  ['commit.intervall.ms', 'commit.interval.ms'],
+  ['max.pol.records', 'max.poll.records'],
+  ['restore.consumer.max.poll.record', 'restore.consumer.max.poll.records'],
+  ['prodcuer.linger.ms', 'producer.linger.ms'],
+  ['admin.request.timeout.s', 'admin.request.timeout.ms'],
+  ['MAX_TASK_IDLE_MS', 'max.task.idle.ms'],
+  ['maxWarmupReplicas', 'max.warmup.replicas'],
+  ['consumer.linger.ms', 'linger.ms'],
+  ['main.consumer.poll.ms', 'poll.ms'],
+  ['segment.bytes', 'topic.segment.bytes'],
+])('%s gets a warning with the name %s', (key, meant) => {
+  expect(warningsOf(key)).toEqual([
+    `warning: shop/totals: config['${key}']: Kafka Streams ignores it, but has a setting '${meant}'. Write '${meant}', unless the program itself reads this name`,
+  ]);
+});
+
+test('a misspelled setting that the library derives gets a warning with its option', () => {
+  expect(warningsOf('num.stream.thread')).toEqual([expect.stringContaining('Write threadsPerPod instead')]);
+});
+
+test.each([
+  ['topic.retention.mss', "Write 'topic.retention.ms'"],
+  ['topic.input', "a name that does not begin with 'topic.'"],
+])('%s gets a warning, because brokers refuse such a topic', (key, change) => {
+  const printed = warningsOf(key);
+  expect(printed).toEqual([expect.stringContaining("can't create its internal topics")]);
+  expect(printed[0]).toContain(change);
+});
+
+test('settings of Kafka Streams, also of version 3, get no warning', () => {
+  expect(warningsOf('poll.ms', 'linger.ms', 'global.consumer.fetch.min.bytes', 'topic.segment.ms', 'client.tag.k', 'auto.include.jmx.reporter')).toEqual([]);
+});
+
+test('settings of serdes and of the program get no warning', () => {
+  expect(warningsOf('schema.registry.url', 'specific.avro.reader', 'consumer.schema.registry.url', 'input.topic', 'application.name', 'tasks')).toEqual([]);
+});
+
+test('Kafka Streams has each setting that the library generates', () => {
+  const { settings } = synth({ options: { http: { port: 8080 } } });
+  expect(Object.keys(settings).filter((key) => !isKnown(key))).toEqual(['config.providers.directory.class', 'config.providers.env.class']);
+});

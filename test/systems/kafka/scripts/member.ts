@@ -1,0 +1,51 @@
+import { spawn } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Sandbox } from '../../../render/builtin/scripts/sandbox';
+
+/** Returns the recorded output of a real Kafka: recorded/<version>-<topic>.txt. */
+export function recorded(name: string): string {
+  return readFileSync(join(__dirname, 'recorded', `${name}.txt`), 'utf8');
+}
+
+/** The pod of one member, with stand-ins for Kafka's tools. */
+export class Member extends Sandbox {
+  public constructor(role: 'broker' | 'controller', ordinal: number, more: Record<string, string> = {}) {
+    const broker = role === 'broker';
+    super({
+      HOSTNAME: `events-${role}-${ordinal}`,
+      HEADLESS: `events-${role}.orders.svc`,
+      NODE_ID_OFFSET: broker ? '0' : '1000',
+      READY_LISTEN_SECONDS: '0',
+      ...(broker ? { BROKER_PORT: '9091' } : { CONTROLLER_PORT: '9093' }),
+      ...more,
+    });
+    Object.assign(this.environment, {
+      KAFKA_HOME: this.path('kafka'),
+      DATA_DIR: this.path('data/log'),
+      TLS_DIR: this.path('tls'),
+      ...more,
+    });
+    this.process(4711);
+    this.connected(9091, 9093);
+    this.listen();
+    this.write('proc/1/fd/1', '');
+    this.write('member/reached', ''); // an earlier attempt of the task has reached a broker
+  }
+
+  /** Runs an action while another process holds a lock. */
+  public locked<T>(name: string, action: () => T): T {
+    const file = this.path(`member/${name}`);
+    const holder = spawn('flock', [file, 'sh', '-c', `touch '${file}.held'; sleep 30`], { detached: true, stdio: 'ignore' });
+    try {
+      for (let i = 0; !existsSync(`${file}.held`) && i < 500; i++) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+      return action();
+    } finally {
+      process.kill(-holder.pid!);
+    }
+  }
+
+  public script(name: string, more: Record<string, string> = {}, args: readonly string[] = []) {
+    return this.runBeside(['render/builtin/scripts', 'workloads/cluster/scripts', 'systems/kafka/scripts'], `${name}.sh`, more, args);
+  }
+}

@@ -1,0 +1,42 @@
+import { Size } from 'cdk8s';
+import { sessions } from './sessions';
+import { DataStorage, ValkeyClusterProps, ValkeyEviction, ValkeyVersion } from '../../../src';
+import { compare } from '../../../src/cli/check/compare';
+import { verdictOf } from '../../../src/cli/check/verdict';
+
+type Declared = Partial<ValkeyClusterProps> & { readonly keys?: string };
+
+const storage = DataStorage.persistent(Size.gibibytes(8)), config = { hz: '20' };
+const small = { resources: { memory: { limit: Size.mebibytes(512) } } };
+
+function checked(...states: [Declared, Declared]) {
+  const [was, is] = states.map(({ keys, ...props }) => sessions(props, (cache) => keys && cache.addUser('report').allowRead(keys)).objects);
+  const { exitCode, findings } = verdictOf(compare(was, is), []);
+  return { exitCode, allJudged: findings.every(({ judged }) => judged), text: findings.map((finding) => `${finding.class}: ${finding.todo}`).join('\n') };
+}
+
+test.each<[string, Declared, Declared, number, RegExp]>([
+  ['a user is added', { replicas: 1 }, { replicas: 1, keys: 'a*' }, 0, /^(in place: .*\n?)+$/],
+  ['a user is removed', { keys: 'a*' }, {}, 0, /^(?!.*rolling restart).*close its connections/s],
+  ['a user may read more', { keys: 'a*' }, { keys: '*' }, 0, /^(in place: .*\n?)+$/],
+  ['a user loses keys', { keys: 'a*' }, { keys: 'b*' }, 1, /still need %R~a\* get NOPERM/],
+  ['a setting of three pods changes', {}, { config }, 0, /rolling restart: its pods restart one after the other/],
+  ['a setting of one cache changes', { replicas: 1 }, { replicas: 1, config }, 1, /destroys data: .*the cache is empty afterwards/],
+  ['a setting of one instance with a volume changes', { replicas: 1, storage }, { replicas: 1, storage, config }, 0, /its only pod restarts/],
+  ['one cache gets replicas', { replicas: 1 }, {}, 0, /data movement: members 1, 2 start empty, and each copies all data/],
+  ['a store loses its replicas', { storage }, { replicas: 1, storage }, 1, /only the data of the first pod remains/],
+  ['a cache loses its replicas', {}, { replicas: 1 }, 1, /the cache is empty afterwards/],
+  ['pods with volumes are removed', { replicas: 5, storage }, { storage }, 0, /^(?!.*(drain|should be empty)).*writes are refused until it is Ready/s],
+  ['a cache gets less memory', {}, small, 0, /keys are evicted until the data fits/],
+  ['a store gets less memory', { storage }, { storage, ...small }, 1, /writes fail if the data does not fit/],
+  ['a store begins to evict', { storage }, { storage, eviction: ValkeyEviction.ALL_KEYS_LRU }, 1, /destroys data: the servers delete keys/],
+  ['a cache gets volumes', {}, { storage }, 1, /forbidden by Kubernetes: .*--cascade=orphan/],
+  ['the major version is raised', {}, { version: ValkeyVersion.of('9.1.1') }, 0, /rolling restart/],
+  ['the major version is lowered', { version: ValkeyVersion.of('9.1.1') }, {}, 1, /may not read its snapshots/],
+])('check: %s', (_, was, is, exitCode, text) => {
+  expect(checked(was, is)).toMatchObject({ exitCode, text: expect.stringMatching(text) });
+});
+
+test('check knows the effect of each field that a user, a setting or further replicas change', () => {
+  expect(checked({}, { keys: 'a*', config, replicas: 5 }).allJudged).toBe(true);
+});
