@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { runWithJars } from './kafka-jars';
-import { isOwned } from '../src/systems/kafka/owned-settings';
+import { isOwned } from '../src/systems/kafka/settings';
 
 /** Oldest first. If two versions differ, the newer one counts. */
 const VERSIONS = ['4.2.0', '4.3.1'];

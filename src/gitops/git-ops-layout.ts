@@ -4,7 +4,8 @@ import { Placement, problems } from './checks';
 import { Delivered, Delivery } from './delivery';
 import { checkedFolder, checkOutput, filesOf } from './files';
 import { GitOpsTool } from './git-ops-tool';
-import { healthOf } from './health';
+import { KNOWN_HEALTH } from './known-health';
+import { kindOf } from './marks';
 import { checkedName } from './names';
 import { objectsOf } from './objects';
 import { ResourceHealth } from './resource-health';
@@ -198,4 +199,12 @@ function checkHealth(path: string, { group, kind, ready }: ResourceHealth): void
       change: "write ready: [StatusCheck.condition('Ready')]",
     });
   }
+}
+
+/** Returns the health checks for the kinds of the objects. The user's checks override those of the library. */
+function healthOf(objects: ApiObject[], said: ResourceHealth[]): ResourceHealth[] {
+  const kinds = new Set(objects.map(kindOf));
+  const name = ({ group, kind }: ResourceHealth) => `${group}/${kind}`;
+  const known = KNOWN_HEALTH.filter((health) => !said.some((other) => name(other) === name(health)));
+  return [...said, ...known].filter((health) => kinds.has(name(health)));
 }

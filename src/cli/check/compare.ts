@@ -1,10 +1,9 @@
-import { assign } from './assign';
 import { worldOf } from './change';
 import { badness, ChangeClass } from './change-class';
 import { Difference } from './difference';
-import { Path, pathText } from './path';
+import { keysAbove, Path, pathKey, pathText } from './path';
 import { RULES } from './rules';
-import { RuleDefinition } from './rules/rule-definition';
+import { Judgement, RuleDefinition } from './rules/rule-definition';
 import { Change, World } from './world';
 import { KubeObject, nameText, ObjectName } from '../../core/manifests/kube-object';
 
@@ -68,4 +67,26 @@ function id(name: ObjectName): string {
 
 function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
+}
+
+/** The judgements of one rule that match a difference, and the remaining differences for other rules. */
+interface Assigned {
+  readonly used: Judgement[];
+  readonly left: Difference[];
+}
+
+/** Assigns each difference to the first judgement at its path or above. The definition of a custom resource may have thousands of both. */
+function assign(judgements: Judgement[], open: Difference[]): Assigned {
+  if (judgements.length === 0) return { used: [], left: open };
+  const places = new Map<string, number>();
+  judgements.forEach(({ path }, i) => {
+    if (!places.has(pathKey(path))) places.set(pathKey(path), i);
+  });
+  const used = new Set<number>();
+  const left = open.filter(({ path }) => {
+    const first = Math.min(...keysAbove(path).map((key) => places.get(key) ?? Infinity));
+    if (first < Infinity) used.add(first);
+    return first === Infinity;
+  });
+  return { used: judgements.filter((_, i) => used.has(i)), left };
 }

@@ -1,10 +1,9 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { DataRole, DecisionOptions, OnCall } from './decision';
-import { providerTies } from './provider-ties';
 import { shown, written } from './values';
 import { refuse } from '../guarantees/message';
-import { AcceptedRiskPlan, WorkloadPlan } from '../plan';
+import { AcceptedRiskPlan, ExposedBy, IdentityPlan, ObjectStoreKind, ObjectStoreRequest, WorkloadPlan } from '../plan';
 
 /** The label of the ConfigMaps that `cdk8s-data decide` reads, and the key of their data. */
 export const DECISION_LABEL = 'cdk8s-data/decision';
@@ -120,4 +119,27 @@ function checkOptions(path: string, options: DecisionOptions): void {
     check(`decision.${what}`, value, typeof value === 'boolean', 'true or false', 'true');
   }
   check('decision.name', name, typeof name === 'string' && RECORD_NAME.test(name), 'at most 100 letters, digits, hyphens and dots', "'orders-production'");
+}
+
+/** Returns the parts of a plan that must change when it moves to another provider. */
+function providerTies(plan: WorkloadPlan): string[] {
+  const { components, site, endpoints, backup } = plan;
+  const volumes = [...components.flatMap((component) => component.volumes ?? []).filter(({ durable }) => durable), ...plan.claims ?? []];
+  const identities = [...components.map(({ identity }) => identity), backup?.store.identity];
+  return [...new Set([
+    ...volumes.flatMap(({ storageClass = site.storageClass }) => storageClass === undefined ? [] : [`the storage class ${storageClass}`]),
+    ...identities.flatMap(identityTies),
+    ...endpoints.some(({ exposure }) => exposure?.by === ExposedBy.LOAD_BALANCER) ? ['the annotations of the load balancers'] : [],
+    ...components.some(({ interruptible }) => interruptible) ? ['the labels and taints of spot nodes'] : [],
+    ...backup ? [`the backups in ${storeTie(backup.store)}`] : [],
+  ])];
+}
+
+function identityTies(identity?: IdentityPlan): string[] {
+  return Object.keys(identity?.annotations ?? {}).map((annotation) => `the cloud identity in ${annotation}`);
+}
+
+function storeTie({ kind, endpoint }: ObjectStoreRequest): string {
+  if (kind === ObjectStoreKind.S3) return endpoint === undefined ? 'Amazon S3' : 'a store that is compatible with S3';
+  return kind === ObjectStoreKind.ABFS ? 'Azure Storage' : 'Google Cloud Storage';
 }

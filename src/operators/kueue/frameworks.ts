@@ -1,5 +1,5 @@
 import { refuse } from '../../core/guarantees/message';
-import { SPARK_WORK } from '../spark-work';
+import { SPARK_WORK } from '../queues';
 import { compareVersions } from '../vendor/entry';
 
 /** A kind of work that Kueue can suspend. */

@@ -3,7 +3,7 @@ import { QueuePlan, SitePlan } from '../../core/plan';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { IWorkQueue } from '../../render/operator/work-queue';
 import { checkSees } from '../custom-resources/custom-renderer';
-import { checkedQueue } from '../queue-name';
+import { checkedQueue } from '../queues';
 
 /** https://kueue.sigs.k8s.io/docs/reference/labels-and-annotations/ */
 const QUEUE = 'kueue.x-k8s.io/queue-name';

@@ -4,7 +4,6 @@ import { literal } from './command';
 import { configMapName, rollingData } from './config-map';
 import { contentHash } from './content-hash';
 import { containerEnvironment } from './environment';
-import { liveFiles } from './live-files';
 import { orNone } from './manifest';
 import { labels, serviceAccountName } from './names';
 import { withOwnName } from './own-name';
@@ -170,5 +169,22 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
       topologySpreadConstraints: topologySpread(plan, component),
       volumes: orNone(volumes),
     },
+  };
+}
+
+/**
+ * Renders the volume and the mount of the files that change in running pods, if a component has some. The mount has no `subPath`, because the kubelet
+ * would not update it: https://kubernetes.io/docs/concepts/configuration/configmap/#mounted-configmaps-are-updated-automatically
+ */
+function liveFiles(path: string, plan: WorkloadPlan, component: ComponentPlan): { volumes: any[]; mounts: any[] } {
+  const names = (component.files ?? []).filter(({ live }) => live).map(({ name }) => name).sort();
+  if (names.length === 0 || component.filesPath !== undefined) return { volumes: [], mounts: [] };
+  if (component.life === ComponentLife.RUN_TO_COMPLETION) {
+    refuse({ path, what: `file ${names[0]} of ${component.name}`, got: 'live: true', expected: 'a fixed file, because the ConfigMap of a Job is immutable', change: 'remove live' });
+  }
+  const items = names.map((name) => ({ key: name, path: name, mode: name.endsWith('.sh') ? 0o555 : undefined }));
+  return {
+    volumes: [{ name: 'live', configMap: { name: configMapName(plan, component), items } }],
+    mounts: [{ name: 'live', mountPath: `${component.runPath}/live`, readOnly: true }],
   };
 }

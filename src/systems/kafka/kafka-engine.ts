@@ -1,4 +1,3 @@
-import { featuresTask } from './features';
 import { fixes } from './fixes';
 import { BROKER, BROKER_ID_OFFSET, checkedClusterId, clusterIdOf, CONTROLLER, CONTROLLER_ID_OFFSET } from './identity';
 import { checkExternalAccess, externalNames } from './kafka-external-access';
@@ -13,6 +12,7 @@ import { checkedDraining, rebalanceTask, spread } from './rebalance';
 import { declaredReplication, derivedReplication, Replication, replicationConflicts, replicationSettings, weakenedSettings } from './replication';
 import { checkedConfig, commonSettings, RACK_SETTINGS } from './settings';
 import { ADMIN, principalOf } from './subjects';
+import { featuresTask } from './tasks';
 import { monitoring, watchedComponent } from './watching';
 import { refuse } from '../../core/guarantees/message';
 import { BudgetPlan, CertificatePlan, Domain, Failure, GroupPlan, LossEffect, Takeover, WorkloadPlan } from '../../core/plan';

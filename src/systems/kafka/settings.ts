@@ -2,9 +2,24 @@ import { KafkaExternalAccess } from './kafka-external-access';
 import { KafkaVersion } from './kafka-version';
 import { checkedSetting, ignoredSettings } from './known-settings';
 import { brokerListeners, INTERNAL, Listener, QUORUM, quorumListener } from './listeners';
-import { ownerOf } from './owned-settings';
 import { refuse, warn } from '../../core/guarantees/message';
 import { writtenText } from '../../core/props/values';
+
+/** Prefixes of settings that carry addresses, identity or security. */
+const OWNED = [
+  'node.id', 'broker.id', 'process.roles', 'controller.quorum.', 'controller.listener.', 'listeners', 'advertised.', 'listener.', 'inter.broker.',
+  'early.start.', 'log.dir', 'metadata.log.dir', 'ssl.', 'sasl.', 'security.', 'authorizer.', 'super.users', 'allow.everyone', 'principal.', 'broker.rack',
+  'zookeeper.', 'config.providers',
+];
+
+/** Returns the prefix by which a setting is reserved for the library, if there is one. */
+export function ownerOf(setting: string): string | undefined {
+  return OWNED.find((prefix) => setting.startsWith(prefix));
+}
+
+export function isOwned(setting: string): boolean {
+  return ownerOf(setting) !== undefined;
+}
 
 /**
  * The content of `server.properties`: settings that apply with every renderer, and settings for

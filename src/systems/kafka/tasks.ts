@@ -96,3 +96,8 @@ export function lines(records: string[]): string {
   return records.map((r) => `${r}\n`).join('');
 }
 
+
+/** The Job that raises the metadata version and the features of a release, when all members support them. */
+export function featuresTask(home: TaskHome, metadataVersion: string): TaskPlan {
+  return exclusiveTask(home, 'features', Duty.STATE_VERSION, { METADATA_VERSION: metadataVersion });
+}

@@ -1,12 +1,11 @@
 import { createHash } from 'crypto';
 import { join } from 'path';
-import { Html, html } from './html';
-import { overview } from './overview';
-import { systemSection } from './system';
-import { legend } from './verdicts';
+import { html, Html } from './html';
+import { idOf, systemSection } from './system';
+import { badge, legend } from './verdicts';
 import { count } from '../../../core/guarantees/words';
 import { scriptFolder } from '../../../core/script/script-folder';
-import { Report } from '../report';
+import { EVENT_WORDS, EventName, EVENTS, Report, SystemReport } from '../report';
 
 const script = scriptFolder(join(__dirname, 'scripts'));
 
@@ -65,4 +64,28 @@ function notJudged({ notes, unrecognized }: Report): Html | false {
       ${notes.map((note) => html`<li><code>${note.file}:${note.line}</code>: ${note.text}</li>`)}
     </ul>
   </section>`;
+}
+
+/** A table of all systems and events. Each verdict links to its finding. */
+function overview(systems: readonly SystemReport[]): Html {
+  const heading = (event: EventName) => {
+    const serving = systems.filter(({ events }) => events[event].verdict === 'serves').length;
+    return html`<th scope="col">${EVENT_WORDS[event]} <small>${serving} of ${systems.length} ${serving === 1 ? 'serves' : 'serve'}</small></th>`;
+  };
+  return html`<section class="card overview" id="overview" aria-label="All systems">
+    <table>
+      <thead><tr><th scope="col">system</th>${EVENTS.map(heading)}</tr></thead>
+      <tbody>${systems.map(row)}</tbody>
+    </table>
+  </section>`;
+}
+
+function row({ name, namespace, summary, events }: SystemReport, index: number): Html {
+  const cell = (event: EventName) => html`<td>
+    <a href="#${idOf(index, event)}">${badge(events[event].verdict)}</a>${events[event].accepted !== undefined && html` <small>accepted</small>`}
+  </td>`;
+  return html`<tr>
+    <th scope="row"><a href="#${idOf(index)}">${name}</a> <small>${namespace !== undefined && `${namespace} · `}${summary}</small></th>
+    ${EVENTS.map(cell)}
+  </tr>`;
 }

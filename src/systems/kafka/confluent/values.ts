@@ -8,7 +8,7 @@ import { Asked } from '../../../operators/install/installation';
 import { quantities } from '../../../operators/install/resources';
 import { isVersion } from '../../../operators/vendor/entry';
 import { Watched } from '../../../operators/vendor/watched';
-import { withNodeSelector } from '../node-selector';
+import { withNodeSelector } from '../custom-resources';
 
 /** A label of the operator's pods, unless the chart's value `name` was changed. */
 export const OPERATOR_LABELS = { app: 'confluent-operator' };

@@ -14,7 +14,7 @@ import { podAnnotations, podLabels, specAdditions } from '../../../../render/bui
 import { scrapeAnnotationsOf } from '../../../../render/builtin/pod-monitor';
 import { podSecurity } from '../../../../render/builtin/pod-security';
 import { bytes } from '../../../../render/builtin/quantity';
-import { withNodeSelector } from '../../node-selector';
+import { withNodeSelector } from '../../custom-resources';
 import { principalOf } from '../../subjects';
 import { GROUP } from '../release';
 

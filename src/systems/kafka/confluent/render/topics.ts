@@ -4,9 +4,9 @@ import { ContentPlan, WorkloadPlan } from '../../../../core/plan';
 import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
 import { fullNames, partName } from '../../../../render/builtin/names';
 import { headlessName } from '../../../../workloads/cluster/members/addresses';
+import { topicObjectName } from '../../custom-resources';
 import { BROKER } from '../../identity';
 import { ADMIN } from '../../subjects';
-import { topicObjectName } from '../../topic-name';
 
 /** The full DNS name of the brokers' headless Service. */
 export function brokersHost(plan: WorkloadPlan): string {

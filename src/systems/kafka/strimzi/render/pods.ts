@@ -6,7 +6,7 @@ import { orNone } from '../../../../render/builtin/manifest';
 import { OWN_LABELS } from '../../../../render/builtin/names';
 import { affinity, topologySpread } from '../../../../render/builtin/placement';
 import { specAdditions } from '../../../../render/builtin/pod-additions';
-import { withNodeSelector } from '../../node-selector';
+import { withNodeSelector } from '../../custom-resources';
 
 /** The security context for the pod security level `restricted`. Strimzi only sets it if its operator is configured to. */
 export const RESTRICTED = {

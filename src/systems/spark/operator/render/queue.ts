@@ -1,8 +1,7 @@
 import { ApplicationSpec } from './application';
 import { refuse } from '../../../../core/guarantees/message';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
-import { SPARK_WORK } from '../../../../operators/spark-work';
-import { VOLCANO_SCHEDULER } from '../../../../operators/volcano-queue';
+import { SPARK_WORK, VOLCANO_SCHEDULER } from '../../../../operators/queues';
 import { specAdditions } from '../../../../render/builtin/pod-additions';
 import { bytes, cpu } from '../../../../render/builtin/quantity';
 import { queueLabels } from '../../../../render/queued';

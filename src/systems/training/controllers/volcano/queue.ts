@@ -1,8 +1,6 @@
 import { QueuePlan, SitePlan } from '../../../../core/plan';
 import { checkSees } from '../../../../operators/custom-resources/custom-renderer';
-import { checkedQueue } from '../../../../operators/queue-name';
-import { SPARK_WORK } from '../../../../operators/spark-work';
-import { VOLCANO_SCHEDULER } from '../../../../operators/volcano-queue';
+import { checkedQueue, SPARK_WORK, VOLCANO_SCHEDULER } from '../../../../operators/queues';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
 import { IWorkQueue } from '../../../../render/operator/work-queue';
 import { PYTORCH_JOB, TF_JOB, VOLCANO_JOB } from '../abilities';

@@ -1,5 +1,5 @@
 import { DoneWhen, RolePlan, WorkloadPlan } from '../../../../core/plan';
-import { VOLCANO_SCHEDULER } from '../../../../operators/volcano-queue';
+import { VOLCANO_SCHEDULER } from '../../../../operators/queues';
 import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
 import { Manifest, metadata } from '../../../../render/builtin/manifest';
 import { queueLabels } from '../../../../render/queued';

@@ -1,6 +1,6 @@
 import { refuse } from '../../../../../core/guarantees/message';
 import { WorkloadPlan } from '../../../../../core/plan';
-import { VOLCANO_SCHEDULER } from '../../../../../operators/volcano-queue';
+import { VOLCANO_SCHEDULER } from '../../../../../operators/queues';
 import { Training } from '../../asked';
 
 /**

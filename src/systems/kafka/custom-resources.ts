@@ -1,3 +1,6 @@
+import { createHash } from 'crypto';
+import { WorkloadPlan } from '../../core/plan';
+
 /** The pod templates of Kafka's operators have no nodeSelector, so it is rendered as a node affinity and merged into the existing term. */
 export function withNodeSelector(ours: any, nodeSelector: Record<string, string> | undefined): any {
   if (!nodeSelector) return ours;
@@ -5,4 +8,11 @@ export function withNodeSelector(ours: any, nodeSelector: Record<string, string>
   const before = ours?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions ?? [];
   const nodeSelectorTerms = [{ matchExpressions: [...before, ...wanted] }];
   return { ...ours, nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } };
+}
+
+/** Returns the name of a topic's object. Unlike topics, objects can't have capital letters and underscores, so changed names end with a hash. */
+export function topicObjectName(plan: WorkloadPlan, topic: string): string {
+  const plain = `${plan.name}-${topic}`;
+  const slug = plain.toLowerCase().replace(/[^a-z0-9.-]+/g, '-').replace(/\.(?=[.-])|(?<=-)\./g, '-').replace(/[^a-z0-9]+$/, '').slice(0, 240);
+  return slug === plain ? plain : `${slug.replace(/[^a-z0-9]+$/, '')}-${createHash('sha256').update(topic).digest('hex').slice(0, 8)}`;
 }

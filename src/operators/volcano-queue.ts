@@ -1,2 +1,0 @@
-/** The scheduler name for pods that Volcano places. */
-export const VOLCANO_SCHEDULER = 'volcano';
