@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { head, row } from './markdown';
-import { API_SERVER_VERSIONS, KUBERNETES_VERSION } from '../conformance/artifacts';
+import { API_SERVER_VERSIONS, KUBERNETES_VERSION } from '../conformance/harness/artifacts';
 import { PYTORCH_IMAGE } from '../conformance/images/pytorch/recipe';
 import { TENSORFLOW_IMAGE } from '../conformance/images/tensorflow/recipe';
 import { CATALOGUE } from '../src/catalogue/operators';

@@ -1,29 +1,29 @@
 // Collects the parts of a run from the cache, and builds missing ones.
 import { spawnSync } from 'child_process';
 import * as path from 'path';
-import { API_SERVER_VERSIONS, apiServer, argoCd, certManager, coredns, kube, kustomizeController, kwok, missing as lacksForArtifacts, pause, promtool, tools } from './artifacts';
-import { cacheFolder } from './artifacts/cache';
-import { Parts } from './cluster/parts';
-import { barmanPluginDefinitions, cloudNativePgDefinitions } from './definitions/cloudnative-pg';
-import { flinkDefinitions } from './definitions/flink';
-import { gitOpsDefinitions } from './definitions/git-ops';
-import { prometheusDefinitions } from './definitions/prometheus';
-import { strimziDefinitions } from './definitions/strimzi';
-import { trainingDefinitions } from './definitions/training';
-import { VERSION as FLINK } from './flink/declaration';
-import { countingImage } from './flink/job';
+import { barmanPluginDefinitions, cloudNativePgDefinitions } from './api/definitions/cloudnative-pg';
+import { flinkDefinitions } from './api/definitions/flink';
+import { gitOpsDefinitions } from './api/definitions/git-ops';
+import { prometheusDefinitions } from './api/definitions/prometheus';
+import { strimziDefinitions } from './api/definitions/strimzi';
+import { trainingDefinitions } from './api/definitions/training';
+import { API_SERVER_VERSIONS, apiServer, argoCd, certManager, coredns, kube, kustomizeController, kwok, missing as lacksForArtifacts, pause, promtool, tools } from './harness/artifacts';
+import { cacheFolder } from './harness/artifacts/cache';
+import { Parts } from './harness/cluster/parts';
+import { exporterImage, exporterJar } from './harness/watching/exporter';
 import { kafkaImage } from './images/kafka/recipe';
 import { objectStoreImage } from './images/object-store';
 import { pauseImage } from './images/pause';
 import { pytorchImage } from './images/pytorch/recipe';
 import { tensorflowImage } from './images/tensorflow/recipe';
-import { VERSION } from './kafka/declaration';
-import { OWN_OPERATOR } from './own-operator/example';
-import { controllerImage } from './own-operator/image';
-import { totalsImage } from './pipeline/job';
+import { OWN_OPERATOR } from './operators/own/example';
+import { controllerImage } from './operators/own/image';
 import { FlinkJob, Suite, TrainingPart } from './suites';
-import { Installable, installableJobset, installableTrainingOperator } from './training/operators';
-import { exporterImage, exporterJar } from './watching/exporter';
+import { VERSION as FLINK } from './systems/flink/declaration';
+import { countingImage } from './systems/flink/job';
+import { totalsImage } from './systems/flink/pipeline/job';
+import { VERSION } from './systems/kafka/declaration';
+import { Installable, installableJobset, installableTrainingOperator } from './systems/training/operators';
 
 /** Programs that a run needs in addition to those for builds. */
 const PROGRAMS: Record<string, string> = {

@@ -1,11 +1,11 @@
 // Runs inside the namespaces of a run. It starts the cluster and then the suites.
 import { execFileSync } from 'child_process';
 import * as fs from 'fs';
-import { LocalCluster } from './cluster/cluster';
-import { GATES } from './cluster/control-plane';
-import { completeParts, readParts } from './cluster/parts';
-import { provisionVolumes } from './cluster/volumes';
-import { jest } from './jest';
+import { LocalCluster } from './harness/cluster/cluster';
+import { GATES } from './harness/cluster/control-plane';
+import { completeParts, readParts } from './harness/cluster/parts';
+import { provisionVolumes } from './harness/cluster/volumes';
+import { jest } from './harness/jest';
 import { comesLast, SUITES, UP } from './suites';
 
 async function main(): Promise<number> {

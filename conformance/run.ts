@@ -5,11 +5,11 @@
 import { spawn } from 'child_process';
 import * as fs from 'fs';
 import * as path from 'path';
-import { cacheFolder } from './artifacts/cache';
-import { writeParts } from './cluster/parts';
 import { gather, gatherAlone, gatherLast, missing } from './gather';
-import { jest } from './jest';
-import { newRun, removeLeftovers, removeRun } from './leftovers';
+import { cacheFolder } from './harness/artifacts/cache';
+import { writeParts } from './harness/cluster/parts';
+import { jest } from './harness/jest';
+import { newRun, removeLeftovers, removeRun } from './harness/leftovers';
 import { writeProofMarkdown } from './proof/markdown';
 import { proven, writeProof } from './proof/proof';
 import { ALL, suitesOf, UP, usage } from './suites';

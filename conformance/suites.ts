@@ -1,24 +1,24 @@
 // The suites by name, with their requirements.
 import { objectsWithLimits } from './api/objects-with-limits';
-import { CASSANDRA_SUITES } from './cassandra/suites';
-import { CLOUDNATIVE_PG_SUITES } from './cloudnative-pg/suites';
-import { declare as declareStream } from './flink/declaration';
-import { releasedProcessor } from './flink/released';
-import * as flink from './flink/worlds';
 import { declared } from './gitops/app';
+import { KubeObject } from './harness/kubernetes/api';
 import { SuiteImage } from './images/suite-image';
-import { KafkaDeclaration } from './kafka/declaration';
-import { releasedChange, releasedCluster, TAKEN_OVER } from './kafka/released';
-import { AGED, GROWING, GUARDED, RENEWED, SINGLE, SIX, THIRTY, THREE, UNCLEAN, WATCHED } from './kafka/worlds';
-import { KAFKA_STREAMS_SUITES } from './kafka-streams/suites';
-import { KubeObject } from './kubernetes/api';
-import { OWN_OPERATOR } from './own-operator/example';
-import { AT_LEAST_ONCE, declare as declarePipeline, EXACTLY_ONCE } from './pipeline/declaration';
-import { POSTGRESQL_SUITES } from './postgresql/suites';
-import { SPARK_SUITES } from './spark/suites';
-import { BUILT_IN, BY_OPERATORS, declare as declareTraining } from './training/declared';
-import { EVERYDAY_TRAINING } from './training/everyday/suite';
-import { VALKEY_SUITES } from './valkey/suites';
+import { OWN_OPERATOR } from './operators/own/example';
+import { CASSANDRA_SUITES } from './systems/cassandra/suites';
+import { declare as declareStream } from './systems/flink/declaration';
+import { AT_LEAST_ONCE, declare as declarePipeline, EXACTLY_ONCE } from './systems/flink/pipeline/declaration';
+import { releasedProcessor } from './systems/flink/released';
+import * as flink from './systems/flink/worlds';
+import { KafkaDeclaration } from './systems/kafka/declaration';
+import { releasedChange, releasedCluster, TAKEN_OVER } from './systems/kafka/released';
+import { AGED, GROWING, GUARDED, RENEWED, SINGLE, SIX, THIRTY, THREE, UNCLEAN, WATCHED } from './systems/kafka/worlds';
+import { KAFKA_STREAMS_SUITES } from './systems/kafka-streams/suites';
+import { CLOUDNATIVE_PG_SUITES } from './systems/postgresql/cloudnative-pg/suites';
+import { POSTGRESQL_SUITES } from './systems/postgresql/suites';
+import { SPARK_SUITES } from './systems/spark/suites';
+import { BUILT_IN, BY_OPERATORS, declare as declareTraining } from './systems/training/declared';
+import { EVERYDAY_TRAINING } from './systems/training/everyday/suite';
+import { VALKEY_SUITES } from './systems/valkey/suites';
 
 /** The image with a Flink program. */
 export type FlinkJob = 'counting:1' | 'counting:2' | 'totals:1';
@@ -79,7 +79,7 @@ export interface Suite {
 export const SUITES: readonly Suite[] = [
   {
     name: 'rules',
-    file: 'rules.test.ts',
+    file: 'systems/kafka/tests/rules.test.ts',
     about: 'the JMX exporter creates the metrics that the alerts need, and each alert fires only when it should',
     worlds: [WATCHED],
     alone: true,
@@ -87,7 +87,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'api',
-    file: 'api.test.ts',
+    file: 'api/tests/api.test.ts',
     about: 'the oldest, the usual and the newest API server accept every object of every example, and store it unchanged',
     worlds: [THREE, GUARDED, WATCHED],
     examples: true,
@@ -98,13 +98,13 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'reader',
-    file: 'manifests.test.ts',
+    file: 'manifests/tests/manifests.test.ts',
     about: 'the reader of manifests returns the same objects as kubectl',
     worlds: [],
   },
   {
     name: 'placement',
-    file: 'placement.test.ts',
+    file: 'systems/kafka/tests/placement.test.ts',
     about: 'dozens of brokers are placed on dozens of fake nodes, and stay in their zones',
     worlds: [THIRTY],
     powerOverNodes: true,
@@ -112,7 +112,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'own-operator',
-    file: 'own-operator.test.ts',
+    file: 'operators/tests/own-operator.test.ts',
     about: 'the operator of examples/own-operator applies its custom resources, also after failures and changes by others',
     worlds: [],
     example: OWN_OPERATOR,
@@ -122,7 +122,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'gitops',
-    file: 'gitops.test.ts',
+    file: 'gitops/tests/gitops.test.ts',
     about: 'the layouts for Argo CD and Flux can be applied in order and all at once, and protected objects are kept; the tools are simulated',
     worlds: [],
     example: OWN_OPERATOR, // for its operator
@@ -133,7 +133,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'flux',
-    file: 'flux.test.ts',
+    file: 'gitops/tests/flux.test.ts',
     about: 'Flux applies its layout in order, and prunes, keeps and substitutes as configured',
     worlds: [],
     example: OWN_OPERATOR,
@@ -145,7 +145,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'argo-cd',
-    file: 'argo-cd.test.ts',
+    file: 'gitops/tests/argo-cd.test.ts',
     about: 'Argo CD applies its layout all at once and in waves, and prunes and keeps objects as configured',
     worlds: [],
     example: OWN_OPERATOR,
@@ -157,14 +157,14 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'operators',
-    file: 'operators.test.ts',
+    file: 'operators/tests/operators.test.ts',
     about: 'a vendored release of an operator is installed, changed and removed, and its CRDs remain',
     worlds: [],
     powerOverNodes: true, // its CRDs are cluster-scoped
   },
   {
     name: 'kafka-smoke',
-    file: 'kafka-smoke.test.ts',
+    file: 'systems/kafka/tests/kafka-smoke.test.ts',
     about: 'Kafka is installed, its brokers restart one at a time, and one is killed',
     worlds: [THREE],
     nodes: true,
@@ -172,7 +172,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'kafka',
-    file: 'kafka.test.ts',
+    file: 'systems/kafka/tests/kafka.test.ts',
     about: 'Kafka keeps its guarantees during maintenance and failures',
     worlds: [THREE, SIX, GUARDED],
     powerOverNodes: true,
@@ -181,7 +181,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'kafka-controls',
-    file: 'kafka-controls.test.ts',
+    file: 'systems/kafka/tests/kafka-controls.test.ts',
     about: 'Kafka manifests with intentional defects fail the same experiments, each with the expected error',
     worlds: [THREE, SINGLE, UNCLEAN],
     powerOverNodes: true,
@@ -190,7 +190,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'kafka-day-two',
-    file: 'kafka-day-two.test.ts',
+    file: 'systems/kafka/tests/kafka-day-two.test.ts',
     about: 'Kafka gets more and fewer brokers without losing messages',
     worlds: [GROWING],
     powerOverNodes: true,
@@ -199,7 +199,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'kafka-upkeep',
-    file: 'kafka-upkeep.test.ts',
+    file: 'systems/kafka/tests/kafka-upkeep.test.ts',
     about: 'Kafka keeps running while its version, settings, certificates and disks change',
     worlds: [AGED, RENEWED],
     powerOverNodes: true,
@@ -208,7 +208,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'taken-over',
-    file: 'taken-over.test.ts',
+    file: 'systems/kafka/tests/taken-over.test.ts',
     about: 'a Kafka cluster of the first release is updated with the current manifests, with and without pruning, and loses no messages',
     worlds: [TAKEN_OVER],
     declared: () => [...releasedCluster(), ...releasedChange()],
@@ -218,7 +218,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'kafka-watched',
-    file: 'kafka-watched.test.ts',
+    file: 'systems/kafka/tests/kafka-watched.test.ts',
     about: 'no alert fires with the metrics of a healthy Kafka cluster, and the right alerts fire when brokers are missing',
     worlds: [WATCHED],
     powerOverNodes: true, // no registry has the exporter's image
@@ -229,7 +229,7 @@ export const SUITES: readonly Suite[] = [
   ...POSTGRESQL_SUITES,
   {
     name: 'flink',
-    file: 'flink.test.ts',
+    file: 'systems/flink/tests/flink.test.ts',
     about: 'Flink counts each record exactly once during failures, and its program can be changed and rolled back with one commit',
     worlds: [],
     declared: () => [
@@ -245,7 +245,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'flink-controls',
-    file: 'flink-controls.test.ts',
+    file: 'systems/flink/tests/flink-controls.test.ts',
     about: 'Flink manifests with intentional defects fail the same experiments, each with the expected error',
     worlds: [],
     declared: () => [flink.PAIR, flink.OVERWRITTEN, flink.STATELESS].flatMap(declareStream),
@@ -256,7 +256,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'pipeline',
-    file: 'pipeline.test.ts',
+    file: 'systems/flink/tests/pipeline.test.ts',
     about: 'a Flink job between two Kafka topics counts each record exactly once during failures of both systems',
     worlds: [],
     declared: () => [EXACTLY_ONCE, AT_LEAST_ONCE].flatMap(declarePipeline),
@@ -268,7 +268,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'training',
-    file: 'training.test.ts',
+    file: 'systems/training/tests/training.test.ts',
     about: 'PyTorch and TensorFlow train in Kubernetes Jobs, and continue from their last checkpoint after failures',
     worlds: [],
     declared: () => BUILT_IN.flatMap((each) => declareTraining(each)),
@@ -280,7 +280,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'training-operators',
-    file: 'training-operators.test.ts',
+    file: 'systems/training/tests/training-operators.test.ts',
     about: 'the training operator and JobSet run the custom resources of this library, and the jobs continue after failures',
     worlds: [],
     declared: () => BY_OPERATORS.flatMap((each) => declareTraining(each)),

@@ -2,8 +2,8 @@
 import { Default, Difference, differences } from './compare';
 import { DEFAULTS } from './defaults';
 import { Example } from './examples';
-import { Api, KubeObject } from '../kubernetes/api';
-import { namespaceOf } from '../kubernetes/namespace';
+import { Api, KubeObject } from '../harness/kubernetes/api';
+import { namespaceOf } from '../harness/kubernetes/namespace';
 
 export interface Acceptance {
   readonly objects: number;

@@ -3,7 +3,7 @@ import { execFileSync } from 'child_process';
 import * as fs from 'fs';
 import * as path from 'path';
 import { Yaml } from 'cdk8s';
-import { KubeObject } from '../kubernetes/api';
+import { KubeObject } from '../harness/kubernetes/api';
 
 export const EXAMPLES = path.join(__dirname, '../../examples');
 

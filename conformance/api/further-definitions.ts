@@ -3,7 +3,7 @@ import * as fs from 'fs';
 import * as path from 'path';
 import { Yaml } from 'cdk8s';
 import { Example } from './examples';
-import { KubeObject } from '../kubernetes/api';
+import { KubeObject } from '../harness/kubernetes/api';
 
 /** The environment variable with the folder. */
 export const FOLDER_VARIABLE = 'CONFORMANCE_DEFINITIONS';

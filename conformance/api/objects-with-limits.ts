@@ -5,7 +5,7 @@ import {
   KafkaVersion, Metrics, OperatorInstall, Platform, Scrape, StrimziOperator, StrimziOperatorProps,
 } from 'cdk8s-data';
 import { Cpu, Deployment } from 'cdk8s-plus-27';
-import { KubeObject } from '../kubernetes/api';
+import { KubeObject } from '../harness/kubernetes/api';
 
 export const NAMESPACE = 'limits';
 

@@ -1,7 +1,7 @@
 // Simulates a rolling restart that starts while a pod is down. No node runs the pods; the test writes their status.
-import { CLUSTER, declare, KafkaDeclaration } from '../kafka/declaration';
-import { Api, KubeObject, Selection } from '../kubernetes/api';
-import { namespaceOf } from '../kubernetes/namespace';
+import { Api, KubeObject, Selection } from '../harness/kubernetes/api';
+import { namespaceOf } from '../harness/kubernetes/namespace';
+import { CLUSTER, declare, KafkaDeclaration } from '../systems/kafka/declaration';
 
 const BROKERS = `${CLUSTER}-broker`;
 /** The user that deletes pods during a rolling restart. */

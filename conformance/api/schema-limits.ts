@@ -1,5 +1,5 @@
 // Finds the limits that a CRD has on the fields of an object, and creates an object that violates each of them.
-import { KubeObject } from '../kubernetes/api';
+import { KubeObject } from '../harness/kubernetes/api';
 
 export interface Limit {
   readonly kind: string;

@@ -8,10 +8,10 @@ import { GitOpsLayout, GitOpsTool, Operator, Platform, StatusCheck } from 'cdk8s
 import { ApiResource } from 'cdk8s-plus-27';
 import { parseAllDocuments } from 'yaml';
 import { CACHE } from '../../examples/own-operator/cache';
+import { KubeObject } from '../harness/kubernetes/api';
+import { namespaceOf } from '../harness/kubernetes/namespace';
 import { PAUSE_IMAGE } from '../images/pause';
-import { KubeObject } from '../kubernetes/api';
-import { namespaceOf } from '../kubernetes/namespace';
-import { manifests } from '../own-operator/example';
+import { manifests } from '../operators/own/example';
 
 export const OPERATOR = 'cache-operator', SHOP = 'shop', SCRIPTS = 'scripts';
 export const NAMESPACES = [OPERATOR, SHOP];

@@ -4,8 +4,8 @@ import * as http from 'http';
 import { AddressInfo } from 'net';
 import { Contents } from './app';
 import { Repository } from './repository';
-import { FLUX_NAMESPACE } from '../cluster/flux';
-import { Api, KubeObject } from '../kubernetes/api';
+import { FLUX_NAMESPACE } from '../harness/cluster/flux';
+import { Api, KubeObject } from '../harness/kubernetes/api';
 
 const REPOSITORY: KubeObject = {
   apiVersion: 'source.toolkit.fluxcd.io/v1',

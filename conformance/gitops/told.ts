@@ -1,7 +1,7 @@
 // Reads the objects of a layout in the same way as the GitOps tool.
 import * as path from 'path';
 import { objectsAt } from './app';
-import { KubeObject } from '../kubernetes/api';
+import { KubeObject } from '../harness/kubernetes/api';
 
 /** A condition with its expected status. */
 export interface Expected { readonly type: string; readonly status: string }

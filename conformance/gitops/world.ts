@@ -1,10 +1,10 @@
 // Applies the content of a repository according to the layout's objects: in order like a GitOps tool, or everything at once with retries.
 import { NAMESPACES, SHOP } from './app';
 import { Expected, Order, Told } from './told';
-import { Api, KubeObject } from '../kubernetes/api';
-import { namespaceOf } from '../kubernetes/namespace';
-import { condition } from '../kubernetes/status';
-import { Broken } from '../promises/broken';
+import { Api, KubeObject } from '../harness/kubernetes/api';
+import { namespaceOf } from '../harness/kubernetes/namespace';
+import { condition } from '../harness/kubernetes/status';
+import { Broken } from '../harness/promises/broken';
 
 /** A time limit that no step needs. */
 export const PATIENCE_SECONDS = 90;

@@ -4,7 +4,7 @@ import { createReadStream, mkdirSync, mkdtempSync, rmSync, statSync, symlinkSync
 import { arch } from 'os';
 import { join, resolve } from 'path';
 import { pipeline } from 'stream/promises';
-import { command } from '../artifacts/command';
+import { command } from '../harness/artifacts/command';
 
 export interface Image {
   /** The name with its tag, as in manifests: `docker.io/apache/kafka:4.3.1`. */

@@ -2,8 +2,8 @@
 import { cpSync, mkdirSync, mkdtempSync, rmSync } from 'fs';
 import { basename, join } from 'path';
 import { writeImage } from './image';
-import { VERSITYGW_VERSION, versitygw } from '../artifacts';
-import { artifact } from '../artifacts/cache';
+import { VERSITYGW_VERSION, versitygw } from '../harness/artifacts';
+import { artifact } from '../harness/artifacts/cache';
 
 /** The name of the official image. */
 export const OBJECT_STORE_IMAGE = `docker.io/versity/versitygw:v${VERSITYGW_VERSION}`;

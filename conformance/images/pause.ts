@@ -2,7 +2,7 @@
 import { cpSync, mkdirSync, mkdtempSync, rmSync } from 'fs';
 import { join } from 'path';
 import { writeImage } from './image';
-import { artifact } from '../artifacts/cache';
+import { artifact } from '../harness/artifacts/cache';
 
 /** The name in the configuration of each node's containerd (`sandbox_image`). */
 export const PAUSE_IMAGE = 'registry.k8s.io/pause:3.10';

@@ -2,7 +2,7 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'fs';
 import { join } from 'path';
 import { Image, writeImage } from './image';
-import { artifact, Input } from '../artifacts/cache';
+import { artifact, Input } from '../harness/artifacts/cache';
 
 export interface SuiteImage {
   /** Returns the image as a tar archive, and builds it if the cache lacks it. */

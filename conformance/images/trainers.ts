@@ -1,11 +1,11 @@
-// The top layer of the training images, with the programs of conformance/training/trainers.
+// The top layer of the training images, with the programs of conformance/systems/training/trainers.
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'fs';
 import { basename, dirname, join } from 'path';
 import { dated, packed } from './image';
-import { artifact } from '../artifacts/cache';
-import { command } from '../artifacts/command';
+import { artifact } from '../harness/artifacts/cache';
+import { command } from '../harness/artifacts/command';
 
-const TRAINERS = join(__dirname, '..', 'training', 'trainers');
+const TRAINERS = join(__dirname, '../systems/training/trainers');
 /** The folder of the programs in an image. */
 export const AT = '/opt/trainers';
 

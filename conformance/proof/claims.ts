@@ -1,13 +1,13 @@
 // The claims of the experiments: the guarantee that each one tests, and the rules that derive the settings for it.
 import { Rule } from 'cdk8s-data';
-import { Claim, claim, DERIVED, KEEPS, ONCE, POINT, SERVES, SURVIVES_NODE, SURVIVES_ZONE } from './claim';
-import { CASSANDRA_CLAIMS } from '../cassandra/claims';
-import { CLOUDNATIVE_PG_CLAIMS } from '../cloudnative-pg/claims';
-import { KAFKA_STREAMS_CLAIMS } from '../kafka-streams/claims';
-import { POSTGRESQL_CLAIMS } from '../postgresql/claims';
-import { SPARK_CLAIMS } from '../spark/claims';
-import { EVERYDAY_TRAINING_CLAIMS } from '../training/everyday/claims';
-import { VALKEY_CLAIMS } from '../valkey/claims';
+import { Claim, claim, DERIVED, KEEPS, ONCE, POINT, SERVES, SURVIVES_NODE, SURVIVES_ZONE } from '../harness/claim';
+import { CASSANDRA_CLAIMS } from '../systems/cassandra/claims';
+import { KAFKA_STREAMS_CLAIMS } from '../systems/kafka-streams/claims';
+import { POSTGRESQL_CLAIMS } from '../systems/postgresql/claims';
+import { CLOUDNATIVE_PG_CLAIMS } from '../systems/postgresql/cloudnative-pg/claims';
+import { SPARK_CLAIMS } from '../systems/spark/claims';
+import { EVERYDAY_TRAINING_CLAIMS } from '../systems/training/everyday/claims';
+import { VALKEY_CLAIMS } from '../systems/valkey/claims';
 
 const GOES_ON = 'continues from the last checkpoint';
 

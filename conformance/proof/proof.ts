@@ -4,15 +4,15 @@ import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';
 import { example, examples, EXAMPLES } from '../api/examples';
-import { API_SERVER_VERSIONS, ARGO_CD_VERSION, JOBSET_VERSION, KUSTOMIZE_CONTROLLER_VERSION, PROMTOOL_VERSION, TRAINING_OPERATOR_VERSION } from '../artifacts';
-import { Input, keyOf } from '../artifacts/cache';
-import { VERSION as FLINK } from '../flink/declaration';
+import { API_SERVER_VERSIONS, ARGO_CD_VERSION, JOBSET_VERSION, KUSTOMIZE_CONTROLLER_VERSION, PROMTOOL_VERSION, TRAINING_OPERATOR_VERSION } from '../harness/artifacts';
+import { Input, keyOf } from '../harness/artifacts/cache';
+import { EXPORTER_VERSION } from '../harness/watching/exporter';
 import { PYTORCH_IMAGE } from '../images/pytorch/recipe';
 import { TENSORFLOW_IMAGE } from '../images/tensorflow/recipe';
-import { declare, VERSION } from '../kafka/declaration';
-import { CONTROLLER_RUNTIME_VERSION } from '../own-operator/image';
+import { CONTROLLER_RUNTIME_VERSION } from '../operators/own/image';
 import { SUITES, TrainingPart } from '../suites';
-import { EXPORTER_VERSION } from '../watching/exporter';
+import { VERSION as FLINK } from '../systems/flink/declaration';
+import { declare, VERSION } from '../systems/kafka/declaration';
 
 export interface Experiment { readonly figures: Record<string, number>; readonly seconds: number }
 
@@ -41,15 +41,15 @@ export function suiteKey(suite: string): string {
   return keyOf([
     suite, ...worlds.map((world) => JSON.stringify(declare(world))),
     ...imageInputs(suite), ...name ? exampleInputs(name) : [], ...all ? [inScratch((scratch) => JSON.stringify(examples(scratch)))] : [],
-    ...everyVersion ? [...API_SERVER_VERSIONS, below('api'), below('definitions')] : [],
+    ...everyVersion ? [...API_SERVER_VERSIONS, below('api')] : [],
     ...declared ? [JSON.stringify(declared())] : [], ...flux ? [KUSTOMIZE_CONTROLLER_VERSION] : [], ...argoCd ? [ARGO_CD_VERSION] : [],
     ...training.flatMap((part) => TRAINING[part].inputs),
   ]);
 }
 
 const below = (name: string): Input => ({ path: path.join(__dirname, '..', name) });
-const trained = (framework: TrainingPart): Input[] => [`images/${framework}`, 'images/python', 'images/trainers.ts', 'training/trainers'].map(below);
-const controlled = (version: string): Input[] => [version, below('training/operators.ts')];
+const trained = (framework: TrainingPart): Input[] => [`images/${framework}`, 'images/python', 'images/trainers.ts', 'systems/training/trainers'].map(below);
+const controlled = (version: string): Input[] => [version, below('systems/training/operators.ts')];
 
 /** The images of frameworks and training operators, with their names and the inputs on which a proof depends. */
 const TRAINING: Readonly<Record<TrainingPart, { readonly inputs: readonly Input[]; readonly said: string }>> = {
@@ -69,7 +69,7 @@ function imageInputs(name: string): Input[] {
     ...suite.nodes && suite.worlds.length > 0 || suite.kafka ? ['kafka'] : [],
     ...suite.jobs ? ['flink'] : [],
   ].map((recipe) => path.join('images', recipe));
-  const sources = new Set((suite.jobs ?? []).map((job) => job.startsWith('totals') ? 'pipeline/job' : 'flink/job'));
+  const sources = new Set((suite.jobs ?? []).map((job) => job.startsWith('totals') ? 'systems/flink/pipeline/job' : 'systems/flink/job'));
   const named = new Set([...(suite.images ?? []).flatMap((image) => image.sources), ...suite.sources ?? []]);
   return [...recipes, ...sources, ...named].map(below);
 }

@@ -1,6 +1,6 @@
 // The official image of bash: Alpine with busybox, whose wget verifies certificates.
 import { dirname, join } from 'path';
-import { command } from '../../artifacts/command';
+import { command } from '../../harness/artifacts/command';
 import { DEBIAN_PATH, debianLayer } from '../debian/recipe';
 import { cachedImage, SuiteImage } from '../suite-image';
 

@@ -1,8 +1,8 @@
 // The image docker.io/library/cassandra, with Cassandra's jars from Maven and this project's scripts, at the paths of the official image.
 import { appendFileSync, chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'fs';
 import { join } from 'path';
-import { artifact } from '../../artifacts/cache';
-import { command } from '../../artifacts/command';
+import { artifact } from '../../harness/artifacts/cache';
+import { command } from '../../harness/artifacts/command';
 import { DEBIAN_PATH, debianLayer } from '../debian/recipe';
 import { dated, packed } from '../image';
 import { cachedImage, SuiteImage } from '../suite-image';

@@ -1,8 +1,8 @@
 // The layers with Barman's programs for object stores. Barman is from PyPI, as in the official image; its libraries for S3 are Debian's.
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { join } from 'path';
-import { artifact } from '../../artifacts/cache';
-import { command } from '../../artifacts/command';
+import { artifact } from '../../harness/artifacts/cache';
+import { command } from '../../harness/artifacts/command';
 import { packed } from '../image';
 import { compiled, pythonLayer } from '../python/recipe';
 

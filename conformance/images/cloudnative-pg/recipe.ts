@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'fs';
 import { arch } from 'os';
 import { join } from 'path';
 import { BARMAN_PATH, BARMAN_VERSION, barmanLayers } from './barman';
-import { BARMAN_PLUGIN_VERSION, barmanPlugin, CLOUDNATIVE_PG_VERSION, cloudNativePg } from '../../artifacts';
+import { BARMAN_PLUGIN_VERSION, barmanPlugin, CLOUDNATIVE_PG_VERSION, cloudNativePg } from '../../harness/artifacts';
 import { DEBIAN_PATH, debianLayer } from '../debian/recipe';
 import { addPgvector, POSTGRESQL_BIN, POSTGRESQL_SOURCES, POSTGRESQL_VERSION, postgresqlLayer } from '../postgresql/recipe';
 import { cachedImage, SuiteImage, TopLayer } from '../suite-image';
@@ -14,7 +14,7 @@ export const SIDECAR_IMAGE = `${REGISTRY}/plugin-barman-cloud-sidecar:v${BARMAN_
 /** The operator's default (pkg/versions). The image contains Debian's PgBouncer, which is older. */
 const PGBOUNCER_IMAGE = `${REGISTRY}/pgbouncer:1.26.1`;
 
-const sources = ['images/cloudnative-pg', 'images/python', 'artifacts/go/cloudnative-pg', ...POSTGRESQL_SOURCES];
+const sources = ['images/cloudnative-pg', 'images/python', 'harness/artifacts/go/cloudnative-pg', ...POSTGRESQL_SOURCES];
 const MANAGER = { entrypoint: ['/manager'], user: '65532:65532' };
 
 /** Returns a layer that is built again when this file or one of the inputs changes. */

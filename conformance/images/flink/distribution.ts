@@ -3,8 +3,8 @@
 import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'fs';
 import { arch } from 'os';
 import { join } from 'path';
-import { artifact } from '../../artifacts/cache';
-import { command } from '../../artifacts/command';
+import { artifact } from '../../harness/artifacts/cache';
+import { command } from '../../harness/artifacts/command';
 
 /** The versions with which the image was tested. */
 export const FLINK_VERSIONS: readonly string[] = ['2.3.0'];

@@ -3,8 +3,8 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writ
 import { arch } from 'os';
 import { basename, dirname, join } from 'path';
 import { flinkDistribution } from './distribution';
-import { artifact } from '../../artifacts/cache';
-import { command } from '../../artifacts/command';
+import { artifact } from '../../harness/artifacts/cache';
+import { command } from '../../harness/artifacts/command';
 import { baseEnv, baseLayer } from '../base/recipe';
 import { dated, packed, writeImage } from '../image';
 

@@ -2,8 +2,8 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'fs';
 import { arch } from 'os';
 import { basename, join } from 'path';
-import { artifact } from '../../artifacts/cache';
-import { command } from '../../artifacts/command';
+import { artifact } from '../../harness/artifacts/cache';
+import { command } from '../../harness/artifacts/command';
 import { dated, packed } from '../image';
 import { compiled, pythonEnv, pythonLayer, TRAINER } from '../python/recipe';
 import { cachedImage, SuiteImage } from '../suite-image';
@@ -16,7 +16,7 @@ const PYTHON = '3.13', SITE = `usr/local/lib/python${PYTHON}/dist-packages`;
 const PLATFORMS = ['manylinux_2_28', 'manylinux_2_27', 'manylinux2014'];
 /** The packages that the trainer loads. JAX needs SciPy for other functions. */
 const LOADED = ['jax', 'jaxlib', 'numpy'];
-const PROGRAMS = ['trainers/problem.py', 'trainers/checkpoints.py', 'everyday/train.py', 'everyday/evaluate.py'].map((file) => `training/${file}`);
+const PROGRAMS = ['trainers/problem.py', 'trainers/checkpoints.py', 'everyday/train.py', 'everyday/evaluate.py'].map((file) => `systems/training/${file}`);
 const SECONDS = 1800;
 
 /** The name in the manifests of the suites. */

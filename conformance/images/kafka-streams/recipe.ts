@@ -1,7 +1,7 @@
 // The image of a Kafka Streams program, with its jars from Maven on the base image with Java.
 import { mkdirSync } from 'fs';
 import { join } from 'path';
-import { command } from '../../artifacts/command';
+import { command } from '../../harness/artifacts/command';
 import { baseEnv, baseLayer } from '../base/recipe';
 import { cachedImage, SuiteImage } from '../suite-image';
 

@@ -1,8 +1,8 @@
 // The image docker.io/apache/kafka, with Kafka's jars from Maven and this project's scripts, at the paths of the official image.
 import { chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { basename, dirname, join } from 'path';
-import { artifact } from '../../artifacts/cache';
-import { command } from '../../artifacts/command';
+import { artifact } from '../../harness/artifacts/cache';
+import { command } from '../../harness/artifacts/command';
 import { baseEnv, baseLayer } from '../base/recipe';
 import { dated, writeImage } from '../image';
 import { launcher, toolsOf } from './tools';

@@ -1,7 +1,7 @@
 // PostgreSQL's official image (the Debian variant), and pgvector's image, which adds its extension.
 import { readdirSync } from 'fs';
 import { dirname, join } from 'path';
-import { command } from '../../artifacts/command';
+import { command } from '../../harness/artifacts/command';
 import { DEBIAN_PATH, debianLayer } from '../debian/recipe';
 import { Image } from '../image';
 import { cachedImage, SuiteImage } from '../suite-image';

@@ -2,8 +2,8 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'fs';
 import { arch } from 'os';
 import { join } from 'path';
-import { artifact } from '../../artifacts/cache';
-import { command } from '../../artifacts/command';
+import { artifact } from '../../harness/artifacts/cache';
+import { command } from '../../harness/artifacts/command';
 import { dated, packed } from '../image';
 
 /** The packages, without dependencies. No version is pinned, because a mirror has only one of each until the next point release of Debian. */

@@ -1,6 +1,6 @@
 // An image with Debian's PyTorch for CPUs, and the trainers. The package on PyPI is for GPUs and thirty times as large.
 import { join } from 'path';
-import { artifact } from '../../artifacts/cache';
+import { artifact } from '../../harness/artifacts/cache';
 import { writeImage } from '../image';
 import { pythonEnv, pythonLayer, TRAINER } from '../python/recipe';
 import { keyOf, trainersLayer } from '../trainers';

@@ -1,8 +1,8 @@
 // The image of rclone, which copies backups to object stores. As in the official image, the program is static.
 import { cpSync } from 'fs';
 import { join } from 'path';
-import { command } from '../../artifacts/command';
-import { goProgram, pinned } from '../../artifacts/go';
+import { command } from '../../harness/artifacts/command';
+import { goProgram, pinned } from '../../harness/artifacts/go';
 import { cachedImage, SuiteImage } from '../suite-image';
 
 const MODULE = 'github.com/rclone/rclone', FOLDER = join(__dirname, 'program');

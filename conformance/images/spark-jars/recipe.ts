@@ -1,8 +1,8 @@
 // Extends the image of Spark with programs in a jar, and with spark-hadoop-cloud from Maven.
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'fs';
 import { join } from 'path';
-import { artifact } from '../../artifacts/cache';
-import { command } from '../../artifacts/command';
+import { artifact } from '../../harness/artifacts/cache';
+import { command } from '../../harness/artifacts/command';
 import { writeImage } from '../image';
 import { SPARK_VERSION, sparkDistribution } from '../spark/distribution';
 import { SPARK } from '../spark/recipe';

@@ -1,8 +1,8 @@
 // Assembles Spark's distribution from the package pyspark on PyPI, and adds the connectors for Kafka and S3 from Maven.
 import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, writeFileSync } from 'fs';
 import { join } from 'path';
-import { artifact } from '../../artifacts/cache';
-import { command } from '../../artifacts/command';
+import { artifact } from '../../harness/artifacts/cache';
+import { command } from '../../harness/artifacts/command';
 
 export const SPARK_VERSION = '4.3.0';
 

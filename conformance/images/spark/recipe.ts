@@ -2,9 +2,9 @@
 import { chmodSync, cpSync, mkdirSync, mkdtempSync, rmSync } from 'fs';
 import { join } from 'path';
 import { SPARK_VERSION, sparkDistribution } from './distribution';
-import { tools } from '../../artifacts';
-import { artifact } from '../../artifacts/cache';
-import { command } from '../../artifacts/command';
+import { tools } from '../../harness/artifacts';
+import { artifact } from '../../harness/artifacts/cache';
+import { command } from '../../harness/artifacts/command';
 import { DEBIAN_PATH, debianLayer } from '../debian/recipe';
 import { dated, packed } from '../image';
 import { cachedImage, SuiteImage } from '../suite-image';
@@ -14,7 +14,7 @@ const SECONDS = 1800;
 /** The ID of the image's user `spark` and of its group. */
 const USER = 185;
 const HOME = '/opt/spark', JAVA_HOME = '/opt/java/openjdk';
-const PROGRAMS = 'spark/applications';
+const PROGRAMS = 'systems/spark/applications';
 
 export const SPARK_IMAGE = 'registry.example.com/spark-applications:1';
 

@@ -2,8 +2,8 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'fs';
 import { arch } from 'os';
 import { join } from 'path';
-import { artifact } from '../../artifacts/cache';
-import { command } from '../../artifacts/command';
+import { artifact } from '../../harness/artifacts/cache';
+import { command } from '../../harness/artifacts/command';
 import { dated, packed, writeImage } from '../image';
 import { compiled, pythonEnv, pythonLayer, TRAINER } from '../python/recipe';
 import { keyOf, trainersLayer } from '../trainers';

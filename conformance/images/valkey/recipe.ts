@@ -2,7 +2,7 @@
 import { cpSync, mkdirSync } from 'fs';
 import { dirname, join } from 'path';
 import { ValkeyVersion } from 'cdk8s-data';
-import { command } from '../../artifacts/command';
+import { command } from '../../harness/artifacts/command';
 import { DEBIAN_PATH, debianLayer } from '../debian/recipe';
 import { cachedImage, SuiteImage } from '../suite-image';
 

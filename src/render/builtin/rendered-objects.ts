@@ -6,7 +6,6 @@ import { refuse } from '../../core/guarantees/message';
 import { once } from '../../core/manifests/once';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 
-
 /** Objects that outlive a run and are shared by all runs of the same work: ServiceAccounts and claims. */
 const LASTING = ['ServiceAccount', 'PersistentVolumeClaim'];
 

@@ -228,7 +228,7 @@ function keptRun(request: StreamRequest, state?: FlinkState): string[] {
 
 /**
  * Returns the permissions of workers. They list and watch ConfigMaps to find the active leader. They read only one ConfigMap by name, which contains
- * the path from which the run starts (conformance/flink/seen.md).
+ * the path from which the run starts (conformance/systems/flink/seen.md).
  */
 function workerPermissions(request: StreamRequest): PermissionPlan[] {
   const [configMaps, pods] = [{ apiGroup: '', resource: 'configmaps' }, { apiGroup: '', resource: 'pods' }];

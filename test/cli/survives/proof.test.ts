@@ -1,7 +1,7 @@
 // The command must say about the library's examples what the experiments of docs/proof.md measured, also with the defects of the controls.
 import { systemOf } from './manifests';
-import { softPlacement, withoutGate } from '../../../conformance/kafka/broken';
-import { KubeObject } from '../../../conformance/kubernetes/api';
+import { softPlacement, withoutGate } from '../../../conformance/systems/kafka/broken';
+import { KubeObject } from '../../../conformance/harness/kubernetes/api';
 import { CLAIMS } from '../../../conformance/proof/claims';
 import { readProof } from '../../../conformance/proof/proof';
 import { EventName, Verdict } from '../../../src/cli/survives/report';

@@ -28,7 +28,7 @@ describe('the identity of a stream processor on Flink never changes', () => {
     expect(ids(next, 'fraud-leader-r8')).toEqual([['fraud.r8', '/streams/fraud.r8'], ['fraud.r8', '/streams/fraud.r8']]);
   });
 
-  // Seen on Flink 2.3.0: conformance/flink/seen.md.
+  // Seen on Flink 2.3.0: conformance/systems/flink/seen.md.
   test.each([['/default', '000000006e6b13320000000000000000'], ['kept-r1', 'ffffffffcef3f54e0000000000000000']])('the ID of the job for %s', (id, job) => expect(jobIdOf(id)).toBe(job));
 
   test('the ID of a run never equals the name of another processor', () => {

@@ -1,5 +1,5 @@
 import { parse } from 'yaml';
-import { MBEANS, SERIES } from '../../../conformance/kafka/mbeans';
+import { MBEANS, SERIES } from '../../../conformance/systems/kafka/mbeans';
 import { CLUSTER_LABEL, EXPORTED, exporterRules } from '../../../src/systems/kafka/metrics';
 
 interface Rules {

@@ -1,0 +1,67 @@
+// An S3-compatible object store in the namespace of an experiment.
+import * as fs from 'fs';
+import * as path from 'path';
+import { ObjectStore } from 'cdk8s-data';
+import { LocalCluster } from './cluster/cluster';
+import { volumeFolder } from './cluster/volumes';
+import { OBJECT_STORE_IMAGE } from '../images/object-store';
+import { KubeObject } from './kubernetes/api';
+import { isReady } from './kubernetes/status';
+
+export const BUCKET = 'states';
+const NAME = 's3', CLAIM = 'objects', KEYS = 'store-keys', PORT = 7070;
+const PATIENCE_SECONDS = 120;
+
+/** The store as users declare it. */
+export function storeIn(namespace: string, folder?: string): ObjectStore {
+  return ObjectStore.s3Compatible({ bucket: BUCKET, path: folder, endpoint: `http://${NAME}.${namespace}.svc:${PORT}`, region: 'us-east-1', secretName: KEYS });
+}
+
+function objects(namespace: string): KubeObject[] {
+  const labels = { app: NAME };
+  const variable = (name: string, key: string) => ({ name, valueFrom: { secretKeyRef: { name: KEYS, key } } });
+  return [
+    { apiVersion: 'v1', kind: 'Secret', metadata: { name: KEYS, namespace }, stringData: { 'access-key': 'conformance', 'secret-key': 'only-for-tests' } },
+    {
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata: { name: CLAIM, namespace },
+      spec: { accessModes: ['ReadWriteMany'], resources: { requests: { storage: '1Gi' } } },
+    },
+    { apiVersion: 'v1', kind: 'Service', metadata: { name: NAME, namespace }, spec: { selector: labels, ports: [{ port: PORT }] } },
+    {
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      metadata: { name: NAME, namespace },
+      spec: {
+        selector: { matchLabels: labels },
+        template: {
+          metadata: { labels },
+          spec: {
+            securityContext: { runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } },
+            containers: [{
+              name: NAME,
+              image: OBJECT_STORE_IMAGE,
+              args: ['--port', `:${PORT}`, '--quiet', 'posix', '/objects'],
+              env: [variable('ROOT_ACCESS_KEY', 'access-key'), variable('ROOT_SECRET_KEY', 'secret-key')],
+              readinessProbe: { tcpSocket: { port: PORT }, periodSeconds: 1 },
+              securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
+              volumeMounts: [{ name: CLAIM, mountPath: '/objects' }],
+            }],
+            volumes: [{ name: CLAIM, persistentVolumeClaim: { claimName: CLAIM } }],
+          },
+        },
+      },
+    },
+  ];
+}
+
+/** Installs the store with an empty bucket, and returns the folder that contains the objects of the bucket as files. */
+export async function installObjectStore({ api, parts }: LocalCluster, namespace: string): Promise<string> {
+  await api.applyAll(objects(namespace));
+  await api.until('the object store is Ready', { apiVersion: 'v1', kind: 'Pod', namespace, labels: `app=${NAME}` }, (pods) => pods.some(isReady), PATIENCE_SECONDS);
+  const bucket = path.join(volumeFolder(parts.folder, (await api.get('v1', 'PersistentVolumeClaim', CLAIM, namespace))!), BUCKET);
+  fs.mkdirSync(bucket, { recursive: true });
+  fs.chmodSync(bucket, 0o777); // the store runs as another user
+  return bucket;
+}

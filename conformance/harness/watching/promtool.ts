@@ -1,0 +1,71 @@
+// Tests alerts with promtool.
+import { writeFileSync } from 'fs';
+import { join } from 'path';
+import { stringify } from 'yaml';
+import { promtool } from '../artifacts';
+import { command } from '../artifacts/command';
+
+export interface Firing {
+  readonly alert: string;
+  /** The labels that the alert gets from the series, in addition to its own. */
+  readonly labels?: Record<string, string>;
+  readonly summary: string;
+}
+
+export interface Moment {
+  readonly what: string;
+  readonly series: Record<string, string>;
+  /** The time at which the alerts are evaluated. */
+  readonly at: string;
+  readonly firing: readonly Firing[];
+}
+
+/** An alert in the manifests. */
+export interface AlertRule {
+  readonly alert: string;
+  expr: string;
+  readonly labels: Record<string, string>;
+  readonly annotations: Record<string, string>;
+}
+
+/** The groups of a PrometheusRule, which are also the content of a rule file. */
+export interface Rules { readonly groups: { readonly name: string; readonly rules: AlertRule[] }[] }
+
+const SECONDS = 600;
+const INTERVAL = '30s';
+
+/** Checks the rules. Each finding of the linter is an error. */
+export async function checkRules(folder: string, rules: Rules): Promise<string> {
+  const file = written(folder, 'rules.yaml', rules);
+  return command((await promtool()).program, ['check', 'rules', '--lint=all', '--lint-fatal', file], { seconds: SECONDS });
+}
+
+/** Evaluates the alerts with the series of each moment. Throws an error if an expected alert is missing, another one fires, or a summary is different. */
+export async function tryMoments(folder: string, rules: Rules, moments: readonly Moment[]): Promise<string> {
+  const all = rules.groups.flatMap((group) => group.rules);
+  written(folder, 'rules.yaml', rules);
+  const file = written(folder, 'moments.yaml', {
+    rule_files: ['rules.yaml'],
+    evaluation_interval: INTERVAL,
+    tests: moments.map(({ what, series, at, firing }) => ({
+      name: what,
+      interval: INTERVAL,
+      input_series: Object.entries(series).map(([name, values]) => ({ series: name, values })),
+      alert_rule_test: all.map((rule) => ({
+        eval_time: at,
+        alertname: rule.alert,
+        exp_alerts: firing.filter(({ alert }) => alert === rule.alert).map(({ labels = {}, summary }) => ({
+          exp_labels: { ...labels, ...rule.labels },
+          exp_annotations: { ...rule.annotations, summary },
+        })),
+      })),
+    })),
+  });
+  return command((await promtool()).program, ['test', 'rules', file], { cwd: folder, seconds: SECONDS });
+}
+
+function written(folder: string, name: string, content: unknown): string {
+  const file = join(folder, name);
+  writeFileSync(file, stringify(content, { lineWidth: 0 }));
+  return file;
+}

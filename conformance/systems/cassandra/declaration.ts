@@ -1,0 +1,56 @@
+// The programs of the experiments: a ring and its clients.
+import { App, Chart, Size } from 'cdk8s';
+import { CassandraCluster, CassandraVersion, DataStorage, Failure, Metrics, Platform } from 'cdk8s-data';
+import { Cpu } from 'cdk8s-plus-27';
+import { addClient, READER, WITNESS } from './client';
+import { ZONES } from '../../harness/cluster/zones';
+import { KubeObject } from '../../harness/kubernetes/api';
+import { EXPORTER_IMAGE } from '../../harness/watching/exporter';
+
+export const CLUSTER = 'users', KEYSPACE = 'profiles', OTHER_KEYSPACE = 'orders', TABLE = `${KEYSPACE}.witness`;
+
+/** The container of a member, and the StatefulSet. */
+export const MEMBER = 'node', MEMBERS = `${CLUSTER}-${MEMBER}`;
+
+export interface CassandraDeclaration {
+  readonly namespace: string;
+  readonly replicas: number;
+  /** Whether a member that joins waits 10 s instead of 30 s for each step to reach the others, and its script pauses for a third of the time. */
+  readonly shortDelays?: boolean;
+  readonly metrics?: boolean;
+  /** Whether the scheduler starts a repair as soon as it is due. */
+  readonly promptRepairs?: boolean;
+}
+
+export const THREE: CassandraDeclaration = { namespace: 'cassandra', replicas: 3, metrics: true, promptRepairs: true };
+export const DISKS: CassandraDeclaration = { namespace: 'cassandra-disks', replicas: 3, shortDelays: true };
+export const GROWING: CassandraDeclaration = { ...DISKS, namespace: 'cassandra-growing' };
+export const FAULTY: CassandraDeclaration = { ...DISKS, namespace: 'cassandra-faulty', promptRepairs: true };
+
+/** The scheduler of repairs checks every ten seconds instead of every five minutes whether one is due, and does not pause between keyspaces. */
+const PROMPT = { repair_check_interval: '10s', repair_task_min_duration: '0s', global_settings: { initial_scheduler_delay: '60s' } };
+
+/** Returns the synthesized manifests in the order of the file. */
+export function declare({ namespace, replicas, shortDelays, metrics, promptRepairs }: CassandraDeclaration): KubeObject[] {
+  const app = new App();
+  Platform.onPrem({ zones: ZONES, kubernetesVersion: '1.34' }).applyTo(app);
+  const chart = new Chart(app, 'cassandra', { namespace });
+  const users = new CassandraCluster(chart, CLUSTER, {
+    version: CassandraVersion.V5_0_9,
+    replicas,
+    storage: DataStorage.persistent(Size.gibibytes(2)),
+    resources: { cpu: { request: Cpu.millis(200) }, memory: { limit: Size.mebibytes(1152) } },
+    guarantees: { survives: Failure.ZONE },
+    // Without the dynamic snitch, a member answers a read with the consistency ONE from its own data.
+    config: { dynamic_snitch: false, ...promptRepairs ? { auto_repair: PROMPT } : {} },
+    jvmOptions: shortDelays ? ['-Dcassandra.ring_delay_ms=10000', '-Dcassandra.broadcast_interval_ms=20000'] : [],
+    pods: shortDelays ? { environment: { PAUSE_SECONDS: '1' } } : undefined,
+    metrics: metrics ? Metrics.jmxExporter({ image: EXPORTER_IMAGE, dashboard: true }) : undefined,
+  });
+  // Without read repair, the experiments' own reads don't restore a missing row.
+  const profiles = users.addKeyspace(KEYSPACE, { schema: ["CREATE TABLE IF NOT EXISTS witness (id text PRIMARY KEY) WITH read_repair = 'NONE'"] });
+  users.addKeyspace(OTHER_KEYSPACE);
+  profiles.grantReadWrite(addClient(chart, WITNESS));
+  profiles.grantRead(addClient(chart, READER));
+  return chart.toJson();
+}

@@ -1,0 +1,54 @@
+// Experiments with logins, grants and encryption.
+import { expected } from '../../../harness/promises/broken';
+import { READER, Request, WITNESS } from '../client';
+import { KEYSPACE, MEMBER, OTHER_KEYSPACE, TABLE } from '../declaration';
+import { CassandraWorld } from '../world';
+
+const READ = `SELECT id FROM ${TABLE} LIMIT 1`;
+
+async function refused(world: CassandraWorld, what: string, reason: RegExp, request: Request, workload = WITNESS): Promise<void> {
+  const { error } = await world.attempt(request, workload);
+  expected(error !== undefined, `${what} is accepted`);
+  expected(reason.test(error!), `${what} fails, but not with ${reason}: ${error}`);
+}
+
+export async function noDefaultLogin(world: CassandraWorld): Promise<object> {
+  await refused(world, 'the login cassandra/cassandra', /AuthenticationFailed/, { cql: READ, login: ['cassandra', 'cassandra'] });
+  return { rejected: 1 };
+}
+
+/** The same request succeeds with TLS. */
+export async function noPlaintext(world: CassandraWorld): Promise<object> {
+  await world.query({ cql: READ });
+  await refused(world, 'a client without TLS', /NoHostAvailable.*(ConnectionShutdown|ConnectionReset)/, { cql: READ, plaintext: true });
+  return { rejected: 1 };
+}
+
+/** Each workload can do what was granted, and nothing else. */
+export async function useGrants(world: CassandraWorld): Promise<object> {
+  expected((await world.query({ cql: READ }, READER)).length === 1, 'the reader finds no row');
+  await world.query({ cql: `CREATE TABLE IF NOT EXISTS ${KEYSPACE}.notes (id int PRIMARY KEY)` });
+  const forbidden: [workload: string, cql: string][] = [
+    [READER, `INSERT INTO ${TABLE} (id) VALUES ('by a reader')`],
+    [WITNESS, `CREATE TABLE ${OTHER_KEYSPACE}.notes (id int PRIMARY KEY)`],
+    [WITNESS, `DROP KEYSPACE ${KEYSPACE}`],
+    [WITNESS, 'SELECT role, salted_hash FROM system_auth.roles'],
+    [WITNESS, 'CREATE ROLE another'],
+  ];
+  for (const [workload, cql] of forbidden) { await refused(world, `${cql} by ${workload}`, /Unauthorized/, { cql }, workload); }
+  return { rejected: forbidden.length };
+}
+
+/** The keyspaces and the roles must have a copy in each rack, and members must only talk to each other with TLS. */
+export async function replicatedAndEncrypted(world: CassandraWorld): Promise<object> {
+  const pods = await world.members(), keyspaces = ['system_auth', 'system_distributed', KEYSPACE];
+  const replication = await world.query({ cql: 'SELECT keyspace_name, toJson(replication) AS replication FROM system_schema.keyspaces' });
+  for (const name of keyspaces) {
+    const text = String(replication.find((row) => row.keyspace_name === name)?.replication);
+    expected(/NetworkTopologyStrategy", "[^"]+": "3"\}/.test(text), `${name} has the replication ${text}`);
+  }
+  const logs = await Promise.all(pods.map(({ metadata }) => world.api.logs(world.namespace, metadata.name, MEMBER)));
+  const connections = logs.join('').match(/connection established.* encryption = \w+/g) ?? [];
+  expected(connections.length > 0 && connections.every((line) => line.endsWith('= encrypted')), `connections between members: ${connections.join('\n')}`);
+  return { keyspaces: keyspaces.length, connections: connections.length };
+}

@@ -1,0 +1,33 @@
+// The suites of Cassandra without an operator.
+import { declare, DISKS, FAULTY, GROWING, THREE } from './declaration';
+import { BASH } from '../../images/bash/recipe';
+import { CASSANDRA } from '../../images/cassandra/recipe';
+import type { Suite } from '../../suites';
+
+const COMMON = { worlds: [], powerOverNodes: true, nodes: true, long: true, images: [CASSANDRA, BASH] };
+
+export const CASSANDRA_SUITES: readonly Suite[] = [
+  {
+    ...COMMON,
+    name: 'cassandra',
+    file: 'systems/cassandra/tests/cassandra.test.ts',
+    about: 'Cassandra forms one ring, enforces its grants, repairs its members, and keeps all rows that a quorum has acknowledged through restarts and failures',
+    declared: () => declare(THREE),
+    metrics: true,
+  },
+  {
+    ...COMMON,
+    name: 'cassandra-disks',
+    file: 'systems/cassandra/tests/cassandra-disks.test.ts',
+    about: 'Cassandra replaces lost disks and adds members without a person. The ring delay is 10 s instead of 30 s',
+    declared: () => [DISKS, GROWING, { ...GROWING, replicas: 6 }].flatMap(declare),
+  },
+  {
+    ...COMMON,
+    name: 'cassandra-controls',
+    file: 'systems/cassandra/tests/cassandra-controls.test.ts',
+    about: 'negative controls: the experiments with Cassandra fail if a precaution is removed',
+    declared: () => declare(FAULTY),
+    sources: ['systems/cassandra/broken.ts'],
+  },
+];

@@ -1,0 +1,80 @@
+// The declaration for the experiments: a stream processor that runs the counting job, declared as a user would declare it.
+import { App, Chart, Duration, Size } from 'cdk8s';
+import { Delivery, Failure, FlinkApplication, FlinkVersion, Metrics, Platform, Risk, Savepoint, SharedVolume, Sink, Source, StreamProcessor } from 'cdk8s-data';
+import { Cpu } from 'cdk8s-plus-27';
+import { countingImageName, JOB_CLASS } from './job';
+import { ZONES } from '../../harness/cluster/zones';
+import { KubeObject } from '../../harness/kubernetes/api';
+import { BUCKET, storeIn } from '../../harness/object-store';
+
+export const VERSION = FlinkVersion.V2_3_0;
+/** The name of all processors. Each one has its own namespace. */
+export const PROCESSOR = 'counting';
+/** Folders that the library uses in the containers: the mount path of a `SharedVolume`, and the working directory of Flink. */
+const VOLUME = '/var/lib/flink/state', WORK = '/var/lib/flink/work';
+/** The folder for the output of the job, inside one of these folders or in the bucket. */
+export const OUT = 'out';
+
+export interface FlinkDeclaration {
+  readonly namespace: string;
+  /** The version of the jar: 1 or 2. */
+  readonly code: number;
+  /** An argument of main(), which the job writes to each line. */
+  readonly graph: string;
+  readonly parallelism: number;
+  /** The failure that the processor must survive. The default is the loss of a node. */
+  readonly survives?: Failure;
+  /** Whether the job does not store its state. */
+  readonly stateless?: boolean;
+  /** Whether each worker keeps a copy of its state on its own volume. */
+  readonly localRecovery?: boolean;
+  /** The name of the savepoint with which the job stops. */
+  readonly upgrade?: string;
+  /** The name of the savepoint from which the job starts. */
+  readonly restoreFrom?: string;
+  /** The name of a run that returns to the state of `restoreFrom`. */
+  readonly run?: string;
+  /** The name of a file without which main() fails. */
+  readonly needs?: string;
+  /** Whether the state and the output are in an object store instead of a volume. */
+  readonly inBucket?: boolean;
+  /** Risks that the negative controls accept. */
+  readonly acceptedRisks?: Risk[];
+}
+
+/** Returns the synthesized manifests in the order of the file. */
+export function declare(d: FlinkDeclaration): KubeObject[] {
+  const app = new App();
+  Platform.onPrem({ zones: ZONES, kubernetesVersion: '1.34' }).applyTo(app);
+  const chart = new Chart(app, 'flink', { namespace: d.namespace });
+  const place = d.stateless ? WORK : d.inBucket ? `s3://${BUCKET}` : VOLUME;
+  new StreamProcessor(chart, PROCESSOR, {
+    application: FlinkApplication.jar({
+      version: VERSION,
+      image: countingImageName(d.code),
+      jar: 'local:///opt/flink/usrlib/counting.jar',
+      entryClass: JOB_CLASS,
+      arguments: ['--out', `${place}/${OUT}`, '--graph', d.graph, ...d.needs ? ['--needs', `${place}/${d.needs}`] : []],
+      leaderResources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.gibibytes(1) } },
+      workerResources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(1280) } },
+      // Without Java's second compiler (C2), because it uses more CPU time than it saves in processes that run for minutes on two cores
+      environment: { JVM_ARGS: '-XX:TieredStopAtLevel=1' },
+      ...d.localRecovery ? { localRecovery: { size: Size.gibibytes(1) } } : {},
+      // Versitygw can't delete the marker of a folder that contains objects, and Hadoop would repeat that request for minutes.
+      ...d.inBucket ? { config: { 's3.directory.marker.retention': 'keep' } } : {},
+    }),
+    parallelism: d.parallelism,
+    ...d.stateless ? {} : { state: d.inBucket ? storeIn(d.namespace) : SharedVolume.create(Size.gibibytes(2)), checkpointEvery: Duration.seconds(5) },
+    reads: [Source.external('numbers')],
+    writes: [Sink.transactional(Sink.external('files'), { timeout: Duration.hours(1) })],
+    guarantees: {
+      survives: d.survives ?? Failure.NODE,
+      ...d.stateless ? {} : { delivery: Delivery.EXACTLY_ONCE, recoveryPoint: Duration.seconds(5) },
+    },
+    metrics: Metrics.ofSystem(),
+    ...d.upgrade ? { upgrade: Savepoint.to(d.upgrade) } : {},
+    ...d.restoreFrom ? { restoreFrom: Savepoint.named(d.restoreFrom, d.run) } : {},
+    acceptedRisks: d.acceptedRisks,
+  });
+  return chart.toJson();
+}

@@ -1,0 +1,109 @@
+// The declarations for the experiments: a Kafka cluster and a test client (the witness). They use only the public API of the library.
+import { App, Chart, Duration, JsonPatch, Size } from 'cdk8s';
+import { Certificates, KafkaAuthentication, KafkaCluster, KafkaExternalAccess, KafkaVersion, DataStorage, Failure, Metrics, Platform, Risk } from 'cdk8s-data';
+import { Cpu } from 'cdk8s-plus-27';
+import { addWitness } from './witness';
+import { HOST } from '../../harness/cluster/network';
+import { ZONE_LABEL } from '../../harness/cluster/zones';
+import { KubeObject } from '../../harness/kubernetes/api';
+import { EXPORTER_IMAGE } from '../../harness/watching/exporter';
+
+export const VERSION = KafkaVersion.V4_3_1;
+/** The Kafka version of the witness: the newest, regardless of the brokers. */
+export const IMAGE = `docker.io/apache/kafka:${VERSION.version}`;
+/** The name of all test clusters, which are in different namespaces. */
+export const CLUSTER = 'events';
+/** The topic to which the witness writes. */
+export const TOPIC = 'facts';
+/** A topic for experiments with topics. */
+export const OTHER_TOPIC = 'notes';
+/** A topic with a single copy, which no guarantee covers, for negative controls. */
+export const SINGLE_TOPIC = 'single';
+
+/** The external address of the brokers. Their ports follow the common port. */
+export const OUTSIDE_HOST = 'kafka.example.com', OUTSIDE_PORT = 30010;
+
+export interface KafkaDeclaration {
+  readonly namespace: string;
+  readonly brokers: number;
+  readonly zones: readonly string[];
+  /** The Kubernetes version of the platform. Since 1.35 the zone is read from the pod's label. */
+  readonly kubernetesVersion: string;
+  /** The Kafka version of brokers and controllers. Default: `VERSION`. */
+  readonly version?: KafkaVersion;
+  readonly metadataVersion?: string;
+  /** Additional broker settings. */
+  readonly config?: Record<string, string>;
+  /** Partitions and settings of the other topic. */
+  readonly otherTopic?: { readonly partitions: number; readonly config?: Record<string, string> };
+  /** The failure to survive. Default: a zone, which needs the same number of brokers in each zone. */
+  readonly survives?: Failure;
+  /** The lifetime of certificates, and the interval in seconds at which members check for a new one. Default: those of the library. */
+  readonly renewal?: { readonly validFor: Duration; readonly roundSeconds?: number };
+  /** The external access. */
+  readonly externalAccess?: KafkaExternalAccess;
+  /** Ordinals of draining brokers. */
+  readonly draining?: number[];
+  /** Whether the API server rejects the removal of members that were not drained. */
+  readonly guarded?: boolean;
+  /** Whether the API server rejects restarts while another member is down. */
+  readonly guardedRollout?: boolean;
+  /** The speed of rebalances in bytes per second. */
+  readonly bytesPerSecond?: number;
+  /** Settings of the witness's topic. */
+  readonly topicConfig?: Record<string, string>;
+  /** Accepted risks of the negative controls. */
+  readonly acceptedRisks?: Risk[];
+  /** Whether the witness writes to the topic with a single copy. */
+  readonly single?: boolean;
+  /** Whether members export metrics. */
+  readonly metrics?: boolean;
+}
+
+/** Returns the synthesized manifests in the order of the file. */
+export function declare(d: KafkaDeclaration): KubeObject[] {
+  const app = new App();
+  Platform.onPrem({ zones: [...d.zones], kubernetesVersion: d.kubernetesVersion }).applyTo(app);
+  const chart = new Chart(app, 'kafka', { namespace: d.namespace });
+  const events = new KafkaCluster(chart, CLUSTER, {
+    version: d.version ?? VERSION,
+    metadataVersion: d.metadataVersion,
+    replicas: d.brokers,
+    storage: DataStorage.persistent(Size.gibibytes(2)),
+    resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(768) } },
+    controllerResources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(768) } },
+    guarantees: { survives: d.survives ?? Failure.ZONE },
+    // In processes that run only for minutes, Java's optimizing compiler (C2) costs more CPU time than it saves.
+    pods: {
+      environment: { KAFKA_OPTS: '-XX:TieredStopAtLevel=1', ...d.renewal?.roundSeconds ? { RENEW_ROUND_SECONDS: String(d.renewal.roundSeconds) } : {} },
+    },
+    certificates: d.renewal ? Certificates.selfSigned({ validFor: d.renewal.validFor }) : undefined,
+    // By default a consumer group waits 3 s for more members (group.initial.rebalance.delay.ms). Here each group has only one.
+    config: { 'group.initial.rebalance.delay.ms': '0', ...d.config },
+    draining: d.draining,
+    externalAccess: d.externalAccess,
+    guards: { scaleIn: d.guarded, rollout: d.guardedRollout },
+    rebalance: { bytesPerSecond: d.bytesPerSecond },
+    acceptedRisks: d.acceptedRisks,
+    ...d.metrics ? { metrics: Metrics.jmxExporter({ image: EXPORTER_IMAGE, dashboard: true }) } : {},
+  });
+  const facts = events.addTopic(d.single ? SINGLE_TOPIC : TOPIC, {
+    partitions: 6, config: d.topicConfig, ...d.single ? { replicationFactor: 1 } : {},
+  });
+  events.addTopic(OTHER_TOPIC, d.otherTopic ?? { partitions: 2 });
+  const report = events.addUser('report', { authentication: KafkaAuthentication.scram() });
+  report.allowConsume(facts.topicName, 'report');
+
+  addWitness(chart, events, {
+    image: IMAGE,
+    writesTo: facts,
+    reads: facts,
+    options: d.single ? ' --repeating-keys 60' : '',
+    patches: [
+      JsonPatch.add('/spec/template/spec/nodeSelector', { [ZONE_LABEL]: d.zones[0] }),
+      // Like DNS for external clients: the host name resolves to the address of a node.
+      ...d.externalAccess ? [JsonPatch.add('/spec/template/spec/hostAliases', [{ ip: HOST, hostnames: [OUTSIDE_HOST] }])] : [],
+    ],
+  });
+  return chart.toJson();
+}

@@ -1,0 +1,40 @@
+// The claims of the suites of PostgreSQL without an operator.
+import { Rule } from 'cdk8s-data';
+import { Claim, claim, DERIVED, KEEPS, POINT } from '../../harness/claim';
+
+const single = claim('postgresql'), control = claim('postgresql-controls');
+const GRANTS = 'grants', ONCE = 'initialized only once';
+const SECURE = [Rule.SECURITY_ENCRYPTED, Rule.SECURITY_AUTHENTICATED];
+
+export const POSTGRESQL_CLAIMS: readonly Claim[] = [
+  single('install', DERIVED, [], 'all objects are applied at once under the pod security level `restricted`: a client with a grant writes, and checksums are on'),
+  single('logins', GRANTS, SECURE, 'clients use SCRAM and verified TLS; plaintext, a wrong password, the superuser and another host name are rejected'),
+  single('grants', GRANTS, [], 'a second writer changes the tables of the first one; a reader reads them, but can\'t change or create anything'),
+  single('remove-grant', GRANTS, [], 'a grant is removed: the user\'s session ends and its tables stay; the older setup Job runs again, and changes nothing'),
+  single('change-password', GRANTS, [], 'the password in a user\'s Secret changes, and the setup Job runs again: only the new one is accepted'),
+  single('renew', DERIVED, [Rule.SECURITY_ENCRYPTED], 'the certificate is renewed: the server shows the new one without a restart'),
+  single('kill', KEEPS, [Rule.STORAGE_DURABLE], 'all processes of the server are killed'),
+  single('restart', KEEPS, [Rule.SHUTDOWN_GRACE], 'the pod is deleted while sessions are open: the server shuts down cleanly'),
+  single('drain', KEEPS, [Rule.SHUTDOWN_GRACE], 'the node is drained, and opened again when it is empty: nothing blocks the drain, and the server shuts down cleanly'),
+  single('lose-node', KEEPS, [Rule.STORAGE_DURABLE], 'the node, the only one in its zone, stops, and returns when Kubernetes has marked it as lost'),
+  single('other-major', DERIVED, [], 'the data is marked as that of PostgreSQL 18: the server refuses to start and names both versions, until the mark is removed'),
+  single('backup', POINT, [Rule.RECOVERY_PROVIDED], 'the CronJob writes a backup to an S3-compatible store while the client writes'),
+  single('retention', POINT, [], 'a backup deletes one that is 31 days old, but keeps one of 29 days, and an old one of other data'),
+  single('restore', POINT, [Rule.RECOVERY_PROVIDED], 'a new cluster starts from the last backup before `restore.before`: it has all rows from before that backup'),
+  single('empty-disk', ONCE, [], 'the volume is emptied: both a new container and a new pod refuse to start, and name `initializeAgain`'),
+  single('initialize-again', ONCE, [Rule.RECOVERY_PROVIDED],
+    'with `initializeAgain` and `restore`, the cluster starts from its newest complete backup: it has all rows from before that backup, and clients continue'),
+  single('large-backup', '`recoveryTime`', [Rule.RECOVERY_PROVIDED], 'a million rows are backed up, and restored into a new cluster; both times include the start of pods'),
+  single('pgvector', DERIVED, [], 'pgvector\'s image gets its extension, `initSql` runs only once in two setup Jobs, and a reader finds the nearest vectors'),
+  single('from-bitnami', DERIVED, [], 'the commands of docs/postgresql-from-bitnami.md move the data and the password of a stand-in for Bitnami\'s chart'),
+  claim('bitnami-to-operator')('from-bitnami', DERIVED, [], 'as `from-bitnami` of the suite `postgresql`, into one instance on CloudNativePG'),
+
+  control('plaintext', GRANTS, SECURE, 'control: with `host` instead of `hostssl`, a client logs in without TLS'),
+  control('writing-reader', GRANTS, [], 'control: a reader in the group of the owners inserts a row'),
+  control('older-job', GRANTS, [], 'control: without its check for a newer Job, an older setup Job brings a removed user back'),
+  control('no-reload', DERIVED, [Rule.SECURITY_ENCRYPTED], 'control: without a signal, the server keeps its old certificate'),
+  control('asynchronous', KEEPS, [], 'control: with `synchronous_commit` off, a killed server loses acknowledged rows'),
+  control('smart-shutdown', KEEPS, [Rule.SHUTDOWN_GRACE], 'control: a server that gets SIGTERM waits for its clients until it is killed'),
+  control('deletes-other-data', POINT, [], 'control: a retention by age alone deletes the backups of data that the cluster has lost'),
+  control('initializes-again', ONCE, [], 'control: without the record of its data, the server starts on an emptied volume'),
+];

@@ -1,0 +1,32 @@
+// The claims of the experiments with CloudNativePG.
+import { Rule } from 'cdk8s-data';
+import { Claim, claim, DERIVED, KEEPS, POINT, SERVES, SURVIVES_NODE, SURVIVES_ZONE } from '../../../harness/claim';
+
+const main = claim('cloudnative-pg'), control = claim('cloudnative-pg-controls');
+const COPIES = [Rule.REPLICATION_ACKNOWLEDGED_COPIES, Rule.ELECTION_CLEAN];
+
+export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
+  main('operator', DERIVED, [], 'the releases of the operator and of its backup plugin are vendored, and installed in another namespace under the pod security level `restricted`'),
+  main('install', SURVIVES_ZONE, [Rule.PLACEMENT_DOMAINS], 'all objects are applied at once: three instances start in three zones, a client writes, and the first backup is completed'),
+  main('pooler', DERIVED, [Rule.SECURITY_ENCRYPTED], 'all sessions of the client come from PgBouncer, with TLS. The client writes through it in all experiments'),
+  main('rights', DERIVED, [Rule.SECURITY_AUTHENTICATED, Rule.SECURITY_ENCRYPTED],
+    'with and without the pooler, a reader reads new tables and those of `initSql`; its writes, a wrong password, a connection without TLS and a user of another database are refused'),
+  main('revoke', DERIVED, [Rule.SECURITY_AUTHENTICATED], 'a user is removed from the program: its password no longer works'),
+  main('recovery-point', POINT, [Rule.RECOVERY_PROVIDED], 'the first commit in a new file of the write-ahead log reaches the store within the declared 90 s'),
+  main('alerts', DERIVED, [], 'the instances have all metrics that the alerts need. No alert fires with them, and each fires when its value is replaced'),
+  main('switch-over', `${KEEPS}, ${SERVES}`, COPIES, 'a standby is promoted on request'),
+  main('kill', KEEPS, COPIES, 'the container of the primary is killed'),
+  main('roll', SERVES, [Rule.UPDATE_SERIAL], 'all instances get more memory'),
+  main('drain', SERVES, [Rule.DISRUPTION_BUDGET], 'the node of the primary is drained'),
+  main('lost-disk', KEEPS, COPIES, 'the disk of the primary is emptied; after the fail-over its claim and pod are deleted, and a new instance starts in the same zone'),
+  main('node', `${SURVIVES_NODE}, ${KEEPS}`, COPIES, 'the primary stops sending its log, and 4 s later its node is killed'),
+  main('zone', `${SURVIVES_ZONE}, ${KEEPS}`, [...COPIES, Rule.PLACEMENT_DOMAINS], 'the same, and the lost zone also has the leader of the operator and the only pod of the backup plugin'),
+  main('restore', POINT, [Rule.RECOVERY_PROVIDED], 'after these fail-overs, a new cluster is restored to a point in time: it has all rows up to then, and not the one written afterwards'),
+
+  control('soft-placement', SURVIVES_ZONE, [Rule.PLACEMENT_DOMAINS], 'control: with the operator\'s default placement and a full node, two of three instances share a node'),
+  control('shared-node', SURVIVES_NODE, [Rule.PLACEMENT_DOMAINS], 'control: that node is killed with the primary, while the third instance is behind: writes stop'),
+  control('shared-node-returns', KEEPS, [Rule.ELECTION_CLEAN], 'the node returns: no commit is lost, because `failoverQuorum` prevented the promotion'),
+  control('no-quorum', KEEPS, [Rule.ELECTION_CLEAN], 'control: the same with synchronous replication but without `failoverQuorum`: acknowledged commits are lost'),
+  control('late-archive', POINT, [Rule.RECOVERY_PROVIDED], 'control: with the default of `archive_timeout`, a commit is not in the store after 90 s'),
+  control('asynchronous', KEEPS, [Rule.REPLICATION_ACKNOWLEDGED_COPIES], 'control: the experiment `node` with asynchronous replication: acknowledged commits are lost'),
+];

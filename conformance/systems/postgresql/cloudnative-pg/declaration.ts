@@ -1,0 +1,78 @@
+// The declarations for the experiments. They use only the public API of the library.
+import { App, Chart, Duration, Size, Testing } from 'cdk8s';
+import { CloudNativePg, DataStorage, Failure, Metrics, Platform, PostgresCluster, PostgresVersion } from 'cdk8s-data';
+import { Cpu } from 'cdk8s-plus-27';
+import { CLOUDNATIVE_PG_VERSION } from '../../../harness/artifacts';
+import { ZONES } from '../../../harness/cluster/zones';
+import { KubeObject } from '../../../harness/kubernetes/api';
+import { storeIn } from '../../../harness/object-store';
+import { addClient, addWitness } from '../witness';
+
+/** Not the namespace of the releases, so that the suites show that it can be changed. */
+export const OPERATOR_NAMESPACE = 'database-operators';
+export const CLUSTER = 'shop', RESTORED = 'restored', DATABASE = 'orders';
+/** Clients with the right to read, with rights in another database only, and of the restored cluster. */
+export const READER = 'report', STRANGER = 'stranger', INSPECTOR = 'inspector';
+export const RECOVERY_POINT_SECONDS = 90;
+const ITEMS = ['CREATE TABLE items (name text, place vector(2))', "INSERT INTO items VALUES ('cup', '[3,4]')"];
+
+export interface Declaration {
+  readonly namespace: string;
+  readonly backup?: boolean;
+  /** Whether the cluster has a pooler, metrics, a second database and more clients. */
+  readonly complete?: boolean;
+  /** Whether the reader was removed from the program. */
+  readonly revoked?: boolean;
+  /** Default: 512. */
+  readonly mebibytes?: number;
+}
+
+export const COMPLETE: Declaration = { namespace: 'cnpg', backup: true, complete: true };
+export const REVOKED: Declaration = { ...COMPLETE, revoked: true };
+export const ENLARGED: Declaration = { ...REVOKED, mebibytes: 640 };
+export const CROWDED: Declaration = { namespace: 'cnpg-crowded' };
+export const ASYNCHRONOUS: Declaration = { namespace: 'cnpg-asynchronous', backup: true };
+
+function common({ namespace, mebibytes = 512 }: Declaration) {
+  const app = new App();
+  Platform.onPrem({ zones: ZONES, kubernetesVersion: '1.34' }).applyTo(app);
+  const props = {
+    version: PostgresVersion.V17,
+    storage: DataStorage.persistent(Size.gibibytes(2)),
+    resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(mebibytes) } },
+    // Backups and new standbys wait for a checkpoint, which is otherwise spread over minutes.
+    config: { checkpoint_completion_target: '0' },
+    operator: CloudNativePg.existing({ version: CLOUDNATIVE_PG_VERSION, namespaceName: OPERATOR_NAMESPACE, watches: [namespace] }),
+  };
+  return { chart: new Chart(app, 'postgresql', { namespace }), props };
+}
+
+/** Returns three instances in three zones, with the witness. */
+export function declare(d: Declaration): KubeObject[] {
+  const { chart, props } = common(d);
+  const db = new PostgresCluster(chart, CLUSTER, {
+    ...props,
+    replicas: 3,
+    guarantees: { survives: Failure.ZONE, ...d.backup && { recoveryPoint: Duration.seconds(RECOVERY_POINT_SECONDS) } },
+    ...d.backup && { backup: { store: storeIn(d.namespace) } },
+    ...d.complete && { pooler: { replicas: 2 }, metrics: Metrics.ofSystem() },
+  });
+  const orders = db.addDatabase(DATABASE, d.complete ? { extensions: ['vector'], initSql: ITEMS } : {});
+  addWitness(chart, orders);
+  if (d.complete) { db.addDatabase('notes').grantReadWrite(addClient(chart, STRANGER)); }
+  if (d.complete && !d.revoked) { orders.grantRead(addClient(chart, READER)); }
+  return Testing.synth(chart);
+}
+
+/** Returns a second cluster with one instance, which starts from the backups of the first. */
+export function declareRestored(d: Declaration, before: string): KubeObject[] {
+  const { chart, props } = common(d);
+  const db = new PostgresCluster(chart, RESTORED, {
+    ...props,
+    replicas: 1,
+    guarantees: { survives: Failure.NONE, servesDuringMaintenance: false },
+    restore: { store: storeIn(d.namespace), clusterName: CLUSTER, before },
+  });
+  db.addDatabase(DATABASE).grantReadWrite(addClient(chart, INSPECTOR));
+  return Testing.synth(chart);
+}

@@ -1,0 +1,65 @@
+// The permissions of clients, and their way through the pooler.
+import { expected } from '../../../../harness/promises/broken';
+import { Figures, seconds } from '../../../../harness/record';
+import { Client } from '../../client';
+import { CLUSTER, DATABASE, Declaration, READER, STRANGER } from '../declaration';
+import { CloudNativePgWorld, HEALING_SECONDS } from '../world';
+
+type Variables = Readonly<Record<string, string>>;
+
+const POOLERS = 'cnpg.io/poolerName', POOLER_METRICS_PORT = 9127;
+const direct = ({ namespace }: CloudNativePgWorld): Variables => ({ PGHOST: `${CLUSTER}-rw.${namespace}.svc` });
+
+async function refused(client: Client, sql: string, variables: Variables, reason: RegExp): Promise<void> {
+  const { code, err } = await client.attempt(sql, variables);
+  expected(code !== 0 && reason.test(err), `${sql} with ${JSON.stringify(variables)}: expected ${reason}, got ${err.trim() || 'no error'}`);
+}
+
+/** Tries each permission through the pooler, and directly at the primary. */
+export async function rights(world: CloudNativePgWorld): Promise<Figures> {
+  const reader = world.client(READER), stranger = world.client(STRANGER);
+  const forbidden: [Client, string, Variables, RegExp][] = [
+    [reader, "INSERT INTO witness VALUES ('read-only')", {}, /permission denied/],
+    [reader, 'CREATE TABLE mine ()', {}, /permission denied/],
+    [reader, 'SELECT 1', { PGPASSWORD: 'wrong' }, /authentication failed/],
+    [reader, 'SELECT 1', { PGSSLMODE: 'disable' }, /SSL required|no encryption/],
+    [stranger, 'SELECT 1', { PGDATABASE: DATABASE }, /permission denied for database/],
+    [stranger, 'DROP DATABASE notes', { PGDATABASE: 'postgres' }, /pg_hba.conf rejects/],
+  ];
+  const ways = [{}, direct(world)];
+  for (const way of ways) {
+    // The witness created the first table after the grants; initSql created the second one, with a type of the extension.
+    const rows = await reader.query("SELECT (SELECT count(*) > 0 FROM witness), place <-> '[0,0]' FROM items", way);
+    expected(rows.join() === 't|5', `the reader got ${rows}`);
+    for (const [client, sql, variables, reason] of forbidden) { await refused(client, sql, { ...way, ...variables }, reason); }
+  }
+  return { refused: forbidden.length * ways.length };
+}
+
+/** The poolers must have a client for each pod of the witness, and all sessions must use TLS. Addresses don't show it, because kube-proxy replaces them. */
+export async function pooled(world: CloudNativePgWorld): Promise<Figures> {
+  let clients = 0;
+  for (const { status } of await world.api.list(world.of('Pod', 'v1', POOLERS))) {
+    const text = await (await fetch(`http://${status.podIP}:${POOLER_METRICS_PORT}/metrics`, { signal: AbortSignal.timeout(30_000) })).text();
+    clients += Number(/^cnpg_pgbouncer_pools_cl_active\{.*user="witness"\} (\d+)$/m.exec(text)?.[1] ?? 0);
+  }
+  const plain = await world.sql(await world.primary(), "SELECT bool_or(NOT ssl) FROM pg_stat_activity JOIN pg_stat_ssl USING (pid) WHERE usename = 'witness'");
+  expected(clients === 2, `the poolers have ${clients} clients of the witness, which has two pods`);
+  expected(plain === 'f', 'the witness has a session without TLS, or none');
+  return { clients };
+}
+
+/** The reader is removed from the program, but its pod still has the password. */
+export async function revoke(world: CloudNativePgWorld, declaration: Declaration): Promise<Figures> {
+  const reader = world.client(READER);
+  await world.apply(declaration);
+  const poolers = (await world.api.list(world.of('Pod', 'v1', POOLERS))).map(({ status }) => ({ PGHOSTADDR: status.podIP }));
+  const rejected = (way: Variables, reason: RegExp) => world.local.until(`the removed user is rejected with ${reason}`,
+    async () => reason.test((await reader.attempt('SELECT 1', way)).err), HEALING_SECONDS / 2);
+  const rejectedAfter = await seconds(async () => {
+    await rejected(direct(world), /pg_hba.conf rejects/);
+    for (const pooler of poolers) { await rejected(pooler, /login rejected/); }
+  });
+  await world.setUp();
+  return { rejectedAfter };
+}

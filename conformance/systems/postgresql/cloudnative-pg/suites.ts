@@ -1,0 +1,33 @@
+// The suites with CloudNativePG.
+import { ASYNCHRONOUS, COMPLETE, CROWDED, declare, declareRestored, ENLARGED } from './declaration';
+import { BACKUP_PLUGIN, CLOUDNATIVE_PG, PGBOUNCER } from '../../../images/cloudnative-pg/recipe';
+import { POSTGRESQL } from '../../../images/postgresql/recipe';
+import type { Suite } from '../../../suites';
+
+/** Both suites have the same images, so that the nodes unpack them once. */
+const COMMON = {
+  worlds: [],
+  images: [POSTGRESQL, ...CLOUDNATIVE_PG, PGBOUNCER, ...BACKUP_PLUGIN],
+  objectStore: true,
+  powerOverNodes: true,
+  nodes: true,
+  long: true,
+};
+
+export const CLOUDNATIVE_PG_SUITES: readonly Suite[] = [
+  {
+    ...COMMON,
+    name: 'cloudnative-pg',
+    file: 'systems/postgresql/tests/cloudnative-pg.test.ts',
+    about: 'PostgreSQL on CloudNativePG keeps all acknowledged commits during maintenance and failures, and is restored to a point in time',
+    declared: () => [...[COMPLETE, ENLARGED].flatMap(declare), ...declareRestored(ENLARGED, '2026-01-01T00:00:00Z')],
+    alerts: true,
+  },
+  {
+    ...COMMON,
+    name: 'cloudnative-pg-controls',
+    file: 'systems/postgresql/tests/cloudnative-pg-controls.test.ts',
+    about: 'clusters with the defaults of CloudNativePG fail the same experiments, each with the expected error',
+    declared: () => [CROWDED, ASYNCHRONOUS].flatMap(declare),
+  },
+];

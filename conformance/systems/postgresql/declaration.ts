@@ -1,0 +1,57 @@
+// The programs of the experiments: one instance and its clients.
+import { App, Chart, Size } from 'cdk8s';
+import { DataStorage, Failure, IClusterOperator, Platform, PostgresCluster, PostgresDatabaseOptions, PostgresVersion } from 'cdk8s-data';
+import { Cpu, Secret } from 'cdk8s-plus-27';
+import { addClient, addWitness } from './witness';
+import { ZONES } from '../../harness/cluster/zones';
+import { KubeObject } from '../../harness/kubernetes/api';
+import { storeIn } from '../../harness/object-store';
+import { PGVECTOR_IMAGE } from '../../images/postgresql/recipe';
+
+export const DATABASE = 'orders';
+
+/** The user whose password is in a Secret that the program does not create. */
+export const OWN_USER = 'app', OWN_SECRET = 'app-password';
+
+export interface PostgresDeclaration {
+  readonly namespace: string;
+  readonly name: string;
+  readonly witness?: boolean;
+  /** Further workloads with write access, by name. */
+  readonly writers?: readonly string[];
+  readonly readers?: readonly string[];
+  readonly ownUser?: boolean;
+  readonly pgvector?: boolean;
+  readonly database?: PostgresDatabaseOptions;
+  /** The schedule of backups. */
+  readonly backup?: string;
+  readonly restore?: { readonly clusterName: string; readonly before?: string };
+  readonly initializeAgain?: string;
+  readonly operator?: IClusterOperator;
+}
+
+/** Returns the synthesized manifests in the order of the file. */
+export function declare(d: PostgresDeclaration): KubeObject[] {
+  const app = new App();
+  Platform.onPrem({ zones: ZONES, kubernetesVersion: '1.34' }).applyTo(app);
+  const chart = new Chart(app, d.name, { namespace: d.namespace });
+  const store = storeIn(d.namespace);
+  const cluster = new PostgresCluster(chart, d.name, {
+    version: PostgresVersion.V17,
+    replicas: 1,
+    storage: DataStorage.persistent(Size.gibibytes(1)),
+    resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(512) } },
+    guarantees: { survives: Failure.NONE, servesDuringMaintenance: false },
+    image: d.pgvector ? PGVECTOR_IMAGE : undefined,
+    backup: d.backup === undefined ? undefined : { store, schedule: d.backup },
+    restore: d.restore && { store, ...d.restore },
+    initializeAgain: d.initializeAgain,
+    operator: d.operator,
+  });
+  const orders = cluster.addDatabase(DATABASE, d.database);
+  if (d.witness) { addWitness(chart, orders); }
+  for (const name of d.writers ?? []) { orders.grantReadWrite(addClient(chart, name)); }
+  for (const name of d.readers ?? []) { orders.grantRead(addClient(chart, name)); }
+  if (d.ownUser) { orders.allowReadWrite(cluster.addUser(OWN_USER, { passwordSecret: Secret.fromSecretName(chart, 'password', OWN_SECRET) })); }
+  return chart.toJson();
+}

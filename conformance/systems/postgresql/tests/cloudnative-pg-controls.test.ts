@@ -1,0 +1,82 @@
+// Negative controls: with the defaults of CloudNativePG instead of the library's settings, the experiments fail.
+import { LocalCluster } from '../../../harness/cluster/cluster';
+import { Broken } from '../../../harness/promises/broken';
+import { mustFailWith } from '../../../harness/promises/must-fail';
+import { recorder } from '../../../harness/record';
+import { asynchronous, lateArchive, noQuorum, softPlacement } from '../cloudnative-pg/broken';
+import { ASYNCHRONOUS, CROWDED } from '../cloudnative-pg/declaration';
+import { firstBackup, recoveryPoint } from '../cloudnative-pg/experiments/backups';
+import { inThreeZones, loseNode, readPromoted } from '../cloudnative-pg/experiments/failures';
+import { promoteOn } from '../cloudnative-pg/experiments/maintenance';
+import { InstalledCloudNativePg } from '../cloudnative-pg/operator';
+import { avoiding } from '../cloudnative-pg/scheduling';
+import { CloudNativePgWorld } from '../cloudnative-pg/world';
+
+/** How long a cluster without a primary is observed after its node was marked as lost. A fail-over takes less. */
+const LONG_ENOUGH_SECONDS = 75;
+const LOST = /\d+ of \d+ acknowledged rows are lost/;
+const record = recorder('cloudnative-pg-controls', false);
+const mustFail = mustFailWith(record, Broken);
+let cluster: LocalCluster;
+let operator: InstalledCloudNativePg;
+let world: CloudNativePgWorld;
+
+beforeAll(async () => {
+  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
+  operator = new InstalledCloudNativePg(cluster.api);
+  await operator.install([CROWDED.namespace, ASYNCHRONOUS.namespace]);
+});
+
+afterAll(async () => {
+  await operator?.remove();
+  cluster?.api.close();
+});
+
+describe('with soft placement, while one node is full', () => {
+  let shared: string;
+
+  beforeAll(async () => {
+    world = new CloudNativePgWorld(cluster, CROWDED);
+    // Thus the operator's leader is never lost, and only the database decides the result.
+    await avoiding(cluster.api, [await operator.gather()], () => world.install(softPlacement));
+    const nodes = (await world.instances()).map(({ spec }) => spec.nodeName);
+    shared = nodes.find((node, at) => nodes.indexOf(node) !== at);
+  });
+
+  afterAll(() => world.remove());
+
+  test('two instances share a node', () => mustFail('soft-placement', /the instances are in/, () => inThreeZones(world)));
+
+  test('writes stop when that node is lost, and failoverQuorum keeps all commits until it returns', async () => {
+    await promoteOn(world, shared);
+    await mustFail('shared-node', /writes did not continue/, () => loseNode(world, LONG_ENOUGH_SECONDS));
+    await record('shared-node-returns', async () => {
+      await world.writer.goesOn();
+      await world.healthy();
+      const { acknowledged, lost } = await world.writer.judge(Date.now());
+      return { acknowledged, lost };
+    });
+  });
+
+  test('commits are lost with that node without failoverQuorum', async () => {
+    await world.apply(CROWDED, softPlacement, noQuorum);
+    await promoteOn(world, shared);
+    await mustFail('no-quorum', LOST, () => readPromoted(world));
+  });
+});
+
+describe('with the defaults for replication and for the archive', () => {
+  beforeAll(async () => {
+    world = new CloudNativePgWorld(cluster, ASYNCHRONOUS);
+    await avoiding(cluster.api, [await operator.gather()], () => world.install(asynchronous, lateArchive));
+  });
+
+  afterAll(() => world.remove());
+
+  test('a commit does not reach the store within the recovery point', async () => {
+    await firstBackup(world);
+    await mustFail('late-archive', /is not in the store after/, () => recoveryPoint(world));
+  });
+
+  test('commits are lost with the node of the primary', () => mustFail('asynchronous', LOST, () => loseNode(world)));
+});

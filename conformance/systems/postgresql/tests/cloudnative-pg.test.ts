@@ -1,0 +1,72 @@
+// PostgreSQL on the real CloudNativePG. The witness writes through the pooler during all experiments.
+import { LocalCluster } from '../../../harness/cluster/cluster';
+import { recorder, seconds } from '../../../harness/record';
+import { COMPLETE, ENLARGED, REVOKED } from '../cloudnative-pg/declaration';
+import { alerts } from '../cloudnative-pg/experiments/alerts';
+import { firstBackup, recoveryPoint, restore } from '../cloudnative-pg/experiments/backups';
+import { pooled, revoke, rights } from '../cloudnative-pg/experiments/clients';
+import { inThreeZones, kill, loseDisk, loseNode } from '../cloudnative-pg/experiments/failures';
+import { drain, promoteOn, roll, switchOver } from '../cloudnative-pg/experiments/maintenance';
+import { InstalledCloudNativePg } from '../cloudnative-pg/operator';
+import { NODES } from '../cloudnative-pg/scheduling';
+import { CloudNativePgWorld } from '../cloudnative-pg/world';
+
+const record = recorder('cloudnative-pg', true);
+let cluster: LocalCluster;
+let operator: InstalledCloudNativePg;
+let world: CloudNativePgWorld;
+
+beforeAll(async () => {
+  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
+  operator = new InstalledCloudNativePg(cluster.api);
+  world = new CloudNativePgWorld(cluster, COMPLETE);
+});
+
+afterAll(async () => {
+  await world?.remove();
+  await operator?.remove();
+  cluster?.api.close();
+});
+
+test('the operator and its backup plugin are installed from vendored releases', () =>
+  record('operator', async () => ({ ready: await seconds(() => operator.install([world.namespace])) })));
+
+test('three instances are installed in three zones, and take their first backup', () => record('install', async () => {
+  const ready = await seconds(() => world.install());
+  await inThreeZones(world);
+  await firstBackup(world);
+  return { ready };
+}));
+
+test('the sessions of a client come from the pooler', () => record('pooler', () => pooled(world)));
+
+test('clients can do what they were granted, and nothing else', () => record('rights', () => rights(world)));
+
+test('a user that is removed from the program is rejected', () => record('revoke', () => revoke(world, REVOKED)));
+
+test('a commit reaches the store within the recovery point', () => record('recovery-point', () => recoveryPoint(world)));
+
+test('the instances have all metrics that the alerts need, and no alert fires', () => record('alerts', () => alerts(world)));
+
+test('no commit is lost in a switch-over', () => record('switch-over', () => switchOver(world)));
+
+test('no commit is lost when the primary is killed', () => record('kill', () => kill(world)));
+
+test('no commit is lost when all instances get more memory', () => record('roll', () => roll(world, ENLARGED)));
+
+test('no commit is lost when the node of the primary is drained', () => record('drain', () => drain(world)));
+
+test('no commit is lost with the disk of the primary', () => record('lost-disk', () => loseDisk(world)));
+
+test('no commit is lost with the node of the primary', () => record('node', async () => {
+  const operated = await operator.gather();
+  if ((await world.primary()).spec.nodeName === operated) { await promoteOn(world, NODES.find((node) => node !== operated)!); }
+  return loseNode(world);
+}));
+
+test('no commit is lost with the zone of the primary, of the operator\'s leader and of the plugin', () => record('zone', async () => {
+  await promoteOn(world, await operator.gather());
+  return loseNode(world);
+}));
+
+test('a new cluster is restored to a point in time after all these fail-overs', () => record('restore', () => restore(world)));

@@ -1,0 +1,61 @@
+// One instance of PostgreSQL without an operator. A witness writes all the time, and each acknowledged row must be in the database afterwards.
+import { LocalCluster } from '../../../harness/cluster/cluster';
+import { recorder } from '../../../harness/record';
+import { moveFromBitnami } from '../bitnami/move';
+import { Backups } from '../experiments/backups';
+import { drain, emptyDisk, kill, loseNode, otherMajor, restart } from '../experiments/failures';
+import { extension, install, logins, renew } from '../experiments/installation';
+import { changePassword, grants, removeGrant } from '../experiments/rights';
+import { PostgresWorld } from '../world';
+import { MOVED, READER, SHOP, VECTORS } from '../worlds';
+
+let cluster: LocalCluster;
+let world: PostgresWorld;
+
+beforeAll(async () => { cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!); });
+afterAll(() => cluster?.api.close());
+
+describe('a cluster with clients', () => {
+  const record = recorder('postgresql', true);
+  let backups: Backups;
+
+  beforeAll(() => {
+    world = new PostgresWorld(cluster, SHOP);
+    backups = new Backups(world);
+  });
+  afterAll(() => world.remove());
+
+  test('is installed', () => record('install', () => install(world)));
+  test('accepts only logins with a password over TLS', () => record('logins', () => logins(world)));
+  test('lets writers share tables, and readers only read', () => record('grants', () => grants(world)));
+  test('locks out a removed user, even if an older Job runs again', () => record('remove-grant', () => removeGrant(world)));
+  test('takes a changed password', () => record('change-password', () => changePassword(world)));
+  test('shows a renewed certificate without a restart', () => record('renew', () => renew(world)));
+  test('keeps its rows when it is killed', () => record('kill', () => kill(world)));
+  test('shuts down cleanly with open sessions', () => record('restart', () => restart(world)));
+  test('does not block a drain', () => record('drain', () => drain(world)));
+  test('keeps its rows when its node is lost', () => record('lose-node', () => loseNode(world)));
+  test('refuses data of another major version', () => record('other-major', () => otherMajor(world)));
+  test('makes a backup by its schedule', () => record('backup', async () => {
+    await backups.prepare();
+    return backups.scheduled();
+  }));
+  test('deletes only its own expired backups', () => record('retention', () => backups.retention()));
+  test('is restored into a new cluster', () => record('restore', () => backups.restore()));
+  test('refuses an emptied volume', () => record('empty-disk', () => emptyDisk(world)));
+  test('starts from its backup with initializeAgain', () => record('initialize-again', () => backups.initializeAgain()));
+  test('is restored from a backup of several parts', () => record('large-backup', () => backups.large()));
+});
+
+describe('a new cluster', () => {
+  const record = recorder('postgresql', false);
+
+  afterEach(() => world.remove());
+
+  test('gets pgvector, and runs initSql once', () => record('pgvector', () => extension(world = new PostgresWorld(cluster, VECTORS))));
+
+  test('gets the data of a Bitnami release', () => record('from-bitnami', () => {
+    world = new PostgresWorld(cluster, MOVED);
+    return moveFromBitnami(cluster, { namespace: world.namespace, install: () => world.settle(), reader: world.client(READER) });
+  }));
+});

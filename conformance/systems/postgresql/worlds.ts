@@ -1,0 +1,50 @@
+// The declarations of the suites.
+import { CloudNativePg } from 'cdk8s-data';
+import { OPERATOR_NAMESPACE } from './cloudnative-pg/declaration';
+import { PostgresDeclaration } from './declaration';
+import { CLOUDNATIVE_PG_VERSION } from '../../harness/artifacts';
+
+export const READER = 'report', SECOND_WRITER = 'billing';
+
+export const SHOP: PostgresDeclaration = { namespace: 'postgresql', name: 'shop', witness: true, writers: [SECOND_WRITER], readers: [READER], ownUser: true };
+
+/** The cluster of the negative controls. */
+export const FAULTY: PostgresDeclaration = { ...SHOP, namespace: 'postgresql-controls' };
+
+export const VECTORS: PostgresDeclaration = {
+  namespace: 'pgvector',
+  name: 'search',
+  pgvector: true,
+  readers: [READER],
+  database: {
+    extensions: ['vector'],
+    initSql: [
+      'CREATE TABLE items (name text, embedding vector(2))',
+      'CREATE INDEX ON items USING hnsw (embedding vector_l2_ops)',
+      "INSERT INTO items VALUES ('north', '[0,1]'), ('east', '[1,0]')",
+    ],
+  },
+};
+
+/** The program of docs/postgresql-from-bitnami.md, with a reader. */
+export const MOVED: PostgresDeclaration = {
+  namespace: 'from-bitnami', name: 'shop', ownUser: true, readers: [READER], database: { extensions: ['pg_trgm'], locale: 'en_US.utf8' },
+};
+
+export const MOVED_TO_OPERATOR: PostgresDeclaration = {
+  ...MOVED,
+  namespace: 'from-bitnami-operated',
+  operator: CloudNativePg.existing({ version: CLOUDNATIVE_PG_VERSION, namespaceName: OPERATOR_NAMESPACE, watches: ['from-bitnami-operated'] }),
+};
+
+export const EVERY_MINUTE = '* * * * *', YEARLY = '0 3 1 1 *';
+
+/** A new cluster that starts from a backup of another one. */
+export function copyOf({ namespace, name }: PostgresDeclaration, before: string): PostgresDeclaration {
+  return { namespace, name: 'copy', readers: ['inspector'], restore: { clusterName: name, before } };
+}
+
+/** The same cluster after the loss of its volume. */
+export function recovered(declaration: PostgresDeclaration): PostgresDeclaration {
+  return { ...declaration, initializeAgain: 'disk-lost', restore: { clusterName: declaration.name } };
+}

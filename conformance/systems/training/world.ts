@@ -1,0 +1,176 @@
+// A training job, on which the experiments run.
+import * as fs from 'fs';
+import * as path from 'path';
+import { TrainingJobProps } from 'cdk8s-data';
+import { declare, JOB, LOSS, STEPS, TrainingDeclaration } from './declared';
+import { LocalCluster } from '../../harness/cluster/cluster';
+import { volumeFolder } from '../../harness/cluster/volumes';
+import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
+import { namespaceOf, removeNamespace } from '../../harness/kubernetes/namespace';
+import { condition } from '../../harness/kubernetes/status';
+import { installObjectStore } from '../../harness/object-store';
+import { Broken } from '../../harness/promises/broken';
+
+/** A time limit that is longer than any experiment takes. */
+export const PATIENCE_SECONDS = 600;
+const WEBHOOK_TRIES = 30;
+
+/** The conditions of finished and failed jobs, by kind. */
+const DONE: Record<string, string> = { Job: 'Complete', TFJob: 'Succeeded', PyTorchJob: 'Succeeded', JobSet: 'Completed' };
+const FAILED = 'Failed';
+
+/** A line in the log of a trainer; see trainers/checkpoints.py. */
+export interface Said { readonly pod: string; readonly event: string; readonly at: number; readonly start?: number; readonly step?: number }
+
+/** The result file of a finished run. */
+export interface Result { readonly loss: number; readonly steps: number; readonly begun: number; readonly world: number }
+
+export class TrainingWorld {
+  private run = 'r1';
+  private applied: KubeObject[] = [];
+  /** The folder of the run in the volume or the bucket. */
+  private place?: string;
+  /** The folder with the objects of the bucket. */
+  private bucket?: string;
+
+  /** `broken` changes the manifests, for negative controls. */
+  constructor(
+    public readonly api: Api, public readonly local: LocalCluster, public readonly declaration: TrainingDeclaration,
+    private readonly broken: (objects: KubeObject[]) => KubeObject[] = (objects) => objects,
+  ) {}
+
+  public get namespace(): string { return this.declaration.namespace; }
+
+  /** Applies the manifests of a run. */
+  public async apply(run: string, changes: Partial<TrainingJobProps> = {}): Promise<void> {
+    const { name, ...place } = namespaceOf(this.namespace).metadata;
+    await this.api.apply({ apiVersion: 'v1', kind: 'Namespace', metadata: this.declaration.unrestricted ? { name } : { name, ...place } });
+    if (this.declaration.inBucket) { this.bucket ??= await installObjectStore(this.local, this.namespace); }
+    this.run = run;
+    this.applied = this.broken(declare(this.declaration, run, changes));
+    // For some seconds after an operator has restarted, the Service of its webhook may still lead to the old pod.
+    for (let tries = 1; ; tries++) {
+      try { return await this.api.applyAll(this.applied); } catch (failed) {
+        if (tries === WEBHOOK_TRIES || !/failed calling webhook/.test(String(failed))) { throw failed; }
+        await new Promise((go) => setTimeout(go, 1000));
+      }
+    }
+  }
+
+  public async remove(): Promise<void> {
+    await removeNamespace(this.api, this.namespace, PATIENCE_SECONDS);
+  }
+
+  /** The Job, or the custom resource of an operator. */
+  public get job(): KubeObject { return this.applied.find(({ kind }) => DONE[kind])!; }
+
+  public async jobNow(): Promise<KubeObject> {
+    const { apiVersion, kind, metadata: { name } } = this.job;
+    return (await this.api.get(apiVersion, kind, name, this.namespace))!;
+  }
+
+  /** The pods of this run. */
+  public get selection(): Selection {
+    return { apiVersion: 'v1', kind: 'Pod', namespace: this.namespace, labels: `app.kubernetes.io/instance=${JOB}-${this.run}` };
+  }
+
+  public async pods(): Promise<KubeObject[]> {
+    return (await this.api.list(this.selection)).map((pod): KubeObject => ({ ...pod, apiVersion: 'v1', kind: 'Pod' }));
+  }
+
+  /** Returns the running pod with this name. Kubernetes adds a suffix to the names of pods. */
+  public async running(name: string): Promise<KubeObject> {
+    const found = (await this.pods()).find((pod) => pod.metadata.name.startsWith(`${JOB}-${this.run}-${name}`) && pod.status.phase === 'Running' && !pod.metadata.deletionTimestamp);
+    if (!found) { throw new Error(`no pod ${name} runs: ${(await this.pods()).map((pod) => `${pod.metadata.name} ${pod.status.phase}`)}`); }
+    return found;
+  }
+
+  /** Kills the processes of a pod with SIGKILL. */
+  public async kill(name: string): Promise<void> {
+    const pod = await this.running(name);
+    this.local.killContainer(pod, containerOf(pod));
+  }
+
+  /** Returns the events of all trainers whose logs still exist. */
+  public async said(): Promise<Said[]> {
+    const logs = await Promise.all((await this.pods()).map(async (pod) => ({ pod: pod.metadata.name, log: await this.log(pod) })));
+    return logs.flatMap(({ pod, log }) => log.split('\n').filter(isSaid).map((line) => ({ pod, ...JSON.parse(line) })));
+  }
+
+  private log(pod: KubeObject): Promise<string> {
+    return this.api.logs(this.namespace, pod.metadata.name, containerOf(pod)).catch(() => ''); // not started yet, or its node is lost
+  }
+
+  /** Waits until the job trains, and returns its first step. Events before `since` (in milliseconds) don't count. */
+  public async trains(since: number, seconds = PATIENCE_SECONDS): Promise<number> {
+    return this.until('the job trains', async () => (await this.said()).find(({ event, at }) => event === 'training' && at * 1000 >= since)?.start, seconds);
+  }
+
+  /** Waits until the last lines of a pod or a warning match. */
+  public async shows(symptom: RegExp): Promise<void> {
+    await this.until('the job shows the symptom', async () => symptom.test(await this.doing()) || undefined);
+  }
+
+  /** Waits for a checkpoint, and returns its step. */
+  public async checkpoint(): Promise<number> {
+    return this.until('there is a checkpoint', async () => this.checkpoints().at(-1));
+  }
+
+  /** Returns the steps of all checkpoints in ascending order. */
+  public checkpoints(): number[] {
+    if (!this.place || !fs.existsSync(this.place)) { return []; }
+    const complete = fs.readdirSync(this.place).filter((name) => /^step-\d+$/.test(name) && fs.readdirSync(path.join(this.place!, name)).length > 0);
+    return complete.map((name) => Number(name.slice('step-'.length))).sort((a, b) => a - b);
+  }
+
+  private async found(): Promise<void> {
+    if (this.bucket) {
+      this.place = path.join(this.bucket, JOB, this.run);
+      return;
+    }
+    const claim = this.applied.find(({ kind }) => kind === 'PersistentVolumeClaim')!;
+    const now = await this.api.get('v1', claim.kind, claim.metadata.name, this.namespace);
+    this.place = path.join(volumeFolder(this.local.parts.folder, now!), JOB, this.run);
+  }
+
+  /** Waits until the job is done, and returns its result. The loss must be the same as without failures. */
+  public async done(): Promise<Result> {
+    const { apiVersion, kind, metadata: { name } } = this.job;
+    await this.api.until(`${kind} ${name} is done`, { apiVersion, kind, namespace: this.namespace }, (all) => {
+      const job = all.find((each) => each.metadata.name === name);
+      if (job && condition(job, FAILED)) { throw new Broken(`failed: ${JSON.stringify(job.status.conditions)}`); }
+      return job !== undefined && condition(job, DONE[kind]);
+    }, PATIENCE_SECONDS, (all) => JSON.stringify(all.map((job) => job.status)));
+    await this.found();
+    const file = path.join(this.place!, 'result.json');
+    if (!fs.existsSync(file)) { throw new Broken(`the job is done, but <claim>/${JOB}/${this.run} contains no result`); }
+    const result = JSON.parse(fs.readFileSync(file, 'utf8')) as Result;
+    if (result.steps !== STEPS || !(Math.abs(result.loss - LOSS) < 1e-12)) { throw new Broken(`got loss ${result.loss} after ${result.steps} steps, expected ${LOSS} after ${STEPS}`); }
+    return result;
+  }
+
+  /** Waits for a state that can't be watched. The error describes the state of the pods. */
+  private async until<T>(what: string, holds: () => Promise<T | undefined>, seconds = PATIENCE_SECONDS): Promise<T> {
+    for (const end = Date.now() + seconds * 1000; ;) {
+      await this.found();
+      const held = await holds();
+      if (held !== undefined) { return held; }
+      if (Date.now() > end) { throw new Broken(`not in ${seconds} s: ${what}; ${await this.doing()}`); }
+      await new Promise((go) => setTimeout(go, 1000));
+    }
+  }
+
+  /** Describes each pod, with the last event and the last other line of its trainer, and the warnings in the namespace. */
+  private async doing(): Promise<string> {
+    const pods = await Promise.all((await this.pods()).map(async (pod) => {
+      const lines = (await this.log(pod)).split('\n').filter((line) => line.trim() !== '');
+      return [`${pod.metadata.name} ${pod.status.phase}`, lines.filter(isSaid).at(-1), lines.filter((line) => !isSaid(line)).at(-1)?.slice(-300)].filter(Boolean).join(': ');
+    }));
+    const events = await this.api.list({ apiVersion: 'v1', kind: 'Event', namespace: this.namespace });
+    return [...pods.sort(), ...new Set(events.filter(({ type }) => type === 'Warning').map(({ message }) => message as string))].join('; ');
+  }
+}
+
+function isSaid(line: string): boolean { return line.startsWith('{"event"'); }
+
+function containerOf(pod: KubeObject): string { return pod.spec.containers[0].name; }

@@ -1,0 +1,56 @@
+// The declarations for the experiments: a Valkey cluster, and a workload with a grant. They use only the public API of the library.
+import { ApiObject, App, Chart, Duration, Size } from 'cdk8s';
+import { DataStorage, Failure, Platform, ValkeyCluster, ValkeyVersion } from 'cdk8s-data';
+import { Cpu, Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
+import { KubeObject } from '../../harness/kubernetes/api';
+import { RESTRICTED } from '../../harness/kubernetes/client-patches';
+import { REDIS_IMAGE, VALKEY_IMAGE } from '../../images/valkey/recipe';
+
+export const CLUSTER = 'sessions', SERVERS = `${CLUSTER}-server`, CLIENT = 'shop';
+
+export interface ValkeyDeclaration {
+  readonly namespace: string;
+  readonly replicas: number;
+  readonly volumes?: boolean;
+  readonly image?: string;
+  /** Further users, which may read all keys. */
+  readonly readers?: readonly string[];
+  /** Whether pods may share a node, for more pods than the cluster has nodes. */
+  readonly crowded?: boolean;
+}
+
+export const CACHE: ValkeyDeclaration = { namespace: 'cache', replicas: 3 };
+export const STORE: ValkeyDeclaration = { namespace: 'store', replicas: 3, volumes: true };
+export const REDIS: ValkeyDeclaration = { namespace: 'redis', replicas: 3, image: REDIS_IMAGE };
+/** Their namespace is the one in the commands of docs/valkey.md. */
+export const SINGLE: ValkeyDeclaration = { namespace: 'shop', replicas: 1, crowded: true };
+export const SINGLE_STORE: ValkeyDeclaration = { ...SINGLE, volumes: true };
+
+/** Returns the synthesized manifests in the order of the file. */
+export function declare({ namespace, replicas, volumes, image, readers = [], crowded }: ValkeyDeclaration): KubeObject[] {
+  const app = new App();
+  Platform.onPrem({ zones: ['zone-a', 'zone-b', 'zone-c'], kubernetesVersion: '1.34' }).applyTo(app);
+  const chart = new Chart(app, 'valkey', { namespace });
+  const cluster = new ValkeyCluster(chart, CLUSTER, {
+    version: ValkeyVersion.V8,
+    image,
+    replicas,
+    storage: volumes ? DataStorage.persistent(Size.gibibytes(1)) : undefined,
+    resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(256) } },
+    guarantees: { survives: crowded ? Failure.NONE : Failure.ZONE },
+  });
+  for (const name of readers) { cluster.addUser(name).allowRead('*'); }
+
+  const client = new Deployment(chart, CLIENT, { replicas: 1, metadata: { name: CLIENT }, terminationGracePeriod: Duration.seconds(1) });
+  client.addContainer({
+    name: CLIENT,
+    image: VALKEY_IMAGE,
+    imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT,
+    command: ['sleep', 'infinity'],
+    resources: { memory: { request: Size.mebibytes(64), limit: Size.mebibytes(64) } },
+    securityContext: { user: 1000, group: 1000 },
+  });
+  ApiObject.of(client).addJsonPatch(...RESTRICTED);
+  cluster.grantReadWrite(client, { keys: 'session:*' });
+  return chart.toJson();
+}

@@ -1,0 +1,98 @@
+// Experiments with failures of processes, disks, zones and the network.
+import { execFileSync } from 'child_process';
+import { setTimeout as sleep } from 'timers/promises';
+import { LOSS_SECONDS, lostWrites, unplanned } from './judge';
+import { PATIENCE_SECONDS, PROXY_PORT, SERVER_PORT, ValkeyWorld } from './world';
+import { KubeObject } from '../../harness/kubernetes/api';
+import { containerId } from '../../harness/kubernetes/status';
+import { expected } from '../../harness/promises/broken';
+import { secondsSince } from '../../harness/record';
+
+/** Waits until none of these pods has its former containers. */
+async function restarted(world: ValkeyWorld, former: KubeObject[]): Promise<void> {
+  const ids = former.map(containerId);
+  await world.api.until('the containers have restarted', world.servers, (pods) => !pods.some((pod) => ids.includes(containerId(pod))), PATIENCE_SECONDS);
+}
+
+/** Kills all containers of the pods, empties the volume of one, and deletes the pods. The kubelet would restart crashed containers with a growing delay. */
+async function crash(world: ValkeyWorld, pods: KubeObject[], emptied?: KubeObject): Promise<void> {
+  const { cluster, api, namespace } = world;
+  const reopen = await cluster.closeNodes();
+  for (const name of ['server', 'sentinel', 'proxy']) { pods.forEach((pod) => cluster.killContainer(pod, name)); }
+  await Promise.all(pods.map((pod) => api.delete(pod, { gracePeriodSeconds: 1 })));
+  await api.until('the pods are gone', world.servers, (all) => !all.some(({ metadata }) => pods.some((pod) => pod.metadata.uid === metadata.uid)), PATIENCE_SECONDS);
+  if (emptied) { await cluster.emptyVolume(namespace, `data-${emptied.metadata.name}`); }
+  reopen();
+}
+
+/** Kills the primary's process. In a cache it restarts without data, usually before the Sentinels miss it. */
+export function killPrimary(world: ValkeyWorld): Promise<object> {
+  return unplanned(world, async () => {
+    const primary = await world.primary(), began = Date.now();
+    world.cluster.killContainer(primary, 'server');
+    await restarted(world, [primary]);
+    return { restartedAfter: secondsSince(began) };
+  });
+}
+
+/** The primary crashes, and comes back with an empty volume. */
+export function emptyPrimary(world: ValkeyWorld): Promise<object> {
+  return unplanned(world, async () => {
+    const primary = await world.primary();
+    await crash(world, [primary], primary);
+  });
+}
+
+/** All pods crash at once. With `emptied`, the primary comes back with an empty volume. */
+export function stopAll(world: ValkeyWorld, emptied: boolean): Promise<object> {
+  return unplanned(world, async () => {
+    const primary = await world.primary();
+    await crash(world, await world.pods(), emptied ? primary : undefined);
+  });
+}
+
+/** The primary's node, which is the only one of its zone, is lost. Writes must continue before it returns. */
+export function loseZone(world: ValkeyWorld, seconds = PATIENCE_SECONDS): Promise<object> {
+  return unplanned(world, async (writer) => {
+    const { cluster } = world, primary = await world.primary(), zone = cluster.zoneOfNode(primary.spec.nodeName);
+    await cluster.loseZone(zone);
+    try {
+      await writer.goesOn(seconds);
+    } finally {
+      await cluster.regainZone(zone);
+    }
+  });
+}
+
+/** Drops all packets between one pod and the others, in their network namespaces. Returns the function that ends this. */
+function cutOff(world: ValkeyWorld, pod: KubeObject, others: KubeObject[]): () => void {
+  const ip = (...args: string[]) => execFileSync('ip', args, { env: world.cluster.processEnv(), encoding: 'utf8' });
+  const addresses = ip('-all', 'netns', 'exec', 'ip', '-oneline', 'address').split('netns: ');
+  const namespaceOf = ({ status }: KubeObject) => addresses.find((text) => text.includes(` ${status.podIP}/`))!.split('\n')[0];
+  const change = (verb: string) => others.flatMap((other) => [[pod, other], [other, pod]]).forEach(([from, to]) =>
+    ip('netns', 'exec', namespaceOf(to), 'iptables', '--wait', verb, 'INPUT', '--source', from.status.podIP, '--jump', 'DROP'));
+  change('--insert');
+  return () => change('--delete');
+}
+
+/** The primary's zone is cut off from the others. One client writes directly to the primary, and one through a proxy in another zone. */
+export async function partition(world: ValkeyWorld): Promise<object> {
+  const primary = await world.primary(), others = (await world.pods()).filter((pod) => pod.metadata.uid !== primary.metadata.uid);
+  const [inside, outside] = [await world.writer({ pod: primary, port: SERVER_PORT }), await world.writer({ pod: others[0], port: PROXY_PORT })];
+  const began = Date.now(), heal = cutOff(world, primary, others), complete = Date.now();
+  try {
+    await sleep((LOSS_SECONDS + 5) * 1000);
+    await outside.goesOn(PATIENCE_SECONDS);
+    await inside.stop();
+  } finally {
+    heal();
+  }
+  const deposedFor = (inside.last - complete) / 1000;
+  expected(deposedFor <= LOSS_SECONDS, `the deposed primary accepted writes for ${deposedFor} s, expected at most ${LOSS_SECONDS} s`);
+  await world.settled();
+  expected((await world.primary()).metadata.uid !== primary.metadata.uid, 'the primary was not replaced, so the network was not cut');
+  const [lostInside, lostOutside] = [await lostWrites(world, inside), await lostWrites(world, outside)];
+  expected([...lostInside, ...lostOutside].every((at) => at > began - 1000), 'writes from before the cut are lost');
+  expected(lostOutside.every((at) => at < complete + 1000), 'writes of the new primary are lost');
+  return { deposedFor, lostInFailure: lostInside.length + lostOutside.length, longestGap: outside.longestGap };
+}

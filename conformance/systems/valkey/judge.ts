@@ -1,0 +1,50 @@
+// Compares the acknowledged writes with the data of a cluster.
+import { CLIENT } from './declaration';
+import { PATIENCE_SECONDS, ValkeyWorld } from './world';
+import { Writer } from './writer';
+import { expected } from '../../harness/promises/broken';
+
+/** The documented limit: a failure loses the writes of at most this many seconds. */
+export const LOSS_SECONDS = 15;
+
+const OLD_KEY = 'session:old';
+
+/** Writes a key that no event may lose, because all replicas have it. */
+export async function writeOldKey(world: ValkeyWorld): Promise<void> {
+  await world.eventually('a first write', () => world.send(CLIENT, 'SET', OLD_KEY, 'kept'));
+  for (const pod of await world.pods()) {
+    await world.eventually(`${pod.metadata.name} has the first write`, async () => await world.send(await world.login(CLIENT, { pod, port: 6379 }), 'GET', OLD_KEY) === 'kept');
+  }
+}
+
+/** Stops a writer, and returns the times at which its lost writes were acknowledged. Throws a Broken error if older data is lost. */
+export async function lostWrites(world: ValkeyWorld, writer: Writer): Promise<number[]> {
+  await writer.stop();
+  const read = (...command: string[]) => world.eventually(command[0], () => world.send(CLIENT, ...command));
+  expected(await read('GET', OLD_KEY) === 'kept', 'the data is wiped: a key that all servers had is gone');
+  const stored = new Set(await read('SMEMBERS', writer.key) as string[]);
+  return [...writer.acknowledged].filter(([member]) => !stored.has(member)).map(([, at]) => at);
+}
+
+/** Runs a planned event while a client writes. No acknowledged write may be lost. */
+export async function planned(world: ValkeyWorld, event: () => Promise<object | void>): Promise<object> {
+  const writer = await world.writer();
+  const figures = await event();
+  await world.settled();
+  await writer.goesOn(PATIENCE_SECONDS);
+  const { length: lost } = await lostWrites(world, writer);
+  expected(lost === 0, `${lost} of ${writer.acknowledged.size} acknowledged writes are lost`);
+  return { acknowledged: writer.acknowledged.size, lost, longestGap: writer.longestGap, ...figures };
+}
+
+/** Runs a failure while a client writes. The lost writes must be within the documented limit. */
+export async function unplanned(world: ValkeyWorld, failure: (writer: Writer) => Promise<object | void>): Promise<object> {
+  const writer = await world.writer();
+  const figures = await failure(writer);
+  await writer.goesOn(PATIENCE_SECONDS);
+  await world.settled();
+  const lost = await lostWrites(world, writer);
+  const seconds = lost.length === 0 ? 0 : (lost.at(-1)! - lost[0]) / 1000;
+  expected(seconds <= LOSS_SECONDS, `the writes of ${seconds} s are lost, expected at most ${LOSS_SECONDS} s`);
+  return { acknowledged: writer.acknowledged.size, lostInFailure: lost.length, longestGap: writer.longestGap, ...figures };
+}

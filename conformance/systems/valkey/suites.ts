@@ -1,0 +1,33 @@
+// The suites of Valkey.
+import { bitnamiRelease } from './bitnami';
+import { CACHE, declare, REDIS, SINGLE, SINGLE_STORE, STORE } from './declaration';
+import { documentedCommands, SECTIONS } from './documented';
+import { BASH } from '../../images/bash/recipe';
+import { HAPROXY, REDIS as REDIS_SERVER, VALKEY } from '../../images/valkey/recipe';
+import type { Suite } from '../../suites';
+
+const COMMON = { worlds: [], powerOverNodes: true, nodes: true, long: true };
+
+export const VALKEY_SUITES: readonly Suite[] = [
+  {
+    ...COMMON,
+    name: 'valkey',
+    file: 'systems/valkey/tests/valkey.test.ts',
+    about: 'Valkey keeps its data through restarts and changes, and loses no more than is documented in failures',
+    declared: () => [
+      ...[CACHE, STORE, REDIS, SINGLE, SINGLE_STORE].flatMap(declare),
+      ...bitnamiRelease(),
+      { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'documented' }, data: { commands: Object.values(SECTIONS).map(documentedCommands).join('') } },
+    ],
+    images: [VALKEY, REDIS_SERVER, HAPROXY, BASH],
+  },
+  {
+    ...COMMON,
+    name: 'valkey-controls',
+    file: 'systems/valkey/tests/valkey-controls.test.ts',
+    about: 'negative controls: the experiments with Valkey fail if a precaution is removed',
+    declared: () => [CACHE, STORE].flatMap(declare),
+    images: [VALKEY, HAPROXY, BASH],
+    sources: ['systems/valkey/broken.ts'],
+  },
+];

@@ -1,0 +1,61 @@
+// Valkey as a cache, with volumes, as one instance that grows, and with the image of Redis.
+import { LocalCluster } from '../../../harness/cluster/cluster';
+import { recorder } from '../../../harness/record';
+import { moveFromBitnami } from '../bitnami';
+import { CACHE, REDIS, SINGLE, SINGLE_STORE, STORE, ValkeyDeclaration } from '../declaration';
+import { restore } from '../documented';
+import { emptyPrimary, killPrimary, loseZone, partition, stopAll } from '../failures';
+import { changeUsers, drain, install, overfill, renew, roll, scale, useGrant } from '../maintenance';
+import { ValkeyWorld } from '../world';
+
+let cluster: LocalCluster;
+
+beforeAll(async () => { cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!); });
+afterAll(() => cluster?.api.close());
+
+/** Installs a cluster, and runs the experiments on it one after the other. */
+function experiments(
+  title: string, installation: string, declaration: ValkeyDeclaration, all: [string, string, (world: ValkeyWorld) => Promise<object>][],
+): void {
+  describe(title, () => {
+    const record = recorder('valkey', true);
+    let world: ValkeyWorld;
+    beforeAll(() => record(installation, () => install(world = new ValkeyWorld(cluster, declaration))));
+    afterAll(() => world.remove());
+    for (const [name, claim, experiment] of all) { test(claim, () => record(name, () => experiment(world))); }
+  });
+}
+
+experiments('a cache of three', 'install', CACHE, [
+  ['grant', 'a workload can do what was granted and nothing else', useGrant],
+  ['renew', 'a renewed certificate is used without a restart', renew],
+  ['roll', 'a rolling restart loses no acknowledged write', roll],
+  ['drain', 'a drain of the primary\'s node loses no acknowledged write', drain],
+  ['kill', 'a killed primary that restarts empty does not wipe its replicas', killPrimary],
+  ['partition', 'a primary that is cut off soon refuses writes', partition],
+  ['zone', 'writes continue without the primary\'s node and zone', loseZone],
+  ['overfill', 'a full cache evicts keys, and survives a copy to a replica', overfill],
+]);
+
+experiments('three with volumes', 'install-volumes', STORE, [
+  ['empty-disk', 'a primary with an emptied volume does not wipe its replicas', emptyPrimary],
+  ['all-stopped', 'the data survives a crash of all pods', (world) => stopAll(world, false)],
+  ['all-stopped-empty-disk', 'the data survives a crash of all pods in which the primary loses its volume', (world) => stopAll(world, true)],
+]);
+
+experiments('one instance', 'install-single', SINGLE, [
+  ['users', 'users are added and removed without a restart', changeUsers],
+  ['bitnami', 'the documented commands move the data of a Bitnami release', moveFromBitnami],
+  ['one-to-three', 'it grows to three pods without a loss', (world) => scale(world, 3)],
+  ['three-to-five', 'it grows to five pods without a loss', (world) => scale(world, 5)],
+  ['five-to-three', 'it shrinks to three pods without a loss', (world) => scale(world, 3)],
+]);
+
+experiments('one instance with a volume', 'install-single-volume', SINGLE_STORE, [
+  ['restore', 'the documented commands restore a backup', restore],
+]);
+
+experiments('Redis 7.2', 'install-redis', REDIS, [
+  ['drain-redis', 'the primary hands over without a loss', drain],
+  ['kill-redis', 'a killed primary does not wipe its replicas', killPrimary],
+]);
