@@ -151,7 +151,7 @@ project.addTask('conformance', {
   receiveArgs: true,
 });
 project.addTask('proof', {
-  description: 'Write docs/proof.md from docs/proof.json',
+  description: 'Write docs/reference/proof.md from docs/reference/proof.json',
   exec: 'tsx --tsconfig conformance/tsconfig.json conformance/proof/markdown.ts',
 });
 for (const task of ['build', 'clobber', 'compat', 'eject', 'package', 'post-compile', 'pre-compile', 'test:watch', 'watch']) {
@@ -159,7 +159,7 @@ for (const task of ['build', 'clobber', 'compat', 'eject', 'package', 'post-comp
 }
 
 project.gitignore.exclude('.jsii.tabl.json', '/examples/*/dist/', '__pycache__/', '/.venv/');
-project.npmignore?.exclude('.jsii.tabl.json', '/.ci/', '/CONTRIBUTING.md', '/SECURITY.md', '/build/', '/cdk8s.yaml', '/conformance/', '/docs/', '/rosetta/');
+project.npmignore?.exclude('.jsii.tabl.json', '/.ci/', '/CONTRIBUTING.md', '/SECURITY.md', '/build/', '/cdk8s.yaml', '/conformance/', '/docs/reference/proof.json', '/rosetta/');
 
 const tests = project.github!.addWorkflow('test');
 tests.on({ pullRequest: {}, push: { branches: ['main'] }, workflowDispatch: {} });

@@ -1,6 +1,6 @@
 /*
  * Measures the cost of synthesis: 1, 100 and 1,000 Kafka clusters in one app, all in one chart and one chart per cluster, against
- * plain ApiObjects with the same content in the same process; and the cost of importing the package. docs/performance.md
+ * plain ApiObjects with the same content in the same process; and the cost of importing the package. docs/reference/performance.md
  * explains the results.
  *
  *   npm run bench              prints the tables

@@ -1,4 +1,4 @@
-// Writes docs/changes.md from the rules: `npx tsx build/changes-md.ts`. A test compares the committed file with the output.
+// Writes docs/commands/check.md from the rules: `npx tsx build/changes-md.ts`. A test compares the committed file with the output.
 import { writeFileSync } from 'fs';
 import { join } from 'path';
 import { anchor, head, row } from './markdown';
@@ -86,9 +86,9 @@ export function changesMarkdown(): string {
     '',
     ...head('class', 'what happens', 'exit code'),
     ...worstFirst.map((of) => row(of, MEANING[of], stops(of) ? '1' : '0')),
-    row('not judged', 'unknown: no rule recognizes the change, and it is not on the [list of harmless fields](../src/check/harmless.ts)', '0; 1 with `--strict`'),
+    row('not judged', 'unknown: no rule recognizes the change, and it is not on the [list of harmless fields](../../src/cli/check/harmless.ts)', '0; 1 with `--strict`'),
     '',
-    'The comparison ignores differences that change nothing in the cluster: [defaults of the API server](../src/check/api-defaults.ts), equal quantities such as `1Gi` and `1024Mi`, and',
+    'The comparison ignores differences that change nothing in the cluster: [defaults of the API server](../../src/cli/check/api-defaults.ts), equal quantities such as `1Gi` and `1024Mi`, and',
     'fields and objects that only the cluster adds. So `--previous` can also be the output of `kubectl get --output yaml`.',
     '',
     '## Topics, users and streams',
@@ -156,7 +156,7 @@ export function changesMarkdown(): string {
     '`guards: { scaleIn: true }` of a cluster lets the API server refuse what `change/scale-in` finds, `kubectl scale` included.',
     '',
     'A rolling restart that begins while a pod is down is not seen here, because manifests do not show the state of pods: `guards: { rollout: true }` lets the API server prevent it',
-    '([details](kafka-changes.md#changes-while-a-member-is-down)).',
+    '([details](../kafka/changes.md#changes-while-a-member-is-down)).',
     '',
     'The label `app.kubernetes.io/name` selects the supported upgrade steps of a system (`src/catalogue/transitions.ts`).',
     '',
@@ -198,5 +198,5 @@ export function changesMarkdown(): string {
 }
 
 if (require.main === module) {
-  writeFileSync(join(__dirname, '../docs/changes.md'), changesMarkdown());
+  writeFileSync(join(__dirname, '../docs/commands/check.md'), changesMarkdown());
 }

@@ -1,4 +1,4 @@
-// Writes docs/what-charts-survive.md from the manifests in a folder, which are not part of this repository:
+// Writes docs/commands/what-charts-survive.md from the manifests in a folder, which are not part of this repository:
 //   npx tsx build/charts-md.ts --commands | (cd FOLDER && sh -e)    downloads and renders them, with helm and curl
 //   npx tsx build/charts-md.ts FOLDER
 import { writeFileSync } from 'fs';
@@ -116,5 +116,5 @@ if (require.main === module) {
   const [argument] = process.argv.slice(2);
   if (argument === undefined) throw new Error('Name the folder with the manifests, or --commands for a script that fills it.');
   if (argument === '--commands') process.stdout.write(commands(SET_UPS));
-  else writeFileSync(join(__dirname, '../docs/what-charts-survive.md'), chartsMarkdown(SET_UPS, argument));
+  else writeFileSync(join(__dirname, '../docs/commands/what-charts-survive.md'), chartsMarkdown(SET_UPS, argument));
 }

@@ -10,14 +10,19 @@ export function head(...cells: string[]): string[] {
   return [row(...cells), row(...cells.map(() => '---'))];
 }
 
-/** The anchor of a rule in docs/rules.md. */
+/** The anchor of a rule in docs/reference/rules.md. */
 export function anchor(id: string): string {
   return `<a id="${fragment(id)}"></a>\`${id}\``;
 }
 
-/** A link to a rule in docs/rules.md, from a page in the same folder. */
+/** The address of a source for a link on a page in a subfolder of docs/. A source is a URL, or a path such as `docs/kafka/changes.md`. */
+export function address(source: string): string {
+  return source.replace(/^docs\//, '../');
+}
+
+/** A link to a rule in docs/reference/rules.md, from a page in a subfolder of docs/. */
 export function ruleLink({ id }: { readonly id: string }): string {
-  return `[\`${id}\`](rules.md#${fragment(id)})`;
+  return `[\`${id}\`](../reference/rules.md#${fragment(id)})`;
 }
 
 function fragment(id: string): string {

@@ -1,8 +1,8 @@
-// Updates the tables in docs/kafka-strimzi.md, docs/kafka-confluent.md and docs/cassandra.md: `npx tsx build/mechanisms-md.ts`.
+// Updates the tables in docs/kafka/strimzi.md, docs/kafka/confluent.md and docs/cassandra/README.md: `npx tsx build/mechanisms-md.ts`.
 // Tests compare the committed files with the output.
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
-import { head, row } from './markdown';
+import { address, head, row } from './markdown';
 import { OperationPlan } from '../src/core/plan';
 import { OPERATIONS as K8SSANDRA } from '../src/systems/cassandra/k8ssandra/operations';
 import { OPERATIONS as CASSANDRA } from '../src/systems/cassandra/operations';
@@ -10,14 +10,13 @@ import { OPERATIONS as CONFLUENT } from '../src/systems/kafka/confluent/operatio
 import { OPERATIONS } from '../src/systems/kafka/operations';
 import { operations } from '../src/systems/kafka/strimzi/operations';
 
-const FILE = join(__dirname, '../docs/kafka-strimzi.md');
-const CONFLUENT_FILE = join(__dirname, '../docs/kafka-confluent.md');
-const CASSANDRA_FILE = join(__dirname, '../docs/cassandra.md');
+const FILE = join(__dirname, '../docs/kafka/strimzi.md');
+const CONFLUENT_FILE = join(__dirname, '../docs/kafka/confluent.md');
+const CASSANDRA_FILE = join(__dirname, '../docs/cassandra/README.md');
 const [BEGIN, END] = ['<!-- made -->\n', '\n<!-- /made -->'];
 
 function cell({ automation, how, source }: OperationPlan): string {
-  const where = source.startsWith('https://') ? source : source.replace(/^docs\//, '');
-  return `${automation}: ${how} ([source](${where}))`;
+  return `${automation}: ${how} ([source](${address(source)}))`;
 }
 
 /** Returns the page with an updated table. */

@@ -1,4 +1,4 @@
-// Updates docs/kafka-operations.md: `npx tsx build/operations-md.ts`. It generates the table of operations and the quoted line of each alert. The other
+// Updates docs/kafka/operations.md: `npx tsx build/operations-md.ts`. It generates the table of operations and the quoted line of each alert. The other
 // text is written manually. A test compares the committed file with the output.
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
@@ -9,7 +9,7 @@ import { DataStorage, KafkaCluster, KafkaVersion } from '../src';
 import { RULES } from '../src/core/guarantees/rules';
 import { AlertDefinition, ALERTS } from '../src/systems/kafka/alerts';
 
-const FILE = join(__dirname, '../docs/kafka-operations.md');
+const FILE = join(__dirname, '../docs/kafka/operations.md');
 
 /** An operation on a cluster, or an event. */
 interface Operation {
@@ -36,7 +36,7 @@ const grace = `${stop('broker').graceSeconds} s and ${stop('controller').graceSe
 const WAY_BACK = ['KafkaUnderReplicated', 'KafkaBrokersFenced', 'KafkaMembersSilent'];
 const VOLUMES = ['KafkaVolumeFillingUp', 'KafkaVolumeFull'];
 
-/** In the order of a cluster's lifecycle. docs/kafka.md describes each. */
+/** In the order of a cluster's lifecycle. docs/kafka/README.md describes each. */
 export const OPERATIONS: readonly Operation[] = [
   {
     operation: 'install',
@@ -47,7 +47,7 @@ export const OPERATIONS: readonly Operation[] = [
   {
     operation: 'restart, or a setting that needs one',
     library: `one member at a time; each delays its stop until it is safe (at most ${waits}), has a grace period of ${grace}, and is Ready when it is in sync again`,
-    person: 'apply the change while all members are Ready, or declare `guards.rollout` ([why](kafka-changes.md#changes-while-a-member-is-down))',
+    person: 'apply the change while all members are Ready, or declare `guards.rollout` ([why](changes.md#changes-while-a-member-is-down))',
     watched: [...WAY_BACK, 'KafkaUnderMinIsr', 'KafkaOfflinePartitions'],
   },
   {
@@ -89,7 +89,7 @@ export const OPERATIONS: readonly Operation[] = [
   {
     operation: 'larger volumes',
     library: 'members keep running without a restart',
-    person: 'declare the new size, run `grow-volumes.sh`, and apply ([how](kafka-changes.md#enlarge-volumes))',
+    person: 'declare the new size, run `grow-volumes.sh`, and apply ([how](changes.md#enlarge-volumes))',
     watched: VOLUMES,
   },
   {

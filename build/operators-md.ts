@@ -1,11 +1,11 @@
-// Updates the tables of docs/operators.md from the catalogue: `npx tsx build/operators-md.ts`. A test compares the committed file with the output.
+// Updates the tables of docs/operators/README.md from the catalogue: `npx tsx build/operators-md.ts`. A test compares the committed file with the output.
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { head, row } from './markdown';
 import { CATALOGUE } from '../src/catalogue/operators';
 import { CatalogueEntry, oldestVersion } from '../src/operators/vendor/entry';
 
-const FILE = join(__dirname, '../docs/operators.md');
+const FILE = join(__dirname, '../docs/operators/README.md');
 
 function tables(): string {
   return [

@@ -1,4 +1,4 @@
-// Writes docs/rules.md from the rules: `npx tsx build/rules-md.ts`. A test compares the committed file with the output.
+// Writes docs/reference/rules.md from the rules: `npx tsx build/rules-md.ts`. A test compares the committed file with the output.
 import { writeFileSync } from 'fs';
 import { join } from 'path';
 import { anchor, head, row } from './markdown';
@@ -44,5 +44,5 @@ export function rulesMarkdown(): string {
 }
 
 if (require.main === module) {
-  writeFileSync(join(__dirname, '../docs/rules.md'), rulesMarkdown());
+  writeFileSync(join(__dirname, '../docs/reference/rules.md'), rulesMarkdown());
 }

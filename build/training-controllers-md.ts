@@ -1,4 +1,4 @@
-// Updates the tables of docs/training-controllers.md from the data of the renderers: `npx tsx build/training-controllers-md.ts`. A test compares the committed file with the output.
+// Updates the tables of docs/training/controllers.md from the data of the renderers: `npx tsx build/training-controllers-md.ts`. A test compares the committed file with the output.
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { head, row } from './markdown';
@@ -6,7 +6,7 @@ import { INTEGRATIONS } from '../src/operators/kueue/frameworks';
 import { RUNNERS } from '../src/systems/training/controllers/abilities';
 import { Ability } from '../src/workloads/training/needs';
 
-const FILE = join(__dirname, '../docs/training-controllers.md');
+const FILE = join(__dirname, '../docs/training/controllers.md');
 
 function tables(): string {
   return [

@@ -1,4 +1,4 @@
-// Updates the table in docs/versions.md from the versions in the source: `npx tsx build/versions-md.ts`. A test compares the committed file with the output.
+// Updates the table in docs/reference/versions.md from the versions in the source: `npx tsx build/versions-md.ts`. A test compares the committed file with the output.
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { head, row } from './markdown';
@@ -16,7 +16,7 @@ import { OLDEST_POSTGRES, TESTED_POSTGRES_MAJORS } from '../src/systems/postgres
 import { OLDEST_SPARK, TESTED_SPARK_MINORS } from '../src/systems/spark/spark-version';
 import { OLDEST_VALKEY, TESTED_VALKEY_MINORS } from '../src/systems/valkey/valkey-version';
 
-const FILE = join(__dirname, '../docs/versions.md');
+const FILE = join(__dirname, '../docs/reference/versions.md');
 
 function table(): string {
   const tag = (image: string) => image.split(':')[1];

@@ -72,7 +72,7 @@ export interface Suite {
   readonly coveredBy?: string;
   /** Whether it is skipped if neither manifests nor images changed since its last proof, because it takes long. */
   readonly long?: boolean;
-  /** Whether it has never passed as a whole. It then runs only if it is named, and docs/proof.md omits it. */
+  /** Whether it has never passed as a whole. It then runs only if it is named, and docs/reference/proof.md omits it. */
   readonly unproven?: boolean;
 }
 
@@ -343,11 +343,11 @@ export function usage(): string {
     'npm run conformance -- [suite ...] [--prove] [--only pattern] [--kubeconfig file]',
     '',
     ...SUITES.map((s) => line(s.name, s.unproven ? `${s.about} (unproven: runs only by name)` : s.about)),
-    line(ALL, 'all suites; their measurements are written to docs/proof.json'),
+    line(ALL, 'all suites; their measurements are written to docs/reference/proof.json'),
     line(CHANGED, 'all suites except long ones with a valid proof for the current manifests and images'),
     line(UP, 'only a cluster, until you press Ctrl-C; it has the images of the named suites, or else Kafka\'s'),
     '',
-    line('--prove', 'write the measurements to docs/proof.json'),
+    line('--prove', 'write the measurements to docs/reference/proof.json'),
     line('--only', 'run only the tests whose titles match this regular expression'),
     line('--kubeconfig', 'use this cluster, and skip suites that need control over its nodes'),
   ].join('\n');

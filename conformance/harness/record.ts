@@ -1,4 +1,4 @@
-// Prints the measurements of each experiment, and stores them in the run's folder until they are written to docs/proof.json.
+// Prints the measurements of each experiment, and stores them in the run's folder until they are written to docs/reference/proof.json.
 import * as fs from 'fs';
 
 /** The measurements of an experiment, by name. */

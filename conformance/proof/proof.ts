@@ -1,4 +1,4 @@
-// Manages docs/proof.json: the measurements, the environment and a key for the tested manifests. A proof is valid as long as its suite's key does not change.
+// Manages docs/reference/proof.json: the measurements, the environment and a key for the tested manifests. A proof is valid as long as its suite's key does not change.
 import { execFileSync } from 'child_process';
 import * as fs from 'fs';
 import * as os from 'os';
@@ -29,7 +29,7 @@ export interface SuiteProof {
 
 export type Proof = Record<string, SuiteProof>;
 
-const FILE = path.join(__dirname, '../../docs/proof.json');
+const FILE = path.join(__dirname, '../../docs/reference/proof.json');
 
 export function readProof(): Proof {
   return fs.existsSync(FILE) ? JSON.parse(fs.readFileSync(FILE, 'utf8')) : {};

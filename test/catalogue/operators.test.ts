@@ -30,8 +30,8 @@ describe.each(CATALOGUE.map((entry) => [entry.name, entry] as const))('%s', (nam
   });
 });
 
-test('the tables of docs/operators.md are up to date: npx tsx build/operators-md.ts', () => {
-  const page = readFileSync(join(ROOT, 'docs/operators.md'), 'utf8');
+test('the tables of docs/operators/README.md are up to date: npx tsx build/operators-md.ts', () => {
+  const page = readFileSync(join(ROOT, 'docs/operators/README.md'), 'utf8');
   expect(page).toContain('`strimzi`');
   expect(page).toBe(operatorsMarkdown(page));
 });

@@ -2,8 +2,8 @@ import { readFileSync } from 'fs';
 import { join } from 'path';
 import { versionsMarkdown } from '../../build/versions-md';
 
-test('docs/versions.md is up to date (npx tsx build/versions-md.ts updates it)', () => {
-  const page = readFileSync(join(__dirname, '../../docs/versions.md'), 'utf8');
+test('docs/reference/versions.md is up to date (npx tsx build/versions-md.ts updates it)', () => {
+  const page = readFileSync(join(__dirname, '../../docs/reference/versions.md'), 'utf8');
   expect(page).toContain('Apache Kafka');
   expect(page).toBe(versionsMarkdown(page));
 });

@@ -25,7 +25,7 @@ import org.apache.kafka.streams.state.KeyValueStore;
 
 /**
  * Counts the orders of each key, and writes `order key count` for each order. It has a repartition topic and a store in RocksDB. All its settings come
- * from the library's file, and it starts and stops as docs/kafka-streams.md describes. `/status` shows its tasks to the experiments.
+ * from the library's file, and it starts and stops as docs/kafka-streams/README.md describes. `/status` shows its tasks to the experiments.
  */
 public final class Counts {
   private static final int KEYS = 16;

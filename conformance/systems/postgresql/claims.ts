@@ -26,7 +26,7 @@ export const POSTGRESQL_CLAIMS: readonly Claim[] = [
     'with `initializeAgain` and `restore`, the cluster starts from its newest complete backup: it has all rows from before that backup, and clients continue'),
   single('large-backup', '`recoveryTime`', [Rule.RECOVERY_PROVIDED], 'a million rows are backed up, and restored into a new cluster; both times include the start of pods'),
   single('pgvector', DERIVED, [], 'pgvector\'s image gets its extension, `initSql` runs only once in two setup Jobs, and a reader finds the nearest vectors'),
-  single('from-bitnami', DERIVED, [], 'the commands of docs/postgresql-from-bitnami.md move the data and the password of a stand-in for Bitnami\'s chart'),
+  single('from-bitnami', DERIVED, [], 'the commands of docs/postgresql/from-bitnami.md move the data and the password of a stand-in for Bitnami\'s chart'),
   claim('bitnami-to-operator')('from-bitnami', DERIVED, [], 'as `from-bitnami` of the suite `postgresql`, into one instance on CloudNativePG'),
 
   control('plaintext', GRANTS, SECURE, 'control: with `host` instead of `hostssl`, a client logs in without TLS'),

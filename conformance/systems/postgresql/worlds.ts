@@ -26,7 +26,7 @@ export const VECTORS: PostgresDeclaration = {
   },
 };
 
-/** The program of docs/postgresql-from-bitnami.md, with a reader. */
+/** The program of docs/postgresql/from-bitnami.md, with a reader. */
 export const MOVED: PostgresDeclaration = {
   namespace: 'from-bitnami', name: 'shop', ownUser: true, readers: [READER], database: { extensions: ['pg_trgm'], locale: 'en_US.utf8' },
 };

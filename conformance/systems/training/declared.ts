@@ -98,7 +98,7 @@ const jobsets = JobSetController.existing({ version: JOBSET_VERSION });
 // Jobs that run as custom resources of an operator:
 export const TF_JOB_SERVERS: TrainingDeclaration = { namespace: 'tfjob-servers', controller: operator, framework: servers, ...byServers };
 export const TF_JOB_WORKERS: TrainingDeclaration = { namespace: 'tfjob-workers', controller: operator, framework: threeWorkers, ...inStep };
-/** The operator restarts each node separately, and the nodes can then wait for each other until their timeout: see docs/training-controllers.md. */
+/** The operator restarts each node separately, and the nodes can then wait for each other until their timeout: see docs/training/controllers.md. */
 export const PYTORCH_JOB: TrainingDeclaration = {
   namespace: 'pytorchjob', controller: operator, framework: threeNodes, unrestricted: true, ...directly, environment: { COLLECTIVE_TIMEOUT: '90' },
 };

@@ -1,4 +1,4 @@
-// Moves the data of a server like that of Bitnami's chart into a cluster, with the commands of docs/valkey.md.
+// Moves the data of a server like that of Bitnami's chart into a cluster, with the commands of docs/valkey/README.md.
 import { ApiObject, App, Chart, Duration, Size } from 'cdk8s';
 import { Deployment, EnvValue, ImagePullPolicy, Secret, Volume } from 'cdk8s-plus-27';
 import { CLIENT, SINGLE } from './declaration';

@@ -22,7 +22,7 @@ export interface ValkeyDeclaration {
 export const CACHE: ValkeyDeclaration = { namespace: 'cache', replicas: 3 };
 export const STORE: ValkeyDeclaration = { namespace: 'store', replicas: 3, volumes: true };
 export const REDIS: ValkeyDeclaration = { namespace: 'redis', replicas: 3, image: REDIS_IMAGE };
-/** Their namespace is the one in the commands of docs/valkey.md. */
+/** Their namespace is the one in the commands of docs/valkey/README.md. */
 export const SINGLE: ValkeyDeclaration = { namespace: 'shop', replicas: 1, crowded: true };
 export const SINGLE_STORE: ValkeyDeclaration = { ...SINGLE, volumes: true };
 

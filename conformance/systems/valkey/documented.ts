@@ -1,4 +1,4 @@
-// Runs the commands of docs/valkey.md.
+// Runs the commands of docs/valkey/README.md.
 import { mkdtempSync, readFileSync, rmSync } from 'fs';
 import { tmpdir } from 'os';
 import { dirname, join } from 'path';
@@ -11,7 +11,7 @@ export const SECTIONS = { bitnami: 'Coming from Bitnami', backup: 'Back up', res
 
 /** Returns the first shell commands below a heading. */
 export function documentedCommands(heading: string): string {
-  const page = readFileSync(join(__dirname, '../../../docs/valkey.md'), 'utf8');
+  const page = readFileSync(join(__dirname, '../../../docs/valkey/README.md'), 'utf8');
   return new RegExp(`# ${heading}\\n.*?\`\`\`sh\\n(.*?)\`\`\``, 's').exec(page)![1];
 }
 

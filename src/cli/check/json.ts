@@ -5,7 +5,7 @@ import { Note } from '../../core/manifests/read/manifests';
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
 const FORMAT = 1;
 
-/** Formats the verdict as JSON for programs. docs/changes.md describes the format. */
+/** Formats the verdict as JSON for programs. docs/commands/check.md describes the format. */
 export function json(verdict: Verdict, previous: string, next: string, notes: Note[]): string {
   return `${jsonText({
     format: FORMAT,

@@ -6,7 +6,7 @@ import { Finding, Gap } from './system';
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
 const FORMAT = 1;
 
-/** Formats decisions as JSON for programs. docs/deciding-reference.md describes the format. */
+/** Formats decisions as JSON for programs. docs/commands/decide-reference.md describes the format. */
 export function json(reports: readonly Report[], states: readonly RecordState[] | undefined, warnings: readonly string[]): string {
   const decisions = reports.map(({ subject, decision, flips, answers }, i) => ({
     name: subject.name,

@@ -26,7 +26,7 @@ export function belowFloor(project: Project): Gap[] {
 export function maturityRisks({ title, api, deprecationPolicy, notRun = false, source }: Project): Finding[] {
   return [
     ...when(api.includes('alpha') && deprecationPolicy === true, { id: 'operator/alpha-api', text: `the API of ${title} is ${api}, and a later release may replace it`, source }),
-    ...when(notRun, { id: 'operator/not-run', text: `no test of this library ran ${title}`, source: 'docs/versions.md' }),
+    ...when(notRun, { id: 'operator/not-run', text: `no test of this library ran ${title}`, source: 'docs/reference/versions.md' }),
   ];
 }
 

@@ -45,7 +45,7 @@ function sizeGaps(system: System, answers: Answers, declaration?: Declaration): 
   const { replicas: leastReplicas = 1, zones: leastZones = 1 } = system.least?.(answers) ?? {};
   const declared: Given = declaration ? parseAnswers(declaration.name, system, declaration.answers) : {};
   const checked = declaration !== undefined && SIZE_ANSWERS.every((name) => declared[name] === undefined || declared[name] === answers[name]);
-  const gap = (id: string, text: string): Gap => ({ id, text, source: 'docs/rules.md#the-arithmetic', acceptedBy: checked ? SIZE_RULES : [], anywhere: true });
+  const gap = (id: string, text: string): Gap => ({ id, text, source: 'docs/reference/rules.md#the-arithmetic', acceptedBy: checked ? SIZE_RULES : [], anywhere: true });
   return [
     ...when((survives !== Failure.NONE || servesDuringMaintenance) && replicas < leastReplicas,
       gap('size/replicas', `the guarantees need ${leastReplicas} replicas, not ${replicas}`)),

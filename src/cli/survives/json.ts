@@ -7,7 +7,7 @@ import { jsonText } from '../../core/manifests/json-text';
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
 const FORMAT = 1;
 
-/** Formats the report as JSON for programs. docs/survives.md describes the format. */
+/** Formats the report as JSON for programs. docs/commands/survives.md describes the format. */
 export function json(report: Report, failures: readonly Failure[], warnings: readonly string[], whatIfs?: ReadonlyMap<SystemReport, WhatIf>): string {
   const finding = ({ verdict, reason, change, fields, accepted }: Finding) => ({ verdict, reason, change: change ?? null, fields, accepted });
   return `${jsonText({

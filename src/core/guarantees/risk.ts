@@ -20,7 +20,7 @@ export class Risk {
         path: 'Risk.accept',
         what: 'rule',
         got: rule === undefined ? 'undefined, as for a misspelled constant' : `'${rule}'`,
-        expected: 'a constant of Rule (see docs/rules.md)',
+        expected: 'a constant of Rule (see docs/reference/rules.md)',
         change: "write Risk.accept(Rule.STORAGE_DURABLE, 'rebuilt from the log in 5 minutes')",
       });
     }

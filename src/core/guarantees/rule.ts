@@ -1,7 +1,7 @@
 import { refuse } from './message';
 
 /**
- * The id of a rule. docs/rules.md describes each rule and its source.
+ * The id of a rule. docs/reference/rules.md describes each rule and its source.
  */
 export class Rule {
   /** Enough copies remain to serve after the failure in `survives`. */

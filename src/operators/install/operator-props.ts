@@ -63,7 +63,7 @@ export interface InstalledOperatorProps {
  * An operator that is installed elsewhere.
  */
 export interface ExistingOperatorOptions {
-  /** The installed version with three numbers. docs/versions.md lists the accepted versions of each operator. */
+  /** The installed version with three numbers. docs/reference/versions.md lists the accepted versions of each operator. */
   readonly version: string;
   /**
    * The namespace of the operator.

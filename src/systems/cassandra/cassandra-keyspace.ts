@@ -95,7 +95,7 @@ export class CassandraKeyspace {
       const problem = `'${workload.userName}' is a user, but a grant needs a workload`;
       refuse({ path: this.path, what: 'grant(workload)', problem, change: 'write allowRead(user) or allowReadWrite(user)' });
     }
-    const forJobs = 'call addUser(), allowReadWrite(user) and admit(job), and pass the password of user.secretName: "Jobs and processors" in docs/cassandra.md';
+    const forJobs = 'call addUser(), allowReadWrite(user) and admit(job), and pass the password of user.secretName: "Jobs and processors" in docs/cassandra/README.md';
     const client = workloadOf(this.path, 'grant(workload)', workload, forJobs);
     return this.users.grant(client, user, { prefix: variablePrefix, values: { CASSANDRA_KEYSPACE: this.keyspaceName } });
   }

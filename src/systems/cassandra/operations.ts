@@ -1,8 +1,8 @@
 import { Automation, OperationPlan } from '../../core/plan';
 
 const { AUTOMATIC, HELPER, MANUAL, NONE } = Automation;
-const PROOF = 'docs/proof.md';
-const PAGE = 'docs/cassandra.md';
+const PROOF = 'docs/reference/proof.md';
+const PAGE = 'docs/cassandra/README.md';
 
 /** The operations on Cassandra with built-in objects. */
 export const OPERATIONS: OperationPlan[] = [

@@ -93,7 +93,7 @@ export function decommissionedOf({ path, replicas, operatorName }: PlanRequest, 
       path,
       what: 'draining',
       problem: 'fewer members need a controller, which decommissions one after the other and watches each for hours',
-      change: `create the cluster with ${WITH_OPERATOR}, or follow "Fewer members" in docs/cassandra.md`,
+      change: `create the cluster with ${WITH_OPERATOR}, or follow "Fewer members" in docs/cassandra/README.md`,
     });
   }
   const ordinals = drainingOrdinals(path, 'members', replicas, decommissioned, 'decommissioned');

@@ -41,7 +41,7 @@ export function monitoring(request: PlanRequest, metrics: MetricsRequest): Monit
   };
 }
 
-/** docs/cassandra.md gives the reason for each threshold. */
+/** docs/cassandra/README.md gives the reason for each threshold. */
 function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
   const { name, namespaceName, replicas } = request;
   const of = seriesOf(request);

@@ -5,7 +5,7 @@ import { CompareSystems, DeclaredSystem, sameSystem, SystemChange } from '../../
 
 /*
  * Each run of a stream processor with state is a separate Job. It starts from the last checkpoint of the previous run, or from a savepoint. Flink
- * stores the result of an ended job under the ID of its run, and never starts that run again (docs/streaming.md, Release a new version).
+ * stores the result of an ended job under the ID of its run, and never starts that run again (docs/flink/README.md, Release a new version).
  */
 
 type OfProcessor = Pick<SystemChange, 'effect' | 'is' | 'path' | 'todo' | 'was'>;

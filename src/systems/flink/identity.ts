@@ -2,7 +2,7 @@ import { refuse } from '../../core/guarantees/message';
 import { SAVEPOINT_LENGTH } from '../../workloads/stream/savepoint-name';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
-/** These names must never change: docs/identity.md. */
+/** These names must never change: docs/reference/identity.md. */
 export const LEADER = 'leader';
 export const WORKER = 'worker';
 

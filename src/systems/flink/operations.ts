@@ -1,8 +1,8 @@
 import { Automation, OperationPlan } from '../../core/plan';
 
 const { AUTOMATIC, HELPER, MANUAL, NONE } = Automation;
-const PROOF = 'docs/proof.md#flink';
-const PAGE = 'docs/streaming.md';
+const PROOF = 'docs/reference/proof.md#flink';
+const PAGE = 'docs/flink/README.md';
 
 const NEW_RUN: OperationPlan[] = [
   { name: 'change of the program', automation: HELPER, how: 'one commit with a new name in restoreFrom: the new run starts from the last checkpoint, or from a savepoint if upgrade was applied first', source: PAGE },
@@ -13,7 +13,7 @@ const EXCHANGE: OperationPlan[] = [
   { name: 'rescale', automation: AUTOMATIC, how: 'one commit, as for a new program', source: PAGE },
 ];
 
-/** The operations on a stream processor with built-in objects. docs/streaming.md describes each. */
+/** The operations on a stream processor with built-in objects. docs/flink/README.md describes each. */
 export const operations = (keepsState: boolean): OperationPlan[] => [
   { name: 'lost worker', automation: AUTOMATIC, how: 'its pod is replaced, and the job continues from the last checkpoint', source: PROOF },
   { name: 'lost leader', automation: AUTOMATIC, how: 'a standby takes over; without a standby, the pod is replaced', source: PROOF },

@@ -9,7 +9,7 @@ import { StreamRequest } from '../../workloads/stream/stream-application';
 
 /**
  * The alerts of a processor. They use the metrics of Flink's Prometheus reporter:
- * https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/metrics/. docs/streaming.md describes what to do for each alert.
+ * https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/metrics/. docs/flink/README.md describes what to do for each alert.
  */
 
 const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/streaming.md';

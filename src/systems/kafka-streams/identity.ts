@@ -1,7 +1,7 @@
 import { refuse } from '../../core/guarantees/message';
 import { shown } from '../../core/props/values';
 
-/** These names must never change: docs/identity.md. */
+/** These names must never change: docs/reference/identity.md. */
 export const SYSTEM = 'kafka-streams';
 export const WORKER = 'worker';
 export const STATE_VOLUME = 'state';

@@ -1,10 +1,10 @@
 import { Automation, OperationPlan } from '../../core/plan';
 
 const { AUTOMATIC, MANUAL, NONE } = Automation;
-const PROOF = 'docs/proof.md#kafka-streams';
-const PAGE = 'docs/kafka-streams.md';
+const PROOF = 'docs/reference/proof.md#kafka-streams';
+const PAGE = 'docs/kafka-streams/README.md';
 
-/** The operations on a Kafka Streams program. docs/kafka-streams.md describes each. */
+/** The operations on a Kafka Streams program. docs/kafka-streams/README.md describes each. */
 export const OPERATIONS: OperationPlan[] = [
   { name: 'lost worker', automation: AUTOMATIC, how: 'after the session timeout, other pods take over its tasks, with their standby replicas', source: PROOF },
   { name: 'lost leader', automation: AUTOMATIC, how: 'there is no leader pod: a Kafka broker coordinates the pods', source: PAGE },

@@ -28,7 +28,7 @@ export interface Derived {
   readonly address?: string;
 }
 
-/** Returns the settings of the program. docs/kafka-streams.md gives the reason for each. */
+/** Returns the settings of the program. docs/kafka-streams/README.md gives the reason for each. */
 export function settingsOf(path: string, derived: Derived, config: Record<string, string>): Record<string, string> {
   const { applicationId, work, timeouts: { sessionMs, commitMs, transactionMs }, server, address } = derived;
   checkConfig(path, config, server);

@@ -8,7 +8,7 @@ import { ExportedMetric } from '../../core/metrics/jmx-exporter';
 import { AlertPlan, AlertSeverity } from '../../core/plan';
 
 /**
- * The alerts of a Kafka cluster. docs/kafka-alerts.md is generated from them; docs/kafka-operations.md contains the runbooks.
+ * The alerts of a Kafka cluster. docs/kafka/alerts.md is generated from them; docs/kafka/operations.md contains the runbooks.
  *
  * Each alert monitors the condition of a rule on the running cluster. Alerts about the whole cluster fire once and not for each member.
  */

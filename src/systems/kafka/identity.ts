@@ -3,7 +3,7 @@ import { refuse } from '../../core/guarantees/message';
 
 /**
  * The identity of a Kafka cluster: its names, node IDs and cluster ID. They must never change, because the existing disks
- * would then belong to another cluster. docs/identity.md lists them, and a test checks them.
+ * would then belong to another cluster. docs/reference/identity.md lists them, and a test checks them.
  */
 
 /** Broker N has the node ID N. */

@@ -1,12 +1,12 @@
 import { Automation, OperationPlan } from '../../core/plan';
 
 const { AUTOMATIC, HELPER, MANUAL, NONE } = Automation;
-const PROOF = 'docs/proof.md#kafka';
-const SCALED = 'docs/proof.md#kafka-day-two';
-const UPKEEP = 'docs/proof.md#kafka-upkeep';
-const PAGE = 'docs/kafka-changes.md';
+const PROOF = 'docs/reference/proof.md#kafka';
+const SCALED = 'docs/reference/proof.md#kafka-day-two';
+const UPKEEP = 'docs/reference/proof.md#kafka-upkeep';
+const PAGE = 'docs/kafka/changes.md';
 
-/** The operations on Kafka with built-in objects. docs/kafka-operations.md describes each. */
+/** The operations on Kafka with built-in objects. docs/kafka/operations.md describes each. */
 export const OPERATIONS: OperationPlan[] = [
   { name: 'safe restart', automation: HELPER, how: 'a readiness probe and a preStop hook, one member at a time: each waits until the others can take over', source: PROOF },
   { name: 'safe drain', automation: HELPER, how: 'a PodDisruptionBudget for each type of member, and the preStop hook', source: PROOF },

@@ -1,5 +1,5 @@
 /*
- * Names, paths and ports that existing clusters depend on. They must never change; docs/identity.md lists them.
+ * Names, paths and ports that existing clusters depend on. They must never change; docs/reference/identity.md lists them.
  */
 
 export const SYSTEM = 'postgresql';

@@ -1,8 +1,8 @@
 import { Automation, OperationPlan } from '../../core/plan';
 
 const { AUTOMATIC, HELPER, MANUAL, NONE } = Automation;
-const PROOF = 'docs/proof.md#postgresql';
-const PAGE = 'docs/postgresql.md';
+const PROOF = 'docs/reference/proof.md#postgresql';
+const PAGE = 'docs/postgresql/README.md';
 
 /** The reason why standbys need an operator. Errors quote it. */
 export const FAILOVER: OperationPlan = { name: 'failover', automation: NONE, how: 'nothing promotes a standby', source: `${PAGE}#when-do-i-need-an-operator` };

@@ -77,7 +77,7 @@ export interface PostgresPoolerOptions {
  * Options of PostgreSQL.
  */
 export interface PostgresOptions {
-  /** The version. Data of another major version needs a migration; see docs/postgresql.md. */
+  /** The version. Data of another major version needs a migration; see docs/postgresql/README.md. */
   readonly version: PostgresVersion;
   /**
    * An image with further extensions, such as `pgvector/pgvector:0.8.0-pg17`. It must be based on the default image, and contain the same major version.

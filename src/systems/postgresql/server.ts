@@ -84,7 +84,7 @@ function ownImage({ path, operatorName }: PlanRequest, image: string, major: num
       path,
       what: 'image',
       problem: `'${image}' contains PostgreSQL ${contained}, which can't read the data of version ${major}`,
-      change: `use an image of version ${major}, or migrate the data as docs/postgresql.md describes and change version too`,
+      change: `use an image of version ${major}, or migrate the data as docs/postgresql/README.md describes and change version too`,
     });
   }
   if (/(^|\/)[^/:@]+(:latest)?$/.test(image)) {

@@ -15,7 +15,7 @@ export interface Ability {
   readonly otherwise: string;
 }
 
-/** docs/batch.md has the same table. */
+/** docs/spark/README.md has the same table. */
 export const ABILITIES: Ability[] = [
   {
     prop: 'queue',

@@ -1,5 +1,5 @@
 /*
- * Names, ports and paths that can't change after a release (docs/identity.md).
+ * Names, ports and paths that can't change after a release (docs/reference/identity.md).
  */
 
 export const DRIVER = 'driver';

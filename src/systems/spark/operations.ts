@@ -1,8 +1,8 @@
 import { Automation, OperationPlan } from '../../core/plan';
 
 const { AUTOMATIC, MANUAL, NONE } = Automation;
-const BATCH = 'docs/batch.md';
-const STREAM = 'docs/streaming-spark.md';
+const BATCH = 'docs/spark/README.md';
+const STREAM = 'docs/spark/streaming.md';
 
 /** The operations on a batch job with built-in objects. */
 export const BATCH_OPERATIONS: OperationPlan[] = [

@@ -16,7 +16,7 @@ import { IStreamApplication, StreamProcessorProps, StreamRequest } from '../../w
  * creates its executors through the Kubernetes API. A driver may create and delete all pods of its namespace, so give Spark a namespace of its own.
  *
  * A scheduled run reads its time from the variable `SCHEDULED_TIME`. A stream names its queries, and sets their trigger from `CHECKPOINT_EVERY_SECONDS`.
- * The settings for topics are in `/etc/kafka/<cluster>/config`; docs/streaming-spark.md shows how to pass them to Spark.
+ * The settings for topics are in `/etc/kafka/<cluster>/config`; docs/spark/streaming.md shows how to pass them to Spark.
  *
  * @example
  * import { Size } from 'cdk8s';

@@ -9,7 +9,7 @@ import { StreamRequest } from '../../workloads/stream';
 
 /*
  * The metrics and alerts of Spark. The alerts read the driver's PrometheusServlet (https://spark.apache.org/docs/latest/monitoring.html#metrics) and
- * kube-state-metrics. docs/spark-alerts.md describes what to do for each.
+ * kube-state-metrics. docs/spark/alerts.md describes what to do for each.
  */
 
 const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/spark-alerts.md';

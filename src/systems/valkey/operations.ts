@@ -1,8 +1,8 @@
 import { Automation, OperationPlan } from '../../core/plan';
 
 const { AUTOMATIC, HELPER, MANUAL, NONE } = Automation;
-const PROOF = 'docs/proof.md#valkey';
-const PAGE = 'docs/valkey.md';
+const PROOF = 'docs/reference/proof.md#valkey';
+const PAGE = 'docs/valkey/README.md';
 
 const REPLICATED: OperationPlan[] = [
   { name: 'safe restart', automation: HELPER, how: 'one pod at a time; the primary pauses writes and hands over to a replica that has all of them', source: PROOF },
@@ -24,7 +24,7 @@ export function operations(replicas: number): OperationPlan[] {
     { name: 'upgrade', automation: HELPER, how: 'the pods restart one at a time', source: PAGE },
     { name: 'users and rights', automation: HELPER, how: 'a Job creates the passwords, and the servers load changed users without a restart', source: PROOF },
     { name: 'certificates', automation: HELPER, how: 'cert-manager renews them, and the servers load them without a restart', source: PROOF },
-    { name: 'larger volumes', automation: MANUAL, how: 'with storage, enlarge the claims and create the StatefulSet again', source: 'docs/kafka-changes.md#enlarge-volumes' },
+    { name: 'larger volumes', automation: MANUAL, how: 'with storage, enlarge the claims and create the StatefulSet again', source: 'docs/kafka/changes.md#enlarge-volumes' },
     { name: 'backup', automation: MANUAL, how: 'valkey-cli --rdb writes a snapshot', source: PAGE },
   ];
 }

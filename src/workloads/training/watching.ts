@@ -9,7 +9,7 @@ import { required } from '../../core/props/values';
 
 /*
  * The alerts and the dashboard of a training job. They read three gauges of the trainer, the phases of pods from kube-state-metrics, and the
- * utilization of GPUs from NVIDIA's DCGM exporter. docs/training-progress.md describes them.
+ * utilization of GPUs from NVIDIA's DCGM exporter. docs/training/progress.md describes them.
  */
 
 const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/training-progress.md';

@@ -3,9 +3,9 @@ import { join } from 'path';
 import { changesMarkdown } from '../../../build/changes-md';
 import { RULES } from '../../../src/cli/check/rules';
 
-const COMMITTED = readFileSync(join(__dirname, '../../../docs/changes.md'), 'utf8');
+const COMMITTED = readFileSync(join(__dirname, '../../../docs/commands/check.md'), 'utf8');
 
-test('docs/changes.md is up to date (npx tsx build/changes-md.ts updates it)', () => {
+test('docs/commands/check.md is up to date (npx tsx build/changes-md.ts updates it)', () => {
   expect(COMMITTED).toBe(changesMarkdown());
 });
 

@@ -81,7 +81,7 @@ describe('--allow', () => {
   });
 });
 
-test('the JSON output has the format in docs/changes.md', () => {
+test('the JSON output has the format in docs/commands/check.md', () => {
   write('old/a.yaml', ours(), 'replicas: 1\n');
   write('new/a.yaml', ours({ spec: { replicas: 2 } }));
   expect(JSON.parse(check('--json').out)).toEqual({

@@ -4,8 +4,8 @@ import { tmpdir } from 'os';
 import { join } from 'path';
 import { parse } from 'yaml';
 
-/** The pipelines in docs/changes.md. The tests run them with stand-ins for the commands that they call. */
-const PAGE = readFileSync(join(__dirname, '../../../docs/changes.md'), 'utf8');
+/** The pipelines in docs/commands/check.md. The tests run them with stand-ins for the commands that they call. */
+const PAGE = readFileSync(join(__dirname, '../../../docs/commands/check.md'), 'utf8');
 const [github, gitlab] = [...PAGE.matchAll(/```yaml\n([\s\S]*?)```/g)].map(([, text]) => text).filter((text) => text.includes('npx'));
 const LOOP = /```sh\n(for dist [\s\S]*?)```/.exec(PAGE)![1];
 

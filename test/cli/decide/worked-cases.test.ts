@@ -25,7 +25,7 @@ const BUILT_IN = 'YES, built-in objects';
 describe('PostgreSQL', () => {
   const ON_OPERATOR = 'YES, CloudNativePG 1.30';
 
-  // docs/postgresql.md#when-do-i-need-an-operator
+  // docs/postgresql/README.md#when-do-i-need-an-operator
   test('NO: the orders of a shop must survive a lost zone, in a cluster where operators are not allowed', () => {
     expect(ask('postgresql')).toMatchObject({
       verdict: MANAGED,
@@ -34,7 +34,7 @@ describe('PostgreSQL', () => {
     });
   });
 
-  // docs/proof.md#cloudnative-pg: in `lost-disk` the service returns by failover, and a person only brings the third copy back
+  // docs/reference/proof.md#cloudnative-pg: in `lost-disk` the service returns by failover, and a person only brings the third copy back
   test('YES: the same with operators, although a lost disk waits for office hours', () => {
     expect(ask('postgresql', 'mayInstallOperators=yes')).toMatchObject({
       verdict: ON_OPERATOR,
@@ -42,7 +42,7 @@ describe('PostgreSQL', () => {
     });
   });
 
-  // docs/proof.md#postgresql: `backup` and `restore`
+  // docs/reference/proof.md#postgresql: `backup` and `restore`
   test('YES: the database of an internal wiki may be down until Monday, and needs no operator', () => {
     expect(ask('postgresql', 'survives=none recoveryPoint=1d mayInstallOperators=yes')).toMatchObject({
       verdict: BUILT_IN,
@@ -50,7 +50,7 @@ describe('PostgreSQL', () => {
     });
   });
 
-  // docs/postgresql-operator.md#guarantees: the log is archived within a minute; dumps run every five minutes at best
+  // docs/postgresql/cloudnative-pg.md#guarantees: the log is archived within a minute; dumps run every five minutes at best
   test('YES: one instance that may lose two minutes of writes needs the operator, for its archive', () => {
     expect(ask('postgresql', 'survives=none recoveryPoint=2m mayInstallOperators=yes')).toMatchObject({
       verdict: ON_OPERATOR,
@@ -58,7 +58,7 @@ describe('PostgreSQL', () => {
     });
   });
 
-  // docs/postgresql-operator.md#backups-and-restore: a person declares the cluster that restores
+  // docs/postgresql/cloudnative-pg.md#backups-and-restore: a person declares the cluster that restores
   test('NO: payments must be back four hours after a disaster, but the team only works office hours', () => {
     expect(ask('postgresql', 'recoveryTime=4h mayInstallOperators=yes')).toMatchObject({
       verdict: MANAGED,
@@ -67,7 +67,7 @@ describe('PostgreSQL', () => {
     });
   });
 
-  // docs/rules.md#the-arithmetic: one of two zones has two of three instances, and a commit needs two
+  // docs/reference/rules.md#the-arithmetic: one of two zones has two of three instances, and a commit needs two
   test('NO: a company with two server rooms and no cloud wants to lose neither a room nor a commit', () => {
     expect(ask('postgresql', 'zones=2 mayBeManaged=no mayInstallOperators=yes')).toMatchObject({
       verdict: NOWHERE,
@@ -92,17 +92,17 @@ describe('PostgreSQL', () => {
 describe('Kafka', () => {
   const ON_STRIMZI = 'YES, Strimzi 1.2';
 
-  // docs/proof.md#kafka: Kafka elects its leaders itself
+  // docs/reference/proof.md#kafka: Kafka elects its leaders itself
   test('YES: three brokers that rarely change and a team that knows Kafka need no operator, even if one is allowed', () => {
     expect(ask('kafka', 'mayInstallOperators=yes')).toMatchObject({ verdict: BUILT_IN, gaps: { strimzi: [] }, flips: { 'grows=yes': ON_STRIMZI } });
   });
 
-  // docs/kafka-strimzi.md#comparison-with-built-in-objects: only Strimzi enlarges volumes
+  // docs/kafka/strimzi.md#comparison-with-built-in-objects: only Strimzi enlarges volumes
   test('YES: a cluster that grows every month gets Strimzi', () => {
     expect(ask('kafka', 'grows=yes mayInstallOperators=yes')).toMatchObject({ verdict: ON_STRIMZI, gaps: { confluent: ['operator/licence'] } });
   });
 
-  // docs/kafka-changes.md#enlarge-volumes
+  // docs/kafka/changes.md#enlarge-volumes
   test('YES: the same where operators are not allowed, because larger volumes can wait for a person', () => {
     expect(ask('kafka', 'grows=yes')).toMatchObject({ verdict: BUILT_IN, risks: ['rollout/second-member', 'operation/lost-disk', 'operation/larger-volumes'] });
   });
@@ -122,7 +122,7 @@ describe('Kafka', () => {
     });
   });
 
-  // docs/rules.md#the-arithmetic: one of two zones has two of three controllers
+  // docs/reference/rules.md#the-arithmetic: one of two zones has two of three controllers
   test('NO: two zones, whichever other risk is accepted', () => {
     expect(ask('kafka', 'zones=2 accept=availability/single-point,placement/domains')).toMatchObject({ verdict: MANAGED, gaps: { all: ['size/zones'] } });
   });
@@ -133,12 +133,12 @@ describe('Kafka', () => {
 });
 
 describe('Valkey', () => {
-  // docs/proof.md#valkey: `zone` and `kill` need no person
+  // docs/reference/proof.md#valkey: `zone` and `kill` need no person
   test('YES: a cache of sessions, even without a team that responds', () => {
     expect(ask('valkey', 'onCall=none')).toMatchObject({ verdict: BUILT_IN, risks: ['people/no-owner', 'rollout/second-member', 'operation/lost-disk'] });
   });
 
-  // docs/proof.md#valkey: `partition` lost acknowledged writes
+  // docs/reference/proof.md#valkey: `partition` lost acknowledged writes
   test('NO: account balances in Valkey, which acknowledges a write before it is copied', () => {
     expect(ask('valkey', 'data=record mayBeManaged=no')).toMatchObject({ verdict: NOWHERE, gaps: { 'all': ['system/asynchronous'], 'built-in': ['backup/none'] } });
     expect(ask('valkey', 'data=record').verdict).toBe('NO, use another system, or a managed service that closes this gap');
@@ -146,7 +146,7 @@ describe('Valkey', () => {
 });
 
 describe('Cassandra', () => {
-  // docs/cassandra.md: Cassandra has no leader to replace, and schedules its repairs
+  // docs/cassandra/README.md: Cassandra has no leader to replace, and schedules its repairs
   test('YES: a store of features that a batch job can fill again needs no operator', () => {
     expect(ask('cassandra', 'data=rebuildable')).toMatchObject({ verdict: BUILT_IN, risks: ['rollout/second-member', 'operation/lost-disk'] });
   });
@@ -159,7 +159,7 @@ describe('Cassandra', () => {
     });
   });
 
-  // docs/cassandra-operator.md#backups-and-restore
+  // docs/cassandra/k8ssandra.md#backups-and-restore
   test('YES: the same team accepts both risks', () => {
     expect(ask('cassandra', 'mayInstallOperators=yes accept=operator/alpha-api,operator/single-maintainer')).toMatchObject({
       verdict: 'YES, k8ssandra-operator 1.32',
@@ -169,7 +169,7 @@ describe('Cassandra', () => {
 });
 
 describe('Flink', () => {
-  // docs/proof.md#flink: `kill-leader`, `lose-node` and `release`
+  // docs/reference/proof.md#flink: `kill-leader`, `lose-node` and `release`
   test('YES: a job with a steady load, in two zones', () => {
     expect(ask('flink', 'zones=2 mayInstallOperators=yes')).toMatchObject({ verdict: BUILT_IN, risks: [] });
   });
@@ -185,7 +185,7 @@ describe('Flink', () => {
 });
 
 describe('Kafka Streams', () => {
-  // docs/kafka-streams.md: the brokers coordinate the pods, and standby replicas take over
+  // docs/kafka-streams/README.md: the brokers coordinate the pods, and standby replicas take over
   test('YES: a service that counts orders needs no operator', () => {
     expect(ask('kafka-streams')).toMatchObject({ verdict: BUILT_IN, risks: ['operation/lost-disk'] });
   });
@@ -196,7 +196,7 @@ describe('Kafka Streams', () => {
 });
 
 describe('Spark', () => {
-  // docs/batch.md#run-on-a-schedule
+  // docs/spark/README.md#run-on-a-schedule
   test('YES: a nightly report is a CronJob, and needs no operator', () => {
     expect(ask('spark', 'needs=schedule,autoscaling mayInstallOperators=yes')).toMatchObject({ verdict: BUILT_IN, risks: ['operation/lost-node'] });
   });
@@ -210,14 +210,14 @@ describe('Spark', () => {
     });
   });
 
-  // docs/streaming-spark.md#failures
+  // docs/spark/streaming.md#failures
   test('NO: a stream must survive a lost zone, but has one driver and no standby, with or without the operator', () => {
     expect(ask('spark-streaming', 'mayInstallOperators=yes')).toMatchObject({ verdict: MANAGED, gaps: { all: ['availability/single-point'] }, flips: { 'survives=node': BUILT_IN } });
   });
 });
 
 describe('training', () => {
-  // docs/proof.md#training: `half-gang`
+  // docs/reference/proof.md#training: `half-gang`
   test('NO: PyTorch on four nodes without a queue, where half-started jobs hold the GPUs', () => {
     expect(ask('pytorch')).toMatchObject({
       verdict: MANAGED,
@@ -243,7 +243,7 @@ describe('training', () => {
     });
   });
 
-  // docs/training-controllers.md#compare-the-controllers
+  // docs/training/controllers.md#compare-the-controllers
   test('NO: no controller is elastic and also restarts all pods', () => {
     expect(ask('pytorch', 'needs=elastic,restart-all mayInstallOperators=yes')).toMatchObject({
       verdict: MANAGED,

@@ -1,4 +1,4 @@
-// The command must say about the library's examples what the experiments of docs/proof.md measured, also with the defects of the controls.
+// The command must say about the library's examples what the experiments of docs/reference/proof.md measured, also with the defects of the controls.
 import { systemOf } from './manifests';
 import { softPlacement, withoutGate } from '../../../conformance/systems/kafka/broken';
 import { KubeObject } from '../../../conformance/harness/kubernetes/api';
@@ -85,7 +85,7 @@ test.each(ROWS.map((row) => [row[0], row] as const))('%s', (experiment, row) => 
 
 const PROOF = readProof();
 
-test.each(ROWS.filter(([experiment]) => experiment.split('/')[0] in PROOF).map((row) => [row[0], row] as const))('docs/proof.json agrees in %s', (experiment, row) => {
+test.each(ROWS.filter(([experiment]) => experiment.split('/')[0] in PROOF).map((row) => [row[0], row] as const))('docs/reference/proof.json agrees in %s', (experiment, row) => {
   const [suite, name] = experiment.split('/');
   const { figures } = PROOF[suite].experiments[name];
   // A control fails. Any other experiment counts the writes in `lost` only if it must keep all of them.

@@ -5,8 +5,8 @@ import { proofMarkdown } from '../../../conformance/proof/markdown';
 import { readProof } from '../../../conformance/proof/proof';
 import { SUITES } from '../../../conformance/suites';
 
-test('docs/proof.md is up to date with docs/proof.json: npm run proof', () => {
-  expect(readFileSync(join(__dirname, '../../../docs/proof.md'), 'utf8')).toBe(proofMarkdown(readProof()));
+test('docs/reference/proof.md is up to date with docs/reference/proof.json: npm run proof', () => {
+  expect(readFileSync(join(__dirname, '../../../docs/reference/proof.md'), 'utf8')).toBe(proofMarkdown(readProof()));
 });
 
 test('every measured experiment has a claim that it proves', () => {

@@ -3,9 +3,9 @@ import { join } from 'path';
 import { rulesMarkdown } from '../../../build/rules-md';
 import { RULES } from '../../../src/core/guarantees/rules';
 
-const COMMITTED = readFileSync(join(__dirname, '../../../docs/rules.md'), 'utf8');
+const COMMITTED = readFileSync(join(__dirname, '../../../docs/reference/rules.md'), 'utf8');
 
-test('docs/rules.md is up to date (npx tsx build/rules-md.ts updates it)', () => {
+test('docs/reference/rules.md is up to date (npx tsx build/rules-md.ts updates it)', () => {
   expect(COMMITTED).toBe(rulesMarkdown());
 });
 

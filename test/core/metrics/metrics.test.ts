@@ -38,7 +38,7 @@ test.each<[string, object, string]>([
   ['a jar path with a space', { jarPath: '/my agent.jar' }, "jarPath: got '/my agent.jar'"],
   ['an invalid namespace', { collectorNamespace: 'Monitoring' }, "collectorNamespace: got 'Monitoring', expected the name of a namespace. Write collectorNamespace: 'monitoring'"],
   ['an address of runbooks with a fragment', { runbooks: 'https://wiki.example.com/kafka#alerts' }, 'runbooks: got '],
-  ['a path instead of an address of runbooks', { runbooks: 'docs/kafka.md' }, 'runbooks: got '],
+  ['a path instead of an address of runbooks', { runbooks: 'docs/kafka/README.md' }, 'runbooks: got '],
 ])('%s is refused', (_, wrong, message) => {
   expect(() => Metrics.jmxExporter({ image, ...wrong })).toThrow(message);
 });

@@ -1,4 +1,4 @@
-// These names must never change, see docs/identity.md.
+// These names must never change, see docs/reference/identity.md.
 import { Testing } from 'cdk8s';
 import { cacheChart, cacheController, cacheOperator, cacheResource, cacheVersion } from './cache';
 import { OperatorController, Scrape } from '../../../src';

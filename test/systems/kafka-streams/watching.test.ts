@@ -9,7 +9,7 @@ const metrics = Metrics.jmxExporter();
 const { find, container, pod, processor } = synth({ props: { metrics, parallelism: 6 }, options: { threadsPerPod: 2 } });
 const rules: ExporterRule[] = parse(find('ConfigMap').data['jmx-exporter.yaml']).rules;
 const { alerts } = processor.plan.monitoring!;
-const manual = readFileSync(join(__dirname, '../../../docs/kafka-streams.md'), 'utf8');
+const manual = readFileSync(join(__dirname, '../../../docs/kafka-streams/README.md'), 'utf8');
 
 test('the program loads the agent that an init container copies, with rules beside its settings', () => {
   const variable = (name: string) => container.env.find((one: { name: string }) => one.name === name).value;

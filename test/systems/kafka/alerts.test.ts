@@ -9,8 +9,8 @@ import { ALERTS, alerts, Watched } from '../../../src/systems/kafka/alerts';
 import { CERTIFICATE_END, CERTIFICATE_START, CLUSTER_LABEL, EXPORTED } from '../../../src/systems/kafka/metrics';
 import { dashboard } from '../../../src/systems/kafka/panels';
 
-const docs = join(__dirname, '../../../docs');
-const OPERATIONS_PAGE = readFileSync(join(docs, 'kafka-operations.md'), 'utf8');
+const docs = join(__dirname, '../../../docs/kafka');
+const OPERATIONS_PAGE = readFileSync(join(docs, 'operations.md'), 'utf8');
 const EVENTS: Watched = {
   name: 'events',
   namespaceName: 'orders',
@@ -45,7 +45,7 @@ describe.each(EXPRESSIONS)('%s', (_, expression) => {
 describe.each(all)('$name', ({ name, rule, runbook, summary, forSeconds }) => {
   test('refers to an existing rule', () => expect(RULES.map(({ id }) => id)).toContain(rule));
 
-  test('has a section in docs/kafka-operations.md with the meaning, the automatic reaction and the steps for the operator', () => {
+  test('has a section in docs/kafka/operations.md with the meaning, the automatic reaction and the steps for the operator', () => {
     const [address, heading] = runbook.split('#');
     expect(address).toMatch(/\/docs\/kafka-operations\.md$/);
     expect(heading).toBe(name.toLowerCase());
@@ -59,12 +59,12 @@ describe.each(all)('$name', ({ name, rule, runbook, summary, forSeconds }) => {
   });
 });
 
-test('every section of docs/kafka-operations.md belongs to an alert', () => {
+test('every section of docs/kafka/operations.md belongs to an alert', () => {
   const sections = [...OPERATIONS_PAGE.matchAll(/^### (.*)$/gm)].map(([, heading]) => heading);
   expect(sections).toEqual(ALERTS.map(({ name }) => name));
 });
 
-test('docs/kafka-operations.md is up to date (npx tsx build/operations-md.ts updates it)', () => {
+test('docs/kafka/operations.md is up to date (npx tsx build/operations-md.ts updates it)', () => {
   expect(operationsMarkdown(OPERATIONS_PAGE)).toBe(OPERATIONS_PAGE);
   const stale = OPERATIONS_PAGE.replace(/<!-- made -->[^]*<!-- \/made -->/, '<!-- made -->\n\n<!-- /made -->').replace(/^> (critical|warning).*$/gm, '> of yesterday');
   expect(stale).not.toBe(OPERATIONS_PAGE);
@@ -82,8 +82,8 @@ test('alerts that must not fire during maintenance have a delay that is longer t
   }
 });
 
-test('docs/kafka-alerts.md is up to date (npx tsx build/alerts-md.ts updates it)', () => {
-  expect(readFileSync(join(docs, 'kafka-alerts.md'), 'utf8')).toBe(alertsMarkdown());
+test('docs/kafka/alerts.md is up to date (npx tsx build/alerts-md.ts updates it)', () => {
+  expect(readFileSync(join(docs, 'alerts.md'), 'utf8')).toBe(alertsMarkdown());
 });
 
 test('each threshold has a reason', () => {

@@ -2,7 +2,7 @@ import { App, Chart, Size, Testing } from 'cdk8s';
 import { DataStorage, KafkaCluster, KafkaExternalAccess, KafkaVersion } from '../../../src';
 
 /**
- * Checks the names in docs/identity.md. These expectations must never change: with another value, an update would
+ * Checks the names in docs/reference/identity.md. These expectations must never change: with another value, an update would
  * create a new, empty cluster beside the disks of the running one.
  */
 describe('these parts of a Kafka cluster never change', () => {

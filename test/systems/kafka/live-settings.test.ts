@@ -42,8 +42,8 @@ describe('the lists of dynamic settings', () => {
     expect(LIVE_SETTINGS.filter((key) => /^(ssl|sasl|config\.providers)|password|secret|jaas/.test(key))).toEqual([]);
   });
 
-  test('match the list in docs/kafka-changes.md', () => {
-    const page = readFileSync(join(__dirname, '../../../docs/kafka-changes.md'), 'utf8');
+  test('match the list in docs/kafka/changes.md', () => {
+    const page = readFileSync(join(__dirname, '../../../docs/kafka/changes.md'), 'utf8');
     const [, live] = /applied live:\n\n```\n([^`]*)```/.exec(page)!;
     expect(live.trim().split(/\s+/)).toEqual(LIVE_SETTINGS);
   });

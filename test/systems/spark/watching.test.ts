@@ -32,7 +32,7 @@ test('only the driver on the operator has the annotations for scraping', () => {
 
 test('each alert has a section in the runbook', () => {
   const alerts = [report({ metrics }), report({ ...NIGHTLY, metrics }), sessions({ metrics })].flatMap(rules).map(({ alert }) => alert);
-  const sections = readFileSync(join(__dirname, '../../../docs/spark-alerts.md'), 'utf8').match(/(?<=^### )Spark\w+$/gm);
+  const sections = readFileSync(join(__dirname, '../../../docs/spark/alerts.md'), 'utf8').match(/(?<=^### )Spark\w+$/gm);
   expect([...new Set(alerts)].sort()).toEqual(sections?.sort());
 });
 

@@ -12,7 +12,7 @@ const MAINTAINED = { copiesSuffice: true, gapBelow: REQUEST_TIMEOUT_SECONDS };
 
 /**
  * Installs Kafka 4.2.0. If a controller's registration times out once, as on a busy machine, it never retries (KAFKA-20247). It is then not Ready,
- * and must be restarted, as docs/kafka-changes.md describes.
+ * and must be restarted, as docs/kafka/changes.md describes.
  */
 export async function installOld(world: KafkaWorld): Promise<{ ready: number; restarted: number }> {
   const began = Date.now();

@@ -1,4 +1,4 @@
-// Runs the commands of docs/postgresql-from-bitnami.md against a stand-in for Bitnami's chart.
+// Runs the commands of docs/postgresql/from-bitnami.md against a stand-in for Bitnami's chart.
 import { mkdtempSync, readFileSync } from 'fs';
 import { join } from 'path';
 import { APP_PASSWORD, bitnamiRelease, RELEASE } from './release';
@@ -24,7 +24,7 @@ const FINGERPRINT = "SELECT md5(string_agg(name, ',' ORDER BY name)), obj_descri
 
 /** Returns the page's blocks of shell commands: the one before the new cluster is applied, and the later ones. */
 export function commandsOfPage(): { before: string; after: string } {
-  const page = readFileSync(join(__dirname, '../../../../docs/postgresql-from-bitnami.md'), 'utf8');
+  const page = readFileSync(join(__dirname, '../../../../docs/postgresql/from-bitnami.md'), 'utf8');
   const [before, ...after] = [...page.matchAll(/^```sh\n([^]*?)^```/gm)].map(([, block]) => block);
   return { before, after: after.join('') };
 }

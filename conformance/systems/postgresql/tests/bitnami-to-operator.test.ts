@@ -1,4 +1,4 @@
-// Runs the commands of docs/postgresql-from-bitnami.md with CloudNativePG as the target.
+// Runs the commands of docs/postgresql/from-bitnami.md with CloudNativePG as the target.
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { namespaceOf } from '../../../harness/kubernetes/namespace';
 import { recorder } from '../../../harness/record';

@@ -1,4 +1,4 @@
-// The declarations of programs in a jar. They have the settings for S3 that docs/batch.md recommends.
+// The declarations of programs in a jar. They have the settings for S3 that docs/spark/README.md recommends.
 import { Duration, Size } from 'cdk8s';
 import {
   BatchJob, BatchJobProps, Delivery, Failure, Metrics, Scrape, SharedVolume, Sink, Source, SparkApplication, SparkJarOptions, SparkVersion,

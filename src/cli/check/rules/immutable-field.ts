@@ -18,7 +18,7 @@ const ROLE: Immutable = { fields: ['roleRef'], todo: 'create a binding to the ot
 
 /**
  * Immutable fields without a separate rule. Sources: the validation of Kubernetes 1.28, 1.34 and 1.36, and of the operators of training jobs
- * in docs/operators.md.
+ * in docs/operators/README.md.
  */
 const IMMUTABLE: Record<string, Immutable> = {
   'apps/StatefulSet': {

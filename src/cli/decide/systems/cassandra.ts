@@ -7,7 +7,7 @@ import { LEAST_COPY_LOSS_SECONDS, START_SECONDS } from '../../../workloads/clust
 import { CASS_OPERATOR, K8SSANDRA } from '../projects';
 import { BUILT_IN, operated, System, when } from '../system';
 
-const PAGE = 'docs/cassandra.md';
+const PAGE = 'docs/cassandra/README.md';
 
 export const CASSANDRA: System = {
   id: 'cassandra',
@@ -28,7 +28,7 @@ export const CASSANDRA: System = {
       ...operated(K8SSANDRA, CASS_OPERATOR),
       operations: ON_OPERATOR,
       leastLossSeconds: LEAST_COPY_LOSS_SECONDS,
-      risks: [{ id: 'operator/single-replica', text: 'the operator has one pod, and no restarted member starts while it is down', source: 'docs/cassandra-operator.md#the-operator' }],
+      risks: [{ id: 'operator/single-replica', text: 'the operator has one pod, and no restarted member starts while it is down', source: 'docs/cassandra/k8ssandra.md#the-operator' }],
     },
   ],
 };

@@ -18,7 +18,7 @@ export const POSTGRESQL: System = {
   // A commit waits for a standby, so two instances must be left.
   least: ({ keepsAcknowledgedWrites }) => keepsAcknowledgedWrites ? { replicas: 3, zones: 3 } : { replicas: 2, zones: 2 },
   gaps: ({ replicas, keepsAcknowledgedWrites }) => when(replicas === 2 && keepsAcknowledgedWrites, {
-    id: 'size/unsupported', text: 'each commit waits for the only standby, so its loss stops all writes', source: 'docs/postgresql-operator.md#guarantees', anywhere: true,
+    id: 'size/unsupported', text: 'each commit waits for the only standby, so its loss stops all writes', source: 'docs/postgresql/cloudnative-pg.md#guarantees', anywhere: true,
   }),
   mechanisms: ({ survives, servesDuringMaintenance, replicas }) => [
     {
@@ -27,7 +27,7 @@ export const POSTGRESQL: System = {
       leastLossSeconds: LEAST_COPY_LOSS_SECONDS,
       // With either guarantee, the missing failover is the gap.
       gaps: when(replicas > 1 && survives === Failure.NONE && !servesDuringMaintenance,
-        { id: 'operation/standbys', text: 'only one instance is supported', source: 'docs/postgresql.md#when-do-i-need-an-operator' }),
+        { id: 'operation/standbys', text: 'only one instance is supported', source: 'docs/postgresql/README.md#when-do-i-need-an-operator' }),
     },
     {
       ...operated(CLOUD_NATIVE_PG),
@@ -36,7 +36,7 @@ export const POSTGRESQL: System = {
       risks: when(survives !== Failure.NONE, {
         id: 'operator/single-replica',
         text: 'no standby is promoted while the operator is down: run two replicas of it, in different zones',
-        source: 'docs/postgresql-operator.md#the-operator',
+        source: 'docs/postgresql/cloudnative-pg.md#the-operator',
       }),
     },
   ],

@@ -8,8 +8,8 @@ import * as onOperator from '../../../systems/spark/operator/operations';
 import { KUEUE, SPARK_OPERATOR, VOLCANO_SCHEDULER } from '../projects';
 import { BUILT_IN, Finding, operated, System, when } from '../system';
 
-const BATCH = 'docs/batch.md';
-const STREAM = 'docs/streaming-spark.md';
+const BATCH = 'docs/spark/README.md';
+const STREAM = 'docs/spark/streaming.md';
 
 /** There is one driver, and Kubernetes starts no second one while the first may still run. */
 function lostNode(page: string): Finding {

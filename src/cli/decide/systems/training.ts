@@ -19,7 +19,7 @@ const LOST_NODE: OperationPlan = {
 };
 
 const SUPERSEDED: Finding = {
-  id: 'operator/superseded', text: 'the training-operator only gets fixes, and Kueue has deprecated its kinds', source: 'docs/training-controllers.md',
+  id: 'operator/superseded', text: 'the training-operator only gets fixes, and Kueue has deprecated its kinds', source: 'docs/training/controllers.md',
 };
 
 /** A controller, with the queue that starts its pods together unless the program declares another. */
@@ -82,7 +82,7 @@ function operationsOf({ kind, abilities, sources: [source] }: Runner, queue?: Pr
     const { can, how } = abilities[name];
     if (name !== Ability.GANG || schedules) return { name, automation: can ? Automation.AUTOMATIC : Automation.NONE, how: can ? how : `a ${kind} ${how}`, source };
     return queue
-      ? { name, automation: Automation.AUTOMATIC, how: `${queue.title} admits a job when there is room for all of its pods`, source: 'docs/training-controllers.md' }
+      ? { name, automation: Automation.AUTOMATIC, how: `${queue.title} admits a job when there is room for all of its pods`, source: 'docs/training/controllers.md' }
       : { name, automation: Automation.NONE, how: `a ${kind} needs a queue`, source };
   });
   return [...rows, LOST_NODE];

@@ -4,9 +4,9 @@ import { operations } from '../../../systems/valkey/operations';
 import { MOST_REPLICAS } from '../../../systems/valkey/replication';
 import { BUILT_IN, System, when } from '../system';
 
-const PAGE = 'docs/valkey.md';
+const PAGE = 'docs/valkey/README.md';
 
-/** The library supports no operator for Valkey; docs/valkey.md has the reasons. */
+/** The library supports no operator for Valkey; docs/valkey/README.md has the reasons. */
 export const VALKEY: System = {
   id: 'valkey',
   aliases: ['redis'],

@@ -12,7 +12,7 @@ export interface Finding {
 export interface RuleDefinition {
   /** Area and name, `storage/durable`. The file has the same name with a hyphen. The id never changes. */
   readonly id: string;
-  /** One or two sentences for docs/rules.md: the condition that holds if the rule is kept, and the guarantee that needs it. */
+  /** One or two sentences for docs/reference/rules.md: the condition that holds if the rule is kept, and the guarantee that needs it. */
   readonly proves: string;
   /** The source of the rule: title and address, or the reason why it holds by definition. */
   readonly source: string;

@@ -2,7 +2,7 @@ import { CASS_OPERATOR_SOURCE, SOURCE } from './release';
 import { Automation, OperationPlan } from '../../../core/plan';
 
 const { AUTOMATIC, HELPER, MANUAL } = Automation;
-const PAGE = 'docs/cassandra-operator.md';
+const PAGE = 'docs/cassandra/k8ssandra.md';
 const RACKS = `${CASS_OPERATOR_SOURCE}/pkg/reconciliation/reconcile_racks.go`;
 
 /** The operations on Cassandra with k8ssandra-operator, with the same names as for built-in objects. */

@@ -2,7 +2,7 @@ import { DOCS, LATEST_DOCS } from './release';
 import { Automation, OperationPlan } from '../../../core/plan';
 
 const { AUTOMATIC, HELPER, MANUAL, NONE } = Automation;
-const PAGE = 'docs/kafka-confluent.md';
+const PAGE = 'docs/kafka/confluent.md';
 const SCALING = `${LATEST_DOCS}/co-scale-cluster.html`;
 
 /** The operations on Kafka with Confluent for Kubernetes, according to its documentation and examples. None of them was run. */

@@ -2,7 +2,7 @@ import { Automation, OperationPlan } from '../../../core/plan';
 
 const { AUTOMATIC, HELPER, MANUAL } = Automation;
 const DOCS = 'https://cloudnative-pg.io/docs/1.30';
-const PROOF = 'docs/proof.md#cloudnative-pg';
+const PROOF = 'docs/reference/proof.md#cloudnative-pg';
 
 /** The operations on PostgreSQL with CloudNativePG, with the same names as for built-in objects. */
 export const OPERATIONS: OperationPlan[] = [

@@ -194,7 +194,7 @@ class PyTorchFramework implements ITrainingFramework {
         path,
         what: 'command',
         problem: `accelerate launch gets the same --machine_rank on all ${this.nodes} nodes, so they don't train together`,
-        change: 'start the trainer with torchrun, or pass $PET_NODE_RANK through a shell as in docs/training.md',
+        change: 'start the trainer with torchrun, or pass $PET_NODE_RANK through a shell as in docs/training/README.md',
       });
     }
   }

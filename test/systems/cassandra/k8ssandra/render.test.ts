@@ -143,8 +143,8 @@ describe('with metrics', () => {
   });
 });
 
-test('the table of docs/cassandra.md is up to date: npx tsx build/mechanisms-md.ts', () => {
-  const page = readFileSync(join(__dirname, '../../../../docs/cassandra.md'), 'utf8');
+test('the table of docs/cassandra/README.md is up to date: npx tsx build/mechanisms-md.ts', () => {
+  const page = readFileSync(join(__dirname, '../../../../docs/cassandra/README.md'), 'utf8');
   expect(page).toContain('| repair |');
   expect(cassandraMarkdown(page)).toBe(page);
 });

@@ -1,4 +1,4 @@
-// Names that may never change: docs/identity.md.
+// Names that may never change: docs/reference/identity.md.
 import { declare } from './declare';
 import { KafkaAuthentication, Metrics } from '../../../../src';
 

@@ -67,7 +67,7 @@ test('Strimzi and built-in objects list the same operations, each with its sourc
   }
 });
 
-test('the table of docs/kafka-strimzi.md is up to date: npx tsx build/mechanisms-md.ts', () => {
-  const page = readFileSync(join(__dirname, '../../../../docs/kafka-strimzi.md'), 'utf8');
+test('the table of docs/kafka/strimzi.md is up to date: npx tsx build/mechanisms-md.ts', () => {
+  const page = readFileSync(join(__dirname, '../../../../docs/kafka/strimzi.md'), 'utf8');
   expect(mechanismsMarkdown(page)).toBe(page);
 });

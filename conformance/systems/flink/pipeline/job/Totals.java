@@ -18,7 +18,7 @@ import org.apache.kafka.clients.consumer.OffsetResetStrategy;
 
 /**
  * Reads orders, counts them by key, and writes each order with its key and its count: `value key count`. Readers of the topic can therefore check
- * that each order was counted exactly once. The job uses the mounted properties of both topics, as docs/streaming.md describes.
+ * that each order was counted exactly once. The job uses the mounted properties of both topics, as docs/flink/README.md describes.
  *
  * Argument: the delivery guarantee, EXACTLY_ONCE or AT_LEAST_ONCE
  */

@@ -68,7 +68,7 @@ function brokers(change: SpecChange): Consequence[] {
 /** Confluent upgrades the controllers before the brokers, but `version` changes both resources at once. */
 function upgrade(change: SpecChange): Consequence[] {
   return releaseStep(change) > 0 ? change.has(Effect.RESTARTED, 'image.application', `the controllers must be upgraded first: annotate this resource with ${GROUP}/block-reconcile=true `
-    + 'until they run the new image, and raise the metadata version after the brokers (docs/kafka-confluent.md#upgrade)') : [];
+    + 'until they run the new image, and raise the metadata version after the brokers (docs/kafka/confluent.md#upgrade)') : [];
 }
 
 /** Returns the previous and the new release of Kafka, such as [4, 3], if they are known. */

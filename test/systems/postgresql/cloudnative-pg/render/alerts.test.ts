@@ -10,7 +10,7 @@ function rulesOf(props: Partial<PostgresClusterProps>): AlertRule[] {
 }
 
 test('each alert links to its section of the documentation', () => {
-  const page = readFileSync(join(__dirname, '../../../../../docs/postgresql-operator.md'), 'utf8');
+  const page = readFileSync(join(__dirname, '../../../../../docs/postgresql/cloudnative-pg.md'), 'utf8');
   const sections = [...page.matchAll(/^### (Postgres\w+)$/gm)].map(([, name]) => [name, `postgresql-operator.md#${name.toLowerCase()}`]);
   expect(rulesOf({ backup: { store: STORE } }).map(({ alert, annotations }) => [alert, annotations.runbook_url.split('/').at(-1)])).toEqual(sections);
 });
