@@ -3,9 +3,10 @@ import { join } from 'path';
 import { App, Chart } from 'cdk8s';
 import { operatorsMarkdown } from '../../build/operators-md';
 import { CATALOGUE } from '../../src/catalogue/operators';
+import { compareVersions } from '../../src/core/props/version';
 import { argoApplication, fluxRelease } from '../../src/operators/install/helm';
 import { Installation } from '../../src/operators/install/installation';
-import { compareVersions, isVersion, sourceOf } from '../../src/operators/vendor/entry';
+import { isVersion, sourceOf } from '../../src/operators/vendor/entry';
 import { BROOM } from '../operators/vendor/stand-ins';
 
 const ROOT = join(__dirname, '../..');

@@ -1,9 +1,11 @@
 // Tests alerts with promtool.
-import { writeFileSync } from 'fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'fs';
+import { tmpdir } from 'os';
 import { join } from 'path';
 import { stringify } from 'yaml';
 import { promtool } from '../artifacts';
 import { command } from '../artifacts/command';
+import { KubeObject } from '../kubernetes/api';
 
 export interface Firing {
   readonly alert: string;
@@ -62,6 +64,25 @@ export async function tryMoments(folder: string, rules: Rules, moments: readonly
     })),
   });
   return command((await promtool()).program, ['test', 'rules', file], { cwd: folder, seconds: SECONDS });
+}
+
+/** Returns the rules of the PrometheusRule among the objects. */
+export function rulesIn(objects: readonly KubeObject[]): Rules {
+  return objects.find(({ kind }) => kind === 'PrometheusRule')!.spec;
+}
+
+/** Checks each set of rules, and evaluates it with its moments. A set without moments is only checked. */
+export async function tryAlerts(...trials: readonly (readonly [Rules, readonly Moment[]])[]): Promise<{ situations: number }> {
+  const folder = mkdtempSync(join(tmpdir(), 'conformance-alerts-'));
+  try {
+    for (const [rules, moments] of trials) {
+      await checkRules(folder, rules);
+      if (moments.length > 0) await tryMoments(folder, rules, moments);
+    }
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+  return { situations: trials.flatMap(([, moments]) => moments).length };
 }
 
 function written(folder: string, name: string, content: unknown): string {

@@ -1,7 +1,7 @@
 import { MetricsRequest } from './metrics';
 import { PUBLISHED_AGENT } from './published-agent';
 import { refuse } from '../guarantees/message';
-import { Audience, BorrowedFilePlan, FilePlan, PortPlan } from '../plan';
+import { Audience, BorrowedFilePlan, ComponentPlan, FilePlan, PortPlan } from '../plan';
 import { checkedImage } from '../props/image';
 
 /** The port in the exporter's examples, which is commonly used. */
@@ -46,10 +46,44 @@ export interface ExporterSettings {
   readonly rules: ExporterRule[];
 }
 
+/** The workload whose pods get the exporter. */
+interface Workload {
+  readonly path: string;
+  readonly imageRegistry?: string;
+}
+
+/** How the JVM of a system loads the exporter's agent. */
+export interface AgentSetup {
+  /** The name of the system in messages. */
+  readonly system: string;
+  /** The variables that are added or replaced. */
+  readonly environment: Record<string, string>;
+  /** The exporter's configuration, and scripts that the command needs. */
+  readonly files: FilePlan[];
+  /** The command, if the variables are not enough. */
+  readonly command?: string[];
+}
+
+/** Adds the JMX exporter's agent to a component. The probes don't change. */
+export function watchedComponent(component: ComponentPlan, workload: Workload, metrics: MetricsRequest, setup: AgentSetup): ComponentPlan {
+  const { ports, environment, files = [] } = component;
+  return {
+    ...component,
+    ...setup.command && { command: setup.command },
+    ports: [...ports, METRICS_PORT],
+    environment: { ...environment, ...setup.environment },
+    files: [...files, ...setup.files],
+    borrowed: [jmxExporterAgent(workload, metrics, setup.system)],
+  };
+}
+
+/** Returns the option of the JVM that starts the agent with a configuration file. */
+export function agentOption(configurationPath: string): string {
+  return `-javaagent:${AGENT_PATH}=${METRICS_PORT.number}:${configurationPath}`;
+}
+
 /** Returns the exporter's agent, which an init container copies. `system`: its name in messages. */
-export function jmxExporterAgent(
-  { path, imageRegistry }: { path: string; imageRegistry?: string }, { image, jarPath }: MetricsRequest, system: string,
-): BorrowedFilePlan {
+function jmxExporterAgent({ path, imageRegistry }: Workload, { image, jarPath }: MetricsRequest, system: string): BorrowedFilePlan {
   if (image === undefined || jarPath === undefined) {
     return refuse({
       path,

@@ -1,8 +1,9 @@
 import { refuse, warn } from '../../core/guarantees/message';
 import { declareVersion } from '../../core/platform/kubernetes-version';
 import { shown } from '../../core/props/values';
+import { compareVersions, minorOf } from '../../core/props/version';
 import { UNPROVEN_ANNOTATION } from '../../render/builtin/accepted-risks';
-import { CatalogueEntry, compareVersions, isVersion, oldestVersion, sourceOf, versionProblem } from '../vendor/entry';
+import { CatalogueEntry, isVersion, oldestVersion, sourceOf, versionProblem } from '../vendor/entry';
 import { Watched } from '../vendor/watched';
 
 /** An operator in the cluster, whether this app installs it or not. */
@@ -57,8 +58,7 @@ export function namesOf({ watched }: InCharge): string[] | undefined {
 
 /** Returns the annotation for versions that this library's tests don't cover, and prints a warning. */
 export function unproven(path: string, entry: CatalogueEntry, version: string): Record<string, string> {
-  const minor = (of: string) => of.split('.').slice(0, 2).join('.');
-  if (entry.proven.some((proven) => minor(proven) === minor(version) && compareVersions(proven, version) <= 0)) return {};
+  if (entry.proven.some((proven) => minorOf(proven) === minorOf(version) && compareVersions(proven, version) <= 0)) return {};
   const text = `${entry.name} ${version}`;
   warn(`${path}: version: ${text} is not covered by this library's tests, which use ${entry.proven.join(', ')}. Test it before you use it in production.`);
   return { [UNPROVEN_ANNOTATION]: text };

@@ -1,6 +1,6 @@
 import { refuse } from '../../core/guarantees/message';
+import { compareVersions } from '../../core/props/version';
 import { SPARK_WORK } from '../queues';
-import { compareVersions } from '../vendor/entry';
 
 /** A kind of work that Kueue can suspend. */
 export interface Integration {

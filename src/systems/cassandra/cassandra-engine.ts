@@ -8,8 +8,9 @@ import { checkWithoutOperator, operatedPlan } from './operated';
 import { OPERATIONS } from './operations';
 import { decommissionedOf, ringGroup, ringOf } from './ring';
 import { settingsOf } from './settings';
-import { monitoring, watchedComponent } from './watching';
+import { agentSetup, monitoring } from './watching';
 import { refuse } from '../../core/guarantees/message';
+import { watchedComponent } from '../../core/metrics/jmx-exporter';
 import { Credentials, EndpointRole, RoleTold, WorkloadPlan } from '../../core/plan';
 import { checkedImage, SCRIPT_IMAGE } from '../../core/props/image';
 import { required } from '../../core/props/values';
@@ -62,7 +63,7 @@ export class CassandraEngine implements IDataEngine {
       ...version.proven ? {} : { unproven: `cassandra ${version.minor}` },
       promise: request.promise,
       site,
-      components: [metrics && !operated ? watchedComponent(node, request, metrics) : node],
+      components: [metrics && !operated ? watchedComponent(node, request, metrics, agentSetup(node, request)) : node],
       commonFiles: NODE,
       scriptImage: imageOf(request, 'scriptImage', options.scriptImage, SCRIPT_IMAGE),
       groups: [ringGroup(request, ring)],

@@ -4,7 +4,7 @@ import { Contents } from './setup-task';
 import { Effect } from '../../core/changes/known-kind';
 import { CompareSystems, DeclaredSystem, sameSystem, SystemChange } from '../../core/changes/system-change';
 import { Transition } from '../../core/changes/transition';
-import { compareMinors } from '../../core/props/version';
+import { compareMinors, majorOf, minorOf } from '../../core/props/version';
 
 /** The effects of changed keyspaces and users on the data and the clients. */
 export const cassandraChanges: CompareSystems = (previous, next) => next.flatMap((system) => {
@@ -43,10 +43,10 @@ export function cassandraScaleIn(ordinals: string): string {
 
 /** A member can't read the files of a newer minor version, and a major version reads only those of the one before. */
 export const cassandraTransition: Transition = (from, to) => {
-  const [[major, minor], [newMajor]] = [from, to].map(({ version }) => version.split('.').map(Number));
+  const [major, newMajor] = [from.version, to.version].map(majorOf);
   const got = `version ${from.version} -> ${to.version}`;
   if (compareMinors(to.version, from.version) < 0) {
-    return [{ got, expected: `Cassandra ${major}.${minor} or later, because older members can't read its files`, change: 'keep the version, or create a new cluster' }];
+    return [{ got, expected: `Cassandra ${minorOf(from.version)} or later, because older members can't read its files`, change: 'keep the version, or create a new cluster' }];
   }
   return newMajor > major + 1 ? [{ got, expected: 'one major version at a time', change: `upgrade to Cassandra ${major + 1} first` }] : [];
 };

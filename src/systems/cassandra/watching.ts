@@ -3,7 +3,7 @@ import {
   CLUSTER_LABEL, COMPACTIONS, DROPPED, EXPORTED, FAILED_RANGES, HINTS, LATENCY, LOAD, ONLY, REQUESTS, TIMEOUTS, UNAVAILABLE, UNREPAIRED, UP,
 } from './metrics';
 import { Rule } from '../../core/guarantees/rule';
-import { AGENT_PATH, ExportedMetric, jmxExporterAgent, jmxExporterFile, jmxExporterSettings, METRICS_PORT } from '../../core/metrics/jmx-exporter';
+import { agentOption, AgentSetup, ExportedMetric, jmxExporterFile, jmxExporterSettings, METRICS_PORT } from '../../core/metrics/jmx-exporter';
 import { MetricsRequest } from '../../core/metrics/metrics';
 import { AlertPlan, AlertSeverity, ComponentPlan, DashboardPlan, MonitoringPlan, PanelKind, PanelPlan } from '../../core/plan';
 import { PlanRequest } from '../../workloads/cluster/engine';
@@ -17,17 +17,13 @@ const MINUTE = 60, DAY = 24 * 60 * MINUTE;
 const clusterOf = ({ name, namespaceName }: PlanRequest) => `${namespaceName}/${name}`;
 const seriesOf = (request: PlanRequest) => ({ name }: ExportedMetric) => `${name}{${CLUSTER_LABEL}="${clusterOf(request)}"}`;
 
-/** Adds the JMX exporter's agent to the members. */
-export function watchedComponent(node: ComponentPlan, request: PlanRequest, metrics: MetricsRequest): ComponentPlan {
-  const { ports, environment = {}, files = [] } = node;
+/** The members load the JMX exporter's agent through the options of the server. */
+export function agentSetup({ environment = {} }: ComponentPlan, request: PlanRequest): AgentSetup {
   const rules = jmxExporterFile(jmxExporterSettings(EXPORTED, { [CLUSTER_LABEL]: clusterOf(request) }, ONLY));
-  const agent = `-javaagent:${AGENT_PATH}=${METRICS_PORT.number}:${FILES_PATH}/${rules.name}`;
   return {
-    ...node,
-    ports: [...ports, METRICS_PORT],
-    environment: { ...environment, SERVER_OPTIONS: `${environment.SERVER_OPTIONS} ${agent}` },
-    files: [...files, rules],
-    borrowed: [jmxExporterAgent(request, metrics, 'Cassandra')],
+    system: 'Cassandra',
+    environment: { SERVER_OPTIONS: `${environment.SERVER_OPTIONS} ${agentOption(`${FILES_PATH}/${rules.name}`)}` },
+    files: [rules],
   };
 }
 

@@ -8,10 +8,11 @@ import { probesOf } from './probes';
 import { POD_VARIABLE, settingsOf } from './settings';
 import { rebalanceSeconds, Timeouts, timeoutsOf } from './timeouts';
 import { checkTuning } from './tuning';
-import { monitoring, watchedComponent } from './watching';
+import { agentSetup, monitoring } from './watching';
 import { placementOf, Work, workOf } from './work';
 import { FlowServer } from '../../core/flow';
 import { refuse } from '../../core/guarantees/message';
+import { watchedComponent } from '../../core/metrics/jmx-exporter';
 import {
   ComponentLife, ComponentPlan, FarewellPlan, FilePlan, GroupPlan, LossEffect, SecretMountPlan, Takeover, VolumePlan, WorkloadPlan,
 } from '../../core/plan';
@@ -41,7 +42,7 @@ export function kafkaStreamsPlan(request: StreamRequest, options: KafkaStreamsOp
     ...version.proven ? {} : { unproven: `${SYSTEM} ${version.minor}` },
     promise,
     site,
-    components: [metrics ? watchedComponent(component, request, metrics) : component],
+    components: [metrics ? watchedComponent(component, request, metrics, agentSetup(component, request)) : component],
     groups: groups(work, timeouts),
     ...flows.length > 0 ? { flows } : {},
     budgets: work.pods > 1 ? [{ components: [WORKER], maxUnavailable: 1, evictsUnready: true }] : [],

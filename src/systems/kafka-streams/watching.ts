@@ -2,7 +2,7 @@ import { FILES_PATH, WORKER } from './identity';
 import { Work } from './work';
 import { refuse } from '../../core/guarantees/message';
 import { Rule } from '../../core/guarantees/rule';
-import { AGENT_PATH, ExportedMetric, gauge, jmxExporterAgent, jmxExporterFile, jmxExporterSettings, METRICS_PORT } from '../../core/metrics/jmx-exporter';
+import { agentOption, AgentSetup, ExportedMetric, gauge, jmxExporterFile, jmxExporterSettings, METRICS_PORT } from '../../core/metrics/jmx-exporter';
 import { MetricsRequest } from '../../core/metrics/metrics';
 import { AlertPlan, AlertSeverity, ComponentPlan, MonitoringPlan } from '../../core/plan';
 import { StreamRequest } from '../../workloads/stream/stream-application';
@@ -35,20 +35,16 @@ const EXPORTED = [
 
 const processorOf = ({ namespaceName, name }: StreamRequest) => `${namespaceName}/${name}`;
 
-/** Adds the JMX exporter's agent to the pods. */
-export function watchedComponent(worker: ComponentPlan, request: StreamRequest, metrics: MetricsRequest): ComponentPlan {
-  const { ports, environment = {}, files = [] } = worker;
+/** The program loads the JMX exporter's agent through a variable that every JVM reads. */
+export function agentSetup({ ports, environment = {} }: ComponentPlan, request: StreamRequest): AgentSetup {
   if (ports.some(({ number }) => number === METRICS_PORT.number)) {
     refuse({ path: request.path, what: 'http.port', problem: `the exporter of metrics listens on ${METRICS_PORT.number}`, change: 'use another port, such as 8080' });
   }
   const rules = jmxExporterFile(jmxExporterSettings(EXPORTED, { [PROCESSOR_LABEL]: processorOf(request) }));
-  const agent = `-javaagent:${AGENT_PATH}=${METRICS_PORT.number}:${FILES_PATH}/${rules.name}`;
   return {
-    ...worker,
-    ports: [...ports, METRICS_PORT],
-    environment: { ...environment, JAVA_TOOL_OPTIONS: `${environment.JAVA_TOOL_OPTIONS} ${agent}` },
-    files: [...files, rules],
-    borrowed: [jmxExporterAgent(request, metrics, 'Kafka Streams')],
+    system: 'Kafka Streams',
+    environment: { JAVA_TOOL_OPTIONS: `${environment.JAVA_TOOL_OPTIONS} ${agentOption(`${FILES_PATH}/${rules.name}`)}` },
+    files: [rules],
   };
 }
 

@@ -13,13 +13,15 @@ import { declaredReplication, derivedReplication, Replication, replicationConfli
 import { checkedConfig, commonSettings, RACK_SETTINGS } from './settings';
 import { ADMIN, principalOf } from './subjects';
 import { featuresTask } from './tasks';
-import { monitoring, watchedComponent } from './watching';
+import { agentSetup, monitoring } from './watching';
 import { refuse } from '../../core/guarantees/message';
+import { watchedComponent } from '../../core/metrics/jmx-exporter';
 import { BudgetPlan, CertificatePlan, Domain, Failure, GroupPlan, LossEffect, Takeover, WorkloadPlan } from '../../core/plan';
 import { GIB } from '../../core/props/bytes';
 import { checkedImage } from '../../core/props/image';
 import { resourcesOf } from '../../core/props/resources';
 import { required, wholeNumber } from '../../core/props/values';
+import { majorOf } from '../../core/props/version';
 import { fullNames } from '../../render/builtin/names';
 import { ownCertificate } from '../../workloads/cluster/clients/credentials';
 import { storageOf } from '../../workloads/cluster/data-storage';
@@ -81,7 +83,8 @@ export class KafkaEngine implements IDataEngine {
       ...(options.version.proven ? {} : { unproven: `kafka ${options.version.minor}` }),
       promise: request.promise,
       site: request.site,
-      components: members.map((m) => metrics ? watchedComponent(component(cluster, m), request, metrics) : component(cluster, m)),
+      components: members.map((member) => component(cluster, member))
+        .map((planned) => metrics ? watchedComponent(planned, request, metrics, agentSetup(planned, request)) : planned),
       groups: groups(members, replication, request),
       budgets: budgets(members),
       endpoints: endpoints(cluster.plaintext, options.externalAccess),
@@ -222,7 +225,7 @@ export class KafkaEngine implements IDataEngine {
         what: 'metadataVersion',
         got: `'${metadataVersion}'`,
         expected: `${OLDEST_METADATA}, the oldest version with which controllers can join automatically, or 4.0 to ${version.minor}, the version of the binaries`,
-        change: Number(metadataVersion.split('.')[0]) < 4 ? 'raise it on the existing cluster first' : 'raise version first, and metadataVersion in a later commit',
+        change: majorOf(metadataVersion) < 4 ? 'raise it on the existing cluster first' : 'raise version first, and metadataVersion in a later commit',
       });
     }
     return metadataVersion;

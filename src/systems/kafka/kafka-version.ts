@@ -1,4 +1,4 @@
-import { checkedVersion } from '../../core/props/version';
+import { checkedVersion, compareMinors, majorOf } from '../../core/props/version';
 
 /**
  * The oldest metadata version with which controllers can join and leave the quorum (`kraft.version` 1). The next version was 4.0.
@@ -53,7 +53,6 @@ export class KafkaVersion {
   /** Whether this version supports metadata of the version `minor`, such as `4.2`: its own or an older one, down to 3.9, the last before 4.0. */
   public speaks(minor: string): boolean {
     if (minor === OLDEST_METADATA) return true;
-    const [a, b] = [this.minor, minor].map((v) => v.split('.').map(Number));
-    return b[0] >= 4 && (b[0] < a[0] || (b[0] === a[0] && b[1] <= a[1]));
+    return majorOf(minor) >= 4 && compareMinors(minor, this.minor) <= 0;
   }
 }

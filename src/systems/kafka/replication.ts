@@ -1,3 +1,4 @@
+import { mostCopiesIn } from '../../core/guarantees/arithmetic';
 import { constant } from '../../core/guarantees/words';
 import { ConflictPlan, Failure, PromisePlan } from '../../core/plan';
 
@@ -79,7 +80,7 @@ export interface Surroundings {
  * so with more copies than zones all remaining copies may be in one zone.
  */
 function copiesTaken(copies: number, promise: PromisePlan, replicas: number, zones: number): number {
-  return promise.survives === Failure.ZONE && zones > 1 ? Math.max(1, copies - (Math.min(zones, replicas) - 1)) : 1;
+  return promise.survives === Failure.ZONE && zones > 1 ? mostCopiesIn(copies, Math.min(zones, replicas)) : 1;
 }
 
 function factorsUpTo(most: number): number[] {

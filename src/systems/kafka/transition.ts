@@ -1,4 +1,5 @@
 import { Objection, Software } from '../../core/changes/transition';
+import { minorOf, versionNumbers } from '../../core/props/version';
 
 /*
  * The upgrade steps that Kafka supports. Steps that its documentation does not mention are rejected.
@@ -31,13 +32,12 @@ export function kafkaTransition(from: Software, to: Software): Objection[] {
 }
 
 function parse(text: string): Version | undefined {
-  const parts = /^(\d+)\.(\d+)(?:\.(\d+))?$/.exec(text);
-  return parts ? parts.slice(1).filter((part) => part !== undefined).map(Number) : undefined;
+  return /^\d+\.\d+(\.\d+)?$/.test(text) ? versionNumbers(text) : undefined;
 }
 
 /** Returns the metadata version that new members with these binaries use, such as `4.3`. */
 function minor({ version }: Software): string {
-  return version.split('.').slice(0, 2).join('.');
+  return minorOf(version);
 }
 
 /** Compares two versions. The result is negative if a is older. Only the parts that both have are compared, so 4.3.1 equals 4.3. */

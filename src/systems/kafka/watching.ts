@@ -3,7 +3,7 @@ import { Member } from './members';
 import { exporterRules } from './metrics';
 import { dashboard } from './panels';
 import { script } from './scripts';
-import { AGENT_PATH, jmxExporterAgent, METRICS_PORT } from '../../core/metrics/jmx-exporter';
+import { AGENT_PATH, AgentSetup, METRICS_PORT } from '../../core/metrics/jmx-exporter';
 import { MetricsRequest } from '../../core/metrics/metrics';
 import { ComponentPlan, MonitoringPlan } from '../../core/plan';
 import { PlanRequest } from '../../workloads/cluster/engine';
@@ -12,16 +12,13 @@ import { PlanRequest } from '../../workloads/cluster/engine';
  * Monitoring of a Kafka cluster: the JMX exporter's agent in each server, the alerts and the dashboard.
  */
 
-/** Adds the metrics exporter to a member. The probes don't change. */
-export function watchedComponent(component: ComponentPlan, request: PlanRequest, metrics: MetricsRequest): ComponentPlan {
-  const { runPath, command = [], ports, environment, files = [] } = component;
+/** The members load the JMX exporter's agent through a script that wraps their command. */
+export function agentSetup({ runPath, command = [] }: ComponentPlan, request: PlanRequest): AgentSetup {
   return {
-    ...component,
+    system: 'Kafka',
     command: ['bash', `${runPath}/files/start-watched.sh`, ...command],
-    ports: [...ports, METRICS_PORT],
-    environment: { ...environment, METRICS_AGENT: AGENT_PATH, METRICS_PORT: String(METRICS_PORT.number) },
-    files: [...files, script('start-watched.sh'), exporterRules(clusterOf(request))],
-    borrowed: [jmxExporterAgent(request, metrics, 'Kafka')],
+    environment: { METRICS_AGENT: AGENT_PATH, METRICS_PORT: String(METRICS_PORT.number) },
+    files: [script('start-watched.sh'), exporterRules(clusterOf(request))],
   };
 }
 

@@ -1,5 +1,6 @@
 import { refuse } from '../../core/guarantees/message';
 import { shown } from '../../core/props/values';
+import { majorOf } from '../../core/props/version';
 
 /** The oldest major version that the library accepts. */
 export const OLDEST_POSTGRES = 15;
@@ -35,7 +36,7 @@ export class PostgresVersion {
       refuse({ ...complaint, expected: 'major.minor, so that all nodes run the same image', change: "write PostgresVersion.of('17.12')" });
     }
     this.version = version;
-    this.major = Number(version.split('.')[0]);
+    this.major = majorOf(version);
     if (this.major < OLDEST_POSTGRES) {
       refuse({
         ...complaint,

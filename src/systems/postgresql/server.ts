@@ -7,6 +7,7 @@ import { Audience, ComponentLife, ComponentPlan, UpdateOrder } from '../../core/
 import { MIB } from '../../core/props/bytes';
 import { checkedImage } from '../../core/props/image';
 import { requestedCpuMillis } from '../../core/props/resources';
+import { majorOf } from '../../core/props/version';
 import { PlanRequest } from '../../workloads/cluster/engine';
 import { dataVolume } from '../../workloads/cluster/members/data-volume';
 import { memberPlacement } from '../../workloads/cluster/members/placement';
@@ -78,7 +79,7 @@ function checkStorage({ path, storage }: PlanRequest): void {
 function ownImage({ path, operatorName }: PlanRequest, image: string, major: number): string {
   checkedImage(path, 'image', image);
   const known = databaseOf(image);
-  const contained = known?.system === SYSTEM ? parseInt(known.version, 10) : major;
+  const contained = known?.system === SYSTEM ? majorOf(known.version) : major;
   if (contained !== major) {
     refuse({
       path,

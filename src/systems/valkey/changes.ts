@@ -2,6 +2,7 @@ import { SERVER, USERS_FILE } from './identity';
 import { Effect } from '../../core/changes/known-kind';
 import { CompareSystems, DeclaredSystem, sameSystem, SystemChange } from '../../core/changes/system-change';
 import { Transition } from '../../core/changes/transition';
+import { majorOf } from '../../core/props/version';
 
 /** A cluster as its manifests describe it. */
 interface Declared {
@@ -70,8 +71,8 @@ function lostRules(was: string, is?: string): InCluster[] {
 }
 
 /** A replica copies the primary as a snapshot, and a new major version may write snapshots that older ones can't read. */
-export const valkeyTransition: Transition = (from, to) => parseInt(to.version, 10) < parseInt(from.version, 10) ? [{
+export const valkeyTransition: Transition = (from, to) => majorOf(to.version) < majorOf(from.version) ? [{
   got: `version ${from.version} -> ${to.version}`,
-  expected: `Valkey ${parseInt(from.version, 10)} or later, because older servers may not read its snapshots, from the volume or from the primary`,
+  expected: `Valkey ${majorOf(from.version)} or later, because older servers may not read its snapshots, from the volume or from the primary`,
   change: 'keep the version, or create a new cluster',
 }] : [];

@@ -1,13 +1,10 @@
 // The alerts of Spark with simulated series. There is one value every 30 s; each alert fires in one moment, and not in a similar one.
-import * as fs from 'fs';
-import * as os from 'os';
-import * as path from 'path';
 import { Duration } from 'cdk8s';
 import { Metrics } from 'cdk8s-data';
 import { declareDistinct, declareTotals, NAMESPACE, RUN } from './declaration';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { Figures } from '../../../harness/record';
-import { checkRules, Firing, Moment, Rules, tryMoments } from '../../../harness/watching/promtool';
+import { Firing, Moment, rulesIn, tryAlerts } from '../../../harness/watching/promtool';
 
 export function watched(): Record<'run' | 'schedule' | 'stream', KubeObject[]> {
   const metrics = Metrics.ofSystem();
@@ -84,17 +81,7 @@ const OF_STREAM = [
     { alert: 'SparkStreamSlow', summary: 'a micro-batch takes 90 s, expected one every 5 s' }),
 ];
 
-export async function tryAlerts(): Promise<Figures> {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'spark-alerts-'));
+export function alertsFire(): Promise<Figures> {
   const { run, schedule, stream } = watched();
-  try {
-    for (const [objects, moments] of [[run, OF_RUN], [schedule, OF_SCHEDULE], [stream, OF_STREAM]] as const) {
-      const rules: Rules = objects.find(({ kind }) => kind === 'PrometheusRule')!.spec;
-      await checkRules(folder, rules);
-      await tryMoments(folder, rules, moments);
-    }
-  } finally {
-    fs.rmSync(folder, { recursive: true });
-  }
-  return { situations: OF_RUN.length + OF_SCHEDULE.length + OF_STREAM.length };
+  return tryAlerts([rulesIn(run), OF_RUN], [rulesIn(schedule), OF_SCHEDULE], [rulesIn(stream), OF_STREAM]);
 }

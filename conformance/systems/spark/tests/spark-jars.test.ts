@@ -2,7 +2,7 @@
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { recorder } from '../../../harness/record';
 import { BatchWorld } from '../batch-world';
-import { tryAlerts } from '../jars/alerts';
+import { alertsFire } from '../jars/alerts';
 import { NAMESPACE } from '../jars/declaration';
 import * as distinct from '../jars/distinct';
 import * as totals from '../jars/totals';
@@ -12,7 +12,7 @@ let cluster: LocalCluster;
 beforeAll(async () => { cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!); });
 afterAll(() => cluster?.api.close());
 
-test('each alert fires only when it should', () => recorder('spark-jars', false)('alerts', tryAlerts));
+test('each alert fires only when it should', () => recorder('spark-jars', false)('alerts', alertsFire));
 
 describe('a batch job', () => {
   const record = recorder('spark-jars', true);

@@ -1,13 +1,10 @@
 // The alerts of training jobs with simulated series. There is one value every 30 s; each alert fires in one moment, and not in a similar one.
-import * as fs from 'fs';
-import * as os from 'os';
-import * as path from 'path';
 import { Duration } from 'cdk8s';
 import { Accelerator, Checkpoints, Jax, Metrics, Network, Sweep } from 'cdk8s-data';
 import { WATCHED } from './declared';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { Figures } from '../../../harness/record';
-import { checkRules, Firing, Moment, Rules, tryMoments } from '../../../harness/watching/promtool';
+import { Firing, Moment, Rules, rulesIn, tryAlerts } from '../../../harness/watching/promtool';
 import { declare, JOB } from '../declared';
 
 /** A gang of two pods, a sweep and a schedule, with GPUs and a checkpoint every 10 minutes. */
@@ -111,18 +108,8 @@ function queriesOf(objects: KubeObject[]): Rules {
   return { groups: [{ name: 'panels', rules: panels.map(({ targets: [{ expr }] }, at) => ({ alert: `Panel${at}`, expr, labels: {}, annotations: {} })) }] };
 }
 
-export async function tryAlerts(): Promise<Figures> {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'training-alerts-'));
+export async function alertsFire(): Promise<Figures> {
   const { gang, sweep, schedule } = watchedJobs();
-  try {
-    for (const [objects, moments] of [[gang, OF_GANG], [sweep, OF_SWEEP], [schedule, OF_SCHEDULE]] as const) {
-      const rules: Rules = objects.find(({ kind }) => kind === 'PrometheusRule')!.spec;
-      await checkRules(folder, rules);
-      await checkRules(folder, queriesOf(objects));
-      await tryMoments(folder, rules, moments);
-    }
-  } finally {
-    fs.rmSync(folder, { recursive: true });
-  }
-  return { situations: OF_GANG.length + OF_SWEEP.length + OF_SCHEDULE.length };
+  for (const objects of [gang, sweep, schedule]) await tryAlerts([queriesOf(objects), []]);
+  return tryAlerts([rulesIn(gang), OF_GANG], [rulesIn(sweep), OF_SWEEP], [rulesIn(schedule), OF_SCHEDULE]);
 }

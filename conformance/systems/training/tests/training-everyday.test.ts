@@ -6,7 +6,7 @@ import { Broken } from '../../../harness/promises/broken';
 import { mustFailWith } from '../../../harness/promises/must-fail';
 import { recorder } from '../../../harness/record';
 import { TrainingDeclaration } from '../declared';
-import { tryAlerts } from '../everyday/alerts';
+import { alertsFire } from '../everyday/alerts';
 import { ignoringEvictions, notWaiting, withoutAffinity, withoutProbe, withSharedFolder, withSharedLimit } from '../everyday/broken';
 import { evictable, failing, HANGING, idle, ON_FABRIC, ON_SPOT, overrunning, scheduled, swept, WATCHED } from '../everyday/declared';
 import { follow, followFailure, placeTogether, progress, reclaim, repeat, sweep } from '../everyday/experiments';
@@ -43,7 +43,7 @@ afterEach(() => Promise.all(namespaces.splice(0).map((name) => cluster.api.delet
 
 afterAll(() => cluster?.api.close());
 
-test('each alert fires only when it should', () => record('alerts', tryAlerts));
+test('each alert fires only when it should', () => record('alerts', alertsFire));
 
 // Experiments that mostly wait run at the same time.
 

@@ -1,4 +1,5 @@
 import { majorityOf } from '../../../core/guarantees/arithmetic';
+import { majorOf } from '../../../core/props/version';
 import { Servers, splitBy, SystemDefinition } from '../definition';
 import { OpenPart, Part, Pool, sizeOf, withRole } from '../model';
 import { failover, fixedPrimary } from '../parts/primary';
@@ -62,7 +63,7 @@ export function replicaSet(pools: readonly Pool[], version: string | undefined, 
   const withoutMajority = (change: string) => failover(members, { voters: { pools }, change });
   if (concern !== undefined) {
     if (Number(concern) < majority) return withoutMajority('set the default write concern to majority');
-  } else if (Number.parseInt(version ?? '') < MAJORITY_SINCE) {
+  } else if (majorOf(version ?? '') < MAJORITY_SINCE) {
     return withoutMajority(`upgrade to version ${MAJORITY_SINCE} or later, where the default write concern is a majority`);
   } else if (hasArbiter && sizeOf(members) <= majority) {
     return withoutMajority(`${MORE_DATA}, so that the default write concern is a majority`);

@@ -1,10 +1,7 @@
 // Evaluates the alerts with the metrics of the real instances.
-import { mkdtempSync, rmSync } from 'fs';
-import { tmpdir } from 'os';
-import { join } from 'path';
 import { expected } from '../../../../harness/promises/broken';
 import { Figures } from '../../../../harness/record';
-import { checkRules, Moment, Rules, tryMoments } from '../../../../harness/watching/promtool';
+import { Moment, Rules, tryAlerts } from '../../../../harness/watching/promtool';
 import { lasting, Sample } from '../../../../harness/watching/scraped';
 import { declare } from '../declaration';
 import { CloudNativePgWorld, HEALING_SECONDS } from '../world';
@@ -37,16 +34,6 @@ async function scraped(world: CloudNativePgWorld): Promise<Sample[]> {
       value: /_time(stamp)?$/.test(metric) ? Math.round(Number(value) - Date.now() / 1000) : Number(value),
     }));
   }))).flat();
-}
-
-async function evaluate(rules: Rules, moments: readonly Moment[]): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), 'conformance-alerts-'));
-  try {
-    await checkRules(folder, rules);
-    await tryMoments(folder, rules, moments);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
 }
 
 /** No alert fires with the real metrics, and each fires if the value that it watches is replaced. */
@@ -95,6 +82,6 @@ export async function alerts(world: CloudNativePgWorld): Promise<Figures> {
       }],
     },
   ];
-  await evaluate(rules, [{ what: 'a healthy cluster', series: lasting(seen), at: AT, firing: [] }, ...faults]);
+  await tryAlerts([rules, [{ what: 'a healthy cluster', series: lasting(seen), at: AT, firing: [] }, ...faults]]);
   return { metrics: metrics.length, alerts: new Set(faults.flatMap(({ firing }) => firing.map(({ alert }) => alert))).size };
 }

@@ -1,5 +1,6 @@
 import { refuse } from '../../../../core/guarantees/message';
 import { ComponentPlan, PortPlan } from '../../../../core/plan';
+import { majorOf } from '../../../../core/props/version';
 
 /** Settings that have separate fields in a FlinkDeployment. */
 const ELSEWHERE = ['jobmanager.memory.process.size', 'parallelism.default', 'taskmanager.memory.process.size'];
@@ -73,7 +74,7 @@ export function checkedSettings(path: string, { version, components: [leader, wo
     refuse({ path, what: 'leaders', got: `${leader.replicas} without high availability`, expected: '1, or a processor with state, because a standby needs the stored metadata of the leader', change: 'declare state' });
   }
   checkAutoscaler(settings, refused);
-  if (Number(version.split('.')[0]) >= 2) checkNesting(settings, refused);
+  if (majorOf(version) >= 2) checkNesting(settings, refused);
   return Object.fromEntries(Object.keys(settings).filter((key) => !ELSEWHERE.includes(key)).sort().map((key) => [key, settings[key]]));
 }
 

@@ -1,4 +1,5 @@
 import { refuse } from '../../../../core/guarantees/message';
+import { majorOf, minorOf } from '../../../../core/props/version';
 
 /**
  * The versions of Flink that the CRD of each operator release allows. The API server rejects others.
@@ -9,7 +10,7 @@ const FLINK_MINORS: Readonly<Record<string, readonly string[]>> = { '1.15.0': ['
 
 /** Returns the version in the operator's notation: `v2_2`. @throws if the operator does not support the minor version */
 export function flinkVersion(path: string, operator: string, version: string): string {
-  const minor = version.split('.').slice(0, 2).join('.');
+  const minor = minorOf(version);
   const known = FLINK_MINORS[operator];
   if (known && !known.includes(minor)) {
     refuse({ path, what: 'version', got: `flink ${version}`, expected: `a version that flink-operator ${operator} supports: ${known.join(', ')}`, change: `use Flink ${known[known.length - 1]} or another version of the operator, or remove operator` });
@@ -22,7 +23,7 @@ export function flinkVersion(path: string, operator: string, version: string): s
  * https://issues.apache.org/jira/browse/FLINK-40047
  */
 export function checkStandalone(path: string, operator: string, version: string, highlyAvailable: boolean): void {
-  if (operator !== '1.15.0' || !highlyAvailable || Number(version.split('.')[0]) < 2) return;
+  if (operator !== '1.15.0' || !highlyAvailable || majorOf(version) < 2) return;
   refuse({
     path,
     what: 'operator',

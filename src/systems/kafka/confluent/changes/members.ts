@@ -2,6 +2,7 @@ import { brokersOf, topicName, topicsOf } from './belonging';
 import { Beside, Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
 import { KubeObject } from '../../../../core/manifests/kube-object';
 import { at, mapOf } from '../../../../core/manifests/value';
+import { compareMinors } from '../../../../core/props/version';
 import { isReplacedBy } from '../../../../operators/custom-resources/replaced-cluster';
 import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 import { parseQuantity } from '../../../../render/builtin/quantity';
@@ -71,15 +72,15 @@ function upgrade(change: SpecChange): Consequence[] {
     + 'until they run the new image, and raise the metadata version after the brokers (docs/kafka/confluent.md#upgrade)') : [];
 }
 
-/** Returns the previous and the new release of Kafka, such as [4, 3], if they are known. */
-function releases(change: SpecChange): (number[] | undefined)[] {
-  return change.values('image.application').map((image) => kafkaIn(String(image))?.split('.').map(Number));
+/** Returns the previous and the new release of Kafka, such as `4.3`, if they are known. */
+function releases(change: SpecChange): (string | undefined)[] {
+  return change.values('image.application').map((image) => kafkaIn(String(image)));
 }
 
 /** Returns a positive number for a newer release, a negative one for an older release, and otherwise 0. */
 function releaseStep(change: SpecChange): number {
   const [was, is] = releases(change);
-  return was && is ? is[0] - was[0] || is[1] - was[1] : 0;
+  return was && is ? compareMinors(is, was) : 0;
 }
 
 function endpoints(change: SpecChange): Consequence[] {
@@ -95,7 +96,7 @@ function ofMembers(change: SpecChange): Consequence[] {
     ...newSize < size ? change.has(Effect.IGNORED, 'dataVolumeCapacity', "Kubernetes can't shrink a volume: write the former size") : [],
     ...newSize > size ? change.has(Effect.RESTARTED, 'dataVolumeCapacity', 'the operator enlarges the claims if their StorageClass has allowVolumeExpansion: true, and may restart the members') : [],
     ...change.has(Effect.IGNORED, 'storageClass', 'existing claims keep their StorageClass: write the former one, or move to a new cluster'),
-    ...lowered ? change.has(Effect.IGNORED, 'image.application', `older binaries don't start if the metadata version is ${release.join('.')}: `
+    ...lowered ? change.has(Effect.IGNORED, 'image.application', `older binaries don't start if the metadata version is ${release}: `
       + 'check it with kafka-features describe, and let this rule through only if it is still the older one') : [],
     ...change.has(Effect.RESTARTED, OF_PODS, ROLLED),
   ];

@@ -1,5 +1,6 @@
 import { refuse } from '../../../../core/guarantees/message';
 import { WorkloadPlan } from '../../../../core/plan';
+import { minorOf } from '../../../../core/props/version';
 
 /**
  * The release of Confluent Platform that contains a release of Kafka. Their patch numbers are independent. Confluent for Kubernetes 3.4 runs both.
@@ -18,7 +19,7 @@ export function kafkaIn(image: string): string | undefined {
 
 /** Returns the release of the plan's Kafka, such as `4.3`. */
 export function releaseOf({ version }: WorkloadPlan): string {
-  return version.split('.').slice(0, 2).join('.');
+  return minorOf(version);
 }
 
 /** Rejects versions of Kafka without a known Confluent Platform, and images that contain another version. */

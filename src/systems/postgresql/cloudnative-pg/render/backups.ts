@@ -1,6 +1,7 @@
 import { API_VERSION } from './names';
 import { refuse } from '../../../../core/guarantees/message';
 import { IdentityPlan, ObjectStoreKind, ObjectStoreRequest, RestorePlan, WorkloadPlan } from '../../../../core/plan';
+import { majorOf } from '../../../../core/props/version';
 import { sortedJson } from '../../../../render/builtin/content-hash';
 import { environment } from '../../../../render/builtin/environment';
 import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
@@ -18,7 +19,7 @@ const RESTORE = 'restore';
  * those that the older backups need. https://cloudnative-pg.io/docs/1.30/postgres_upgrades
  */
 function folderOf({ version }: WorkloadPlan, clusterName: string): string {
-  return `${clusterName}-${version.split('.')[0]}`;
+  return `${clusterName}-${majorOf(version)}`;
 }
 
 /** The fields of the Cluster that archive the write-ahead log. */

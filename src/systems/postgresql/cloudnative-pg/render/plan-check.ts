@@ -1,5 +1,6 @@
 import { Complaint, Problem, refuse } from '../../../../core/guarantees/message';
 import { WorkloadPlan } from '../../../../core/plan';
+import { majorOf } from '../../../../core/props/version';
 import { checkWorkloadName, shorten } from '../../../../render/builtin/names';
 import { SYSTEM } from '../../identity';
 
@@ -22,7 +23,7 @@ export function checkPlan(path: string, plan: WorkloadPlan, lacksPlugin: boolean
     reject({ what: 'name of the Cluster', got: `${plan.name.length} characters`, expected: `at most ${LONGEST_NAME}`, change: shorten(plan, plan.name.length - LONGEST_NAME) });
   }
   const [{ image, settings = {}, pod, guardedRollout }] = plan.components;
-  const [major] = plan.version.split('.');
+  const major = majorOf(plan.version);
   if (!new RegExp(`:${major}(\\D[^/]*)?$`).test(image.replace(/@.*/, ''))) {
     reject({
       what: 'image',
