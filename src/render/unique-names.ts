@@ -50,7 +50,7 @@ const known = new WeakMap<IConstruct, { readonly objects: number; readonly found
  */
 export function watchNames(scope: IConstruct, naming?: Naming): void {
   const root = scope.node.root;
-  keepTexts();
+  keepTexts(scope);
   if (naming) {
     namings.set(scope, naming);
     known.delete(root);

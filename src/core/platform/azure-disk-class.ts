@@ -35,7 +35,7 @@ export class AzureDiskClass extends Construct {
 
   constructor(scope: Construct, id: string, props: AzureDiskClassProps = {}) {
     super(scope, id);
-    keepTexts();
+    keepTexts(this);
     this.className = props.className ?? id;
     new PlannedObject(this, 'class', {
       apiVersion: 'storage.k8s.io/v1',

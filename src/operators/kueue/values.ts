@@ -1,6 +1,6 @@
-import { Yaml } from 'cdk8s';
 import { gatesOf } from './frameworks';
 import { KueueProps } from './props';
+import { embeddedYaml } from '../../core/manifests/write/yaml-texts';
 import { moved, notInChart, podValues, pullSecrets, unlessEmpty } from '../install/helm';
 import { Asked } from '../install/installation';
 import { namespaceTerms } from '../install/namespace-choice';
@@ -41,7 +41,7 @@ export function kueueValues(
  * of work.
  */
 function configuration(own: string, never: string[], frameworks: string[], watched: Watched): string {
-  return Yaml.stringify({
+  return embeddedYaml({
     apiVersion: 'config.kueue.x-k8s.io/v1beta2',
     kind: 'Configuration',
     clientConnection: { burst: 500, qps: 300 },

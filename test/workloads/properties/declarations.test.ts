@@ -3,6 +3,7 @@ import { parseAllDocuments } from 'yaml';
 import { unclear } from './complaint';
 import { Declaration, declarations, declare, externalSecrets, plausible } from './declarations';
 import { readProperties } from './java-properties';
+import { withKeptTexts } from '../../../src/core/manifests/write/yaml-texts';
 import { serverProperties, structuralFindings } from '../../render/builtin/structure';
 import { fc } from '../../seeded';
 
@@ -82,6 +83,7 @@ test.each(['1.1', '1.2'] as const)('a parser for YAML %s reads the same objects 
     const result = outcome({ ...told, accepted: 'all' });
     fc.pre('objects' in result);
     const objects = (result as { objects: any[] }).objects;
-    expect(parseAllDocuments(Yaml.stringify(...objects), { version }).map((document) => (document as any).toJS())).toEqual(objects);
+    const written = withKeptTexts(() => Yaml.stringify(...objects));
+    expect(parseAllDocuments(written, { version }).map((document) => (document as any).toJS())).toEqual(objects);
   }), { numRuns: 8 });
 });

@@ -1,8 +1,9 @@
-import { Yaml } from 'cdk8s';
+import { App, Yaml } from 'cdk8s';
+import { IConstruct } from 'constructs';
 import { fasterWriter } from './plain-yaml';
 
 /*
- * Controls how strings are written into YAML, for the whole app.
+ * Controls how strings are written into YAML, for all objects of an app that has a construct of this library.
  *
  * cdk8s follows YAML 1.1 and quotes strings that YAML 1.1 parsers read as another type. kubectl uses
  * sigs.k8s.io/yaml, which accepts more forms of numbers (`0o022`, `0XFF`, `8e9_`) and rejects files with control characters. This module quotes such
@@ -79,14 +80,14 @@ function quoted(text: string, indent?: string): string {
   return `"${lines.reduce((all, line, at) => at === lines.length - 1 && line === '' ? `${all}\\n` : `${all}\\n\\\n${indent}${line.replace(/^ /, '\\ ')}`)}"`;
 }
 
-const written = new WeakSet<object>();
+/** The faster form of each writer of cdk8s. It remembers how texts are written. */
+const fasterWriters = new WeakMap<object, (document: unknown) => string>();
 
-/** Makes cdk8s write strings so that all parsers read the same value. One call is enough, because cdk8s always uses `Yaml.stringify`. */
-export function keepTexts(): void {
-  const { stringify } = Yaml;
-  if (written.has(stringify)) return;
-  const write = fasterWriter((doc) => stringify.call(Yaml, doc));
-  Yaml.stringify = (...docs: any[]) => {
+/** Returns a replacement for a `Yaml.stringify` that writes strings so that all parsers read the same value. */
+function keepingTexts(stringify: typeof Yaml.stringify): typeof Yaml.stringify {
+  const write = fasterWriters.get(stringify) ?? fasterWriter((doc) => stringify.call(Yaml, doc));
+  fasterWriters.set(stringify, write);
+  return (...docs: any[]) => {
     const texts: string[] = [];
     const known = new Map<object, unknown>();
     const yaml = docs.map((doc) => write(mayNeedPlaces(doc) ? withPlaces(doc, texts, known) : doc)).join('---\n');
@@ -94,7 +95,44 @@ export function keepTexts(): void {
     return yaml.replace(/^( *(?:- )*)(.*\ue000.*)$/gm, (_, lead: string, rest: string) =>
       `${lead}${rest.replace(/\ue000(\d+)\ue001(:?)/g, (__, at: string, colon: string) => quoted(texts[Number(at)], colon ? undefined : ' '.repeat(lead.length + 2)) + colon)}`);
   };
-  written.add(Yaml.stringify);
+}
+
+let isReplaced = false;
+
+/** Runs a function, during which `Yaml.stringify` keeps texts. cdk8s has no other way to choose a writer. */
+export function withKeptTexts<T>(run: () => T): T {
+  if (isReplaced) return run();
+  const { stringify } = Yaml;
+  Yaml.stringify = keepingTexts(stringify);
+  isReplaced = true;
+  try {
+    return run();
+  } finally {
+    Yaml.stringify = stringify;
+    isReplaced = false;
+  }
+}
+
+/** The apps that have a construct of this library. */
+const ownApps = new WeakSet<IConstruct>();
+let isWrapped = false;
+
+/**
+ * Makes the app of a construct keep texts while it is synthesized. Other apps are written by cdk8s alone. The methods are wrapped in the
+ * prototype, because jsii skips methods of an instance when Python, Java or Go call them.
+ */
+export function keepTexts(scope: IConstruct): void {
+  ownApps.add(scope.node.root);
+  if (isWrapped) return;
+  isWrapped = true;
+  App.prototype.synth = inOwnApps(App.prototype.synth);
+  App.prototype.synthYaml = inOwnApps(App.prototype.synthYaml);
+}
+
+function inOwnApps<T>(method: (this: App) => T): (this: App) => T {
+  return function () {
+    return ownApps.has(this) ? withKeptTexts(() => method.call(this)) : method.call(this);
+  };
 }
 
 /**
@@ -102,11 +140,10 @@ export function keepTexts(): void {
  * are not escaped, because the text as a whole is.
  */
 export function embeddedYaml(document: unknown): string {
-  keepTexts();
   const marked = templates;
   templates = new Set();
   try {
-    return Yaml.stringify(document);
+    return withKeptTexts(() => Yaml.stringify(document));
   } finally {
     templates = marked;
   }

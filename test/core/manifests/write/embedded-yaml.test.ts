@@ -1,4 +1,3 @@
-// The file has one test, because only the first workload of a process is rendered before the library controls how cdk8s writes strings.
 import { Metrics, Scrape } from '../../../../src';
 import { driverOf, find, python, report } from '../../../systems/spark/declare';
 

@@ -1,10 +1,13 @@
-import { ApiObject, App, Chart, Size, Yaml } from 'cdk8s';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'fs';
+import { tmpdir } from 'os';
+import { join } from 'path';
+import { ApiObject, App, AppProps, Chart, Size, Yaml, YamlOutputType } from 'cdk8s';
 import * as fc from 'fast-check';
 import { parse } from 'yaml';
-import { DataStorage, KafkaCluster, KafkaVersion, Metrics, Scrape } from '../../../../src';
-import { foreignTemplate, keepTexts } from '../../../../src/core/manifests/write/yaml-texts';
+import { AzureDiskClass, DataStorage, KafkaCluster, KafkaVersion, Metrics, Scrape } from '../../../../src';
+import { foreignTemplate, withKeptTexts } from '../../../../src/core/manifests/write/yaml-texts';
 
-keepTexts();
+const written = (document: unknown) => withKeptTexts(() => Yaml.stringify(document));
 
 /** Strings, and the values that kubectl's parser (sigs.k8s.io/yaml 1.6.0) reads if cdk8s 2.70 writes them. */
 const RECORDED: readonly [string, unknown][] = [
@@ -19,10 +22,10 @@ const QUOTED = ['on', 'No', 'y', 'null', '~', '', '1e3', '1_000', '0777', '08', 
 const INDICATORS = ['=', '<<'];
 
 test.each([...RECORDED.map(([text]) => text), ...INDICATORS, ...QUOTED])('%j is quoted, as a value and as a key', (text) => {
-  for (const yaml of [Yaml.stringify([text]), Yaml.stringify({ [text]: 1 })]) expect(yaml).toMatch(/^(- )?"[ -~]*"(: 1)?\n$/);
+  for (const yaml of [written([text]), written({ [text]: 1 })]) expect(yaml).toMatch(/^(- )?"[ -~]*"(: 1)?\n$/);
   for (const version of ['1.1', '1.2'] as const) {
-    expect(parse(Yaml.stringify([text]), { version })).toEqual([text]);
-    expect(parse(Yaml.stringify({ [text]: 1 }), { version })).toEqual({ [text]: 1 });
+    expect(parse(written([text]), { version })).toEqual([text]);
+    expect(parse(written({ [text]: 1 }), { version })).toEqual({ [text]: 1 });
   }
 });
 
@@ -30,7 +33,7 @@ test('no parser reads a string without quotes as a number', () => {
   const numeric = fc.string({ unit: fc.constantFrom(...'0123456789_+-.:eExXoObBaFfTZ pPnNyi'), maxLength: 9 });
   let plain = 0;
   fc.assert(fc.property(numeric, (text) => {
-    const yaml = Yaml.stringify({ text });
+    const yaml = written({ text });
     for (const version of ['1.1', '1.2'] as const) expect(parse(yaml, { version })).toEqual({ text });
     // parsers skip underscores after the first character
     const digits = text.replace(/(?<!^)_/g, '').replace(/^[-+]/, '');
@@ -43,13 +46,13 @@ test('no parser reads a string without quotes as a number', () => {
 
 test('other values are written as by cdk8s: shared objects, strings of several lines and plain words', () => {
   const shared = { a: 'x' };
-  expect(Yaml.stringify({ one: shared, two: shared, text: 'a\nb\n', version: '4.3.1', size: '10Gi', zone: '0x', template: '{{ .Values.zone }}' }))
+  expect(written({ one: shared, two: shared, text: 'a\nb\n', version: '4.3.1', size: '10Gi', zone: '0x', template: '{{ .Values.zone }}' }))
     .toBe('one: &a1\n  a: x\ntwo: *a1\ntext: |\n  a\n  b\nversion: 4.3.1\nsize: 10Gi\nzone: 0x\ntemplate: "{{ .Values.zone }}"\n');
 });
 
 test.each(['{{ $value }} brokers', '{{{ a }}}', 'a\n  {{ b }}\n\n\tc "\\n" {{\n', ' {{\n {{', '\n{{\n\n'])('the template %j of another program is written without {{', (text) => {
   const nested = [{ texts: [foreignTemplate(text)], [text]: text }];
-  const yaml = Yaml.stringify(nested);
+  const yaml = written(nested);
   expect(yaml).not.toContain('{{');
   expect(parse(yaml)).toEqual(nested);
 });
@@ -74,5 +77,44 @@ describe('an app with a cluster', () => {
   test('can be used as a Helm chart, because alerts and dashboards contain no {{', () => {
     expect(yaml).toContain('summary: "\\x7b{ $value }} active controllers are seen');
     expect(yaml).not.toContain('{{');
+  });
+});
+
+describe('two apps in one process', () => {
+  const PLAIN = 'UMASK: 0o022\n', KEPT = 'UMASK: "0o022"\n';
+
+  function appWithUmask(props: AppProps = {}): { app: App; chart: Chart } {
+    const app = new App(props);
+    const chart = new Chart(app, 'shop');
+    new ApiObject(chart, 'umask', { apiVersion: 'v1', kind: 'ConfigMap', data: { UMASK: '0o022' } });
+    return { app, chart };
+  }
+
+  test('the app without a construct of this library is written by cdk8s alone', () => {
+    const [ours, other] = [appWithUmask(), appWithUmask()];
+    new AzureDiskClass(ours.chart, 'disks');
+    expect(ours.app.synthYaml()).toContain(KEPT);
+    expect(other.app.synthYaml()).toContain(PLAIN);
+    expect(Yaml.stringify({ UMASK: '0o022' })).toBe(PLAIN);
+  });
+
+  test('a synthesis that fails leaves the writer of cdk8s in place', () => {
+    const { app, chart } = appWithUmask();
+    new AzureDiskClass(chart, 'disks');
+    chart.node.addValidation({ validate: () => ['invalid'] });
+    expect(() => app.synthYaml()).toThrow('invalid');
+    expect(Yaml.stringify({ UMASK: '0o022' })).toBe(PLAIN);
+  });
+
+  const outputTypes = ['FILE_PER_APP', 'FILE_PER_CHART', 'FILE_PER_RESOURCE', 'FOLDER_PER_CHART_FILE_PER_RESOURCE'] as const;
+  test.each(outputTypes)('texts are kept with %s, also if synth is called through the prototype as jsii does', (outputType) => {
+    const outdir = mkdtempSync(join(tmpdir(), 'cdk8s-data-'));
+    const { app, chart } = appWithUmask({ outdir, yamlOutputType: YamlOutputType[outputType] });
+    new AzureDiskClass(chart, 'disks');
+    App.prototype.synth.call(app);
+    const files = readdirSync(outdir, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.yaml'));
+    const yaml = files.map((file) => readFileSync(join(outdir, file), 'utf8')).join('');
+    rmSync(outdir, { recursive: true });
+    expect(yaml).toContain(KEPT);
   });
 });
