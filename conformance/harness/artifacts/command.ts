@@ -16,8 +16,6 @@ const STOPS = ['SIGHUP', 'SIGINT', 'SIGTERM'] as const;
 /** Returns the standard output of a program. */
 export function command(program: string, args: readonly string[], options: Options): Promise<string> {
   return new Promise((resolve, reject) => {
-    // A separate process group, so that the children of a compiler are also killed.
-    const child = spawn(program, args, { cwd: options.cwd, env: { ...process.env, ...options.env }, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
     let said = '';
     let out = '';
     let late = false;
@@ -35,7 +33,9 @@ export function command(program: string, args: readonly string[], options: Optio
       process.kill(process.pid, signal);
     };
     process.once('exit', withUs);
-    for (const signal of STOPS) process.once(signal, stopped);
+    for (const signal of STOPS) process.once(signal, stopped); // before the start, so that no signal falls in between
+    // A separate process group, so that the children of a compiler are also killed.
+    const child = spawn(program, args, { cwd: options.cwd, env: { ...process.env, ...options.env }, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
     const timer = setTimeout(() => {
       late = true;
       end('SIGKILL');
