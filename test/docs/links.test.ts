@@ -31,9 +31,9 @@ test.each(pages.map((page) => [relative(root, page), page]))('every link in %s l
   expect(brokenLinks(page)).toEqual([]);
 });
 
-/** Returns the places in the manual that a text names, such as `docs/kafka/operations.md#kafkavolumefull`. Pages of other projects are omitted. */
+/** Returns the places in the manual that a text names, such as `docs/kafka/operations.md#kafkavolumefull`. docs/src and docs/content belong to other projects. */
 function placesIn(text: string): string[] {
-  return [...text.matchAll(/(?:(?<![\w./}-])|(?<=cdk8s-data\/blob\/main\/))docs\/[\w/-]+\.md(?:#[\w-]+)?/g)].map(([place]) => place);
+  return [...text.matchAll(/(?:(?<![\w./}-])|(?<=cdk8s-data\/blob\/main\/))docs\/(?!src\/|content\/)[\w/-]+\.md(?:#[\w-]+)?/g)].map(([place]) => place);
 }
 
 function isMissing(place: string): boolean {

@@ -9,7 +9,7 @@ import { Shapes } from '../../../src/core/prop-typos/shapes';
 import { typeAt } from '../../../src/core/prop-typos/unknown-names';
 
 const ROOT = join(__dirname, '../../..');
-const compiled = jest.requireActual<typeof source>('../../lib');
+const compiled = jest.requireActual<typeof source>('../../../lib');
 const {
   Checkpoints, DataStorage, Failure, KafkaAuthentication, KafkaCluster, KafkaExternalAccess, KafkaVersion, Kueue, Platform, Risk, Rule, Scrape,
 } = compiled;

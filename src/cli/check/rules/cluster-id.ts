@@ -1,4 +1,5 @@
 import { Judgement, RuleDefinition } from './rule-definition';
+import { CLUSTER_ID_VARIABLES } from '../../../catalogue/cluster-ids';
 import { KubeObject, nameOf } from '../../../core/manifests/kube-object';
 import { at, mapsOf } from '../../../core/manifests/value';
 import { under } from '../change';
@@ -8,12 +9,6 @@ import { Difference } from '../difference';
 import { counterpartOf } from '../lookup';
 import { claimTemplatesOf, templateOf, templatePath, usersOf } from '../workload';
 import { World } from '../world';
-
-/**
- * Variables that hold the id of a Kafka cluster: in this library and the official image, in older images of Bitnami, and in some charts. Each volume
- * contains the id too, and a member does not start with another one.
- */
-const CLUSTER_ID_VARIABLES = ['CLUSTER_ID', 'KAFKA_CLUSTER_ID', 'KAFKA_KRAFT_CLUSTER_ID'];
 
 const KEEP = 'the volumes contain the old id, and members refuse to start with another one: write the old id again. For a new cluster, use another name';
 

@@ -63,7 +63,7 @@ test('Strimzi and built-in objects list the same operations, each with its sourc
   expect(strimzi.operations.map(({ name }) => name)).toEqual(builtin.operations.map(({ name }) => name));
   for (const { how, source } of [...strimzi.operations, ...builtin.operations]) {
     expect(how).not.toBe('');
-    expect(source).toMatch(/^(https:\/\/github\.com\/strimzi\/|docs\/(kafka-changes|proof)\.md)/);
+    expect(source).toMatch(/^(https:\/\/github\.com\/strimzi\/|docs\/(kafka\/changes|reference\/proof)\.md)/);
   }
 });
 
