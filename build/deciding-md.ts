@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { address, head, row } from './markdown';
+import { withProofMarks } from './proof-marks';
 import { Given, withDefaults } from '../src/cli/decide/answers';
 import { decide, verdict } from '../src/cli/decide/decision';
 import { belowFloor, expiry } from '../src/cli/decide/maturity';
@@ -15,7 +16,7 @@ import { OperationPlan } from '../src/core/plan';
 
 const DOCS = join(__dirname, '../docs/commands');
 
-const link = (text: string, source: string) => `[${text}](${address(source)})`;
+const link = (text: string, source: string) => withProofMarks(`[${text}](${address(source)})`);
 const mechanismsOf = (system: System) => system.mechanisms(withDefaults(system, {}));
 
 function example(): string[] {

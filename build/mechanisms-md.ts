@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { address, head, row } from './markdown';
+import { withProofMarks } from './proof-marks';
 import { OperationPlan } from '../src/core/plan';
 import { OPERATIONS as K8SSANDRA } from '../src/systems/cassandra/k8ssandra/operations';
 import { OPERATIONS as CASSANDRA } from '../src/systems/cassandra/operations';
@@ -16,7 +17,7 @@ const CASSANDRA_FILE = join(__dirname, '../docs/cassandra/README.md');
 const [BEGIN, END] = ['<!-- made -->\n', '\n<!-- /made -->'];
 
 function cell({ automation, how, source }: OperationPlan): string {
-  return `${automation}: ${how} ([source](${address(source)}))`;
+  return withProofMarks(`${automation}: ${how} ([source](${address(source)}))`);
 }
 
 /** Returns the page with an updated table. */

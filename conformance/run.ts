@@ -10,8 +10,8 @@ import { cacheFolder } from './harness/artifacts/cache';
 import { writeParts } from './harness/cluster/parts';
 import { jest } from './harness/jest';
 import { newRun, removeLeftovers, removeRun } from './harness/leftovers';
-import { writeProofMarkdown } from './proof/markdown';
-import { proven, writeProof } from './proof/proof';
+import { updatePages } from './proof/pages';
+import { proven, readProof, withOutdated, writeProof } from './proof/proof';
 import { ALL, suitesOf, UP, usage } from './suites';
 
 /** The signal handler. Before there is a cluster, it ends the builds with this program. */
@@ -46,7 +46,7 @@ async function main(): Promise<number> {
   const done = (code: number, kubernetes: string) => {
     if (prove && code === 0) {
       writeProof(figures, kubernetes);
-      writeProofMarkdown();
+      updatePages(withOutdated(readProof()));
     }
     return code;
   };

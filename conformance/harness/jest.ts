@@ -1,7 +1,7 @@
 // Runs suites, one after the other.
 import { spawn } from 'child_process';
 import * as path from 'path';
-import { Suite } from '../suites';
+import { Suite } from './suite';
 
 /** Returns the exit code. */
 export function jest(suites: readonly Suite[], env: NodeJS.ProcessEnv = process.env): Promise<number> {

@@ -2,7 +2,7 @@
 import * as fs from 'fs';
 import * as path from 'path';
 import { CLAIMS } from './claims';
-import { Proof, readProof } from './proof';
+import { Proof } from './proof';
 import { head, row, ruleLink } from '../../build/markdown';
 import { ESTABLISHED } from '../suites';
 
@@ -47,6 +47,8 @@ const WORDS: Record<string, (n: number) => string> = {
   pause: (n) => `longest pause ${n} s`,
 };
 
+const OUTDATED = '**Out of date:** the manifests or images of this suite have changed since these measurements.';
+
 function said(figures: Record<string, number>): string {
   return Object.entries(figures).map(([name, n]) => WORDS[name]?.(n) ?? `${name} ${n}`).join(', ');
 }
@@ -63,8 +65,8 @@ export function proofMarkdown(proof: Proof): string {
     'intentional defect, to show that the tests detect it. To repeat a suite, run `npm run conformance -- <suite>`.',
     '[conformance/README.md](../../conformance/README.md) lists the requirements.',
     '',
-    'A proof is valid for every commit with the same manifests and images, even if the named commit was later squashed. Times depend on the load of the',
-    'machine, which often ran builds or a second cluster.',
+    'A proof is valid for every commit with the same manifests and images, even if the named commit was later squashed. Other proofs are marked as',
+    'out of date. Times depend on the load of the machine, which often ran builds or a second cluster.',
     '',
     ...ESTABLISHED.filter(({ name }) => CLAIMS.some((claim) => claim.suite === name)).flatMap((suite) => {
       const own = proof[suite.name];
@@ -73,6 +75,7 @@ export function proofMarkdown(proof: Proof): string {
         '',
         `${suite.about[0].toUpperCase()}${suite.about.slice(1)}. ${own ? `Measured on ${own.on} at commit ${own.commit}: ${own.cluster}.` : 'Not measured yet.'}`,
         '',
+        ...own?.outdated ? [OUTDATED, ''] : [],
         ...head('guarantee', 'rules', 'experiment', 'measured'),
         ...CLAIMS.filter((c) => c.suite === suite.name).map((c) => row(
           c.guarantee,
@@ -96,9 +99,3 @@ export function proofMarkdown(proof: Proof): string {
     '',
   ].join('\n');
 }
-
-export function writeProofMarkdown(): void {
-  fs.writeFileSync(path.join(__dirname, '../../docs/reference/proof.md'), proofMarkdown(readProof()));
-}
-
-if (require.main === module) { writeProofMarkdown(); }

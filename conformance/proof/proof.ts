@@ -6,11 +6,12 @@ import * as path from 'path';
 import { example, examples, EXAMPLES } from '../api/examples';
 import { API_SERVER_VERSIONS, ARGO_CD_VERSION, JOBSET_VERSION, KUSTOMIZE_CONTROLLER_VERSION, PROMTOOL_VERSION, TRAINING_OPERATOR_VERSION } from '../harness/artifacts';
 import { Input, keyOf } from '../harness/artifacts/cache';
+import { TrainingPart } from '../harness/suite';
 import { EXPORTER_VERSION } from '../harness/watching/exporter';
 import { PYTORCH_IMAGE } from '../images/pytorch/recipe';
 import { TENSORFLOW_IMAGE } from '../images/tensorflow/recipe';
 import { CONTROLLER_RUNTIME_VERSION } from '../operators/own/image';
-import { SUITES, TrainingPart } from '../suites';
+import { SUITES } from '../suites';
 import { VERSION as FLINK } from '../systems/flink/declaration';
 import { declare, VERSION } from '../systems/kafka/declaration';
 
@@ -25,14 +26,16 @@ export interface SuiteProof {
   /** A description of the cluster, or of the tools that were used instead. */
   readonly cluster: string;
   readonly experiments: Record<string, Experiment>;
+  /** Whether the suite's key has changed since. `npm run proof` sets it. */
+  readonly outdated?: true;
 }
 
 export type Proof = Record<string, SuiteProof>;
 
-const FILE = path.join(__dirname, '../../docs/reference/proof.json');
+export const PROOF_FILE = path.join(__dirname, '../../docs/reference/proof.json');
 
 export function readProof(): Proof {
-  return fs.existsSync(FILE) ? JSON.parse(fs.readFileSync(FILE, 'utf8')) : {};
+  return fs.existsSync(PROOF_FILE) ? JSON.parse(fs.readFileSync(PROOF_FILE, 'utf8')) : {};
 }
 
 /** The inputs on which a suite's measurements depend. */
@@ -127,6 +130,14 @@ export function writeProof(figures: string, kubernetes: string): void {
       experiments: Object.fromEntries(runs.filter((r) => r.suite === suite).map((r) => [r.experiment, { figures: r.figures, seconds: r.seconds }])),
     };
   }
-  fs.mkdirSync(path.dirname(FILE), { recursive: true });
-  fs.writeFileSync(FILE, JSON.stringify(Object.fromEntries(Object.entries(proof).sort()), undefined, 1) + '\n');
+  fs.writeFileSync(PROOF_FILE, proofJson(proof));
+}
+
+export function proofJson(proof: Proof): string {
+  return JSON.stringify(Object.fromEntries(Object.entries(proof).sort()), undefined, 1) + '\n';
+}
+
+/** Returns the proofs, each with `outdated` if its suite has another key today. */
+export function withOutdated(proof: Proof, keyOfSuite: (suite: string) => string = suiteKey): Proof {
+  return Object.fromEntries(Object.entries(proof).map(([suite, own]) => [suite, { ...own, outdated: own.key !== keyOfSuite(suite) || undefined }]));
 }

@@ -1,4 +1,6 @@
-import { ALL, CHANGED, SUITES, suitesOf } from '../../conformance/suites';
+import { spawnSync } from 'child_process';
+import { join } from 'path';
+import { ALL, CHANGED, SHORT, SUITES, suitesOf } from '../../conformance/suites';
 
 test.each(SUITES.filter((suite) => suite.long).map((suite) => suite.name))('the proof of the long suite %s depends on manifests', (name) => {
   const { worlds, declared, example } = SUITES.find((suite) => suite.name === name)!;
@@ -12,4 +14,15 @@ test('an unproven suite runs only if it is named', () => {
     expect([...names(), ...names(CHANGED)]).not.toContain(name);
     expect(names(name)).toEqual([name]);
   }
+});
+
+test('the short suites include no long one, even if no proof is valid', () => {
+  expect(suitesOf([SHORT], false, () => false).map(({ name }) => name).sort()).toEqual(['kafka-smoke', 'operators', 'placement', 'reader']);
+});
+
+test('npm run conformance passes a pattern with spaces and a pipe as one argument', () => {
+  const command = ['run', '--silent', 'conformance', '--', '--only', 'is installed|killed', 'missing'];
+  const { status, stderr } = spawnSync('npm', command, { cwd: join(__dirname, '../..'), encoding: 'utf8' });
+  expect(stderr).toContain('there is no suite missing.');
+  expect(status).not.toBe(0);
 });

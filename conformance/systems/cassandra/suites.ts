@@ -1,8 +1,8 @@
 // The suites of Cassandra without an operator.
 import { declare, DISKS, FAULTY, GROWING, THREE } from './declaration';
+import { Suite } from '../../harness/suite';
 import { BASH } from '../../images/bash/recipe';
 import { CASSANDRA } from '../../images/cassandra/recipe';
-import type { Suite } from '../../suites';
 
 const COMMON = { worlds: [], powerOverNodes: true, nodes: true, long: true, images: [CASSANDRA, BASH] };
 

@@ -1,8 +1,8 @@
 // The suite of Kafka Streams.
 import { CARELESS, declare, INSTALLED, REJOINED, ROLLED, SCALED } from './declaration';
+import { Suite } from '../../harness/suite';
 import { BASH } from '../../images/bash/recipe';
 import { COUNTS } from '../../images/kafka-streams/recipe';
-import type { Suite } from '../../suites';
 
 export const KAFKA_STREAMS_SUITES: readonly Suite[] = [{
   name: 'kafka-streams',

@@ -3,10 +3,10 @@ import { commandsOfPage } from './bitnami/move';
 import { bitnamiRelease } from './bitnami/release';
 import { declare } from './declaration';
 import { copyOf, FAULTY, MOVED, MOVED_TO_OPERATOR, recovered, SHOP, VECTORS, YEARLY } from './worlds';
+import { Suite } from '../../harness/suite';
 import { BACKUP_PLUGIN, CLOUDNATIVE_PG } from '../../images/cloudnative-pg/recipe';
 import { PGVECTOR, POSTGRESQL } from '../../images/postgresql/recipe';
 import { RCLONE } from '../../images/rclone/recipe';
-import type { Suite } from '../../suites';
 
 const COMMON = { worlds: [], objectStore: true, powerOverNodes: true, nodes: true, long: true };
 

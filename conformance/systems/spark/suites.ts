@@ -2,9 +2,9 @@
 import { CHANGED_STREAM, CONCURRENT, declareBatch, declareStream, RUNS, SERIAL, STREAM } from './declaration';
 import { watched } from './jars/alerts';
 import { declareDistinct, declareTotals } from './jars/declaration';
+import { Suite } from '../../harness/suite';
 import { SPARK } from '../../images/spark/recipe';
 import { SPARK_JARS } from '../../images/spark-jars/recipe';
-import type { Suite } from '../../suites';
 
 const COMMON = { worlds: [], powerOverNodes: true, nodes: true, objectStore: true, long: true, images: [SPARK] };
 

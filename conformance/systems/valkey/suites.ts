@@ -2,9 +2,9 @@
 import { bitnamiRelease } from './bitnami';
 import { CACHE, declare, REDIS, SINGLE, SINGLE_STORE, STORE } from './declaration';
 import { documentedCommands, SECTIONS } from './documented';
+import { Suite } from '../../harness/suite';
 import { BASH } from '../../images/bash/recipe';
 import { HAPROXY, REDIS as REDIS_SERVER, VALKEY } from '../../images/valkey/recipe';
-import type { Suite } from '../../suites';
 
 const COMMON = { worlds: [], powerOverNodes: true, nodes: true, long: true };
 

@@ -1,8 +1,8 @@
 // The suites with CloudNativePG.
 import { ASYNCHRONOUS, COMPLETE, CROWDED, declare, declareRestored, ENLARGED } from './declaration';
+import { Suite } from '../../../harness/suite';
 import { BACKUP_PLUGIN, CLOUDNATIVE_PG, PGBOUNCER } from '../../../images/cloudnative-pg/recipe';
 import { POSTGRESQL } from '../../../images/postgresql/recipe';
-import type { Suite } from '../../../suites';
 
 /** Both suites have the same images, so that the nodes unpack them once. */
 const COMMON = {

@@ -1,9 +1,9 @@
 // The suite of the training jobs beside PyTorch and TensorFlow.
 import { watchedJobs } from './alerts';
 import { allObjects } from './declared';
+import { Suite } from '../../../harness/suite';
 import { BASH } from '../../../images/bash/recipe';
 import { JAX } from '../../../images/jax/recipe';
-import type { Suite } from '../../../suites';
 
 export const EVERYDAY_TRAINING: Suite = {
   name: 'training-everyday',

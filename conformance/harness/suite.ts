@@ -1,0 +1,60 @@
+// The description of a suite, with its requirements.
+import { KubeObject } from './kubernetes/api';
+import { SuiteImage } from '../images/suite-image';
+import type { KafkaDeclaration } from '../systems/kafka/declaration';
+
+/** The image with a Flink program. */
+export type FlinkJob = 'counting:1' | 'counting:2' | 'totals:1';
+
+/** The frameworks and training operators. */
+export type TrainingPart = 'pytorch' | 'tensorflow' | 'training-operator' | 'jobset';
+
+export interface Suite {
+  readonly name: string;
+  readonly file: string;
+  readonly about: string;
+  /** The Kafka clusters that it uses. Its proof depends on one of their manifests. */
+  readonly worlds: readonly KafkaDeclaration[];
+  /** The example that it uses, if that includes a program. Its proof depends on both. */
+  readonly example?: string;
+  /** Whether it applies the manifests of all examples. Its proof depends on them. */
+  readonly examples?: boolean;
+  /** Other objects that it applies. */
+  readonly declared?: () => readonly KubeObject[];
+  /** The images that its pods run, unless another property implies them. */
+  readonly images?: readonly SuiteImage[];
+  /** Further files and folders below conformance/ on which its proof depends. */
+  readonly sources?: readonly string[];
+  /** The Flink programs that its pods run. */
+  readonly jobs?: readonly FlinkJob[];
+  /** Whether its pods run Kafka, if it has no worlds. */
+  readonly kafka?: boolean;
+  /** Whether it kills processes, stops nodes or empties disks, which needs a separate cluster. */
+  readonly powerOverNodes?: boolean;
+  /** Whether it needs real nodes and images. */
+  readonly nodes?: boolean;
+  /** Whether it needs fake nodes. */
+  readonly fakeNodes?: boolean;
+  /** Whether it needs the exporter's image and promtool. */
+  readonly metrics?: boolean;
+  /** Whether it needs promtool alone. */
+  readonly alerts?: boolean;
+  /** Whether it needs an object store. */
+  readonly objectStore?: boolean;
+  /** Whether it needs Argo CD. */
+  readonly argoCd?: boolean;
+  /** Whether it needs Flux. */
+  readonly flux?: boolean;
+  /** The images of frameworks and the training operators that it needs. */
+  readonly training?: readonly TrainingPart[];
+  /** Whether it needs no cluster. */
+  readonly alone?: boolean;
+  /** Whether it needs the API servers of all versions. */
+  readonly everyVersion?: boolean;
+  /** The suite that includes this one. */
+  readonly coveredBy?: string;
+  /** Whether it or its builds take long. `.ci/run` omits these suites. */
+  readonly long?: boolean;
+  /** Whether it has never passed as a whole. It then runs only if it is named, and docs/reference/proof.md omits it. */
+  readonly unproven?: boolean;
+}

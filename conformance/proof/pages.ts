@@ -1,0 +1,29 @@
+// The files that depend on the proofs: proof.json, proof.md, and each page that cites a proof.
+import { readdirSync, readFileSync, writeFileSync } from 'fs';
+import { join } from 'path';
+import { proofMarkdown } from './markdown';
+import { Proof, PROOF_FILE, proofJson } from './proof';
+import { withProofMarks } from '../../build/proof-marks';
+
+const ROOT = join(__dirname, '../..');
+const PROOF_PAGE = join(ROOT, 'docs/reference/proof.md');
+
+/** The pages that users read. */
+function manual(): string[] {
+  const pagesIn = (folder: string) => readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.md') && !file.includes('node_modules'))
+    .map((file) => join(ROOT, folder, file));
+  return [join(ROOT, 'README.md'), ...pagesIn('docs'), ...pagesIn('examples')];
+}
+
+/** Returns the files that don't agree with the proofs, each with the text that it should have. */
+export function pendingChanges(proof: Proof): Map<string, string> {
+  const texts = new Map(manual().map((page) => [page, withProofMarks(readFileSync(page, 'utf8'), proof)]));
+  texts.set(PROOF_PAGE, proofMarkdown(proof));
+  texts.set(PROOF_FILE, proofJson(proof));
+  return new Map([...texts].filter(([file, text]) => readFileSync(file, 'utf8') !== text));
+}
+
+export function updatePages(proof: Proof): void {
+  for (const [file, text] of pendingChanges(proof)) writeFileSync(file, text);
+}

@@ -1,0 +1,58 @@
+// The claims of the experiments with Flink.
+import { Rule } from 'cdk8s-data';
+import { Claim, claim, DERIVED, ONCE, POINT, SURVIVES_NODE } from '../../harness/claim';
+
+const flink = claim('flink');
+const flinkControl = claim('flink-controls');
+const pipeline = claim('pipeline');
+
+export const FLINK_CLAIMS: readonly Claim[] = [
+  flink('install', ONCE, [Rule.DELIVERY_END_TO_END],
+    'a leader, a standby and two workers are installed on an empty cluster: the job runs, and each record is counted once'),
+  flink('alerts', DERIVED, [Rule.AVAILABILITY_SINGLE_POINT, Rule.CHECKPOINT_DURABLE, Rule.AVAILABILITY_PAUSE],
+    'the metrics of real processes include all that the alerts need; no alert fires, and each one fires when its metric has a wrong value'),
+  flink('kill-worker', `${SURVIVES_NODE}, ${ONCE}`, [Rule.CHECKPOINT_DURABLE, Rule.DELIVERY_END_TO_END],
+    'a worker is killed: the job continues from a checkpoint'),
+  flink('kill-leader', `${SURVIVES_NODE}, ${ONCE}`, [Rule.AVAILABILITY_SINGLE_POINT, Rule.DELIVERY_END_TO_END],
+    'the leader is killed: the standby takes over, and the job continues from a checkpoint'),
+  flink('evict-leaders', `${SURVIVES_NODE}, ${ONCE}`, [Rule.DISRUPTION_BUDGET],
+    'evictions of both leaders are requested at the same time: one is granted, as in a node drain'),
+  flink('lose-node', `${SURVIVES_NODE}, ${ONCE}`, [Rule.PLACEMENT_DOMAINS, Rule.AVAILABILITY_SINGLE_POINT], 'the node of the leader is lost, with a worker'),
+  flink('edit-in-place', ONCE, [],
+    'image and arguments change without a savepoint: leaders stay unchanged, workers refuse to start, and the job continues after a revert'),
+  flink('stop', ONCE, [Rule.CHECKPOINT_DURABLE], 'the job stops with a savepoint: the leaders end, and Flink deletes its ConfigMaps'),
+  flink('stopped-stays', ONCE, [], 'the Job of the stopped leaders is deleted and applied again: the leaders end, and nothing is written'),
+  flink('restore', ONCE, [Rule.CHECKPOINT_DURABLE], 'another jar with other arguments and three workers continues from the savepoint'),
+  flink('kill-changed-leader', `${SURVIVES_NODE}, ${ONCE}`, [Rule.AVAILABILITY_SINGLE_POINT],
+    'the new leader is killed: the job continues from a checkpoint of the new run, not from the savepoint'),
+  flink('failed-start', ONCE, [], '`main()` fails until both leaders have exited: the leaders try again, and the job runs'),
+  flink('release', ONCE, [Rule.CHECKPOINT_DURABLE], 'one commit changes the jar, its arguments and the number of workers: the job continues from the last checkpoint'),
+  flink('roll-back', DERIVED, [],
+    'one commit restores the previous jar and the state before the release: records since then are written again, and none is missing'),
+  flink('bucket-failed-start', ONCE, [], 'the same with the state in an S3-compatible object store'),
+  flink('bucket-release', ONCE, [Rule.CHECKPOINT_DURABLE], 'the same release with the state in an S3-compatible object store'),
+  flink('bucket-roll-back', DERIVED, [], 'the same way back with the state in an S3-compatible object store'),
+  flink('take-over', DERIVED, [],
+    'the manifests are applied to a processor that the first release installed: the API server accepts them, and the leaders stay unchanged'),
+  flink('both-commits', ONCE, [Rule.CHECKPOINT_DURABLE], 'the second commit of a release is applied without waiting for the savepoint of the first: the job continues'),
+  flink('delete-broken', DERIVED, [], 'the namespace of a job whose `main()` always fails is deleted: nothing blocks the deletion'),
+  flink('single-install', DERIVED, [], 'one leader and workers with persistent volumes are installed'),
+  flink('single-kill-leader', POINT, [Rule.CHECKPOINT_DURABLE], 'the only leader is killed: it restarts in its pod, and the job continues from a checkpoint'),
+  flink('single-kill-worker', POINT, [Rule.CHECKPOINT_DURABLE], 'a worker with a persistent volume is killed'),
+  flinkControl('nothing-kept', POINT, [Rule.CHECKPOINT_DURABLE], 'control: a worker is killed without a declared state: the job starts from the beginning'),
+  flinkControl('no-high-availability', ONCE, [Rule.CHECKPOINT_DURABLE],
+    'control: the leader is killed without high availability: it does not find its checkpoints'),
+  flinkControl('no-high-availability-twice', ONCE, [Rule.DELIVERY_END_TO_END], 'control: in the same case, records are written twice'),
+  flinkControl('forgetful-standby', ONCE, [],
+    'control: with Flink\'s default settings, a job is stopped with a savepoint: the standby runs it again from the beginning'),
+  flinkControl('mindful-standby', ONCE, [], 'the same with the settings of this library: the standby ends'),
+  flinkControl('reused-id', ONCE, [],
+    'control: without the library\'s checks, a changed program reuses an HA ID: the old graph, arguments and jar keep running without an error'),
+
+  pipeline('install', ONCE, [Rule.DELIVERY_END_TO_END],
+    'Kafka, topics, users and a processor between two topics are installed at once: each acknowledged order is counted once'),
+  pipeline('kill-worker', ONCE, [Rule.DELIVERY_END_TO_END], 'a worker is killed: open transactions are aborted, and committed output is not repeated'),
+  pipeline('kill-leader', ONCE, [Rule.DELIVERY_END_TO_END], 'the leader is killed'),
+  pipeline('kill-broker', ONCE, [Rule.DELIVERY_END_TO_END], 'a broker is killed: reads, writes and transactions continue'),
+  pipeline('at-least-once', ONCE, [Rule.DELIVERY_END_TO_END], 'control: with at-least-once delivery, a worker is killed: orders are counted twice'),
+];

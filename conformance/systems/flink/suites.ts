@@ -1,0 +1,48 @@
+// The suites of Flink.
+import { declare as declareStream } from './declaration';
+import { AT_LEAST_ONCE, declare as declarePipeline, EXACTLY_ONCE } from './pipeline/declaration';
+import { releasedProcessor } from './released';
+import * as flink from './worlds';
+import { Suite } from '../../harness/suite';
+
+export const FLINK_SUITES: readonly Suite[] = [
+  {
+    name: 'flink',
+    file: 'systems/flink/tests/flink.test.ts',
+    about: 'Flink counts each record exactly once during failures, and its program can be changed and rolled back with one commit',
+    worlds: [],
+    declared: () => [
+      ...[flink.PAIR, flink.STOPPED, flink.CHANGED, flink.DAILY, flink.IN_BUCKET, flink.TAKEN_OVER, flink.SINGLE].flatMap(declareStream),
+      ...[flink.RELEASE, flink.ROLL_BACK].flatMap((change) => declareStream({ ...flink.IN_BUCKET, ...change })),
+      ...releasedProcessor(),
+    ],
+    jobs: ['counting:1', 'counting:2'],
+    objectStore: true,
+    powerOverNodes: true,
+    nodes: true,
+    long: true,
+  },
+  {
+    name: 'flink-controls',
+    file: 'systems/flink/tests/flink-controls.test.ts',
+    about: 'Flink manifests with intentional defects fail the same experiments, each with the expected error',
+    worlds: [],
+    declared: () => [flink.PAIR, flink.OVERWRITTEN, flink.STATELESS].flatMap(declareStream),
+    jobs: ['counting:1', 'counting:2'],
+    powerOverNodes: true,
+    nodes: true,
+    long: true,
+  },
+  {
+    name: 'pipeline',
+    file: 'systems/flink/tests/pipeline.test.ts',
+    about: 'a Flink job between two Kafka topics counts each record exactly once during failures of both systems',
+    worlds: [],
+    declared: () => [EXACTLY_ONCE, AT_LEAST_ONCE].flatMap(declarePipeline),
+    jobs: ['totals:1'],
+    kafka: true,
+    powerOverNodes: true,
+    nodes: true,
+    long: true,
+  },
+];

@@ -1,0 +1,87 @@
+// The suites of Kafka.
+import { releasedChange, releasedCluster, TAKEN_OVER } from './released';
+import { AGED, GROWING, GUARDED, RENEWED, SINGLE, SIX, THIRTY, THREE, UNCLEAN, WATCHED } from './worlds';
+import { Suite } from '../../harness/suite';
+
+export const KAFKA_SUITES: readonly Suite[] = [
+  {
+    name: 'kafka-smoke',
+    file: 'systems/kafka/tests/kafka-smoke.test.ts',
+    about: 'Kafka is installed, its brokers restart one at a time, and one is killed',
+    worlds: [THREE],
+    nodes: true,
+    coveredBy: 'kafka',
+  },
+  {
+    name: 'kafka',
+    file: 'systems/kafka/tests/kafka.test.ts',
+    about: 'Kafka keeps its guarantees during maintenance and failures',
+    worlds: [THREE, SIX, GUARDED],
+    powerOverNodes: true,
+    nodes: true,
+    long: true,
+  },
+  {
+    name: 'kafka-controls',
+    file: 'systems/kafka/tests/kafka-controls.test.ts',
+    about: 'Kafka manifests with intentional defects fail the same experiments, each with the expected error',
+    worlds: [THREE, SINGLE, UNCLEAN],
+    powerOverNodes: true,
+    nodes: true,
+    long: true,
+  },
+  {
+    name: 'kafka-day-two',
+    file: 'systems/kafka/tests/kafka-day-two.test.ts',
+    about: 'Kafka gets more and fewer brokers without losing messages',
+    worlds: [GROWING],
+    powerOverNodes: true,
+    nodes: true,
+    long: true,
+  },
+  {
+    name: 'kafka-upkeep',
+    file: 'systems/kafka/tests/kafka-upkeep.test.ts',
+    about: 'Kafka keeps running while its version, settings, certificates and disks change',
+    worlds: [AGED, RENEWED],
+    powerOverNodes: true,
+    nodes: true,
+    long: true,
+  },
+  {
+    name: 'taken-over',
+    file: 'systems/kafka/tests/taken-over.test.ts',
+    about: 'a Kafka cluster of the first release is updated with the current manifests, with and without pruning, and loses no messages',
+    worlds: [TAKEN_OVER],
+    declared: () => [...releasedCluster(), ...releasedChange()],
+    powerOverNodes: true,
+    nodes: true,
+    long: true,
+  },
+  {
+    name: 'kafka-watched',
+    file: 'systems/kafka/tests/kafka-watched.test.ts',
+    about: 'no alert fires with the metrics of a healthy Kafka cluster, and the right alerts fire when brokers are missing',
+    worlds: [WATCHED],
+    powerOverNodes: true, // no registry has the exporter's image
+    nodes: true,
+    metrics: true,
+    long: true,
+  },
+  {
+    name: 'rules',
+    file: 'systems/kafka/tests/rules.test.ts',
+    about: 'the JMX exporter creates the metrics that the alerts need, and each alert fires only when it should',
+    worlds: [WATCHED],
+    alone: true,
+    long: true, // because of its builds
+  },
+  {
+    name: 'placement',
+    file: 'systems/kafka/tests/placement.test.ts',
+    about: 'dozens of brokers are placed on dozens of fake nodes, and stay in their zones',
+    worlds: [THIRTY],
+    powerOverNodes: true,
+    fakeNodes: true,
+  },
+];

@@ -1,0 +1,31 @@
+// The suites of training jobs.
+import { BUILT_IN, BY_OPERATORS, declare as declareTraining } from './declared';
+import { EVERYDAY_TRAINING } from './everyday/suite';
+import { Suite } from '../../harness/suite';
+
+export const TRAINING_SUITES: readonly Suite[] = [
+  {
+    name: 'training',
+    file: 'systems/training/tests/training.test.ts',
+    about: 'PyTorch and TensorFlow train in Kubernetes Jobs, and continue from their last checkpoint after failures',
+    worlds: [],
+    declared: () => BUILT_IN.flatMap((each) => declareTraining(each)),
+    powerOverNodes: true,
+    nodes: true,
+    training: ['pytorch', 'tensorflow'],
+    objectStore: true,
+    long: true,
+  },
+  {
+    name: 'training-operators',
+    file: 'systems/training/tests/training-operators.test.ts',
+    about: 'the training operator and JobSet run the custom resources of this library, and the jobs continue after failures',
+    worlds: [],
+    declared: () => BY_OPERATORS.flatMap((each) => declareTraining(each)),
+    powerOverNodes: true,
+    nodes: true,
+    training: ['pytorch', 'tensorflow', 'training-operator', 'jobset'],
+    long: true,
+  },
+  EVERYDAY_TRAINING,
+];
