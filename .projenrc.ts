@@ -50,6 +50,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     junitReporting: false,
     jestConfig: {
       collectCoverage: false,
+      maxWorkers: '150%', // jest would leave one core free, and the tests of scripts often wait
       testTimeout: 120_000, // some tests start programs, which takes long on a busy machine
       moduleNameMapper: { '^cdk8s-data$': '<rootDir>/src' },
     },
@@ -146,13 +147,14 @@ project.addTask('bench', {
 });
 project.addTask('conformance', {
   description: 'Prove the manifests on a real cluster (conformance/README.md)',
-  exec: 'node --import tsx conformance/run.ts', // without a wrapper, so that signals reach the program
+  execArgs: ['node', '--import', 'tsx', 'conformance/run.ts'], // without a shell or a wrapper, so that quotes and signals reach the program
   env: { TSX_TSCONFIG_PATH: 'conformance/tsconfig.json' }, // it resolves the import 'cdk8s-data'
   receiveArgs: true,
 });
 project.addTask('proof', {
-  description: 'Write docs/reference/proof.md from docs/reference/proof.json',
-  exec: 'tsx --tsconfig conformance/tsconfig.json conformance/proof/markdown.ts',
+  description: 'Write docs/reference/proof.md, and mark the proofs that are out of date (CONTRIBUTING.md)',
+  execArgs: ['tsx', '--tsconfig', 'conformance/tsconfig.json', 'conformance/proof/command.ts'],
+  receiveArgs: true,
 });
 for (const task of ['build', 'clobber', 'compat', 'eject', 'package', 'post-compile', 'pre-compile', 'test:watch', 'watch']) {
   project.removeTask(task);
@@ -170,6 +172,7 @@ tests.addJob('test', {
     github.WorkflowSteps.checkout(),
     { uses: 'actions/setup-node@v7', with: { 'node-version': '22', 'cache': 'npm' } },
     { run: 'npm ci && npm test' }, // the command of README.md
+    { run: 'sudo apt-get update && sudo apt-get install --yes shellcheck shfmt && build/lint-scripts.sh' },
   ],
 });
 

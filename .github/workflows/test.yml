@@ -23,3 +23,5 @@ jobs:
           cache: npm
       - id: auto_fc21ee81
         run: npm ci && npm test
+      - id: auto_ed9f1bb5
+        run: sudo apt-get update && sudo apt-get install --yes shellcheck shfmt && build/lint-scripts.sh
