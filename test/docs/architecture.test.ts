@@ -1,13 +1,15 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 const ROOT = join(__dirname, '../..');
 
-/** The rows of the source map in docs/architecture.md, as names of folders. */
-function rowsOfSourceMap(): string[][] {
-  const page = readFileSync(join(ROOT, 'docs/architecture.md'), 'utf8');
-  const rows = page.split('\n## ').find((section) => section.startsWith('Source map'))!.split('\n').filter((line) => line.startsWith('| `src/'));
-  return rows.map((row) => [...row.split('|')[1].matchAll(/`src\/([-a-z]+)`/g)].map(([, folder]) => folder));
+const PAGE = readFileSync(join(ROOT, 'docs/architecture.md'), 'utf8');
+const TREE = PAGE.split('```')[1];
+/** The folders of src/, from the top of the tree to its bottom. */
+const LAYERS = [...TREE.matchAll(/^ {2}([-a-z]+)\//gm)].map(([, folder]) => folder);
+
+function foldersIn(folder: string): string[] {
+  return readdirSync(join(ROOT, folder), { withFileTypes: true }).filter((entry) => entry.isDirectory()).map(({ name }) => name);
 }
 
 /** Returns the imports of each file in src/, without those of types only. */
@@ -20,26 +22,51 @@ function importsOfFiles(): Map<string, string[]> {
   }));
 }
 
-test('the source map lists each folder of src/ once', () => {
-  const folders = readdirSync(join(ROOT, 'src'), { withFileTypes: true }).filter((entry) => entry.isDirectory()).map(({ name }) => name);
-  expect(rowsOfSourceMap().flat().sort()).toEqual(folders.sort());
+/** Returns the nodes of a graph that are part of a cycle, or lead to one. */
+function inCycles(graph: Map<string, string[]>): string[] {
+  const left = new Map(graph);
+  for (let before = Infinity; left.size < before;) {
+    before = left.size;
+    for (const [node, targets] of left) if (!targets.some((other) => left.has(other))) left.delete(node);
+  }
+  return [...left.keys()];
+}
+
+const IMPORTS = [...importsOfFiles()].flatMap(([file, imported]) => imported.map((other) => [file, other]));
+
+test('the tree lists each folder of src/ once, and names their subfolders', () => {
+  expect([...LAYERS].sort()).toEqual(foldersIn('src').sort());
+  expect(LAYERS.flatMap((layer) => foldersIn(`src/${layer}`)).filter((folder) => !TREE.includes(`${folder}/`))).toEqual([]);
 });
 
-test('folders import only from rows below them in the source map', () => {
-  const rows = rowsOfSourceMap();
-  const row = (folder: string) => rows.findIndex((folders) => folders.includes(folder));
-  const folderOf = (file: string) => file.split('/')[0];
-  const between = [...importsOfFiles()].flatMap(([file, imported]) => imported.map((other) => [file, other]))
-    .filter(([file, other]) => file.includes('/') && folderOf(file) !== folderOf(other));
+test('folders import only from the folders below them in the tree', () => {
+  const layerOf = (file: string) => LAYERS.indexOf(file.split('/')[0]);
+  const between = IMPORTS.filter(([file, other]) => file.includes('/') && layerOf(file) !== layerOf(other));
   expect(between.length).toBeGreaterThan(500);
-  expect(between.filter(([file, other]) => row(folderOf(file)) >= row(folderOf(other)))).toEqual([]);
+  expect(between.filter(([file, other]) => layerOf(file) > layerOf(other))).toEqual([]);
+});
+
+test('no system imports another', () => {
+  const systemOf = (file: string) => /^systems\/([-a-z]+)\//.exec(file)?.[1];
+  expect(IMPORTS.filter(([file, other]) => systemOf(file) && systemOf(other) && systemOf(file) !== systemOf(other))).toEqual([]);
+});
+
+test('no subfolder imports itself through other subfolders', () => {
+  const subfolderOf = (file: string) => /^[-a-z]+\/[-a-z]+\//.exec(file)?.[0];
+  const graph = new Map<string, string[]>();
+  for (const [from, to] of IMPORTS.map((files) => files.map(subfolderOf))) {
+    if (from && to && from !== to) graph.set(from, [...graph.get(from) ?? [], to]);
+  }
+  expect(graph.size).toBeGreaterThan(25);
+  expect(inCycles(graph)).toEqual([]);
 });
 
 test('no file imports itself through other files', () => {
-  const left = importsOfFiles();
-  for (let before = Infinity; left.size < before;) {
-    before = left.size;
-    for (const [file, imported] of left) if (!imported.some((other) => left.has(other))) left.delete(file);
-  }
-  expect([...left.keys()]).toEqual([]);
+  expect(inCycles(importsOfFiles())).toEqual([]);
+});
+
+test('each file and folder that the page names exists', () => {
+  const named = [...PAGE.matchAll(/`((?:src\/|test\/|build\/|core\/|render\/builtin|workloads\/|cli\/)[^`<]*)`/g)].map(([, path]) => path);
+  expect(named.length).toBeGreaterThan(30);
+  expect(named.filter((path) => !existsSync(join(ROOT, path)) && !existsSync(join(ROOT, 'src', path)))).toEqual([]);
 });

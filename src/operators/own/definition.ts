@@ -4,7 +4,7 @@ import { Schema } from './schema';
 import { statusOf } from './status';
 import { KubeObject } from '../../core/manifests/kube-object';
 import { Manifest } from '../../render/builtin/manifest';
-import { KEPT } from '../install/keep';
+import { KEPT } from '../vendor/keep';
 
 /** A version with every default filled in. */
 export interface ResourceVersion {

@@ -1,5 +1,5 @@
 import { WorkloadPlan } from '../../../../core/plan';
-import { KEPT } from '../../../../operators/install/keep';
+import { KEPT } from '../../../../operators/vendor/keep';
 import { Manifest } from '../../../../render/builtin/manifest';
 
 /** Prevents GitOps tools from pruning the cluster, or an object that its pods need, if its storage is retained. */

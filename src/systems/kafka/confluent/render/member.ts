@@ -4,7 +4,7 @@ import { exporter } from './monitoring';
 import { serverSettings } from './settings';
 import { Fields } from '../../../../core/manifests/value';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
-import { KEPT } from '../../../../operators/install/keep';
+import { KEPT } from '../../../../operators/vendor/keep';
 import { UNPROVEN_ANNOTATION } from '../../../../render/builtin/accepted-risks';
 import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
 import { partName, selector, serviceAccountName } from '../../../../render/builtin/names';

@@ -4,7 +4,7 @@ import { METRICS_PORT } from './monitoring';
 import { API_VERSION, clusterLabels, POOLER_LABEL } from './names';
 import { hostRules, managedRoles } from './roles';
 import { ComponentPlan, Domain, PrincipalPlan, WorkloadPlan } from '../../../../core/plan';
-import { KEPT } from '../../../../operators/install/keep';
+import { KEPT } from '../../../../operators/vendor/keep';
 import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
 import { environment } from '../../../../render/builtin/environment';
 import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
