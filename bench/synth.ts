@@ -18,7 +18,7 @@ const ROOT = join(__dirname, '..');
 if (!existsSync(join(ROOT, 'lib', 'index.js'))) throw new Error('There is no compiled package to measure. Run npm run compile.');
 // Users run the compiled package. Unlike the sources, it also checks the names of props.
 const { DataStorage, Failure, KafkaCluster, KafkaVersion, Platform }: typeof Library = createRequire(__filename)('../lib');
-const AIM = { ratio: 1.2, importMs: 50 };
+const AIM = { ratio: 1.2 };
 const quick = process.argv.includes('--quick');
 /** The number of clusters, the number of runs with a single chart, and the number of runs with one chart per cluster. */
 const ALL_ROUNDS: [clusters: number, oneChart: number, chartEach: number][] = [[1, 15, 15], [100, 5, 5], [1000, 3, 1]];
@@ -164,7 +164,7 @@ function importTable(): string[] {
     '| loading, in a fresh process | CPU ms |',
     '|---|---|',
     `| cdk8s-plus-27, with cdk8s and constructs | ${ms(undefined, `require('${plus}')`)} |`,
-    `| after it, cdk8s-data (goal: at most ${AIM.importMs}) | ${ms(plus, "require('./lib')")} |`,
+    `| after it, cdk8s-data | ${ms(plus, "require('./lib')")} |`,
     `| after it, cdk8s-data and the classes of a Kafka cluster | ${ms(plus, `const { ${KAFKA} } = require('./lib')`)} |`,
     `| after it, cdk8s-data in an ES module, with all classes | ${ms(plus, "await import('./lib/index.js')")} |`,
   ];

@@ -1,7 +1,7 @@
 // Lists each limit that a CRD has on a field of this library: a declaration that violates it with the library's error, or the reason why no declaration can.
 import { Duration } from 'cdk8s';
-import { Certificates, GitOpsTool, OperatorInstall, Platform, Scrape } from 'cdk8s-data';
 import { builtIn, delivered, newChart, operator, strimzi } from './objects-with-limits';
+import { Certificates, GitOpsTool, OperatorInstall, Platform, Scrape } from 'cdk8s-data';
 
 export interface DeclaredLimit {
   readonly kind: string;

@@ -1,11 +1,11 @@
 // Custom resources of this library with as many fields as possible.
 import { App, Chart, Duration, Size, Testing, YamlOutputType } from 'cdk8s';
+import { Cpu, Deployment } from 'cdk8s-plus-27';
+import { KubeObject } from '../harness/kubernetes/api';
 import {
   Certificates, DataStorage, Failure, GitOpsLayout, GitOpsTool, KafkaAuthentication, KafkaCluster, KafkaClusterProps, KafkaExternalAccess,
   KafkaVersion, Metrics, OperatorInstall, Platform, Scrape, StrimziOperator, StrimziOperatorProps,
 } from 'cdk8s-data';
-import { Cpu, Deployment } from 'cdk8s-plus-27';
-import { KubeObject } from '../harness/kubernetes/api';
 
 export const NAMESPACE = 'limits';
 

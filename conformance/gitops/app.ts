@@ -4,7 +4,6 @@ import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';
 import { ApiObject, App, Chart, Duration, YamlOutputType } from 'cdk8s';
-import { GitOpsLayout, GitOpsTool, Operator, Platform, StatusCheck } from 'cdk8s-data';
 import { ApiResource } from 'cdk8s-plus-27';
 import { parseAllDocuments } from 'yaml';
 import { CACHE } from '../../examples/own-operator/cache';
@@ -12,6 +11,7 @@ import { KubeObject } from '../harness/kubernetes/api';
 import { namespaceOf } from '../harness/kubernetes/namespace';
 import { PAUSE_IMAGE } from '../images/pause';
 import { manifests } from '../operators/own/example';
+import { GitOpsLayout, GitOpsTool, Operator, Platform, StatusCheck } from 'cdk8s-data';
 
 export const OPERATOR = 'cache-operator', SHOP = 'shop', SCRIPTS = 'scripts';
 export const NAMESPACES = [OPERATOR, SHOP];

@@ -1,12 +1,12 @@
 // An S3-compatible object store in the namespace of an experiment.
 import * as fs from 'fs';
 import * as path from 'path';
-import { ObjectStore } from 'cdk8s-data';
 import { LocalCluster } from './cluster/cluster';
 import { volumeFolder } from './cluster/volumes';
 import { OBJECT_STORE_IMAGE } from '../images/object-store';
 import { KubeObject } from './kubernetes/api';
 import { isReady } from './kubernetes/status';
+import { ObjectStore } from 'cdk8s-data';
 
 export const BUCKET = 'states';
 const NAME = 's3', CLAIM = 'objects', KEYS = 'store-keys', PORT = 7070;

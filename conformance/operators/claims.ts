@@ -1,6 +1,6 @@
 // The claims of the experiments with operators.
-import { Rule } from 'cdk8s-data';
 import { Claim, claim, DERIVED, SERVES, SURVIVES_NODE } from '../harness/claim';
+import { Rule } from 'cdk8s-data';
 
 const operators = claim('operators');
 const own = claim('own-operator');

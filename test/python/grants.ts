@@ -1,7 +1,7 @@
 // The TypeScript side of grants.py: both must write the same bytes.
 import { App, Chart, Size } from 'cdk8s';
-import { DataStorage, KafkaAuthentication, KafkaCluster, KafkaVersion } from 'cdk8s-data';
 import { ConfigMap, Deployment, Namespaces, Pod, Secret } from 'cdk8s-plus-27';
+import { DataStorage, KafkaAuthentication, KafkaCluster, KafkaVersion } from 'cdk8s-data';
 
 const app = new App();
 const chart = new Chart(app, 'shop', { namespace: 'orders' });

@@ -2,7 +2,6 @@
 import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';
-import { KafkaExternalAccess } from 'cdk8s-data';
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { Api, KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
@@ -18,6 +17,7 @@ import { Checkable, checkable, FOLDER_VARIABLE } from '../further-definitions';
 import { objectsWithLimits } from '../objects-with-limits';
 import { Rollout } from '../rollout';
 import { Limit, limitsOf, unknownKeywords } from '../schema-limits';
+import { KafkaExternalAccess } from 'cdk8s-data';
 
 const record = recorder('api', false);
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'conformance-api-'));

@@ -1,12 +1,12 @@
 // Installs, changes and removes a vendored release of an operator, like a pipeline with pruning. The release is a stand-in with the same structure as
 // the real one, which is on no package registry.
 import { App, Chart, Testing } from 'cdk8s';
-import { OperatorInstall, Platform, StrimziOperator } from 'cdk8s-data';
 import { strimzi, vendored } from '../../../test/operators/vendor/stand-ins';
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { Api, KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
 import { recorder } from '../../harness/record';
+import { OperatorInstall, Platform, StrimziOperator } from 'cdk8s-data';
 
 const record = recorder('operators', true);
 const HOME = 'operated', SHOPS = ['operated-shop', 'operated-store'];

@@ -1,11 +1,11 @@
 // Tests examples/own-operator: the CRD, the permissions, the controller in Go, and a Cache.
 import { App, Chart } from 'cdk8s';
-import { Operator } from 'cdk8s-data';
 import { CACHE } from '../../../examples/own-operator/cache';
 import { clusterOfThisRun, Ground } from '../../harness/ground';
 import { recorder } from '../../harness/record';
 import { change, install, killLeader, meddle, refuse, remove, scale, silence, stopLeader, takeRight, tried } from '../own/experiments';
 import { OperatorWorld } from '../own/world';
+import { Operator } from 'cdk8s-data';
 
 /** How long the Cache is observed without the permission. With it, the change takes seconds. */
 const LONG_ENOUGH_SECONDS = 20;

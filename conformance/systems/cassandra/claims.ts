@@ -1,6 +1,6 @@
 // The claims of the experiments with Cassandra.
-import { Rule } from 'cdk8s-data';
 import { Claim, claim, DERIVED, KEEPS, SERVES, SURVIVES_NODE, SURVIVES_ZONE } from '../../harness/claim';
+import { Rule } from 'cdk8s-data';
 
 const ONE_RING = 'all members form one ring', REPAIRED = 'members are repaired in turn';
 const proves = claim('cassandra'), disks = claim('cassandra-disks'), control = claim('cassandra-controls');

@@ -1,11 +1,11 @@
 // The programs of the experiments: a ring and its clients.
 import { App, Chart, Size } from 'cdk8s';
-import { CassandraCluster, CassandraVersion, DataStorage, Failure, Metrics, Platform } from 'cdk8s-data';
 import { Cpu } from 'cdk8s-plus-27';
 import { addClient, READER, WITNESS } from './client';
 import { ZONES } from '../../harness/cluster/zones';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { EXPORTER_IMAGE } from '../../harness/watching/exporter';
+import { CassandraCluster, CassandraVersion, DataStorage, Failure, Metrics, Platform } from 'cdk8s-data';
 
 export const CLUSTER = 'users', KEYSPACE = 'profiles', OTHER_KEYSPACE = 'orders', TABLE = `${KEYSPACE}.witness`;
 

@@ -1,6 +1,6 @@
 // The claims of the experiments with Flink.
-import { Rule } from 'cdk8s-data';
 import { Claim, claim, DERIVED, ONCE, POINT, SURVIVES_NODE } from '../../harness/claim';
+import { Rule } from 'cdk8s-data';
 
 const flink = claim('flink');
 const flinkControl = claim('flink-controls');

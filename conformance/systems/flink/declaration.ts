@@ -1,11 +1,11 @@
 // The declaration for the experiments: a stream processor that runs the counting job, declared as a user would declare it.
 import { App, Chart, Duration, Size } from 'cdk8s';
-import { Delivery, Failure, FlinkApplication, FlinkVersion, Metrics, Platform, Risk, Savepoint, SharedVolume, Sink, Source, StreamProcessor } from 'cdk8s-data';
 import { Cpu } from 'cdk8s-plus-27';
 import { countingImageName, JOB_CLASS } from './job';
 import { ZONES } from '../../harness/cluster/zones';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { BUCKET, storeIn } from '../../harness/object-store';
+import { Delivery, Failure, FlinkApplication, FlinkVersion, Metrics, Platform, Risk, Savepoint, SharedVolume, Sink, Source, StreamProcessor } from 'cdk8s-data';
 
 export const VERSION = FlinkVersion.V2_3_0;
 /** The name of all processors. Each one has its own namespace. */

@@ -1,6 +1,6 @@
 // The declarations of the processors for the experiments. The proofs depend on their manifests.
-import { Failure, Risk, Rule } from 'cdk8s-data';
 import { FlinkDeclaration } from './declaration';
+import { Failure, Risk, Rule } from 'cdk8s-data';
 
 /** A leader, a standby and two workers. */
 export const PAIR: FlinkDeclaration = { namespace: 'pair', code: 1, graph: 'a', parallelism: 2 };

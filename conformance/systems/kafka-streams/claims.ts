@@ -1,6 +1,6 @@
 // The claims of the experiments with Kafka Streams.
-import { Rule } from 'cdk8s-data';
 import { Claim, claim, DERIVED, ONCE, SURVIVES_ZONE } from '../../harness/claim';
+import { Rule } from 'cdk8s-data';
 
 const STAYS = 'a restart moves no state';
 const proves = claim('kafka-streams');

@@ -1,15 +1,15 @@
 // The declarations for the experiments: one Kafka broker, a Kafka Streams program between two topics, and a test client (the witness) that writes to
 // the first topic and reads the second. The broker and the witness stay in one zone, which no experiment breaks.
 import { App, Chart, Duration, JsonPatch, Size } from 'cdk8s';
-import {
-  DataStorage, Delivery, Failure, KafkaCluster, KafkaStreamsApplication, KafkaStreamsVersion, Platform, Risk, Rule, StreamProcessor,
-} from 'cdk8s-data';
 import { Cpu } from 'cdk8s-plus-27';
 import { ZONE_LABEL, ZONES } from '../../harness/cluster/zones';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { COUNTS_IMAGE, STREAMS_VERSION } from '../../images/kafka-streams/recipe';
 import { IMAGE, VERSION } from '../kafka/declaration';
 import { addWitness } from '../kafka/witness';
+import {
+  DataStorage, Delivery, Failure, KafkaCluster, KafkaStreamsApplication, KafkaStreamsVersion, Platform, Risk, Rule, StreamProcessor,
+} from 'cdk8s-data';
 
 export const NAMESPACE = 'streams', CLUSTER = 'events', PROCESSOR = 'counts', TOTALS = 'totals';
 export const PARTITIONS = 4, PORT = 8080;

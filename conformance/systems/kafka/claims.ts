@@ -1,6 +1,6 @@
 // The claims of the experiments with Kafka.
-import { Rule } from 'cdk8s-data';
 import { Claim, claim, DERIVED, KEEPS, SERVES, SURVIVES_NODE, SURVIVES_ZONE } from '../../harness/claim';
+import { Rule } from 'cdk8s-data';
 
 const rules = claim('rules');
 const placement = claim('placement');

@@ -1,12 +1,12 @@
 // The declarations for the experiments: a Kafka cluster and a test client (the witness). They use only the public API of the library.
 import { App, Chart, Duration, JsonPatch, Size } from 'cdk8s';
-import { Certificates, KafkaAuthentication, KafkaCluster, KafkaExternalAccess, KafkaVersion, DataStorage, Failure, Metrics, Platform, Risk } from 'cdk8s-data';
 import { Cpu } from 'cdk8s-plus-27';
 import { addWitness } from './witness';
 import { HOST } from '../../harness/cluster/network';
 import { ZONE_LABEL } from '../../harness/cluster/zones';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { EXPORTER_IMAGE } from '../../harness/watching/exporter';
+import { Certificates, KafkaAuthentication, KafkaCluster, KafkaExternalAccess, KafkaVersion, DataStorage, Failure, Metrics, Platform, Risk } from 'cdk8s-data';
 
 export const VERSION = KafkaVersion.V4_3_1;
 /** The Kafka version of the witness: the newest, regardless of the brokers. */

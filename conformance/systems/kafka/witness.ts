@@ -1,7 +1,7 @@
 // The witness: an application that writes and reads as documented. The messages that were acknowledged to it must not be lost.
 import { ApiObject, Chart, JsonPatch, Size } from 'cdk8s';
-import { KafkaCluster, KafkaTopic } from 'cdk8s-data';
 import { Cpu, Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
+import { KafkaCluster, KafkaTopic } from 'cdk8s-data';
 
 export interface Witness {
   readonly image: string;

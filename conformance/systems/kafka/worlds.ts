@@ -1,8 +1,8 @@
 // The clusters for the experiments. The proofs are valid as long as their manifests don't change.
 import { Duration } from 'cdk8s';
-import { Failure, KafkaExternalAccess, KafkaVersion, Risk, Rule } from 'cdk8s-data';
 import { KafkaDeclaration, OUTSIDE_HOST, OUTSIDE_PORT, VERSION } from './declaration';
 import { ZONES } from '../../harness/cluster/zones';
+import { Failure, KafkaExternalAccess, KafkaVersion, Risk, Rule } from 'cdk8s-data';
 
 /** Three brokers. An init container reads the zone from the Node. */
 export const THREE: KafkaDeclaration = { namespace: 'three', brokers: 3, zones: ZONES, kubernetesVersion: '1.34' };

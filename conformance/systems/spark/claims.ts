@@ -1,6 +1,6 @@
 // The claims of the experiments with Spark.
-import { Rule } from 'cdk8s-data';
 import { Claim, claim, DERIVED, ONCE } from '../../harness/claim';
+import { Rule } from 'cdk8s-data';
 
 const RESULT = 'a run repeats lost work', NO_LOSS = 'an eviction loses no work', CLEAN = 'no executor outlives its driver', RIGHTS = 'least privilege',
   SERIAL = 'one run at a time';

@@ -1,9 +1,5 @@
 // The declarations for the experiments with Spark. They use only the public API of the library.
 import { App, Chart, Duration, Size } from 'cdk8s';
-import {
-  BatchJob, BatchJobProps, DataStorage, Delivery, Failure, KafkaCluster, Platform, Sink, SparkApplication, SparkPythonOptions, SparkVersion,
-  StreamProcessor,
-} from 'cdk8s-data';
 import { Cpu } from 'cdk8s-plus-27';
 import { ZONES } from '../../harness/cluster/zones';
 import { KubeObject } from '../../harness/kubernetes/api';
@@ -11,6 +7,10 @@ import { BUCKET, storeIn } from '../../harness/object-store';
 import { SPARK_IMAGE } from '../../images/spark/recipe';
 import { IMAGE as KAFKA_IMAGE, VERSION as KAFKA } from '../kafka/declaration';
 import { addWitness } from '../kafka/witness';
+import {
+  BatchJob, BatchJobProps, DataStorage, Delivery, Failure, KafkaCluster, Platform, Sink, SparkApplication, SparkPythonOptions, SparkVersion,
+  StreamProcessor,
+} from 'cdk8s-data';
 
 export const JOB = 'report', PROCESSOR = 'blocks', CLUSTER = 'events', SOURCE = 'orders', SINK = 'blocks';
 export const SPOT_LABEL = 'example.com/spot';

@@ -1,7 +1,7 @@
 // The claims of the experiments with training jobs.
-import { Rule } from 'cdk8s-data';
 import { EVERYDAY_TRAINING_CLAIMS } from './everyday/claims';
 import { Claim, claim, DERIVED } from '../../harness/claim';
+import { Rule } from 'cdk8s-data';
 
 const GOES_ON = 'continues from the last checkpoint';
 

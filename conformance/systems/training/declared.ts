@@ -1,16 +1,16 @@
 // Training jobs as users declare them, small enough to run on CPUs. The declarations do not depend on the Kubernetes objects that the library
 // creates for them.
 import { App, Chart, Duration, Size } from 'cdk8s';
-import {
-  Accelerator, Checkpoints, ITrainingController, ITrainingFramework, JobSetController, Network, Platform, PyTorch, Risk, Rule, TensorFlow,
-  TrainingJob, TrainingJobProps, TrainingOperator,
-} from 'cdk8s-data';
 import { JOBSET_VERSION, TRAINING_OPERATOR_VERSION } from '../../harness/artifacts';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { storeIn } from '../../harness/object-store';
 import { PYTORCH_IMAGE } from '../../images/pytorch/recipe';
 import { TENSORFLOW_IMAGE } from '../../images/tensorflow/recipe';
 import { AT } from '../../images/trainers';
+import {
+  Accelerator, Checkpoints, ITrainingController, ITrainingFramework, JobSetController, Network, Platform, PyTorch, Risk, Rule, TensorFlow,
+  TrainingJob, TrainingJobProps, TrainingOperator,
+} from 'cdk8s-data';
 
 /** The name of all jobs. Each one has its own namespace. */
 export const JOB = 'digits';

@@ -1,11 +1,11 @@
 // The experiments with a training job. Each returns its measurements, or throws an error.
 import { Duration } from 'cdk8s';
-import { PyTorch, TrainingJobProps } from 'cdk8s-data';
 import { PATIENCE_SECONDS, TrainingWorld } from './world';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { condition } from '../../harness/kubernetes/status';
 import { Broken, expected } from '../../harness/promises/broken';
 import { Figures, seconds } from '../../harness/record';
+import { PyTorch, TrainingJobProps } from 'cdk8s-data';
 
 /** Returns the number of failed pods. Only the status of a built-in Job contains it. */
 function failedPods(job: KubeObject): Figures {

@@ -1,7 +1,6 @@
 // A training job, on which the experiments run.
 import * as fs from 'fs';
 import * as path from 'path';
-import { TrainingJobProps } from 'cdk8s-data';
 import { declare, JOB, LOSS, STEPS, TrainingDeclaration } from './declared';
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { volumeFolder } from '../../harness/cluster/volumes';
@@ -10,6 +9,7 @@ import { namespaceOf, removeNamespace } from '../../harness/kubernetes/namespace
 import { condition } from '../../harness/kubernetes/status';
 import { installObjectStore } from '../../harness/object-store';
 import { Broken } from '../../harness/promises/broken';
+import { TrainingJobProps } from 'cdk8s-data';
 
 /** A time limit that is longer than any experiment takes. */
 export const PATIENCE_SECONDS = 600;

@@ -1,9 +1,9 @@
 // The command must say about the library's examples what the experiments of docs/reference/proof.md measured, also with the defects of the controls.
 import { systemOf } from './manifests';
-import { softPlacement, withoutGate } from '../../../conformance/systems/kafka/broken';
 import { KubeObject } from '../../../conformance/harness/kubernetes/api';
 import { CLAIMS } from '../../../conformance/proof/claims';
 import { readProof } from '../../../conformance/proof/proof';
+import { softPlacement, withoutGate } from '../../../conformance/systems/kafka/broken';
 import { EventName, Verdict } from '../../../src/cli/survives/report';
 import { readManifests } from '../../../src/core/manifests/read/manifests';
 import { synth } from '../../examples/snapshot';

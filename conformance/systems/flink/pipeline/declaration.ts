@@ -1,7 +1,6 @@
 // The declarations for the experiments: a Kafka cluster, a stream processor between two topics, and a test client (the witness) that writes to the
 // first topic and reads the second.
 import { App, Chart, Duration, Size } from 'cdk8s';
-import { DataStorage, Delivery, Failure, FlinkApplication, KafkaCluster, Platform, Risk, SharedVolume, StreamProcessor } from 'cdk8s-data';
 import { Cpu } from 'cdk8s-plus-27';
 import { TOTALS_CLASS, TOTALS_IMAGE } from './job';
 import { ZONES } from '../../../harness/cluster/zones';
@@ -9,6 +8,7 @@ import { KubeObject } from '../../../harness/kubernetes/api';
 import { IMAGE, VERSION as KAFKA } from '../../kafka/declaration';
 import { addWitness } from '../../kafka/witness';
 import { VERSION as FLINK } from '../declaration';
+import { DataStorage, Delivery, Failure, FlinkApplication, KafkaCluster, Platform, Risk, SharedVolume, StreamProcessor } from 'cdk8s-data';
 
 export const CLUSTER = 'events', PROCESSOR = 'totals', ORDERS = 'orders', TOTALS = 'totals';
 

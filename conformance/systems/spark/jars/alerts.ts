@@ -1,10 +1,10 @@
 // The alerts of Spark with simulated series. There is one value every 30 s; each alert fires in one moment, and not in a similar one.
 import { Duration } from 'cdk8s';
-import { Metrics } from 'cdk8s-data';
 import { declareDistinct, declareTotals, NAMESPACE, RUN } from './declaration';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { Figures } from '../../../harness/record';
 import { Firing, Moment, rulesIn, tryAlerts } from '../../../harness/watching/promtool';
+import { Metrics } from 'cdk8s-data';
 
 export function watched(): Record<'run' | 'schedule' | 'stream', KubeObject[]> {
   const metrics = Metrics.ofSystem();

@@ -1,13 +1,13 @@
 // The declarations of programs in a jar. They have the settings for S3 that docs/spark/README.md recommends.
 import { Duration, Size } from 'cdk8s';
-import {
-  BatchJob, BatchJobProps, Delivery, Failure, Metrics, Scrape, SharedVolume, Sink, Source, SparkApplication, SparkJarOptions, SparkVersion,
-  StreamProcessor, StreamProcessorProps,
-} from 'cdk8s-data';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { BUCKET, storeIn } from '../../../harness/object-store';
 import { PROGRAMS_JAR, SPARK_JARS_IMAGE } from '../../../images/spark-jars/recipe';
 import { chartIn, JOB, SMALL } from '../declaration';
+import {
+  BatchJob, BatchJobProps, Delivery, Failure, Metrics, Scrape, SharedVolume, Sink, Source, SparkApplication, SparkJarOptions, SparkVersion,
+  StreamProcessor, StreamProcessorProps,
+} from 'cdk8s-data';
 
 export const NAMESPACE = 'jars', RUN = 'jar', PROCESSOR = 'distinct', EVENT_LOGS = 'event-logs', CLAIM = `${JOB}-data`;
 const METRICS = Metrics.ofSystem({ scrape: Scrape.annotations() });

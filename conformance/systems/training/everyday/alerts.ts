@@ -1,11 +1,11 @@
 // The alerts of training jobs with simulated series. There is one value every 30 s; each alert fires in one moment, and not in a similar one.
 import { Duration } from 'cdk8s';
-import { Accelerator, Checkpoints, Jax, Metrics, Network, Sweep } from 'cdk8s-data';
 import { WATCHED } from './declared';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { Figures } from '../../../harness/record';
 import { Firing, Moment, Rules, rulesIn, tryAlerts } from '../../../harness/watching/promtool';
 import { declare, JOB } from '../declared';
+import { Accelerator, Checkpoints, Jax, Metrics, Network, Sweep } from 'cdk8s-data';
 
 /** A gang of two pods, a sweep and a schedule, with GPUs and a checkpoint every 10 minutes. */
 export function watchedJobs(): Record<'gang' | 'sweep' | 'schedule', KubeObject[]> {

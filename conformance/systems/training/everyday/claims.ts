@@ -1,6 +1,6 @@
 // The claims of the suite training-everyday.
-import { Rule } from 'cdk8s-data';
 import { Claim, claim, DERIVED } from '../../../harness/claim';
+import { Rule } from 'cdk8s-data';
 
 const proves = claim('training-everyday');
 const CONTINUES = 'training continues from the last checkpoint', ALERTS = 'alerts fire when they should';

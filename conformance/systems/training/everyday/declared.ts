@@ -1,10 +1,10 @@
 // The jobs of the suite training-everyday: JAX, sweeps, jobs that follow others, and schedules.
 import { App, Chart, Duration } from 'cdk8s';
-import { BestScore, Jax, Metrics, Network, Platform, Scrape, Sweep, TrainingJob, TrainingJobProps } from 'cdk8s-data';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { JAX_IMAGE } from '../../../images/jax/recipe';
 import { AT } from '../../../images/trainers';
 import { declare, JOB, propsOf, TrainingDeclaration } from '../declared';
+import { BestScore, Jax, Metrics, Network, Platform, Scrape, Sweep, TrainingJob, TrainingJobProps } from 'cdk8s-data';
 
 export const SPOT_LABEL = 'example.com/spot', FABRIC_LABEL = 'example.com/fabric', ADAPTER = 'rdma/ib';
 export const EVALUATION = 'evaluation', REPORT = 'report';
