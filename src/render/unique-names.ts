@@ -1,6 +1,8 @@
 import { ApiObject, Chart } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { Complaint, message } from '../core/guarantees/message';
+import { sharedFiles } from './file-names';
+import { Complaint, message, warn } from '../core/guarantees/message';
+import { PlainObject } from '../core/manifests/write/plain-object';
 import type { PlannedObject } from '../core/manifests/write/planned-object';
 import { keepTexts } from '../core/manifests/write/yaml-texts';
 import { Platform } from '../core/platform/platform';
@@ -99,6 +101,16 @@ function duplicates(root: IConstruct): Found {
     } else {
       seen.set(key, node);
     }
+  }
+  const reported = new Set<IConstruct>();
+  for (const { first, second, complaint } of sharedFiles(root, [...seen.values()])) {
+    const owner = workloadOf(second) ?? second;
+    if (reported.has(owner)) continue;
+    reported.add(owner);
+    const problem = { path: owner.node.path, ...complaint };
+    // A program may have run for long without one of its other objects. cdk8s makes instanceof true for every ApiObject.
+    if ([first, second].some((object) => PlainObject.prototype.isPrototypeOf(object))) say(root, message(problem));
+    else warn(problem);
   }
   for (const { owner, complaint } of ports.complaints()) {
     if (namings.has(owner)) say(owner, line(complaint));

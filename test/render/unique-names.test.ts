@@ -1,4 +1,4 @@
-import { ApiObject, App, Chart, Size } from 'cdk8s';
+import { ApiObject, App, Chart, Size, YamlOutputType } from 'cdk8s';
 import { DataStorage, KafkaCluster, KafkaExternalAccess, KafkaVersion, Platform } from '../../src';
 
 function exposed(app: App, namespace: string, firstNodePort: number, platform?: Platform): KafkaCluster {
@@ -63,5 +63,41 @@ describe('node ports', () => {
     const ports = ['TCP', 'UDP'].map((protocol) => ({ name: protocol.toLowerCase(), port: 53, nodePort: 30053, protocol }));
     new ApiObject(new Chart(app, 'dns'), 'service', { apiVersion: 'v1', kind: 'Service', spec: { type: 'NodePort', ports } });
     expect(() => app.synthYaml()).not.toThrow();
+  });
+});
+
+describe('a file for each resource', () => {
+  const errorsOf = (app: App) => app.node.findAll().flatMap(({ node }) => node.validate());
+  const settings = (chart: Chart, namespace: string) => new ApiObject(chart, namespace, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings', namespace } });
+
+  function stages(yamlOutputType: YamlOutputType): App {
+    const app = new App({ yamlOutputType });
+    exposed(app, 'production', 30010);
+    exposed(app, 'staging', 30020);
+    return app;
+  }
+
+  test('two charts with the same cluster id are refused once, and the advised output type is accepted', () => {
+    expect(errorsOf(stages(YamlOutputType.FILE_PER_RESOURCE))).toEqual([expect.stringMatching(
+      /^staging\/events: yamlOutputType: FILE_PER_RESOURCE writes the file \S+ twice, so production\/events\/.* would be missing.*FOLDER_PER_CHART_FILE_PER_RESOURCE/)]);
+    expect(errorsOf(stages(YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE))).toEqual([]);
+  });
+
+  test('an object of another namespace that would replace one of a cluster in the folder of its chart is refused', () => {
+    const app = new App({ yamlOutputType: YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE });
+    const chart = Chart.of(exposed(app, 'shop', 30010));
+    new ApiObject(chart, 'alias', { apiVersion: 'v1', kind: 'Service', metadata: { name: 'events-broker', namespace: 'web' } });
+    expect(errorsOf(app)).toEqual([expect.stringMatching(/^shop\/alias: .*Service.events-broker twice.*YamlOutputType.FILE_PER_CHART/)]);
+  });
+
+  test('two objects of the program that share a file get a warning', () => {
+    const written = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
+    const app = new App({ yamlOutputType: YamlOutputType.FILE_PER_RESOURCE });
+    const chart = Chart.of(exposed(app, 'shop', 30010));
+    settings(chart, 'web');
+    settings(chart, 'lab');
+    expect(errorsOf(app)).toEqual([]);
+    expect(written.mock.calls.flat().join('')).toContain('warning: shop/lab: yamlOutputType: FILE_PER_RESOURCE writes the file ConfigMap.settings twice');
+    written.mockRestore();
   });
 });
