@@ -1,8 +1,9 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
+import { addNeighbour, threatToNeighbours } from './neighbours';
 import { Renderer, Rendering } from './renderer';
 import { Naming, watchNames } from './unique-names';
-import { warn } from '../core/guarantees/message';
+import { message, warn } from '../core/guarantees/message';
 import { verify } from '../core/guarantees/verify';
 import { ConflictPlan, ContentPlan, MechanismPlan, PodPlan, PrincipalPlan, TaskPlan, WorkloadPlan } from '../core/plan';
 
@@ -25,6 +26,7 @@ export class PlannedWorkload {
   ) {
     this.rendering = operatedBy.render(scope, base);
     watchNames(scope, naming);
+    addNeighbour(scope, base);
     scope.node.addValidation({ validate: () => this.findings() });
   }
 
@@ -76,9 +78,16 @@ export class PlannedWorkload {
 
   /** cdk8s validates the whole app once for each chart, so the result is cached until something changes. */
   private findings(): string[] {
+    const threat = threatToNeighbours(this.scope, this.base);
+    if (threat) this.warnOnce(message(threat));
     const state = `${this.conflicts.length} ${this.rendering.patches}`;
     if (this.checked?.state !== state) this.checked = { state, errors: this.check() };
     return this.checked.errors;
+  }
+
+  private warnOnce(warning: string): void {
+    if (!this.warned.has(warning)) warn(warning);
+    this.warned.add(warning);
   }
 
   /** The objects are only read back after a patch. Without patches they match the plan, as a test checks. */
@@ -95,10 +104,7 @@ export class PlannedWorkload {
     const unproven = this.base.unproven === undefined ? []
       : [`${path}: version: ${this.base.unproven} is not covered by this library's tests. Test it before you use it in production.`];
     const needless = planned.warnings.filter((warning) => rendered.warnings.includes(warning));
-    for (const warning of [...needless, ...unproven]) {
-      if (!this.warned.has(warning)) warn(warning);
-      this.warned.add(warning);
-    }
+    for (const warning of [...needless, ...unproven]) this.warnOnce(warning);
     const patched = this.rendering.patchedObjects.map(({ kind, name }) => `${kind} ${name}`).join(', ');
     const broken = rendered.errors.filter((error) => !planned.errors.includes(error)).map((error) => `${error} (after the patch of ${patched})`);
     // cdk8s adds the path
