@@ -1,5 +1,6 @@
 import { fixes } from './fixes';
 import { BROKER, BROKER_ID_OFFSET, checkedClusterId, clusterIdOf, CONTROLLER, CONTROLLER_ID_OFFSET } from './identity';
+import { checkImage } from './image';
 import { checkExternalAccess, externalNames } from './kafka-external-access';
 import { KafkaOptions } from './kafka-options';
 import { OLDEST_METADATA } from './kafka-version';
@@ -57,6 +58,7 @@ export class KafkaEngine implements IDataEngine {
     const replication = declaredReplication(derived, config);
     const certificates = this.certificates(request, combined);
     const cluster = this.cluster(request, certificates, combined);
+    if (request.operatorName === undefined) checkImage(request.path, { ...cluster, version: options.version });
     const settings = {
       ...commonSettings(),
       ...replicationSettings(derived),

@@ -82,7 +82,8 @@ export interface KafkaOptions {
    */
   readonly rebalance?: KafkaRebalanceOptions;
   /**
-   * The container image, with tag or digest.
+   * The container image, with tag or digest. Without an operator it must be `apache/kafka` or built from it; `kafka-native` and the images of Bitnami
+   * and Confluent are refused.
    * @default - docker.io/apache/kafka:<version>
    */
   readonly image?: string;
