@@ -252,7 +252,7 @@ function worker(processor: Processor, division: Division): ComponentPlan {
   const { files, ...rest } = common(processor, { ...settings, ...local, ...workerMemorySettings(memory, division) }, 'start-worker.sh', keptRun(request, state));
   return {
     ...rest,
-    files: [...files, ...state ? ['keep-run.sh', 'record.sh', 'runs.sh', 'store.sh'].map(script) : []],
+    files: [...files, ...state ? ['keep-run.sh', 'record.sh', 'runs.sh', 'store.sh', 'wait-for-state.sh'].map(script) : []],
     name: WORKER,
     life: volume ? ComponentLife.MEMBER : ComponentLife.STATELESS,
     replicas: work.workers,

@@ -4,6 +4,8 @@
 # Guarantee: it runs the same program as the leaders. A running job keeps its graph, whatever image its workers have. With another image it
 # would mix both programs, and report no error (observed with Flink 2.3.0).
 #
+# It does not start while the job would lose its state (wait-for-state.sh).
+#
 # Arguments, for a processor that keeps state: those of keep-run.sh.
 #
 # Environment: as in flink-member.sh, and
@@ -24,7 +26,13 @@ if [ "$leaders" != "$IMAGE" ]; then
   refuse "this worker has the image $IMAGE, but the leaders have $leaders. $advice"
 fi
 prepare_start
-if (($# > 0)); then bash "$(dirname "${BASH_SOURCE[0]}")/keep-run.sh" "$@" & fi
+if (($# > 0)); then
+  bash "$(dirname "${BASH_SOURCE[0]}")/keep-run.sh" "$@" &
+  # Process 1 only gets the signals for which it has a handler, and bash runs a handler only between commands or during `wait`.
+  trap 'exit 143' TERM
+  bash "$(dirname "${BASH_SOURCE[0]}")/wait-for-state.sh" "$@" &
+  wait $!
+fi
 own=$(address)
 options=(-D "taskmanager.host=$own")
 if [ "${RESOURCE_ID:-}" = true ]; then options+=(-D "taskmanager.resource-id=$HOSTNAME"); fi

@@ -1,4 +1,4 @@
-import { existsSync, utimesSync } from 'node:fs';
+import { chmodSync, existsSync, utimesSync } from 'node:fs';
 import { FlinkPod } from './flink';
 import { Answer } from '../../../render/builtin/scripts/sandbox';
 
@@ -21,6 +21,9 @@ beforeEach(() => {
   pod.write('calls', '');
   pod.command('flink/bin/taskmanager.sh', { run: `until (($(wc -l <'${pod.path('calls')}') > 12)); do sleep 0.01; done` });
   plays({});
+  // wait-for-state.sh has its own tests
+  pod.write('bin/bash', '#!/bin/sh\ncase $1 in *wait-for-state.sh) exit 0 ;; esac\nexec /bin/bash "$@"\n');
+  chmodSync(pod.path('bin/bash'), 0o755);
 });
 afterEach(() => pod.remove());
 
