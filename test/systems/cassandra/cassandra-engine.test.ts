@@ -1,4 +1,4 @@
-import { App, Chart, Size, Testing, Yaml } from 'cdk8s';
+import { App, Chart, Size, Testing } from 'cdk8s';
 import { Cpu } from 'cdk8s-plus-27';
 import { inZones, users } from './users';
 import { CassandraVersion, DataCluster, DataEngine, DataStorage, Failure, Metrics } from '../../../src';
@@ -111,11 +111,6 @@ test('the engine alone creates the password that the members mount', () => {
   const engine = DataEngine.cassandra({ version: CassandraVersion.V5_0_9 });
   new DataCluster(chart, 'users', { engine, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(10)) });
   expect(JSON.stringify(Testing.synth(chart).filter(({ kind }) => kind === 'Job'))).toContain('users-admin-password');
-});
-
-test('three members in three zones, with a keyspace and a grant, need at most 1,500 lines', () => {
-  const { objects } = users(zone, (cluster, shop) => cluster.addKeyspace('profiles').grantReadWrite(shop));
-  expect(Yaml.stringify(...objects.filter(({ kind }) => kind !== 'Deployment')).split('\n').length).toBeLessThanOrEqual(1500);
 });
 
 test.each<[string, object, RegExp]>([

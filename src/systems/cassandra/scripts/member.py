@@ -4,7 +4,7 @@
 # server rejects a write if the ConfigMap has changed since it was read. The entries tell a pod with an empty volume what it is.
 #
 # Guarantees:
-# - Only one pod founds the ring while the ConfigMap exists or a member runs. No other joins before the default superuser is disabled and system_auth is replicated.
+# - Only one pod founds the ring, when all pods have reported an empty volume, or most of them for five minutes. No other joins before the default superuser is disabled and system_auth is replicated.
 # - A pod with an empty volume is never a seed, because a seed joins without data.
 # - New members join one at a time, and no rack gets ahead of another by more than one member. Cassandra's token allocation needs that.
 # - A member that lost its volume replaces itself, and is Ready when a repair has made it complete.
@@ -20,6 +20,12 @@ RACKS = env['RACKS'].split()
 FILES, CONF, READY = pathlib.Path(__file__).parent, HOME / 'conf', HOME / 'ready'
 # These files are on the volume, so their names must never change. JOINED contains the rack, and is touched while the member serves.
 JOINED, UNREPAIRED, LEFT = (pathlib.Path(env.get('DATA_DIR', '/var/lib/cassandra'), name) for name in ('joined', 'unrepaired', 'decommissioned'))
+# The ConfigMap lacks the cluster's labels, because a GitOps tool would prune it.
+LABELS = {'app.kubernetes.io/managed-by': 'cdk8s-data'}
+# The prefix of the annotations of $RING with which pods report an empty volume.
+EMPTY = 'empty.cdk8s-data/'
+PATIENCE_SECONDS = 300
+STARTED = time.monotonic()
 Entry = collections.namedtuple('Entry', 'state rack address')
 
 
@@ -31,11 +37,10 @@ def read_ring():
     return found.get('metadata'), {pod: Entry(*text.split()) for pod, text in found.get('data', {}).items()}
 
 
-# The ConfigMap lacks the cluster's labels, because a GitOps tool would prune it.
 def write_entry(metadata, ring, entry):
     data = {pod: ' '.join(each) for pod, each in {**ring, POD: entry}.items() if each}
     if metadata is None:
-        config_map('POST', '', {'metadata': {'name': env['RING'], 'labels': {'app.kubernetes.io/managed-by': 'cdk8s-data'}}, 'data': data})
+        config_map('POST', '', {'metadata': {'name': env['RING'], 'labels': LABELS}, 'data': data})
     elif ring.get(POD) != entry:
         config_map('PUT', env['RING'], {'metadata': metadata, 'data': data})
 
@@ -75,9 +80,34 @@ def zone():
     return found
 
 
+# Each declared member has a Service.
+def declared_pods():
+    names = (f"{POD.rpartition('-')[0]}-{ordinal}" for ordinal in itertools.count())
+    return list(itertools.takewhile(lambda name: addresses(f'{name}.{DOMAIN}'), names))
+
+
+# A pod that has not started may have the data of a ring whose record was lost. The wait is limited, so that a missing zone does not block an install.
+def check_volumes_are_empty(metadata):
+    reports = (metadata or {}).get('annotations', {})
+    if EMPTY + POD not in reports:
+        reports = {**reports, EMPTY + POD: 'true'}
+        if metadata is None:
+            config_map('POST', '', {'metadata': {'name': env['RING'], 'labels': LABELS, 'annotations': reports}})
+        else:
+            config_map('PUT', env['RING'], {'metadata': {**metadata, 'annotations': reports}})
+    pods = declared_pods()
+    silent = [pod for pod in pods if EMPTY + pod not in reports]
+    is_overdue = time.monotonic() - STARTED > PATIENCE_SECONDS
+    if silent and not (is_overdue and 2 * len(silent) < len(pods)):
+        raise Waiting(f"{', '.join(silent)} has not started, and may have the data of a ring. No ring is founded before most pods have reported an empty volume")
+
+
 # Takes the turn of a pod with an empty volume. Returns its seeds (none for the founder), the address that it replaces, and those of members that are down.
 def take_turn(address):
     metadata, ring = read_ring()
+    if not ring:
+        check_volumes_are_empty(metadata)
+        metadata, ring = read_ring()
     own, others = ring.get(POD), {pod: entry for pod, entry in ring.items() if pod != POD}
     lost = own and own.state != 'joining'
     # A new member needs all others, so a replacement must not wait for it.

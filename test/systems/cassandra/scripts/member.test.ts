@@ -15,6 +15,9 @@ const ring = (...states: string[]) =>
 const serving = (...ordinals: number[]) => ordinals.map((ordinal) => `${address(ordinal)}:9042`);
 const M = 'member', THREE = ring(M, M, M), WITH_DATA = { 'data/joined': 'a\n' };
 
+/** An empty record, in which all pods have reported an empty volume. */
+const NEW = { ring: {}, empty: ORDINALS.map(pod) };
+
 function start(ordinal: number, situation: Situation) {
   const names = { ...Object.fromEntries(ORDINALS.map((at) => [`${pod(at)}.shop.svc`, [address(at)]])), 'users-node.shop.svc': ['10.1.0.1'] };
   const result = simulate('member.py', scripts, {
@@ -31,8 +34,16 @@ function start(ordinal: number, situation: Situation) {
 }
 
 describe('a pod with an empty volume', () => {
-  test('founds the ring if there is no record, whatever its ordinal is', () => {
-    expect(start(4, {})).toMatchObject({ started: true, seeds: [address(4)], ring: ring('', '', '', '', 'joining'), server: { MAX_HEAP_SIZE: '4096M' } });
+  test('founds the ring if all volumes are empty, whatever its ordinal is', () => {
+    expect(start(4, NEW)).toMatchObject({ started: true, seeds: [address(4)], ring: ring('', '', '', '', 'joining'), server: { MAX_HEAP_SIZE: '4096M' } });
+  });
+
+  test('reports its empty volume in a new record', () => {
+    expect(start(2, {}).reports).toEqual({ [`empty.cdk8s-data/${pod(2)}`]: 'true' });
+  });
+
+  test('founds the ring after five minutes if one zone is missing', () => {
+    expect(start(0, { ring: {}, empty: [1, 3, 4].map(pod), secondsPerPause: 200 })).toMatchObject({ started: true, seeds: [address(0)] });
   });
 
   test('founds it again if its first try ended before another member joined', () => {
@@ -46,7 +57,7 @@ describe('a pod with an empty volume', () => {
   });
 
   test('reads the zone from its own pod if Kubernetes has copied it', () => {
-    expect(start(0, { zones: { pods: 'c' }, environment: { READS_NODE: '' } }).ring).toEqual({ [pod(0)]: `joining c ${address(0)}` });
+    expect(start(0, { ...NEW, zones: { pods: 'c' }, environment: { READS_NODE: '' } }).ring).toEqual({ [pod(0)]: `joining c ${address(0)}` });
   });
 
   test('replaces the member that it was, under the address of its pod', () => {
@@ -72,8 +83,11 @@ describe('a pod with an empty volume', () => {
     ['another pod founds the ring', 1, { ring: ring('joining') }, /users-node-0 is joining/],
     ['another pod wrote the record first', 1, { conflict: true }, /409/],
     ['the API server is down', 0, { apiDown: true }, /no API server/],
-    ['the record is lost, but a member runs', 0, { listening: ['10.1.0.1:7000'] }, /must not found a ring/],
-    ['the record is lost, and a member writes it again', 0, { appearing: ring('', M) }, /must not found a ring/],
+    ['the record is lost, but a member runs', 0, { ...NEW, listening: ['10.1.0.1:7000'] }, /must not found a ring/],
+    ['the record is lost, and a member writes it again', 0, { ...NEW, appearing: ring('', M) }, /must not found a ring/],
+    ['the record is lost, and all members are down', 0, { secondsPerPause: 400 }, /users-node-1, .* has not started, and may have the data/],
+    ['the record is lost, and half of the members are down', 0, { ring: {}, empty: [1, 2].map(pod), secondsPerPause: 400 }, /users-node-3, .* has not started/],
+    ['one other pod is late', 0, { ring: {}, empty: [1, 2, 3, 4].map(pod), secondsPerPause: 3 }, /users-node-5 has not started/],
     ['another member is replaced', 3, { ring: ring(M, 'replacing', M), listening: serving(0, 2) }, /users-node-1 is replacing/],
     ['a member is down', 3, { ring: THREE, listening: serving(0, 1) }, /users-node-2 does not serve/],
     ['its rack would get a second member before another has one', 3, { ring: ring(M, M), listening: serving(0, 1) }, /a member in c must join first/],
@@ -109,7 +123,7 @@ describe('a pod with data', () => {
 });
 
 describe('beside the server', () => {
-  const beside = { beside: true, listening: ['127.0.0.1:9042', ...serving(1, 2)], pauses: 5 };
+  const beside = { ...NEW, beside: true, listening: ['127.0.0.1:9042', ...serving(1, 2)], pauses: 5 };
   const normal = { netstats: ['Mode: NORMAL\n'] };
   const secured = 'system_auth -> Replication class: NetworkTopologyStrategy {dc1=3}';
 

@@ -3,7 +3,7 @@ import json, os, pathlib, runpy, socket, subprocess, sys, threading, time
 
 folder, script = pathlib.Path(sys.argv[1]), sys.argv[2]
 world = json.load(sys.stdin)
-seen = {'ring': world.get('ring'), 'commands': [], 'cql': []}
+seen = {'ring': world.get('ring'), 'commands': [], 'cql': [], 'deleted': [], 'reports': {f'empty.cdk8s-data/{pod}': 'true' for pod in world.get('empty', [])}}
 sys.path.insert(0, str(folder / 'files'))
 import common
 
@@ -15,15 +15,19 @@ class Stop(BaseException):
 def api(method, group, resource, name='', body=None):
     if world.get('apiDown'):
         raise OSError('no API server')
+    if resource.startswith('jobs?'):
+        return {'items': [{'metadata': {'name': name}} for name in world.get('jobs', [])]}
+    if resource == 'jobs':
+        return seen['deleted'].append(name.partition('?')[0])
     if resource != 'configmaps':
         return {'metadata': {'name': name, 'labels': {'zone': world.get('zones', {}).get(resource)}}, 'spec': {'nodeName': 'host'}}
     if name.endswith('-current'):
         return {'data': {'name': world.get('newest', os.environ['CURRENT_TASK'])}}
     if method == 'GET':
-        return None if seen['ring'] is None else {'metadata': {'resourceVersion': '7'}, 'data': seen['ring']}
-    if world.get('conflict') or (method == 'POST') != (seen['ring'] is None) or (method == 'PUT' and body['metadata'] != {'resourceVersion': '7'}):
+        return None if seen['ring'] is None else {'metadata': {'resourceVersion': '7', 'annotations': seen['reports']}, 'data': seen['ring']}
+    if world.get('conflict') or (method == 'POST') != (seen['ring'] is None) or (method == 'PUT' and body['metadata']['resourceVersion'] != '7'):
         raise common.Waiting('409 Conflict')
-    seen['ring'] = body['data']
+    seen['ring'], seen['reports'] = body.get('data', {}), body['metadata'].get('annotations', {})
 
 
 def resolve(name):
@@ -49,6 +53,7 @@ def run(command, **_):
 
 
 def sleep(_):
+    world['waited'] = world.get('waited', 0) + world.get('secondsPerPause', 0)
     seen['ring'] = {**seen['ring'], **world.pop('appearing')} if 'appearing' in world else seen['ring']
     world['pauses'] = world.get('pauses', 3) - 1
     if world['pauses'] < 0:
@@ -63,6 +68,7 @@ def stop(key, value):
 common.api, socket.gethostbyname_ex, socket.gethostbyname, socket.create_connection = api, resolve, lambda _: '10.1.0.9', connect
 subprocess.run, time.sleep, threading.Thread.start = run, sleep, threading.Thread.run
 now = time.time
+time.monotonic = lambda: world.get('waited', 0)
 time.time = lambda: now() + 86400 * world.get('daysLater', 0)
 os.fork, os.getppid = lambda: 0 if world.get('beside') else 1, os.getpid
 os.execvpe, os.kill = lambda _, __, env: stop('server', env), lambda *_: stop('killed', True)
