@@ -15,6 +15,12 @@ export interface PreparePlan {
    */
   readonly founderVolume?: string;
   /**
+   * A shell pattern of files on `founderVolume` that are not empty if the member has been part of the system. Such a member restores the record of the
+   * bootstrap if that was lost with the Kubernetes cluster.
+   * @default - only the first member restores the record
+   */
+  readonly joinedFiles?: string;
+  /**
    * An image with bash and a wget that verifies certificates, for requests to the API server.
    * @default - the plan's scriptImage
    */

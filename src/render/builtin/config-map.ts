@@ -52,7 +52,7 @@ const gathered = new WeakMap<ComponentPlan, Files>();
 function configData(path: string, plan: WorkloadPlan, component: ComponentPlan): Files {
   let data = gathered.get(component);
   if (!data) {
-    data = fileData(path, component.name, component.files ?? [], component.filesPath === undefined ? prepareScripts(plan) : {});
+    data = fileData(path, component.name, component.files ?? [], component.filesPath === undefined ? prepareScripts(plan, component) : {});
     gathered.set(component, data);
   }
   return data;

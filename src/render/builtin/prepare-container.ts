@@ -22,9 +22,15 @@ export const FOUNDING_VARIABLE = 'FOUNDING_MARKER';
  * The scripts of the init container. Comments are only removed in workloads with common files, because the
  * ConfigMap of a Job can't be changed.
  */
-export function prepareScripts({ commonFiles }: WorkloadPlan): Record<string, string> {
+export function prepareScripts({ commonFiles, components }: WorkloadPlan, component: ComponentPlan): Record<string, string> {
   const read = commonFiles === undefined ? scriptText : plainScriptText;
-  return { 'kube-api.sh': read('kube-api.sh'), 'prepare.sh': read('prepare.sh') };
+  const mounting = commonFiles === undefined ? [component] : components;
+  return Object.fromEntries(['kube-api.sh', 'prepare.sh', ...mounting.map(entryScript)].map((name) => [name, read(name)]));
+}
+
+/** prepare.sh must not change, because it is in the ConfigMaps of Jobs. */
+function entryScript(component: ComponentPlan): string {
+  return founds(component) ? 'prepare-voter.sh' : 'prepare.sh';
 }
 
 /** Whether the pods mount a ConfigMap with files or with the scripts of the init container. */
@@ -120,6 +126,7 @@ export function prepareContainer(path: string, plan: WorkloadPlan, component: Co
     // not the workload's labels: a GitOps tool that selects its objects by app.kubernetes.io/instance would prune the ConfigMap
     variables.FOUNDING_LABELS = 'app.kubernetes.io/managed-by=cdk8s-data';
     variables[FOUNDING_VARIABLE] = foundingMarker(plan, component);
+    if (prepare!.joinedFiles !== undefined) variables.JOINED_FILES = prepare!.joinedFiles;
     variables.NAMESPACE = plan.namespaceName;
     mounts.push(volumeMount(volume));
   }
@@ -128,7 +135,7 @@ export function prepareContainer(path: string, plan: WorkloadPlan, component: Co
   return {
     name: 'prepare',
     image: prepare?.image ?? plan.scriptImage ?? component.image,
-    command: ['bash', '/config/prepare.sh'],
+    command: ['bash', `/config/${entryScript(component)}`],
     env: [...environment(variables), ...fields],
     resources: smallResources(component.resources),
     securityContext: containerSecurity(),

@@ -67,6 +67,9 @@ const CHECK_SECONDS = 60;
 /** How long the readiness probe waits for the socket of a starting process, in seconds. Otherwise each start would also wait for the next probe. */
 const LISTEN_SECONDS = 20;
 
+/** The segments of the metadata log. They stay empty until a controller has joined a quorum. */
+const METADATA_LOG = `${DATA_PATH}/log/__cluster_metadata-0/*.log`;
+
 /** Returns a member type as a component of the plan. */
 export function component(cluster: Cluster, member: Member): ComponentPlan {
   const { request, plaintext } = cluster;
@@ -95,7 +98,7 @@ export function component(cluster: Cluster, member: Member): ComponentPlan {
     ],
     prepare: {
       ...(zones ? { zones: request.site.zones } : {}),
-      ...(controller ? { founderVolume: 'data' } : {}),
+      ...(controller ? { founderVolume: 'data', joinedFiles: METADATA_LOG } : {}),
     },
     runPath: RUN_PATH,
     temporaryBytes: MEMBER_TEMPORARY,

@@ -1,7 +1,7 @@
 import * as YAML from 'yaml';
 
 /** The scripts of the init container. They have separate tests, so snapshots only show that they exist. */
-const SCRIPTS = ['kube-api.sh', 'prepare.sh'];
+const SCRIPTS = ['kube-api.sh', 'prepare.sh', 'prepare-voter.sh'];
 const WIDTH = 170;
 
 /** Formats objects as YAML for readers: each value that fits on a line is written on one line. */
