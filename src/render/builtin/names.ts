@@ -252,3 +252,8 @@ export function checkTaskName(path: string, plan: WorkloadPlan, task: string, sc
     checkLength(path, plan, 'Job', `${name}-${'0'.repeat(TASK_HASH_LENGTH)}`, LABEL_LENGTH);
   }
 }
+
+/** Returns the name of the ConfigMap that contains the name of the newest Job of an exclusive task. */
+export function currentName(plan: WorkloadPlan, task: string): string {
+  return `${partName(plan, task)}-current`;
+}

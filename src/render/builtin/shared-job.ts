@@ -1,6 +1,7 @@
+import { replacingJobs } from './replace-jobs';
 import { plainScriptText } from './script-text';
 import { refuse } from '../../core/guarantees/message';
-import { Duty, FilePlan, TaskPlan, TaskWhen } from '../../core/plan';
+import { Duty, FilePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 
 /** Several tasks of the same Job. The renderer treats them as a single task. */
 export interface SharedTask extends TaskPlan {
@@ -12,7 +13,7 @@ export interface SharedTask extends TaskPlan {
 const RUNNER: FilePlan[] = ['task.sh', 'tasks.sh'].map((name) => ({ name, content: plainScriptText(name) }));
 
 /** Combines the tasks of a Job into one task with the Job's name. */
-export function sharedTask(path: string, job: string, tasks: TaskPlan[]): SharedTask {
+export function sharedTask(path: string, plan: WorkloadPlan, job: string, tasks: TaskPlan[]): SharedTask {
   for (const { name, when, command } of tasks) {
     if (when === TaskWhen.ONCE && command.join(' ') === `bash /etc/task/files/${name}.sh`) continue;
     refuse({
@@ -26,6 +27,7 @@ export function sharedTask(path: string, job: string, tasks: TaskPlan[]): Shared
   const inOrder = [...tasks].sort((a, b) => turn(a) - turn(b));
   const exclusiveTasks = tasks.filter(({ exclusive }) => exclusive).map(({ name }) => name);
   const [{ image, user, pod }] = tasks;
+  const replacing = exclusiveTasks.length > 0 ? replacingJobs(plan, job, exclusiveTasks[0]) : undefined;
   return {
     name: job,
     when: TaskWhen.ONCE,
@@ -36,10 +38,10 @@ export function sharedTask(path: string, job: string, tasks: TaskPlan[]): Shared
     memoryBytes: Math.max(...tasks.map(({ memoryBytes }) => memoryBytes)),
     cpuMillis: Math.max(...tasks.map(({ cpuMillis }) => cpuMillis ?? 0)) || undefined,
     temporaryBytes: Math.max(...tasks.map(({ temporaryBytes = 0 }) => temporaryBytes)) || undefined,
-    environment: environment(path, job, tasks),
-    files: distinctFiles([...RUNNER, ...tasks.flatMap(({ files }) => files)]),
+    environment: { ...environment(path, job, tasks), ...replacing?.environment },
+    files: distinctFiles([...RUNNER, ...replacing?.files ?? [], ...tasks.flatMap(({ files }) => files)]),
     secrets: unique(tasks.flatMap(({ secrets = [] }) => secrets), ({ name }) => name),
-    permissions: tasks.flatMap(({ permissions = [] }) => permissions),
+    permissions: [...tasks.flatMap(({ permissions = [] }) => permissions), ...replacing?.permissions ?? []],
     fatalExitCodes: unique(tasks.flatMap(({ fatalExitCodes = [] }) => fatalExitCodes), String),
     uses: unique(tasks.flatMap(({ uses = [] }) => uses), String),
     leaves: tasks.flatMap(({ leaves = [] }) => leaves),

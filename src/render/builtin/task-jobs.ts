@@ -3,13 +3,13 @@ import { leavingMark } from './change-marks';
 import { contentHash } from './content-hash';
 import { cronJob } from './cron-job';
 import { metadata } from './manifest';
-import { checkTaskName, partName, TASK_HASH_LENGTH } from './names';
+import { checkTaskName, currentName, partName, TASK_HASH_LENGTH } from './names';
 import { closedPolicy } from './network-policy';
 import { RenderedObjects } from './rendered-objects';
 import { policyRule, role } from './role';
 import { serviceAccount } from './service-account';
 import { sharedTask } from './shared-job';
-import { currentName, exclusiveTasks, identityOf, isPermitted, taskData, taskJobSpec } from './task';
+import { exclusiveTasks, identityOf, isPermitted, taskData, taskJobSpec } from './task';
 import { whileSame } from './while-same';
 import { refuse } from '../../core/guarantees/message';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
@@ -39,7 +39,7 @@ export class TaskJobs {
     let shared = this.sharedJobs.get(job);
     if (shared === undefined) {
       const tasks = [produce];
-      shared = { tasks, object: this.addJob(job, tasks, (parts) => sharedTask(this.path, job, parts)) };
+      shared = { tasks, object: this.addJob(job, tasks, (parts) => sharedTask(this.path, this.plan, job, parts)) };
       this.sharedJobs.set(job, shared);
     } else {
       shared.tasks.push(produce);

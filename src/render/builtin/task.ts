@@ -5,7 +5,7 @@ import { fileData } from './config-map';
 import { mergedEnvironment, secretVariable } from './environment';
 import { failurePolicy } from './job';
 import { orNone } from './manifest';
-import { labels, partName, serviceAccountName } from './names';
+import { currentName, labels, serviceAccountName } from './names';
 import { podAnnotations, podLabels, specAdditions } from './pod-additions';
 import { containerSecurity, podSecurity } from './pod-security';
 import { bytes, cpu } from './quantity';
@@ -26,11 +26,6 @@ export function isPermitted(task: TaskPlan): boolean {
 /** Returns the scripts of a task. */
 export function taskData(path: string, task: TaskPlan): Record<string, string> | undefined {
   return orNone(fileData(path, `task ${task.name}`, task.files));
-}
-
-/** Returns the name of the ConfigMap that contains the name of the newest Job of an exclusive task. */
-export function currentName(plan: WorkloadPlan, task: string): string {
-  return `${partName(plan, task)}-current`;
 }
 
 /** Returns the names of the exclusive tasks in a Job. */

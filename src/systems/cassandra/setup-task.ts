@@ -2,7 +2,7 @@ import { ADMIN, ADMIN_PATH, adminSecret, CASSANDRA_USER, CONTENTS_FILE, CQL_PORT
 import { script } from './scripts';
 import { TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
-import { currentName } from '../../render/builtin/task';
+import { replacingJobs } from '../../render/builtin/replace-jobs';
 
 /** The content of contents.json. */
 export interface Contents {
@@ -23,6 +23,7 @@ function lines(map: Record<string, string[]>): string {
  */
 export function setupTask(plan: WorkloadPlan, contents: Contents, passwords: Record<string, string>): TaskPlan {
   const { components: [{ image }], groups: [{ copies }], certificates: [{ secretName }] } = plan;
+  const replacing = replacingJobs(plan, SETUP);
   return {
     name: SETUP,
     when: TaskWhen.ONCE,
@@ -32,7 +33,7 @@ export function setupTask(plan: WorkloadPlan, contents: Contents, passwords: Rec
     memoryBytes: 256 * MIB,
     cpuMillis: 100,
     temporaryBytes: 16 * MIB,
-    environment: { ADMIN, COPIES: String(copies), DATACENTER, HOME: '/run/task', HOST: `${plan.name}.${plan.namespaceName}.svc` },
+    environment: { ADMIN, COPIES: String(copies), DATACENTER, HOME: '/run/task', HOST: `${plan.name}.${plan.namespaceName}.svc`, ...replacing.environment },
     files: [
       script('common.py'),
       script('contents.py'),
@@ -43,7 +44,7 @@ export function setupTask(plan: WorkloadPlan, contents: Contents, passwords: Rec
       { name: 'admin', secretName: adminSecret(plan.name), path: ADMIN_PATH },
       ...Object.keys(passwords).sort().map((user, at) => ({ name: `password-${at}`, secretName: passwords[user], path: `/etc/users/${user}` })),
     ],
-    permissions: [{ apiGroup: '', resource: 'configmaps', verbs: ['get'], resourceNames: [currentName(plan, SETUP)] }],
+    permissions: replacing.permissions,
     exclusive: true,
     closed: true,
     uses: [CQL_PORT.name],

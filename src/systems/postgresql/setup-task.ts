@@ -4,7 +4,7 @@ import { script } from './scripts';
 import { Declared, setupFiles } from './setup-sql';
 import { TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
-import { currentName } from '../../render/builtin/task';
+import { currentName } from '../../render/builtin/names';
 
 /** The declarations that the setup task applies. */
 export interface Setup extends Declared {

@@ -6,6 +6,7 @@
 #   4 if it makes progress and is not done.
 # - Only the newest Job works. Older Jobs exit with 0. A running pod reads the name of the newest Job with a delay of one or
 #   two minutes. So after a wait all tasks run once more, because an older Job may have undone changes.
+# - The Jobs of other declarations are deleted first, so that a return to one of them runs it again. If that fails, the tasks run anyway.
 # - The tasks run from a copy, because a mounted ConfigMap changes while a pod runs.
 # - SIGTERM is forwarded to the running task, so that it can clean up.
 #
@@ -13,7 +14,7 @@
 # WAIT_SECONDS (the Job retries).
 #
 # Environment: MEMBER_DIR (a writable folder); WAIT_SECONDS (1800: a task may wait until some members have restarted); the variables
-# of task.sh and of the tasks.
+# of task.sh, of replace-jobs.sh and of the tasks.
 set -euo pipefail
 
 here=$(dirname "${BASH_SOURCE[0]}")
@@ -81,6 +82,9 @@ pass() {
   return "$waited"
 }
 
+if [ -n "${CURRENT_MAP:-}" ] && ! API_TRIES=3 bash "$files/replace-jobs.sh"; then
+  echo 'warning: the Jobs of other declarations remain. Delete them, or a return to an earlier declaration has no effect' >&2
+fi
 until pass "$@"; do :; done # after a wait an older Job may have undone something
 end_if_superseded
 [ -z "$refused" ] || refuse "${refused# }; see above. The other tasks are done"

@@ -4,8 +4,9 @@
 # - No keyspace is dropped or altered.
 # - Only roles that this Job has created are changed. They are the members of declared_users.
 # - Only the newest Job makes changes. It asks the API server, because a mounted ConfigMap can be two minutes old.
+# - The Jobs of other declarations are deleted first, so that a return to one of them runs it again.
 #
-# Environment: HOST, CURRENT_TASK (the name of this Job), and that of common.py.
+# Environment: HOST, CURRENT_TASK (the name of this Job), CURRENT_MAP (the ConfigMap with the name of the newest), TASK_JOBS (a label selector), and that of common.py.
 import json, pathlib, sys, time
 from common import *
 
@@ -33,11 +34,31 @@ def statements(declared, roles):
         yield from [f'USE "{name}"', *schema] if schema else []
 
 
-def read_roles():
-    newest = config_map('GET', env['CURRENT_TASK'].rpartition('-')[0] + '-current')
+# Without the policy, the pods of the Job would keep running.
+def delete_job(name):
+    api('DELETE', 'apis/batch/v1', 'jobs', f'{name}?propagationPolicy=Background')
+
+
+def exit_if_superseded():
+    newest = config_map('GET', env['CURRENT_MAP'])
     if newest and newest['data']['name'] != env['CURRENT_TASK']:
-        print('superseded by a newer Job')
+        print('superseded by a newer Job', flush=True)
+        delete_job(env['CURRENT_TASK'])
         sys.exit()
+
+
+# An apply writes the name of its Job before the Job, so a listed Job is older than this one unless this one is superseded.
+def delete_other_jobs():
+    for job in api('GET', 'apis/batch/v1', f"jobs?labelSelector={env['TASK_JOBS']}")['items']:
+        name = job['metadata']['name']
+        if name != env['CURRENT_TASK']:
+            exit_if_superseded()
+            delete_job(name)
+            print(f'deleted the Job {name} of another declaration', flush=True)
+
+
+def read_roles():
+    exit_if_superseded()
     try:
         rows = cql(['CONSISTENCY QUORUM', 'SELECT JSON role, member_of FROM system_auth.roles']).splitlines()
     except Waiting as failure:
@@ -48,6 +69,7 @@ def read_roles():
     return {row['role']: set(row['member_of'] or []) for row in (json.loads(line) for line in rows if line.strip().startswith('{'))}
 
 
+until(delete_other_jobs)
 configure_cqlsh(env['HOST'])
 for _ in range(5):
     roles = until(read_roles, 3 * PAUSE)

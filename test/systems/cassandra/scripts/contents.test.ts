@@ -58,3 +58,11 @@ test('the Job fails if the ring has another password for the superuser, so that 
 test('a password with a line break is refused, because nobody could log in with it', () => {
   expect(run({}, { files: { 'users/shop/password': 'secret\n' } })).toMatchObject({ exit: expect.stringMatching(/line break/), statements: [] });
 });
+
+test('the Job deletes those of other declarations, so that a return to one of them runs it again', () => {
+  expect(run({}, { jobs: ['users-setup-0', 'users-setup-1'] })).toMatchObject({ exit: 0, deleted: ['users-setup-0'] });
+});
+
+test('a Job that starts after its declaration was reverted deletes only itself', () => {
+  expect(run({}, { jobs: ['users-setup-0', 'users-setup-1'], newest: 'users-setup-0' })).toMatchObject({ exit: 0, deleted: ['users-setup-1'], cql: [] });
+});

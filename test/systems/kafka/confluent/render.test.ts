@@ -32,7 +32,9 @@ describe('the Job', () => {
     const { serviceAccountName, volumes } = job().spec;
     expect(object('ServiceAccount', serviceAccountName)).toBeDefined();
     const { data } = object('ConfigMap', volumes.find(({ name }: { name: string }) => name === 'files').configMap.name);
-    expect(Object.keys(data)).toEqual(['config.sh', 'kafka-member.sh', 'kafka-task.sh', 'live-settings.txt', 'member.sh', 'task.sh', 'tasks.sh', 'users.sh']);
+    expect(Object.keys(data)).toEqual([
+      'config.sh', 'kafka-member.sh', 'kafka-task.sh', 'live-settings.txt', 'member.sh', 'openssl-api.sh', 'replace-jobs.sh', 'task.sh', 'tasks.sh', 'users.sh',
+    ]);
   });
 });
 
@@ -65,7 +67,7 @@ test('a plaintext cluster has no listeners, certificates or authorizer', () => {
 test('without zones there are no racks, and nothing may read nodes', () => {
   const { brokers, objects } = declare({ platform: Platform.onPrem({ kubernetesVersion: '1.34' }), guarantees: {} });
   expect(brokers().spec.rackAssignment).toBeUndefined();
-  expect(objects().filter(({ kind }) => /Role/.test(kind))).toEqual([]);
+  expect(objects().filter(({ kind, metadata }) => /Role/.test(kind) && metadata.name !== 'events-sync')).toEqual([]);
 });
 
 test('GitOps tools may delete the members only if volumes are not retained', () => {

@@ -1,0 +1,25 @@
+import { COMPONENT_LABEL, currentName, INSTANCE_LABEL } from './names';
+import { plainScriptText } from './script-text';
+import { FilePlan, PermissionPlan, WorkloadPlan } from '../../core/plan';
+
+/** The additions to a task whose Job deletes the Jobs of other declarations. scripts/replace-jobs.sh has the reason. */
+export interface JobReplacement {
+  readonly environment: Record<string, string>;
+  /** The scripts for images with bash and openssl. */
+  readonly files: FilePlan[];
+  readonly permissions: PermissionPlan[];
+}
+
+/** `exclusiveTask`: a task of the Job, whose ConfigMap names the Job that was applied last. */
+export function replacingJobs(plan: WorkloadPlan, job: string, exclusiveTask: string = job): JobReplacement {
+  const current = currentName(plan, exclusiveTask);
+  return {
+    environment: { CURRENT_MAP: current, TASK_JOBS: `${INSTANCE_LABEL}=${plan.name},${COMPONENT_LABEL}=${job}` },
+    files: ['openssl-api.sh', 'replace-jobs.sh'].map((name) => ({ name, content: plainScriptText(name) })),
+    permissions: [
+      { apiGroup: '', resource: 'configmaps', verbs: ['get'], resourceNames: [current] },
+      // the names of earlier Jobs are unknown
+      { apiGroup: 'batch', resource: 'jobs', verbs: ['delete', 'list'] },
+    ],
+  };
+}
