@@ -1,5 +1,6 @@
 // The list of all suites, and their selection by name.
 import { API_SUITES } from './api/suites';
+import { CLUSTER_LOST_SUITES } from './cluster-lost/suites';
 import { GITOPS_SUITES } from './gitops/suites';
 import { Suite } from './harness/suite';
 import { READER_SUITES } from './manifests/suites';
@@ -28,6 +29,7 @@ export const SUITES: readonly Suite[] = [
   ...KAFKA_STREAMS_SUITES,
   ...SPARK_SUITES,
   ...TRAINING_SUITES,
+  ...CLUSTER_LOST_SUITES,
 ];
 
 /** The suites that run without being named. */

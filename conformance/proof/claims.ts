@@ -1,5 +1,6 @@
 // The claims of all experiments: the guarantee that each one tests, and the rules that derive the settings for it.
 import { API_CLAIMS } from '../api/claims';
+import { CLUSTER_LOST_CLAIMS } from '../cluster-lost/claims';
 import { GITOPS_CLAIMS } from '../gitops/claims';
 import { Claim } from '../harness/claim';
 import { OPERATOR_CLAIMS } from '../operators/claims';
@@ -26,4 +27,5 @@ export const CLAIMS: readonly Claim[] = [
   ...KAFKA_STREAMS_CLAIMS,
   ...SPARK_CLAIMS,
   ...TRAINING_CLAIMS,
+  ...CLUSTER_LOST_CLAIMS,
 ];

@@ -20,6 +20,8 @@ export interface CassandraDeclaration {
   readonly metrics?: boolean;
   /** Whether the scheduler starts a repair as soon as it is due. */
   readonly promptRepairs?: boolean;
+  /** Whether the reader may write too. */
+  readonly readerWrites?: boolean;
 }
 
 export const THREE: CassandraDeclaration = { namespace: 'cassandra', replicas: 3, metrics: true, promptRepairs: true };
@@ -31,7 +33,7 @@ export const FAULTY: CassandraDeclaration = { ...DISKS, namespace: 'cassandra-fa
 const PROMPT = { repair_check_interval: '10s', repair_task_min_duration: '0s', global_settings: { initial_scheduler_delay: '60s' } };
 
 /** Returns the synthesized manifests in the order of the file. */
-export function declare({ namespace, replicas, shortDelays, metrics, promptRepairs }: CassandraDeclaration): KubeObject[] {
+export function declare({ namespace, replicas, shortDelays, metrics, promptRepairs, readerWrites }: CassandraDeclaration): KubeObject[] {
   const app = new App();
   Platform.onPrem({ zones: ZONES, kubernetesVersion: '1.34' }).applyTo(app);
   const chart = new Chart(app, 'cassandra', { namespace });
@@ -51,6 +53,6 @@ export function declare({ namespace, replicas, shortDelays, metrics, promptRepai
   const profiles = users.addKeyspace(KEYSPACE, { schema: ["CREATE TABLE IF NOT EXISTS witness (id text PRIMARY KEY) WITH read_repair = 'NONE'"] });
   users.addKeyspace(OTHER_KEYSPACE);
   profiles.grantReadWrite(addClient(chart, WITNESS));
-  profiles.grantRead(addClient(chart, READER));
+  profiles[readerWrites ? 'grantReadWrite' : 'grantRead'](addClient(chart, READER));
   return chart.toJson();
 }

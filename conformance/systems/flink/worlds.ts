@@ -31,6 +31,10 @@ export const TAKEN_OVER: FlinkDeclaration = { ...PAIR, namespace: 'released' };
 /** One leader, and workers that restore their state from their own volumes. */
 export const SINGLE: FlinkDeclaration = { ...PAIR, namespace: 'single', survives: Failure.NONE, localRecovery: true };
 
+/** Small processors for the loss of the Kubernetes cluster. */
+export const LOST: FlinkDeclaration = { ...PAIR, namespace: 'lost', parallelism: 1, survives: Failure.NONE };
+export const LOST_WITH_BUCKET: FlinkDeclaration = { ...LOST, namespace: 'lost-bucket', inBucket: true };
+
 /** A processor that does not store its state. */
 export const STATELESS: FlinkDeclaration = {
   ...PAIR,

@@ -55,6 +55,13 @@ export class KafkaWorld {
     this.writer.follow();
   }
 
+  /** Applies a declaration as kubectl does, which deletes nothing. */
+  public async applyWithoutPruning(declaration: KafkaDeclaration): Promise<void> {
+    this.declaration = declaration;
+    this.objects = this.synthesized();
+    await this.applyUnwatched();
+  }
+
   /** Applies the manifests without waiting for the witness, for clusters without processes. */
   public async applyUnwatched(): Promise<void> {
     await this.api.apply(namespaceOf(this.namespace));

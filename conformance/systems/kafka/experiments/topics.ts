@@ -27,6 +27,19 @@ export async function topicLife(world: KafkaWorld): Promise<{ partitions: number
   return { partitions: 4 };
 }
 
+/** Declares a setting and reverts the commit. The Job of the first declaration has run before, and must run again. */
+export async function revertSetting(world: KafkaWorld): Promise<object> {
+  const first = world.declaration;
+  await world.jobDone();
+  await world.applyWithoutPruning({ ...first, otherTopic: { partitions: 2, config: { 'retention.ms': '3600000' } } });
+  await world.jobDone();
+  await expectTopic(world, { partitions: 2, retention: '3600000' });
+  await world.applyWithoutPruning(first);
+  await world.jobDone();
+  await expectTopic(world, { partitions: 2 });
+  return {};
+}
+
 async function expectTopic(world: KafkaWorld, expected: Expected): Promise<void> {
   const said = await world.admin(`kafka_tool 60 kafka-topics.sh ${CONNECTED} --describe --topic ${OTHER_TOPIC}`);
   const partitions = Number(/PartitionCount:\s*(\d+)/.exec(said.out)?.[1]);

@@ -1,0 +1,24 @@
+// The suite about the loss of the Kubernetes cluster. Its experiments are in the folders of the systems.
+import { Suite } from '../harness/suite';
+import { BASH } from '../images/bash/recipe';
+import { CASSANDRA } from '../images/cassandra/recipe';
+import * as cassandra from '../systems/cassandra/declaration';
+import { declare as declareStream } from '../systems/flink/declaration';
+import * as flink from '../systems/flink/worlds';
+import { THREE } from '../systems/kafka/worlds';
+
+export const CLUSTER_LOST_SUITES: readonly Suite[] = [
+  {
+    name: 'cluster-lost',
+    file: 'cluster-lost/tests/cluster-lost.test.ts',
+    about: 'all objects except the volumes and the store are deleted, and the same manifests are applied: each system has its data, or names the next step',
+    worlds: [THREE],
+    declared: () => [...[flink.LOST, flink.LOST_WITH_BUCKET].flatMap(declareStream), ...cassandra.declare(cassandra.DISKS)],
+    jobs: ['counting:1'],
+    images: [CASSANDRA, BASH],
+    objectStore: true,
+    powerOverNodes: true,
+    nodes: true,
+    long: true,
+  },
+];
