@@ -6,21 +6,26 @@ import { Duty, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
  */
 export function passwordsTask(plan: WorkloadPlan, secretNames: string[]): TaskPlan {
   const { image, user } = plan.components[0];
+  const task = passwordCreation(plan.namespaceName, plan.scriptImage ?? image, user);
+  return { ...task, environment: { ...task.environment, SECRETS: secretNames.map((name) => `${name}\n`).join('') } };
+}
+
+/** The same task without the names of Secrets. A system that calculates passwords adds a script that sources passwords.sh. */
+export function passwordCreation(namespaceName: string, image: string, user: number): TaskPlan {
   return {
     name: 'passwords',
     when: TaskWhen.ONCE,
     duty: Duty.PASSWORDS,
-    image: plan.scriptImage ?? image,
+    image,
     command: ['bash', '/etc/task/files/passwords.sh'],
     user,
     memoryBytes: 64 * 1024 * 1024,
     cpuMillis: 50,
     temporaryBytes: 16 * 1024 * 1024, // the shell's here-strings
     environment: {
-      SECRETS: secretNames.map((name) => `${name}\n`).join(''),
       // not the workload's labels: a GitOps tool that selects its objects by app.kubernetes.io/instance would prune the Secret
       LABELS: 'app.kubernetes.io/managed-by=cdk8s-data\n',
-      NAMESPACE: plan.namespaceName,
+      NAMESPACE: namespaceName,
     },
     files: ['kube-api.sh', 'passwords.sh'].map((name) => ({ name, content: plainScriptText(name) })),
     // `create` can't be limited to names, but it does not allow reading or changing Secrets

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Creates random passwords once. Runs as a Job, because manifests must not contain secrets.
+# Creates random passwords once. Runs as a Job, because manifests must not contain secrets. A system that calculates passwords sources this file,
+# and calls its functions.
 #
 # Guarantee: afterwards each Secret of $SECRETS exists. Existing Secrets are never changed, so repeated runs and
 # recreated Jobs keep all passwords. To get a new password, delete the Secret and run the Job again.
@@ -8,12 +9,16 @@
 # (default: the namespace of the pod). Needs only `create` on secrets, and can't read them.
 set -euo pipefail
 
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=kube-api.sh
-. "$here/kube-api.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/kube-api.sh"
+
+fail() {
+  echo "$1" >&2
+  exit 1
+}
 
 # 40 letters and digits (238 bits), which need no escaping in URLs, shells and properties files.
-password() {
+random_password() {
   local text=''
   while ((${#text} < 40)); do
     text+=$(head -c 512 /dev/urandom | LC_ALL=C tr -dc 'A-Za-z0-9')
@@ -21,19 +26,24 @@ password() {
   printf '%s' "${text:0:40}"
 }
 
-[ -n "$NAMESPACE" ] || { echo "NAMESPACE is not set" >&2; exit 1; }
-body=$(mktemp)
-trap 'rm -f "$body"' EXIT
-for name in ${SECRETS:?names of the Secrets}; do
+# create_password_secret NAME PASSWORD: keeps a Secret that exists.
+create_password_secret() {
+  local name=$1 password=$2 body
+  [ -n "$NAMESPACE" ] || fail 'NAMESPACE is not set'
+  body=$(mktemp)
   printf '{"apiVersion":"v1","kind":"Secret","type":"Opaque","metadata":{"name":"%s","labels":{%s}},"stringData":{"password":"%s"}}' \
-    "$(json_text "$name")" "$(json_labels "${LABELS:-}")" "$(password)" >"$body"
+    "$(json_text "$name")" "$(json_labels "${LABELS:-}")" "$password" > "$body"
   kube_post "/api/v1/namespaces/$NAMESPACE/secrets" "$body"
+  rm -f "$body"
   case $kube_status in
     201) echo "secret $NAMESPACE/$name: made" ;;
     409) echo "secret $NAMESPACE/$name: exists, kept" ;;
-    *)
-      echo "secret $NAMESPACE/$name can't be made ($kube_status); 403: the service account needs create on secrets" >&2
-      exit 1
-      ;;
+    *) fail "secret $NAMESPACE/$name can't be made ($kube_status); 403: the service account needs create on secrets" ;;
   esac
-done
+}
+
+if [ "${BASH_SOURCE[0]}" = "$0" ]; then
+  for secret in ${SECRETS:?names of the Secrets}; do
+    create_password_secret "$secret" "$(random_password)"
+  done
+fi
