@@ -4,7 +4,7 @@ import { Renderer, Rendering } from './renderer';
 import { Naming, watchNames } from './unique-names';
 import { warn } from '../core/guarantees/message';
 import { verify } from '../core/guarantees/verify';
-import { ConflictPlan, ContentPlan, MechanismPlan, PodPlan, PrincipalPlan, TaskPlan, WorkloadPlan } from '../core/plan';
+import { ComponentPlan, ConflictPlan, ContentPlan, MechanismPlan, PodPlan, PrincipalPlan, SecretMountPlan, TaskPlan, WorkloadPlan } from '../core/plan';
 
 /**
  * A plan and its rendered objects. Adds later declarations to both, and checks both against the rules.
@@ -12,6 +12,7 @@ import { ConflictPlan, ContentPlan, MechanismPlan, PodPlan, PrincipalPlan, TaskP
 export class PlannedWorkload {
   private readonly rendering: Rendering;
   private readonly tasks = new Map<string, () => TaskPlan>();
+  private readonly lateSecrets = new Map<string, SecretMountPlan[]>();
   private readonly contents: (() => ContentPlan)[] = [];
   private readonly principals: (() => PrincipalPlan)[] = [];
   private readonly conflicts: ConflictPlan[] = [];
@@ -32,6 +33,7 @@ export class PlannedWorkload {
   public get plan(): WorkloadPlan {
     return {
       ...this.base,
+      components: this.base.components.map((component) => this.withLateSecrets(component)),
       tasks: [...this.base.tasks, ...[...this.tasks.values()].map((produce) => produce())],
       ...(this.contents.length > 0 ? { contents: this.contents.map((produce) => produce()) } : {}),
       ...(this.principals.length > 0 ? { principals: this.principals.map((produce) => produce()) } : {}),
@@ -57,6 +59,13 @@ export class PlannedWorkload {
     this.rendering.addTask(name, placed);
   }
 
+  /** Mounts a further Secret into the members of a component. */
+  public mountSecret(componentName: string, secret: SecretMountPlan): void {
+    // sorted, because another order of declarations must not restart the pods
+    this.lateSecrets.set(componentName, [...this.lateSecrets.get(componentName) ?? [], secret].sort((a, b) => a.name < b.name ? -1 : 1));
+    this.rendering.replacePods!(this.withLateSecrets(this.base.components.find(({ name }) => name === componentName)!));
+  }
+
   /** Adds a resource inside the system. */
   public addContent(produce: () => ContentPlan): void {
     this.contents.push(produce);
@@ -72,6 +81,11 @@ export class PlannedWorkload {
   /** Adds settings that contradict a guarantee. */
   public addConflicts(conflicts: ConflictPlan[]): void {
     this.conflicts.push(...conflicts);
+  }
+
+  private withLateSecrets(component: ComponentPlan): ComponentPlan {
+    const late = this.lateSecrets.get(component.name);
+    return late ? { ...component, secrets: [...component.secrets ?? [], ...late] } : component;
   }
 
   /** cdk8s validates the whole app once for each chart, so the result is cached until something changes. */

@@ -11,7 +11,7 @@ import { Manifest } from './manifest';
 import { monitoringObjects } from './monitoring';
 import { checkNames, partName, zoneReaderName } from './names';
 import { networkPolicy } from './network-policy';
-import { hasPermissions } from './pod';
+import { hasPermissions, podTemplate } from './pod';
 import { founds, hasFiles, readsNode } from './prepare-container';
 import { readBack } from './read-back';
 import { RenderedObjects } from './rendered-objects';
@@ -77,6 +77,11 @@ export class BuiltinWorkload implements Rendering {
   /** Adds a task, and returns its Job or CronJob. */
   public addTask(name: string, produce: () => TaskPlan): PlannedObject {
     return this.jobs.addTask(name, produce);
+  }
+
+  /** Renders the pods of a component's members again. Patches of the StatefulSet apply to the new pods. */
+  public replacePods(component: ComponentPlan): void {
+    this.object('StatefulSet', partName(this.plan, component.name)).replaceInSpec('template', podTemplate(this.path, this.plan, component));
   }
 
   /** A task creates the resources inside the system. */

@@ -9,7 +9,9 @@ import { Certificates, secretNameOf } from '../../core/certificates/certificates
 import { WorkloadCertificates } from '../../core/certificates/workload-certificates';
 import { resolveGuarantees } from '../../core/guarantees/guarantees';
 import { refuse } from '../../core/guarantees/message';
-import { CertificatePlan, ComponentLife, ConflictPlan, ContentPlan, MechanismPlan, PrincipalPlan, SitePlan, TaskPlan, WorkloadPlan } from '../../core/plan';
+import {
+  CertificatePlan, ComponentLife, ConflictPlan, ContentPlan, MechanismPlan, PrincipalPlan, SecretMountPlan, SitePlan, TaskPlan, WorkloadPlan,
+} from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { acceptedRisks, namespaceOf } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
@@ -137,6 +139,11 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     this.workload.addTask(name, produce);
   }
 
+  /** Mounts a Secret that is declared after the cluster into the members of a component. Only on built-in objects. @internal */
+  protected _mountSecret(component: string, secret: SecretMountPlan): void {
+    this.workload.mountSecret(component, secret);
+  }
+
   /** Gives the cluster users, credentials and grants. A subclass calls it once. @internal */
   protected _manageUsers<User extends ClientUser>(protocol: ClientProtocol<User>): ClusterUsers<User> {
     return new ClusterUsers(this, {
@@ -165,6 +172,11 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
   /** @internal */
   protected _addConflicts(conflicts: ConflictPlan[]): void {
     this.workload.addConflicts(conflicts);
+  }
+
+  /** Adds a certificate that only some declarations need. @internal */
+  protected _addCertificate(plan: CertificatePlan): void {
+    this.addLateCertificate(plan);
   }
 
   /** Adds a Secret with a random password, which is created in the cluster. @internal */

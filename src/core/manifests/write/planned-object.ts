@@ -43,6 +43,11 @@ export class PlannedObject extends PlainObject {
     if (patches.length > 0) this.metadata.addAnnotation(PATCHED_ANNOTATION, 'true');
   }
 
+  /** Replaces a field of the rendered spec. This is no patch, because the plan has changed too. */
+  public replaceInSpec(field: string, value: unknown): void {
+    this.manifest.spec[field] = value;
+  }
+
   /** The content, including patches. */
   public content(): any {
     return this.applied.length > 0 ? this.toJson() : this.manifest;
