@@ -1,6 +1,6 @@
 import { join } from 'path';
 import { SENTINEL_PORT, SENTINEL_SERVICE, SERVER_PORT, TLS_PATH } from './identity';
-import { Memory } from './memory';
+import { Memory, Rewrites } from './memory';
 import { MAX_LAG_SECONDS, replicasToWrite } from './replication';
 import { FilePlan } from '../../core/plan';
 import { plainScriptFolder } from '../../core/script/script-folder';
@@ -15,9 +15,11 @@ export function script(name: string): FilePlan {
 /** The values from which the settings of a server are derived. */
 export interface ServerSettings {
   readonly replicas: number;
-  readonly durable: boolean;
   readonly memory: Memory;
+  /** Undefined without persistent storage. */
+  readonly rewrites?: Rewrites;
   readonly eviction: string;
+  readonly failoverSeconds: number;
   readonly config: Record<string, string>;
 }
 
@@ -38,20 +40,31 @@ const TLS: Setting[] = [
 ];
 
 /** https://github.com/valkey-io/valkey/blob/8.0.1/sentinel.conf */
-const SENTINEL: Setting[] = [
+const sentinelSettings = (failoverSeconds: number): Setting[] => [
   ['tls-port', SENTINEL_PORT],
   // names stay the same when a pod is replaced, and the certificate contains them
   ['sentinel resolve-hostnames', 'yes'],
   ['sentinel announce-hostnames', 'yes'],
-  [`sentinel down-after-milliseconds ${SENTINEL_SERVICE}`, 5000],
+  [`sentinel down-after-milliseconds ${SENTINEL_SERVICE}`, failoverSeconds * 1000],
   // a failed election is repeated after twice this time
   [`sentinel failover-timeout ${SENTINEL_SERVICE}`, 10000],
   // all replicas at once, because the new primary accepts no writes without them
   [`sentinel parallel-syncs ${SENTINEL_SERVICE}`, 9],
 ];
 
+function logSettings(rewrites?: Rewrites): Setting[] {
+  if (!rewrites) return [['appendonly', 'no']];
+  return [['appendonly', 'yes'], ['auto-aof-rewrite-percentage', rewrites.growthPercent], ['auto-aof-rewrite-min-size', `${rewrites.leastSize}mb`]];
+}
+
+/** A check of a silent server fails after a second, so the proxies keep its connections for as many seconds as checks must fail. */
+function proxyFile(failoverSeconds: number): FilePlan {
+  const { name, content } = script('haproxy.cfg');
+  return { name, content: `${content}  default-server fall ${failoverSeconds}\n` };
+}
+
 /** https://github.com/valkey-io/valkey/blob/8.0.1/valkey.conf. The names are those that Redis 7.2 has too. A later line replaces an earlier one. */
-function serverSettings({ replicas, durable, memory, eviction, config }: ServerSettings): Setting[] {
+function serverSettings({ replicas, memory, rewrites, eviction, failoverSeconds, config }: ServerSettings): Setting[] {
   const replicated: Setting[] = [
     ['min-replicas-to-write', replicasToWrite(replicas)],
     ['min-replicas-max-lag', MAX_LAG_SECONDS],
@@ -67,7 +80,9 @@ function serverSettings({ replicas, durable, memory, eviction, config }: ServerS
     // slow clients are disconnected before their buffers displace the keys
     ['maxmemory-clients', '25%'],
     ['client-output-buffer-limit replica', `${memory.replicaBuffer}mb 0 0`],
-    ['appendonly', durable ? 'yes' : 'no'],
+    // after this time, a server that runs a script answers BUSY, which fails the proxies' health check
+    ['busy-reply-threshold', failoverSeconds * 1000],
+    ...logSettings(rewrites),
     ['save', '""'],
     ['dbfilename', 'sync.rdb'],
     // otherwise a replica ignores the signal while it writes its first append-only file
@@ -79,10 +94,11 @@ function serverSettings({ replicas, durable, memory, eviction, config }: ServerS
 
 /** Returns the settings and scripts of the pods. A change of them restarts the pods. */
 export function serverFiles(settings: ServerSettings): FilePlan[] {
+  const { replicas, failoverSeconds } = settings;
   return [
     settingsFile('tls.conf', TLS),
     settingsFile('valkey.conf', serverSettings(settings)),
     ...['common.sh', 'server.sh', 'ready.sh', 'stop.sh'].map(script),
-    ...settings.replicas > 1 ? [settingsFile('sentinel.conf', SENTINEL), ...['sentinel.sh', 'proxy.sh', 'haproxy.cfg'].map(script)] : [],
+    ...replicas > 1 ? [settingsFile('sentinel.conf', sentinelSettings(failoverSeconds)), script('sentinel.sh'), script('proxy.sh'), proxyFile(failoverSeconds)] : [],
   ];
 }

@@ -6,6 +6,8 @@ export const SYSTEM = 'valkey';
 export const SERVER = 'server';
 /** The first part of the name of the Secret with the password of the user `default`. */
 export const ADMIN = 'admin';
+/** The name of the certificate whose Secret only provides the certificate authority. */
+export const PUBLIC = 'public';
 
 /** The port of the Service and of each server. */
 export const SERVER_PORT = 6379;
@@ -18,6 +20,8 @@ export const SENTINEL_SERVICE = 'primary';
 export const DATA_PATH = '/data';
 export const FILES_PATH = '/etc/valkey';
 export const TLS_PATH = '/etc/tls';
+/** It has a folder for each user with `passwordSecret`. */
+export const PASSWORDS_PATH = '/etc/passwords';
 
 /** The file with the rules of each user. */
 export const USERS_FILE = 'users';

@@ -1,5 +1,5 @@
 import { Size } from 'cdk8s';
-import { refuse } from '../../core/guarantees/message';
+import { refuse, warn } from '../../core/guarantees/message';
 import { MIB } from '../../core/props/bytes';
 import { required } from '../../core/props/values';
 import { StorageRequest } from '../../workloads/cluster/engine';
@@ -7,6 +7,8 @@ import { StorageRequest } from '../../workloads/cluster/engine';
 /** The program, its TLS library, the probes and the start script. */
 const PROCESS_BYTES = 32 * MIB;
 const LEAST_BYTES = 2 * PROCESS_BYTES;
+/** The smallest `maxmemory`, in mebibytes. */
+const LEAST_DATA = 8;
 
 /** How a server's memory limit is divided, in whole mebibytes. */
 export interface Memory {
@@ -38,26 +40,59 @@ export function memoryOf(path: string, limitBytes: number, forks: boolean, maxMe
 }
 
 function checkedMaxMemory(path: string, maxMemory: Size, most: number): number {
-  const least = 8;
   const mebibytes = Math.floor(required(path, 'maxMemory', maxMemory, 'toKibibytes', 'Size.gibibytes(3)').toKibibytes() / 1024);
-  if (mebibytes >= least && mebibytes <= most) return mebibytes;
+  if (mebibytes >= LEAST_DATA && mebibytes <= most) return mebibytes;
   return refuse({
     path,
     what: 'maxMemory',
     got: `${mebibytes} MiB`,
-    expected: `${least} to ${most} MiB, so that the server evicts keys before it exceeds its memory limit and is killed`,
-    change: mebibytes < least ? 'remove maxMemory' : `write maxMemory: Size.mebibytes(${most}), or raise resources.memory`,
+    expected: `${LEAST_DATA} to ${most} MiB, so that the server evicts keys before it exceeds its memory limit and is killed`,
+    change: mebibytes < LEAST_DATA ? 'remove maxMemory' : `write maxMemory: Size.mebibytes(${most}), or raise resources.memory`,
   });
 }
 
-/** While the append-only file is rewritten, the volume holds the former file and the new one. A replica stores each snapshot that it receives. */
+/**
+ * The multiple of `maxmemory` that a persistent volume needs. During a rewrite it holds the former copy of the data, a log of the same size, the new
+ * copy, and the writes meanwhile. A replica that copies the primary holds the received snapshot instead of those writes.
+ */
+const VOLUME_FACTOR = 4;
+
+/** When a server replaces its append-only file by a copy of the data. */
+export interface Rewrites {
+  /** The size of the log that starts a rewrite, as a percentage of the last copy. */
+  readonly growthPercent: number;
+  /** The size in mebibytes below which the file is not rewritten. */
+  readonly leastSize: number;
+}
+
+/**
+ * Returns limits with which the log takes half of the space beside two copies of the data, and at most Valkey's defaults. The other half is for the writes during
+ * a rewrite. Each rewrite writes all data, so the log may always grow by a tenth.
+ */
+export function rewritesOf({ bytes }: StorageRequest, { data }: Memory): Rewrites {
+  const logSize = (bytes / MIB - 2 * data) / 2;
+  return { growthPercent: Math.min(100, Math.max(10, Math.floor(100 * logSize / data))), leastSize: Math.min(64, data) };
+}
+
+/** A volume must hold the data twice: the former append-only file and the new one, or in a cache two snapshots that a replica has received. */
 export function checkVolume(path: string, { bytes, durable }: StorageRequest, { data }: Memory): void {
-  if (bytes >= 2 * data * MIB) return;
-  refuse({
-    path,
-    what: 'storage',
-    got: `${Math.floor(bytes / MIB)} MiB`,
-    expected: `${2 * data} MiB or more, because the volume holds ${data} MiB of data twice while a file is replaced`,
-    change: durable ? `write storage: DataStorage.persistent(Size.gibibytes(${Math.ceil(4 * data / 1024)}))` : 'remove storage',
-  });
+  const size = Math.floor(bytes / MIB);
+  const enlarged = `DataStorage.persistent(Size.gibibytes(${Math.ceil(VOLUME_FACTOR * data / 1024)}))`;
+  if (size < 2 * data) {
+    refuse({
+      path,
+      what: 'storage',
+      got: `${size} MiB`,
+      expected: `${2 * data} MiB or more, because the volume holds ${data} MiB of data twice while a file is replaced`,
+      change: durable ? `write storage: ${enlarged}` : 'remove storage',
+    });
+  }
+  if (durable && size < VOLUME_FACTOR * data) {
+    warn({
+      path,
+      what: 'storage',
+      problem: `${size} MiB is less than ${VOLUME_FACTOR} times maxmemory (${data} MiB), so the servers rewrite their log more often, and they stop if much data and fast writes fill the volume`,
+      change: `write storage: ${enlarged} and enlarge existing claims, or write maxMemory: Size.mebibytes(${Math.max(LEAST_DATA, Math.floor(size / VOLUME_FACTOR))}) if the data fits`,
+    });
+  }
 }

@@ -1,7 +1,9 @@
+import { Duration } from 'cdk8s';
 import { SERVER } from './identity';
 import { majorityOf } from '../../core/guarantees/arithmetic';
 import { refuse } from '../../core/guarantees/message';
 import { GroupPlan, LossEffect, Takeover } from '../../core/plan';
+import { wholeSeconds } from '../../core/props/values';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
 /** The proxy watches this many pods (scripts/proxy.sh). */
@@ -11,6 +13,27 @@ export const MOST_REPLICAS = 7;
 export const MAX_LAG_SECONDS = 10;
 /** The lag is counted in whole seconds and checked once a second. The rest is for a busy server. */
 export const LOSS_SECONDS = 15;
+
+/** The default of `failoverAfter`, and that of Valkey's `busy-reply-threshold`. */
+const FAILOVER_SECONDS = 5;
+/** Replicas drop their connection to a primary that is silent for 60 s (`repl-timeout`), and its last ping may be 10 s old. */
+const MOST_FAILOVER_SECONDS = 50;
+
+/** Returns the time for which a primary may be silent or busy. */
+export function failoverSecondsOf(path: string, failoverAfter?: Duration): number {
+  if (failoverAfter === undefined) return FAILOVER_SECONDS;
+  const seconds = wholeSeconds(path, 'failoverAfter', failoverAfter, 'Duration.seconds(15)');
+  if (seconds >= FAILOVER_SECONDS && seconds <= MOST_FAILOVER_SECONDS) return seconds;
+  const short = seconds < FAILOVER_SECONDS;
+  const because = short ? 'a slow DNS query would cause a failover' : 'replicas disconnect from a primary that is silent for longer';
+  return refuse({
+    path,
+    what: 'failoverAfter',
+    got: `${seconds} s`,
+    expected: `${FAILOVER_SECONDS} to ${MOST_FAILOVER_SECONDS} s, because ${because}`,
+    change: short ? 'remove failoverAfter' : `write failoverAfter: Duration.seconds(${MOST_FAILOVER_SECONDS}), and split longer scripts`,
+  });
+}
 
 /** The replicas that a primary needs to accept writes. With it they are a majority, so the smaller part of a divided network has too few. */
 export function replicasToWrite(replicas: number): number {

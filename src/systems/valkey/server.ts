@@ -1,8 +1,9 @@
-import { ADMIN, DATA_PATH, FILES_PATH, passwordSecret, PROXY_PORT, SENTINEL_PORT, SERVER, SERVER_PORT, TLS_PATH, VALKEY_USER } from './identity';
+import { ADMIN, DATA_PATH, FILES_PATH, passwordSecret, PASSWORDS_PATH, PROXY_PORT, SENTINEL_PORT, SERVER, SERVER_PORT, TLS_PATH, VALKEY_USER } from './identity';
 import { Images } from './images';
-import { Audience, CompanionPlan, ComponentLife, ComponentPlan, FilePlan, PortPlan, UpdateOrder } from '../../core/plan';
+import { Audience, CompanionPlan, ComponentLife, ComponentPlan, FilePlan, PortPlan, SecretMountPlan, UpdateOrder } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { requestedCpuMillis } from '../../core/props/resources';
+import { contentHash } from '../../render/builtin/content-hash';
 import { tlsSecret } from '../../workloads/cluster/clients/credentials';
 import { PlanRequest } from '../../workloads/cluster/engine';
 import { headlessName } from '../../workloads/cluster/members/addresses';
@@ -11,6 +12,8 @@ import { memberPlacement } from '../../workloads/cluster/members/placement';
 
 /** The name of the port behind the Service. It is the same with and without a proxy, so that the Service reaches both kinds of pods during a change. */
 export const CLIENT_PORT_NAME = 'client';
+
+const PROBE_SECONDS = 3;
 
 const run = (script: string) => ['bash', `${FILES_PATH}/${script}`];
 
@@ -31,8 +34,16 @@ function companions(images: Images): CompanionPlan[] {
   ];
 }
 
+/** The Secret with a user's password. It is optional, because a missing password must only lock out its user. The name of a volume has at most 63 characters. */
+export function passwordMount(user: string, secretName: string): SecretMountPlan {
+  const name = `password-${user.length <= 50 ? user : contentHash(user, 16)}`;
+  return { name, secretName, path: `${PASSWORDS_PATH}/${user}`, key: 'password', optional: true };
+}
+
 /** The pods with the servers. With several of them, each also runs a Sentinel and a proxy. */
-export function serverComponent(request: PlanRequest, images: Images, memoryBytes: number, files: FilePlan[]): ComponentPlan {
+export function serverComponent(
+  request: PlanRequest, images: Images, memoryBytes: number, files: FilePlan[], failoverSeconds: number,
+): ComponentPlan {
   const { replicas, resources, storage } = request;
   return {
     name: SERVER,
@@ -51,7 +62,8 @@ export function serverComponent(request: PlanRequest, images: Images, memoryByte
     volumes: [dataVolume(DATA_PATH, storage), { name: 'run', path: '/tmp', bytes: 16 * MIB, durable: false, inMemory: true }],
     secrets: [{ name: 'tls', secretName: tlsSecret(request, SERVER), path: TLS_PATH }],
     // No liveness probe: the Sentinels replace a primary that hangs, and a restart would empty a cache that is only busy.
-    gate: { command: run('ready.sh'), everySeconds: 3, timeoutSeconds: 30 },
+    // A server that runs a long script answers no probe, and must stay Ready.
+    gate: { command: run('ready.sh'), everySeconds: PROBE_SECONDS, timeoutSeconds: 30, failures: Math.ceil(failoverSeconds / PROBE_SECONDS) + 1 },
     // The limits of stop.sh, with time for servers that don't answer; then `shutdown-timeout`, and the last write to the volume.
     farewell: { command: run('stop.sh'), waitSeconds: 90, stopSeconds: 20, graceSeconds: 110 },
     placement: memberPlacement(request.promise, request.site, replicas),

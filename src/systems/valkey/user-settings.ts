@@ -26,6 +26,7 @@ const DERIVED: [RegExp, string][] = [
   [/^maxmemory$/, 'set resources.memory, or maxMemory'],
   [/^maxmemory-policy$/, 'write eviction: ValkeyEviction.ALL_KEYS_LFU, or another policy'],
   [/^(appendonly|appenddirname|appendfilename|save|dir|dbfilename)$/, 'remove it; storage: DataStorage.persistent() makes the servers write to volumes'],
+  [/down-after/, 'write failoverAfter: Duration.seconds(15), or another time'],
   [/^(min-(replicas|slaves)-|replica|slave|repl-|cluster-|sentinel|shutdown-)/, 'remove it, because the guarantees depend on it'],
   [/^(port|bind|unixsocket|tls-|acl|include|daemonize|supervised|rename-command|protected-mode)/, 'remove it, because probes and clients depend on it'],
 ];

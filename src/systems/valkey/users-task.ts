@@ -1,13 +1,15 @@
 import { script } from './files';
 import { ADMIN, passwordSecret, USERS_FILE, VALKEY_USER } from './identity';
-import { Duty, TaskPlan, TaskWhen } from '../../core/plan';
-import { MIB } from '../../core/props/bytes';
+import { TaskPlan } from '../../core/plan';
+import { passwordCreation } from '../../render/builtin/passwords';
 import { Owner } from '../../workloads/cluster/clients/credentials';
 
 /** A user with its ACL rules. */
 export interface UserRules {
   readonly userName: string;
   readonly rules: string[];
+  /** Whether its password is in an existing Secret. */
+  readonly _hasPasswordSecret: boolean;
 }
 
 /**
@@ -16,25 +18,22 @@ export interface UserRules {
  */
 export function usersTask({ name, namespaceName }: Owner, image: string, users: UserRules[]): TaskPlan {
   const sorted = [...users].sort((a, b) => a.userName < b.userName ? -1 : 1);
+  const creation = passwordCreation(namespaceName, image, VALKEY_USER);
   return {
+    ...creation,
     name: 'users',
-    when: TaskWhen.ONCE,
-    duty: Duty.PASSWORDS,
-    image,
-    command: ['bash', '/etc/task/files/passwords.sh'],
-    user: VALKEY_USER,
-    memoryBytes: 64 * MIB,
-    cpuMillis: 50,
-    temporaryBytes: 16 * MIB,
-    environment: { CLUSTER: name, NAMESPACE: namespaceName, USERS: sorted.map(({ userName }) => userName).join(' ') },
+    command: ['bash', '/etc/task/files/users.sh'],
+    environment: {
+      ...creation.environment,
+      CLUSTER: name,
+      USERS: sorted.filter((user) => !user._hasPasswordSecret).map(({ userName }) => userName).join(' '),
+      TMPDIR: '/run/task', // in memory, because the requests contain passwords
+    },
     files: [
-      script('passwords.sh'),
+      ...creation.files,
+      script('users.sh'),
       { name: USERS_FILE, content: sorted.map(({ userName, rules }) => `${[userName, ...rules].join(' ')}\n`).join('') },
     ],
-    permissions: [
-      { apiGroup: '', resource: 'secrets', verbs: ['create'] },
-      { apiGroup: '', resource: 'secrets', verbs: ['get'], resourceNames: [passwordSecret(name, ADMIN)] },
-    ],
-    closed: true,
+    permissions: [...creation.permissions!, { apiGroup: '', resource: 'secrets', verbs: ['get'], resourceNames: [passwordSecret(name, ADMIN)] }],
   };
 }

@@ -1,9 +1,9 @@
 import { serverFiles } from './files';
 import { SERVER, SERVER_PORT, SYSTEM } from './identity';
 import { imagesOf } from './images';
-import { checkVolume, memoryOf } from './memory';
+import { checkVolume, memoryOf, rewritesOf } from './memory';
 import { operations } from './operations';
-import { checkReplication, replicationGroup } from './replication';
+import { checkReplication, failoverSecondsOf, replicationGroup } from './replication';
 import { CLIENT_PORT_NAME, serverComponent } from './server';
 import { checkedSettings } from './user-settings';
 import { usersTask } from './users-task';
@@ -34,7 +34,9 @@ export class ValkeyEngine implements IDataEngine {
     const memory = memoryOf(path, memoryBytes, durable || replicas > 1, options.maxMemory);
     if (durable || replicas > 1) checkVolume(path, request.storage, memory);
     const config = checkedSettings(path, options.config ?? {}, { knowsNames: version.proven, isRedis: images.isRedis });
-    const files = serverFiles({ replicas, durable, memory, eviction: evictionOf(path, options, durable), config });
+    const failoverSeconds = failoverSecondsOf(path, options.failoverAfter);
+    const rewrites = durable ? rewritesOf(request.storage, memory) : undefined;
+    const files = serverFiles({ replicas, memory, rewrites, eviction: evictionOf(path, options, durable), failoverSeconds, config });
     const serviceNames = [name, `${name}.${namespaceName}`, ...fullNames(`${name}.${namespaceName}.svc`, site)];
     return {
       name,
@@ -44,7 +46,7 @@ export class ValkeyEngine implements IDataEngine {
       ...version.proven ? {} : { unproven: `valkey ${version.minor}` },
       promise: request.promise,
       site,
-      components: [serverComponent(request, images, memoryBytes, files)],
+      components: [serverComponent(request, images, memoryBytes, files, failoverSeconds)],
       commonFiles: SERVER,
       groups: [replicationGroup(replicas)],
       budgets: replicas > 1 ? [{ components: [SERVER], maxUnavailable: 1 }] : [],

@@ -1,4 +1,4 @@
-import { Size } from 'cdk8s';
+import { Duration, Size } from 'cdk8s';
 import { ValkeyVersion } from './valkey-version';
 
 /**
@@ -57,6 +57,13 @@ export interface ValkeyOptions {
    * @default - 60% of that memory; 80% for one instance without persistent storage, which makes no copies
    */
   readonly maxMemory?: Size;
+  /**
+   * How long the primary may be silent before a replica replaces it: 5 to 50 s. A server answers nothing while it runs a script or a command, so
+   * this also limits their duration. A larger value makes the outage after a crash longer by the same time, but not a planned handover.
+   * One instance has no failover, and answers `BUSY` to other clients after this time.
+   * @default Duration.seconds(5)
+   */
+  readonly failoverAfter?: Duration;
   /**
    * Further settings of valkey.conf, such as `{ 'notify-keyspace-events': 'Ex' }`. A change restarts the pods. Passwords, unknown
    * names and the settings that the library derives are refused.

@@ -1,3 +1,4 @@
+import { ISecret } from 'cdk8s-plus-27';
 import { refuse } from '../../core/guarantees/message';
 import { RightPlan } from '../../core/plan';
 import { shown } from '../../core/props/values';
@@ -13,12 +14,24 @@ const ALLOWABLE = ['client|list', 'flushall', 'flushdb', 'keys', 'restore', 'sor
 const READ = '%R~', READ_WRITE = '~', CHANNELS = '&';
 
 /**
+ * Options of a user.
+ */
+export interface ValkeyUserOptions {
+  /**
+   * An existing Secret with the password under the key `password`, in the cluster's namespace. The servers mount it, so adding or removing this
+   * option restarts them. They load a changed password within two minutes without a restart, and close the user's connections.
+   * @default - a password is created in the cluster
+   */
+  readonly passwordSecret?: ISecret;
+}
+
+/**
  * A user of a Valkey cluster. It has only the permissions that are granted to it.
  */
 export class ValkeyUser {
   /** @internal */
-  public static _of(path: string, userName: string, credentials: UserCredentials): ValkeyUser {
-    return new ValkeyUser(path, userName, credentials);
+  public static _of(path: string, userName: string, credentials: UserCredentials, hasPasswordSecret: boolean): ValkeyUser {
+    return new ValkeyUser(path, userName, credentials, hasPasswordSecret);
   }
 
   /** Its name. */
@@ -27,13 +40,16 @@ export class ValkeyUser {
   public readonly secretName: string;
   /** The location of its credentials. @internal */
   public readonly _credentials: UserCredentials;
+  /** Whether its password is in an existing Secret. @internal */
+  public readonly _hasPasswordSecret: boolean;
   private readonly patterns = { [READ]: new Set<string>(), [READ_WRITE]: new Set<string>(), [CHANNELS]: new Set<string>() };
   private readonly commands = new Set<string>();
 
-  private constructor(private readonly path: string, userName: string, credentials: UserCredentials) {
+  private constructor(private readonly path: string, userName: string, credentials: UserCredentials, hasPasswordSecret: boolean) {
     this.userName = userName;
     this.secretName = credentials.secretName;
     this._credentials = credentials;
+    this._hasPasswordSecret = hasPasswordSecret;
   }
 
   /** Its ACL rules, such as `~session:*`. Clients need INFO and ROLE to check a connection. */

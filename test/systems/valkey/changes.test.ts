@@ -1,16 +1,20 @@
-import { Size } from 'cdk8s';
+import { Duration, Size } from 'cdk8s';
+import { Secret } from 'cdk8s-plus-27';
 import { sessions } from './sessions';
 import { DataStorage, ValkeyClusterProps, ValkeyEviction, ValkeyVersion } from '../../../src';
 import { compare } from '../../../src/cli/check/compare';
 import { verdictOf } from '../../../src/cli/check/verdict';
 
-type Declared = Partial<ValkeyClusterProps> & { readonly keys?: string };
+type Declared = Partial<ValkeyClusterProps> & { readonly keys?: string; readonly secret?: string };
 
 const storage = DataStorage.persistent(Size.gibibytes(8)), config = { hz: '20' };
 const small = { resources: { memory: { limit: Size.mebibytes(512) } } };
 
 function checked(...states: [Declared, Declared]) {
-  const [was, is] = states.map(({ keys, ...props }) => sessions(props, (cache) => keys && cache.addUser('report').allowRead(keys)).objects);
+  const [was, is] = states.map(({ keys, secret, ...props }) => sessions(props, (cache) => {
+    const passwordSecret = secret === undefined ? undefined : Secret.fromSecretName(cache.node.scope!, 'secret', secret);
+    if (keys) cache.addUser('report', { passwordSecret }).allowRead(keys);
+  }).objects);
   const { exitCode, findings } = verdictOf(compare(was, is), []);
   return { exitCode, allJudged: findings.every(({ judged }) => judged), text: findings.map((finding) => `${finding.class}: ${finding.todo}`).join('\n') };
 }
@@ -20,6 +24,8 @@ test.each<[string, Declared, Declared, number, RegExp]>([
   ['a user is removed', { keys: 'a*' }, {}, 0, /^(?!.*rolling restart).*close its connections/s],
   ['a user may read more', { keys: 'a*' }, { keys: '*' }, 0, /^(in place: .*\n?)+$/],
   ['a user loses keys', { keys: 'a*' }, { keys: 'b*' }, 1, /still need %R~a\* get NOPERM/],
+  ['a user gets a passwordSecret', { keys: 'a*' }, { keys: 'a*', secret: 'own' }, 0, /rolling restart/],
+  ['a user of one cache gets a passwordSecret', { replicas: 1, keys: 'a*' }, { replicas: 1, keys: 'a*', secret: 'own' }, 1, /the cache is empty afterwards/],
   ['a setting of three pods changes', {}, { config }, 0, /rolling restart: its pods restart one after the other/],
   ['a setting of one cache changes', { replicas: 1 }, { replicas: 1, config }, 1, /destroys data: .*the cache is empty afterwards/],
   ['a setting of one instance with a volume changes', { replicas: 1, storage }, { replicas: 1, storage, config }, 0, /its only pod restarts/],
@@ -38,5 +44,5 @@ test.each<[string, Declared, Declared, number, RegExp]>([
 });
 
 test('check knows the effect of each field that a user, a setting or further replicas change', () => {
-  expect(checked({}, { keys: 'a*', config, replicas: 5 }).allJudged).toBe(true);
+  expect(checked({}, { keys: 'a*', secret: 'own', config, failoverAfter: Duration.seconds(20), replicas: 5 }).allJudged).toBe(true);
 });

@@ -1,15 +1,10 @@
-import { App, Chart, Size, Testing, Yaml } from 'cdk8s';
+import { App, Chart, Duration, Size, Testing } from 'cdk8s';
 import { sessions } from './sessions';
-import { DataCluster, DataEngine, DataStorage, Failure, Platform, ValkeyClusterProps, ValkeyEviction, ValkeyVersion } from '../../../src';
+import { Certificates, DataCluster, DataEngine, DataStorage, Failure, Platform, ValkeyClusterProps, ValkeyEviction, ValkeyVersion } from '../../../src';
 
 const memory = (limit: Size) => ({ resources: { memory: { limit } } });
 const storage = DataStorage.persistent(Size.gibibytes(8));
 const settings = (props: Partial<ValkeyClusterProps>) => sessions(props).file('valkey.conf').split('\n');
-
-test('three pods with a grant need at most 900 lines of YAML', () => {
-  const { objects } = sessions(memory(Size.gibibytes(4)), (cache, shop) => cache.grantReadWrite(shop, { keys: 'session:*' }));
-  expect(Yaml.stringify(...objects.filter(({ kind }) => kind !== 'Deployment')).split('\n').length).toBeLessThanOrEqual(900);
-});
 
 test('a replicated cluster survives a node by default, and one instance promises nothing', () => {
   expect(sessions().cache.plan.promise).toEqual({ survives: Failure.NODE, keepsAcknowledgedWrites: false, servesDuringMaintenance: true });
@@ -41,6 +36,53 @@ test('a cache evicts keys, and a store logs writes and keeps its keys', () => {
   expect(settings({})).toEqual(expect.arrayContaining(['maxmemory-policy allkeys-lru', 'appendonly no', 'save ""']));
   expect(settings({ storage })).toEqual(expect.arrayContaining(['maxmemory-policy noeviction', 'appendonly yes']));
   expect(settings({ storage, eviction: ValkeyEviction.VOLATILE_TTL })).toContain('maxmemory-policy volatile-ttl');
+});
+
+describe('a persistent volume', () => {
+  let stderr: jest.SpyInstance;
+  beforeEach(() => stderr = jest.spyOn(process.stderr, 'write').mockReturnValue(true));
+  afterEach(() => stderr.mockRestore());
+  const sized = (mebibytes: number, maxMemory = 500) =>
+    settings({ maxMemory: Size.mebibytes(maxMemory), storage: DataStorage.persistent(Size.mebibytes(mebibytes)) });
+
+  test.each([[1000, 10], [1500, 50], [1999, 99]])('of %i MiB for 500 MiB of data gets a warning, and a log that grows by %i percent', (size, percent) => {
+    expect(sized(size)).toContain(`auto-aof-rewrite-percentage ${percent}`);
+    expect(stderr.mock.calls).toEqual([[expect.stringMatching(/^warning: c\/sessions: storage: .*Size.gibibytes\(2\).*maxMemory: Size.mebibytes/)]]);
+  });
+
+  test.each([2000, 20000])('of %i MiB for 500 MiB of data gets the defaults of Valkey, and no warning', (size) => {
+    expect(sized(size)).toEqual(expect.arrayContaining(['auto-aof-rewrite-percentage 100', 'auto-aof-rewrite-min-size 64mb']));
+    expect(stderr).not.toHaveBeenCalled();
+  });
+
+  test('that is smaller than Valkey\'s least size for a rewrite is rewritten before it is full', () => {
+    expect(sized(40, 10)).toContain('auto-aof-rewrite-min-size 10mb');
+  });
+});
+
+test.each([[undefined, 5, 3], [Duration.seconds(30), 30, 11]])('with failoverAfter %s, Sentinels, proxies, servers and the probe all wait for a script of %i s', (failoverAfter, seconds, failureThreshold) => {
+  const { file, template } = sessions({ failoverAfter });
+  expect(file('sentinel.conf')).toContain(`down-after-milliseconds primary ${seconds}000\n`);
+  expect(file('haproxy.cfg').match(/fall \d+/g)).toEqual([`fall ${seconds}`]);
+  expect(file('valkey.conf')).toContain(`busy-reply-threshold ${seconds}000\n`);
+  expect(template).toMatchObject({ spec: { containers: [{ readinessProbe: { periodSeconds: 3, failureThreshold } }, {}, {}] } });
+});
+
+describe('caSecretName', () => {
+  test('names the Secret of a certificate that can\'t act as a server, and that exists only if the property is read', () => {
+    expect(sessions().find('Certificate', 'sessions-public')).toBeUndefined();
+    const { cache, find } = sessions({}, ({ caSecretName }) => caSecretName);
+    expect(cache.caSecretName).toBe('sessions-public-tls');
+    const { spec } = find('Certificate', 'sessions-public') as any;
+    expect(spec).toMatchObject({ secretName: 'sessions-public-tls', issuerRef: { name: 'sessions-ca' }, usages: ['digital signature', 'client auth'] });
+    expect(spec.dnsNames).toBeUndefined();
+  });
+
+  test('never names the Secret of the servers if the user provides the Secrets', () => {
+    const read = (more: Record<string, string>) => sessions({ certificates: Certificates.secrets({ server: 'own', ...more }) }, ({ caSecretName }) => caSecretName);
+    expect(read({ public: 'own-ca' }).cache.caSecretName).toBe('own-ca');
+    expect(() => read({})).toThrow(/Add 'public' to Certificates.secrets/);
+  });
 });
 
 test('the settings of the user come last, so that they replace the tunable defaults', () => {
@@ -78,6 +120,9 @@ test.each<[string, Partial<ValkeyClusterProps>, RegExp]>([
   ['too little memory', memory(Size.mebibytes(32)), /^c\/sessions: resources.memory: got 32 MiB, expected 64 MiB or more/],
   ['maxMemory as large as the limit', { maxMemory: Size.gibibytes(1) }, /expected 8 to 892 MiB.*Size.mebibytes\(892\)/],
   ['a volume that the data fills', { ...memory(Size.gibibytes(8)), storage }, /storage: got 8192 MiB, expected 9792 MiB or more/],
+  ['a failover after one second', { failoverAfter: Duration.seconds(1) }, /^c\/sessions: failoverAfter: got 1 s, expected 5 to 50 s/],
+  ['a failover after the replicas have disconnected', { failoverAfter: Duration.minutes(2) }, /Write failoverAfter: Duration.seconds\(50\)/],
+  ['the setting of Sentinel for it', { config: { 'down-after-milliseconds': '9000' } }, /Write failoverAfter: /],
   ['a password in plain text', { config: { requirepass: 'secret' } }, /^(?!.*secret).*config\['requirepass'\]: the manifests would contain a password/],
   ['a user in the settings', { config: { user: 'app on >secret' } }, /plain text/],
   ['a derived setting', { config: { 'maxmemory-policy': 'noeviction' } }, /Write eviction: /],

@@ -1,3 +1,5 @@
+import { JsonPatch } from 'cdk8s';
+import { Secret } from 'cdk8s-plus-27';
 import { sessions, Use } from './sessions';
 import { ValkeyCluster, ValkeyVersion } from '../../../src';
 
@@ -45,12 +47,49 @@ test('a workload uses two clusters with a prefix for the variables of one', () =
   expect(JSON.stringify(both('QUEUE_').find('Deployment', 'shop'))).toContain('{"name":"QUEUE_VALKEY_HOST","value":"queue.shop.svc"}');
 });
 
+describe('a user with passwordSecret', () => {
+  const add = (cache: ValkeyCluster, name: string) => cache.addUser(name, { passwordSecret: Secret.fromSecretName(cache.node.scope!, `secret-${name}`, `vault-${name}`) });
+  const podOf = (use: Use) => (sessions({}, use).template as any).spec;
+
+  test('gets no Secret from the Job, and its grant reads the given one', () => {
+    const { objects, find, file } = sessions({}, (cache, shop) => {
+      cache.grantRead(shop, { keys: '*', user: add(cache, 'app') });
+      cache.addUser('report');
+    });
+    expect(JSON.stringify(objects.find(({ kind }) => kind === 'Job'))).toContain('{"name":"USERS","value":"report"}');
+    expect(JSON.stringify(find('Deployment', 'shop'))).toContain('"secretKeyRef":{"key":"password","name":"vault-app"}');
+    expect(file('users')).toMatch(/^app %R~\* /);
+  });
+
+  test('has its password mounted into servers and Sentinels, which start without the Secret', () => {
+    const { volumes, containers } = podOf((cache) => add(cache, 'app'));
+    expect(volumes.at(-1)).toMatchObject({ name: 'password-app', secret: { secretName: 'vault-app', optional: true, items: [{ key: 'password', path: 'password' }] } });
+    for (const { volumeMounts } of containers.slice(0, 2)) expect(volumeMounts).toContainEqual({ name: 'password-app', mountPath: '/etc/passwords/app', readOnly: true });
+  });
+
+  test('gives the same pods in any order of declaration, and valid volumes with the longest names', () => {
+    const names = ['b', 'a', `${'x'.repeat(62)}1`, `${'x'.repeat(62)}2`];
+    const [pod, reversed] = [names, [...names].reverse()].map((order) => podOf((cache) => order.forEach((name) => add(cache, name))));
+    expect(pod).toEqual(reversed);
+    expect(pod.volumes.filter(({ name }: { name: string }) => /^password-.{1,54}$/.test(name))).toHaveLength(4);
+  });
+
+  test('keeps an earlier patch of the StatefulSet', () => {
+    const pod = podOf((cache) => {
+      cache.object('StatefulSet', 'sessions-server').addJsonPatch(JsonPatch.add('/spec/template/spec/priorityClassName', 'high'));
+      add(cache, 'app');
+    });
+    expect([pod.priorityClassName, pod.volumes.at(-1).name]).toEqual(['high', 'password-app']);
+  });
+});
+
 test.each<[string, Use, RegExp]>([
   ['a grant without keys', (cache, shop) => cache.grantRead(shop, undefined as never), /keys of 'shop': got nothing.*Write \{ keys: 'shop:\*' \}/],
   ['a pattern that would add a rule', (cache, shop) => cache.grantRead(shop, { keys: 'a +@all' }), /without spaces/],
   ['two patterns in one text', (cache, shop) => cache.grantRead(shop, { keys: 'a:*,b:*' }), /one grant for each pattern/],
   ['the prefix of an ACL file', (cache, shop) => cache.grantRead(shop, { keys: '~a:*' }), /Omit the prefix/],
   ['a command that administers the server', (cache) => cache.addUser('app').allowCommand('config'), /got 'config', expected one of.*Declare the setting in config/],
+  ['a password as a text', (cache) => cache.addUser('app', { passwordSecret: 'secret' as never }), /a password must be in a Secret/],
   ['the user default', (cache) => cache.addUser('default'), /which the cluster uses itself/],
   ['a user whose Secret would be that of the administrator', (cache) => cache.addUser('admin'), /which the cluster uses itself/],
 ])('%s is refused', (_, use, error) => {

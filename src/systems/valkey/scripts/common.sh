@@ -2,69 +2,216 @@
 # shellcheck disable=SC2034 # read by the scripts that source this file
 # Names and functions for all scripts in a Valkey pod. They need only bash and the programs of debian:slim.
 #
-# Environment: REPLICAS (the number of pods), HEADLESS (`service.namespace.svc`), REDISCLI_AUTH (the password of the user `default`, which the
-# command line client reads), FILES, TLS, DATA and RUN (folders; RUN is in memory, and shared by the containers of the pod).
+# The scripts change under running pods when the library is upgraded. They must work with the variables and mounts of the former pod template,
+# and beside servers that the former scripts started.
+#
+# Environment:
+#   REPLICAS       the number of pods
+#   HEADLESS       the headless Service, as `service.namespace.svc`
+#   REDISCLI_AUTH  the password of the user `default`, which the command line client reads
+#   FILES, TLS, DATA, PASSWORDS, RUN  folders; RUN is in memory, and shared by the containers of the pod
 
-: "${FILES:=/etc/valkey}" "${TLS:=/etc/tls}" "${DATA:=/data}" "${RUN:=/tmp}"
+: "${FILES:=/etc/valkey}"
+: "${TLS:=/etc/tls}"
+: "${DATA:=/data}"
+: "${PASSWORDS:=/etc/passwords}"
+: "${RUN:=/tmp}"
+
+SERVER_PORT=6379
+PROXY_PORT=6380
+SENTINEL_PORT=26379
+SOCKET=$RUN/valkey.sock
+
+# Exists when the running server has been Ready once.
+JOINED=$RUN/joined
 
 # The file's time is the last moment at which the data on this volume was up to date. It is lost together with the data.
-SOCKET=$RUN/valkey.sock CURRENT=$DATA/appendonlydir/current
-
-# A line of INFO that shows that this process has led or copied the data since it started.
-HAS_COPY='role:master|master_link_status:up|master_link_down_since_seconds:[0-9]+'
+CURRENT=$DATA/appendonlydir/current
 
 # Redis' images have the same programs under another name.
-type valkey-cli &>/dev/null && PROGRAM=valkey || PROGRAM=redis
+PROGRAM=redis
+if type valkey-cli &> /dev/null; then
+  PROGRAM=valkey
+fi
 
 # `hostname -f` fails now and then, because the kubelet writes /etc/hosts again whenever a container of the pod starts.
-ME=$HOSTNAME.$HEADLESS DOMAIN=$(sed -n 's/^search.* svc\.\([^ ]*\).*/\1/p' /etc/resolv.conf)
-member() { echo "${HOSTNAME%-*}-$1.$HEADLESS"; }
-peers() { for ((i = 0; i < REPLICAS; i++)); do member $i; done | grep -vxF "$ME"; }
+ME=$HOSTNAME.$HEADLESS
+DOMAIN=$(sed -n 's/^search.* svc\.\([^ ]*\).*/\1/p' /etc/resolv.conf)
 
 # Servers and Sentinels do nothing else while they resolve a name. So each name needs one query, which waits for one second at most.
-export LOCALDOMAIN=$DOMAIN RES_OPTIONS='timeout:1 attempts:1'
+export LOCALDOMAIN=$DOMAIN
+export RES_OPTIONS='timeout:1 attempts:1'
 
-# here COMMAND...: sends a command to the server of this pod. ask HOST PORT COMMAND...: to any server or Sentinel. Both print nothing without an answer.
-cli() { timeout 3 "$PROGRAM-cli" "$@" 2>/dev/null | tr -d '\r'; }
-here() { cli -s "$SOCKET" "$@"; }
-ask() { cli --tls --cacert "$TLS/ca.crt" -h "$1" -p "$2" "${@:3}"; }
-
-# has PATTERN: whether $info has such a line.
-has() { grep -qxE "$1" <<<"$info"; }
-
-# Compares the data of the servers that answer. Offsets are not stored in the append-only file, so the time of $CURRENT stands for the data: 0 for
-# none, and $LIVE for a server that has kept running. Each server shows its time in cluster-node-timeout, which is unused without cluster mode.
-# Sets $mine and $best (times), $newest (the server with the best), $answers and $copies (the numbers of servers, and of those with data).
-LIVE=9999999999
-survey() {
-  mine=$(stat -c %Y "$CURRENT" 2>/dev/null || echo 0); best=$mine newest=$ME answers=1 copies=$((mine > 0))
-  for host in $(peers); do
-    time=$(ask "$host" 6379 config get cluster-node-timeout | sed -n 2p)
-    [ -n "$time" ] && info=$(ask "$host" 6379 info replication) && has 'role:.*' || continue
-    ! has "$HAS_COPY|master_sync_in_progress:1" || time=$LIVE
-    ((++answers, copies += time > 0, time <= best)) || best=$time newest=$host
-  done
+# member ORDINAL: prints the host name of a pod.
+member() {
+  echo "${HOSTNAME%-*}-$1.$HEADLESS"
 }
 
-# Sentinel never promotes a server with the priority 0, with which each starts. It gets another one when it has copied the primary, or here, when
-# its volume is known to be the newest: writes need a majority, so every majority of volumes contains the last ones.
-nominate() { ((best > 0 && best < LIVE && (answers == REPLICAS || copies > REPLICAS / 2))) && ask "$newest" 6379 config set replica-priority 200 >/dev/null; }
+# Prints the host names of the other pods.
+peers() {
+  local ordinal
+  for ((ordinal = 0; ordinal < REPLICAS; ordinal++)); do
+    member "$ordinal"
+  done | grep -vxF "$ME"
+}
 
-digest() { printf %s "$1" | sha256sum | cut -c-64; }
+# The following functions send a command and print the answer. Without an answer they print nothing.
+cli() {
+  timeout 3 "$PROGRAM-cli" "$@" 2> /dev/null | tr -d '\r'
+}
 
-# acl [RULES]: prints the ACL file, in which RULES replace those of each user. The password of a user is derived from its name and the
-# administrator's password, as in passwords.sh. A new user therefore needs no new mount, which would restart the pod.
+# ask_own_server COMMAND...
+ask_own_server() {
+  cli -s "$SOCKET" "$@"
+}
+
+# ask HOST PORT COMMAND...
+ask() {
+  cli --tls --cacert "$TLS/ca.crt" -h "$1" -p "$2" "${@:3}"
+}
+
+# ask_server HOST COMMAND...
+ask_server() {
+  ask "$1" "$SERVER_PORT" "${@:2}"
+}
+
+# ask_sentinel HOST SUBCOMMAND: about the primary.
+ask_sentinel() {
+  ask "$1" "$SENTINEL_PORT" sentinel "$2" primary
+}
+
+# has_line TEXT PATTERN
+has_line() {
+  grep -qxE "$2" <<< "$1"
+}
+
+# has_copy INFO: whether the process has been the primary, or has copied it, since it started.
+has_copy() {
+  has_line "$1" 'role:master|master_link_status:up|master_link_down_since_seconds:[0-9]+'
+}
+
+is_majority() {
+  (($1 > REPLICAS / 2))
+}
+
+digest() {
+  printf %s "$1" | sha256sum | cut -c-64
+}
+
+# password_hash USER: prints the SHA-256 of the user's password. Fails if the user's Secret or its key is missing.
+# A user with `passwordSecret` has a folder in $PASSWORDS. Other passwords are derived as in users.sh, so that a new user needs no new mount,
+# which would restart the pod.
+password_hash() {
+  local folder=$PASSWORDS/$1
+  if [ ! -d "$folder" ]; then
+    digest "$(digest "$1:$REDISCLI_AUTH")"
+  elif [ -s "$folder/password" ]; then
+    sha256sum < "$folder/password" | cut -c-64
+  else
+    return 1
+  fi
+}
+
+# acl RULES: prints the ACL file. Unless they are empty, RULES replace those of each user. A user without a password is omitted.
 acl() {
+  local name rules hash
   echo "user default on #$(digest "$REDISCLI_AUTH") ~* &* +@all"
-  while read -r name rules; do echo "user $name on #$(digest "$(digest "$name:$REDISCLI_AUTH")") ${1:-$rules}"; done <"$FILES/users"
+  while read -r name rules; do
+    if hash=$(password_hash "$name"); then
+      echo "user $name on #$hash ${1:-$rules}"
+    else
+      echo "the user $name can't log in: its passwordSecret does not exist, or has no key password" >&2
+    fi
+  done < "$FILES/users"
 }
 
-# supervise FILE...: runs the function `start`, and runs it again when a file has changed. A restart of the container would make the pod
-# not Ready, and all pods get a renewed certificate at about the same time.
+# Prints a text that changes with the users, their passwords and the certificate.
+credentials_version() {
+  sha256sum "$FILES/users" "$TLS"/* "$PASSWORDS"/*/password 2> /dev/null
+}
+
+# supervise START VERSION: runs the function START, and runs it again when the output of the function VERSION changes. Ends the script if the
+# process ends. A restart of the container would make the pod not Ready, and all pods get a renewed certificate at about the same time.
 supervise() {
-  while seen=$(cat "$@" | sha256sum); do
-    start & process=$!
-    while [ "$(cat "$@" | sha256sum)" = "$seen" ]; do sleep 5 & wait -n; kill -0 "$process" || exit 1; done
-    kill "$process"; wait "$process"
+  local start=$1 version=$2 started_with process
+  while true; do
+    started_with=$("$version")
+    "$start" &
+    process=$!
+    while [ "$("$version")" = "$started_with" ]; do
+      # In the background, so that a signal or the end of the process interrupts the wait.
+      sleep 5 &
+      wait -n
+      kill -0 "$process" || exit 1
+    done
+    kill "$process"
+    wait "$process"
   done
+}
+
+# The choice of the newest server.
+#
+# The append-only file stores no replication offset, so a restarted server can't tell how much of the data it has. The data's time stands for it:
+#   $NO_DATA   the server is empty
+#   a time     the server has restarted with a volume that was up to date at that time ($CURRENT), in seconds since 1970
+#   $LIVE      the server has kept running, so it is newer than every volume
+# Each server publishes the time of its volume in the setting cluster-node-timeout, which is unused without cluster mode.
+NO_DATA=0
+LIVE=9999999999
+
+volume_time() {
+  stat -c %Y "$CURRENT" 2> /dev/null || echo "$NO_DATA"
+}
+
+# data_time HOST: prints the time of another server's data. Fails if the server does not answer.
+data_time() {
+  local published info
+  published=$(ask_server "$1" config get cluster-node-timeout | sed -n 2p)
+  [ -n "$published" ] || return 1
+  info=$(ask_server "$1" info replication)
+  has_line "$info" 'role:.*' || return 1
+  if has_copy "$info" || has_line "$info" master_sync_in_progress:1; then
+    echo "$LIVE"
+  else
+    echo "$published"
+  fi
+}
+
+# Compares the data of this server with that of the others that answer. Sets:
+#   own_time                  the time of this server's volume
+#   newest_host, newest_time  the server with the newest data; this one among equals
+#   answering, with_data      the number of servers that answer, and of those with data; both include this one
+compare_servers() {
+  local host time
+  own_time=$(volume_time)
+  newest_host=$ME
+  newest_time=$own_time
+  answering=1
+  with_data=0
+  if ((own_time != NO_DATA)); then
+    with_data=1
+  fi
+  for host in $(peers); do
+    time=$(data_time "$host") || continue
+    answering=$((answering + 1))
+    if ((time != NO_DATA)); then
+      with_data=$((with_data + 1))
+    fi
+    if ((time > newest_time)); then
+      newest_host=$host
+      newest_time=$time
+    fi
+  done
+}
+
+# After compare_servers: lets the Sentinels promote the server with the newest volume, if no missing server can have a newer one.
+# Each server starts with the priority 0, which Sentinel never promotes. A server that has copied the primary has a priority already (ready.sh).
+nominate_newest() {
+  if ((newest_time == NO_DATA || newest_time == LIVE)); then
+    return
+  fi
+  # Writes need a majority of the servers, so every majority of the volumes contains the last writes.
+  if ((answering == REPLICAS)) || is_majority "$with_data"; then
+    ask_server "$newest_host" config set replica-priority 200 > /dev/null
+  fi
 }

@@ -1,23 +1,95 @@
 #!/usr/bin/env bash
-# The readiness probe. A new process is Ready when it can replace another one, so that a rolling restart waits for that. Later it only
-# has to answer: if replicas were not Ready without their primary, no proxy would be left to lead clients to the next one.
+# The readiness probe of a Valkey pod.
+#
+# Guarantees:
+# - After each start of the server, the probe first succeeds when the pod can replace another one. A rolling restart waits for that.
+# - From then on the server only has to answer. If replicas were not Ready without their primary, no proxy would be left to lead clients to the next one.
+# - While the volume is up to date, each probe records that in the time of $CURRENT.
+
 # shellcheck source=common.sh
 . "${BASH_SOURCE%/*}/common.sh"
-fail() { echo "$1"; exit 1; }
 
-info=$(here info persistence replication)
-has loading:0 && ! has master_sync_in_progress:1 || fail 'the server has not started, or is loading data'
+not_ready() {
+  echo "$1"
+  exit 1
+}
 
-# After a full synchronization, the volume has the old data until the append-only file is rewritten.
-if has aof_enabled:1 && ! has 'aof_rewrite_(in_progress|scheduled):1' && { has master_link_status:up || [ "$(here del cdk8s-data:check)" = 0 ]; }; then touch "$CURRENT"; fi
-[ ! -f "$RUN/joined" ] || exit 0
+follows_primary() {
+  has_line "$info" master_link_status:up
+}
 
-has "$HAS_COPY" && [ "$(here config set replica-priority 100)" = OK ] || { survey; nominate; fail 'the server has not copied the primary'; }
-((REPLICAS == 1)) || [ "$(ask localhost 6380 ping)" = PONG ] || fail 'the proxy finds no primary that accepts writes'
+# Deleting a key that does not exist changes nothing. A replica and a deposed primary refuse it.
+accepts_writes() {
+  [ "$(ask_own_server del cdk8s-data:check)" = 0 ]
+}
+
+volume_is_up_to_date() {
+  has_line "$info" aof_enabled:1 || return 1
+  # After a full synchronization, the volume has the old data until the append-only file is rewritten.
+  if has_line "$info" 'aof_rewrite_(in_progress|scheduled):1'; then
+    return 1
+  fi
+  follows_primary || accepts_writes
+}
+
+# A replica with an append-only file keeps the snapshot that it has received, but the rewrite after the load needs that space. A server that is
+# loading has opened the file already.
+delete_received_snapshot() {
+  if has_line "$info" loading:1 || follows_primary; then
+    rm -f "$DATA/sync.rdb"
+  fi
+}
+
+check_loaded() {
+  if ! has_line "$info" loading:0 || has_line "$info" master_sync_in_progress:1; then
+    not_ready 'the server has not started, or is loading data'
+  fi
+}
+
+# A server with a copy of the data gets a priority, with which Sentinel may promote it.
+check_promotable() {
+  if has_copy "$info" && [ "$(ask_own_server config set replica-priority 100)" = OK ]; then
+    return
+  fi
+  # The primary may be gone for good, after all pods have stopped.
+  compare_servers
+  nominate_newest
+  not_ready 'the server has not copied the primary'
+}
+
+check_proxy() {
+  if [ "$(ask localhost "$PROXY_PORT" ping)" != PONG ]; then
+    not_ready 'the proxy finds no primary that accepts writes'
+  fi
+}
 
 # Other pods may resolve the name of this one to its former address for 30 s. Their Sentinels could then neither promote nor redirect it.
-has role:master || for host in $(peers); do
-  info=$(ask "$host" 26379 sentinel replicas primary | tr '\n' ' ')
-  [ -z "$info" ] || has ".*name $ME:6379 ip \S+ port 6379 runid \S+ flags slave .*" || fail "the Sentinel of $host is not connected to this server"
-done
-touch "$RUN/joined"
+check_sentinels() {
+  local host replicas
+  for host in $(peers); do
+    replicas=$(ask_sentinel "$host" replicas | tr '\n' ' ')
+    [ -n "$replicas" ] || continue
+    if ! has_line "$replicas" ".*name $ME:$SERVER_PORT ip \S+ port $SERVER_PORT runid \S+ flags slave .*"; then
+      not_ready "the Sentinel of $host is not connected to this server"
+    fi
+  done
+}
+
+info=$(ask_own_server info persistence replication)
+delete_received_snapshot
+check_loaded
+if volume_is_up_to_date; then
+  touch "$CURRENT"
+fi
+if [ -f "$JOINED" ]; then
+  exit 0
+fi
+
+check_promotable
+if ((REPLICAS > 1)); then
+  check_proxy
+fi
+if ! has_line "$info" role:master; then
+  check_sentinels
+fi
+touch "$JOINED"

@@ -1,58 +1,165 @@
 #!/usr/bin/env bash
-# Starts the server as a replica of the primary that the Sentinels name.
+# Starts the server of a pod.
 #
-# If they name this pod, it may have lost its data, and as a primary it would make the replicas delete theirs. So it keeps its port closed while
-# another server has better data. The Sentinels then promote that server, however fast this one has restarted.
+# Guarantees:
+# - The server starts as a replica of the primary that a majority of the Sentinels names.
+# - If they name this pod, it may have lost its data, and as a primary it would make the replicas delete theirs. So it keeps its port closed while
+#   another server has newer data. The Sentinels then promote that server, however fast this one has restarted.
+# - Changed users, passwords and certificates are loaded without a restart. A changed password closes the connections of its user.
+
 # shellcheck source=common.sh
 . "${BASH_SOURCE%/*}/common.sh"
-trap 'exit 1' TERM
 
-# A snapshot from an earlier synchronization would bring old keys back.
-rm -f "$SOCKET" "$RUN/joined" "$DATA/sync.rdb" "$DATA"/temp-*.rdb
+# Volumes whose times differ by no more than this count as equal, because probes and clocks differ.
+EQUAL_SECONDS=30
 
-# Sets $primary to the newest decision that a majority of the Sentinels knows. The address is read after the epoch, so it is never the older one.
+# An empty server of a cache waits this long for a missing server.
+CACHE_WAIT_SECONDS=30
+
+is_cache() {
+  grep -qx 'appendonly no' "$FILES/valkey.conf"
+}
+
+# Sets `primary` to the newest decision of the Sentinels. Fails, and sets `reason`, unless a majority answers.
 find_primary() {
-  local answers=0 newest=-1
+  local host epoch named sentinels=0 newest_epoch=-1
   for host in "$ME" $(peers); do
-    epoch=$(ask "$host" 26379 sentinel master primary | sed -n '/^config-epoch$/{n;p}')
-    [ -n "$epoch" ] && read -r named < <(ask "$host" 26379 sentinel get-master-addr-by-name primary) || continue
-    ((++answers, epoch <= newest)) || newest=$epoch primary=$named
+    # The address is read after the epoch, so it is never the older of the two.
+    epoch=$(ask_sentinel "$host" master | sed -n '/^config-epoch$/{n;p}')
+    [ -n "$epoch" ] || continue
+    named=$(ask_sentinel "$host" get-master-addr-by-name | sed -n 1p)
+    [ -n "$named" ] || continue
+    sentinels=$((sentinels + 1))
+    if ((epoch > newest_epoch)); then
+      newest_epoch=$epoch
+      primary=$named
+    fi
   done
-  reason="only $answers of $REPLICAS Sentinels answer"
-  ((answers > REPLICAS / 2))
+  reason="only $sentinels of $REPLICAS Sentinels answer"
+  is_majority "$sentinels"
 }
 
-# Succeeds if no other server has better data. Volumes that were up to date within 30 s count as equal, because probes and clocks differ.
-# An empty server needs answers from all others, because the missing one may have the only copy. A cache does without them after 30 s.
-may_lead() {
-  survey
-  reason="$newest has newer data, and the Sentinels have not promoted a replica yet"
-  ((best <= mine + 30)) || { nominate; return 1; }
-  reason="only $answers of $REPLICAS servers answer, and the others may have newer data"
-  ((answers == REPLICAS)) || { ((answers > REPLICAS / 2)) && { ((mine > 0)) || { ((SECONDS > 30)) && grep -qx 'appendonly no' "$FILES/valkey.conf"; }; }; }
+# After compare_servers: whether this server may become the primary although others don't answer.
+may_ignore_missing_servers() {
+  if ! is_majority "$answering"; then
+    return 1
+  fi
+  if ((own_time != NO_DATA)); then
+    return 0
+  fi
+  # This server is empty, and a missing one may have the only copy. Only a cache gives that copy up.
+  is_cache && ((SECONDS > CACHE_WAIT_SECONDS))
 }
+
+# Fails, and sets `reason`, if another server has newer data or may have it.
+may_be_primary() {
+  compare_servers
+  if ((newest_time > own_time + EQUAL_SECONDS)); then
+    nominate_newest
+    reason="$newest_host has newer data, and the Sentinels have not promoted a replica yet"
+    return 1
+  fi
+  if ((answering == REPLICAS)); then
+    return 0
+  fi
+  reason="only $answering of $REPLICAS servers answer, and the others may have newer data"
+  may_ignore_missing_servers
+}
+
+may_start() {
+  find_primary || return 1
+  if [ "$primary" = "$ME" ]; then
+    may_be_primary
+  fi
+}
+
+wait_until_may_start() {
+  local logged=''
+  until may_start; do
+    if [ "$reason" != "$logged" ]; then
+      echo "waiting: $reason"
+      logged=$reason
+    fi
+    sleep 1
+  done
+}
+
+# Without any volume, a new cluster and one that has lost all its data look the same.
+report_empty_start() {
+  if [ "$primary" = "$ME" ] && ! is_cache && [ ! -d "$DATA/appendonlydir" ]; then
+    echo 'starting as the primary without data: the cluster is new, or its volumes are lost'
+  fi
+}
+
+configuration() {
+  cat "$FILES/tls.conf" "$FILES/valkey.conf"
+  echo "dir $DATA"
+  echo "unixsocket $SOCKET"
+  echo "aclfile $RUN/server.acl"
+  echo "masterauth $REDISCLI_AUTH"
+  echo "replica-announce-ip $ME"
+  # See "The choice of the newest server" in common.sh for these two.
+  echo 'replica-priority 0'
+  echo "cluster-node-timeout $(volume_time)"
+  if [ "$primary" != "$ME" ]; then
+    echo "replicaof $primary $SERVER_PORT"
+  fi
+}
+
+write_acl() {
+  acl '' > "$RUN/server.acl"
+}
+
+# close_outdated_connections FORMER_ACL: ACL LOAD keeps the connections of a user whose password has changed.
+close_outdated_connections() {
+  local name hash
+  while read -r _ name _ hash _; do
+    if ! grep -q "^user $name on $hash" "$RUN/server.acl"; then
+      ask_own_server client kill user "$name" > /dev/null
+    fi
+  done <<< "$1"
+}
+
+# Setting the same path makes the server read all files of TLS again.
+load_credentials() {
+  local users certificate
+  write_acl
+  users=$(ask_own_server acl load)
+  certificate=$(ask_own_server config set tls-cert-file "$TLS/tls.crt")
+  echo "loading users: ${users:-no answer}; loading the certificate: ${certificate:-no answer}"
+  [ "$users" = OK ] && [ "$certificate" = OK ]
+}
+
+# watch_credentials VERSION ACL: the arguments describe the credentials with which the server starts.
+watch_credentials() {
+  local loaded_version=$1 loaded_acl=$2 version
+  while sleep 5; do
+    version=$(credentials_version)
+    if [ "$version" != "$loaded_version" ] && load_credentials; then
+      close_outdated_connections "$loaded_acl"
+      loaded_version=$version
+      loaded_acl=$(< "$RUN/server.acl")
+    fi
+  done
+}
+
+trap 'exit 1' TERM
+rm -f "$SOCKET" "$JOINED"
+
+# A snapshot from an earlier synchronization would bring old keys back. Unfinished files of a crashed server would keep the volume full.
+rm -f "$DATA/sync.rdb" "$DATA"/temp-*.rdb "$DATA"/temp-rewriteaof-*.aof
 
 primary=$ME
-until ((REPLICAS == 1)) || { find_primary && { [ "$primary" != "$ME" ] || may_lead; }; }; do
-  [ "$reason" = "${said:-}" ] || echo "waiting: $reason"
-  said=$reason; sleep 1
-done
+if ((REPLICAS > 1)); then
+  wait_until_may_start
+fi
+report_empty_start
 
 # Sentinel makes the server rewrite this file. It is in memory, because it contains the password.
-{
-  cat "$FILES/tls.conf" "$FILES/valkey.conf"
-  printf '%s\n' "dir $DATA" "unixsocket $SOCKET" "aclfile $RUN/server.acl" "masterauth $REDISCLI_AUTH" "replica-announce-ip $ME" "replica-priority 0" "cluster-node-timeout $(stat -c %Y "$CURRENT" 2>/dev/null || echo 0)"
-  [ "$primary" = "$ME" ] || echo "replicaof $primary 6379"
-} >"$RUN/server.conf"
+configuration > "$RUN/server.conf"
 
-# Applies changed users and renewed certificates without a restart. Setting the same path makes the server read all files of TLS again.
-seen=$(cat "$FILES/users" "$TLS"/* | sha256sum)
-acl >"$RUN/server.acl"
-while sleep 5; do
-  now=$(cat "$FILES/users" "$TLS"/* | sha256sum)
-  [ "$now" != "$seen" ] && acl >"$RUN/server.acl" || continue
-  answer=$(here acl load; here config set tls-cert-file "$TLS/tls.crt")
-  echo "loading users and certificate: ${answer//$'\n'/ }"
-  [ "$answer" != $'OK\nOK' ] || seen=$now
-done &
+first_version=$(credentials_version)
+write_acl
+first_acl=$(< "$RUN/server.acl")
+watch_credentials "$first_version" "$first_acl" &
 exec "$PROGRAM-server" "$RUN/server.conf"

@@ -1,40 +1,88 @@
 #!/usr/bin/env bash
-# The preStop hook. A primary stops acknowledging writes, waits until the replicas have all of them, and lets a Sentinel promote one.
-# If that fails, the server still sends its last writes when it stops, and the Sentinels promote a replica when they miss it.
-# The connected replicas count as peers too, because pods may have been added since this one started.
+# The preStop hook of a Valkey pod.
+#
+# Guarantees:
+# - A primary stops acknowledging writes, waits until the replicas have all of them, and lets a Sentinel promote one. No acknowledged write is lost.
+# - If a step fails, the hook ends. The server still sends its last writes when it stops, and the Sentinels promote a replica when they miss it.
+# - A replica stops at once, and so does a primary whose peers are all gone.
+
 # shellcheck source=common.sh
 . "${BASH_SOURCE%/*}/common.sh"
 
-# all_peers_have PATTERN: whether each server that answers has such a line in INFO. Ends the hook if none answers, or if this one is no primary.
-all_peers_have() {
-  info=$(here info replication) answering=''
-  has role:master || exit 0
-  for host in $(sed -n 's/^slave[0-9]*:ip=\([^,]*\).*/\1/p' <<<"$info" | cat - <(peers) | sort -u); do
-    info=$(ask "$host" 6379 info replication)
+end_hook() {
+  echo "no handover: $1"
+  exit 0
+}
+
+# replicas_of INFO: prints the peers and the connected replicas, because pods may have been added since this one started.
+replicas_of() {
+  {
+    sed -n 's/^slave[0-9]*:ip=\([^,]*\).*/\1/p' <<< "$1"
+    peers
+  } | sort -u
+}
+
+# all_replicas_have PATTERN: whether each replica that answers has such a line in INFO. Sets `reachable` to their host names.
+all_replicas_have() {
+  local own_info host info
+  own_info=$(ask_own_server info replication)
+  has_line "$own_info" role:master || end_hook 'this server is not the primary'
+  reachable=()
+  for host in $(replicas_of "$own_info"); do
+    info=$(ask_server "$host" info replication)
     [ -n "$info" ] || continue
-    has "$1" || return 1
-    answering+=" $host"
+    has_line "$info" "$1" || return 1
+    reachable+=("$host")
   done
-  [ -n "$answering" ] || exit 0
+  ((${#reachable[@]} > 0)) || end_hook 'no replica answers'
 }
 
-# within SECONDS COMMAND...: repeats the command until it succeeds, or ends the hook.
-within() {
+replicas_are_connected() {
+  all_replicas_have master_link_status:up
+}
+
+# All of them, because Sentinel may choose any replica, from information that is up to 10 s old.
+replicas_have_all_writes() {
+  local offset
+  offset=$(ask_own_server info replication | sed -n 's/^master_repl_offset://p')
+  all_replicas_have "slave_repl_offset:$offset"
+}
+
+# names_another_primary HOST: asks the Sentinel of that pod.
+names_another_primary() {
+  local named
+  named=$(ask_sentinel "$1" get-master-addr-by-name | sed -n 1p)
+  [[ $named == *.svc && $named != "$ME" ]]
+}
+
+# wait_until SECONDS COMMAND...: repeats the command until it succeeds, or ends the hook.
+wait_until() {
   local deadline=$((SECONDS + $1))
-  until "${@:2}"; do ((SECONDS < deadline)) || exit 0; sleep 0.1; done
+  until "${@:2}"; do
+    ((SECONDS < deadline)) || end_hook "$2 is still false after $1 s"
+    sleep 0.1
+  done
 }
 
-# Sentinel may choose any replica, from information that is up to 10 s old.
-caught_up() { all_peers_have "slave_repl_offset:$(here info replication | sed -n 's/^master_repl_offset://p')"; }
-promoted() { [[ $(ask "$sentinel" 26379 sentinel get-master-addr-by-name primary) =~ ^(.*\.svc) && ${BASH_REMATCH[1]} != "$ME" ]]; }
+pause_writes() {
+  # A ping in the replication stream would put the other replicas ahead of the promoted one, and they would have to copy all data again.
+  ask_own_server config set repl-ping-replica-period 3600
+  # The pause outlasts the process. Waiting clients lose their connection without an acknowledgement.
+  ask_own_server client pause 120000 write
+}
 
-within 60 all_peers_have master_link_status:up
+promote_replica() {
+  local host
+  for host in "${reachable[@]}"; do
+    if [ "$(ask_sentinel "$host" failover)" = OK ]; then
+      wait_until 10 names_another_primary "$host"
+      return
+    fi
+  done
+  end_hook 'no Sentinel starts a failover'
+}
 
-# A ping in the replication stream would put the other replicas ahead of the promoted one, and they would have to copy all data again.
-# The pause outlasts the process. Waiting clients lose their connection without an acknowledgement.
-here config set repl-ping-replica-period 3600
-here client pause 120000 write
-within 5 caught_up
-for sentinel in $answering; do
-  [ "$(ask "$sentinel" 26379 sentinel failover primary)" != OK ] || { within 10 promoted; break; }
-done
+wait_until 60 replicas_are_connected
+pause_writes
+wait_until 5 replicas_have_all_writes
+promote_replica

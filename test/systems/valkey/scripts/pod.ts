@@ -25,7 +25,7 @@ export const peer = (ordinal: number, time: number, line = 'master_link_down_sin
 export class Pod extends Sandbox {
   public constructor() {
     super({ HOSTNAME: 's-server-0', HEADLESS: 's-server.shop.svc', REPLICAS: '3', REDISCLI_AUTH: ADMIN_PASSWORD });
-    Object.assign(this.environment, { FILES: this.path('files'), TLS: this.path('tls'), DATA: this.path('data'), RUN: this.path('tmp') });
+    Object.assign(this.environment, { FILES: this.path('files'), TLS: this.path('tls'), DATA: this.path('data'), RUN: this.path('tmp'), PASSWORDS: this.path('passwords') });
     for (const file of ['files/users', 'files/tls.conf', 'files/sentinel.conf', 'tls/ca.crt', 'data/lost+found']) this.write(file, '');
     this.write('files/valkey.conf', 'appendonly yes\n');
     this.command('bin/valkey-server');

@@ -50,3 +50,13 @@ test.each<[string, Answer[], string[]]>([
   probe(['loading:0', 'role:slave', 'master_link_down_since_seconds:-1'], ...peers);
   expect(pod.nominated()).toEqual(promotable);
 });
+
+test.each<[string, string[], boolean]>([
+  ['deleted when the replica follows its primary', SYNCED, false],
+  ['deleted while the replica loads it', ['loading:1', 'role:slave', 'master_link_status:down'], false],
+  ['kept until the replica has opened it', ['loading:0', 'role:slave', 'master_link_status:down', 'master_sync_in_progress:1'], true],
+])('a received snapshot is %s', (_, info, kept) => {
+  pod.write('data/sync.rdb', '');
+  probe(info);
+  expect(pod.has('data/sync.rdb')).toBe(kept);
+});

@@ -97,3 +97,35 @@ test('changed users are loaded again until the server accepts them, and then no 
   expect(pod.read('loads')).toBe('\n\n');
   expect(pod.read('tmp/server.acl')).toContain('user report on');
 });
+
+describe('a user with passwordSecret', () => {
+  beforeEach(() => pod.write('files/users', 'report +@all\nshop +@all\n'));
+
+  test('has exactly the password in its Secret', () => {
+    pod.write('passwords/report/password', 'two "words"\n');
+    outcome([], { REPLICAS: '1' });
+    expect(pod.read('tmp/server.acl')).toContain(`user report on #${sha256('two "words"\n')} +@all\n`);
+  });
+
+  test.each([['no key', 'other'], ['an empty password', 'password']])('can\'t log in if its Secret has %s, not even with the derived password', (_, key) => {
+    pod.write(`passwords/report/${key}`, '');
+    expect(pod.start('server.sh', [], { REPLICAS: '1' }).out).toContain('the user report can\'t log in');
+    expect(pod.read('tmp/server.acl').match(/^user \S+/gm)).toEqual(['user default', 'user shop']);
+  });
+
+  test('is the only one that is disconnected when its password changes', () => {
+    pod.write('passwords/report/password', 'former');
+    pod.command('bin/sleep', { run: '[ "$(cat "$PASSWORDS/report/password")" = former ] || { touch "$RUN/ended"; exit 1; }; printf new >"$PASSWORDS/report/password"' });
+    pod.command('bin/valkey-server', { run: 'until [ -f "$RUN/ended" ]; do /bin/sleep 0.05; done' });
+    pod.start('server.sh', [here('acl load', 'OK'), here('config set', 'OK')], { REPLICAS: '1' });
+    expect(pod.read('tmp/server.acl')).toContain(`user report on #${sha256('new')} `);
+    expect(pod.calls().flatMap((call) => /client kill .*/.exec(call) ?? [])).toEqual(['client kill user report']);
+  });
+});
+
+test('a primary with an empty volume logs that it starts without data, and one with data does not', () => {
+  const log = () => pod.start('server.sh', [], { REPLICAS: '1' }).out;
+  expect(log()).toContain('starting as the primary without data');
+  pod.withData();
+  expect(log()).toBe('');
+});
