@@ -11,7 +11,7 @@ function edited(file: string, pattern: RegExp, replacement: string): Defect {
 }
 
 /** A server starts as the primary whenever the Sentinels name it. */
-export const trustsSentinels = edited('server.sh', /\|\| may_lead;/, '|| true;');
+export const trustsSentinels = edited('server.sh', /^ +may_be_primary$/m, 'true');
 
 /** The Sentinels take no action during an experiment. */
 export const slowSentinels = edited('sentinel.conf', /(down-after-milliseconds primary) \d+/, '$1 600000');
@@ -20,6 +20,15 @@ export const slowSentinels = edited('sentinel.conf', /(down-after-milliseconds p
 export const writesAlone = edited('valkey.conf', /min-replicas-to-write \d+/, 'min-replicas-to-write 0');
 
 /** A primary that stops asks for a failover, and accepts writes until it exits. */
-export const noPause = edited('stop.sh', /here client pause .*\nwithin 5 caught_up\n/, '');
+export const noPause = edited('stop.sh', /^pause_writes\nwait_until 5 .*\n/m, '');
+
+/** HAProxy leaves the clients of sessions open that it shuts down while they connect. */
+export const noFilter = edited('haproxy.cfg', / {2}filter trace .*\n/, '');
+
+/** Sessions try a stopped server again, which is HAProxy's default. So they are still connecting when it is marked as down. */
+export const retries = edited('haproxy.cfg', / {2}retries 0\n/, '');
+
+/** The log grows to the size of the data before it is rewritten, which is Valkey's default. */
+export const lateRewrites = edited('valkey.conf', /(auto-aof-rewrite-percentage) \d+/, '$1 100');
 
 export const noBudget: Defect = (objects) => objects.filter(({ kind }) => kind !== 'PodDisruptionBudget');

@@ -18,9 +18,15 @@ export interface Login {
 }
 
 export class Connection {
-  /** @param seconds the time after which the connection is closed if the server is silent */
-  public static async open({ address, port, host, ca, user, password }: Login, seconds = 20): Promise<Connection> {
+  /**
+   * @param seconds the time after which the connection is closed if the server is silent, or Infinity
+   * @param signal closes the connection
+   */
+  public static async open({ address, port, host, ca, user, password }: Login, seconds = 20, signal?: AbortSignal): Promise<Connection> {
     const connection = new Connection(connect({ host: address, port, servername: host, ca }), seconds);
+    const close = () => connection.close();
+    signal?.addEventListener('abort', close);
+    connection.socket.on('close', () => signal?.removeEventListener('abort', close));
     try {
       await connection.send('AUTH', user, password);
       return connection;
@@ -46,7 +52,8 @@ export class Connection {
   public close(): void { this.socket.destroy(); }
 
   public async send(...words: string[]): Promise<Reply> {
-    const timer = setTimeout(() => this.socket.destroy(new Error(`no answer to ${words[0]} in ${this.seconds} s`)), this.seconds * 1000);
+    const giveUp = () => this.socket.destroy(new Error(`no answer to ${words[0]} in ${this.seconds} s`));
+    const timer = this.seconds === Infinity ? undefined : setTimeout(giveUp, this.seconds * 1000);
     try {
       if (!this.failure) { this.socket.write(`*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`); }
       for (;;) {

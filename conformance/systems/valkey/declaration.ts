@@ -1,17 +1,23 @@
 // The declarations for the experiments: a Valkey cluster, and a workload with a grant. They use only the public API of the library.
 import { ApiObject, App, Chart, Duration, Size } from 'cdk8s';
 import { DataStorage, Failure, Platform, ValkeyCluster, ValkeyVersion } from 'cdk8s-data';
-import { Cpu, Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
+import { ConfigMap, Cpu, Deployment, ImagePullPolicy, Secret } from 'cdk8s-plus-27';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { RESTRICTED } from '../../harness/kubernetes/client-patches';
 import { REDIS_IMAGE, VALKEY_IMAGE } from '../../images/valkey/recipe';
 
 export const CLUSTER = 'sessions', SERVERS = `${CLUSTER}-server`, CLIENT = 'shop';
+export const OUTSIDER = 'outsider', OUTSIDER_SECRET = 'from-the-vault';
 
 export interface ValkeyDeclaration {
   readonly namespace: string;
   readonly replicas: number;
   readonly volumes?: boolean;
+  /** The size of a volume. The default is 1 GiB. */
+  readonly volumeMebibytes?: number;
+  readonly failoverSeconds?: number;
+  /** Whether there is a user for programs outside of the app, with its password in `OUTSIDER_SECRET`. They get the certificate authority from `caSecretName`. */
+  readonly outsider?: boolean;
   readonly image?: string;
   /** Further users, which may read all keys. */
   readonly readers?: readonly string[];
@@ -21,13 +27,16 @@ export interface ValkeyDeclaration {
 
 export const CACHE: ValkeyDeclaration = { namespace: 'cache', replicas: 3 };
 export const STORE: ValkeyDeclaration = { namespace: 'store', replicas: 3, volumes: true };
+/** Its volumes have little more than twice the 134 MiB of `maxmemory`. */
+export const TUNED: ValkeyDeclaration = { ...STORE, namespace: 'tuned', volumeMebibytes: 272, failoverSeconds: 50, outsider: true };
 export const REDIS: ValkeyDeclaration = { namespace: 'redis', replicas: 3, image: REDIS_IMAGE };
 /** Their namespace is the one in the commands of docs/valkey/README.md. */
 export const SINGLE: ValkeyDeclaration = { namespace: 'shop', replicas: 1, crowded: true };
 export const SINGLE_STORE: ValkeyDeclaration = { ...SINGLE, volumes: true };
 
 /** Returns the synthesized manifests in the order of the file. */
-export function declare({ namespace, replicas, volumes, image, readers = [], crowded }: ValkeyDeclaration): KubeObject[] {
+export function declare(declaration: ValkeyDeclaration): KubeObject[] {
+  const { namespace, replicas, volumes, volumeMebibytes = 1024, failoverSeconds, outsider, image, readers = [], crowded } = declaration;
   const app = new App();
   Platform.onPrem({ zones: ['zone-a', 'zone-b', 'zone-c'], kubernetesVersion: '1.34' }).applyTo(app);
   const chart = new Chart(app, 'valkey', { namespace });
@@ -35,11 +44,16 @@ export function declare({ namespace, replicas, volumes, image, readers = [], cro
     version: ValkeyVersion.V8,
     image,
     replicas,
-    storage: volumes ? DataStorage.persistent(Size.gibibytes(1)) : undefined,
+    storage: volumes ? DataStorage.persistent(Size.mebibytes(volumeMebibytes)) : undefined,
+    failoverAfter: failoverSeconds === undefined ? undefined : Duration.seconds(failoverSeconds),
     resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(256) } },
     guarantees: { survives: crowded ? Failure.NONE : Failure.ZONE },
   });
   for (const name of readers) { cluster.addUser(name).allowRead('*'); }
+  if (outsider) {
+    cluster.addUser(OUTSIDER, { passwordSecret: Secret.fromSecretName(chart, OUTSIDER, OUTSIDER_SECRET) }).allowRead('*');
+    new ConfigMap(chart, 'for-outsider', { metadata: { name: OUTSIDER }, data: { caSecretName: cluster.caSecretName } });
+  }
 
   const client = new Deployment(chart, CLIENT, { replicas: 1, metadata: { name: CLIENT }, terminationGracePeriod: Duration.seconds(1) });
   client.addContainer({

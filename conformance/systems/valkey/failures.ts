@@ -75,10 +75,14 @@ function cutOff(world: ValkeyWorld, pod: KubeObject, others: KubeObject[]): () =
   return () => change('--delete');
 }
 
-/** The primary's zone is cut off from the others. One client writes directly to the primary, and one through a proxy in another zone. */
-export async function partition(world: ValkeyWorld): Promise<object> {
+/**
+ * The primary's zone is cut off from the others. One client writes directly to the primary, and one through a proxy in another zone.
+ * Clients without a timeout use that proxy too, and may wait for `seconds` afterwards.
+ */
+export async function partition(world: ValkeyWorld, seconds = PATIENCE_SECONDS): Promise<object> {
   const primary = await world.primary(), others = (await world.pods()).filter((pod) => pod.metadata.uid !== primary.metadata.uid);
   const [inside, outside] = [await world.writer({ pod: primary, port: SERVER_PORT }), await world.writer({ pod: others[0], port: PROXY_PORT })];
+  const untimed = await world.untimedClients({ pod: others[0], port: PROXY_PORT });
   const began = Date.now(), heal = cutOff(world, primary, others), complete = Date.now();
   try {
     await sleep((LOSS_SECONDS + 5) * 1000);
@@ -94,5 +98,5 @@ export async function partition(world: ValkeyWorld): Promise<object> {
   const [lostInside, lostOutside] = [await lostWrites(world, inside), await lostWrites(world, outside)];
   expected([...lostInside, ...lostOutside].every((at) => at > began - 1000), 'writes from before the cut are lost');
   expected(lostOutside.every((at) => at < complete + 1000), 'writes of the new primary are lost');
-  return { deposedFor, lostInFailure: lostInside.length + lostOutside.length, longestGap: outside.longestGap };
+  return { deposedFor, lostInFailure: lostInside.length + lostOutside.length, longestGap: outside.longestGap, ...await untimed.finish(seconds) };
 }

@@ -26,8 +26,14 @@ export async function lostWrites(world: ValkeyWorld, writer: Writer): Promise<nu
   return [...writer.acknowledged].filter(([member]) => !stored.has(member)).map(([, at]) => at);
 }
 
-/** Runs a planned event while a client writes. No acknowledged write may be lost. */
-export async function planned(world: ValkeyWorld, event: () => Promise<object | void>): Promise<object> {
+/** Runs a planned event while clients are connected. No acknowledged write may be lost, and no client without a timeout may wait for longer than `seconds` afterwards. */
+export async function planned(world: ValkeyWorld, event: () => Promise<object | void>, seconds = PATIENCE_SECONDS): Promise<object> {
+  const untimed = await world.untimedClients();
+  return { ...await withoutLoss(world, event), ...await untimed.finish(seconds) };
+}
+
+/** Runs an event while a client writes. No acknowledged write may be lost. */
+export async function withoutLoss(world: ValkeyWorld, event: () => Promise<object | void>): Promise<object> {
   const writer = await world.writer();
   const figures = await event();
   await world.settled();

@@ -14,7 +14,7 @@ export async function install(world: ValkeyWorld): Promise<object> {
 }
 
 /** Returns the error of the server, or `accepted`. */
-function refusal(attempt: Promise<unknown>): Promise<string> {
+export function refusal(attempt: Promise<unknown>): Promise<string> {
   return attempt.then(() => 'accepted', (failed) => { if (failed instanceof Refused) { return failed.message; } throw failed; });
 }
 
@@ -54,6 +54,15 @@ export function roll(world: ValkeyWorld): Promise<object> {
   });
 }
 
+/** Deletes the primary's pod, which is the documented way to move the primary. */
+export function handOver(world: ValkeyWorld, patienceSeconds = PATIENCE_SECONDS): Promise<object> {
+  return planned(world, async () => {
+    const primary = await world.primary();
+    await world.api.delete(primary);
+    await world.api.until('the primary is gone', world.servers, (pods) => !pods.some((pod) => pod.metadata.uid === primary.metadata.uid), PATIENCE_SECONDS);
+  }, patienceSeconds);
+}
+
 /** Evicts the primary from a closed node. The budget must protect the others, and writes must continue until the node is open again. */
 export function drain(world: ValkeyWorld): Promise<object> {
   return planned(world, async () => {
@@ -72,7 +81,7 @@ export function drain(world: ValkeyWorld): Promise<object> {
 }
 
 /** Runs a change, after which no container may have restarted. */
-async function withoutRestart(world: ValkeyWorld, change: () => Promise<void>): Promise<void> {
+export async function withoutRestart(world: ValkeyWorld, change: () => Promise<void>): Promise<void> {
   const containers = async () => (await world.pods()).map(containerId).join();
   const before = await containers();
   await change();

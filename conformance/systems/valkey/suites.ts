@@ -1,7 +1,8 @@
 // The suites of Valkey.
 import { bitnamiRelease } from './bitnami';
-import { CACHE, declare, REDIS, SINGLE, SINGLE_STORE, STORE } from './declaration';
+import { CACHE, declare, REDIS, SINGLE, SINGLE_STORE, STORE, TUNED } from './declaration';
 import { documentedCommands, SECTIONS } from './documented';
+import { RELEASED_CACHE, RELEASED_STORE } from './taking-over';
 import { Suite } from '../../harness/suite';
 import { BASH } from '../../images/bash/recipe';
 import { HAPROXY, REDIS as REDIS_SERVER, VALKEY } from '../../images/valkey/recipe';
@@ -15,7 +16,7 @@ export const VALKEY_SUITES: readonly Suite[] = [
     file: 'systems/valkey/tests/valkey.test.ts',
     about: 'Valkey keeps its data through restarts and changes, and loses no more than is documented in failures',
     declared: () => [
-      ...[CACHE, STORE, REDIS, SINGLE, SINGLE_STORE].flatMap(declare),
+      ...[CACHE, STORE, TUNED, REDIS, SINGLE, SINGLE_STORE, RELEASED_CACHE, RELEASED_STORE].flatMap(declare),
       ...bitnamiRelease(),
       { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'documented' }, data: { commands: Object.values(SECTIONS).map(documentedCommands).join('') } },
     ],
@@ -26,7 +27,7 @@ export const VALKEY_SUITES: readonly Suite[] = [
     name: 'valkey-controls',
     file: 'systems/valkey/tests/valkey-controls.test.ts',
     about: 'negative controls: the experiments with Valkey fail if a precaution is removed',
-    declared: () => [CACHE, STORE].flatMap(declare),
+    declared: () => [CACHE, STORE, TUNED].flatMap(declare),
     images: [VALKEY, HAPROXY, BASH],
     sources: ['systems/valkey/broken.ts'],
   },

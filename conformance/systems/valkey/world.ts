@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'timers/promises';
 import { Connection, Login, Reply } from './connection';
 import { CLIENT, CLUSTER, declare, SERVERS, ValkeyDeclaration } from './declaration';
+import { UntimedClients } from './untimed-clients';
 import { Writer } from './writer';
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
@@ -21,6 +22,7 @@ export class ValkeyWorld {
   public readonly namespace: string;
   public readonly servers: Selection;
   private readonly writers: Writer[] = [];
+  private readonly untimed: UntimedClients[] = [];
 
   public constructor(public readonly cluster: LocalCluster, public declaration: ValkeyDeclaration, private readonly defects: Defect[] = []) {
     this.api = cluster.api;
@@ -34,6 +36,7 @@ export class ValkeyWorld {
   }
 
   public async remove(): Promise<void> {
+    this.untimed.forEach((clients) => clients.abandon());
     await Promise.all(this.writers.map((writer) => writer.stop()));
     await removeAtOnce(this.api, this.namespace, [], PATIENCE_SECONDS);
   }
@@ -87,6 +90,13 @@ export class ValkeyWorld {
     this.writers.push(writer);
     await writer.goesOn(PATIENCE_SECONDS);
     return writer;
+  }
+
+  /** Starts clients without timeouts, with the user of the grant. */
+  public async untimedClients(at?: { pod: KubeObject; port: number }): Promise<UntimedClients> {
+    const clients = new UntimedClients(await this.login(CLIENT, at));
+    this.untimed.push(clients);
+    return clients;
   }
 
   /** Repeats `attempt` until it neither fails nor returns false, and returns its result. */

@@ -3,15 +3,16 @@ import { LocalCluster } from '../../../harness/cluster/cluster';
 import { Broken } from '../../../harness/promises/broken';
 import { mustFailWith } from '../../../harness/promises/must-fail';
 import { recorder } from '../../../harness/record';
-import { noBudget, noPause, slowSentinels, trustsSentinels, writesAlone } from '../broken';
-import { CACHE, STORE } from '../declaration';
+import { lateRewrites, noBudget, noFilter, noPause, retries, slowSentinels, trustsSentinels, writesAlone } from '../broken';
+import { CACHE, STORE, TUNED } from '../declaration';
 import { emptyPrimary, killPrimary, loseZone, partition, stopAll } from '../failures';
 import { writeOldKey } from '../judge';
-import { drain, install, roll } from '../maintenance';
+import { longScript, overwrite } from '../limits';
+import { drain, handOver, install, roll } from '../maintenance';
 import { ValkeyWorld } from '../world';
 
 const mustFail = mustFailWith(recorder('valkey-controls', false), Broken);
-const WIPED = /the data is wiped/;
+const WIPED = /the data is wiped/, HANG = /connections without a timeout hang/;
 let cluster: LocalCluster;
 let world: ValkeyWorld;
 
@@ -41,4 +42,18 @@ test('a primary that starts with an empty volume wipes the volumes of its replic
   await mustFail('empty-disk', WIPED, () => emptyPrimary(world));
   await writeOldKey(world);
   await mustFail('all-stopped-empty-disk', WIPED, () => stopAll(world, true));
+});
+
+test('with the defaults of HAProxy and Valkey, a handover leaves clients hanging, a small volume overflows, and a long script is cut off', async () => {
+  world = new ValkeyWorld(cluster, { ...TUNED, namespace: 'defaults', failoverSeconds: undefined }, [noFilter, retries, lateRewrites]);
+  await install(world);
+  await mustFail('hanging-handover', HANG, () => handOver(world, 20));
+  await mustFail('late-rewrites', /had to hold/, () => overwrite(world));
+  await mustFail('long-script', /the script and another client got/, () => longScript(world));
+});
+
+test('without the filter, clients hang when the primary stops answering, even if HAProxy makes no retries', async () => {
+  world = new ValkeyWorld(cluster, { ...CACHE, namespace: 'unfiltered' }, [noFilter]);
+  await install(world);
+  await mustFail('hanging-partition', HANG, () => partition(world, 20));
 });

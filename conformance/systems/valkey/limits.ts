@@ -1,0 +1,57 @@
+// Experiments with loads that are near the declared limits: long scripts, and writes on small volumes.
+import { randomBytes } from 'crypto';
+import { readdirSync, statSync } from 'fs';
+import { join } from 'path';
+import { setTimeout as sleep } from 'timers/promises';
+import { Connection } from './connection';
+import { CLIENT } from './declaration';
+import { PATIENCE_SECONDS, ValkeyWorld } from './world';
+import { volumeFolder } from '../../harness/cluster/volumes';
+import { containerId } from '../../harness/kubernetes/status';
+import { expected } from '../../harness/promises/broken';
+import { secondsSince } from '../../harness/record';
+
+const MIB = 1024 * 1024;
+
+/** It counts CPU time, because TIME stands still during a script. */
+const BUSY_LOOP = "local stop = os.clock() + ARGV[1] while os.clock() < stop do end return 'done'";
+
+/** Runs a script for 12 s, or longer on a busy machine. It must get its answer, another client must keep its connection, and the primary must stay. */
+export async function longScript(world: ValkeyWorld): Promise<object> {
+  const primary = await world.primary(), login = await world.login(CLIENT);
+  const [caller, bystander] = [await Connection.open(login, PATIENCE_SECONDS), await Connection.open(login, PATIENCE_SECONDS)];
+  const began = Date.now();
+  const answers = await Promise.all([caller.send('EVAL', BUSY_LOOP, '0', '12'), sleep(1000).then(() => bystander.send('PING'))].map((sent) => sent.catch(String)));
+  const scriptSeconds = secondsSince(began);
+  [caller, bystander].forEach((connection) => connection.close());
+  expected(answers.join() === 'done,PONG', `the script and another client got ${answers.join(' and ')}`);
+  await world.settled();
+  expected((await world.primary()).metadata.uid === primary.metadata.uid, 'the script has caused a failover');
+  return { scriptSeconds };
+}
+
+/** The size of the files in a folder. The servers delete some of them meanwhile. */
+function usedBytes(folder: string): number {
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  return files.reduce((sum, file) => sum + (statSync(join(folder, file), { throwIfNoEntry: false })?.size ?? 0), 0);
+}
+
+/** Overwrites 90 MiB of keys that can't be compressed, four times. The volumes of the test cluster have no limit, so their use is measured. */
+export async function overwrite(world: ValkeyWorld): Promise<object> {
+  const { api, cluster, namespace, declaration: { volumeMebibytes = 1024 } } = world;
+  const keys = 900, value = () => randomBytes(75 * 1024).toString('base64');
+  const folders = (await api.list({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace })).map((claim) => volumeFolder(cluster.parts.folder, claim));
+  const containers = async () => (await world.pods()).map(containerId).join(), before = await containers();
+  const connection = await Connection.open(await world.login(CLIENT));
+  let peak = 0;
+  for (let i = 0; i < 5 * keys; i++) {
+    await connection.send('SET', `session:large-${i % keys}`, value());
+    peak = Math.max(peak, ...folders.map(usedBytes));
+    await sleep(8); // at most 12 MiB each second
+  }
+  connection.close();
+  const peakMebibytes = Math.ceil(peak / MIB);
+  expected(peakMebibytes <= volumeMebibytes, `a volume of ${volumeMebibytes} MiB had to hold ${peakMebibytes} MiB`);
+  expected(await containers() === before, 'a server has restarted');
+  return { volumeMebibytes, peakMebibytes };
+}
