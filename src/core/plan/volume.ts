@@ -96,6 +96,11 @@ export interface ConfigMountPlan {
    * @default false
    */
   readonly left?: boolean;
+  /**
+   * Whether the pods start without it. Its files appear when it is created.
+   * @default false
+   */
+  readonly optional?: boolean;
 }
 
 /**

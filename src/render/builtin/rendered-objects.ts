@@ -75,7 +75,10 @@ export class RenderedObjects {
     const { kind, metadata: { name, namespace } = {} } = manifest;
     const elsewhere = namespace === undefined || namespace === this.namespaceName ? '' : ` in ${namespace}`;
     const key = `${kind} ${name}${elsewhere}`;
-    if (this.rendered.has(key)) {
+    const existing = this.rendered.get(key);
+    // A scheduled task and a one-shot task of the same name share their ServiceAccount, and so the access that a cloud has granted to its name.
+    if (existing && kind === 'ServiceAccount' && existing === made(this.scope.node.root).get(sortedJson(manifest))) return existing;
+    if (existing) {
       refuse({
         path: this.scope.node.path,
         what: `name of a ${kind}`,

@@ -28,7 +28,7 @@ export function secretMount(secret: SecretMountPlan): any {
 
 /** A ConfigMap that is not created with the component. */
 export function configMapVolume(config: ConfigMountPlan): any {
-  return { name: config.name, configMap: { name: config.configMapName } };
+  return { name: config.name, configMap: { name: config.configMapName, optional: config.optional || undefined } };
 }
 
 export function configMapMount(config: ConfigMountPlan): any {

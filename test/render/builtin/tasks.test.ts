@@ -157,7 +157,7 @@ describe('a task is refused with', () => {
   });
 
   test('the name of another task', () => {
-    expect(() => setup().workload.addTask('topics', () => task({ name: 'topics' }))).toThrow('chart: name of a ServiceAccount: got "events-topics" twice');
+    expect(() => setup().workload.addTask('topics', () => task({ name: 'topics' }))).toThrow('chart: name of a ConfigMap: got "events-topics" twice');
   });
 
   test('a name that is too long', () => {
