@@ -3,6 +3,7 @@ import { cassandraChanges, cassandraScaleIn } from '../systems/cassandra/changes
 import { flinkChanges } from '../systems/flink/changes';
 import { kafkaChanges } from '../systems/kafka/changes/kafka-changes';
 import { kafkaStreamsChanges } from '../systems/kafka-streams/changes';
+import { postgresChanges } from '../systems/postgresql/changes';
 import { sparkChanges } from '../systems/spark/changes';
 import { valkeyChanges } from '../systems/valkey/changes';
 
@@ -12,6 +13,7 @@ export const SYSTEM_CHANGES: Readonly<Record<string, CompareSystems>> = {
   'flink': flinkChanges,
   'kafka': kafkaChanges,
   'kafka-streams': kafkaStreamsChanges,
+  'postgresql': postgresChanges,
   'spark': sparkChanges,
   'valkey': valkeyChanges,
 };

@@ -26,6 +26,8 @@ export enum Effect {
   STATE_LOST = 'state lost',
   /** The work stops, because the task or the savepoint that it continues from is missing. */
   UNPREPARED = 'unprepared',
+  /** Stored data is read by an image with other libraries. */
+  IMAGE_FAMILY = 'image family',
   /** Work that runs once starts again from its beginning. */
   RUN_AGAIN = 'run again',
   /** Topics, users and the like change without a loss of data. */

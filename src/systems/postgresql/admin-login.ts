@@ -1,7 +1,7 @@
-import { hostName, PRIMARY, SETUP_ROLE } from './identity';
+import { hostName, PRIMARY, SETUP_ROLE, SUPERUSER } from './identity';
 import { Certificates } from '../../core/certificates/certificates';
 import { warn } from '../../core/guarantees/message';
-import { TaskPlan, WorkloadPlan } from '../../core/plan';
+import { CertificatePlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 
 /** How a Job logs in. */
 export type Login = Required<Pick<TaskPlan, 'environment' | 'secrets' | 'secretVariables'>>;
@@ -9,22 +9,35 @@ export type Login = Required<Pick<TaskPlan, 'environment' | 'secrets' | 'secretV
 /** The scripts read the certificate there. */
 const TLS = '/etc/postgresql/tls';
 
-/** Without an operator, Jobs log in as the superuser with the server's certificate. A separate one would protect nothing, because a superuser can read the server's key. */
+/** Returns the certificate that logs in as the superuser. It is the server's only if `Certificates.secrets()` names no other. */
+export function superuserCertificate({ certificates }: WorkloadPlan): CertificatePlan {
+  return certificates.find(({ name }) => name === SUPERUSER) ?? certificates[0];
+}
+
+/** Without an operator, Jobs log in as the superuser with a certificate. */
 export function adminLogin(plan: WorkloadPlan): Login {
   return {
     environment: { PGHOST: hostName(plan, PRIMARY), PGUSER: 'postgres' },
-    secrets: [{ name: 'tls', secretName: plan.certificates[0].secretName, path: TLS }],
+    secrets: [{ name: 'tls', secretName: superuserCertificate(plan).secretName, path: TLS }],
     secretVariables: [],
   };
 }
 
-/** Warns if other namespaces can get a certificate with which the server accepts a superuser. */
-export function warnOfSharedIssuer(path: string, certificates?: Certificates): void {
+/** Warns if clients may get a certificate with which the server accepts a superuser. */
+export function warnOfSuperuserAccess({ name, namespaceName }: WorkloadPlan, path: string, certificates?: Certificates): void {
+  if (certificates?._secrets && !Object.hasOwn(certificates._secrets, SUPERUSER)) {
+    warn({
+      path,
+      what: 'certificates',
+      problem: "the server's certificate also logs in as the superuser, so a client that mounts its whole Secret for the authority can do so too",
+      change: `add '${SUPERUSER}' to Certificates.secrets(), with a client certificate for the subject CN=${name}-${SUPERUSER},O=${namespaceName}`,
+    });
+  }
   if (certificates?._issuer?.kind !== 'ClusterIssuer') return;
   warn({
     path,
     what: 'certificates',
-    problem: `a client that gets a certificate with the server's subject from the ClusterIssuer ${certificates._issuer.name} can log in as the superuser`,
+    problem: `a client that gets a certificate with the subject CN=${name}-${SUPERUSER},O=${namespaceName} from the ClusterIssuer ${certificates._issuer.name} can log in as the superuser`,
     change: 'remove certificates to get a separate authority, or let an approval policy of cert-manager limit the subjects',
   });
 }

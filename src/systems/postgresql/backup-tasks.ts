@@ -1,19 +1,21 @@
 import { adminLogin } from './admin-login';
-import { PORT } from './identity';
+import { BACKUP, initializedSecret, newestBackupMap, PORT } from './identity';
 import { partMebibytes, storeClient } from './rclone';
 import { script } from './scripts';
-import { BackupPlan, ComponentPlan, RestorePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
+import { BackupPlan, ComponentPlan, FilePlan, RestorePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
+import { contentHash } from '../../render/builtin/content-hash';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
 /** The task that dumps all databases into the store, without an operator. */
-export function backupTask(request: PlanRequest, plan: WorkloadPlan, { store, schedule, keepDays, restoresSeconds }: BackupPlan): TaskPlan {
+export function backupTask(request: PlanRequest, plan: WorkloadPlan, backup: BackupPlan, again?: string): TaskPlan {
+  const { store, schedule, keepDays, restoresSeconds } = backup;
   const [{ image, user }] = plan.components;
   const client = storeClient(request, store, plan.name);
   const login = adminLogin(plan);
   return {
     ...client,
-    name: 'backup',
+    name: BACKUP,
     when: TaskWhen.SCHEDULE,
     schedule,
     timeZone: 'Etc/UTC',
@@ -26,12 +28,49 @@ export function backupTask(request: PlanRequest, plan: WorkloadPlan, { store, sc
     memoryBytes: (384 + 4 * partMebibytes(request)) * MIB,
     cpuMillis: 100,
     temporaryBytes: 16 * MIB,
-    environment: { ...client.environment, ...login.environment, KEEP_DAYS: String(keepDays) },
+    environment: { ...client.environment, ...login.environment, KEEP_DAYS: String(keepDays), ...again && { INITIALIZE_AGAIN: again } },
     secrets: login.secrets,
     files: [],
     closed: true,
     uses: [PORT.name],
   };
+}
+
+/**
+ * The task that reports the newest backup to a server with an empty volume. It has the name of the scheduled task, and so its ServiceAccount and its
+ * NetworkPolicy, because no other ServiceAccount is known to have access to the store.
+ */
+export function findBackupTask(request: PlanRequest, plan: WorkloadPlan, backup: BackupPlan, again?: string): TaskPlan {
+  const [{ image, user }] = plan.components;
+  const client = storeClient(request, backup.store, plan.name);
+  const answers = newestBackupMap(plan.name);
+  return {
+    ...client,
+    name: BACKUP,
+    when: TaskWhen.ONCE,
+    image,
+    user,
+    command: ['bash', '/etc/task/files/find-backup.sh'],
+    memoryBytes: 256 * MIB,
+    cpuMillis: 50,
+    temporaryBytes: 16 * MIB,
+    environment: {
+      ...client.environment,
+      NEWEST_BACKUP: answers,
+      QUESTION: backupQuestion(request, backup, again).content,
+      ...again && { INITIALIZE_AGAIN: again },
+    },
+    secrets: [{ name: 'initialized', secretName: initializedSecret(plan.name, again), path: '/etc/postgresql/initialized', optional: true }],
+    files: [script('find-backup.sh'), script('kubernetes.sh')],
+    // `create` can't be limited to names
+    permissions: [{ apiGroup: '', resource: 'configmaps', verbs: ['create'] }, { apiGroup: '', resource: 'configmaps', verbs: ['patch'], resourceNames: [answers] }],
+  };
+}
+
+/** The file with the key under which the server expects the answer of that task. Only an empty volume needs it, so a change restarts nothing. */
+export function backupQuestion(request: PlanRequest, { store }: BackupPlan, again?: string): FilePlan {
+  const { BACKUPS } = storeClient(request, store, request.name).environment;
+  return { name: 'backup-question', content: contentHash([BACKUPS, again], 10), rolls: false };
 }
 
 /** Makes the server fill an empty volume from a backup. */

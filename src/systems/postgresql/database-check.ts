@@ -1,13 +1,12 @@
-import { EXTENSIONS, LOCALES, otherImage } from './official-image';
+import { otherImage } from './images';
+import { EXTENSIONS, LOCALES, runsOfficialImage } from './official-image';
 import { PostgresDatabaseOptions } from './postgres-database';
-import { refuse } from '../../core/guarantees/message';
+import { PostgresOptions } from './postgres-options';
+import { refuse, warn } from '../../core/guarantees/message';
 import { shown, written } from '../../core/props/values';
 
-/**
- * Checks the options of a database.
- * @param official whether the server runs the official image, whose contents are known
- */
-export function checkDatabase(path: string, name: string, options: PostgresDatabaseOptions, official: boolean): void {
+/** Checks the options of a database against those of its cluster. */
+export function checkDatabase(path: string, name: string, options: PostgresDatabaseOptions, cluster: PostgresOptions, operated: boolean): void {
   const { extensions = [], initSql = [], locale } = options;
   const check = (option: string, valid: boolean, got: unknown, expected: string, example: string) => {
     const what = `addDatabase('${name}').${option}`;
@@ -24,10 +23,19 @@ export function checkDatabase(path: string, name: string, options: PostgresDatab
   if (initSql.some((sql) => /\b(ROLE|USER)\b[^;]*\bPASSWORD\s+E?'/i.test(sql))) {
     refuse({ path, what: `addDatabase('${name}').initSql`, problem: 'it contains a password, which would be readable in the manifests', change: 'declare the user with addUser()' });
   }
-  if (!official) return;
+  const libraries = cluster.config?.shared_preload_libraries;
+  if (!operated && extensions.includes('pg_stat_statements') && libraries?.includes('pg_stat_statements') === false) {
+    warn({
+      path,
+      what: `addDatabase('${name}').extensions`,
+      problem: "pg_stat_statements fails at each query, because config['shared_preload_libraries'] omits it",
+      change: 'add it to that setting',
+    });
+  }
+  if (!runsOfficialImage(cluster, operated)) return;
   check('locale', LOCALES.test(locale ?? 'C'), locale, 'one of the official image: C.UTF-8, C or en_US.utf8', "'en_US.utf8'");
   const missing = extensions.find((extension) => !EXTENSIONS.includes(extension));
   if (missing !== undefined) {
-    refuse({ path, what: `addDatabase('${name}').extensions`, problem: `the official image does not contain '${missing}'`, change: otherImage(missing) });
+    refuse({ path, what: `addDatabase('${name}').extensions`, problem: `the official image does not contain '${missing}'`, change: otherImage(missing, cluster.version) });
   }
 }

@@ -11,6 +11,12 @@ export const POOLER = 'pooler';
 export const PRIMARY = 'rw';
 /** The task that creates passwords, users and databases. */
 export const SETUP = 'setup';
+/** The scheduled task that makes backups without an operator, and the one-shot task that looks for them. */
+export const BACKUP = 'backup';
+/** The certificate with which Jobs log in as the superuser. No user can have this name. */
+export const SUPERUSER = 'postgres';
+/** The certificate without rights, whose Secret provides the authority. No user can have this name. */
+export const PUBLIC = 'public';
 export const PORT = { name: 'postgresql', number: 5432 };
 
 /** The mount path of the volume. The data is in a folder below it, because initdb refuses a folder that contains lost+found. */
@@ -19,6 +25,8 @@ export const DATA_PATH = `${VOLUME_PATH}/pgdata`;
 
 /** The group of all users that a program has ever declared. It tells removed users from those that people have created. */
 export const DECLARED_USERS = 'cdk8s_data_users';
+/** The group of the users that may create databases. The server lets them connect to the database `postgres`. */
+export const CREATORS = 'cdk8s_data_creators';
 /** The role as which the setup Job logs in if an operator runs the cluster. It is no superuser. */
 export const SETUP_ROLE = 'cdk8s_data_setup';
 
@@ -32,6 +40,11 @@ export function readerRole(database: string): string {
   return `${database}_reader`;
 }
 
+/** The group that can read and change the rows of a database, but owns nothing. It exists only if a grant needs it. */
+export function writerRole(database: string): string {
+  return `${database}_writer`;
+}
+
 /** The role of a user. With a hyphen, its name would need quotes in SQL. */
 export function userRole(userName: string): string {
   return userName.replace(/-/g, '_');
@@ -40,6 +53,11 @@ export function userRole(userName: string): string {
 /** The Secret that records that the volume has data. */
 export function initializedSecret(clusterName: string, again?: string): string {
   return `${clusterName}-initialized${again === undefined ? '' : `-${again}`}`;
+}
+
+/** The ConfigMap in which a server with an empty volume finds the name of its newest backup. */
+export function newestBackupMap(clusterName: string): string {
+  return `${clusterName}-newest-backup`;
 }
 
 /** The host name of one of the cluster's Services. */

@@ -1,4 +1,4 @@
-import { ownerRole, readerRole, userRole } from './identity';
+import { readerRole, userRole } from './identity';
 import { refuse } from '../../core/guarantees/message';
 import { shown } from '../../core/props/values';
 
@@ -46,8 +46,8 @@ export function checkUserRole(path: string, userName: string): void {
 }
 
 /** @throws if the role of a user is one of a database's groups, whose rights the user would get */
-export function checkNoGroup(path: string, userName: string, database: string): void {
-  if (![ownerRole(database), readerRole(database)].includes(userRole(userName))) return;
+export function checkNoGroup(path: string, userName: string, database: string, groups: readonly string[]): void {
+  if (!groups.includes(userRole(userName))) return;
   refuse({
     path,
     what: `user '${userName}'`,

@@ -15,15 +15,7 @@ export const LIBRARIES = [...EXTENSIONS, 'auth_delay', 'auto_explain', 'baseback
 /** The image generates only this locale, besides those of the C library. */
 export const LOCALES = /^(POSIX|C|(C|en_US)\.(utf8|UTF-8))$/;
 
-/** Extensions that people ask for, with an image that has them. */
-const OTHER_IMAGES: Record<string, string> = { vector: 'pgvector/pgvector:0.8.0-pg17', postgis: 'postgis/postgis:17-3.5' };
-
 /** Whether the server runs the image that this file describes. */
 export function runsOfficialImage({ image, version }: PostgresOptions, operated: boolean): boolean {
   return !operated && image === undefined && version.proven;
-}
-
-/** Returns a hint how to get an extension or a library that the image lacks. */
-export function otherImage(name: string): string {
-  return Object.hasOwn(OTHER_IMAGES, name) ? `write image: '${OTHER_IMAGES[name]}' on the cluster` : 'correct the name, or write the image that contains it on the cluster';
 }

@@ -1,20 +1,20 @@
 import { Chart } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
-import { warnOfSharedIssuer } from './admin-login';
+import { warnOfSuperuserAccess } from './admin-login';
 import { checkDatabase } from './database-check';
-import { DECLARED_USERS, hostName, POOLER, PORT, PRIMARY, SERVER, SETUP, SETUP_ROLE } from './identity';
+import { CREATORS, DECLARED_USERS, hostName, POOLER, PORT, PRIMARY, PUBLIC, SERVER, SETUP, SETUP_ROLE } from './identity';
 import { checkDatabaseName, checkNoGroup, checkUserRole } from './names';
-import { runsOfficialImage } from './official-image';
 import { PostgresDatabase, PostgresDatabaseOptions } from './postgres-database';
 import { PostgresEngine } from './postgres-engine';
 import { PostgresOptions } from './postgres-options';
 import { PostgresUser, PostgresUserOptions } from './postgres-user';
 import { groupsOf } from './setup-sql';
 import { setupTask } from './setup-task';
+import { secretNameOf } from '../../core/certificates/certificates';
 import { refuse } from '../../core/guarantees/message';
 import { Credentials } from '../../core/plan';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
-import { passwordOf } from '../../workloads/cluster/clients/credentials';
+import { ownCertificate, passwordOf } from '../../workloads/cluster/clients/credentials';
 import { ShareOptions } from '../../workloads/cluster/clients/shared-user';
 import { ClusterProps } from '../../workloads/cluster/cluster-props';
 import { DataCluster } from '../../workloads/cluster/data-cluster';
@@ -34,7 +34,8 @@ export class PostgresCluster extends DataCluster {
   public readonly port = PORT.number;
   private readonly users: ClusterUsers<PostgresUser>;
   private readonly databases: PostgresDatabase[] = [];
-  private readonly officialImage: boolean;
+  private readonly props: PostgresClusterProps;
+  private publicSecret?: string;
 
   /**
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
@@ -44,8 +45,8 @@ export class PostgresCluster extends DataCluster {
     const { plan } = this;
     const operated = props.operator !== undefined;
     this.host = hostName(plan, props.pooler ? POOLER : PRIMARY);
-    this.officialImage = runsOfficialImage(props, operated);
-    if (!operated) warnOfSharedIssuer(this.node.path, props.certificates);
+    this.props = props;
+    if (!operated) warnOfSuperuserAccess(plan, this.node.path, props.certificates);
     this.users = this._manageUsers<PostgresUser>({
       serverCertificate: SERVER,
       reservedUsers: [SERVER, 'ca', 'root'],
@@ -77,6 +78,21 @@ export class PostgresCluster extends DataCluster {
   }
 
   /**
+   * The name of a Secret in the cluster's namespace with the certificate authority under the key `ca.crt`, for clients that have no grant. They may mount all
+   * of it, because its own key can neither log in nor act as the server. The Secret exists only if the program reads this property.
+   * @throws if `Certificates.secrets()` has no Secret for `public`
+   */
+  public get caSecretName(): string {
+    if (this.publicSecret === undefined) {
+      const { certificates } = this.props;
+      const certificate = ownCertificate({ name: this.clusterName, namespaceName: this.namespaceName }, PUBLIC, []);
+      this.publicSecret = certificates ? secretNameOf(certificates, this.clusterName, PUBLIC, this.node.path) : certificate.secretName;
+      this._addCertificate({ ...certificate, secretName: this.publicSecret });
+    }
+    return this.publicSecret;
+  }
+
+  /**
    * Declares a database. Only users with a grant can connect to it.
    * @param name lower-case letters, digits and underscores, at most 56
    * @throws if the name is declared twice, or would need quotes in SQL
@@ -87,12 +103,9 @@ export class PostgresCluster extends DataCluster {
     if (this.databases.some(({ databaseName }) => databaseName === name)) {
       refuse({ path, what: `addDatabase('${name}')`, got: 'the same name twice', expected: 'a unique name', change: 'use the result of the first call' });
     }
-    for (const { userName } of this.users.all) checkNoGroup(path, userName, name);
-    checkDatabase(path, name, options, this.officialImage);
-    const database = PostgresDatabase._of(path, name, options, this.users);
+    checkDatabase(path, name, options, this.props, this.props.operator !== undefined);
+    const database = PostgresDatabase._of({ path, users: this.users, addGroup: (group) => this.addGroup(group) }, name, options);
     this.databases.push(database);
-    this.addGroup(database.ownerRole);
-    this.addGroup(database.readerRole);
     const { extensions, locale } = options;
     this._addContent(() => ({ name, owner: database.ownerRole, ...extensions && { extensions }, ...locale && { settings: { locale } } }));
     return database;
@@ -110,8 +123,10 @@ export class PostgresCluster extends DataCluster {
       authentication: passwordOf(path, name, options),
       create: (credentials) => {
         checkUserRole(path, name);
-        for (const { databaseName } of this.databases) checkNoGroup(path, name, databaseName);
-        return PostgresUser._of(name, credentials, options.passwordSecret !== undefined);
+        for (const { databaseName, _roles } of this.databases) checkNoGroup(path, name, databaseName, _roles);
+        const user = PostgresUser._of(name, credentials, options);
+        if (user._createsDatabases && !this.users.all.some(({ _createsDatabases }) => _createsDatabases)) this.addGroup(CREATORS);
+        return user;
       },
     });
   }

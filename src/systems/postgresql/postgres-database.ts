@@ -1,5 +1,6 @@
 import { IConstruct } from 'constructs';
-import { ownerRole, readerRole } from './identity';
+import { ownerRole, readerRole, writerRole } from './identity';
+import { checkNoGroup } from './names';
 import { PostgresUser } from './postgres-user';
 import { refuse } from '../../core/guarantees/message';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
@@ -20,7 +21,7 @@ export interface PostgresDatabaseOptions {
   readonly initSql?: string[];
   /**
    * The locale for sorting and comparing text, such as `en_US.utf8`. It can't be changed after the database was created.
-   * @default 'C.UTF-8' - sorts by code point, so a new version of the image's C library can't corrupt indexes
+   * @default 'C.UTF-8' - sorts by code point; in clusters that were created with version 17 or later, without the C library of the image
    */
   readonly locale?: string;
 }
@@ -41,36 +42,50 @@ export interface PostgresGrantOptions {
   readonly variablePrefix?: string;
 }
 
+/** The parts of a cluster that its databases use. */
+interface Home {
+  readonly path: string;
+  readonly users: ClusterUsers<PostgresUser>;
+  addGroup(name: string): void;
+}
+
 /**
  * A database of a `PostgresCluster`. If it is removed from the program, it stays in PostgreSQL with its data.
  */
 export class PostgresDatabase {
   /** @internal */
-  public static _of(path: string, databaseName: string, options: PostgresDatabaseOptions, users: ClusterUsers<PostgresUser>): PostgresDatabase {
-    return new PostgresDatabase(path, databaseName, options, users);
+  public static _of(home: Home, databaseName: string, options: PostgresDatabaseOptions): PostgresDatabase {
+    return new PostgresDatabase(home, databaseName, options);
   }
 
-  /** The group that owns the database. Users with write access are its members. */
+  /** The group that owns the database. Users with `grantReadWrite()` are its members. */
   public readonly ownerRole: string;
   /** The group that can read all tables. */
   public readonly readerRole: string;
+  /** The group that can read and change rows, but owns nothing. It exists from the first `grantReadWriteData()` or `allowReadWriteData()` on. */
+  public readonly writerRole: string;
+  /** The groups that exist. @internal */
+  public readonly _roles: string[] = [];
   /** The group of each user with access. @internal */
   public readonly _groups = new Map<PostgresUser, string>();
 
   private constructor(
-    private readonly path: string,
+    private readonly home: Home,
     /** Its name. */
     public readonly databaseName: string,
     /** @internal */
     public readonly _options: PostgresDatabaseOptions,
-    private readonly users: ClusterUsers<PostgresUser>,
   ) {
     this.ownerRole = ownerRole(databaseName);
     this.readerRole = readerRole(databaseName);
+    this.writerRole = writerRole(databaseName);
+    this.addGroup(this.ownerRole);
+    this.addGroup(this.readerRole);
   }
 
   /**
-   * Lets a workload create, read and change all tables. Its sessions act as `ownerRole`. It gets a user with a password, a network policy, and the variables
+   * Lets a workload create, read and change all tables. Its sessions act as `ownerRole`, so row-level security does not apply to them, and they see
+   * and cancel their own queries only after `SET ROLE NONE`. It gets a user with a password, a network policy, and the variables
    * `PGHOST`, `PGPORT`, `PGDATABASE`, `PGUSER`, `PGPASSWORD`, `PGSSLMODE` and `PGSSLROOTCERT`. Variables that it already has are kept.
    * @param workload a Deployment or another workload of any cdk8s-plus version
    * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no `secretSync`
@@ -78,6 +93,17 @@ export class PostgresDatabase {
   public grantReadWrite(workload: IConstruct, options: PostgresGrantOptions = {}): PostgresUser {
     const user = this.connect(workload, options);
     this.allowReadWrite(user);
+    return user;
+  }
+
+  /**
+   * Lets a workload select, insert, update and delete the rows of all tables, and create temporary tables. It can't create, alter, truncate or drop other
+   * tables, row-level security applies to it, and it can see and cancel its own queries. It gets the same user and variables as with `grantReadWrite()`.
+   * @param workload a Deployment or another workload of any cdk8s-plus version
+   */
+  public grantReadWriteData(workload: IConstruct, options: PostgresGrantOptions = {}): PostgresUser {
+    const user = this.connect(workload, options);
+    this.allowReadWriteData(user);
     return user;
   }
 
@@ -93,21 +119,34 @@ export class PostgresDatabase {
 
   /** Gives write access to a user whose clients are not declared in this program. */
   public allowReadWrite(user: PostgresUser): void {
-    this.users.checkIsOwn('allowReadWrite(user)', user);
+    this.home.users.checkIsOwn('allowReadWrite(user)', user);
     this._groups.set(user, this.ownerRole);
+  }
+
+  /** Gives the access of `grantReadWriteData()` to a user whose clients are not declared in this program. */
+  public allowReadWriteData(user: PostgresUser): void {
+    this.home.users.checkIsOwn('allowReadWriteData(user)', user);
+    if (!this._roles.includes(this.writerRole)) this.addGroup(this.writerRole);
+    if (this._groups.get(user) !== this.ownerRole) this._groups.set(user, this.writerRole);
   }
 
   /** Gives read access to a user whose clients are not declared in this program. */
   public allowRead(user: PostgresUser): void {
-    this.users.checkIsOwn('allowRead(user)', user);
+    this.home.users.checkIsOwn('allowRead(user)', user);
     if (!this._groups.has(user)) this._groups.set(user, this.readerRole);
+  }
+
+  private addGroup(role: string): void {
+    for (const { userName } of this.home.users.all) checkNoGroup(this.home.path, userName, this.databaseName, [role]);
+    this._roles.push(role);
+    this.home.addGroup(role);
   }
 
   private connect(workload: IConstruct, { user, variablePrefix }: PostgresGrantOptions): PostgresUser {
     if (workload instanceof PostgresUser) {
       const problem = `'${workload.userName}' is a user, but a grant needs a workload`;
-      refuse({ path: this.path, what: 'grant(workload)', problem, change: 'write allowRead(user) or allowReadWrite(user)' });
+      refuse({ path: this.home.path, what: 'grant(workload)', problem, change: 'write allowRead(user) or allowReadWrite(user)' });
     }
-    return this.users.grant(workload, user, { prefix: variablePrefix, values: { PGDATABASE: this.databaseName } });
+    return this.home.users.grant(workload, user, { prefix: variablePrefix, values: { PGDATABASE: this.databaseName } });
   }
 }

@@ -1,6 +1,6 @@
-import { backupTask, withRestore } from './backup-tasks';
+import { backupTask, findBackupTask, withRestore } from './backup-tasks';
 import { backupPlan } from './backups';
-import { hostName, POOLER, PORT, PRIMARY, SERVER, SYSTEM } from './identity';
+import { hostName, POOLER, PORT, PRIMARY, SERVER, SUPERUSER, SYSTEM } from './identity';
 import { OPERATIONS } from './operations';
 import { pooler, poolerGroup } from './pooler';
 import { PostgresOptions } from './postgres-options';
@@ -35,7 +35,7 @@ export class PostgresEngine implements IDataEngine {
       if (value === undefined) continue;
       refuse({ path: request.path, what, problem: 'the official image does not contain the program for it', change: `remove ${what}, or ${fixes(request).operator}` });
     }
-    const component = singleServer(request, common.components[0], common.certificates[0], initializeAgain);
+    const component = singleServer(request, common, initializeAgain);
     const plan = {
       ...common,
       components: [common.restore ? withRestore(request, component, common.restore) : component],
@@ -43,7 +43,7 @@ export class PostgresEngine implements IDataEngine {
     };
     const tasks = [
       ...this.includes.setup ? [setupTask(plan, { operated: false, initializeAgain, databases: [], users: [] })] : [],
-      ...plan.backup ? [backupTask(request, plan, plan.backup)] : [],
+      ...plan.backup ? [backupTask, findBackupTask].map((task) => task(request, plan, plan.backup!, initializeAgain)) : [],
     ];
     return { ...plan, tasks: tasks.map((task) => ({ ...task, ...request.pods && { pod: request.pods } })) };
   }
@@ -102,7 +102,7 @@ function commonPlan(request: PlanRequest, options: PostgresOptions): WorkloadPla
       encrypted: true,
       credentials: Credentials.PASSWORD,
     }],
-    certificates: [serverCertificate(request)],
+    certificates: [serverCertificate(request), ...hasSuperuserCertificate(request) ? [ownCertificate(request, SUPERUSER, [])] : []],
     tasks: [],
     ...backup && { backup },
     ...restore && { restore },
@@ -110,6 +110,11 @@ function commonPlan(request: PlanRequest, options: PostgresOptions): WorkloadPla
     acceptedRisks: request.acceptedRisks,
     conflicts: settingConflicts(request, options.config),
   };
+}
+
+/** With an operator no Job logs in as the superuser. Existing Secrets may include only the server's certificate, which then has both purposes. */
+function hasSuperuserCertificate({ operatorName, secretNames }: PlanRequest): boolean {
+  return operatorName === undefined && (secretNames === undefined || Object.hasOwn(secretNames, SUPERUSER));
 }
 
 /** An operator also has Services for standbys, for all instances and for a pooler, which all show this certificate. */

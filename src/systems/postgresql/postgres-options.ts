@@ -80,28 +80,32 @@ export interface PostgresOptions {
   /** The version. Data of another major version needs a migration; see docs/postgresql/README.md. */
   readonly version: PostgresVersion;
   /**
-   * An image with further extensions, such as `pgvector/pgvector:0.8.0-pg17`. It must be based on the default image, and contain the same major version.
+   * An image with further extensions, such as `docker.io/pgvector/pgvector:0.8.6-pg17-trixie`. It must be based on the default image, with the same
+   * release of Debian, and contain the same major version. Another C library can corrupt existing indexes.
    * @default - `postgres` of Docker's official images, based on Debian; with CloudNativePG, the operator's `standard` image
    */
   readonly image?: string;
   /**
    * Settings by their names in postgresql.conf: `{ max_connections: '200' }`. Without an operator a change restarts the server.
-   * @default - memory settings from the memory limit, and log sizes from the volume's size
+   * @default - memory settings from the memory limit, and the limits of the log and of temporary files from the volume's size
    */
   readonly config?: Record<string, string>;
   /**
-   * Regular backups. `guarantees.recoveryPoint` and `guarantees.recoveryTime` need them.
+   * Regular backups. `guarantees.recoveryPoint` and `guarantees.recoveryTime` need them. Without an operator, a server with an empty volume
+   * waits until the store can be read, and refuses to start without its newest backup.
    * @default - none
    */
   readonly backup?: PostgresBackupOptions;
   /**
-   * The backup from which the cluster starts. It has no effect on a cluster that has data.
+   * The backup from which the cluster starts. It has no effect on a cluster that has data. Without an operator, a cluster that has made backups
+   * itself starts only from the newest of them, unless `initializeAgain` has a new word.
    * @default - the cluster starts empty
    */
   readonly restore?: PostgresRestoreOptions;
   /**
    * Permits one more initialization after the volume was lost: a word that this cluster has not used before, such as `lost-2026-12`. Without it, a cluster
-   * that once had data refuses to start on an empty volume. It never changes a volume with data. Not with an operator, which copies the data from another instance.
+   * that once had data refuses to start on an empty volume; in a new Kubernetes cluster, it accepts only its newest backup.
+   * It never changes a volume with data. Not with an operator, which copies the data from another instance.
    * @default - the volume is initialized only once
    */
   readonly initializeAgain?: string;

@@ -12,6 +12,12 @@ export interface PostgresUserOptions {
    * @default - a random password is created in the cluster, in the Secret `<cluster>-<user>-password`
    */
   readonly passwordSecret?: ISecret;
+  /**
+   * Whether it may create databases, as the test runners of Django and Rails do. For that it may connect to the database `postgres`, from where it
+   * can also drop each database for which it has `grantReadWrite()`.
+   * @default false
+   */
+  readonly createsDatabases?: boolean;
 }
 
 /**
@@ -19,8 +25,8 @@ export interface PostgresUserOptions {
  */
 export class PostgresUser {
   /** @internal */
-  public static _of(userName: string, credentials: UserCredentials, hasOwnSecret: boolean): PostgresUser {
-    return new PostgresUser(userName, credentials, hasOwnSecret);
+  public static _of(userName: string, credentials: UserCredentials, options: PostgresUserOptions): PostgresUser {
+    return new PostgresUser(userName, credentials, options.passwordSecret !== undefined, options.createsDatabases === true);
   }
 
   /** The name of its role in PostgreSQL: the user's name with underscores instead of hyphens. */
@@ -35,6 +41,8 @@ export class PostgresUser {
     public readonly _credentials: UserCredentials,
     /** Whether the program names an existing Secret. @internal */
     public readonly _hasOwnSecret: boolean,
+    /** @internal */
+    public readonly _createsDatabases: boolean,
   ) {
     this.roleName = userRole(userName);
     this.secretName = _credentials.secretName;

@@ -1,4 +1,5 @@
 import { PORT, SERVER, SYSTEM, VOLUME_PATH } from './identity';
+import { warnOfHarmfulImage } from './images';
 import { PostgresOptions } from './postgres-options';
 import { settings } from './settings';
 import { checkSettings } from './settings-check';
@@ -39,6 +40,7 @@ export function server(request: PlanRequest, options: PostgresOptions): Componen
   checkStorage(request);
   checkNoPassword(request, options);
   checkSettings(request, options, memoryBytes);
+  if (typeof options.image === 'string' && kind === OFFICIAL) warnOfHarmfulImage(path, options.image, options.version);
   return {
     name: SERVER,
     life: ComponentLife.MEMBER,

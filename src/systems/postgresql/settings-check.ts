@@ -1,5 +1,6 @@
+import { otherImage } from './images';
 import { CHOICES, KNOWN_SETTINGS, SettingKind } from './known-settings';
-import { LIBRARIES, otherImage, runsOfficialImage } from './official-image';
+import { LIBRARIES, runsOfficialImage } from './official-image';
 import { PostgresOptions } from './postgres-options';
 import { refuse, warn } from '../../core/guarantees/message';
 import { nearest } from '../../core/guarantees/nearest';
@@ -52,7 +53,7 @@ export function checkSettings(request: PlanRequest, options: PostgresOptions, me
   }
   const library = config.shared_preload_libraries?.split(',').map((name) => name.trim()).find((name) => name !== '' && !LIBRARIES.includes(name));
   if (official && library !== undefined) {
-    refuse({ path, what: "config['shared_preload_libraries']", problem: `the official image does not contain '${library}'`, change: otherImage(library) });
+    refuse({ path, what: "config['shared_preload_libraries']", problem: `the official image does not contain '${library}'`, change: otherImage(library, version) });
   }
   if (config.wal_level === 'minimal' && (config.max_wal_senders !== '0' || request.replicas > 1)) {
     refuse({ path, what: "config['wal_level']", problem: "'minimal' only works with one instance and max_wal_senders: '0'", change: 'remove it' });

@@ -27,6 +27,8 @@ export function settings(request: PlanRequest, memoryBytes: number, { config = {
     max_wal_size: `${between(128, disk / 8, 4096)}MB`,
     // Without a limit, the slot of a lost standby or of a forgotten subscriber keeps the log until the volume is full.
     max_slot_wal_keep_size: `${Math.floor(disk / 4)}MB`,
+    // A query whose sort is larger fails, instead of filling the volume. The limit applies to each process.
+    temp_file_limit: `${Math.floor(disk / 4)}MB`,
     ...operated ? { wal_keep_size: `${between(32, disk / 16, 512)}MB` } : {},
     ...operated && backup ? { archive_timeout: `${archiveSeconds(request.promise)}s` } : {},
     ...config,

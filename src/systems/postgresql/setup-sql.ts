@@ -1,4 +1,5 @@
-import { DECLARED_USERS } from './identity';
+import { CREATORS, DECLARED_USERS } from './identity';
+import { localeProvider } from './locale';
 import { PostgresDatabase } from './postgres-database';
 import { PostgresUser } from './postgres-user';
 import { FilePlan } from '../../core/plan';
@@ -17,42 +18,25 @@ export interface Declared {
 
 /** The comment that records that `initSql` has run. A dump contains it too. */
 const INITIALIZED = 'cdk8s-data has run initSql';
-
-/**
- * The permissions in one database. Only its owner can alter a table, so the sessions of writers act as the database's owner, and all writers share its objects.
- * A session can leave that role, so each writer also passes the permissions for its own objects on to the two groups.
- * https://www.postgresql.org/docs/17/sql-alterdefaultprivileges.html
- */
-const RIGHTS = [
-  // exporters of metrics connect to all databases
-  'REVOKE ALL ON DATABASE :DBNAME FROM PUBLIC; GRANT CONNECT ON DATABASE :DBNAME TO :reader, pg_monitor;',
-  ...[['TABLES', 'SELECT'], ['SEQUENCES', 'SELECT'], ['SCHEMAS', 'USAGE']].map(([objects, read]) =>
-    `ALTER DEFAULT PRIVILEGES FOR ROLE :writers GRANT ALL ON ${objects} TO :owner; ALTER DEFAULT PRIVILEGES FOR ROLE :writers GRANT ${read} ON ${objects} TO :reader;`),
-  // Without being a superuser, only a role itself may change its defaults. REASSIGN OWNED would also move whole databases, so their owners are omitted.
-  "SELECT format('SET ROLE %1$s; ALTER ROLE %1$s IN DATABASE %2$s SET role TO %3$s; SET ROLE NONE', name, :'DBNAME', CASE WHEN name = ANY (string_to_array(:'writers', ',')) THEN :'owner' ELSE 'DEFAULT' END),",
-  "  CASE WHEN member NOT IN (SELECT datdba FROM pg_database) THEN format('REASSIGN OWNED BY %s TO %s', name, :'owner') END",
-  `  FROM pg_auth_members, text(member::regrole) name WHERE roleid = '${DECLARED_USERS}'::regrole AND pg_has_role(member, 'USAGE') \\gexec`,
-  // Objects that were created before these defaults have no permissions yet. Permissions that people have changed are kept.
-  "SELECT format('GRANT ALL ON %1$s TO %2$s; GRANT SELECT ON %1$s TO %3$s', oid::regclass, :'owner', :'reader') FROM pg_class",
-  "  WHERE relacl IS NULL AND relkind IN ('r', 'p', 'v', 'm', 'S') AND relpersistence <> 't' AND relowner::regrole::text = ANY (string_to_array(:'writers', ',')) \\gexec",
-  "SELECT format('GRANT ALL ON SCHEMA %1$I TO %2$s; GRANT USAGE ON SCHEMA %1$I TO %3$s', nspname, :'owner', :'reader') FROM pg_namespace",
-  "  WHERE nspacl IS NULL AND nspowner::regrole::text = ANY (string_to_array(:'writers', ',')) \\gexec",
-];
+/** The comment on groups that only exist when a grant needs them. It tells them from groups of the same name that people have created. */
+const MANAGED = 'cdk8s-data manages the declared users in this group';
 
 /** Returns the groups of a user. */
 export function groupsOf(user: PostgresUser, databases: readonly PostgresDatabase[]): string[] {
-  return [DECLARED_USERS, ...databases.flatMap(({ _groups }) => _groups.get(user) ?? [])];
+  return [DECLARED_USERS, ...user._createsDatabases ? [CREATORS] : [], ...databases.flatMap(({ _groups }) => _groups.get(user) ?? [])];
 }
 
-/** Returns `setup.sql` and the files that it includes. */
-export function setupFiles(declared: Declared): FilePlan[] {
+/** Returns the files that setup.sh runs, and those that they include. */
+export function setupFiles(declared: Declared, major: number): FilePlan[] {
   const { operated, databases } = declared;
-  const file = (name: string, lines: string[]) => ({ name, content: lines.map((line) => `${line}\n`).join('') });
+  const file = (name: string, parts: string[]) => ({ name, content: parts.map((part) => `${part.trim()}\n`).join('') });
   return [
-    file('setup.sql', [...operated ? [] : roles(declared), ...databases.flatMap((database) => inDatabase(database, declared))]),
-    ...databases.length > 0 ? [file('rights.sql', RIGHTS)] : [],
+    ...operated ? [] : [file('roles.sql', roles(declared))],
+    ...databases.map((database) => file(`${database.databaseName}.database.sql`, inDatabase(database, declared, major))),
+    ...databases.length > 0 ? [file('rights.sql', [...operated ? [END_FORMER_OWNERS] : [], ...RIGHTS])] : [],
+    ...databases.some(hasDataGrant) ? [file('data-rights.sql', DATA_RIGHTS)] : [],
     // on a separate line, because the text may end with a comment
-    ...databases.filter(hasInitSql).map(({ databaseName, _options }) => file(`${databaseName}.init.sql`, _options.initSql!.flatMap((sql) => [sql.trim(), ';']))),
+    ...databases.filter(hasInitSql).map(({ databaseName, _options }) => file(`${databaseName}.init.sql`, _options.initSql!.flatMap((sql) => [sql, ';']))),
   ];
 }
 
@@ -60,36 +44,145 @@ function hasInitSql({ _options: { initSql = [] } }: PostgresDatabase): boolean {
   return initSql.length > 0;
 }
 
+function hasDataGrant({ _roles, writerRole }: PostgresDatabase): boolean {
+  return _roles.includes(writerRole);
+}
+
 /** Creates the roles. All users lose their login and their groups, and the declared ones get them back, in one transaction. */
 function roles({ databases, users }: Declared): string[] {
   const groups = databases.flatMap(({ ownerRole, readerRole }) => [ownerRole, readerRole]);
-  const names = [DECLARED_USERS, ...groups, ...users.map(({ roleName }) => roleName)];
-  const everDeclared = `(SELECT member FROM pg_auth_members WHERE roleid = '${DECLARED_USERS}'::regrole)`;
+  const creators = users.filter(({ _createsDatabases }) => _createsDatabases);
+  const optionalGroups = [...databases.filter(hasDataGrant).map(({ writerRole }) => writerRole), ...creators.length > 0 ? [CREATORS] : []];
+  const names = [DECLARED_USERS, ...groups, ...optionalGroups, ...users.map(({ roleName }) => roleName)];
   return [
     'BEGIN;',
-    `SELECT 'CREATE ROLE ' || name FROM unnest('{${names}}'::text[]) name WHERE to_regrole(name) IS NULL \\gexec`,
-    `SELECT format('ALTER ROLE %s NOLOGIN', member::regrole) FROM ${everDeclared} users \\gexec`,
-    `SELECT format('REVOKE %s FROM %s', roleid::regrole, member::regrole) FROM pg_auth_members JOIN ${everDeclared} users USING (member)`,
-    "  JOIN pg_database ON roleid::regrole::text IN (datname || '_owner', datname || '_reader') \\gexec",
-    ...users.map((user) => `ALTER ROLE ${user.roleName} LOGIN; GRANT ${groupsOf(user, databases).join(', ')} TO ${user.roleName};`),
-    'COMMIT;',
-    `SELECT pg_terminate_backend(pid) FROM pg_stat_activity JOIN pg_roles ON oid = usesysid WHERE NOT rolcanlogin AND oid IN ${everDeclared};`,
+    `
+SELECT format('CREATE ROLE %s', name)
+  FROM unnest('{${names}}'::text[]) AS name
+  WHERE to_regrole(name) IS NULL \\gexec`,
+    ...optionalGroups.map((group) => `COMMENT ON ROLE ${group} IS '${MANAGED}';`),
+    `
+CREATE TEMPORARY TABLE users AS
+  SELECT member FROM pg_auth_members WHERE roleid = '${DECLARED_USERS}'::regrole;`,
+    // Databases that were removed from the program have groups too.
+    `
+CREATE TEMPORARY TABLE earlier_memberships AS
+  SELECT roleid, member FROM pg_auth_members JOIN users USING (member)
+  WHERE roleid::regrole::text = ANY ('{${groups}}')
+    OR roleid::regrole::text IN (SELECT datname || suffix FROM pg_database, unnest('{_owner,_reader}'::text[]) AS suffix)
+    OR shobj_description(roleid, 'pg_authid') = '${MANAGED}';`,
+    "SELECT format('ALTER ROLE %s NOLOGIN', member::regrole) FROM users \\gexec",
+    `SELECT format('ALTER ROLE %s NOCREATEDB', member::regrole) FROM earlier_memberships WHERE roleid = to_regrole('${CREATORS}') \\gexec`,
+    "SELECT format('REVOKE %s FROM %s', roleid::regrole, member::regrole) FROM earlier_memberships \\gexec",
+    ...users.flatMap((user) => [`ALTER ROLE ${user.roleName} LOGIN;`, `GRANT ${groupsOf(user, databases).join(', ')} TO ${user.roleName};`]),
+    ...creators.map(({ roleName }) => `ALTER ROLE ${roleName} CREATEDB;`),
+    // A session keeps the role that it acts as, even if its user has left that group. With `\;` psql sends both statements at once, so the server
+    // ends the sessions even if the Job is killed after the commit.
+    `
+COMMIT \\;
+SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+  WHERE usesysid IN (SELECT member FROM users JOIN pg_roles ON oid = member WHERE NOT rolcanlogin)
+    OR usesysid IN (SELECT member FROM earlier_memberships WHERE NOT pg_has_role(member, roleid, 'MEMBER'));`,
   ];
 }
 
-function inDatabase(database: PostgresDatabase, { operated, users }: Declared): string[] {
-  const { databaseName: name, ownerRole, readerRole, _groups: groups, _options: { extensions = [], locale } } = database;
-  const writers = users.filter((user) => groups.get(user) === ownerRole).map(({ roleName }) => roleName);
-  const create = `CREATE DATABASE ${name}${locale === undefined ? '' : ` TEMPLATE template0 LOCALE ''${locale}''`}`;
+function inDatabase(database: PostgresDatabase, { operated, users }: Declared, major: number): string[] {
+  const { databaseName: name, ownerRole, readerRole, writerRole, _groups: groups, _options: { extensions = [], locale } } = database;
+  const membersOf = (group: string) => users.filter((user) => groups.get(user) === group).map(({ roleName }) => roleName);
+  const create = `CREATE DATABASE ${name}${locale === undefined ? '' : ` TEMPLATE template0 LOCALE_PROVIDER ${localeProvider(locale, major)} LOCALE ''${locale}''`}`;
   return [
     ...operated ? [] : [`SELECT '${create}' WHERE '${name}' NOT IN (SELECT datname FROM pg_database) \\gexec`, `ALTER DATABASE ${name} OWNER TO ${ownerRole};`],
     `\\connect ${name}`,
     ...operated ? [] : extensions.map((extension) => `CREATE EXTENSION IF NOT EXISTS "${extension}" SCHEMA public CASCADE;`),
-    `\\set owner ${ownerRole} \\set reader ${readerRole} \\set writers ${[ownerRole, ...writers]}`,
+    `\\set owner ${ownerRole}`,
+    `\\set reader ${readerRole}`,
+    `\\set owners ${[ownerRole, ...membersOf(ownerRole)]}`,
+    `\\set writers '${membersOf(writerRole)}'`,
     '\\ir rights.sql',
+    ...hasDataGrant(database) ? [`\\set writer ${writerRole}`, '\\ir data-rights.sql'] : [],
     ...hasInitSql(database) ? once(database, operated) : [],
   ];
 }
+
+/** The users whose new sessions in this database act as its owner. */
+const ACTING_AS_OWNER = `SELECT setrole FROM pg_db_role_setting JOIN pg_database ON oid = setdatabase
+      WHERE datname = :'DBNAME' AND 'role=' || :'owner' = ANY (setconfig)`;
+
+/** The declared users that the Job may change. With an operator, it is no member of removed users. */
+const USERS = `pg_auth_members, text(member::regrole) AS name
+  WHERE roleid = '${DECLARED_USERS}'::regrole AND pg_has_role(member, 'USAGE')`;
+
+/** An operator removes a user from the owner's group, but does not end its sessions. The Job fails and tries again until the operator has done its part. */
+const END_FORMER_OWNERS = `
+SELECT CASE WHEN pg_has_role(member, :'owner', 'MEMBER')
+    THEN format('DO $$ BEGIN RAISE ''the operator has not removed %s from %s yet''; END $$', name, :'owner')
+    ELSE format('SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usesysid = %s', member) END
+  FROM ${USERS}
+    AND name <> ALL (string_to_array(:'owners', ','))
+    AND member IN (${ACTING_AS_OWNER}) \\gexec`;
+
+/**
+ * The permissions in one database. Only its owner can alter a table, so the sessions of the users in `:owners` act as the database's owner, and share its
+ * objects. A session can leave that role, so each of them also passes the permissions for its own objects on to the groups.
+ * https://www.postgresql.org/docs/17/sql-alterdefaultprivileges.html
+ */
+const RIGHTS = [
+  'REVOKE ALL ON DATABASE :DBNAME FROM PUBLIC;',
+  // exporters of metrics connect to all databases
+  'GRANT CONNECT ON DATABASE :DBNAME TO :reader, pg_monitor;',
+  ...[['TABLES', 'SELECT'], ['SEQUENCES', 'SELECT'], ['SCHEMAS', 'USAGE']].flatMap(([objects, read]) => [
+    `ALTER DEFAULT PRIVILEGES FOR ROLE :owners GRANT ALL ON ${objects} TO :owner;`,
+    `ALTER DEFAULT PRIVILEGES FOR ROLE :owners GRANT ${read} ON ${objects} TO :reader;`,
+  ]),
+  // REASSIGN OWNED would also move whole databases, so their owners are omitted. Users with a grant for data keep their temporary tables and large objects.
+  `
+SELECT format('REASSIGN OWNED BY %s TO %s', name, :'owner')
+  FROM ${USERS}
+    AND member NOT IN (SELECT datdba FROM pg_database)
+    AND (name <> ALL (string_to_array(:'writers', ',')) OR member IN (${ACTING_AS_OWNER})) \\gexec`,
+  // Without being a superuser, only a role itself may change its defaults.
+  `
+SELECT format('SET ROLE %s', name),
+    format('ALTER ROLE %s IN DATABASE %s SET role TO %s', name, :'DBNAME',
+      CASE WHEN name = ANY (string_to_array(:'owners', ',')) THEN :'owner' ELSE 'DEFAULT' END),
+    'SET ROLE NONE'
+  FROM ${USERS} \\gexec`,
+  // Objects that were created before these defaults have no permissions yet. Permissions that people have changed are kept.
+  `
+SELECT format('GRANT ALL ON %1$s TO %2$s; GRANT SELECT ON %1$s TO %3$s', oid::regclass, :'owner', :'reader')
+  FROM pg_class
+  WHERE relacl IS NULL AND relkind IN ('r', 'p', 'v', 'm', 'S') AND relpersistence <> 't'
+    AND relowner::regrole::text = ANY (string_to_array(:'owners', ',')) \\gexec`,
+  `
+SELECT format('GRANT ALL ON SCHEMA %1$I TO %2$s; GRANT USAGE ON SCHEMA %1$I TO %3$s', nspname, :'owner', :'reader')
+  FROM pg_namespace
+  WHERE nspacl IS NULL AND nspowner::regrole::text = ANY (string_to_array(:'owners', ',')) \\gexec`,
+];
+
+/** Without TRUNCATE, which ignores row-level security. */
+const ON_ROWS = 'SELECT, INSERT, UPDATE, DELETE';
+
+/** The permissions of the group for data. Existing objects get them only the first time, so that permissions that people revoke stay revoked. */
+const DATA_RIGHTS = [
+  'BEGIN;',
+  'GRANT CONNECT, TEMPORARY ON DATABASE :DBNAME TO :writer;',
+  "SELECT NOT EXISTS (SELECT FROM pg_default_acl, aclexplode(defaclacl) WHERE grantee = :'writer'::regrole) AS is_new_group \\gset",
+  `ALTER DEFAULT PRIVILEGES FOR ROLE :owners GRANT ${ON_ROWS} ON TABLES TO :writer;`,
+  'ALTER DEFAULT PRIVILEGES FOR ROLE :owners GRANT USAGE, SELECT ON SEQUENCES TO :writer;',
+  'ALTER DEFAULT PRIVILEGES FOR ROLE :owners GRANT USAGE ON SCHEMAS TO :writer;',
+  '\\if :is_new_group',
+  `
+SELECT format('GRANT %s ON %s TO %s', CASE relkind WHEN 'S' THEN 'USAGE, SELECT' ELSE '${ON_ROWS}' END, oid::regclass, :'writer')
+  FROM pg_class
+  WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S') AND relpersistence <> 't'
+    AND relowner::regrole::text = ANY (string_to_array(:'owners', ',')) \\gexec`,
+  `
+SELECT format('GRANT USAGE ON SCHEMA %I TO %s', nspname, :'writer')
+  FROM pg_namespace
+  WHERE nspowner::regrole::text = ANY (string_to_array(:'owners', ',')) \\gexec`,
+  '\\endif',
+  'COMMIT;',
+];
 
 /**
  * Runs `initSql` unless a comment records it. Without an operator the session is that of a superuser, so the comment is on the owner's role, where users can't
@@ -102,7 +195,10 @@ function once({ databaseName: name, ownerRole }: PostgresDatabase, operated: boo
   return [
     `SELECT shobj_description(${oid}, '${catalog}') IS DISTINCT FROM '${INITIALIZED}' AS cdk8s_data_first \\gset`,
     '\\if :cdk8s_data_first',
-    `BEGIN; COMMENT ON ${object} IS '${INITIALIZED}'; SET LOCAL ROLE ${ownerRole}; SET LOCAL search_path = public;`,
+    'BEGIN;',
+    `COMMENT ON ${object} IS '${INITIALIZED}';`,
+    `SET LOCAL ROLE ${ownerRole};`,
+    'SET LOCAL search_path = public;',
     `\\ir ${name}.init.sql`,
     'COMMIT;',
     '\\endif',

@@ -1,9 +1,11 @@
 import { adminLogin, setupLogin } from './admin-login';
-import { initializedSecret, PORT, SETUP } from './identity';
+import { initializedSecret, newestBackupMap, PORT, SETUP } from './identity';
 import { script } from './scripts';
 import { Declared, setupFiles } from './setup-sql';
 import { TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
+import { majorOf } from '../../core/props/version';
+import { selector } from '../../render/builtin/names';
 import { currentName } from '../../render/builtin/task';
 
 /** The declarations that the setup task applies. */
@@ -16,7 +18,7 @@ export interface Setup extends Declared {
  * and records that the volume has data.
  */
 export function setupTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
-  const { operated, users, initializeAgain } = setup;
+  const { operated, databases, users, initializeAgain } = setup;
   const [{ image, user }] = plan.components;
   const login = operated ? setupLogin(plan) : adminLogin(plan);
   const current = currentName(plan, SETUP);
@@ -34,14 +36,22 @@ export function setupTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
     temporaryBytes: 16 * MIB,
     environment: {
       ...login.environment,
+      SETUP_JOBS: Object.entries(selector(plan, SETUP)).map(([label, value]) => `${label}=${value}`).join(),
+      ...databases.length > 0 ? { DATABASES: databases.map(({ databaseName }) => databaseName).join(' ') } : {},
       ...generated.length > 0 ? { GENERATED: generated.join(' ') } : {},
-      ...operated ? {} : { INITIALIZED: initializedSecret(plan.name, initializeAgain) },
+      ...operated ? {} : { INITIALIZED: initializedSecret(plan.name, initializeAgain), NEWEST_BACKUP: newestBackupMap(plan.name) },
     },
     secrets: [...login.secrets, ...passwords],
     secretVariables: login.secretVariables,
-    files: [script('setup.sh'), ...setupFiles(setup)],
-    // `create` can't be limited to names, but it does not allow reading or changing Secrets
-    permissions: [{ apiGroup: '', resource: 'secrets', verbs: ['create'] }, { apiGroup: '', resource: 'configmaps', verbs: ['get'], resourceNames: [current] }],
+    files: [script('setup.sh'), script('kubernetes.sh'), ...setupFiles(setup, majorOf(plan.version))],
+    permissions: [
+      // `create` can't be limited to names, but it does not allow reading or changing Secrets
+      { apiGroup: '', resource: 'secrets', verbs: ['create'] },
+      { apiGroup: '', resource: 'configmaps', verbs: ['get'], resourceNames: [current] },
+      ...operated ? [] : [{ apiGroup: '', resource: 'configmaps', verbs: ['delete'], resourceNames: [newestBackupMap(plan.name)] }],
+      // The names of earlier Jobs are not known at synthesis.
+      { apiGroup: 'batch', resource: 'jobs', verbs: ['list', 'delete'] },
+    ],
     exclusive: true,
     closed: true,
     uses: [PORT.name],

@@ -1,7 +1,9 @@
-import { DATA_PATH, DECLARED_USERS, initializedSecret } from './identity';
+import { superuserCertificate } from './admin-login';
+import { backupQuestion } from './backup-tasks';
+import { CREATORS, DATA_PATH, DECLARED_USERS, initializedSecret, newestBackupMap } from './identity';
 import { script } from './scripts';
 import { refuse } from '../../core/guarantees/message';
-import { CertificatePlan, ComponentPlan } from '../../core/plan';
+import { ComponentPlan, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { shown } from '../../core/props/values';
 import { PlanRequest } from '../../workloads/cluster/engine';
@@ -10,15 +12,19 @@ const FILES = '/etc/postgresql/files';
 
 const HOST_RULES = [
   'local all postgres peer',
-  // The superuser has no password. Jobs log in with the server's certificate, whose whole subject must match, because other clusters may have the same issuer.
+  // The superuser has no password. Jobs log in with a certificate, whose whole subject must match, because other clusters may have the same issuer.
   'hostssl all postgres all cert clientname=DN map=admin',
-  // From there a user could drop its database, as `rails db:reset` does, but could not create it again.
+  // Test runners create their databases from there.
+  `hostssl postgres +${CREATORS} all scram-sha-256`,
+  // From there another user could drop its database, as `rails db:reset` does, but could not create it again.
   `hostssl postgres,template1 +${DECLARED_USERS} all reject`,
   'hostssl all all all scram-sha-256',
 ];
 
 /** The single instance without an operator: its start script, files and Secrets. */
-export function singleServer(request: PlanRequest, server: ComponentPlan, certificate: CertificatePlan, again?: string): ComponentPlan {
+export function singleServer(request: PlanRequest, plan: WorkloadPlan, again?: string): ComponentPlan {
+  const { components: [server], certificates: [certificate], backup } = plan;
+  const superuser = superuserCertificate(plan);
   if (again !== undefined && (typeof again !== 'string' || !/^[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?$/.test(again))) {
     refuse({ path: request.path, what: 'initializeAgain', got: shown(again), expected: 'at most 40 lower-case letters, digits and hyphens', change: "write initializeAgain: 'lost-2026-12'" });
   }
@@ -26,12 +32,13 @@ export function singleServer(request: PlanRequest, server: ComponentPlan, certif
     ...server,
     // Settings on the command line win over ALTER SYSTEM, so the manifests show what applies.
     command: ['bash', `${FILES}/start.sh`, ...Object.entries(server.settings!).map(([name, value]) => `--${name}=${value}`)],
-    environment: { PGDATA: DATA_PATH },
+    environment: { CLUSTER: request.name, PGDATA: DATA_PATH },
     filesPath: FILES,
     files: [
       script('start.sh'),
       { name: 'pg_hba.conf', content: HOST_RULES.map((line) => `${line}\n`).join('') },
-      { name: 'pg_ident.conf', content: `admin "CN=${certificate.commonName},O=${certificate.organization}" postgres\n` },
+      { name: 'pg_ident.conf', content: `admin "CN=${superuser.commonName},O=${superuser.organization}" postgres\n` },
+      ...backup ? [backupQuestion(request, backup, again)] : [],
     ],
     // the folder of the socket
     runPath: '/run/postgresql',
@@ -42,5 +49,7 @@ export function singleServer(request: PlanRequest, server: ComponentPlan, certif
       { name: 'tls', secretName: certificate.secretName, path: '/etc/postgresql/tls' },
       { name: 'initialized', secretName: initializedSecret(request.name, again), path: '/etc/postgresql/initialized', optional: true },
     ],
+    // also without backups, so that declaring them does not restart the server
+    configs: [{ name: 'newest-backup', configMapName: newestBackupMap(request.name), path: '/etc/postgresql/newest-backup', optional: true }],
   };
 }

@@ -167,6 +167,11 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     this.workload.addConflicts(conflicts);
   }
 
+  /** Adds a certificate that only some declarations need. @internal */
+  protected _addCertificate(plan: CertificatePlan): void {
+    this.addLateCertificate(plan);
+  }
+
   /** Adds a Secret with a random password, which is created in the cluster. @internal */
   protected _addPassword(secretName: string): void {
     if (this.passwords.length === 0) this._addTask('passwords', () => passwordsTask(this.base, this.passwords));

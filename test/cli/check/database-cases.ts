@@ -1,5 +1,6 @@
 import { Case } from './cases';
 import { deployment, kafka, object, ours, pool, statefulSet, template } from './objects';
+import { declare } from '../../systems/postgresql/declare';
 
 const database = (image: string, volumeMounts: object[] = [{ name: 'data', mountPath: '/data' }]) =>
   statefulSet({ spec: { template: template({ containers: [{ name: 'store', image, volumeMounts }] }) } });
@@ -13,6 +14,7 @@ const refused = (when: string, was: string, is: string, ...says: string[]): Case
 const supported = (when: string, was: string, is: string): Case => ({ when, before: [database(was)], after: [database(is)] });
 const custom = (apiVersion: string, kind: string, spec: object) => object(apiVersion, kind, 'db', { spec });
 const cnpg = (tag: string) => custom('postgresql.cnpg.io/v1', 'Cluster', { imageName: `ghcr.io/cloudnative-pg/postgresql:${tag}` });
+const postgres = (image?: string) => declare({ image }).objects();
 const flink = (job: object, spec: object = {}) =>
   object('flink.apache.org/v1beta1', 'FlinkDeployment', 'fraud', { spec: { image: 'fraud:1', job: { parallelism: 4, ...job }, ...spec } });
 const files = [{ name: 'files', persistentVolumeClaim: { claimName: 'files' } }];
@@ -30,6 +32,10 @@ export const DATABASE_CASES: Record<string, Case[]> = {
     { when: 'members get another zone', before: [zones('a b c')], after: [zones('d c b a')] },
     { when: 'an engine begins to record the racks', before: [racks()], after: [racks('a b c')] },
     { when: 'members without persistent volumes get other racks', before: [racks('a', { volumeClaimTemplates: [] })], after: [racks('b', { volumeClaimTemplates: [] })] },
+  ],
+  'change/image-family': [
+    { when: 'PostgreSQL gets an image with another C library', before: postgres(), after: postgres('postgres:17.12-bookworm'), finds: ['image'], says: ['REINDEX'] },
+    { when: 'PostgreSQL gets an image of the same family', before: postgres(), after: postgres('postgres:17.13') },
   ],
   'change/version-step': [
     refused('PostgreSQL gets another major version', 'postgres:17.2', 'postgres:18.1', 'does not start on the data', 'pg_upgrade'),

@@ -47,6 +47,21 @@ test('only the pods that use the store get its cloud identity', () => {
   expect(declare({ backup: { store } }).find('CronJob').spec.jobTemplate.spec.template.metadata.labels['azure.workload.identity/use']).toBe('true');
 });
 
+test('the Job that looks for backups has the ServiceAccount of the backups, and answers the question of the server', () => {
+  const questions = [{}, { initializeAgain: 'lost' }, { backup: { store: ObjectStore.s3({ bucket: 'other' }) } }].map((props) => {
+    const { find } = declare({ backup: { store: STORE }, ...props });
+    const job = find('Job', 'db-backup');
+    expect(job.spec.template.spec.serviceAccountName).toBe('db-backup');
+    expect(variables(containerOf(job)).QUESTION).toBe(find('ConfigMap', 'db-server').data['backup-question']);
+    return variables(containerOf(job)).QUESTION;
+  });
+  expect(new Set(questions).size).toBe(3);
+});
+
+test('declaring backups does not restart the server', () => {
+  expect(declare({ backup: { store: STORE } }).find('StatefulSet')).toEqual(declare().find('StatefulSet'));
+});
+
 test('a restore reads the folder of its source', () => {
   const { find } = declare({ restore: { store: STORE, clusterName: 'old', before: '2026-12-25T10:00:00Z' } });
   expect(variables(containerOf(find('StatefulSet')))).toMatchObject({ BACKUPS: expect.stringMatching(/:shop-backups\/old$/), BEFORE: '20261225T100000Z' });

@@ -30,7 +30,7 @@ describe('these parts of a PostgreSQL cluster never change', () => {
     const { roleName, secretName } = orders.grantReadWrite(workload('web-shop'));
     expect([db.host, db.port, roleName, secretName]).toEqual(['db-rw.shop.svc', 5432, 'web_shop', 'db-web-shop-password']);
     expect(db.plan.principals!.filter(({ credentials }) => credentials === 'none').map(({ name }) => name)).toEqual(['cdk8s_data_users', 'orders_owner', 'orders_reader']);
-    expect(db.plan.certificates.map((certificate) => certificate.secretName)).toEqual(['db-server-tls']);
+    expect(db.plan.certificates.map((certificate) => certificate.secretName)).toEqual(['db-server-tls', ...props === OPERATED ? [] : ['db-postgres-tls']]);
   });
 
   test('the custom resources of the operator', () => {

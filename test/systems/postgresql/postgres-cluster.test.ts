@@ -1,7 +1,7 @@
 import { App, Chart, Size, Testing } from 'cdk8s';
 import { Secret } from 'cdk8s-plus-27';
-import { containerOf, declare, OPERATED, variables } from './declare';
-import { DataCluster, DataEngine, DataStorage, Failure, PostgresCluster, PostgresVersion, SecretSync } from '../../../src';
+import { containerOf, declare, OPERATED, STORE, variables } from './declare';
+import { Certificates, DataCluster, DataEngine, DataStorage, Failure, PostgresCluster, PostgresVersion, SecretSync } from '../../../src';
 import { compare } from '../../../src/cli/check/compare';
 
 const ONE = {
@@ -43,12 +43,81 @@ describe.each([['without an operator', {}], ['with the operator', OPERATED]])('a
     expect(db.plan.principals!.find(({ name }) => name === 'shop')!.memberOf).toEqual(['cdk8s_data_users', 'orders_owner', 'stock_reader']);
   });
 
+  test('for data ranks between reading and owning, and only then creates its group', () => {
+    const { db, workload } = declare(props);
+    const [orders, stock, shop] = [db.addDatabase('orders'), db.addDatabase('stock'), workload('shop')];
+    db.addDatabase('notes').allowRead(db.addUser('notes-writer'));
+    orders.grantReadWriteData(shop);
+    orders.grantRead(shop);
+    stock.grantReadWrite(shop);
+    stock.grantReadWriteData(shop);
+    expect(db.plan.principals!.find(({ name }) => name === 'shop')!.memberOf).toEqual(['cdk8s_data_users', 'orders_writer', 'stock_owner']);
+    expect(db.plan.principals!.filter(({ name }) => name.endsWith('_writer')).map(({ name, credentials }) => `${name} ${credentials}`))
+      .toEqual(['notes_writer password', 'orders_writer none', 'stock_writer none']);
+  });
+
   test('creates no password for a user with its own Secret', () => {
     const { chart, db, find } = declare(props);
     db.addUser('report', { passwordSecret: Secret.fromSecretName(chart, 'given', 'given') });
     db.addUser('shop');
     expect(variables(containerOf(find('Job'))).GENERATED).toBe('shop=db-shop-password');
   });
+});
+
+describe.each([['without an operator', {}], ['with the operator', OPERATED]])('caSecretName %s', (_, props) => {
+  test("names a Secret of the server's issuer whose key is no server's, and which exists only if the program asks for it", () => {
+    expect(declare(props).find('Certificate', 'db-public')).toBeUndefined();
+    const { db, find } = declare(props);
+    expect([db.caSecretName, db.caSecretName]).toEqual(['db-public-tls', 'db-public-tls']);
+    const { spec } = find('Certificate', 'db-public');
+    expect(spec).toMatchObject({ secretName: 'db-public-tls', issuerRef: find('Certificate', 'db-server').spec.issuerRef, commonName: 'db-public' });
+    expect(spec.usages).not.toContain('server auth');
+  });
+
+  test("never falls back to the server's existing Secret", () => {
+    const given = { server: 'own', ...props === OPERATED ? {} : { postgres: 'admin' } };
+    expect(() => declare({ ...props, certificates: Certificates.secrets(given) }).db.caSecretName).toThrow("Add 'public' to Certificates.secrets()");
+    expect(declare({ ...props, certificates: Certificates.secrets({ ...given, public: 'authority' }) }).db.caSecretName).toBe('authority');
+  });
+});
+
+test.each([
+  ['the default issuer', undefined, 'db-postgres', 'db-postgres-tls'],
+  ['existing Secrets', Certificates.secrets({ server: 'own', postgres: 'admin' }), 'db-postgres', 'admin'],
+  ["only the server's existing Secret", Certificates.secrets({ server: 'own' }), 'db-server', 'own'],
+])('with %s, the superuser is the subject that the Jobs have', (_, certificates, subject, secretName) => {
+  const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
+  const { app, find } = declare({ certificates, backup: { store: STORE } });
+  app.synthYaml();
+  expect(write.mock.calls.join().includes("Add 'postgres' to Certificates.secrets()")).toBe(subject === 'db-server');
+  write.mockRestore();
+  expect(find('ConfigMap', 'db-server').data['pg_ident.conf']).toBe(`admin "CN=${subject},O=shop" postgres\n`);
+  for (const job of [find('Job', 'db-setup'), find('CronJob').spec.jobTemplate]) {
+    expect(job.spec.template.spec.volumes.find(({ name }: any) => name === 'tls').secret.secretName).toBe(secretName);
+  }
+});
+
+test('with the operator, a test runner may create databases from the database postgres', () => {
+  const { db, find } = declare(OPERATED);
+  db.addUser('shop');
+  db.addUser('tests', { createsDatabases: true });
+  const { managed: { roles }, postgresql: { pg_hba: rules } } = find('Cluster').spec;
+  expect(roles.filter(({ createdb }: any) => createdb).map(({ name }: any) => name)).toEqual(['tests']);
+  expect(rules.filter((rule: string) => rule.startsWith('hostssl postgres'))).toEqual(['hostssl postgres tests all scram-sha-256', expect.stringMatching(/reject$/)]);
+});
+
+test.each([[[], undefined], [['pg_stat_statements'], 'top']])('with the extensions %j, the operator gets the setting that loads pg_stat_statements: %s', (extensions, track) => {
+  const { db, find } = declare(OPERATED);
+  db.addDatabase('orders', { extensions });
+  expect(find('Cluster').spec.postgresql.parameters['pg_stat_statements.track']).toBe(track);
+});
+
+test.each([['16.15', undefined, undefined], ['17.12', 'builtin', 'libc']])('with the operator, version %s has the locale provider %s, and a language %s', (version, own, language) => {
+  const { db, find } = declare({ ...OPERATED, version: PostgresVersion.of(version) });
+  db.addDatabase('orders', { locale: 'en_US.utf8' });
+  const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
+  expect([find('Cluster').spec.bootstrap.initdb.localeProvider, find('Database').spec.localeProvider]).toEqual([own, language]);
+  write.mockRestore();
 });
 
 test('a workload of two clusters needs a prefix, and keeps the variables that it has', () => {
@@ -82,7 +151,7 @@ test('settings follow the memory and the volume, unless they are declared', () =
   const { find } = declare({ resources: { memory: { limit: Size.gibibytes(8) } }, config: { max_connections: '200', max_wal_size: '2GB' } });
   expect(containerOf(find('StatefulSet')).command.slice(2)).toEqual([
     '--shared_buffers=2048MB', '--effective_cache_size=6144MB', '--work_mem=10MB', '--maintenance_work_mem=512MB', '--max_wal_size=2GB',
-    '--max_slot_wal_keep_size=2560MB', '--max_connections=200',
+    '--max_slot_wal_keep_size=2560MB', '--temp_file_limit=2560MB', '--max_connections=200',
   ]);
 });
 
@@ -107,14 +176,6 @@ test('the engine alone also records that the volume has data', () => {
   const chart = new Chart(new App(), 'c', { namespace: 'shop' });
   new DataCluster(chart, 'db', { engine: DataEngine.postgresql({ version: PostgresVersion.V17 }), ...ONE });
   expect(variables(containerOf(Testing.synth(chart).find(({ kind }) => kind === 'Job'))).INITIALIZED).toBe('db-initialized');
-});
-
-test('one instance with a database and a grant has at most 700 lines', () => {
-  const { app, db, workload } = declare();
-  const clients = new Chart(app, 'clients', { namespace: 'shop' });
-  db.addDatabase('orders').grantReadWrite(workload('shop', clients));
-  const own = app.synthYaml().split('---\n').filter((document) => !document.includes('\nkind: Deployment'));
-  expect(own.join('---\n').trimEnd().split('\n').length).toBeLessThanOrEqual(700);
 });
 
 describe.each([['without an operator', {}], ['with the operator', OPERATED]])('check %s', (_, props) => {

@@ -16,6 +16,7 @@ import { FIELD_TYPE } from './field-type';
 import { FIXED_ON_DISK } from './fixed-on-disk';
 import { FOUNDED_AGAIN } from './founded-again';
 import { IGNORED } from './ignored';
+import { IMAGE_FAMILY } from './image-family';
 import { IMMUTABLE_DATA } from './immutable-data';
 import { IMMUTABLE_FIELD } from './immutable-field';
 import { JOB } from './job';
@@ -90,6 +91,7 @@ export const RULES: RuleDefinition[] = [
   ENDPOINT,
   CLUSTER_ID,
   FIXED_ON_DISK,
+  IMAGE_FAMILY,
   VERSION_STEP,
   STORAGE_VERSION,
   RESOURCE_VERSIONS,

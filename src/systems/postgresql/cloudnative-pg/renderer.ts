@@ -24,10 +24,15 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
     render: (scope, plan) => {
       checkPlan(path, plan, lacksPlugin);
       isRunBy(scope, operator, plan.namespaceName);
+      const extensions = new Set<string>();
+      const content: typeof database = (of, declared) => {
+        for (const extension of declared.extensions ?? []) extensions.add(extension);
+        return database(of, declared);
+      };
       // The operator neither creates passwords nor grants permissions on tables, so the setup task remains a Job.
-      const workload: CustomWorkload = new CustomWorkload(scope, plan, { name, duties: [], allowsJobs: true, content: database }, [
+      const workload: CustomWorkload = new CustomWorkload(scope, plan, { name, duties: [], allowsJobs: true, content }, [
         networkPolicy(plan, operator.namespaceName),
-        cluster(path, plan, () => workload.principals),
+        cluster(path, plan, () => workload.principals, () => [...extensions]),
         ...backupObjects(plan),
         ...poolerObjects(path, plan, () => workload.principals),
         ...monitoringObjects(plan),

@@ -1,55 +1,207 @@
 #!/usr/bin/env bash
-# Creates the Secrets with random passwords, waits for the server, and runs setup.sql. Without an operator it also records that the volume has data, and sets the passwords.
+# Creates the Secrets with random passwords, waits for the server, and sets up each database. Without an operator it also records that the volume has data,
+# creates the roles, and sets their passwords.
 #
 # Guarantees:
+# - Only the newest Job makes changes. It asks the API server before each step, because a mounted ConfigMap can be two minutes old. A lock in PostgreSQL
+#   keeps it waiting until an older Job has ended its step.
+# - Applying an earlier declaration runs its Job again, also without pruning: the newest Job deletes the others before it changes anything, and a
+#   superseded Job deletes itself.
 # - Existing Secrets are never changed, and the Job can't read them through the API server.
 # - The record of the volume exists before any user can log in.
-# - Only the newest Job makes changes. It asks the API server before each try, because a mounted ConfigMap can be two minutes old.
+# - A database that fails, for example in its initSql, delays neither the other databases nor any password.
 # - Passwords appear in no command line and in no log: psql sends only their hashes.
 #
-# Environment: PGHOST, PGUSER, and PGPASSWORD with an operator; GENERATED (`role=secret` for each random password);
-# CURRENT_TASK (the name of this Job); INITIALIZED (the Secret that records that the volume has data; unset with an operator).
-set -euo pipefail && shopt -s nullglob
-api=${API_DIR:-/var/run/secrets/kubernetes.io/serviceaccount} users=${USERS_DIR:-/etc/postgresql/users} host=kubernetes.default.svc
-declare -A passwords
-# With another search path, the owner of a database could make this Job call its own functions.
-export PGOPTIONS='-c search_path=pg_catalog -c role=none -c client_min_messages=warning'
+# Environment:
+#   PGHOST, PGUSER  the server and the role; with an operator also PGPASSWORD
+#   CURRENT_TASK    the name of this Job
+#   SETUP_JOBS      the label selector of the cluster's setup Jobs
+#   DATABASES       the declared databases
+#   GENERATED       `role=secret` for each random password
+#   INITIALIZED     the Secret that records that the volume has data; unset with an operator
+#   NEWEST_BACKUP   the ConfigMap of find-backup.sh; unset with an operator
+set -euo pipefail
+shopt -s nullglob
+
+files=$(dirname "${BASH_SOURCE[0]}")
+# shellcheck source=kubernetes.sh
+. "$files/kubernetes.sh"
+
+: "${USERS_DIR:=/etc/postgresql/users}"
+: "${TRIES:=24}"
+: "${PAUSE_SECONDS:=5}"
+# The key of the advisory lock. Jobs of all releases must use the same.
+readonly LOCK=4344835
+
+# The owner of a database can change its defaults. With another search path it could make this Job call its own functions.
+PGOPTIONS='-c search_path=pg_catalog -c role=none -c default_transaction_read_only=off -c client_min_messages=warning'
+# The server releases the lock of a pod on a lost node after a minute.
+PGOPTIONS+=' -c tcp_keepalives_idle=30 -c tcp_keepalives_interval=10 -c tcp_keepalives_count=3'
+export PGOPTIONS PGCONNECT_TIMEOUT=10
 # With an operator only ca.crt is mounted, and libpq ignores the missing files.
 export PGSSLMODE=verify-full PGSSLROOTCERT=/etc/postgresql/tls/ca.crt PGSSLCERT=/etc/postgresql/tls/tls.crt PGSSLKEY=/etc/postgresql/tls/tls.key
 
-# kube METHOD PATH [BODY]: prints the answer with its status line. The images have neither curl nor wget.
-kube() {
-  printf '%s\r\n' "$1 /api/v1/namespaces/$(<"$api/namespace")/$2 HTTP/1.0" "Authorization: Bearer $(<"$api/token")" 'Content-Type: application/json' "Content-Length: ${#3}" '' "$3" |
-    timeout 20 openssl s_client -quiet -verify_quiet -verify_return_error -verify_hostname $host -CAfile "$api/ca.crt" -connect $host:443 || true
+declare -A passwords
+
+fail() {
+  echo "$*" >&2
+  exit 1
 }
 
-# create_secret NAME USER PASSWORD: fails if the Secret exists. It has none of the cluster's labels, because a GitOps tool would prune it.
+has_operator() {
+  [ -z "${INITIALIZED:-}" ]
+}
+
+# Without the policy, the pods of the Job would keep running.
+delete_job() {
+  api '200 202 404' DELETE "$JOBS/$1?propagationPolicy=Background"
+}
+
+exit_if_superseded() {
+  api 200 GET "$CONFIG_MAPS/${CURRENT_TASK%-*}-current"
+  if [[ $api_answer != *"\"$CURRENT_TASK\""* ]]; then
+    echo 'superseded by a newer Job'
+    delete_job "$CURRENT_TASK"
+    exit 0
+  fi
+}
+
+delete_other_jobs() {
+  local job others
+  api 200 GET "$JOBS?labelSelector=$SETUP_JOBS"
+  others=$(grep --only-matching --extended-regexp "\"${CURRENT_TASK%-*}-[0-9a-f]{10}\"" <<< "$api_answer" | tr -d '"' | sort --unique) || true
+  for job in $others; do
+    if [ "$job" != "$CURRENT_TASK" ]; then
+      exit_if_superseded
+      delete_job "$job"
+      echo "deleted the earlier Job $job"
+    fi
+  done
+}
+
+# create_secret NAME USER PASSWORD: api_status is 409 if it exists. It has none of the cluster's labels, because a GitOps tool would prune it.
 create_secret() {
-  local labels='"app.kubernetes.io/managed-by":"cdk8s-data","cnpg.io/reload":"true"' answer
-  answer=$(kube POST secrets '{"metadata":{"name":"'"$1"'","labels":{'$labels'}},"type":"kubernetes.io/basic-auth","stringData":{"username":"'"$2"'","password":"'"$3"'"}}')
-  [[ $answer == HTTP/1.?\ 201* ]] && return || [[ $answer == HTTP/1.?\ 409* ]] || { echo "the Secret $1 can't be created: ${answer%%$'\r'*}" >&2; exit 1; }
-  return 1
+  local labels='{"app.kubernetes.io/managed-by":"cdk8s-data","cnpg.io/reload":"true"}' secret
+  printf -v secret '{"metadata":{"name":"%s","labels":%s},"type":"kubernetes.io/basic-auth","stringData":{"username":"%s","password":"%s"}}' \
+    "$1" "$labels" "$2" "$3"
+  api '201 409' POST "$SECRETS" "$secret"
 }
 
-for entry in ${GENERATED:-}; do
-  role=${entry%=*} password=$(openssl rand -hex 24)
-  if create_secret "${entry#*=}" "$role" "$password"; then passwords[$role]=$password
-  elif [ -n "${INITIALIZED:-}" ] && [ ! -e "$users/$role/password" ]; then echo "another Job has just created ${entry#*=}; the next pod will mount it" >&2; exit 1; fi
-done
-for file in "$users"/*/password; do
-  role=${file#"$users/"} && : "${passwords[${role%/*}]:=$(<"$file")}"
-  [ "$(wc -l <"$file")" = 0 ] || { echo "the password of ${role%/*} contains a line break, with which it can't log in. Create its Secret again." >&2; exit 1; }
-done
+read_mounted_passwords() {
+  local file role
+  for file in "$USERS_DIR"/*/password; do
+    role=$(basename "$(dirname "$file")")
+    if [ "$(wc -l < "$file")" != 0 ]; then
+      fail "the password of $role contains a line break, with which it can't log in. Create its Secret again."
+    fi
+    passwords[$role]=$(< "$file")
+  done
+}
 
-# An operator creates roles and databases at the same time, so failed statements are repeated.
-for ((failures = 0; ; failures++)); do
-  until answer=$(psql --command='' 'connect_timeout=5' 2>&1); do [ "$answer" = "${told:-}" ] || echo "waiting for the server: $answer"; told=$answer; sleep 2; done
-  newest=$(kube GET "configmaps/${CURRENT_TASK%-*}-current" '')
-  [[ $newest != HTTP/1.?\ 200* || $newest == *"\"$CURRENT_TASK\""* ]] || { echo 'superseded by a newer Job'; exit 0; }
-  [ -z "${INITIALIZED:-}" ] || create_secret "$INITIALIZED" postgres '' || true
-  [[ $newest == HTTP/1.?\ 200* ]] && psql --quiet --output=/dev/null --set=ON_ERROR_STOP=1 --file="$(dirname "$0")/setup.sql" && break
-  ((failures < ${TRIES:-24})) && sleep "${PAUSE_SECONDS:-5}" || exit 1
+create_random_passwords() {
+  local entry role secret password
+  for entry in ${GENERATED:-}; do
+    role=${entry%=*}
+    secret=${entry#*=}
+    password=$(openssl rand -hex 24)
+    create_secret "$secret" "$role" "$password"
+    if [ "$api_status" = 201 ]; then
+      passwords[$role]=$password
+    elif ! has_operator && [ ! -e "$USERS_DIR/$role/password" ]; then
+      fail "another Job has just created $secret; the next pod will mount it"
+    fi
+  done
+}
+
+wait_for_server() {
+  local error printed=''
+  until error=$(psql --command='' 2>&1); do
+    if [ "$error" != "$printed" ]; then
+      echo "waiting for the server: $error"
+      printed=$error
+    fi
+    sleep 2
+    exit_if_superseded
+  done
+}
+
+# Holds the lock in a separate session, until unlock or the end of the pod.
+lock() {
+  local answer=''
+  coproc session { psql --quiet --no-align --tuples-only --set=ON_ERROR_STOP=1; }
+  session_process=$!
+  session_input=${session[1]}
+  echo "SELECT 'locked' FROM pg_advisory_lock($LOCK);" >&"$session_input"
+  read -r answer <&"${session[0]}"
+  [ "$answer" = locked ]
+}
+
+unlock() {
+  exec {session_input}>&-
+  wait "$session_process" || true
+}
+
+run_sql() {
+  exit_if_superseded
+  psql --quiet --output=/dev/null --set=ON_ERROR_STOP=1 --file="$files/$1"
+}
+
+# The answer of find-backup.sh must not outlive the initialization, because the store gets backups from now on.
+record_volume() {
+  exit_if_superseded
+  create_secret "$INITIALIZED" postgres ''
+  api '200 404' DELETE "$CONFIG_MAPS/$NEWEST_BACKUP"
+}
+
+set_passwords() {
+  local role output
+  exit_if_superseded
+  for role in "${!passwords[@]}"; do
+    if ! output=$(printf '%s\n' "${passwords[$role]}" "${passwords[$role]}" | psql --command="\\password $role" 2>&1); then
+      echo "$output" >&2
+      return 1
+    fi
+  done
+}
+
+# Passwords come last, so that a new client finds its database complete. Sets `failed` to the steps that failed.
+apply_declaration() {
+  local database
+  failed=()
+  if ! has_operator; then
+    record_volume
+    if ! run_sql roles.sql; then
+      failed+=('the roles')
+      return
+    fi
+  fi
+  for database in ${DATABASES:-}; do
+    run_sql "$database.database.sql" || failed+=("the database $database")
+  done
+  if ! has_operator; then
+    set_passwords || failed+=('the passwords')
+  fi
+}
+
+exit_if_superseded
+delete_other_jobs
+read_mounted_passwords
+create_random_passwords
+
+# An operator creates roles and databases at the same time, and the server may restart, so a failed step is repeated.
+for ((try = 0; try <= TRIES; try++)); do
+  wait_for_server
+  if lock; then
+    apply_declaration
+  else
+    failed=('the lock')
+  fi
+  unlock
+  if ((${#failed[@]} == 0)); then
+    echo 'everything is as declared'
+    exit 0
+  fi
+  printf 'failed to set up %s\n' "${failed[@]}" >&2
+  sleep "$PAUSE_SECONDS"
 done
-[ -n "${INITIALIZED:-}" ] || passwords=() # an operator reads them from the Secrets
-for role in "${!passwords[@]}"; do printf '%s\n' "${passwords[$role]}"{,} | psql --command="\\password $role" 2>&1 | sed '/^Enter /d'; done
-echo 'everything is as declared'
+exit 1

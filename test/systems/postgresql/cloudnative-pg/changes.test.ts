@@ -8,10 +8,12 @@ const database = kind('Database', { name: 'orders' }), pooler = kind('Pooler'), 
 const image = (tag: string, parameters = {}) => ({ imageName: `ghcr.io/cloudnative-pg/postgresql:${tag}-standard-trixie`, postgresql: { parameters } });
 const archive = (parameters: object) => ({ plugins: [{ name: 'barman-cloud.cloudnative-pg.io', isWALArchiver: true, parameters: { barmanObjectName: 'shop', ...parameters } }] });
 const roles = (...list: object[]) => ({ managed: { roles: [{ name: 'other' }, ...list] } });
+const initdb = (more: object) => ({ bootstrap: { initdb: { localeCollate: 'C.UTF-8', ...more } } });
 const sized = (size: string, storageClass = 'fast') => ({ storage: { size, storageClass } });
 
 test.each<[string, typeof cluster, object, object, string, string]>([
   ['another bootstrap', cluster, { bootstrap: { initdb: {} } }, { bootstrap: { recovery: { source: 'old' } } }, 'ignored', 'only when it creates the cluster'],
+  ['the built-in provider for the same locale', cluster, initdb({}), initdb({ localeProvider: 'builtin', builtinLocale: 'C.UTF-8' }), 'contents', 'only a new cluster'],
   ['more instances', cluster, {}, { instances: 4 }, 'moved', 'copies all data'],
   ['fewer instances with a standby to spare', cluster, { instances: 5 }, {}, 'contents', 'deletes standbys with their claims'],
   ['fewer instances without a standby to spare', cluster, {}, { instances: 2 }, 'scale-in-unknown', 'keep 3 instances'],
@@ -32,6 +34,8 @@ test.each<[string, typeof cluster, object, object, string, string]>([
   ['a role that is no longer listed', cluster, roles({ name: 'web' }), roles(), 'ignored', 'web stays in PostgreSQL'],
   ['a role with fewer rights', cluster, roles({ name: 'web', inRoles: ['a', 'b'] }), roles({ name: 'web', inRoles: ['a'] }), 'endpoint', 'web loses the rights of b'],
   ['a renamed database', database, {}, { name: 'sales' }, 'ignored', 'the API server refuses it'],
+  ['a provider for the same locale', database, {}, { localeProvider: 'libc' }, 'contents', 'keeps its provider'],
+  ['another locale provider', database, { localeProvider: 'libc' }, { localeProvider: 'builtin' }, 'ignored', 'the API server refuses it'],
   ['an absent database', database, {}, { ensure: 'absent' }, 'removed-state', 'dropped with all its tables'],
   ['a database that is dropped with its object', database, {}, { databaseReclaimPolicy: 'delete' }, 'retention', 'keep retain'],
   ['an added extension', database, {}, { extensions: [{ name: 'vector' }] }, 'contents', 'creates or changes the listed extensions'],

@@ -6,12 +6,17 @@ const box = sandboxOfEachTest((one) => {
   one.command('bin/pg_dump');
   one.command('bin/rclone', { when: 'lsf', out: '20200101T030000Z-42/\n20200101T030000Z-7/\n29990101T030000Z-42/\n' }, { when: 'rcat', run: 'cat >/dev/null' });
 });
-const backup = () => box().runBeside(SCRIPTS, 'backup.sh', { BACKUPS: 'store', RCLONE: 'rclone', KEEP_DAYS: '30' });
+const backup = (environment = {}) => box().runBeside(SCRIPTS, 'backup.sh', { BACKUPS: 'store', RCLONE: 'rclone', KEEP_DAYS: '30', ...environment });
 const written = () => callsOf(box(), 'rclone rcat').map((call) => call.replace(/^.*Z-42\//, ''));
 
 test('a backup contains the roles and all databases, and is marked as complete last', () => {
   expect(backup().code).toBe(0);
   expect(written()).toEqual(['roles.sql', 'postgres.5.dump', 'made_by_hand.16384.dump', 'complete']);
+});
+
+test('a backup records the word of initializeAgain before it is complete', () => {
+  expect(backup({ INITIALIZE_AGAIN: 'lost' }).code).toBe(0);
+  expect(written().slice(-2)).toEqual(['initialized-lost', 'complete']);
 });
 
 test('old backups of the same data are deleted, but not those of data that was lost', () => {

@@ -1,40 +1,56 @@
-import { callsOf, sandboxOfEachTest, SCRIPTS } from './box';
+import { ApiAnswers, callsOf, sandboxOfEachTest, SCRIPTS, simulateApi } from './box';
+import { Answer } from '../../../render/builtin/scripts/sandbox';
+
+const [OWN, OTHER] = ['db-setup-1111111111', 'db-setup-2222222222'];
 
 const box = sandboxOfEachTest((one) => {
-  one.write('api/namespace', 'shop');
-  one.write('api/token', 'token');
-  one.command('bin/psql', { when: 'password', run: `cat >>${one.path('passwords')}` });
-  api(one);
+  one.write('newest', OWN);
+  psql([], one);
+  api({}, one);
 });
 
-/** Simulates the API server. Its requests are recorded between the calls of psql. */
-function api(one = box(), { post = 201, newest = 'db-setup-1' } = {}): void {
-  const answer = `request=$(cat); echo "\${request%% HTTP*} \${request##*$'\\n'}" >>${one.path('calls')}
-    case $request in POST*) echo 'HTTP/1.0 ${post} Status' ;; *) echo 'HTTP/1.0 200 OK {"name":"${newest}"}' ;; esac; exit`;
-  one.command('bin/openssl', { when: 'rand', out: 'random\n' }, { run: answer });
+function psql(answers: Answer[], one = box()): void {
+  const lock = `read -r sql; echo "$sql" >>${one.path('calls')}; echo locked; cat; echo unlocked >>${one.path('calls')}`;
+  one.command('bin/psql', ...answers, { when: 'password', run: `cat >>${one.path('passwords')}` }, { when: '--tuples-only', run: lock });
 }
+
+function api(answers: ApiAnswers, one = box()): void {
+  simulateApi(one, {
+    'POST*': '201 Created',
+    'GET*configmaps/db-setup-current*': `200 OK {"name":"$(cat ${one.path('newest')})"}`,
+    'GET*jobs*': `200 OK [{"name":"${OWN}"},{"name":"${OTHER}","job-name":"${OTHER}"}]`,
+    ...answers,
+  });
+}
+
 const setup = (environment = {}) => box().runBeside(SCRIPTS, 'setup.sh', {
-  API_DIR: box().path('api'),
   USERS_DIR: box().path('users'),
-  CURRENT_TASK: 'db-setup-1',
+  CURRENT_TASK: OWN,
+  SETUP_JOBS: 'instance=db',
+  DATABASES: 'archive orders',
   GENERATED: 'shop=db-shop-password',
   INITIALIZED: 'db-initialized',
-  PAUSE_SECONDS: '0',
+  NEWEST_BACKUP: 'db-newest-backup',
   ...environment,
 });
 const position = (text: string) => box().calls().findIndex((call) => call.includes(text));
+const deletedJobs = () => callsOf(box(), 'DELETE').flatMap((call) => /jobs\/(.*)\?propagationPolicy=Background/.exec(call)?.[1] ?? []);
 
-test('the volume is recorded before users exist, and their passwords are set last, in no command line', () => {
+test('other Jobs are deleted first, the volume is recorded before users exist, and their passwords are set last, in no command line', () => {
   expect(setup().code).toBe(0);
-  const steps = ['"name":"db-shop-password"', '"name":"db-initialized"', 'setup.sql', '\\password shop'].map(position);
+  const steps = [
+    `jobs/${OTHER}`, '"name":"db-shop-password"', 'pg_advisory_lock', '"name":"db-initialized"', 'configmaps/db-newest-backup', 'roles.sql', 'orders.database.sql',
+    '\\password shop', 'unlocked',
+  ].map(position);
   expect(steps[0]).toBeGreaterThan(-1);
   expect(steps).toEqual([...steps].sort((a, b) => a - b));
+  expect(deletedJobs()).toEqual([OTHER]);
   expect(box().read('passwords')).toBe('random\nrandom\n');
   expect(callsOf(box(), 'psql').join()).not.toContain('random');
 });
 
 test('an existing password is kept', () => {
-  api(box(), { post: 409 });
+  api({ 'POST*': '409 Conflict' });
   box().write('users/shop/password', 'existing');
   expect(setup().code).toBe(0);
   expect(box().read('passwords')).toBe('existing\nexisting\n');
@@ -46,31 +62,54 @@ test('a password with a line break is reported, because clients would send it an
 });
 
 test('a password that exists but is not mounted yet is left to the next pod', () => {
-  api(box(), { post: 409 });
+  api({ 'POST*': '409 Conflict' });
   expect(setup().code).toBe(1);
   expect(box().has('passwords')).toBe(false);
 });
 
-test.each([201, 409])('with an operator, neither passwords are set nor the volume is recorded (answer %i)', (post) => {
-  api(box(), { post });
+test.each(['201 Created', '409 Conflict'])('with an operator, neither roles nor passwords are set, nor is the volume recorded (answer %s)', (post) => {
+  api({ 'POST*': post });
   expect(setup({ INITIALIZED: '' }).code).toBe(0);
-  expect([position('\\password'), position('db-initialized')]).toEqual([-1, -1]);
+  expect(['roles.sql', '\\password', 'db-initialized'].map(position)).toEqual([-1, -1, -1]);
 });
 
 test('no user is created if the volume can not be recorded', () => {
-  api(box(), { post: 403 });
-  expect(setup({ GENERATED: '' })).toMatchObject({ code: 1, out: expect.stringContaining("db-initialized can't be created: HTTP/1.0 403") });
-  expect(position('setup.sql')).toBe(-1);
+  api({ 'POST*': '403 Forbidden' });
+  expect(setup({ GENERATED: '' })).toMatchObject({ code: 1, out: expect.stringContaining('POST /api/v1/namespaces/shop/secrets (status: 403)') });
+  expect(position('.sql')).toBe(-1);
 });
 
-test('an older Job changes nothing', () => {
-  api(box(), { newest: 'db-setup-2' });
+test('a request is repeated while the API server is unavailable, and nothing changes without its answer', () => {
+  api({ 'GET*jobs*': '503 Unavailable' });
+  expect(setup().code).toBe(1);
+  expect(callsOf(box(), 'GET').filter((call) => call.includes('jobs'))).toHaveLength(20);
+  expect([...callsOf(box(), 'POST'), ...callsOf(box(), 'psql')]).toEqual([]);
+});
+
+test('an older Job changes nothing, and deletes only itself, so that its declaration can be applied again', () => {
+  box().write('newest', OTHER);
   expect(setup()).toMatchObject({ code: 0, out: 'superseded by a newer Job\n' });
-  expect([position('setup.sql'), position('\\password')]).toEqual([-1, -1]);
+  expect([...callsOf(box(), 'POST'), ...callsOf(box(), 'psql')]).toEqual([]);
+  expect(deletedJobs()).toEqual([OWN]);
 });
 
-test('failing SQL is repeated, and then fails the pod', () => {
-  box().command('bin/psql', { when: 'setup.sql', code: 3 });
-  expect(setup({ TRIES: '2' }).code).toBe(1);
-  expect(callsOf(box(), 'psql').filter((call) => call.includes('setup.sql'))).toHaveLength(3);
+test.each([
+  ['waits for the server', '--command=', 'exit 2', 'roles.sql'],
+  ['runs a step', 'archive.database.sql', 'exit 0', 'orders.database.sql'],
+])('a Job that is superseded while it %s runs no further step', (_, when, end, next) => {
+  psql([{ when, run: `echo ${OTHER} >${box().path('newest')}; ${end}` }]);
+  expect(setup()).toMatchObject({ code: 0, out: expect.stringContaining('superseded') });
+  expect([next, '\\password'].map(position)).toEqual([-1, -1]);
+});
+
+test('a failing database is repeated and fails the pod, but delays neither the next database nor the passwords', () => {
+  psql([{ when: 'archive.database.sql', code: 3 }]);
+  expect(setup({ TRIES: '2' })).toMatchObject({ code: 1, out: expect.stringContaining('failed to set up the database archive') });
+  const round = ['roles.sql', 'archive.database.sql', 'orders.database.sql', 'password shop'];
+  expect(callsOf(box(), 'psql').flatMap((call) => round.filter((step) => call.endsWith(step)))).toEqual([...round, ...round, ...round]);
+});
+
+test.each(['roles.sql', 'password'])('the pod fails if %s fails', (when) => {
+  psql([{ when, code: 3 }]);
+  expect(setup({ TRIES: '0' }).code).toBe(1);
 });

@@ -4,7 +4,7 @@ const box = sandboxOfEachTest((one) => {
   one.write('tls/tls.crt', 'first');
   one.write('run/.keep', '');
   one.write('volume/.keep', '');
-  Object.assign(one.environment, { PGDATA: one.path('volume/pgdata'), RUN_DIR: one.path('run') });
+  Object.assign(one.environment, { PGDATA: one.path('volume/pgdata'), RUN_DIR: one.path('run'), CLUSTER: 'db' });
   one.command('bin/initdb', { run: 'mkdir "$PGDATA.new" && echo 17 >"$PGDATA.new/PG_VERSION"' });
   server(one, 'exit 0');
 });
@@ -13,12 +13,53 @@ function server(one = box(), run: string): void {
   one.command('bin/postgres', { when: '--version', out: 'postgres (PostgreSQL) 17.12 (Debian 17.12-1)\n' }, { run });
 }
 const start = (environment = {}) => box().runBeside(SCRIPTS, 'start.sh', environment, ['--work_mem=4MB']);
-const starts = () => callsOf(box(), 'postgres').filter((call) => !call.includes('--version'));
+const starts = () => callsOf(box(), 'postgres').filter((call) => !/--version| -C /.test(call));
+
+/** Declares backups, and gives the answer of find-backup.sh. */
+function newestBackupIs(name: string): void {
+  box().write('files/backup-question', 'key');
+  box().write('newest-backup/key', name);
+}
 
 test('the first start initializes the volume with checksums, and starts the server with TLS and its settings', () => {
   expect(start().code).toBe(0);
   expect(callsOf(box(), 'initdb')).toEqual([expect.stringContaining('--data-checksums')]);
   expect(starts()).toEqual([expect.stringMatching(/--ssl=on .* --work_mem=4MB$/)]);
+});
+
+test.each([['15.19', false], ['16.15', false], ['17.12', true], ['18.6', true]])('version %s gets the built-in locale provider: %s', (version, builtin) => {
+  box().command('bin/postgres', { when: '--version', out: `postgres (PostgreSQL) ${version}\n` });
+  start();
+  expect(callsOf(box(), 'initdb').map((call) => call.includes('--locale-provider=builtin'))).toEqual([builtin]);
+});
+
+test.each([['', 'pg_stat_statements'], ['timescaledb', 'timescaledb,pg_stat_statements']])('with the libraries "%s" in its files, the server loads %s', (own, all) => {
+  box().write('lib/pg_stat_statements.so', '');
+  box().command('bin/postgres', { when: '--version', out: 'postgres (PostgreSQL) 17.12\n' }, { when: '-C shared_preload_libraries', out: `${own}\n` });
+  expect(start().code).toBe(0);
+  expect(starts()).toEqual([expect.stringMatching(`^postgres --shared_preload_libraries=${all} .* --work_mem=4MB$`)]);
+});
+
+describe('with backups', () => {
+  test('an empty volume is refused if the store has one, because the record is lost with the Kubernetes cluster', () => {
+    newestBackupIs('20261224T030000Z-1');
+    expect(start()).toMatchObject({ code: 1, out: expect.stringMatching(/has the backup 20261224T030000Z-1 .* clusterName: 'db'/) });
+    expect(callsOf(box(), 'initdb')).toEqual([]);
+  });
+
+  test('an empty volume waits for the answer to its own question', () => {
+    newestBackupIs('20261224T030000Z-1');
+    box().write('files/backup-question', 'other');
+    box().command('bin/sleep', { when: '10', code: 1 }, { run: `echo none >${box().path('newest-backup/other')}` });
+    expect(start()).toMatchObject({ code: 0, out: expect.stringContaining('waiting until the Job db-backup-') });
+    expect(box().calls().filter((call) => /^(sleep 1$|initdb)/.test(call))).toEqual(['sleep 1', expect.stringMatching(/^initdb/)]);
+  });
+
+  test('a volume with data needs no answer', () => {
+    box().write('files/backup-question', 'key');
+    box().write('volume/pgdata/PG_VERSION', '17\n');
+    expect(start()).toMatchObject({ code: 0, out: '' });
+  });
 });
 
 test('a volume with data is not initialized, whatever the record says', () => {
@@ -91,6 +132,28 @@ describe('a restore', () => {
     expect(restore(environment).code).toBe(0);
     expect(callsOf(box(), 'rclone cat')).toEqual(['roles.sql', 'orders.16384.dump', 'postgres.5.dump'].map((file) => `rclone cat store/${backup}/${file}`));
     expect(callsOf(box(), 'pg_restore').map((call) => call.includes('--create'))).toEqual([true, false]);
+  });
+
+  test.each([
+    ['of other data, even if that is older', '20261201T030000Z-2', {}],
+    ['of the same data', '20261224T030000Z-1', { BEFORE: '20261224T025959Z' }],
+  ])('that stayed in the program is refused if the cluster has a newest backup %s', (_, newest, environment) => {
+    newestBackupIs(newest);
+    expect(restore(environment)).toMatchObject({ code: 1, out: expect.stringContaining(`the newest backup of this cluster is ${newest}`) });
+    expect(callsOf(box(), 'initdb')).toEqual([]);
+  });
+
+  test.each(['none', '20261224T030000Z-1', '20261223T030000Z-1'])('of the newest backup runs after the answer %s', (newest) => {
+    newestBackupIs(newest);
+    expect(restore()).toMatchObject({ code: 0, out: expect.stringContaining('restoring the backup 20261224T030000Z-1') });
+  });
+
+  test('overrides the setting of a read-only database, but the server that follows does not inherit that', () => {
+    const options = (file: string) => `cat >/dev/null; echo "$PGPORT $PGOPTIONS" >${box().path(file)}`;
+    box().command('bin/pg_restore', { run: options('restore') });
+    box().command('bin/sync', { run: options('later') });
+    restore();
+    expect([box().read('restore'), box().read('later')]).toEqual([expect.stringMatching(/^5433 .*default_transaction_read_only=off/), ' \n']);
   });
 
   test('without a backup does not start an empty database', () => {

@@ -1,6 +1,6 @@
 import { Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
 import { KubeObject, nameOf } from '../../../../core/manifests/kube-object';
-import { at, Fields, keysOf, mapsOf, same } from '../../../../core/manifests/value';
+import { at, Fields, keysOf, mapOf, mapsOf, same } from '../../../../core/manifests/value';
 import { isReplacedBy } from '../../../../operators/custom-resources/replaced-cluster';
 import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 import { parseQuantity } from '../../../../render/builtin/quantity';
@@ -14,7 +14,7 @@ export const CLUSTER: KnownKind = {
   identity: (cluster) => nameOf(cluster).namespace ?? '',
   isReplacedBy,
   consequences: SpecChange.consequences((change) => [
-    ...change.has(Effect.IGNORED, 'bootstrap', 'the operator reads bootstrap only when it creates the cluster: keep it. To restore a backup, add a cluster with another name'),
+    ...bootstrap(change),
     ...change.has(Effect.IGNORED, ['postgresUID', 'postgresGID'], 'the operator refuses another owner of the files: keep the old value'),
     ...instances(change),
     ...['storage', 'walStorage'].flatMap((volume) => storage(change, volume)),
@@ -33,6 +33,14 @@ const PODS = [
   'priorityClassName', 'resources', 'schedulerName', 'securityContext', 'stopDelay', 'topologySpreadConstraints',
 ];
 const LIVE = ['enablePDB', 'failoverDelay', 'inheritedMetadata', 'postgresql.pg_hba', 'primaryUpdateMethod', 'primaryUpdateStrategy'];
+
+function bootstrap(change: SpecChange): Consequence[] {
+  const [was, is] = change.values<Fields>('bootstrap');
+  const withBuiltinLocale = { ...was, initdb: { ...mapOf(was?.initdb), builtinLocale: at(was, 'initdb', 'localeCollate'), localeProvider: 'builtin' } };
+  return same(withBuiltinLocale, is)
+    ? change.has(Effect.CONTENTS, 'bootstrap', 'only a new cluster gets the built-in provider of its locale; existing databases keep that of the C library')
+    : change.has(Effect.IGNORED, 'bootstrap', 'the operator reads bootstrap only when it creates the cluster: keep it. To restore a backup, add a cluster with another name');
+}
 
 function switchesOver({ after }: SpecChange): boolean {
   return at(after, 'spec', 'primaryUpdateMethod') === 'switchover';

@@ -14,7 +14,7 @@ export const DATABASE: KnownKind = {
   lost: (database) => isDropped(database) ? `the database ${at(database, 'spec', 'name')} is dropped with all its tables: keep it, or write ${POLICY}: retain in an earlier change` : undefined,
   gone: 'the database stays in PostgreSQL, but the operator no longer manages it',
   consequences: SpecChange.consequences((change) => [
-    ...change.has(Effect.IGNORED, FIXED, 'the API server refuses it: keep the old value, or add another database and copy the tables'),
+    ...fixedFields(change),
     ...at(change.after, 'spec', 'ensure') === 'absent' ? change.has(Effect.STATE_LOST, 'ensure', 'the database is dropped with all its tables: save them first, then let this rule through') : [],
     ...isDropped(change.after)
       ? change.has(Effect.KEPT_NO_MORE, POLICY, 'from now on the database is dropped with this object, also when that is deleted by mistake: keep retain')
@@ -23,6 +23,17 @@ export const DATABASE: KnownKind = {
     ...['extensions', 'schemas'].flatMap((list) => parts(change, list)),
   ]),
 };
+
+/** The API server compares a field with its old value only if it had one. A provider that is added for the same locale changes no order. */
+function fixedFields(change: SpecChange): Consequence[] {
+  const provider = 'localeProvider';
+  const [was, is] = change.values(provider);
+  const isAdded = was === undefined && (is === 'libc' || is === 'builtin');
+  return [
+    ...change.has(Effect.IGNORED, FIXED.filter((field) => !isAdded || field !== provider), 'the API server refuses it: keep the old value, or add another database and copy the tables'),
+    ...isAdded ? change.has(Effect.CONTENTS, provider, 'an existing database keeps its provider') : [],
+  ];
+}
 
 function isDropped(database: KubeObject): boolean {
   return at(database, 'spec', POLICY) === 'delete';

@@ -4,6 +4,7 @@ import { METRICS_PORT } from './monitoring';
 import { API_VERSION, clusterLabels, POOLER_LABEL } from './names';
 import { hostRules, managedRoles } from './roles';
 import { ComponentPlan, Domain, PrincipalPlan, WorkloadPlan } from '../../../../core/plan';
+import { majorOf } from '../../../../core/props/version';
 import { KEPT } from '../../../../operators/vendor/keep';
 import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
 import { environment } from '../../../../render/builtin/environment';
@@ -14,9 +15,13 @@ import { podAnnotations, specAdditions } from '../../../../render/builtin/pod-ad
 import { scrapeAnnotationsOf } from '../../../../render/builtin/pod-monitor';
 import { bytes } from '../../../../render/builtin/quantity';
 import { SERVER, SETUP_ROLE } from '../../identity';
+import { hasBuiltinLocale } from '../../locale';
 
-/** Renders the Cluster. `principals`: its roles, at synthesis. https://cloudnative-pg.io/docs/1.30/cloudnative-pg.v1 */
-export function cluster(path: string, plan: WorkloadPlan, principals: () => PrincipalPlan[]): Manifest {
+/**
+ * Renders the Cluster. `principals` and `extensions`: its roles, and the extensions of its databases, at synthesis.
+ * https://cloudnative-pg.io/docs/1.30/cloudnative-pg.v1
+ */
+export function cluster(path: string, plan: WorkloadPlan, principals: () => PrincipalPlan[], extensions: () => string[]): Manifest {
   const [server] = plan.components;
   const [volume] = server.volumes!;
   const { secretName } = plan.certificates.find(({ name }) => name === SERVER)!;
@@ -32,7 +37,7 @@ export function cluster(path: string, plan: WorkloadPlan, principals: () => Prin
     spec: {
       ...placement(plan, server),
       ...archiving(plan),
-      ...plan.restore ? recovery(plan, plan.restore) : { bootstrap: { initdb: INITDB } },
+      ...plan.restore ? recovery(plan, plan.restore) : { bootstrap: { initdb: initdb(plan) } },
       certificates: { serverCASecret: secretName, serverTLSSecret: secretName },
       // With one instance, the budget of the primary would block the drain of its node.
       enablePDB: several,
@@ -45,7 +50,7 @@ export function cluster(path: string, plan: WorkloadPlan, principals: () => Prin
       instances: server.replicas,
       managed: Lazy.any({ produce: () => principals().length > 0 ? { roles: managedRoles(principals()) } : undefined }),
       postgresql: {
-        parameters,
+        parameters: Lazy.any({ produce: () => ({ ...extensions().includes('pg_stat_statements') && STATISTICS, ...parameters }) }),
         pg_hba: Lazy.any({ produce: () => hostRules(principals()) }),
         shared_preload_libraries: orNone(libraries?.split(',').map((name) => name.trim()).filter(Boolean)),
         synchronous: synchronous(plan),
@@ -62,7 +67,19 @@ export function cluster(path: string, plan: WorkloadPlan, principals: () => Prin
   };
 }
 
-const INITDB = { dataChecksums: true, database: SETUP_ROLE, localeCType: 'C.UTF-8', localeCollate: 'C.UTF-8', owner: SETUP_ROLE };
+/** The operator loads the library only if one of its settings is declared, and otherwise drops the extension. This is the default value. */
+const STATISTICS = { 'pg_stat_statements.track': 'top' };
+
+function initdb(plan: WorkloadPlan): object {
+  return {
+    dataChecksums: true,
+    database: SETUP_ROLE,
+    localeCType: 'C.UTF-8',
+    localeCollate: 'C.UTF-8',
+    owner: SETUP_ROLE,
+    ...hasBuiltinLocale(majorOf(plan.version)) && { builtinLocale: 'C.UTF-8', localeProvider: 'builtin' },
+  };
+}
 
 function inherited(labels: Record<string, string>, annotations?: Record<string, string>): object | undefined {
   return orNone(labels) || annotations ? { annotations, labels: orNone(labels) } : undefined;

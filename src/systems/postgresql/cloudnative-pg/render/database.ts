@@ -1,9 +1,12 @@
 import { API_VERSION } from './names';
 import { ContentPlan, WorkloadPlan } from '../../../../core/plan';
+import { majorOf } from '../../../../core/props/version';
 import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
+import { hasBuiltinLocale, localeProvider } from '../../locale';
 
 /** Renders a Database. If the object is deleted, the database stays. https://cloudnative-pg.io/docs/1.30/declarative_database_management */
 export function database(plan: WorkloadPlan, { name, owner, extensions = [], settings: { locale } = {} }: ContentPlan): Manifest {
+  const major = majorOf(plan.version);
   return {
     apiVersion: API_VERSION,
     kind: 'Database',
@@ -13,6 +16,7 @@ export function database(plan: WorkloadPlan, { name, owner, extensions = [], set
       databaseReclaimPolicy: 'retain',
       extensions: orNone(extensions.map((extension) => ({ ensure: 'present', name: extension }))),
       locale,
+      localeProvider: locale && hasBuiltinLocale(major) ? localeProvider(locale, major) : undefined,
       name,
       owner,
       template: locale && 'template0',

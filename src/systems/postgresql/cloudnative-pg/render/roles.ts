@@ -1,14 +1,16 @@
 import { Credentials, PrincipalPlan } from '../../../../core/plan';
 import { orNone } from '../../../../render/builtin/manifest';
-import { DECLARED_USERS, SETUP_ROLE } from '../../identity';
+import { CREATORS, DECLARED_USERS, SETUP_ROLE } from '../../identity';
 
 const logsIn = ({ credentials }: PrincipalPlan) => credentials !== Credentials.NONE;
+const createsDatabases = ({ memberOf = [] }: PrincipalPlan) => memberOf.includes(CREATORS);
 
 /** Renders the managed roles, each after the roles that it is a member of. The defaults are written too, because Argo CD otherwise reports a difference. */
 export function managedRoles(principals: PrincipalPlan[]): object[] {
   const rank = (principal: PrincipalPlan) => !logsIn(principal) ? 0 : principal.passwordSecret === undefined ? 2 : 1;
   return [...principals].sort((a, b) => rank(a) - rank(b)).map((principal) => ({
     connectionLimit: -1,
+    createdb: createsDatabases(principal) || undefined,
     ensure: 'present',
     inRoles: orNone(principal.memberOf),
     inherit: true,
@@ -24,10 +26,13 @@ export function managedRoles(principals: PrincipalPlan[]): object[] {
  */
 export function hostRules(principals: PrincipalPlan[]): string[] {
   const users = loginsOf(principals);
+  const creators = loginsOf(principals.filter(createsDatabases));
   return [
     'hostnossl all all all reject',
     ...users.length === 0 ? [] : [
       `hostssl all ${SETUP_ROLE} all scram-sha-256`,
+      // by name, because a removed user keeps its groups
+      ...creators.length === 0 ? [] : [`hostssl postgres ${creators} all scram-sha-256`],
       // From another database, a writer could drop its own.
       `hostssl postgres,template1,${SETUP_ROLE} +${DECLARED_USERS} all reject`,
       `hostssl all ${users} all scram-sha-256`,

@@ -1,0 +1,86 @@
+import { BACKUP, SERVER, SETUP } from './identity';
+import { DEFAULT_BASE, familyOf, ImageFamily } from './images';
+import { Effect } from '../../core/changes/known-kind';
+import { CompareSystems, DeclaredSystem, sameSystem, SystemChange } from '../../core/changes/system-change';
+import { at, mapsOf } from '../../core/manifests/value';
+
+type InCluster = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
+
+/** The effects of a changed declaration on the data, the backups and the clients, with and without an operator. */
+export const postgresChanges: CompareSystems = (previous, next) => next.flatMap((is) => {
+  const was = sameSystem(is, previous);
+  if (!was || imageOf(was) === undefined || imageOf(is) === undefined) return [];
+  const { name, namespace } = is;
+  const place = namespace === undefined ? {} : { namespace };
+  return [
+    ...[...otherFamily(imageOf(was)!, imageOf(is)!), ...backups(was, is)].map((change) => ({ ...place, kind: 'PostgresCluster', name, ...change })),
+    ...removedDatabases(was, is).map(({ database, ...change }) => ({ ...place, kind: 'PostgresDatabase', name: `${name}/${database}`, ...change })),
+  ];
+});
+
+function imageOf({ workloads, resources }: DeclaredSystem): string | undefined {
+  const server = workloads.find(({ component }) => component === SERVER);
+  const containers = mapsOf(at(server && JSON.parse(server.template), 'spec', 'containers'));
+  const image = server ? containers.find(({ name }) => name === SERVER)?.image : resources.Cluster?.imageName;
+  return typeof image === 'string' ? image : undefined;
+}
+
+function otherFamily(was: string, is: string): InCluster[] {
+  const [from, to] = [was, is].map(familyOf);
+  const sameBase = baseOf(from) === baseOf(to);
+  // The official image has no extension that an image based on it could lack.
+  if (sameBase && (from.name === to.name || from.name === 'postgres')) return [];
+  const indexes = 'if its C library sorts text differently, indexes silently miss rows and accept duplicates';
+  const steps = 'restore a backup into a new cluster with this image; or stop the clients, let this rule through, and run REINDEX DATABASE in each database';
+  const extensions = 'tables that use an extension which the new image lacks can\'t be read: check that it has all of them, then let this rule through';
+  const todo = sameBase && baseOf(to) !== undefined ? extensions : `${indexes}: ${steps}. It must also contain all extensions that are in use`;
+  return [{ path: ['image'], was, is, effect: Effect.IMAGE_FAMILY, todo }];
+}
+
+function baseOf({ name, base }: ImageFamily): string | undefined {
+  return base ?? (name === 'postgres' ? DEFAULT_BASE : undefined);
+}
+
+/** The backups of an operator are fields of its custom resources, which have their own rules. */
+function backups(previous: DeclaredSystem, next: DeclaredSystem): InCluster[] {
+  const [was, is] = [previous, next].map(({ workloads }) =>
+    workloads.find(({ component, schedule }) => component === BACKUP && schedule !== undefined)?.environment);
+  if (!was || next.resources.Cluster) return [];
+  if (!is) {
+    const todo = 'no more backups are made, so a lost volume loses all later writes, and an empty volume in a new Kubernetes cluster is initialized: keep backup, or let this rule through';
+    return [{ path: ['backup'], was: 'present', effect: Effect.UNPREPARED, todo }];
+  }
+  const changes: InCluster[] = [];
+  const [from, to] = [was, is].map(({ BACKUPS }) => placeOf(BACKUPS));
+  if (from !== to) {
+    const todo = 'the new place has no backup until the next scheduled one: let this rule through, and make a backup at once';
+    changes.push({ path: ['backup', 'store'], was: from, is: to, effect: Effect.UNPREPARED, todo });
+  }
+  if (Number(is.KEEP_DAYS) < Number(was.KEEP_DAYS)) {
+    const todo = `the next backup deletes those that are older than ${is.KEEP_DAYS} days: copy what you still need, then let this rule through`;
+    changes.push({ path: ['backup', 'keep'], was: `${was.KEEP_DAYS} days`, is: `${is.KEEP_DAYS} days`, effect: Effect.EXPIRED, todo });
+  }
+  return changes;
+}
+
+/** Returns the endpoint and the folder in a connection string of rclone, without the options that don't move the backups. */
+function placeOf(remote = ''): string {
+  const service = /endpoint="([^"]*)"/.exec(remote)?.[1] ?? /^:(\w+)/.exec(remote)?.[1];
+  return `${service} ${remote.slice(remote.lastIndexOf(':') + 1)}`;
+}
+
+function removedDatabases(previous: DeclaredSystem, next: DeclaredSystem): (InCluster & { database: string })[] {
+  const [was, is] = [previous, next].map(databasesOf);
+  const added = is.filter((database) => !was.includes(database));
+  const renamed = added.length === 0 ? '' : `, and ${added.join(', ')} ${added.length === 1 ? 'starts' : 'start'} empty, because a database is not renamed`;
+  const todo = `it stays in PostgreSQL with its data, but its users lose access${renamed}: keep it, or move its data and clients first and let this rule through`;
+  return was.filter((database) => !is.includes(database)).map((database) => ({ database, path: [], effect: Effect.ENDPOINT, todo }));
+}
+
+/** The setup Job connects to each database. Earlier releases did that in one file, `setup.sql`. */
+function databasesOf({ workloads, files }: DeclaredSystem): string[] {
+  return workloads.filter(({ component }) => component === SETUP)
+    .flatMap(({ configMaps }) => configMaps.flatMap((name) => Object.entries(files[name] ?? {})))
+    .filter(([name]) => name === 'setup.sql' || name.endsWith('.database.sql'))
+    .flatMap(([, sql]) => [...sql.matchAll(/^\\connect (\w+)$/gm)].map(([, database]) => database));
+}

@@ -1,0 +1,73 @@
+import { warn } from '../../core/guarantees/message';
+import { compareVersions } from '../../core/props/version';
+
+/*
+ * The images of PostgreSQL that hints name, and what is known about their C library. It decides the order of text in the indexes of all databases
+ * whose locale provider is libc: https://wiki.postgresql.org/wiki/Locale_data_changes
+ */
+
+/** The Debian release of the default images. */
+export const DEFAULT_BASE = 'trixie';
+/** Versions before 0.8.4 can corrupt HNSW indexes or fail to vacuum them: https://github.com/pgvector/pgvector/blob/master/CHANGELOG.md */
+const PGVECTOR = { recommended: '0.8.6', oldestSound: '0.8.4' };
+
+/** The source of an extension that the official image lacks. */
+interface ExtensionSource {
+  /** An image on `DEFAULT_BASE`, if its project publishes one for all major versions. */
+  readonly image?: (major: number) => string;
+  /** The package in the repository of the official image. */
+  readonly debianPackage: (major: number) => string;
+}
+
+/** PostGIS has no image here, because its images for versions up to 17 are based on Debian bullseye. */
+const EXTENSION_SOURCES: Readonly<Record<string, ExtensionSource>> = {
+  postgis: { debianPackage: (major) => `postgresql-${major}-postgis-3` },
+  vector: {
+    image: (major) => `docker.io/pgvector/pgvector:${PGVECTOR.recommended}-pg${major}-${DEFAULT_BASE}`,
+    debianPackage: (major) => `postgresql-${major}-pgvector`,
+  },
+};
+
+/** Returns a hint how to get an extension or a library that the official image lacks. */
+export function otherImage(name: string, { version, major }: { readonly version: string; readonly major: number }): string {
+  if (!Object.hasOwn(EXTENSION_SOURCES, name)) return 'correct the name, or write the image that contains it on the cluster';
+  const { image, debianPackage } = EXTENSION_SOURCES[name];
+  if (image) return `write image: '${image(major)}' on the cluster`;
+  return `build an image FROM postgres:${version}-${DEFAULT_BASE} that installs the package ${debianPackage(major)}, and write it as image on the cluster`;
+}
+
+/** The images that share their extensions and their C library. */
+export interface ImageFamily {
+  /** The last part of the repository, which a mirror keeps. */
+  readonly name: string;
+  /** The release of the distribution, if the tag names it. */
+  readonly base?: string;
+}
+
+export function familyOf(image: string): ImageFamily {
+  const { name, tag } = partsOf(image);
+  return { name, base: /bullseye|bookworm|trixie|forky|alpine|ubi\d+/.exec(tag)?.[0] };
+}
+
+function partsOf(image: string): { name: string; tag: string } {
+  const [name, tag = ''] = image.replace(/@.*/, '').replace(/.*\//, '').split(':');
+  return { name, tag };
+}
+
+/** Warns of images that start, but damage data. */
+export function warnOfHarmfulImage(path: string, image: string, version: { readonly version: string; readonly major: number }): void {
+  const { name, tag } = partsOf(image);
+  const what = 'image';
+  if (name === 'postgis' && /^1[5-7]-3\.\d+$/.test(tag)) {
+    warn({
+      path,
+      what,
+      problem: `'${image}' is based on Debian bullseye, whose C library sorts text differently, so a change to or from it corrupts indexes, and it can't restore newer backups`,
+      change: `${otherImage('postgis', version)}; if the cluster has data, run REINDEX DATABASE in each database after the change, before clients write`,
+    });
+  }
+  const pgvector = name === 'pgvector' ? /^\d+\.\d+\.\d+/.exec(tag)?.[0] : undefined;
+  if (pgvector !== undefined && compareVersions(pgvector, PGVECTOR.oldestSound) < 0) {
+    warn({ path, what, problem: `pgvector ${pgvector} has bugs that can corrupt HNSW indexes`, change: otherImage('vector', version) });
+  }
+}

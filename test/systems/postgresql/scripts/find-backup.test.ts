@@ -1,0 +1,41 @@
+import { callsOf, sandboxOfEachTest, SCRIPTS, simulateApi } from './box';
+
+const box = sandboxOfEachTest((one) => simulateApi(one, { 'POST*': '409 Conflict' }));
+const find = (environment = {}) => box().runBeside(SCRIPTS, 'find-backup.sh', {
+  BACKUPS: 'store', RCLONE: 'rclone', NEWEST_BACKUP: 'db-newest-backup', QUESTION: 'key', RECORD_DIR: box().path('record'), ...environment,
+});
+const answers = () => callsOf(box(), 'PATCH').map((call) => JSON.parse(call.slice(call.indexOf('{'))).data.key);
+
+const [OLDER, NEWER] = ['20261223T030000Z-9', '20261224T030000Z-1'];
+const USED = [`${NEWER}/complete`, `${OLDER}/initialized-lost`, `${OLDER}/complete`];
+
+test.each<[string, string[], string, string]>([
+  ['an empty store', [], '', 'none'],
+  ['an incomplete backup', [`${NEWER}/roles.sql`], '', 'none'],
+  ['several backups', [...USED, '20261225T030000Z-1/roles.sql'], '', NEWER],
+  ['a word of initializeAgain that stayed in the program', USED, 'lost', NEWER],
+  ['a new word', USED, 'los', 'none'],
+])('the answer for %s', (_, files, word, answer) => {
+  box().command('bin/rclone', { out: files.map((file) => `${file}\n`).join('') });
+  expect(find({ INITIALIZE_AGAIN: word }).code).toBe(0);
+  expect(answers()).toEqual([answer]);
+});
+
+test('a bucket that does not exist has no backups', () => {
+  box().command('bin/rclone', { code: 3 });
+  expect(find().code).toBe(0);
+  expect(answers()).toEqual(['none']);
+});
+
+test('a store that denies access does not count as empty', () => {
+  box().command('bin/rclone', { run: `test -e ${box().path('denied')} && echo ${NEWER}/complete && exit; touch ${box().path('denied')}; exit 1` });
+  expect(find()).toMatchObject({ code: 0, out: expect.stringContaining("the store can't be read") });
+  expect(answers()).toEqual([NEWER]);
+});
+
+test('the Job of an initialized cluster does not depend on the store', () => {
+  box().write('record/username', 'postgres');
+  box().command('bin/rclone', { code: 1 });
+  expect(find().code).toBe(0);
+  expect(box().calls()).toEqual([]);
+});
