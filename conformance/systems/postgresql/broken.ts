@@ -33,9 +33,10 @@ export const DEFECTS: readonly Defect[] = [
   // readers get the rights of writers
   replaced('orders_reader TO report', 'orders_owner TO report'),
   // an older Job does not stop
-  replaced("echo 'superseded by a newer Job'; exit 0;", ':;'),
+  replaced('if [[ $api_answer != *"\\"$CURRENT_TASK\\""* ]]; then', 'if false; then'),
   // old backups are deleted even if they have other data
-  replaced('$old != *-$system/ || ', '', 'shop-backup'),
+  replaced('$other == *-$system && ', '', 'shop-backup'),
   // an empty volume is initialized
   replaced("refuse 'the volume is empty", ": 'the volume is empty"),
+  replaced('while [ -e "$etc/files/backup-question" ]', 'while false'),
 ];

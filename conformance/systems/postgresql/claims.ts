@@ -1,6 +1,6 @@
 // The claims of the suites of PostgreSQL without an operator.
-import { Rule } from 'cdk8s-data';
 import { Claim, claim, DERIVED, KEEPS, POINT } from '../../harness/claim';
+import { Rule } from 'cdk8s-data';
 
 const single = claim('postgresql'), control = claim('postgresql-controls');
 const GRANTS = 'grants', ONCE = 'initialized only once';
@@ -9,8 +9,15 @@ const SECURE = [Rule.SECURITY_ENCRYPTED, Rule.SECURITY_AUTHENTICATED];
 export const POSTGRESQL_CLAIMS: readonly Claim[] = [
   single('install', DERIVED, [], 'all objects are applied at once under the pod security level `restricted`: a client with a grant writes, and checksums are on'),
   single('logins', GRANTS, SECURE, 'clients use SCRAM and verified TLS; plaintext, a wrong password, the superuser and another host name are rejected'),
+  single('certificates', GRANTS, SECURE, 'the superuser logs in with its own certificate; the server\'s and that in `caSecretName` are rejected'),
+  single('defaults', DERIVED, [], '`pg_stat_statements` answers, a sort of more than a quarter of the volume fails, and the database has the built-in locale provider'),
   single('grants', GRANTS, [], 'a second writer changes the tables of the first one; a reader reads them, but can\'t change or create anything'),
   single('remove-grant', GRANTS, [], 'a grant is removed: the user\'s session ends and its tables stay; the older setup Job runs again, and changes nothing'),
+  single('go-back', GRANTS, [], 'a user is added, removed and added again without pruning: each apply takes effect'),
+  single('reduce-grant', GRANTS, [], 'a writer becomes a reader: its open session ends, and those of other users continue'),
+  single('data-grant', GRANTS, [], 'a user with a grant for data changes only the rows that a policy allows, can\'t change tables, and cancels its own query'),
+  single('create-databases', GRANTS, [], 'a test runner creates, uses and drops a database, until the program removes that right'),
+  single('wrong-init-sql', GRANTS, [], 'one database has an error in its `initSql`: a new user of another database logs in with its rights'),
   single('change-password', GRANTS, [], 'the password in a user\'s Secret changes, and the setup Job runs again: only the new one is accepted'),
   single('renew', DERIVED, [Rule.SECURITY_ENCRYPTED], 'the certificate is renewed: the server shows the new one without a restart'),
   single('kill', KEEPS, [Rule.STORAGE_DURABLE], 'all processes of the server are killed'),
@@ -25,6 +32,12 @@ export const POSTGRESQL_CLAIMS: readonly Claim[] = [
   single('initialize-again', ONCE, [Rule.RECOVERY_PROVIDED],
     'with `initializeAgain` and `restore`, the cluster starts from its newest complete backup: it has all rows from before that backup, and clients continue'),
   single('large-backup', '`recoveryTime`', [Rule.RECOVERY_PROVIDED], 'a million rows are backed up, and restored into a new cluster; both times include the start of pods'),
+  single('empty-store', ONCE, [], 'a new cluster with `backup` starts when a Job has found no backup in the store'),
+  single('cluster-lost', KEEPS, [], 'all objects but the claim and the store are deleted, and the same manifests applied: a client reads all rows with its new password'),
+  single('cluster-and-volume-lost', ONCE, [Rule.RECOVERY_PROVIDED], 'the claim is deleted too: the server refuses to start, and then starts with the `restore` that it names'),
+  single('read-only-backup', POINT, [Rule.RECOVERY_PROVIDED], 'a database is made read-only before its last backup: a new cluster restores it, and its log says how to allow writes'),
+  single('forgotten-restore', ONCE, [Rule.RECOVERY_PROVIDED], 'that cluster makes a backup and loses everything: it refuses the older backup that its `restore` still names'),
+  single('take-over', KEEPS, [], 'one apply takes over an installation of the release 622ad5b: running clients keep their passwords, `initSql` does not run again, and backups continue'),
   single('pgvector', DERIVED, [], 'pgvector\'s image gets its extension, `initSql` runs only once in two setup Jobs, and a reader finds the nearest vectors'),
   single('from-bitnami', DERIVED, [], 'the commands of docs/postgresql/from-bitnami.md move the data and the password of a stand-in for Bitnami\'s chart'),
   claim('bitnami-to-operator')('from-bitnami', DERIVED, [], 'as `from-bitnami` of the suite `postgresql`, into one instance on CloudNativePG'),

@@ -1,12 +1,12 @@
 // The programs of the experiments: one instance and its clients.
 import { App, Chart, Size } from 'cdk8s';
-import { DataStorage, Failure, IClusterOperator, Platform, PostgresCluster, PostgresDatabaseOptions, PostgresVersion } from 'cdk8s-data';
-import { Cpu, Secret } from 'cdk8s-plus-27';
+import { ConfigMap, Cpu, Secret } from 'cdk8s-plus-27';
 import { addClient, addWitness } from './witness';
 import { ZONES } from '../../harness/cluster/zones';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { storeIn } from '../../harness/object-store';
 import { PGVECTOR_IMAGE } from '../../images/postgresql/recipe';
+import { DataStorage, Failure, IClusterOperator, Platform, PostgresCluster, PostgresDatabaseOptions, PostgresVersion } from 'cdk8s-data';
 
 export const DATABASE = 'orders';
 
@@ -21,8 +21,14 @@ export interface PostgresDeclaration {
   readonly writers?: readonly string[];
   readonly readers?: readonly string[];
   readonly ownUser?: boolean;
+  /** Users without a workload, with their access. A creator is an owner that may also create databases. */
+  readonly users?: Readonly<Record<string, 'owner' | 'data' | 'reader' | 'creator'>>;
+  /** Whether a ConfigMap passes `caSecretName` to clients outside of the program. */
+  readonly publishesAuthority?: boolean;
   readonly pgvector?: boolean;
   readonly database?: PostgresDatabaseOptions;
+  /** Another database, which is declared first. */
+  readonly earlierDatabase?: PostgresDatabaseOptions;
   /** The schedule of backups. */
   readonly backup?: string;
   readonly restore?: { readonly clusterName: string; readonly before?: string };
@@ -48,10 +54,16 @@ export function declare(d: PostgresDeclaration): KubeObject[] {
     initializeAgain: d.initializeAgain,
     operator: d.operator,
   });
+  if (d.earlierDatabase) { cluster.addDatabase('archive', d.earlierDatabase); }
   const orders = cluster.addDatabase(DATABASE, d.database);
   if (d.witness) { addWitness(chart, orders); }
   for (const name of d.writers ?? []) { orders.grantReadWrite(addClient(chart, name)); }
   for (const name of d.readers ?? []) { orders.grantRead(addClient(chart, name)); }
   if (d.ownUser) { orders.allowReadWrite(cluster.addUser(OWN_USER, { passwordSecret: Secret.fromSecretName(chart, 'password', OWN_SECRET) })); }
+  for (const [name, access] of Object.entries(d.users ?? {})) {
+    const user = cluster.addUser(name, { createsDatabases: access === 'creator' });
+    orders[access === 'reader' ? 'allowRead' : access === 'data' ? 'allowReadWriteData' : 'allowReadWrite'](user);
+  }
+  if (d.publishesAuthority) { new ConfigMap(chart, 'authority', { data: { secretName: cluster.caSecretName } }); }
   return chart.toJson();
 }

@@ -43,11 +43,16 @@ export class PostgresWorld {
   /** Applies the manifests, and deletes objects that are no longer declared, like a GitOps tool that prunes. */
   public async apply(declaration = this.declaration): Promise<void> {
     const before = this.objects;
+    await this.applyWithoutPruning(declaration);
+    const declared = this.objects.map(nameOf);
+    for (const object of before.filter((one) => !declared.includes(nameOf(one)))) { await this.api.delete(object); }
+  }
+
+  /** Applies the manifests like `kubectl apply`. */
+  public async applyWithoutPruning(declaration: PostgresDeclaration): Promise<void> {
     this.declaration = declaration;
     this.objects = this.defects.reduce((objects, defect) => defect(objects), declare(declaration));
     await this.api.applyAll([namespaceOf(this.namespace), ...this.objects]);
-    const declared = this.objects.map(nameOf);
-    for (const object of before.filter((one) => !declared.includes(nameOf(one)))) { await this.api.delete(object); }
   }
 
   /** Applies the manifests, and waits until the setup Job is complete. */
@@ -56,7 +61,7 @@ export class PostgresWorld {
     await this.completed(this.setupJob.metadata.name);
   }
 
-  public get setupJob(): KubeObject { return this.objects.find(({ kind }) => kind === 'Job')!; }
+  public get setupJob(): KubeObject { return this.objects.find(({ kind, metadata }) => kind === 'Job' && metadata.name.includes('-setup-'))!; }
 
   /** Deletes the setup Job, and applies the manifests again. */
   public async repeatSetup(): Promise<void> {
@@ -74,6 +79,13 @@ export class PostgresWorld {
       const logs = this.api.run('logs', '-n', this.namespace, '--selector', `job-name=${name}`, '--all-containers');
       throw new Error(`Job ${name} is not complete: ${logs.out}${logs.err}\n${this.api.run('get', 'pods', '-n', this.namespace).out}${await this.log().catch(String)}`);
     }
+  }
+
+  /** Makes a backup at once, in a Job with this name. */
+  public async backUp(name: string): Promise<void> {
+    const { code, err } = this.api.run('create', 'job', '-n', this.namespace, name, `--from=cronjob/${this.declaration.name}-backup`);
+    if (code !== 0) { throw new Error(`the backup ${name} did not start: ${err}`); }
+    await this.completed(name);
   }
 
   public async setOwnPassword(password: string): Promise<void> {

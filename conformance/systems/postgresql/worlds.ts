@@ -1,12 +1,21 @@
 // The declarations of the suites.
-import { CloudNativePg } from 'cdk8s-data';
 import { OPERATOR_NAMESPACE } from './cloudnative-pg/declaration';
 import { PostgresDeclaration } from './declaration';
 import { CLOUDNATIVE_PG_VERSION } from '../../harness/artifacts';
+import { CloudNativePg } from 'cdk8s-data';
 
 export const READER = 'report', SECOND_WRITER = 'billing';
 
-export const SHOP: PostgresDeclaration = { namespace: 'postgresql', name: 'shop', witness: true, writers: [SECOND_WRITER], readers: [READER], ownUser: true };
+export const SHOP: PostgresDeclaration = {
+  namespace: 'postgresql',
+  name: 'shop',
+  witness: true,
+  writers: [SECOND_WRITER],
+  readers: [READER],
+  ownUser: true,
+  publishesAuthority: true,
+  database: { extensions: ['pg_stat_statements'] },
+};
 
 /** The cluster of the negative controls. */
 export const FAULTY: PostgresDeclaration = { ...SHOP, namespace: 'postgresql-controls' };
@@ -38,6 +47,23 @@ export const MOVED_TO_OPERATOR: PostgresDeclaration = {
 };
 
 export const EVERY_MINUTE = '* * * * *', YEARLY = '0 3 1 1 *';
+
+/** The cluster that loses all its objects, and its successor after the steps of a major upgrade. */
+export const LOST: PostgresDeclaration = { namespace: 'postgresql-lost', name: 'shop', writers: [SECOND_WRITER], backup: YEARLY };
+export const UPGRADED: PostgresDeclaration = {
+  ...LOST, name: 'upgraded', restore: { clusterName: LOST.name, before: '2999-01-01T00:00:00Z' },
+};
+
+/** The declaration of test/fixtures/released/622ad5b/clusters/postgresql.k8s.yaml.gz. */
+export const TAKEN_OVER: PostgresDeclaration = {
+  namespace: 'postgresql-taken-over',
+  name: 'shop',
+  witness: true,
+  readers: [READER],
+  ownUser: true,
+  backup: YEARLY,
+  database: { initSql: ['CREATE TABLE items (name text)', "INSERT INTO items VALUES ('cup')"] },
+};
 
 /** A new cluster that starts from a backup of another one. */
 export function copyOf({ namespace, name }: PostgresDeclaration, before: string): PostgresDeclaration {

@@ -13,8 +13,10 @@ export const OPERATOR_NAMESPACE = 'database-operators';
 export const CLUSTER = 'shop', RESTORED = 'restored', DATABASE = 'orders';
 /** Clients with the right to read, with rights in another database only, and of the restored cluster. */
 export const READER = 'report', STRANGER = 'stranger', INSPECTOR = 'inspector';
+export const INTERN = 'intern';
 export const RECOVERY_POINT_SECONDS = 90;
 const ITEMS = ['CREATE TABLE items (name text, place vector(2))', "INSERT INTO items VALUES ('cup', '[3,4]')"];
+const NOTES = { extensions: ['pg_stat_statements'], locale: 'C' };
 
 export interface Declaration {
   readonly namespace: string;
@@ -23,12 +25,15 @@ export interface Declaration {
   readonly complete?: boolean;
   /** Whether the reader was removed from the program. */
   readonly revoked?: boolean;
+  /** The access of a further user without a workload. */
+  readonly intern?: 'owner and creator' | 'data';
   /** Default: 512. */
   readonly mebibytes?: number;
 }
 
-export const COMPLETE: Declaration = { namespace: 'cnpg', backup: true, complete: true };
-export const REVOKED: Declaration = { ...COMPLETE, revoked: true };
+export const COMPLETE: Declaration = { namespace: 'cnpg', backup: true, complete: true, intern: 'owner and creator' };
+export const REDUCED: Declaration = { ...COMPLETE, intern: 'data' };
+export const REVOKED: Declaration = { ...REDUCED, revoked: true };
 export const ENLARGED: Declaration = { ...REVOKED, mebibytes: 640 };
 export const CROWDED: Declaration = { namespace: 'cnpg-crowded' };
 export const ASYNCHRONOUS: Declaration = { namespace: 'cnpg-asynchronous', backup: true };
@@ -59,8 +64,10 @@ export function declare(d: Declaration): KubeObject[] {
   });
   const orders = db.addDatabase(DATABASE, d.complete ? { extensions: ['vector'], initSql: ITEMS } : {});
   addWitness(chart, orders);
-  if (d.complete) { db.addDatabase('notes').grantReadWrite(addClient(chart, STRANGER)); }
+  if (d.complete) { db.addDatabase('notes', NOTES).grantReadWrite(addClient(chart, STRANGER)); }
   if (d.complete && !d.revoked) { orders.grantRead(addClient(chart, READER)); }
+  if (d.intern === 'data') { orders.allowReadWriteData(db.addUser(INTERN)); }
+  if (d.intern === 'owner and creator') { orders.allowReadWrite(db.addUser(INTERN, { createsDatabases: true })); }
   return Testing.synth(chart);
 }
 

@@ -1,6 +1,7 @@
 // Tests backups in an object store, their retention, and restores.
 import * as fs from 'fs';
 import * as path from 'path';
+import { KubeObject } from '../../../harness/kubernetes/api';
 import { condition, isReady } from '../../../harness/kubernetes/status';
 import { installObjectStore } from '../../../harness/object-store';
 import { expected } from '../../../harness/promises/broken';
@@ -31,7 +32,7 @@ export class Backups {
   /** The CronJob makes a backup by its schedule while the witness writes. */
   public async scheduled(): Promise<Figures> {
     const { world } = this, began = this.covered = Date.now();
-    const ofBackups = <T extends { metadata: { name: string } }>(jobs: T[]) => jobs.filter(({ metadata }) => metadata.name.startsWith(`${this.cronJob}-`));
+    const ofBackups = (jobs: KubeObject[]) => jobs.filter(({ metadata }) => metadata.ownerReferences !== undefined);
     await world.apply({ ...world.declaration, backup: EVERY_MINUTE });
     await world.api.until('a backup starts', world.jobs, (jobs) => ofBackups(jobs).length > 0, PATIENCE_SECONDS);
     await world.apply({ ...world.declaration, backup: YEARLY });
@@ -98,13 +99,9 @@ export class Backups {
     return { mebibytes: Number(mebibytes), backedUp, ready };
   }
 
-  private get cronJob(): string { return `${this.world.declaration.name}-backup`; }
-
   private async backUp(name: string): Promise<void> {
     this.covered = Date.now();
-    const { code, err } = this.world.api.run('create', 'job', '-n', this.world.namespace, name, `--from=cronjob/${this.cronJob}`);
-    if (code !== 0) { throw new Error(`the backup ${name} did not start: ${err}`); }
-    await this.world.completed(name);
+    await this.world.backUp(name);
   }
 
   /** Adds the folder of a backup that began so many days from now, and returns its name. */

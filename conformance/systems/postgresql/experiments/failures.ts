@@ -51,7 +51,7 @@ export function loseNode(world: PostgresWorld): Promise<Figures> {
 }
 
 /** Waits for the next container after that of this pod, which must end with this message. */
-async function refuses(world: PostgresWorld, before: KubeObject, reason: RegExp): Promise<void> {
+export async function refuses(world: PostgresWorld, before: KubeObject, reason: RegExp): Promise<void> {
   const failed = (pod: KubeObject) => {
     const { state, lastState } = pod.status?.containerStatuses?.[0] ?? {};
     return [state?.terminated, lastState?.terminated].some((end) => end?.exitCode === 1 && end.containerID !== containerId(before));

@@ -3,6 +3,7 @@ import { X509Certificate } from 'crypto';
 import { containerId } from '../../../harness/kubernetes/status';
 import { expected } from '../../../harness/promises/broken';
 import { Figures, seconds, secondsSince } from '../../../harness/record';
+import { Outcome } from '../client';
 import { SERVER, PostgresWorld } from '../world';
 import { READER } from '../worlds';
 
@@ -70,4 +71,41 @@ export async function extension(world: PostgresWorld): Promise<Figures> {
   const nearest = await world.client(READER).query("SELECT name FROM items ORDER BY embedding <-> '[0.9,0.1]'");
   expected(nearest.join() === 'east,north', `the nearest items: got ${nearest}, expected east and north, each once`);
   return { ready };
+}
+
+/** Logs in as the superuser from the server's pod, with the certificate and the key of a Secret. */
+async function superuserLogin(world: PostgresWorld, secretName: string): Promise<Outcome> {
+  const script = 'umask 077; echo "$1" >/tmp/client.crt; echo "$2" >/tmp/client.key; '
+    + 'psql "host=127.0.0.1 user=postgres sslmode=require sslcert=/tmp/client.crt sslkey=/tmp/client.key" --command="SELECT 1"';
+  const files = [await world.secret(secretName, 'tls.crt'), await world.secret(secretName, 'tls.key')];
+  return world.api.exec(world.namespace, world.podName, SERVER, ['bash', '-c', script, 'login', ...files]);
+}
+
+/** Of the Secrets that contain the authority, only that of the superuser logs in. */
+export async function certificates(world: PostgresWorld): Promise<Figures> {
+  const secretOf = (holder: string) => `${world.declaration.name}-${holder}-tls`, withoutRights = [SERVER, 'public'];
+  for (const holder of withoutRights) {
+    const { code, err } = await superuserLogin(world, secretOf(holder));
+    expected(code !== 0 && /certificate authentication failed/.test(err), `the certificate ${holder} as the superuser: got ${err.trim() || 'a session'}`);
+  }
+  const { code, err } = await superuserLogin(world, secretOf('postgres'));
+  expected(code === 0, `the superuser's certificate is rejected: ${err}`);
+  expected(await world.secret(secretOf('public'), 'ca.crt') === await world.secret(secretOf(SERVER), 'ca.crt'), 'caSecretName has another authority than the server');
+  return { rejected: withoutRights.length };
+}
+
+/** pg_stat_statements works, a query can't fill the volume with its temporary files, and the order of text does not depend on the C library. */
+export async function defaults(world: PostgresWorld): Promise<Figures> {
+  const { client } = world.writer;
+  const statistics = await client.attempt('SELECT count(*) FROM pg_stat_statements');
+  // about 400 MB, on a volume of 1 GiB
+  const large = await client.attempt("SELECT count(*) FROM (SELECT repeat('x', 1000) || n FROM generate_series(1, 400000) n ORDER BY 1) AS sorted");
+  const [provider] = await client.query('SELECT datlocprovider FROM pg_database WHERE datname = current_database()');
+  const faults = [
+    ...statistics.code === 0 ? [] : [statistics.err.trim()],
+    .../exceeds "?temp_file_limit/.test(large.err) ? [] : [`a large sort: got ${large.err.trim() || 'no error'}`],
+    ...provider === 'b' ? [] : [`the locale provider: got ${provider}, expected the built-in one`],
+  ];
+  expected(faults.length === 0, faults.join('; '));
+  return {};
 }

@@ -1,9 +1,11 @@
 // Tests grants and passwords, and their changes.
 import { FIRST_PASSWORD } from './installation';
+import { condition } from '../../../harness/kubernetes/status';
 import { expected } from '../../../harness/promises/broken';
 import { Figures, seconds } from '../../../harness/record';
-import { Outcome } from '../client';
-import { OWN_USER } from '../declaration';
+import { Outcome, PATIENCE_SECONDS } from '../client';
+import { OWN_USER, PostgresDeclaration } from '../declaration';
+import { WITNESS } from '../witness';
 import { nameOf, PostgresWorld } from '../world';
 import { READER, SECOND_WRITER } from '../worlds';
 
@@ -26,9 +28,16 @@ export async function grants(world: PostgresWorld): Promise<Figures> {
   return { rejected: changes.length };
 }
 
-/** Returns the variables with which any client can log in as the second writer. */
-async function secondWriter(world: PostgresWorld): Promise<Record<string, string>> {
-  return { PGUSER: SECOND_WRITER, PGPASSWORD: await world.secret(`${world.declaration.name}-${SECOND_WRITER}-password`, 'password') };
+/** Returns the variables with which any client can log in as a user with a random password. */
+async function loginOf(world: PostgresWorld, user: string): Promise<Record<string, string>> {
+  return { PGUSER: user, PGPASSWORD: await world.secret(`${world.declaration.name}-${user}-password`, 'password') };
+}
+
+/** Starts a query that waits. Its session is open when the promise resolves. */
+async function openSession(world: PostgresWorld, login: Record<string, string>): Promise<{ ended: Promise<Outcome> }> {
+  const ended = world.writer.client.attempt('SELECT pg_sleep(115)', login);
+  await world.eventually(async () => (await world.asSuperuser(`SELECT pid FROM pg_stat_activity WHERE usename = '${login.PGUSER}' AND wait_event = 'PgSleep'`)).length > 0);
+  return { ended };
 }
 
 const NO_LOGIN = /not permitted to log in/;
@@ -38,19 +47,20 @@ const NO_LOGIN = /not permitted to log in/;
  * returned. It must not bring the grant back.
  */
 export async function removeGrant(world: PostgresWorld): Promise<Figures> {
-  const { client } = world.writer, login = await secondWriter(world), earlier = world.objects, job = world.setupJob;
+  const { client } = world.writer, login = await loginOf(world, SECOND_WRITER), earlier = world.objects, job = world.setupJob;
   await client.query('CREATE TABLE receipts AS SELECT 1 AS id', login);
-  const session = client.attempt('SELECT pg_sleep(115)', login);
-  await world.eventually(async () => (await world.asSuperuser(`SELECT pid FROM pg_stat_activity WHERE usename = '${SECOND_WRITER}' AND wait_event = 'PgSleep'`)).length > 0);
+  const session = await openSession(world, login);
   const done = await seconds(() => world.settle({ ...world.declaration, writers: [] }));
-  rejected('the session of a removed user', await session, /terminating connection/);
+  rejected('the session of a removed user', await session.ended, /terminating connection/);
   rejected('a login of a removed user', await client.attempt('SELECT 1', login), NO_LOGIN);
   await client.query('UPDATE receipts SET id = 2');
 
   const current = world.objects.map(nameOf);
   await world.api.applyAll(earlier.filter((object) => ['ConfigMap', 'Job'].includes(object.kind) && !current.includes(nameOf(object))));
-  await world.completed(job.metadata.name);
+  const left = await world.api.until('the older Job has ended', world.jobs,
+    (jobs) => jobs.every((one) => one.metadata.name !== job.metadata.name || condition(one, 'Complete')), PATIENCE_SECONDS);
   rejected('a login of a removed user after the older Job', await client.attempt('SELECT 1', login), NO_LOGIN);
+  expected(!left.some(({ metadata }) => metadata.name === job.metadata.name), 'the older Job counts as complete, so its declaration could not be applied again');
   return { done };
 }
 
@@ -64,4 +74,83 @@ export async function changePassword(world: PostgresWorld): Promise<Figures> {
   rejected('a login with the old password', await client.attempt('SELECT 1', login(FIRST_PASSWORD)), /password authentication failed/);
   await client.query('SELECT 1');
   return { done };
+}
+
+/** Adds a user, removes it, and adds it again with `kubectl apply`, which leaves the Jobs of earlier declarations. */
+export async function goBack(world: PostgresWorld): Promise<Figures> {
+  const { client } = world.writer, without = world.declaration, withIntern: PostgresDeclaration = { ...without, users: { intern: 'owner' } };
+  const settle = async (declaration: PostgresDeclaration) => {
+    await world.applyWithoutPruning(declaration);
+    await world.completed(world.setupJob.metadata.name);
+  };
+  await settle(withIntern);
+  const login = await loginOf(world, 'intern');
+  await client.query('SELECT 1', login);
+  const done = await seconds(() => settle(without));
+  rejected('a login of a user that the earlier declaration lacks', await client.attempt('SELECT 1', login), NO_LOGIN);
+  await settle(withIntern);
+  await client.query('SELECT 1', login);
+  return { done };
+}
+
+/** A writer becomes a reader while it has a session that acts as the owner. The sessions of other users continue. */
+export async function reduceGrant(world: PostgresWorld): Promise<Figures> {
+  const { client } = world.writer, others = `SELECT pid FROM pg_stat_activity WHERE usename = '${WITNESS}' ORDER BY pid`;
+  await world.settle({ ...world.declaration, users: { intern: 'owner' } });
+  const login = await loginOf(world, 'intern'), session = await openSession(world, login), before = await world.asSuperuser(others);
+  const done = await seconds(() => world.settle({ ...world.declaration, users: { intern: 'reader' } }));
+  const left = await world.asSuperuser("SELECT pid FROM pg_stat_activity WHERE usename = 'intern'");
+  expected(left.length === 0, 'the session of a former writer still acts as the owner');
+  rejected('the session of a former writer', await session.ended, /terminating connection/);
+  rejected('a former writer', await client.attempt('DROP TABLE witness', login), /must be owner/);
+  expected((await world.asSuperuser(others)).join() === before.join(), 'the sessions of another user were ended');
+  return { done };
+}
+
+/** A user with a grant for data changes rows of tables from before and after the grant, within their policies, and cancels its own query. */
+export async function dataGrant(world: PostgresWorld): Promise<Figures> {
+  const { client } = world.writer;
+  await client.query(`CREATE SCHEMA crm; CREATE TABLE crm.leads (id serial, tenant text); INSERT INTO crm.leads (tenant) VALUES ('clerk'), ('other');
+    ALTER TABLE crm.leads ENABLE ROW LEVEL SECURITY; CREATE POLICY own ON crm.leads USING (tenant = current_user)`);
+  await world.settle({ ...world.declaration, users: { clerk: 'data' } });
+  await client.query('CREATE TABLE later (id serial)');
+  const login = await loginOf(world, 'clerk');
+  await client.query("INSERT INTO crm.leads (tenant) VALUES ('clerk'); INSERT INTO later DEFAULT VALUES; UPDATE later SET id = 2; DELETE FROM later", login);
+  const rows = await client.query('SELECT tenant FROM crm.leads', login);
+  expected(rows.join() === 'clerk,clerk', `got the rows of ${rows}, expected only those that the policy allows`);
+  const changes = ['DROP TABLE later', 'TRUNCATE crm.leads', 'ALTER TABLE crm.leads DISABLE ROW LEVEL SECURITY', 'CREATE TABLE own (id int)'];
+  for (const sql of changes) { rejected(`a user with a grant for data runs ${sql}`, await client.attempt(sql, login), /permission denied|must be owner/); }
+
+  const session = await openSession(world, login);
+  await client.query("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE query = 'SELECT pg_sleep(115)'", login);
+  rejected('a query that its user cancels', await session.ended, /canceling statement/);
+  return { rejected: changes.length };
+}
+
+/** A test runner creates, uses and drops its database, as Django does, until that right is removed. */
+export async function createDatabases(world: PostgresWorld): Promise<Figures> {
+  const { client } = world.writer;
+  await world.settle({ ...world.declaration, users: { tests: 'creator' } });
+  const login = await loginOf(world, 'tests'), inPostgres = { ...login, PGDATABASE: 'postgres' };
+  await client.query('CREATE DATABASE test_orders', inPostgres);
+  await client.query('CREATE TABLE cases (id int)', { ...login, PGDATABASE: 'test_orders' });
+  await client.query('DROP DATABASE test_orders', inPostgres);
+  rejected('another user in the database postgres', await client.attempt('SELECT 1', { PGDATABASE: 'postgres' }), /pg_hba.conf rejects/);
+  await world.settle({ ...world.declaration, users: { tests: 'owner' } });
+  rejected('a former test runner in the database postgres', await client.attempt('SELECT 1', inPostgres), /pg_hba.conf rejects/);
+  rejected('a former test runner', await client.attempt('CREATE DATABASE test_orders', { ...login, PGOPTIONS: '-c role=none' }), /permission denied/);
+  return { rejected: 3 };
+}
+
+/** A database that is set up earlier has a typing error in its `initSql`. A new user of another database must get its password and its rights. */
+export async function wrongInitSql(world: PostgresWorld): Promise<Figures> {
+  const { declaration, api, namespace } = world;
+  await world.apply({ ...declaration, users: { newcomer: 'owner' }, earlierDatabase: { locale: 'en_US.utf8', initSql: ['CREATE TABEL typo ()'] } });
+  const log = () => api.run('logs', '-n', namespace, '--selector', `job-name=${world.setupJob.metadata.name}`, '--tail=-1').out;
+  // The second error shows that the Job has tried all steps once.
+  expected(await world.eventually(async () => log().split('syntax error').length > 2), 'the Job does not report the error');
+  const { code, out, err } = await world.writer.client.attempt('SELECT current_user', await loginOf(world, 'newcomer'));
+  expected(code === 0 && out.trim() === 'orders_owner', `a new user of another database: got ${err.trim() || out}, expected a session as the owner`);
+  const corrected = await seconds(() => world.settle({ ...world.declaration, earlierDatabase: { locale: 'en_US.utf8', initSql: ['CREATE TABLE typo ()'] } }));
+  return { corrected };
 }

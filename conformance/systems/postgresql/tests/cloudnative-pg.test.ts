@@ -1,10 +1,10 @@
 // PostgreSQL on the real CloudNativePG. The witness writes through the pooler during all experiments.
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { recorder, seconds } from '../../../harness/record';
-import { COMPLETE, ENLARGED, REVOKED } from '../cloudnative-pg/declaration';
+import { COMPLETE, ENLARGED, REDUCED, REVOKED } from '../cloudnative-pg/declaration';
 import { alerts } from '../cloudnative-pg/experiments/alerts';
 import { firstBackup, recoveryPoint, restore } from '../cloudnative-pg/experiments/backups';
-import { pooled, revoke, rights } from '../cloudnative-pg/experiments/clients';
+import { databases, pooled, reduce, revoke, rights } from '../cloudnative-pg/experiments/clients';
 import { inThreeZones, kill, loseDisk, loseNode } from '../cloudnative-pg/experiments/failures';
 import { drain, promoteOn, roll, switchOver } from '../cloudnative-pg/experiments/maintenance';
 import { InstalledCloudNativePg } from '../cloudnative-pg/operator';
@@ -41,6 +41,10 @@ test('three instances are installed in three zones, and take their first backup'
 test('the sessions of a client come from the pooler', () => record('pooler', () => pooled(world)));
 
 test('clients can do what they were granted, and nothing else', () => record('rights', () => rights(world)));
+
+test('databases have their locale and their statistics', () => record('databases', () => databases(world)));
+
+test('a user whose grant is reduced loses its sessions', () => record('reduce', () => reduce(world, REDUCED)));
 
 test('a user that is removed from the program is rejected', () => record('revoke', () => revoke(world, REVOKED)));
 

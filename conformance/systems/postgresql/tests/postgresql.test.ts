@@ -3,11 +3,13 @@ import { LocalCluster } from '../../../harness/cluster/cluster';
 import { recorder } from '../../../harness/record';
 import { moveFromBitnami } from '../bitnami/move';
 import { Backups } from '../experiments/backups';
+import { installWithBackup, loseClusterAndVolume, loseClusterButVolume, loseClusterWithForgottenRestore, restoreFrozen } from '../experiments/cluster-lost';
 import { drain, emptyDisk, kill, loseNode, otherMajor, restart } from '../experiments/failures';
-import { extension, install, logins, renew } from '../experiments/installation';
-import { changePassword, grants, removeGrant } from '../experiments/rights';
+import { certificates, defaults, extension, install, logins, renew } from '../experiments/installation';
+import { changePassword, createDatabases, dataGrant, goBack, grants, reduceGrant, removeGrant, wrongInitSql } from '../experiments/rights';
+import { takeOver } from '../experiments/taking-over';
 import { PostgresWorld } from '../world';
-import { MOVED, READER, SHOP, VECTORS } from '../worlds';
+import { LOST, MOVED, READER, SHOP, TAKEN_OVER, UPGRADED, VECTORS } from '../worlds';
 
 let cluster: LocalCluster;
 let world: PostgresWorld;
@@ -27,8 +29,15 @@ describe('a cluster with clients', () => {
 
   test('is installed', () => record('install', () => install(world)));
   test('accepts only logins with a password over TLS', () => record('logins', () => logins(world)));
+  test('accepts only the superuser\'s certificate for the superuser', () => record('certificates', () => certificates(world)));
+  test('has statistics, a limit of temporary files and the built-in locale', () => record('defaults', () => defaults(world)));
   test('lets writers share tables, and readers only read', () => record('grants', () => grants(world)));
   test('locks out a removed user, even if an older Job runs again', () => record('remove-grant', () => removeGrant(world)));
+  test('returns to an earlier declaration without pruning', () => record('go-back', () => goBack(world)));
+  test('ends the sessions of a writer that becomes a reader', () => record('reduce-grant', () => reduceGrant(world)));
+  test('applies row-level security to a grant for data', () => record('data-grant', () => dataGrant(world)));
+  test('lets a test runner create databases', () => record('create-databases', () => createDatabases(world)));
+  test('sets up other databases despite a wrong initSql', () => record('wrong-init-sql', () => wrongInitSql(world)));
   test('takes a changed password', () => record('change-password', () => changePassword(world)));
   test('shows a renewed certificate without a restart', () => record('renew', () => renew(world)));
   test('keeps its rows when it is killed', () => record('kill', () => kill(world)));
@@ -47,12 +56,31 @@ describe('a cluster with clients', () => {
   test('is restored from a backup of several parts', () => record('large-backup', () => backups.large()));
 });
 
+describe('a cluster that loses all its objects', () => {
+  const record = recorder('postgresql', true);
+  let upgraded: PostgresWorld;
+
+  beforeAll(() => {
+    world = new PostgresWorld(cluster, LOST);
+    upgraded = new PostgresWorld(cluster, UPGRADED);
+  });
+  afterAll(() => world.remove());
+
+  test('starts with an empty store', () => record('empty-store', () => installWithBackup(world)));
+  test('continues with its volume', () => record('cluster-lost', () => loseClusterButVolume(world)));
+  test('refuses to start empty without its volume', () => record('cluster-and-volume-lost', () => loseClusterAndVolume(world)));
+  test('is restored from the backup of a read-only database', () => record('read-only-backup', () => restoreFrozen(world, upgraded)));
+  test('refuses the older backup of a forgotten restore', () => record('forgotten-restore', () => loseClusterWithForgottenRestore(upgraded)));
+});
+
 describe('a new cluster', () => {
   const record = recorder('postgresql', false);
 
   afterEach(() => world.remove());
 
   test('gets pgvector, and runs initSql once', () => record('pgvector', () => extension(world = new PostgresWorld(cluster, VECTORS))));
+
+  test('of the last release is taken over by one apply', () => record('take-over', () => takeOver(world = new PostgresWorld(cluster, TAKEN_OVER))));
 
   test('gets the data of a Bitnami release', () => record('from-bitnami', () => {
     world = new PostgresWorld(cluster, MOVED);

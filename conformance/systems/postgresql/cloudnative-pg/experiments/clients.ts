@@ -2,7 +2,7 @@
 import { expected } from '../../../../harness/promises/broken';
 import { Figures, seconds } from '../../../../harness/record';
 import { Client } from '../../client';
-import { CLUSTER, DATABASE, Declaration, READER, STRANGER } from '../declaration';
+import { CLUSTER, DATABASE, Declaration, INTERN, READER, STRANGER } from '../declaration';
 import { CloudNativePgWorld, HEALING_SECONDS } from '../world';
 
 type Variables = Readonly<Record<string, string>>;
@@ -47,6 +47,35 @@ export async function pooled(world: CloudNativePgWorld): Promise<Figures> {
   expected(clients === 2, `the poolers have ${clients} clients of the witness, which has two pods`);
   expected(plain === 'f', 'the witness has a session without TLS, or none');
   return { clients };
+}
+
+/** The default database has the built-in locale provider, and the one with a locale and pg_stat_statements works too. */
+export async function databases(world: CloudNativePgWorld): Promise<Figures> {
+  const providers = await world.client(STRANGER).query("SELECT datname, datlocprovider FROM pg_database WHERE datname IN ('notes', 'orders') ORDER BY 1");
+  expected(providers.join() === 'notes|c,orders|b', `the locale providers: got ${providers}`);
+  await world.client(STRANGER).query('SELECT count(*) FROM pg_stat_statements');
+  return { databases: providers.length };
+}
+
+/** A user that owns the tables and creates databases keeps only a grant for data, while it has a session that acts as the owner. */
+export async function reduce(world: CloudNativePgWorld, declaration: Declaration): Promise<Figures> {
+  const { client } = world.writer, primary = await world.primary();
+  const { data } = (await world.api.get('v1', 'Secret', `${CLUSTER}-${INTERN}-password`, world.namespace))!;
+  const login = { ...direct(world), PGUSER: INTERN, PGPASSWORD: Buffer.from(data.password, 'base64').toString() };
+  const sessions = () => world.sql(primary, `SELECT count(*) FROM pg_stat_activity WHERE usename = '${INTERN}' AND wait_event = 'PgSleep'`);
+  for (const sql of ['CREATE DATABASE test_orders', 'DROP DATABASE test_orders']) { await client.query(sql, { ...login, PGDATABASE: 'postgres' }); }
+  const session = client.attempt('SELECT pg_sleep(115)', login);
+  await world.local.until('the session is open', async () => await sessions() === '1', HEALING_SECONDS);
+  const done = await seconds(async () => {
+    await world.apply(declaration);
+    await world.setUp();
+  });
+  const { err } = await session;
+  expected(/terminating connection/.test(err), `the session of a former owner: got ${err.trim() || 'no error'}, expected its end`);
+  await client.query('UPDATE items SET name = name', login);
+  await refused(client, 'DROP TABLE items', login, /must be owner/);
+  await refused(client, 'CREATE DATABASE test_orders', login, /permission denied/);
+  return { done };
 }
 
 /** The reader is removed from the program, but its pod still has the password. */
