@@ -8,8 +8,8 @@ import { compareVersions } from '../../core/props/version';
 
 /** The Debian release of the default images. */
 export const DEFAULT_BASE = 'trixie';
-/** Versions before 0.8.4 can corrupt HNSW indexes or fail to vacuum them: https://github.com/pgvector/pgvector/blob/master/CHANGELOG.md */
-const PGVECTOR = { recommended: '0.8.6', oldestSound: '0.8.4' };
+/** Versions before 0.8.3 can corrupt HNSW indexes: https://github.com/pgvector/pgvector/blob/master/CHANGELOG.md */
+const PGVECTOR = { recommended: '0.8.7', oldestSound: '0.8.3' };
 
 /** The source of an extension that the official image lacks. */
 interface ExtensionSource {

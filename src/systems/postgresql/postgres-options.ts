@@ -80,7 +80,7 @@ export interface PostgresOptions {
   /** The version. Data of another major version needs a migration; see docs/postgresql/README.md. */
   readonly version: PostgresVersion;
   /**
-   * An image with further extensions, such as `docker.io/pgvector/pgvector:0.8.6-pg17-trixie`. It must be based on the default image, with the same
+   * An image with further extensions, such as `docker.io/pgvector/pgvector:0.8.7-pg17-trixie`. It must be based on the default image, with the same
    * release of Debian, and contain the same major version. Another C library can corrupt existing indexes.
    * @default - `postgres` of Docker's official images, based on Debian; with CloudNativePG, the operator's `standard` image
    */

@@ -102,7 +102,7 @@ test.each<[string, (declared: ReturnType<typeof declare>) => unknown, string]>([
   ['a user with the name of a group', ({ db }) => [db.addDatabase('orders'), db.addUser('orders-owner')], 'is a group of the database orders'],
   ['a group with the name of a user', ({ db }) => [db.addUser('orders-reader'), db.addDatabase('orders')], 'is a group of the database orders'],
   ['a user of another cluster', ({ db }) => db.addDatabase('orders').allowRead(declare().db.addUser('report')), 'of another cluster'],
-  ['pgvector on the official image', ({ db }) => db.addDatabase('orders', { extensions: ['vector'] }), "image: 'docker.io/pgvector/pgvector:0.8.6-pg17-trixie'"],
+  ['pgvector on the official image', ({ db }) => db.addDatabase('orders', { extensions: ['vector'] }), "image: 'docker.io/pgvector/pgvector:0.8.7-pg17-trixie'"],
   ['PostGIS on the official image', ({ db }) => db.addDatabase('orders', { extensions: ['postgis'] }), 'FROM postgres:17.12-trixie that installs the package postgresql-17-postgis-3'],
   ['a grant for data beside a user with the name of its group', ({ db }) => db.addDatabase('orders').allowReadWriteData(db.addUser('orders-writer')), 'is a group of the database orders'],
   ['a user with the name of the group for data', ({ db }) => [db.addDatabase('orders').allowReadWriteData(db.addUser('shop')), db.addUser('orders-writer')], 'is a group of'],
@@ -133,8 +133,8 @@ test.each<[string, any, RegExp[]]>([
   ['an unknown setting in another image', { image: 'example.com/pg:17', config: { max_conections: '200' } }, [/Did you mean 'max_connections'/]],
   ['sizes that can exhaust memory and volume', { config: { work_mem: '4GB', max_wal_size: '50GB' } }, [/work_mem.*memory limit/, /max_wal_size.*volume/]],
   ["PostGIS's image with an old C library", { image: 'postgis/postgis:17-3.5' }, [/bullseye.*corrupts indexes/]],
-  ['pgvector with known bugs', { image: 'pgvector/pgvector:0.8.0-pg17' }, [/corrupt HNSW indexes.*0\.8\.6-pg17-trixie/]],
-  ['the recommended pgvector', { image: 'docker.io/pgvector/pgvector:0.8.6-pg17-trixie' }, []],
+  ['pgvector with known bugs', { image: 'pgvector/pgvector:0.8.0-pg17' }, [/corrupt HNSW indexes.*0\.8\.7-pg17-trixie/]],
+  ['the recommended pgvector', { image: 'docker.io/pgvector/pgvector:0.8.7-pg17-trixie' }, []],
   ['an issuer of the whole Kubernetes cluster', { certificates: Certificates.issuer({ name: 'company', kind: IssuerKind.CLUSTER_ISSUER }) }, [/can log in as the superuser/]],
 ])('warnings for %s', (_, props, warnings) => {
   const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true);

@@ -41,7 +41,7 @@ test('check finds the databases in the manifests of a release', () => {
 
 const BACKUP = { backup: { store: STORE } };
 const compatible = (endpoint: string) => ({ backup: { store: ObjectStore.s3Compatible({ bucket: 'backups', endpoint, secretName: 'keys' }) } });
-const PGVECTOR = 'docker.io/pgvector/pgvector:0.8.6-pg17-trixie';
+const PGVECTOR = 'docker.io/pgvector/pgvector:0.8.7-pg17-trixie';
 
 test.each<[string, Props, Props, RegExp]>([
   ['a removed backup', BACKUP, {}, /change\/unprepared: no more backups are made/],
