@@ -2,6 +2,9 @@ import { COMPONENT_LABEL, currentName, INSTANCE_LABEL } from './names';
 import { plainScriptText } from './script-text';
 import { FilePlan, PermissionPlan, WorkloadPlan } from '../../core/plan';
 
+/** The client for the Kubernetes API in images with bash and openssl. */
+export const OPENSSL_API: FilePlan = { name: 'openssl-api.sh', content: plainScriptText('openssl-api.sh') };
+
 /** The additions to a task whose Job deletes the Jobs of other declarations. scripts/replace-jobs.sh has the reason. */
 export interface JobReplacement {
   readonly environment: Record<string, string>;
@@ -15,7 +18,7 @@ export function replacingJobs(plan: WorkloadPlan, job: string, exclusiveTask: st
   const current = currentName(plan, exclusiveTask);
   return {
     environment: { CURRENT_MAP: current, TASK_JOBS: `${INSTANCE_LABEL}=${plan.name},${COMPONENT_LABEL}=${job}` },
-    files: ['openssl-api.sh', 'replace-jobs.sh'].map((name) => ({ name, content: plainScriptText(name) })),
+    files: [OPENSSL_API, { name: 'replace-jobs.sh', content: plainScriptText('replace-jobs.sh') }],
     permissions: [
       { apiGroup: '', resource: 'configmaps', verbs: ['get'], resourceNames: [current] },
       // the names of earlier Jobs are unknown

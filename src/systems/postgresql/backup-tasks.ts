@@ -5,6 +5,7 @@ import { script } from './scripts';
 import { BackupPlan, ComponentPlan, FilePlan, RestorePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { contentHash } from '../../render/builtin/content-hash';
+import { OPENSSL_API } from '../../render/builtin/replace-jobs';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
 /** The task that dumps all databases into the store, without an operator. */
@@ -61,7 +62,7 @@ export function findBackupTask(request: PlanRequest, plan: WorkloadPlan, backup:
       ...again && { INITIALIZE_AGAIN: again },
     },
     secrets: [{ name: 'initialized', secretName: initializedSecret(plan.name, again), path: '/etc/postgresql/initialized', optional: true }],
-    files: [script('find-backup.sh'), script('kubernetes.sh')],
+    files: [script('find-backup.sh'), OPENSSL_API],
     // `create` can't be limited to names
     permissions: [{ apiGroup: '', resource: 'configmaps', verbs: ['create'] }, { apiGroup: '', resource: 'configmaps', verbs: ['patch'], resourceNames: [answers] }],
   };

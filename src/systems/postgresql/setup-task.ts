@@ -5,7 +5,7 @@ import { Declared, setupFiles } from './setup-sql';
 import { TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { majorOf } from '../../core/props/version';
-import { currentName, selector } from '../../render/builtin/names';
+import { OPENSSL_API, replacingJobs } from '../../render/builtin/replace-jobs';
 
 /** The declarations that the setup task applies. */
 export interface Setup extends Declared {
@@ -20,7 +20,7 @@ export function setupTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
   const { operated, databases, users, initializeAgain } = setup;
   const [{ image, user }] = plan.components;
   const login = operated ? setupLogin(plan) : adminLogin(plan);
-  const current = currentName(plan, SETUP);
+  const replacing = replacingJobs(plan, SETUP);
   const passwords = operated ? [] : users.map(({ roleName, secretName, _hasOwnSecret }, at) =>
     ({ name: `password-${at}`, secretName, path: `/etc/postgresql/users/${roleName}`, optional: !_hasOwnSecret }));
   const generated = users.filter(({ _hasOwnSecret }) => !_hasOwnSecret).map(({ roleName, secretName }) => `${roleName}=${secretName}`);
@@ -35,21 +35,19 @@ export function setupTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
     temporaryBytes: 16 * MIB,
     environment: {
       ...login.environment,
-      SETUP_JOBS: Object.entries(selector(plan, SETUP)).map(([label, value]) => `${label}=${value}`).join(),
+      ...replacing.environment,
       ...databases.length > 0 ? { DATABASES: databases.map(({ databaseName }) => databaseName).join(' ') } : {},
       ...generated.length > 0 ? { GENERATED: generated.join(' ') } : {},
       ...operated ? {} : { INITIALIZED: initializedSecret(plan.name, initializeAgain), NEWEST_BACKUP: newestBackupMap(plan.name) },
     },
     secrets: [...login.secrets, ...passwords],
     secretVariables: login.secretVariables,
-    files: [script('setup.sh'), script('kubernetes.sh'), ...setupFiles(setup, majorOf(plan.version))],
+    files: [script('setup.sh'), OPENSSL_API, ...setupFiles(setup, majorOf(plan.version))],
     permissions: [
       // `create` can't be limited to names, but it does not allow reading or changing Secrets
       { apiGroup: '', resource: 'secrets', verbs: ['create'] },
-      { apiGroup: '', resource: 'configmaps', verbs: ['get'], resourceNames: [current] },
       ...operated ? [] : [{ apiGroup: '', resource: 'configmaps', verbs: ['delete'], resourceNames: [newestBackupMap(plan.name)] }],
-      // The names of earlier Jobs are not known at synthesis.
-      { apiGroup: 'batch', resource: 'jobs', verbs: ['list', 'delete'] },
+      ...replacing.permissions,
     ],
     exclusive: true,
     closed: true,

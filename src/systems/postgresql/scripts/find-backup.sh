@@ -15,8 +15,8 @@
 #   QUESTION          its key, which depends on the folder and the word, so that the Job of an older declaration can't overwrite the answer
 set -euo pipefail
 
-# shellcheck source=kubernetes.sh
-. "$(dirname "${BASH_SOURCE[0]}")/kubernetes.sh"
+# shellcheck source=../../../render/builtin/scripts/openssl-api.sh
+. "$(dirname "${BASH_SOURCE[0]}")/openssl-api.sh"
 
 : "${RECORD_DIR:=/etc/postgresql/initialized}"
 : "${PAUSE_SECONDS:=10}"

@@ -15,7 +15,8 @@
 # Environment:
 #   PGHOST, PGUSER  the server and the role; with an operator also PGPASSWORD
 #   CURRENT_TASK    the name of this Job
-#   SETUP_JOBS      the label selector of the cluster's setup Jobs
+#   CURRENT_MAP     the ConfigMap with the name of the newest Job
+#   TASK_JOBS       the label selector of the cluster's setup Jobs
 #   DATABASES       the declared databases
 #   GENERATED       `role=secret` for each random password
 #   INITIALIZED     the Secret that records that the volume has data; unset with an operator
@@ -24,8 +25,8 @@ set -euo pipefail
 shopt -s nullglob
 
 files=$(dirname "${BASH_SOURCE[0]}")
-# shellcheck source=kubernetes.sh
-. "$files/kubernetes.sh"
+# shellcheck source=../../../render/builtin/scripts/openssl-api.sh
+. "$files/openssl-api.sh"
 
 : "${USERS_DIR:=/etc/postgresql/users}"
 : "${TRIES:=24}"
@@ -58,7 +59,7 @@ delete_job() {
 }
 
 exit_if_superseded() {
-  api 200 GET "$CONFIG_MAPS/${CURRENT_TASK%-*}-current"
+  api 200 GET "$CONFIG_MAPS/$CURRENT_MAP"
   if [[ $api_answer != *"\"$CURRENT_TASK\""* ]]; then
     echo 'superseded by a newer Job'
     delete_job "$CURRENT_TASK"
@@ -68,7 +69,7 @@ exit_if_superseded() {
 
 delete_other_jobs() {
   local job others
-  api 200 GET "$JOBS?labelSelector=$SETUP_JOBS"
+  api 200 GET "$JOBS?labelSelector=$TASK_JOBS"
   others=$(grep --only-matching --extended-regexp "\"${CURRENT_TASK%-*}-[0-9a-f]{10}\"" <<< "$api_answer" | tr -d '"' | sort --unique) || true
   for job in $others; do
     if [ "$job" != "$CURRENT_TASK" ]; then

@@ -26,7 +26,8 @@ function api(answers: ApiAnswers, one = box()): void {
 const setup = (environment = {}) => box().runBeside(SCRIPTS, 'setup.sh', {
   USERS_DIR: box().path('users'),
   CURRENT_TASK: OWN,
-  SETUP_JOBS: 'instance=db',
+  CURRENT_MAP: 'db-setup-current',
+  TASK_JOBS: 'instance=db',
   DATABASES: 'archive orders',
   GENERATED: 'shop=db-shop-password',
   INITIALIZED: 'db-initialized',
