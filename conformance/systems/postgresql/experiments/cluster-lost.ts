@@ -1,37 +1,19 @@
 // Tests the loss of the Kubernetes cluster: all objects are gone, the store and possibly the volumes remain, and the same manifests are applied.
 import * as fs from 'fs';
 import { refuses } from './failures';
-import { KubeObject } from '../../../harness/kubernetes/api';
 import { namespaceOf } from '../../../harness/kubernetes/namespace';
 import { isReady } from '../../../harness/kubernetes/status';
+import { loseClaim, loseObjects } from '../../../harness/lost-cluster';
 import { installObjectStore } from '../../../harness/object-store';
 import { expected } from '../../../harness/promises/broken';
 import { Figures, seconds } from '../../../harness/record';
-import { PATIENCE_SECONDS } from '../client';
 import { DATABASE } from '../declaration';
 import { PostgresWorld } from '../world';
 import { SECOND_WRITER } from '../worlds';
 
-/** The objects of the store and of Kubernetes itself. */
-const KEPT = /^(s3-.*|store-keys|kube-root-ca\.crt)$/;
-
-/** Deletes the declared objects, and all that they have created in the namespace. */
-async function loseObjects({ api, namespace, objects, claimName }: PostgresWorld, volume: 'kept' | 'lost'): Promise<void> {
-  const remove = async (apiVersion: string, kind: string) => {
-    for (const object of await api.list({ apiVersion, kind, namespace })) {
-      if (!KEPT.test(object.metadata.name)) { await api.delete({ ...object, apiVersion, kind }); }
-    }
-  };
-  const gone = (kind: string, isLeft: (object: KubeObject) => boolean) =>
-    api.until(`each ${kind} is gone`, { apiVersion: 'v1', kind, namespace }, (all) => !all.some(isLeft), PATIENCE_SECONDS);
-  for (const object of objects) { await api.delete(object); }
-  await remove('batch/v1', 'Job');
-  await gone('Pod', ({ metadata }) => !KEPT.test(metadata.name));
-  await remove('v1', 'Secret');
-  await remove('v1', 'ConfigMap');
-  if (volume === 'kept') { return; }
-  await api.delete({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: claimName, namespace } });
-  await gone('PersistentVolumeClaim', ({ metadata }) => metadata.name === claimName);
+async function loseCluster({ api, namespace, objects, claimName }: PostgresWorld, volume: 'kept' | 'lost'): Promise<void> {
+  await loseObjects(api, namespace, objects);
+  if (volume === 'lost') { await loseClaim(api, namespace, claimName); }
 }
 
 /** The client has only the variables of its grant, so it also shows that the new password and the new authority work. */
@@ -47,7 +29,7 @@ function addNote(world: PostgresWorld, note: string): Promise<string[]> {
 /** The server refuses to start after the loss, and then starts with the program that its message asks for. */
 async function refusesUntilRestored(world: PostgresWorld, reason: RegExp): Promise<Figures> {
   const before = await world.server();
-  await loseObjects(world, 'lost');
+  await loseCluster(world, 'lost');
   const refused = await seconds(async () => {
     await world.apply();
     await refuses(world, before, reason);
@@ -69,7 +51,7 @@ export async function installWithBackup(world: PostgresWorld): Promise<Figures> 
 }
 
 export async function loseClusterButVolume(world: PostgresWorld): Promise<Figures> {
-  await loseObjects(world, 'kept');
+  await loseCluster(world, 'kept');
   const ready = await seconds(() => world.settle());
   await hasNotes(world, 'backed up', 'only on the volume');
   return { ready };
@@ -85,7 +67,7 @@ export async function loseClusterAndVolume(world: PostgresWorld): Promise<Figure
 export async function restoreFrozen(old: PostgresWorld, next: PostgresWorld): Promise<Figures> {
   await old.asSuperuser(`ALTER DATABASE ${DATABASE} SET default_transaction_read_only = on`);
   await old.backUp('frozen');
-  await loseObjects(old, 'lost');
+  await loseCluster(old, 'lost');
   const ready = await seconds(async () => {
     await next.apply();
     const pod = await next.server('is Ready or has failed', (one) => isReady(one) || one.status?.containerStatuses?.[0]?.restartCount > 0);
