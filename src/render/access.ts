@@ -25,6 +25,8 @@ export interface CredentialFiles {
  * Labels and Secrets that clients need and that depend on the mechanism.
  */
 export interface Access {
+  /** The Secret with only the certificate authority, if the operator issues the certificates. */
+  readonly caSecretName?: string;
   /** Returns the labels that select the pods of a component. */
   podLabels(component: string): Record<string, string>;
   /** Returns the location of a user's credentials. Undefined if the operator uses the same Secrets as built-in objects. */

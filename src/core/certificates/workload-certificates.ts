@@ -5,6 +5,9 @@ import { message, refuse } from '../guarantees/message';
 import { PlainObject } from '../manifests/write/plain-object';
 import { CertificatePlan } from '../plan';
 
+/** An obsolete purpose (RFC 4945), with which TLS rejects a certificate. A certificate that names no purpose would be valid for all. */
+const NO_USE = 'ipsec user';
+
 const API_VERSION = 'cert-manager.io/v1';
 
 /**
@@ -44,7 +47,7 @@ export class WorkloadCertificates extends Construct {
   }
 
   /** Adds a certificate. Users are declared after the workload. */
-  public add(plan: CertificatePlan): void {
+  public add(plan: CertificatePlan, { forTls } = { forTls: true }): void {
     const { certificates } = this.props;
     // a workload without certificates needs no root
     if (!certificates._secrets) this.issuer ??= certificates._issuer ?? this.renderRoot();
@@ -66,9 +69,8 @@ export class WorkloadCertificates extends Construct {
           organizations: [plan.organization],
           ...(plan.unit !== undefined && { organizationalUnits: [plan.unit] }),
         },
-        // Members connect to each other, so they are both servers and clients. `key encipherment` is only used with RSA
-        // (https://www.rfc-editor.org/rfc/rfc5480#section-3).
-        usages: ['digital signature', ...(plan.dnsNames.length > 0 ? ['server auth'] : []), 'client auth'],
+        // `key encipherment` is only used with RSA (https://www.rfc-editor.org/rfc/rfc5480#section-3).
+        usages: ['digital signature', ...forTls ? tlsUsages(plan) : [NO_USE]],
       });
     }
   }
@@ -173,4 +175,9 @@ function requireSubject(what: string, value: string, path: string) {
       change: bytes > 64 ? `shorten the names that it consists of by ${bytes - 64}` : 'write a name',
     });
   }
+}
+
+/** Members connect to each other, so they are both servers and clients. */
+function tlsUsages({ dnsNames }: CertificatePlan): string[] {
+  return [...dnsNames.length > 0 ? ['server auth'] : [], 'client auth'];
 }

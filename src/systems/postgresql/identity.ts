@@ -15,8 +15,6 @@ export const SETUP = 'setup';
 export const BACKUP = 'backup';
 /** The certificate with which Jobs log in as the superuser. No user can have this name. */
 export const SUPERUSER = 'postgres';
-/** The certificate without rights, whose Secret provides the authority. No user can have this name. */
-export const PUBLIC = 'public';
 export const PORT = { name: 'postgresql', number: 5432 };
 
 /** The mount path of the volume. The data is in a folder below it, because initdb refuses a folder that contains lost+found. */

@@ -2,7 +2,7 @@ import { Chart } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
 import { warnOfSuperuserAccess } from './admin-login';
 import { checkDatabase } from './database-check';
-import { CREATORS, DECLARED_USERS, hostName, POOLER, PORT, PRIMARY, PUBLIC, SERVER, SETUP, SETUP_ROLE } from './identity';
+import { CREATORS, DECLARED_USERS, hostName, POOLER, PORT, PRIMARY, SERVER, SETUP, SETUP_ROLE } from './identity';
 import { checkDatabaseName, checkNoGroup, checkUserRole } from './names';
 import { PostgresDatabase, PostgresDatabaseOptions } from './postgres-database';
 import { PostgresEngine } from './postgres-engine';
@@ -10,11 +10,10 @@ import { PostgresOptions } from './postgres-options';
 import { PostgresUser, PostgresUserOptions } from './postgres-user';
 import { groupsOf } from './setup-sql';
 import { setupTask } from './setup-task';
-import { secretNameOf } from '../../core/certificates/certificates';
 import { refuse } from '../../core/guarantees/message';
 import { Credentials } from '../../core/plan';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
-import { ownCertificate, passwordOf } from '../../workloads/cluster/clients/credentials';
+import { passwordOf } from '../../workloads/cluster/clients/credentials';
 import { ShareOptions } from '../../workloads/cluster/clients/shared-user';
 import { ClusterProps } from '../../workloads/cluster/cluster-props';
 import { DataCluster } from '../../workloads/cluster/data-cluster';
@@ -35,7 +34,6 @@ export class PostgresCluster extends DataCluster {
   private readonly users: ClusterUsers<PostgresUser>;
   private readonly databases: PostgresDatabase[] = [];
   private readonly props: PostgresClusterProps;
-  private publicSecret?: string;
 
   /**
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
@@ -75,21 +73,6 @@ export class PostgresCluster extends DataCluster {
     }
     const { initializeAgain } = props;
     this._addTask(SETUP, () => setupTask(plan, { operated, initializeAgain, databases: this.databases, users: this.users.all }));
-  }
-
-  /**
-   * The name of a Secret in the cluster's namespace with the certificate authority under the key `ca.crt`, for clients that have no grant. They may mount all
-   * of it, because its own key can neither log in nor act as the server. The Secret exists only if the program reads this property.
-   * @throws if `Certificates.secrets()` has no Secret for `public`
-   */
-  public get caSecretName(): string {
-    if (this.publicSecret === undefined) {
-      const { certificates } = this.props;
-      const certificate = ownCertificate({ name: this.clusterName, namespaceName: this.namespaceName }, PUBLIC, []);
-      this.publicSecret = certificates ? secretNameOf(certificates, this.clusterName, PUBLIC, this.node.path) : certificate.secretName;
-      this._addCertificate({ ...certificate, secretName: this.publicSecret });
-    }
-    return this.publicSecret;
   }
 
   /**

@@ -6,8 +6,6 @@ export const SYSTEM = 'valkey';
 export const SERVER = 'server';
 /** The first part of the name of the Secret with the password of the user `default`. */
 export const ADMIN = 'admin';
-/** The name of the certificate whose Secret only provides the certificate authority. */
-export const PUBLIC = 'public';
 
 /** The port of the Service and of each server. */
 export const SERVER_PORT = 6379;

@@ -1,19 +1,18 @@
 import { Chart, Size } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
-import { ADMIN, PROXY_PORT, PUBLIC, SENTINEL_PORT, SENTINEL_SERVICE, SERVER, SERVER_PORT } from './identity';
+import { ADMIN, PROXY_PORT, SENTINEL_PORT, SENTINEL_SERVICE, SERVER, SERVER_PORT } from './identity';
 import { imagesOf } from './images';
 import { passwordMount } from './server';
 import { usersTask } from './users-task';
 import { DEFAULT_MEMORY_BYTES, ValkeyEngine } from './valkey-engine';
 import { ValkeyOptions } from './valkey-options';
 import { ValkeyUser, ValkeyUserOptions } from './valkey-user';
-import { Certificates, secretNameOf } from '../../core/certificates/certificates';
 import { Guarantees } from '../../core/guarantees/guarantees';
 import { refuse } from '../../core/guarantees/message';
 import { Failure } from '../../core/plan';
 import { resourcesOf } from '../../core/props/resources';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
-import { ownCertificate, passwordOf } from '../../workloads/cluster/clients/credentials';
+import { passwordOf } from '../../workloads/cluster/clients/credentials';
 import { ShareOptions } from '../../workloads/cluster/clients/shared-user';
 import { CommonClusterProps } from '../../workloads/cluster/cluster-props';
 import { DataCluster } from '../../workloads/cluster/data-cluster';
@@ -80,8 +79,6 @@ export class ValkeyCluster extends DataCluster {
   /** The name under which the Sentinels know the primary. */
   public readonly sentinelService: string = SENTINEL_SERVICE;
   private readonly users: ClusterUsers<ValkeyUser>;
-  private readonly certificateSource: Certificates;
-  private publicSecret?: string;
 
   /**
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
@@ -96,7 +93,6 @@ export class ValkeyCluster extends DataCluster {
     const owner = { name: this.clusterName, namespaceName: this.namespaceName };
     const replicated = props.replicas > 1;
     const { script } = imagesOf(this.node.path, props, props.imageRegistry);
-    this.certificateSource = props.certificates ?? Certificates.selfSigned();
     this.host = `${this.clusterName}.${this.namespaceName}.svc`;
     this.sentinels = replicated ? memberAddresses(owner, SERVER, props.replicas, SENTINEL_PORT) : [];
     this.users = this._manageUsers<ValkeyUser>({
@@ -118,20 +114,6 @@ export class ValkeyCluster extends DataCluster {
       createsPasswords: true,
     });
     this.users.addTask();
-  }
-
-  /**
-   * The name of a Secret in the cluster's namespace with the certificate authority under the key `ca.crt`, for clients that have no grant. They may mount all
-   * of it, because its own key can neither log in nor act as a server. The Secret exists only if the program reads this property.
-   * @throws if `Certificates.secrets()` has no Secret for `public`
-   */
-  public get caSecretName(): string {
-    if (this.publicSecret === undefined) {
-      const secretName = secretNameOf(this.certificateSource, this.clusterName, PUBLIC, this.node.path);
-      this._addCertificate({ ...ownCertificate({ name: this.clusterName, namespaceName: this.namespaceName }, PUBLIC, []), secretName });
-      this.publicSecret = secretName;
-    }
-    return this.publicSecret;
   }
 
   /**

@@ -2,6 +2,7 @@ import { ApiObject } from 'cdk8s';
 import { INetworkPolicyPeer, IPodSelector, LabelSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { ClusterUsers, UsersHome } from './clients/cluster-users';
+import { ownCertificate } from './clients/credentials';
 import { ClientProtocol, ClientUser } from './clients/protocol';
 import { DataClusterProps } from './cluster-props';
 import { storageOf } from './data-storage';
@@ -26,6 +27,9 @@ import { passwordsTask } from '../../render/builtin/passwords';
 import { PlannedWorkload } from '../../render/planned-workload';
 import { Renderer } from '../../render/renderer';
 
+/** The name of the certificate whose Secret only provides the certificate authority. */
+const PUBLIC = 'public';
+
 /**
  * The core construct for a data system, such as Kafka, on built-in Kubernetes objects or with an operator. You declare the guarantees; the engine derives the
  * settings, and synthesis checks the plan and the objects against the library's rules.
@@ -37,12 +41,16 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
   public readonly namespaceName: string;
   /** Labels and Secrets that an operator defines. Undefined if those of the engine apply. @internal */
   protected readonly _access?: Access;
+  /** Whether the members accept each client certificate of their authority as that of a member. @internal */
+  protected readonly _acceptsAnyPeer: boolean = false;
   private readonly base: WorkloadPlan;
   private readonly workload: PlannedWorkload;
   private readonly certificates?: WorkloadCertificates;
   private readonly credentialSources: Pick<UsersHome, 'secretNames' | 'secretSync'>;
   private readonly passwords: string[] = [];
   private readonly lateCertificates: CertificatePlan[] = [];
+  private readonly findCaSecret: () => string;
+  private caSecret?: string;
 
   /**
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
@@ -95,12 +103,25 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     }
     this.workload = new PlannedWorkload(this, this.base, mechanism, { prop: `clusterName '${this.clusterName}'`, change: 'give one of them another clusterName, or its chart another namespace' }, props.pods);
     this._access = mechanism.access?.(this.base);
+    this.findCaSecret = () => this._access?.caSecretName ?? this.addPublicCertificate(certificates);
     if (props.decision !== undefined) declareDecision(this, props.decision, { kind: 'cluster', plan: this.base, operator: props.operator, replicas: props.replicas });
   }
 
   /** The plan of the cluster as plain data, including its tasks. */
   public get plan(): WorkloadPlan {
     return { ...this.workload.plan, certificates: [...this.base.certificates, ...this.lateCertificates] };
+  }
+
+  /**
+   * The name of a Secret in the cluster's namespace with the certificate authority under the key `ca.crt`, for clients that have no grant. They may mount all
+   * of it, because it has no key with rights. Except with Strimzi, the Secret exists only if the program reads this property.
+   * @throws if the cluster has no TLS, or if `Certificates.secrets()` has no Secret for `public`
+   */
+  public get caSecretName(): string {
+    if (this.base.certificates.length === 0) {
+      refuse({ path: this.node.path, what: 'caSecretName', problem: 'the cluster has no TLS, and so no certificate authority', change: 'remove plaintext, or do not read this property' });
+    }
+    return this.caSecret ??= this.findCaSecret();
   }
 
   /** The operator or the built-in objects that run the cluster, with the supported operations and how far they are automated. */
@@ -174,19 +195,21 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     this.workload.addConflicts(conflicts);
   }
 
-  /** Adds a certificate that only some declarations need. @internal */
-  protected _addCertificate(plan: CertificatePlan): void {
-    this.addLateCertificate(plan);
-  }
-
   /** Adds a Secret with a random password, which is created in the cluster. @internal */
   protected _addPassword(secretName: string): void {
     if (this.passwords.length === 0) this._addTask('passwords', () => passwordsTask(this.base, this.passwords));
     this.passwords.push(secretName);
   }
 
+  /** cert-manager writes an authority only into the Secret of a certificate, so this one has a subject without rights. */
+  private addPublicCertificate(certificates: Certificates): string {
+    const secretName = secretNameOf(certificates, this.clusterName, PUBLIC, this.node.path);
+    this.addLateCertificate({ ...ownCertificate({ name: this.clusterName, namespaceName: this.namespaceName }, PUBLIC, []), secretName });
+    return secretName;
+  }
+
   private addLateCertificate(plan: CertificatePlan): void {
-    this.certificates!.add(plan);
+    this.certificates!.add(plan, { forTls: !this._acceptsAnyPeer });
     this.lateCertificates.push(plan);
   }
 }

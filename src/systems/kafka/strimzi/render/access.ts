@@ -7,7 +7,9 @@ export const BROKER_PODS = { 'strimzi.io/kind': 'Kafka', 'strimzi.io/broker-role
 
 /** The names and Secrets that Strimzi defines. */
 export function access(path: string, plan: WorkloadPlan): Access {
+  const caSecretName = `${plan.name}-cluster-ca-cert`;
   return {
+    caSecretName,
     podLabels: () => ({ [CLUSTER_LABEL]: plan.name, ...BROKER_PODS }),
     credentials: (user: string) => {
       checkUserName(path, plan, user);
@@ -19,7 +21,7 @@ export function access(path: string, plan: WorkloadPlan): Access {
         key: 'user.key',
         password: 'password',
         // the user's Secret contains the CA for users, and not the one for brokers
-        trustSecretName: `${plan.name}-cluster-ca-cert`,
+        trustSecretName: caSecretName,
       };
     },
   };
