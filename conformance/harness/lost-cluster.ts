@@ -15,10 +15,14 @@ async function deleteAll(api: Api, namespace: string, apiVersion: string, kind: 
 export async function loseObjects(api: Api, namespace: string, declared: readonly KubeObject[]): Promise<void> {
   const pods = { apiVersion: 'v1', kind: 'Pod', namespace };
   const isLost = ({ metadata }: KubeObject) => !KEPT.test(metadata.name);
-  for (const object of declared.filter(({ kind }) => kind !== 'PersistentVolumeClaim')) { await api.delete(object); }
+  for (const object of declared.filter(({ kind }) => kind !== 'PersistentVolumeClaim')) {
+    // Otherwise the members would begin their long shutdown, which a later deletion does not shorten.
+    await api.delete(object, object.kind === 'StatefulSet' ? { propagationPolicy: 'Orphan' } : {});
+  }
   await deleteAll(api, namespace, 'batch/v1', 'Job');
   for (const pod of (await api.list(pods)).filter(isLost)) { await api.delete({ ...pod, apiVersion: 'v1', kind: 'Pod' }, { gracePeriodSeconds: 1 }); }
   await api.until(`${namespace}: all pods are gone`, pods, (all) => !all.some(isLost), PATIENCE_SECONDS);
+  await api.until(`${namespace}: all StatefulSets are gone`, { apiVersion: 'apps/v1', kind: 'StatefulSet', namespace }, (all) => all.length === 0, PATIENCE_SECONDS);
   await deleteAll(api, namespace, 'v1', 'Secret');
   await deleteAll(api, namespace, 'v1', 'ConfigMap');
 }

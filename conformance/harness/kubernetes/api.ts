@@ -150,7 +150,7 @@ export class Api {
     return ok(await this.request('PATCH', await this.pathOf(object) + subresource, patch, 'application/merge-patch+json'), `${object.kind} ${object.metadata.name}`);
   }
 
-  public async delete(object: KubeObject, options: { readonly gracePeriodSeconds?: number } = {}): Promise<void> {
+  public async delete(object: KubeObject, options: { readonly gracePeriodSeconds?: number; readonly propagationPolicy?: 'Orphan' } = {}): Promise<void> {
     const answer = await this.request('DELETE', await this.pathOf(object), {
       kind: 'DeleteOptions',
       apiVersion: 'v1',
