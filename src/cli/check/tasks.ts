@@ -1,6 +1,8 @@
 import { isOurs } from './ours';
 import { kindOf, KubeObject, labelOf, nameOf } from '../../core/manifests/kube-object';
+import { at, mapsOf } from '../../core/manifests/value';
 import { COMPONENT_LABEL } from '../../render/builtin/names';
+import { JOBS_VARIABLE } from '../../render/builtin/replace-jobs';
 
 /** The names of a task's Job and of the ConfigMap with its scripts end with a hash of their content: `events-topics-1fff107ca6`. */
 const HASHED = /^(.+)-[0-9a-f]{10}$/;
@@ -27,4 +29,10 @@ export function isNamedByContent(object: KubeObject): boolean {
 export function isReplacedTask(before: KubeObject, after: KubeObject): boolean {
   const key = taskKey(before);
   return key !== undefined && key === taskKey(after) && nameOf(before).name !== nameOf(after).name;
+}
+
+/** Whether a Job has deleted those of all other declarations, so that none of them is left as a finished Job. */
+export function deletesEarlierJobs(job: KubeObject): boolean {
+  const containers = mapsOf(at(job, 'spec', 'template', 'spec', 'containers'));
+  return containers.some(({ env }) => mapsOf(env).some(({ name }) => name === JOBS_VARIABLE));
 }

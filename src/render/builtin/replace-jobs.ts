@@ -5,6 +5,9 @@ import { FilePlan, PermissionPlan, WorkloadPlan } from '../../core/plan';
 /** The client for the Kubernetes API in images with bash and openssl. */
 export const OPENSSL_API: FilePlan = { name: 'openssl-api.sh', content: plainScriptText('openssl-api.sh') };
 
+/** The variable with the label selector of a task's Jobs. */
+export const JOBS_VARIABLE = 'TASK_JOBS';
+
 /** The additions to a task whose Job deletes the Jobs of other declarations. scripts/replace-jobs.sh has the reason. */
 export interface JobReplacement {
   readonly environment: Record<string, string>;
@@ -17,7 +20,7 @@ export interface JobReplacement {
 export function replacingJobs(plan: WorkloadPlan, job: string, exclusiveTask: string = job): JobReplacement {
   const current = currentName(plan, exclusiveTask);
   return {
-    environment: { CURRENT_MAP: current, TASK_JOBS: `${INSTANCE_LABEL}=${plan.name},${COMPONENT_LABEL}=${job}` },
+    environment: { CURRENT_MAP: current, [JOBS_VARIABLE]: `${INSTANCE_LABEL}=${plan.name},${COMPONENT_LABEL}=${job}` },
     files: [OPENSSL_API, { name: 'replace-jobs.sh', content: plainScriptText('replace-jobs.sh') }],
     permissions: [
       { apiGroup: '', resource: 'configmaps', verbs: ['get'], resourceNames: [current] },

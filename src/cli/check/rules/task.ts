@@ -1,6 +1,6 @@
 import { RuleDefinition } from './rule-definition';
 import { ChangeClass } from '../change-class';
-import { isReplacedTask } from '../tasks';
+import { deletesEarlierJobs, isReplacedTask } from '../tasks';
 
 export const TASK: RuleDefinition = {
   id: 'change/task',
@@ -9,7 +9,8 @@ export const TASK: RuleDefinition = {
   source: 'By definition of a task: one-shot work that is safe to repeat (docs/architecture.md).',
   judge: ({ kind, before, after }, open) => {
     if (!before || !after || !isReplacedTask(before, after)) return [];
-    const todo = kind === 'batch/Job' ? { todo: 'it runs with its new name; if a finished Job with that name still exists, because no tool prunes, delete it first. Resources with data that it no longer declares stay in the system' } : {};
+    const finished = deletesEarlierJobs(before) ? '' : '; if a finished Job with that name still exists, because no tool prunes, delete it first';
+    const todo = kind === 'batch/Job' ? { todo: `it runs with its new name${finished}. Resources with data that it no longer declares stay in the system` } : {};
     return open.map((field) => ({ ...field, ...todo }));
   },
 };
