@@ -1,18 +1,35 @@
 // The Kubernetes cluster is lost with all its objects, and the same manifests are applied again.
 import { CLIENT, SERVERS } from './declaration';
 import { lostWrites, writeOldKey } from './judge';
-import { ValkeyWorld } from './world';
+import { PATIENCE_SECONDS, SERVER_PORT, ValkeyWorld } from './world';
 import { KubeObject } from '../../harness/kubernetes/api';
+import { namespaceOf } from '../../harness/kubernetes/namespace';
 import { expected } from '../../harness/promises/broken';
 
-/** Deletes the namespace, and applies the manifests. The new claims of the `restored` pods get their former volumes, and the others empty ones. */
+const claimName = (pod: KubeObject) => `data-${pod.metadata.name}`;
+
+/** Creates a claim again, with its former volume. */
+async function restoreClaim({ api, namespace }: ValkeyWorld, { metadata: { name }, spec }: KubeObject): Promise<void> {
+  await api.patch({ apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: spec.volumeName } }, { spec: { claimRef: null } });
+  await api.applyAll([{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name, namespace }, spec }]);
+  await api.until(`${name} is bound`, { apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace },
+    (claims) => claims.some(({ metadata, status }) => metadata.name === name && status.phase === 'Bound'), PATIENCE_SECONDS);
+}
+
+/** Creates an empty claim in the former zone of a pod. Otherwise the pod might take the only place of a pod whose volume is restored. */
+function emptyClaim({ api, namespace }: ValkeyWorld, { metadata: { name }, spec }: KubeObject, pod: KubeObject): Promise<void> {
+  const annotations = { 'volume.kubernetes.io/selected-node': pod.spec.nodeName };
+  return api.applyAll([{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name, namespace, annotations }, spec: { ...spec, volumeName: undefined } }]);
+}
+
+/** Deletes the namespace, restores the volumes of some pods, and applies the manifests. */
 async function loseAndApply(world: ValkeyWorld, restored: KubeObject[]): Promise<void> {
-  const { api, namespace } = world, { password } = await world.login(CLIENT);
-  const claims = await Promise.all(restored.map((pod) => api.get('v1', 'PersistentVolumeClaim', `data-${pod.metadata.name}`, namespace)));
+  const { api, namespace } = world, { password } = await world.login(CLIENT), pods = await world.pods();
+  const claims = await Promise.all(pods.map(async (pod) => (await api.get('v1', 'PersistentVolumeClaim', claimName(pod), namespace))!));
   await world.remove();
-  for (const claim of claims) {
-    // without the id of the former claim, the volume is reserved for the next claim with that name
-    await api.patch({ apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: claim!.spec.volumeName } }, { spec: { claimRef: { uid: null, resourceVersion: null } } });
+  await api.applyAll([namespaceOf(namespace)]);
+  for (const [i, pod] of restored.length === 0 ? [] : pods.entries()) {
+    await (restored.map(claimName).includes(claimName(pod)) ? restoreClaim(world, claims[i]) : emptyClaim(world, claims[i], pod));
   }
   await world.apply();
   await world.settled();
@@ -25,7 +42,7 @@ export async function loseCluster(world: ValkeyWorld, volumes: 'all' | 'of one r
   await writer.stop();
   const pods = await world.pods(), primary = await world.primary();
   for (const pod of pods) {
-    const login = await world.login(CLIENT, { pod, port: 6379 });
+    const login = await world.login(CLIENT, { pod, port: SERVER_PORT });
     await world.eventually(`${pod.metadata.name} has all writes`, async () => Number(await world.send(login, 'SCARD', writer.key)) >= writer.acknowledged.size);
   }
   const restored = volumes === 'all' ? pods : pods.filter((pod) => pod.metadata.uid !== primary.metadata.uid).slice(-1);
