@@ -1,6 +1,6 @@
 // The claims of the suites of PostgreSQL without an operator.
-import { Claim, claim, DERIVED, KEEPS, POINT } from '../../harness/claim';
 import { Rule } from 'cdk8s-data';
+import { Claim, claim, DERIVED, KEEPS, POINT } from '../../harness/claim';
 
 const single = claim('postgresql'), control = claim('postgresql-controls');
 const GRANTS = 'grants', ONCE = 'initialized only once';
