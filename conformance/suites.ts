@@ -14,6 +14,7 @@ import { POSTGRESQL_SUITES } from './systems/postgresql/suites';
 import { SPARK_SUITES } from './systems/spark/suites';
 import { TRAINING_SUITES } from './systems/training/suites';
 import { VALKEY_SUITES } from './systems/valkey/suites';
+import { TAKEN_OVER_SUITES } from './taken-over/suites';
 
 export const SUITES: readonly Suite[] = [
   ...API_SUITES,
@@ -29,6 +30,7 @@ export const SUITES: readonly Suite[] = [
   ...KAFKA_STREAMS_SUITES,
   ...SPARK_SUITES,
   ...TRAINING_SUITES,
+  ...TAKEN_OVER_SUITES,
   ...CLUSTER_LOST_SUITES,
 ];
 

@@ -1,5 +1,6 @@
 // The claims of the experiments about the loss of the Kubernetes cluster.
-import { Claim, claim, DERIVED, KEEPS, ONCE } from '../harness/claim';
+import { Claim, claim, DERIVED, KEEPS, ONCE, POINT } from '../harness/claim';
+import { Rule } from 'cdk8s-data';
 
 const proves = claim('cluster-lost');
 
@@ -11,6 +12,14 @@ export const CLUSTER_LOST_CLAIMS: readonly Claim[] = [
     proves(`flink-${place}`, ONCE, [], `the state of Flink is in ${described}: no worker starts, and each names the next step`),
     proves(`flink-${place}-continued`, ONCE, [], 'that step is taken: the job continues from its last checkpoint'),
   ]),
+  proves('postgresql-empty-store', ONCE, [], 'a new cluster with `backup` starts when a Job has found no backup in the store'),
+  proves('postgresql', KEEPS, [], 'all objects but the claim and the store are deleted, and the same manifests applied: a client reads all rows with its new password'),
+  proves('postgresql-no-volume', ONCE, [Rule.RECOVERY_PROVIDED], 'the claim is deleted too: the server refuses to start, and then starts with the `restore` that it names'),
+  proves('postgresql-read-only', POINT, [Rule.RECOVERY_PROVIDED], 'a database is made read-only before its last backup: a new cluster restores it, and its log says how to allow writes'),
+  proves('postgresql-forgotten-restore', ONCE, [Rule.RECOVERY_PROVIDED], 'that cluster makes a backup and loses everything: it refuses the older backup that its `restore` still names'),
+  proves('valkey', DERIVED, [], 'Valkey\'s pods find their keys on the former volumes, with new passwords'),
+  proves('valkey-one-volume', DERIVED, [], 'the same with only the volume of one replica'),
+  proves('valkey-no-volume', DERIVED, [], 'the same without any volume; the cluster starts empty, and logs that'),
   proves('cassandra-revert', DERIVED, [], 'a right to write is granted and reverted, and nothing prunes: the right is gone'),
   proves('cassandra', KEEPS, [], 'a pod with an empty volume starts first, and founds no ring; with all volumes and the Secret of the superuser, the ring has all rows'),
 ];

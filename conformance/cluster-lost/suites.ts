@@ -2,10 +2,16 @@
 import { Suite } from '../harness/suite';
 import { BASH } from '../images/bash/recipe';
 import { CASSANDRA } from '../images/cassandra/recipe';
+import { POSTGRESQL } from '../images/postgresql/recipe';
+import { RCLONE } from '../images/rclone/recipe';
+import { HAPROXY, VALKEY } from '../images/valkey/recipe';
 import * as cassandra from '../systems/cassandra/declaration';
 import { declare as declareStream } from '../systems/flink/declaration';
 import * as flink from '../systems/flink/worlds';
 import { THREE } from '../systems/kafka/worlds';
+import { declare as declarePostgres } from '../systems/postgresql/declaration';
+import { LOST, UPGRADED } from '../systems/postgresql/worlds';
+import * as valkey from '../systems/valkey/declaration';
 
 export const CLUSTER_LOST_SUITES: readonly Suite[] = [
   {
@@ -13,9 +19,12 @@ export const CLUSTER_LOST_SUITES: readonly Suite[] = [
     file: 'cluster-lost/tests/cluster-lost.test.ts',
     about: 'all objects except the volumes and the store are deleted, and the same manifests are applied: each system has its data, or names the next step',
     worlds: [THREE],
-    declared: () => [...[flink.LOST, flink.LOST_WITH_BUCKET].flatMap(declareStream), ...cassandra.declare(cassandra.DISKS)],
+    declared: () => [
+      ...[flink.LOST, flink.LOST_WITH_BUCKET].flatMap(declareStream), ...[LOST, UPGRADED].flatMap(declarePostgres), ...valkey.declare(valkey.STORE),
+      ...cassandra.declare(cassandra.DISKS),
+    ],
     jobs: ['counting:1'],
-    images: [CASSANDRA, BASH],
+    images: [POSTGRESQL, RCLONE, VALKEY, HAPROXY, CASSANDRA, BASH],
     objectStore: true,
     powerOverNodes: true,
     nodes: true,

@@ -13,6 +13,7 @@ import { CLOUDNATIVE_PG_CLAIMS } from '../systems/postgresql/cloudnative-pg/clai
 import { SPARK_CLAIMS } from '../systems/spark/claims';
 import { TRAINING_CLAIMS } from '../systems/training/claims';
 import { VALKEY_CLAIMS } from '../systems/valkey/claims';
+import { TAKEN_OVER_CLAIMS } from '../taken-over/claims';
 
 export const CLAIMS: readonly Claim[] = [
   ...API_CLAIMS,
@@ -27,5 +28,6 @@ export const CLAIMS: readonly Claim[] = [
   ...KAFKA_STREAMS_CLAIMS,
   ...SPARK_CLAIMS,
   ...TRAINING_CLAIMS,
+  ...TAKEN_OVER_CLAIMS,
   ...CLUSTER_LOST_CLAIMS,
 ];

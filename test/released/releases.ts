@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'os';
 import { basename, join } from 'path';
 import { gunzipSync } from 'zlib';
+import { parseAllDocuments } from 'yaml';
 
 /** The commits that count as released, oldest first. */
 export const RELEASES = ['7a4735d', '622ad5b'];
@@ -41,4 +42,9 @@ export async function withReleasedManifests<T>(commit: string, programs: string[
   } finally {
     rmSync(folder, { recursive: true });
   }
+}
+
+/** Returns the objects of `clusters/<name>.k8s.yaml`, which suites on real clusters install. */
+export function releasedObjects(commit: string, name: string) {
+  return parseAllDocuments(releasedText(commit, `clusters/${name}.k8s.yaml`)).map((document) => document.toJS());
 }

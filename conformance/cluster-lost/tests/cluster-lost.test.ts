@@ -15,12 +15,20 @@ import { install as installKafka } from '../../systems/kafka/experiments/install
 import { revertSetting } from '../../systems/kafka/experiments/topics';
 import { KafkaWorld } from '../../systems/kafka/world';
 import { THREE } from '../../systems/kafka/worlds';
+import * as postgres from '../../systems/postgresql/experiments/cluster-lost';
+import { PostgresWorld } from '../../systems/postgresql/world';
+import * as postgresWorlds from '../../systems/postgresql/worlds';
+import * as valkey from '../../systems/valkey/cluster-lost';
+import { STORE } from '../../systems/valkey/declaration';
+import { install as installValkey } from '../../systems/valkey/maintenance';
+import { ValkeyWorld } from '../../systems/valkey/world';
 
 let cluster: LocalCluster;
 
 beforeAll(async () => {
   cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
 });
+afterAll(() => cluster?.api.close());
 
 describe('Kafka', () => {
   const record = recorder('cluster-lost', true);
@@ -52,6 +60,41 @@ describe.each([['volume', LOST], ['bucket', LOST_WITH_BUCKET]] as const)('Flink 
   test('does not run without its state after the loss', () => record(`flink-${place}`, () => flink.loseCluster(world)));
 
   test('continues from its last checkpoint after the step that its log names', () => record(`flink-${place}-continued`, () => flink.continueFromStore(world)));
+});
+
+describe('PostgreSQL', () => {
+  const record = recorder('cluster-lost', true);
+  let world: PostgresWorld;
+  let upgraded: PostgresWorld;
+
+  beforeAll(() => {
+    world = new PostgresWorld(cluster, postgresWorlds.LOST);
+    upgraded = new PostgresWorld(cluster, postgresWorlds.UPGRADED);
+  });
+  afterAll(() => world.remove());
+
+  test('starts with an empty store', () => record('postgresql-empty-store', () => postgres.installWithBackup(world)));
+  test('continues with its volume', () => record('postgresql', () => postgres.loseClusterButVolume(world)));
+  test('refuses to start empty without its volume', () => record('postgresql-no-volume', () => postgres.loseClusterAndVolume(world)));
+  test('is restored from the backup of a read-only database', () => record('postgresql-read-only', () => postgres.restoreFrozen(world, upgraded)));
+  test('refuses the older backup of a forgotten restore', () => record('postgresql-forgotten-restore', () => postgres.loseClusterWithForgottenRestore(upgraded)));
+});
+
+describe('Valkey', () => {
+  const record = recorder('cluster-lost', true);
+  let world: ValkeyWorld;
+
+  beforeAll(async () => {
+    world = new ValkeyWorld(cluster, STORE);
+    await installValkey(world);
+  });
+  afterAll(() => world.remove());
+
+  test('has its keys after the loss', () => record('valkey', () => valkey.loseCluster(world, 'all')));
+
+  test('has its keys if one volume remains', () => record('valkey-one-volume', () => valkey.loseCluster(world, 'of one replica')));
+
+  test('logs its empty start if no volume remains', () => record('valkey-no-volume', () => valkey.loseClusterAndVolumes(world)));
 });
 
 describe('Cassandra', () => {

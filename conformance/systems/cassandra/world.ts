@@ -32,9 +32,10 @@ export class CassandraWorld {
     this.witness = new PodLogs(api, { namespace, prefix: `${WITNESS}-`, container: CLIENT_CONTAINER }, (line) => this.ledger.take(line));
   }
 
-  public async apply(changes: Partial<CassandraDeclaration> = {}): Promise<void> {
+  /** `written`: the manifests, if another release of the library synthesized them. */
+  public async apply(changes: Partial<CassandraDeclaration> = {}, written?: KubeObject[]): Promise<void> {
     this.declaration = { ...this.declaration, ...changes };
-    this.objects = this.defects.reduce((objects, defect) => defect(objects), declare(this.declaration))
+    this.objects = this.defects.reduce((objects, defect) => defect(objects), written ?? declare(this.declaration))
       .filter((object) => !forPrometheusOperator(object));
     await this.api.applyAll([namespaceOf(this.namespace), ...this.objects]);
     this.witness.follow();

@@ -1,9 +1,8 @@
-// The manifests of a processor from the first release of the library.
-import { parseAllDocuments } from 'yaml';
-import { releasedText } from '../../../test/released/releases';
+// The manifests of a processor from a release of the library.
+import { releasedObjects } from '../../../test/released/releases';
 import { KubeObject } from '../../harness/kubernetes/api';
 
 /** Returns the manifests that the release synthesized for TAKEN_OVER. */
-export function releasedProcessor(): KubeObject[] {
-  return parseAllDocuments(releasedText('7a4735d', 'clusters/counting.k8s.yaml')).map((document) => document.toJS());
+export function releasedProcessor(commit = '7a4735d'): KubeObject[] {
+  return releasedObjects(commit, 'counting');
 }

@@ -9,7 +9,6 @@ const kafka = claim('kafka');
 const control = claim('kafka-controls');
 const dayTwo = claim('kafka-day-two');
 const upkeep = claim('kafka-upkeep');
-const taken = claim('taken-over');
 const watched = claim('kafka-watched');
 
 export const KAFKA_CLAIMS: readonly Claim[] = [
@@ -90,15 +89,6 @@ export const KAFKA_CLAIMS: readonly Claim[] = [
   dayTwo('no-lifting', KEEPS, [], 'control: a rebalance that never checks its throttles leaves them in place'),
   dayTwo('no-draining', KEEPS, [Rule.REPLICATION_COPIES], 'control: a broker is removed without draining: partitions have too few copies'),
 
-  taken('install', DERIVED, [], 'the manifests of the first release are applied to an empty cluster'),
-  taken('interrupted', SERVES, [],
-    'all current objects except StatefulSets are applied while a broker is down: the old rebalance Job ends, and the broker starts from its old template'),
-  taken('unpruned', `${KEEPS}, ${SERVES}`, [Rule.UPDATE_SERIAL, Rule.AVAILABILITY_PAUSE],
-    'the current manifests are applied, and nothing is deleted: each pod is replaced once'),
-  taken('topics', DERIVED, [], 'a Job of the release is still trying to create a topic: in the end the topic has the retention that is declared now'),
-  taken('install-again', DERIVED, [], 'the manifests of the first release are applied to an empty cluster'),
-  taken('pruned', KEEPS, [Rule.UPDATE_SERIAL, Rule.AVAILABILITY_PAUSE],
-    'the current manifests are applied with pruning; a broker and a controller of the release crash before they are replaced, and start again'),
 
   watched('install', DERIVED, [], 'members with the agent of the JMX exporter become Ready on an empty cluster'),
   watched('well', DERIVED, [], 'the metrics of real servers include all that the alerts need, and no alert fires'),

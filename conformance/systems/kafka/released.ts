@@ -1,8 +1,7 @@
 // A cluster of the library's first release, and the current declaration of the same cluster.
-import { parseAllDocuments } from 'yaml';
 import { KafkaDeclaration } from './declaration';
 import { THREE } from './worlds';
-import { releasedText } from '../../../test/released/releases';
+import { releasedObjects } from '../../../test/released/releases';
 import { KubeObject } from '../../harness/kubernetes/api';
 
 const WEEK = String(7 * 24 * 3600 * 1000);
@@ -26,5 +25,5 @@ export function releasedChange(): KubeObject[] {
 }
 
 function manifests(name: string): KubeObject[] {
-  return parseAllDocuments(releasedText('7a4735d', `clusters/${name}.k8s.yaml`)).map((document) => document.toJS());
+  return releasedObjects('7a4735d', name);
 }

@@ -1,5 +1,4 @@
 // The suites of Kafka.
-import { releasedChange, releasedCluster, TAKEN_OVER } from './released';
 import { AGED, GROWING, GUARDED, RENEWED, SINGLE, SIX, THIRTY, THREE, UNCLEAN, WATCHED } from './worlds';
 import { Suite } from '../../harness/suite';
 
@@ -44,16 +43,6 @@ export const KAFKA_SUITES: readonly Suite[] = [
     file: 'systems/kafka/tests/kafka-upkeep.test.ts',
     about: 'Kafka keeps running while its version, settings, certificates and disks change',
     worlds: [AGED, RENEWED],
-    powerOverNodes: true,
-    nodes: true,
-    long: true,
-  },
-  {
-    name: 'taken-over',
-    file: 'systems/kafka/tests/taken-over.test.ts',
-    about: 'a Kafka cluster of the first release is updated with the current manifests, with and without pruning, and loses no messages',
-    worlds: [TAKEN_OVER],
-    declared: () => [...releasedCluster(), ...releasedChange()],
     powerOverNodes: true,
     nodes: true,
     long: true,

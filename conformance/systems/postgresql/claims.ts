@@ -1,6 +1,6 @@
 // The claims of the suites of PostgreSQL without an operator.
-import { Rule } from 'cdk8s-data';
 import { Claim, claim, DERIVED, KEEPS, POINT } from '../../harness/claim';
+import { Rule } from 'cdk8s-data';
 
 const single = claim('postgresql'), control = claim('postgresql-controls');
 const GRANTS = 'grants', ONCE = 'initialized only once';
@@ -32,12 +32,6 @@ export const POSTGRESQL_CLAIMS: readonly Claim[] = [
   single('initialize-again', ONCE, [Rule.RECOVERY_PROVIDED],
     'with `initializeAgain` and `restore`, the cluster starts from its newest complete backup: it has all rows from before that backup, and clients continue'),
   single('large-backup', '`recoveryTime`', [Rule.RECOVERY_PROVIDED], 'a million rows are backed up, and restored into a new cluster; both times include the start of pods'),
-  single('empty-store', ONCE, [], 'a new cluster with `backup` starts when a Job has found no backup in the store'),
-  single('cluster-lost', KEEPS, [], 'all objects but the claim and the store are deleted, and the same manifests applied: a client reads all rows with its new password'),
-  single('cluster-and-volume-lost', ONCE, [Rule.RECOVERY_PROVIDED], 'the claim is deleted too: the server refuses to start, and then starts with the `restore` that it names'),
-  single('read-only-backup', POINT, [Rule.RECOVERY_PROVIDED], 'a database is made read-only before its last backup: a new cluster restores it, and its log says how to allow writes'),
-  single('forgotten-restore', ONCE, [Rule.RECOVERY_PROVIDED], 'that cluster makes a backup and loses everything: it refuses the older backup that its `restore` still names'),
-  single('take-over', KEEPS, [], 'one apply takes over an installation of the release 622ad5b: running clients keep their passwords, `initSql` does not run again, and backups continue'),
   single('pgvector', DERIVED, [], 'pgvector\'s image gets its extension, `initSql` runs only once in two setup Jobs, and a reader finds the nearest vectors'),
   single('from-bitnami', DERIVED, [], 'the commands of docs/postgresql/from-bitnami.md move the data and the password of a stand-in for Bitnami\'s chart'),
   claim('bitnami-to-operator')('from-bitnami', DERIVED, [], 'as `from-bitnami` of the suite `postgresql`, into one instance on CloudNativePG'),

@@ -1,12 +1,12 @@
 // The programs of the experiments: one instance and its clients.
 import { App, Chart, Size } from 'cdk8s';
-import { DataStorage, Failure, IClusterOperator, Platform, PostgresCluster, PostgresDatabaseOptions, PostgresVersion } from 'cdk8s-data';
 import { ConfigMap, Cpu, Secret } from 'cdk8s-plus-27';
 import { addClient, addWitness } from './witness';
 import { ZONES } from '../../harness/cluster/zones';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { storeIn } from '../../harness/object-store';
 import { PGVECTOR_IMAGE } from '../../images/postgresql/recipe';
+import { DataStorage, Failure, IClusterOperator, Platform, PostgresCluster, PostgresDatabaseOptions, PostgresVersion } from 'cdk8s-data';
 
 export const DATABASE = 'orders';
 

@@ -2,8 +2,7 @@
 import { commandsOfPage } from './bitnami/move';
 import { bitnamiRelease } from './bitnami/release';
 import { declare } from './declaration';
-import { releasedCluster } from './experiments/taking-over';
-import { copyOf, FAULTY, LOST, MOVED, MOVED_TO_OPERATOR, recovered, SHOP, TAKEN_OVER, UPGRADED, VECTORS, YEARLY } from './worlds';
+import { copyOf, FAULTY, MOVED, MOVED_TO_OPERATOR, recovered, SHOP, VECTORS, YEARLY } from './worlds';
 import { Suite } from '../../harness/suite';
 import { BACKUP_PLUGIN, CLOUDNATIVE_PG } from '../../images/cloudnative-pg/recipe';
 import { PGVECTOR, POSTGRESQL } from '../../images/postgresql/recipe';
@@ -22,8 +21,8 @@ export const POSTGRESQL_SUITES: readonly Suite[] = [
     about: 'one instance of PostgreSQL keeps its rows during failures, enforces its grants, and is restored from its backups',
     declared: () => [
       ...[SHOP, recovered({ ...SHOP, backup: YEARLY }), copyOf(SHOP, '2026-01-01T00:00:00Z'), VECTORS, MOVED].flatMap(declare),
-      ...[{ ...SHOP, users: { clerk: 'data', tests: 'creator' } } as const, LOST, UPGRADED, TAKEN_OVER].flatMap(declare),
-      ...releasedCluster(), ...bitnamiRelease(MOVED.namespace), page(),
+      ...declare({ ...SHOP, users: { clerk: 'data', tests: 'creator' } }),
+      ...bitnamiRelease(MOVED.namespace), page(),
     ],
     images: [POSTGRESQL, PGVECTOR, RCLONE],
   },

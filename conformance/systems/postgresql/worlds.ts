@@ -1,8 +1,8 @@
 // The declarations of the suites.
-import { CloudNativePg } from 'cdk8s-data';
 import { OPERATOR_NAMESPACE } from './cloudnative-pg/declaration';
 import { PostgresDeclaration } from './declaration';
 import { CLOUDNATIVE_PG_VERSION } from '../../harness/artifacts';
+import { CloudNativePg } from 'cdk8s-data';
 
 export const READER = 'report', SECOND_WRITER = 'billing';
 

@@ -1,6 +1,6 @@
 // The claims of the experiments with Valkey.
-import { Rule } from 'cdk8s-data';
 import { Claim, claim, DERIVED, SERVES, SURVIVES_NODE, SURVIVES_ZONE } from '../../harness/claim';
+import { Rule } from 'cdk8s-data';
 
 const LIMITED = 'a failure loses at most 15 s of writes', NOT_WIPED = 'an emptied primary does not wipe its replicas';
 const proves = claim('valkey'), control = claim('valkey-controls');
@@ -20,17 +20,12 @@ export const VALKEY_CLAIMS: readonly Claim[] = [
   proves('empty-disk', NOT_WIPED, [], 'the primary crashes, and comes back with an empty volume'),
   proves('all-stopped', LIMITED, [], 'all pods crash at once'),
   proves('all-stopped-empty-disk', NOT_WIPED, [], 'all pods crash at once, and the primary comes back with an empty volume'),
-  proves('cluster-lost', DERIVED, [], 'all objects are deleted and applied again; the pods find their keys on the former volumes, with new passwords'),
-  proves('cluster-lost-one-volume', NOT_WIPED, [], 'the same with only the volume of one replica'),
-  proves('cluster-lost-no-volume', DERIVED, [], 'the same without any volume; the cluster starts empty, and logs that'),
   proves('install-tuned', DERIVED, [], 'three pods with volumes of twice `maxmemory` are installed, while a user\'s `passwordSecret` does not exist'),
   proves('authority', DERIVED, [Rule.SECURITY_ENCRYPTED], 'a client verifies the servers with `caSecretName`; the key in that Secret does not log in'),
   proves('password', DERIVED, [Rule.SECURITY_AUTHENTICATED], 'a `passwordSecret` is changed; only its user is disconnected, and no container restarts'),
   proves('long-script', DERIVED, [], 'with `failoverAfter` of 50 s, a script of 12 s gets its answer, and the primary stays'),
   proves('handover-tuned', SERVES, [Rule.SHUTDOWN_GRACE], 'with the same `failoverAfter`, the primary\'s pod is deleted'),
   proves('small-volume', DERIVED, [], 'keys that fill two thirds of `maxmemory` are overwritten four times; the files always fit on the volumes'),
-  proves('taken-over', SERVES, [], 'a cache of the release 622ad5b is updated by one apply while a client writes; keys and passwords stay'),
-  proves('taken-over-volumes', SERVES, [], 'the same with volumes'),
   proves('install-single', DERIVED, [], 'a cache of one pod is installed'),
   proves('users', DERIVED, [Rule.SECURITY_AUTHENTICATED], 'a user is added and removed; no container restarts'),
   proves('bitnami', DERIVED, [], 'the commands of docs/valkey/README.md copy a server with the names, user and settings of Bitnami\'s chart'),

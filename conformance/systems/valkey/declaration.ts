@@ -1,10 +1,10 @@
 // The declarations for the experiments: a Valkey cluster, and a workload with a grant. They use only the public API of the library.
 import { ApiObject, App, Chart, Duration, Size } from 'cdk8s';
-import { DataStorage, Failure, Platform, ValkeyCluster, ValkeyVersion } from 'cdk8s-data';
 import { ConfigMap, Cpu, Deployment, ImagePullPolicy, Secret } from 'cdk8s-plus-27';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { RESTRICTED } from '../../harness/kubernetes/client-patches';
 import { REDIS_IMAGE, VALKEY_IMAGE } from '../../images/valkey/recipe';
+import { DataStorage, Failure, Platform, ValkeyCluster, ValkeyVersion } from 'cdk8s-data';
 
 export const CLUSTER = 'sessions', SERVERS = `${CLUSTER}-server`, CLIENT = 'shop';
 export const OUTSIDER = 'outsider', OUTSIDER_SECRET = 'from-the-vault';

@@ -2,7 +2,6 @@
 import { bitnamiRelease } from './bitnami';
 import { CACHE, declare, REDIS, SINGLE, SINGLE_STORE, STORE, TUNED } from './declaration';
 import { documentedCommands, SECTIONS } from './documented';
-import { RELEASED_CACHE, RELEASED_STORE } from './taking-over';
 import { Suite } from '../../harness/suite';
 import { BASH } from '../../images/bash/recipe';
 import { HAPROXY, REDIS as REDIS_SERVER, VALKEY } from '../../images/valkey/recipe';
@@ -16,7 +15,7 @@ export const VALKEY_SUITES: readonly Suite[] = [
     file: 'systems/valkey/tests/valkey.test.ts',
     about: 'Valkey keeps its data through restarts and changes, and loses no more than is documented in failures',
     declared: () => [
-      ...[CACHE, STORE, TUNED, REDIS, SINGLE, SINGLE_STORE, RELEASED_CACHE, RELEASED_STORE].flatMap(declare),
+      ...[CACHE, STORE, TUNED, REDIS, SINGLE, SINGLE_STORE].flatMap(declare),
       ...bitnamiRelease(),
       { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'documented' }, data: { commands: Object.values(SECTIONS).map(documentedCommands).join('') } },
     ],

@@ -1,10 +1,9 @@
 // Clusters that were installed from the manifests of the release 622ad5b are updated by one apply.
-import { parseAllDocuments } from 'yaml';
 import { CACHE, CLIENT, STORE, ValkeyDeclaration } from './declaration';
 import { withoutLoss } from './judge';
 import { install, useGrant } from './maintenance';
 import { PATIENCE_SECONDS, ValkeyWorld } from './world';
-import { releasedText } from '../../../test/released/releases';
+import { releasedObjects } from '../../../test/released/releases';
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { expected } from '../../harness/promises/broken';
@@ -17,7 +16,7 @@ export const RELEASED_STORE: ValkeyDeclaration = { ...STORE, namespace: 'release
 
 /** The manifests that the release wrote for a declaration. */
 export function releasedCluster({ namespace }: ValkeyDeclaration): KubeObject[] {
-  const objects: KubeObject[] = parseAllDocuments(releasedText('622ad5b', 'clusters/valkey.k8s.yaml')).map((document) => document.toJS());
+  const objects: KubeObject[] = releasedObjects('622ad5b', 'valkey');
   return objects.filter(({ metadata }) => metadata.namespace === namespace);
 }
 

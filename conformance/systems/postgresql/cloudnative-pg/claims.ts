@@ -1,6 +1,6 @@
 // The claims of the experiments with CloudNativePG.
-import { Rule } from 'cdk8s-data';
 import { Claim, claim, DERIVED, KEEPS, POINT, SERVES, SURVIVES_NODE, SURVIVES_ZONE } from '../../../harness/claim';
+import { Rule } from 'cdk8s-data';
 
 const main = claim('cloudnative-pg'), control = claim('cloudnative-pg-controls');
 const COPIES = [Rule.REPLICATION_ACKNOWLEDGED_COPIES, Rule.ELECTION_CLEAN];

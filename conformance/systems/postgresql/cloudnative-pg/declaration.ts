@@ -1,12 +1,12 @@
 // The declarations for the experiments. They use only the public API of the library.
 import { App, Chart, Duration, Size, Testing } from 'cdk8s';
-import { CloudNativePg, DataStorage, Failure, Metrics, Platform, PostgresCluster, PostgresVersion } from 'cdk8s-data';
 import { Cpu } from 'cdk8s-plus-27';
 import { CLOUDNATIVE_PG_VERSION } from '../../../harness/artifacts';
 import { ZONES } from '../../../harness/cluster/zones';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { storeIn } from '../../../harness/object-store';
 import { addClient, addWitness } from '../witness';
+import { CloudNativePg, DataStorage, Failure, Metrics, Platform, PostgresCluster, PostgresVersion } from 'cdk8s-data';
 
 /** Not the namespace of the releases, so that the suites show that it can be changed. */
 export const OPERATOR_NAMESPACE = 'database-operators';

@@ -3,7 +3,6 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { App, Chart, JsonPatch, Size, Testing } from 'cdk8s';
-import { CertManager, CloudNativePg, OperatorInstall, Platform } from 'cdk8s-data';
 import { Cpu } from 'cdk8s-plus-27';
 import { OPERATOR_NAMESPACE } from './declaration';
 import { moveAway, NODES } from './scheduling';
@@ -15,6 +14,7 @@ import { namespaceOf, removeAtOnce } from '../../../harness/kubernetes/namespace
 import { isReady } from '../../../harness/kubernetes/status';
 import { PLUGIN_IMAGE, SIDECAR_IMAGE } from '../../../images/cloudnative-pg/recipe';
 import { PATIENCE_SECONDS } from '../client';
+import { CertManager, CloudNativePg, OperatorInstall, Platform } from 'cdk8s-data';
 
 const PODS = { apiVersion: 'v1', kind: 'Pod', namespace: OPERATOR_NAMESPACE };
 const CONTROLLER = 'cnpg-controller-manager', PLUGIN = 'barman-cloud';

@@ -1,7 +1,6 @@
 // Tests that one apply takes over an installation of the release 622ad5b.
-import { parseAllDocuments } from 'yaml';
 import { FIRST_PASSWORD } from './installation';
-import { releasedText } from '../../../../test/released/releases';
+import { releasedObjects } from '../../../../test/released/releases';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { installObjectStore } from '../../../harness/object-store';
 import { expected } from '../../../harness/promises/broken';
@@ -12,7 +11,7 @@ import { READER } from '../worlds';
 
 /** The manifests of the release for the declaration `TAKEN_OVER`. */
 export function releasedCluster(): KubeObject[] {
-  return parseAllDocuments(releasedText('622ad5b', 'clusters/postgresql.k8s.yaml')).map((document) => document.toJS());
+  return releasedObjects('622ad5b', 'postgresql');
 }
 
 async function installRelease(world: PostgresWorld): Promise<void> {

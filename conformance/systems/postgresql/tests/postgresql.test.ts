@@ -3,13 +3,11 @@ import { LocalCluster } from '../../../harness/cluster/cluster';
 import { recorder } from '../../../harness/record';
 import { moveFromBitnami } from '../bitnami/move';
 import { Backups } from '../experiments/backups';
-import { installWithBackup, loseClusterAndVolume, loseClusterButVolume, loseClusterWithForgottenRestore, restoreFrozen } from '../experiments/cluster-lost';
 import { drain, emptyDisk, kill, loseNode, otherMajor, restart } from '../experiments/failures';
 import { certificates, defaults, extension, install, logins, renew } from '../experiments/installation';
 import { changePassword, createDatabases, dataGrant, goBack, grants, reduceGrant, removeGrant, wrongInitSql } from '../experiments/rights';
-import { takeOver } from '../experiments/taking-over';
 import { PostgresWorld } from '../world';
-import { LOST, MOVED, READER, SHOP, TAKEN_OVER, UPGRADED, VECTORS } from '../worlds';
+import { MOVED, READER, SHOP, VECTORS } from '../worlds';
 
 let cluster: LocalCluster;
 let world: PostgresWorld;
@@ -56,31 +54,12 @@ describe('a cluster with clients', () => {
   test('is restored from a backup of several parts', () => record('large-backup', () => backups.large()));
 });
 
-describe('a cluster that loses all its objects', () => {
-  const record = recorder('postgresql', true);
-  let upgraded: PostgresWorld;
-
-  beforeAll(() => {
-    world = new PostgresWorld(cluster, LOST);
-    upgraded = new PostgresWorld(cluster, UPGRADED);
-  });
-  afterAll(() => world.remove());
-
-  test('starts with an empty store', () => record('empty-store', () => installWithBackup(world)));
-  test('continues with its volume', () => record('cluster-lost', () => loseClusterButVolume(world)));
-  test('refuses to start empty without its volume', () => record('cluster-and-volume-lost', () => loseClusterAndVolume(world)));
-  test('is restored from the backup of a read-only database', () => record('read-only-backup', () => restoreFrozen(world, upgraded)));
-  test('refuses the older backup of a forgotten restore', () => record('forgotten-restore', () => loseClusterWithForgottenRestore(upgraded)));
-});
-
 describe('a new cluster', () => {
   const record = recorder('postgresql', false);
 
   afterEach(() => world.remove());
 
   test('gets pgvector, and runs initSql once', () => record('pgvector', () => extension(world = new PostgresWorld(cluster, VECTORS))));
-
-  test('of the last release is taken over by one apply', () => record('take-over', () => takeOver(world = new PostgresWorld(cluster, TAKEN_OVER))));
 
   test('gets the data of a Bitnami release', () => record('from-bitnami', () => {
     world = new PostgresWorld(cluster, MOVED);

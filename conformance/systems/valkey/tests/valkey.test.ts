@@ -2,14 +2,12 @@
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { recorder } from '../../../harness/record';
 import { moveFromBitnami } from '../bitnami';
-import { loseCluster, loseClusterAndVolumes } from '../cluster-lost';
 import { CACHE, REDIS, SINGLE, SINGLE_STORE, STORE, TUNED, ValkeyDeclaration } from '../declaration';
 import { restore } from '../documented';
 import { emptyPrimary, killPrimary, loseZone, partition, stopAll } from '../failures';
 import { longScript, overwrite } from '../limits';
 import { changeUsers, drain, handOver, install, overfill, renew, roll, scale, useGrant } from '../maintenance';
 import { changePassword, useAuthority } from '../outsider';
-import { RELEASED_CACHE, RELEASED_STORE, takeOver } from '../taking-over';
 import { ValkeyWorld } from '../world';
 
 let cluster: LocalCluster;
@@ -46,9 +44,6 @@ experiments('three with volumes', 'install-volumes', STORE, [
   ['empty-disk', 'a primary with an emptied volume does not wipe its replicas', emptyPrimary],
   ['all-stopped', 'the data survives a crash of all pods', (world) => stopAll(world, false)],
   ['all-stopped-empty-disk', 'the data survives a crash of all pods in which the primary loses its volume', (world) => stopAll(world, true)],
-  ['cluster-lost', 'the data survives the loss of all objects', (world) => loseCluster(world, 'all')],
-  ['cluster-lost-one-volume', 'the data survives the loss of all objects and of all volumes but one', (world) => loseCluster(world, 'of one replica')],
-  ['cluster-lost-no-volume', 'after the loss of all objects and volumes, the log reports the empty start', loseClusterAndVolumes],
 ]);
 
 experiments('three with small volumes and further options', 'install-tuned', TUNED, [
@@ -58,12 +53,6 @@ experiments('three with small volumes and further options', 'install-tuned', TUN
   ['handover-tuned', 'a handover works with a long failoverAfter', handOver],
   ['small-volume', 'overwritten keys fit on a volume of twice maxmemory', overwrite],
 ]);
-
-describe('an installation of 622ad5b', () => {
-  const record = recorder('valkey', false);
-  test('a cache is taken over with its keys and passwords', () => record('taken-over', () => takeOver(cluster, RELEASED_CACHE)));
-  test('three with volumes are taken over with their keys and passwords', () => record('taken-over-volumes', () => takeOver(cluster, RELEASED_STORE)));
-});
 
 experiments('one instance', 'install-single', SINGLE, [
   ['users', 'users are added and removed without a restart', changeUsers],

@@ -1,9 +1,9 @@
 // Updates clusters of the library's first release with the current manifests.
-import { LocalCluster } from '../../../harness/cluster/cluster';
-import { recorder } from '../../../harness/record';
-import { installReleased, interrupt, takeOver, takeOverAndPrune, topicsAsDeclared } from '../experiments/taking-over';
-import { TAKEN_OVER } from '../released';
-import { KafkaWorld } from '../world';
+import { LocalCluster } from '../../harness/cluster/cluster';
+import { recorder } from '../../harness/record';
+import { installReleased, interrupt, takeOver, takeOverAndPrune, topicsAsDeclared } from '../../systems/kafka/experiments/taking-over';
+import { TAKEN_OVER } from '../../systems/kafka/released';
+import { KafkaWorld } from '../../systems/kafka/world';
 
 let cluster: LocalCluster;
 

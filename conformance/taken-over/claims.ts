@@ -1,0 +1,22 @@
+// The claims of the experiments with installations of released versions.
+import { Claim, claim, DERIVED, KEEPS, ONCE, SERVES } from '../harness/claim';
+import { Rule } from 'cdk8s-data';
+
+const taken = claim('taken-over');
+
+export const TAKEN_OVER_CLAIMS: readonly Claim[] = [
+  taken('install', DERIVED, [], 'the manifests of the first release are applied to an empty cluster'),
+  taken('interrupted', SERVES, [],
+    'all current objects except StatefulSets are applied while a broker is down: the old rebalance Job ends, and the broker starts from its old template'),
+  taken('unpruned', `${KEEPS}, ${SERVES}`, [Rule.UPDATE_SERIAL, Rule.AVAILABILITY_PAUSE],
+    'the current manifests are applied, and nothing is deleted: each pod is replaced once'),
+  taken('topics', DERIVED, [], 'a Job of the release is still trying to create a topic: in the end the topic has the retention that is declared now'),
+  taken('install-again', DERIVED, [], 'the manifests of the first release are applied to an empty cluster'),
+  taken('pruned', KEEPS, [Rule.UPDATE_SERIAL, Rule.AVAILABILITY_PAUSE],
+    'the current manifests are applied with pruning; a broker and a controller of the release crash before they are replaced, and start again'),
+  taken('postgresql', KEEPS, [], 'one apply takes over PostgreSQL of the release 622ad5b: running clients keep their passwords, `initSql` does not run again, and backups continue'),
+  taken('valkey', SERVES, [], 'a Valkey cache of the release 622ad5b is updated by one apply while a client writes; keys and passwords stay'),
+  taken('valkey-volumes', SERVES, [], 'the same with volumes'),
+  taken('flink', ONCE, [], 'a running Flink job of the release 622ad5b gets new workers; its leaders stay, and each record is counted once'),
+  taken('cassandra', SERVES, [], 'a Cassandra ring of the release 622ad5b is updated while a client writes with its password'),
+];
