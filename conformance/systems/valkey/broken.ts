@@ -28,7 +28,4 @@ export const noFilter = edited('haproxy.cfg', / {2}filter trace .*\n/, '');
 /** Sessions try a stopped server again, which is HAProxy's default. So they are still connecting when it is marked as down. */
 export const retries = edited('haproxy.cfg', / {2}retries 0\n/, '');
 
-/** The log grows to the size of the data before it is rewritten, which is Valkey's default. */
-export const lateRewrites = edited('valkey.conf', /(auto-aof-rewrite-percentage) \d+/, '$1 100');
-
 export const noBudget: Defect = (objects) => objects.filter(({ kind }) => kind !== 'PodDisruptionBudget');

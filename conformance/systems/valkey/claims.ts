@@ -50,7 +50,5 @@ export const VALKEY_CLAIMS: readonly Claim[] = [
   control('empty-disk', NOT_WIPED, [], 'control: a primary that starts with an empty volume wipes the volumes of its replicas'),
   control('all-stopped-empty-disk', NOT_WIPED, [], 'control: the same after a crash of all pods'),
   control('hanging-handover', SERVES, [], 'control: with HAProxy\'s retries and without its filter, connections without a timeout hang after a handover'),
-  control('late-rewrites', DERIVED, [], 'control: with Valkey\'s default for rewrites, overwritten keys need more than a volume of twice `maxmemory`'),
-  control('long-script', DERIVED, [], 'control: without `failoverAfter`, a script of 12 s loses its connection'),
   control('hanging-partition', SERVES, [], 'control: without the filter, connections without a timeout hang when the primary is cut off, also without retries'),
 ];

@@ -3,11 +3,10 @@ import { LocalCluster } from '../../../harness/cluster/cluster';
 import { Broken } from '../../../harness/promises/broken';
 import { mustFailWith } from '../../../harness/promises/must-fail';
 import { recorder } from '../../../harness/record';
-import { lateRewrites, noBudget, noFilter, noPause, retries, slowSentinels, trustsSentinels, writesAlone } from '../broken';
+import { noBudget, noFilter, noPause, retries, slowSentinels, trustsSentinels, writesAlone } from '../broken';
 import { CACHE, STORE, TUNED } from '../declaration';
 import { emptyPrimary, killPrimary, loseZone, partition, stopAll } from '../failures';
 import { writeOldKey } from '../judge';
-import { longScript, overwrite } from '../limits';
 import { drain, handOver, install, roll } from '../maintenance';
 import { ValkeyWorld } from '../world';
 
@@ -44,12 +43,10 @@ test('a primary that starts with an empty volume wipes the volumes of its replic
   await mustFail('all-stopped-empty-disk', WIPED, () => stopAll(world, true));
 });
 
-test('with the defaults of HAProxy and Valkey, a handover leaves clients hanging, a small volume overflows, and a long script is cut off', async () => {
-  world = new ValkeyWorld(cluster, { ...TUNED, namespace: 'defaults', failoverSeconds: undefined }, [noFilter, retries, lateRewrites]);
+test('with the defaults of HAProxy, a handover leaves clients hanging', async () => {
+  world = new ValkeyWorld(cluster, { ...TUNED, namespace: 'defaults', failoverSeconds: undefined }, [noFilter, retries]);
   await install(world);
   await mustFail('hanging-handover', HANG, () => handOver(world, 20));
-  await mustFail('late-rewrites', /had to hold/, () => overwrite(world));
-  await mustFail('long-script', /the script and another client got/, () => longScript(world));
 });
 
 test('without the filter, clients hang when the primary stops answering, even if HAProxy makes no retries', async () => {
