@@ -15,9 +15,13 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=kube-api.sh
 . "$here/kube-api.sh"
 
+# The decision `no` proves nothing, because a member also makes it if the record was left from a system whose volumes are gone.
 was_bootstrapped() {
   local file
-  for file in "$FOUNDING_DIR/founding.decision" ${JOINED_FILES:-}; do
+  if grep -qsxE 'yes|spent' "$FOUNDING_DIR/founding.decision"; then
+    return 0
+  fi
+  for file in ${JOINED_FILES:-}; do
     if [ -s "$file" ]; then
       return 0
     fi

@@ -42,6 +42,14 @@ test('another member with data restores the record too', () => {
   expect(start(0).founds).toBe(false);
 });
 
+test('a member that only found a leftover record does not restore it after it was deleted', () => {
+  pod.write(MARKER, '{}');
+  expect(start(0).founds).toBe(false);
+  rmSync(pod.path(MARKER));
+  start(0);
+  expect(pod.has(MARKER)).toBe(false);
+});
+
 test('an existing record stays as it is', () => {
   start(0);
   const marker = pod.read(MARKER);
