@@ -220,11 +220,11 @@ def start():
     address = service = until(service_address)
     pod_address, options, founds = socket.gethostbyname(POD), env['SERVER_OPTIONS'], False
     if JOINED.exists():
-        until(check_absence)
         seeds = [service, *(seed for ordinal in range(3) for seed in addresses(f"{POD.rpartition('-')[0]}-{ordinal}.{DOMAIN}"))]
         with contextlib.suppress(Exception):
             metadata, ring = read_ring()
             write_entry(metadata, ring, ring.get(POD, Entry('member', RACK, service)))
+        until(check_absence)
     else:
         seeds, replaced, down = until(lambda: take_turn(service))
         seeds, founds = seeds or [service], not seeds

@@ -122,6 +122,10 @@ describe('a pod with data', () => {
   });
 });
 
+test('a member that waits because its snapshot is old writes its entry first, so that no empty pod founds a ring', () => {
+  expect(start(0, { files: WITH_DATA, daysLater: 11 })).toMatchObject({ started: false, ring: ring(M) });
+});
+
 describe('beside the server', () => {
   const beside = { ...NEW, beside: true, listening: ['127.0.0.1:9042', ...serving(1, 2)], pauses: 5 };
   const normal = { netstats: ['Mode: NORMAL\n'] };
