@@ -5,10 +5,10 @@
 # Guarantees:
 # - It ends when the store has no checkpoint of this run, or the leaders' counter is beyond the last one. Flink raises the counter before it writes a
 #   checkpoint, so this holds after every crash. Without workers the job neither processes a record nor raises the counter.
-# - If the leaders can use the store but this script can't read it, the worker starts with a warning.
+# - If this script can't read the store, the worker starts only if the leaders have some state, and with a warning.
 #
 # Arguments: STATE, HA_ID and JOB_ID as in keep-run.sh.
-# Environment: as in flink-member.sh, and PAUSE_SECONDS (5).
+# Environment: as in flink-member.sh, PAUSE_SECONDS (5), and SKIP_STATE_CHECK (`true` or unset).
 set -uo pipefail
 
 STATE=$1 HA_ID=$2 JOB_ID=$3
@@ -27,16 +27,9 @@ readonly CHECKPOINTS=$STATE/checkpoints/$JOB_ID
 readonly POINTERS=${HA_ID##*/}-$JOB_ID-config-map
 readonly STORE_TRIES=3
 
-# Prints the highest number of a complete checkpoint of this run, or nothing.
-last_checkpoint() {
-  local files
-  files=$(store_files "$CHECKPOINTS/chk-*/_metadata") || return
-  sed -nE 's|.*/chk-([0-9]+)/_metadata$|\1|p' <<< "$files" | sort -n | tail -n 1
-}
-
-# Reads the leaders' ConfigMap into $answer. Workers may list ConfigMaps, but not get them.
+# Sets `counter` to the number of the leaders' next checkpoint, or to 0 if they have none. Workers may list ConfigMaps, but not get them.
 # shellcheck disable=SC2154 # record.sh sets $status
-read_pointers() {
+read_counter() {
   local namespace
   namespace=$(< "$SERVICE_ACCOUNT_DIR/namespace")
   ask_api "/api/v1/namespaces/$namespace/configmaps" --get --data-urlencode "fieldSelector=metadata.name=$POINTERS"
@@ -44,39 +37,59 @@ read_pointers() {
     tell "waiting: the API server answers $status for the list of ConfigMaps"
     return 1
   fi
-}
-
-# The leaders create the ConfigMap after they have written the job to the store.
-# shellcheck disable=SC2154 # record.sh sets $answer
-leaders_use_store() {
-  read_pointers && [[ $answer == *"\"$POINTERS\""* ]]
-}
-
-leaders_are_beyond() {
-  local checkpoint=$1 counter
-  read_pointers || return 1
   counter=$(text_of counter)
-  if ((${counter:-0} > checkpoint)); then
+  counter=${counter:-0}
+}
+
+# Prints the numbers of the checkpoints whose paths are on standard input.
+numbers() {
+  sed -nE 's|.*/chk-([0-9]+)/_metadata$|\1|p'
+}
+
+# leaders_have_checkpoint PATH...: the arguments are the complete checkpoints of this run.
+leaders_have_checkpoint() {
+  local highest times last
+  read_counter || return 1
+  highest=$(printf '%s\n' "$@" | numbers | sort -n | tail -n 1)
+  if ((counter > highest)); then
     return 0
   fi
-  tell "waiting: the store has checkpoint $checkpoint of this run, but the leaders have no record of it, as after the loss of the Kubernetes cluster." \
+  # A job that once began again without state has left checkpoints with higher numbers.
+  times=$(store_times "$@") || return 1
+  last=$(sort -k 1,1n -k 2,2V <<< "$times" | tail -n 1 | numbers)
+  if ((counter > last)); then
+    return 0
+  fi
+  tell "waiting: the store has checkpoint $last of this run, but the leaders have no record of it, as after the loss of the Kubernetes cluster." \
     "The job would lose that state. To continue from it, write restoreFrom: Savepoint.named('<new name>') and delete the Job of the present leaders." \
     "To begin without it, delete $CHECKPOINTS"
   return 1
 }
 
+# A job that has state must not stop because only this script can't read the store.
+may_start_unchecked() {
+  read_counter || return 1
+  if ((counter == 0)); then
+    tell "waiting: $CHECKPOINTS can't be listed. Give the ServiceAccount of the workers access. For a job that never ran, SKIP_STATE_CHECK=true omits this check"
+    return 1
+  fi
+  failures=$((failures + 1))
+  ((failures >= STORE_TRIES))
+}
+
+if [ "${SKIP_STATE_CHECK:-}" = true ]; then
+  exit 0
+fi
 failures=0
 while true; do
-  if checkpoint=$(last_checkpoint); then
-    if [ -z "$checkpoint" ] || leaders_are_beyond "$checkpoint"; then
+  if files=$(store_files "$CHECKPOINTS/chk-*/_metadata"); then
+    mapfile -t paths <<< "$files"
+    if [ -z "$files" ] || leaders_have_checkpoint "${paths[@]}"; then
       exit 0
     fi
-  elif leaders_use_store; then
-    failures=$((failures + 1))
-    if ((failures == STORE_TRIES)); then
-      echo "warning: $CHECKPOINTS can't be listed, so it is unknown whether the job continues from its last checkpoint" >&2
-      exit 0
-    fi
+  elif may_start_unchecked; then
+    echo "warning: $CHECKPOINTS can't be listed, so it is unknown whether the job continues from its last checkpoint" >&2
+    exit 0
   fi
   sleep "$PAUSE_SECONDS"
 done

@@ -1,3 +1,4 @@
+import { utimesSync } from 'node:fs';
 import { FlinkPod } from './flink';
 
 const JOB = '00000000b4c81ca80000000000000000';
@@ -51,14 +52,27 @@ describe('a worker starts', () => {
     expect(work([record(11)]).started).toBe(true);
   });
 
+  test('if a checkpoint with a higher number is left from before an earlier start without state', () => {
+    checkpoint(5000);
+    utimesSync(pod.path(`state/checkpoints/${JOB}/chk-5000/_metadata`), 100, 100);
+    checkpoint(300);
+    expect(work([record(301)]).started).toBe(true);
+  });
+
+  test('if the check is switched off', () => {
+    checkpoint(10);
+    pod.environment.SKIP_STATE_CHECK = 'true';
+    expect(work([NO_RECORD]).started).toBe(true);
+  });
+
   test('as soon as new leaders have restored the last checkpoint', () => {
     checkpoint(10);
     expect(work([NO_RECORD, record(), record(11)]).started).toBe(true);
   });
 
-  test('with a warning if only the leaders can read the store', () => {
+  test('with a warning if it can\'t read the store, but the leaders have state', () => {
     pod.command('bin/java', { err: 'ls: access denied', code: 1 });
-    expect(work([record()], 's3://bucket/fraud')).toMatchObject({ started: true, out: expect.stringContaining("can't be listed") });
+    expect(work([record(11)], 's3://bucket/fraud')).toMatchObject({ started: true, out: expect.stringContaining("can't be listed") });
   });
 });
 
@@ -75,8 +89,8 @@ describe('after the loss of the Kubernetes cluster, a worker waits until it is s
     expect(out).toMatch(/the store has checkpoint 10 of this run.*write restoreFrom: Savepoint.named/);
   });
 
-  test('if nobody can read the store yet', () => {
+  test('if only the leaders have access to the store yet', () => {
     pod.command('bin/java', { err: 'ls: access denied', code: 1 });
-    expect(work([NO_RECORD], 's3://bucket/fraud')).toMatchObject({ started: false, out: expect.stringContaining('access denied') });
+    expect(work([record()], 's3://bucket/fraud')).toMatchObject({ started: false, out: expect.stringContaining('access denied') });
   });
 });
