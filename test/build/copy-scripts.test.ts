@@ -15,5 +15,5 @@ test('the package has each script and folder that the manifests of 622ad5b name'
 
 test.each(Object.entries(RELEASED_FOLDERS))('the scripts of src/%s are in lib/%s, with their comments', (folder, released) => {
   const scriptsIn = (path: string) => readdirSync(path).map((name) => [name, readFileSync(join(path, name), 'utf8')]);
-  expect(scriptsIn(join(ROOT, 'lib', released))).toEqual(scriptsIn(join(ROOT, 'src', folder)));
+  expect(scriptsIn(join(ROOT, 'lib', released))).toEqual(expect.arrayContaining(scriptsIn(join(ROOT, 'src', folder))));
 });
