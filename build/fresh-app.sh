@@ -39,11 +39,14 @@ diff <(ls -A node_modules/cdk8s-data | grep -v -x API.md) - <<'FILES'
 LICENSE
 README.md
 bin
+docs
 lib
 node_modules
 package.json
 FILES
-diff <(cd "$repo/src" && find . -type f -path '*/scripts/*' ! -name tsconfig.json | sort) <(cd node_modules/cdk8s-data/lib && find . -type f -path '*/scripts/*' | sort)
+scripts_in() { (cd "$1" && find . -type f -path '*/scripts/*' ! -name tsconfig.json | sort); }
+# The package has each script of the source, and the copies at the paths that manifests name.
+diff <({ scripts_in "$repo/src" && scripts_in "$repo/lib"; } | sort -u) <(scripts_in node_modules/cdk8s-data/lib)
 readme_program tarball
 
 echo 'The command `check` works there: it finds no change, and refuses to remove a broker.'
