@@ -1,7 +1,7 @@
 // Tests the compiled package. Run `npm run compile` first.
 import { readdirSync, readFileSync, statSync } from 'fs';
 import { join } from 'path';
-import { RELEASED_FOLDERS } from '../../src/core/script/released-folders';
+import { RELEASED_FOLDERS, RENAMED_SCRIPTS } from '../../src/core/script/released-folders';
 import { releasedManifests, releasedPrograms } from '../released/releases';
 
 const ROOT = join(__dirname, '../..');
@@ -15,5 +15,10 @@ test('the package has each script and folder that the manifests of 622ad5b name'
 
 test.each(Object.entries(RELEASED_FOLDERS))('the scripts of src/%s are in lib/%s, with their comments', (folder, released) => {
   const scriptsIn = (path: string) => readdirSync(path).map((name) => [name, readFileSync(join(path, name), 'utf8')]);
-  expect(scriptsIn(join(ROOT, 'lib', released))).toEqual(expect.arrayContaining(scriptsIn(join(ROOT, 'src', folder))));
+  const copies = scriptsIn(join(ROOT, 'lib', released)).filter(([name]) => !(`${released}/${name}` in RENAMED_SCRIPTS));
+  expect(copies).toEqual(scriptsIn(join(ROOT, 'src', folder)));
+});
+
+test.each(Object.entries(RENAMED_SCRIPTS))('lib/%s is a copy of src/%s', (released, script) => {
+  expect(readFileSync(join(ROOT, 'lib', released), 'utf8')).toBe(readFileSync(join(ROOT, 'src', script), 'utf8'));
 });
