@@ -23,6 +23,9 @@ SENTINEL_PORT=26379
 PLAIN_PROXY_PORT=6382
 SOCKET=$RUN/valkey.sock
 
+# A Sentinel that is connected to a server has had a reply within this time.
+REPLY_MILLISECONDS=2000
+
 # Exists when the running server has been Ready once.
 JOINED=$RUN/joined
 
@@ -85,6 +88,20 @@ ask_sentinel() {
 # has_line TEXT PATTERN
 has_line() {
   grep -qxE "$2" <<< "$1"
+}
+
+# known_replicas HOST: prints what the Sentinel of that pod knows, in one line for each replica.
+known_replicas() {
+  ask_sentinel "$1" replicas | tr '\n' ' ' | sed 's/ name / \nname /g'
+}
+
+# is_connected KNOWN_REPLICAS HOST: whether that Sentinel can promote or redirect the replica. It sends a ping each second.
+# While it connects to the former address of a pod, which it gives up only after 15 s, the flags may still look healthy.
+is_connected() {
+  local replica reply_age
+  replica=$(grep "^name $2:$SERVER_PORT " <<< "$1")
+  reply_age=$(sed -n 's/.* last-ok-ping-reply \([0-9]*\) .*/\1/p' <<< "$replica")
+  has_line "$replica" '.* runid \S+ flags slave .*' && ((reply_age < REPLY_MILLISECONDS))
 }
 
 # has_copy INFO: whether the process has been the primary, or has copied it, since it started.

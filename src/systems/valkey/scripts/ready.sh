@@ -63,13 +63,13 @@ check_proxy() {
   fi
 }
 
-# Other pods may resolve the name of this one to its former address for 30 s. Their Sentinels could then neither promote nor redirect it.
+# Other pods may resolve the name of this one to its former address for 30 s.
 check_sentinels() {
   local host replicas
   for host in $(peers); do
-    replicas=$(ask_sentinel "$host" replicas | tr '\n' ' ')
+    replicas=$(known_replicas "$host")
     [ -n "$replicas" ] || continue
-    if ! has_line "$replicas" ".*name $ME:$SERVER_PORT ip \S+ port $SERVER_PORT runid \S+ flags slave .*"; then
+    if ! is_connected "$replicas" "$ME"; then
       not_ready "the Sentinel of $host is not connected to this server"
     fi
   done

@@ -3,14 +3,14 @@
 #
 # Guarantees:
 # - A primary stops acknowledging writes, waits until the replicas have all of them, and lets a Sentinel promote one. No acknowledged write is lost.
-# - It accepts writes until a Sentinel can promote a replica, which may take 10 s after the replicas have started.
+# - It accepts writes until a Sentinel can promote one replica and redirect the others, which may take 15 s after a replica has started.
 # - If a step fails, the hook ends. The server still sends its last writes when it stops, and the Sentinels promote a replica when they miss it.
 # - A replica stops at once, and so does a primary whose peers are all gone.
 
 # shellcheck source=common.sh
 . "${BASH_SOURCE%/*}/common.sh"
 
-PRIORITY_SECONDS=15
+SENTINEL_SECONDS=15
 
 end_hook() {
   echo "no handover: $1"
@@ -51,23 +51,37 @@ replicas_have_all_writes() {
   all_replicas_have "slave_repl_offset:$offset"
 }
 
-# Prints the priority of each replica as each Sentinel has read it last.
-known_priorities() {
+# is_prepared KNOWN_REPLICAS: whether that Sentinel can promote one replica and redirect all others, without which the new primary refuses writes.
+is_prepared() {
   local host
   for host in "${reachable[@]}"; do
-    ask_sentinel "$host" replicas | sed -n '/^slave-priority$/{n;p}'
+    is_connected "$1" "$host" || return 1
   done
+  # A replica starts with the priority 0, which Sentinel never promotes, and Sentinel reads the priorities every 10 s.
+  has_line "$1" '.* slave-priority [1-9].*'
 }
 
-# A replica starts with the priority 0, which Sentinel never promotes, and Sentinel reads the priorities every 10 s.
-no_replica_is_promotable() {
-  [ "$(known_priorities | sort -u)" = 0 ]
+# Sets `prepared` to the pod of a prepared Sentinel. Fails if Sentinels answer, but none of them is prepared.
+find_prepared_sentinel() {
+  local host replicas answering=0
+  for host in "${reachable[@]}"; do
+    replicas=$(known_replicas "$host")
+    [ -n "$replicas" ] || continue
+    if is_prepared "$replicas"; then
+      prepared=$host
+      return 0
+    fi
+    answering=$((answering + 1))
+  done
+  ((answering == 0))
 }
 
 # The limit counts from the start of the hook, so this wait does not add to a long one for the replicas.
-wait_for_promotable_replica() {
-  while ((SECONDS < PRIORITY_SECONDS)) && no_replica_is_promotable; do
+wait_for_prepared_sentinel() {
+  until find_prepared_sentinel || ((SECONDS >= SENTINEL_SECONDS)); do
     sleep 0.5
+    # A replica that has stopped meanwhile needs no redirection.
+    wait_until 5 replicas_are_connected
   done
 }
 
@@ -96,7 +110,7 @@ pause_writes() {
 
 promote_replica() {
   local host
-  for host in "${reachable[@]}"; do
+  for host in ${prepared:+"$prepared"} "${reachable[@]}"; do
     if [ "$(ask_sentinel "$host" failover)" = OK ]; then
       wait_until 10 names_another_primary "$host"
       return
@@ -106,7 +120,7 @@ promote_replica() {
 }
 
 wait_until 60 replicas_are_connected
-wait_for_promotable_replica
+wait_for_prepared_sentinel
 pause_writes
 wait_until 5 replicas_have_all_writes
 promote_replica

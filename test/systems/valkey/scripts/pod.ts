@@ -14,6 +14,12 @@ export const here = (command: string, ...lines: string[]): Answer => ({ when: `v
 export const server = (ordinal: number, command: string, ...lines: string[]): Answer => ({ ...here(command, ...lines), when: `${host(ordinal)} -p 6379 ${command}` });
 export const sentinel = (ordinal: number, command: string, ...lines: string[]): Answer => ({ ...here(command, ...lines), when: `${host(ordinal)} -p 26379 sentinel ${command}` });
 
+/** What a Sentinel answers about a replica. `replyAge` is in milliseconds. */
+export const known = (ordinal: number, { flags = 'slave', priority = 100, replyAge = 400 } = {}) => [
+  'name', `${host(ordinal)}:6379`, 'ip', host(ordinal), 'port', '6379', 'runid', 'abc', 'flags', flags, 'link-refcount', '1',
+  'last-ok-ping-reply', String(replyAge), 'slave-priority', String(priority),
+];
+
 /** A moment, in seconds since 1970. */
 export const MOMENT = 1_800_000_000;
 

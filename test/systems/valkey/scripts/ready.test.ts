@@ -1,4 +1,4 @@
-import { here, host, MOMENT, peer, Pod, sentinel } from './pod';
+import { here, known, MOMENT, peer, Pod, sentinel } from './pod';
 import { Answer } from '../../../render/builtin/scripts/sandbox';
 
 let pod: Pod;
@@ -7,7 +7,7 @@ afterEach(() => pod.remove());
 
 const PROXY = { when: 'localhost -p 6380 ping', out: 'PONG\n' };
 const SYNCED = ['loading:0', 'role:slave', 'master_link_status:up'];
-const sees = (flags: string) => sentinel(1, 'replicas', 'name', `${host(0)}:6379`, 'ip', host(0), 'port', '6379', 'runid', 'abc', 'flags', flags, 'link-refcount', '1');
+const sees = (state = {}) => sentinel(1, 'replicas', ...known(0, state), ...known(2));
 const probe = (info: string[], ...answers: Answer[]) => pod.start('ready.sh', [here('info', ...info), here('config set', 'OK'), ...answers]);
 
 test.each<[string, string[], Answer[], string]>([
@@ -15,13 +15,14 @@ test.each<[string, string[], Answer[], string]>([
   ['a server that loads its volume', ['loading:1', 'async_loading:0', 'role:master'], [PROXY], 'is loading'],
   ['a replica that has never reached the primary', ['loading:0', 'role:slave', 'master_link_down_since_seconds:-1'], [PROXY], 'has not copied'],
   ['a pod whose proxy leads nowhere', SYNCED, [], 'the proxy finds no primary'],
-  ['a replica that a Sentinel looks for at its former address', SYNCED, [PROXY, sees('slave,disconnected')], 'is not connected'],
+  ['a replica whose name a Sentinel does not resolve', SYNCED, [PROXY, sees({ flags: 'slave,disconnected' })], 'is not connected'],
+  ['a replica that a Sentinel looks for at its former address', SYNCED, [PROXY, sees({ replyAge: 9000 })], 'is not connected'],
 ])('%s is not Ready', (_, info, answers, reason) => {
   expect(probe(info, ...answers)).toMatchObject({ code: 1, out: expect.stringContaining(reason) });
 });
 
 test('a replica becomes Ready and promotable although a pod is down, and stays Ready without its primary', () => {
-  expect(probe(SYNCED, PROXY, sees('slave')).code).toBe(0);
+  expect(probe(SYNCED, PROXY, sees()).code).toBe(0);
   expect(pod.calls().join()).toContain('config set replica-priority 100');
   expect(probe(['loading:0', 'role:slave', 'master_link_status:down']).code).toBe(0);
   expect(probe(['loading:0', 'role:slave', 'master_sync_in_progress:1']).code).toBe(1);

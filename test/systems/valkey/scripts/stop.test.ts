@@ -1,4 +1,4 @@
-import { here, host, Pod, sentinel, server } from './pod';
+import { here, host, known, Pod, sentinel, server } from './pod';
 import { Answer } from '../../../render/builtin/scripts/sandbox';
 
 let pod: Pod;
@@ -38,11 +38,32 @@ test('a primary keeps accepting writes while a replica copies its data', () => {
   expect(pod.calls().join()).toMatch(/sleep.*client pause/);
 });
 
+/** A Sentinel whose answer about the replicas changes when the hook has waited. */
+function learning(ordinal: number, before: string[], after: string[]): Answer {
+  pod.command('bin/sleep', { run: 'touch "$RUN/waited"' });
+  const print = (words: string[]) => `printf '%s\\n' ${words.join(' ')}`;
+  return { when: `${host(ordinal)} -p 26379 sentinel replicas`, run: `[ -f "$RUN/waited" ] && ${print(after)} || ${print(before)}` };
+}
+
 test('a primary keeps accepting writes until a Sentinel has read the priority of a replica that has just started', () => {
-  pod.command('bin/sleep', { run: 'touch "$RUN/read"' });
-  const priority = { when: `${host(1)} -p 26379 sentinel replicas`, run: 'printf "slave-priority\\n0\\nslave-priority\\n"; [ -f "$RUN/read" ] && echo 100 || echo 0' };
-  expect(changes([PRIMARY, replica(1, 500), priority, ...promotes(1)])).toEqual(['client pause', 's-server-1']);
+  expect(changes([PRIMARY, replica(1, 500), learning(1, known(1, { priority: 0 }), known(1)), ...promotes(1)])).toEqual(['client pause', 's-server-1']);
   expect(pod.calls().join()).toMatch(/sleep.*client pause/);
+});
+
+test('a primary keeps accepting writes until a Sentinel is connected to the replica that it must redirect', () => {
+  const connecting = learning(1, [...known(1, { flags: 's_down,slave' }), ...known(2)], [...known(1), ...known(2)]);
+  expect(changes([PRIMARY, replica(1, 500), replica(2, 500), connecting, ...promotes(1)])).toEqual(['client pause', 's-server-1']);
+  expect(pod.calls().join()).toMatch(/sleep.*client pause/);
+});
+
+test('a primary asks the Sentinel that is connected to all replicas, and does not wait for one that tries a former address', () => {
+  pod.command('bin/sleep');
+  expect(changes([
+    PRIMARY, replica(1, 500), replica(2, 500), ...promotes(1), ...promotes(2),
+    sentinel(1, 'replicas', ...known(1), ...known(2, { replyAge: 9000 })),
+    sentinel(2, 'replicas', ...known(1), ...known(2)),
+  ])).toEqual(['client pause', 's-server-2']);
+  expect(pod.calls().join()).not.toMatch(/sleep/);
 });
 
 test('a pod that started alone hands over to the replicas that were added since', () => {
