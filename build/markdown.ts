@@ -10,6 +10,17 @@ export function head(...cells: string[]): string[] {
   return [row(...cells), row(...cells.map(() => '---'))];
 }
 
+/** Replaces rows in the tables of a page. Each row is found by its first cell. */
+export function withRows(page: string, rows: readonly string[][]): string {
+  const lines = page.split('\n');
+  for (const cells of rows) {
+    const at = lines.findIndex((line) => line.startsWith(row(cells[0])));
+    if (at < 0) { throw new Error(`The page "${lines[0]}" has no row that begins with ${row(cells[0])}. Add one.`); }
+    lines[at] = row(...cells);
+  }
+  return lines.join('\n');
+}
+
 /** The anchor of a rule in docs/reference/rules.md. */
 export function anchor(id: string): string {
   return `<a id="${fragment(id)}"></a>\`${id}\``;

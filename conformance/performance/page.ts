@@ -1,5 +1,5 @@
 // Writes the measurements of the proofs into the tables of docs/reference/performance.md.
-import { row } from '../../build/markdown';
+import { withRows } from '../../build/markdown';
 import { Figures } from '../harness/record';
 import { Proof, SuiteProof } from '../proof/proof';
 
@@ -52,13 +52,7 @@ function measuredRows(proof: Proof): string[][] {
   ];
 }
 
-/** Replaces each row of the page that has a proof. Rows are found by their first cell. */
+/** Replaces each row of the page that has a proof. */
 export function withMeasuredRows(page: string, proof: Proof): string {
-  const lines = page.split('\n');
-  for (const cells of measuredRows(proof)) {
-    const at = lines.findIndex((line) => line.startsWith(row(cells[0])));
-    if (at < 0) { throw new Error(`docs/reference/performance.md has no row that begins with ${row(cells[0])}. Add one.`); }
-    lines[at] = row(...cells);
-  }
-  return lines.join('\n');
+  return withRows(page, measuredRows(proof));
 }

@@ -5,7 +5,7 @@ import * as path from 'path';
 import { withProofMarks } from '../../build/proof-marks';
 
 const ROOT = path.join(__dirname, '../..');
-const PROOF_FILES = ['docs/reference/proof.json', 'docs/reference/proof.md', 'docs/reference/performance.md'];
+const PROOF_FILES = ['README.md', 'docs/reference/proof.json', 'docs/reference/proof.md', 'docs/reference/performance.md'];
 
 function git(root: string, ...args: string[]): string {
   return execFileSync('git', args, { cwd: root, encoding: 'utf8', maxBuffer: Infinity });

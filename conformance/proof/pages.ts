@@ -1,12 +1,16 @@
-// The files that depend on the proofs: proof.json, proof.md, performance.md, and each page that cites a proof.
+// The files that depend on the proofs: proof.json, proof.md, performance.md, the README, and each page that cites a proof.
 import { readdirSync, readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
+import { CLAIMS } from './claims';
+import { headlineRows } from './headlines';
 import { proofMarkdown } from './markdown';
 import { Proof, PROOF_FILE, proofJson } from './proof';
+import { withRows } from '../../build/markdown';
 import { withProofMarks } from '../../build/proof-marks';
 import { withMeasuredRows } from '../performance/page';
 
 const ROOT = join(__dirname, '../..');
+const README = join(ROOT, 'README.md');
 const PROOF_PAGE = join(ROOT, 'docs/reference/proof.md');
 const PERFORMANCE_PAGE = join(ROOT, 'docs/reference/performance.md');
 
@@ -15,12 +19,13 @@ function manual(): string[] {
   const pagesIn = (folder: string) => readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.md') && !file.includes('node_modules'))
     .map((file) => join(ROOT, folder, file));
-  return [join(ROOT, 'README.md'), ...pagesIn('docs'), ...pagesIn('examples')];
+  return [README, ...pagesIn('docs'), ...pagesIn('examples')];
 }
 
 /** Returns the files that don't agree with the proofs, each with the text that it should have. */
 export function pendingChanges(proof: Proof): Map<string, string> {
   const texts = new Map(manual().map((page) => [page, withProofMarks(readFileSync(page, 'utf8'), proof)]));
+  texts.set(README, withRows(texts.get(README)!, headlineRows(CLAIMS, proof)));
   texts.set(PROOF_PAGE, proofMarkdown(proof));
   texts.set(PERFORMANCE_PAGE, withMeasuredRows(texts.get(PERFORMANCE_PAGE)!, proof));
   texts.set(PROOF_FILE, proofJson(proof));

@@ -4,6 +4,8 @@ import { head, row } from '../../build/markdown';
 import { Claim, ONCE } from '../harness/claim';
 import { Figures } from '../harness/record';
 
+export const NONE = 'none';
+
 /** Returns the table. Its rows are in the order of the claims, and those of a system are together. Events without measurements are omitted. */
 export function summaryTable(claims: readonly Claim[], proof: Proof): string[] {
   const measured = claims.filter((claim) => claim.summary && proof[claim.suite]?.experiments[claim.experiment]);
@@ -18,16 +20,16 @@ export function summaryTable(claims: readonly Claim[], proof: Proof): string[] {
   ];
 }
 
-function writesLost(claim: Claim, { lost, lostInFailure, lostSeconds, records }: Figures): string {
+export function writesLost(claim: Claim, { lost, lostInFailure, lostSeconds, records }: Figures): string {
   const count = lost ?? lostInFailure;
-  if (count !== undefined) { return count === 0 ? 'none' : count.toLocaleString('en'); }
-  if (lostSeconds !== undefined) { return lostSeconds === 0 ? 'none' : `those of ${lostSeconds} s`; }
+  if (count !== undefined) { return count === 0 ? NONE : count.toLocaleString('en'); }
+  if (lostSeconds !== undefined) { return lostSeconds === 0 ? NONE : `those of ${lostSeconds} s`; }
   // The experiments of stream processors fail if a record is missing.
-  if (records !== undefined && claim.guarantee.includes(ONCE)) { return 'none'; }
+  if (records !== undefined && claim.guarantee.includes(ONCE)) { return NONE; }
   throw lacking(claim, 'lost, lostInFailure or lostSeconds, or records with the guarantee ONCE');
 }
 
-function longestPause(claim: Claim, figures: Figures): string {
+export function longestPause(claim: Claim, figures: Figures): string {
   const seconds = figures.longestGap ?? figures.pause ?? figures.pausedSeconds ?? figures.promoted
     ?? figures.resumedAfter ?? figures.running ?? figures.caughtUp;
   if (seconds === undefined) { throw lacking(claim, 'longestGap, pause, pausedSeconds, promoted, resumedAfter, running or caughtUp'); }

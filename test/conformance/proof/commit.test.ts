@@ -11,7 +11,7 @@ const write = (file: string, text: string) => writeFileSync(join(root, file), te
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'proof-commit-'));
   mkdirSync(join(root, 'docs/reference'), { recursive: true });
-  write('README.md', 'See the [proof](docs/reference/proof.md) *(partly out of date)*.\n');
+  write('guide.md', 'See the [proof](docs/reference/proof.md) *(partly out of date)*.\n');
   write('docs/reference/proof.json', '{}');
   write('probe.sh', 'true');
   git('init', '--quiet');
@@ -22,7 +22,7 @@ afterEach(() => rmSync(root, { recursive: true }));
 
 test('the files and marks that an earlier proof has written may be uncommitted', () => {
   write('docs/reference/proof.json', '{ "kafka": {} }');
-  write('README.md', 'See the [proof](docs/reference/proof.md).\n');
+  write('guide.md', 'See the [proof](docs/reference/proof.md).\n');
   expect(commitToProve(root)).toBe(git('rev-parse', 'HEAD').slice(0, 12));
 });
 
@@ -30,7 +30,7 @@ test.each<[string, string, () => void]>([
   ['a changed script', 'probe.sh', () => write('probe.sh', 'false')],
   ['a deleted script', 'probe.sh', () => rmSync(join(root, 'probe.sh'))],
   ['a new file', 'new.ts', () => write('new.ts', '')],
-  ['a page with other text', 'README.md', () => write('README.md', 'Other commands.\n')],
+  ['a page with other text', 'guide.md', () => write('guide.md', 'Other commands.\n')],
 ])('%s is refused', (_, file, change) => {
   change();
   expect(() => commitToProve(root)).toThrow(`these files are not committed: ${file}.`);
