@@ -18,3 +18,7 @@ test.each([
   expect(read(page).split('\n## ')[0]).toContain('```ts');
   expect(chaptersOf(page)).toEqual(CHAPTERS);
 });
+
+test.each(['kafka/connect.md', 'kafka/capture.md', 'kafka/mirror.md'])('%s ends with its limits', (page) => {
+  expect(read(page).match(/^## .*$/gm)!.at(-1)).toBe('## Limits');
+});
