@@ -58,6 +58,11 @@ export interface TaskPlan {
    * @default - that of the Kubernetes controller manager
    */
   readonly timeZone?: string;
+  /**
+   * Whether a run starts although an earlier one has not ended. Otherwise a pod on a lost node blocks the schedule until it is removed. Only with `when: SCHEDULE`.
+   * @default false
+   */
+  readonly concurrent?: boolean;
   /** The container image. */
   readonly image: string;
   /** The command and its arguments. */

@@ -1,15 +1,15 @@
 import { Manifest, metadata } from './manifest';
 import { labels, OWN_LABELS, partName } from './names';
-import { SchedulePlan, WorkloadPlan } from '../../core/plan';
+import { SchedulePlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 
-/** Renders a task on a schedule. `schedule` and `jobSpec` may be Lazy. Only one run is active at a time. */
-export function cronJob(plan: WorkloadPlan, task: string, schedule: any, jobSpec: any, timeZone?: string): Manifest {
+/** Renders a task on a schedule. `schedule` and `jobSpec` may be Lazy. */
+export function cronJob(plan: WorkloadPlan, task: string, schedule: any, jobSpec: any, { concurrent, timeZone }: TaskPlan): Manifest {
   return {
     apiVersion: 'batch/v1',
     kind: 'CronJob',
     metadata: metadata(plan, partName(plan, task), task),
     spec: {
-      concurrencyPolicy: 'Forbid',
+      concurrencyPolicy: concurrent ? 'Allow' : 'Forbid',
       jobTemplate: { metadata: { labels: labels(plan, task) }, spec: jobSpec },
       schedule,
       timeZone,

@@ -97,7 +97,7 @@ export class TaskJobs {
     }
     for (const task of exclusiveTasks(first)) this.addCurrent(task, { get name() { return hashed(); } });
     if (scheduled) {
-      job = this.rendered.add(cronJob(this.plan, name, Lazy.any({ produce: () => content().schedule }), jobSpec, first.timeZone));
+      job = this.rendered.add(cronJob(this.plan, name, Lazy.any({ produce: () => content().schedule }), jobSpec, first));
     } else {
       job = this.rendered.add({ apiVersion: 'batch/v1', kind: 'Job', metadata: metadata(this.plan, plain, name, leavingMark(first)), spec: jobSpec }, hashed);
     }

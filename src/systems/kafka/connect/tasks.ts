@@ -3,6 +3,7 @@ import { script } from './scripts';
 import { ContentPlan, Duty, FilePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
 import { MIB } from '../../../core/props/bytes';
+import { FREQUENT_TASK } from '../../../workloads/cluster/frequent-task';
 import { headlessName } from '../../../workloads/cluster/members/addresses';
 
 /** The exit code of task.sh if a retry is useless. */
@@ -36,7 +37,7 @@ export function connectorsTask(plan: WorkloadPlan, connectors: ContentPlan[]): T
 
 /** The task that restarts failed connectors and tasks, which Kafka Connect never does. */
 export function restartTask(plan: WorkloadPlan): TaskPlan {
-  return { ...task(plan, 'restart'), when: TaskWhen.SCHEDULE, schedule: '*/2 * * * *', attempts: 0, deadlineSeconds: 300 };
+  return { ...task(plan, 'restart'), ...FREQUENT_TASK, schedule: '*/2 * * * *', deadlineSeconds: 300 };
 }
 
 function connectorFile({ name, settings }: ContentPlan): FilePlan {

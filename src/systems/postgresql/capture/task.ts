@@ -1,7 +1,8 @@
 import { Capture, DROP_STALE, PUBLISH_FILE, REPORT_FILE, watchCapture } from './sql';
-import { TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
+import { TaskPlan, WorkloadPlan } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
 import { MIB } from '../../../core/props/bytes';
+import { FREQUENT_TASK } from '../../../workloads/cluster/frequent-task';
 import { adminLogin, setupLogin } from '../admin-login';
 import { CAPTURES, hostName, PORT } from '../identity';
 import { script } from '../scripts';
@@ -16,8 +17,8 @@ export function capturesTask(plan: WorkloadPlan, captures: readonly Capture[], o
   const login = operated ? setupLogin(plan) : adminLogin(plan);
   const standbys = replicas - 1;
   return {
+    ...FREQUENT_TASK,
     name: CAPTURES,
-    when: TaskWhen.SCHEDULE,
     schedule: standbys > 0 ? '* * * * *' : '*/5 * * * *',
     image,
     user,
@@ -34,7 +35,6 @@ export function capturesTask(plan: WorkloadPlan, captures: readonly Capture[], o
       ...standbys > 0 ? [sqlFile('drop-stale.sql', [DROP_STALE])] : [],
       ...captures.map((capture) => sqlFile(`${capture.slot}.capture.sql`, watchCapture(capture))),
     ],
-    attempts: 0,
     deadlineSeconds: 240,
     closed: true,
     uses: [PORT.name],

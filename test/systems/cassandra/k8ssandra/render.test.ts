@@ -130,6 +130,10 @@ describe('with metrics', () => {
     expect(monitors.map(({ spec }) => spec.podMetricsEndpoints)).toEqual([[{ port: 'metrics' }], [{ port: 'admin', path: '/prometheusMetrics' }]]);
   });
 
+  test('the age of the backups is checked although a pod hangs on a lost node', () => {
+    expect(declare({ metrics: Metrics.ofSystem(), backup: { store: STORE } }).find('CronJob').spec.concurrencyPolicy).toBe('Allow');
+  });
+
   test('no alert reads the metrics of the JMX exporter, and each has a section in the documentation', () => {
     const { find } = declare({ metrics: Metrics.ofSystem(), backup: { store: STORE } });
     const { rules } = find('PrometheusRule').spec.groups[0];

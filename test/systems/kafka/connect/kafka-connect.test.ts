@@ -49,6 +49,12 @@ describe('workers', () => {
     for (const port of [443, 8081]) expect(find('NetworkPolicy', `connect-egress-to-${port}`).spec.egress).toEqual([{ ports: [{ port, protocol: 'TCP' }] }]);
   });
 
+  test('have their tasks restarted although a pod hangs on a lost node, and keep no failed run until KubeJobFailed fires', () => {
+    const { concurrencyPolicy, jobTemplate } = synth(workers().chart).find('CronJob', 'connect-restart').spec;
+    expect(concurrencyPolicy).toBe('Allow');
+    expect(jobTemplate.spec.ttlSecondsAfterFinished).toBeLessThan(15 * 60);
+  });
+
   test('get alerts with metrics', () => {
     const { rules } = synth(workers({ props: { metrics: Metrics.ofSystem() } }).chart).find('PrometheusRule', 'connect').spec.groups[0];
     expect(rules.map(({ alert }: any) => alert)).toEqual([

@@ -54,6 +54,12 @@ describe('a cluster of CloudNativePG', () => {
     expect(counting.map(({ alert, expr }: any) => [alert, / - \(sum\(.*slot_type="logical"/.test(expr)])).toEqual([['PostgresCommitsWait', true], ['PostgresStandbyMissing', true]]);
   });
 
+  test('checks its slots although a pod hangs on a lost node, and keeps a failed run until the next one has failed', () => {
+    const { concurrencyPolicy, schedule, jobTemplate: { spec: job } } = objects().find('CronJob', 'db-captures').spec;
+    expect([concurrencyPolicy, schedule]).toEqual(['Allow', '*/5 * * * *']);
+    expect(job.ttlSecondsAfterFinished).toBeGreaterThan(5 * 60 + job.activeDeadlineSeconds);
+  });
+
   test('admits the task that looks after the standbys each minute', () => {
     const { find } = objects({ db: STANDBYS });
     expect(find('CronJob', 'db-captures').spec.schedule).toBe('* * * * *');
