@@ -24,7 +24,7 @@ export function taskAlerts(prefix: string, plan: WorkloadPlan): Alert[] {
 }
 
 /** It matches the Jobs by their pattern of names, because grants add tasks after the plan is made. */
-function jobFailed(prefix: string, { name, namespaceName }: WorkloadPlan): Alert {
+export function jobFailed(prefix: string, { name, namespaceName }: Pick<WorkloadPlan, 'name' | 'namespaceName'>): Alert {
   return {
     name: `${prefix}JobFailed`,
     rule: Rule.GUARANTEES_CONTRADICTION.id,

@@ -173,6 +173,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       name: this.connectName,
       namespaceName: this.namespaceName,
       replicas: wholeNumber(path, 'replicas', props.replicas, 1, 2),
+      onStrimzi: this.onStrimzi,
       version,
       promise: resolveStreamGuarantees({ survives, delivery }, path),
       site,

@@ -7,6 +7,7 @@ import { agentOption, AgentSetup, gauge, jmxExporterFile, jmxExporterSettings, M
 import { MetricsRequest } from '../../../core/metrics/metrics';
 import { warnOfMissingDashboard } from '../../../core/metrics/panels';
 import { AlertSeverity, FilePlan, MonitoringPlan } from '../../../core/plan';
+import { jobFailed } from '../../../workloads/cluster/task-alerts';
 
 const RUNBOOKS = manualPage('kafka/connect.md');
 /** The label of all series, with the namespace and the name of the workers. */
@@ -70,12 +71,14 @@ export function agentSetup(request: WorkersRequest, filesPath: string): AgentSet
 export function monitoring(request: WorkersRequest, metrics: MetricsRequest): MonitoringPlan {
   const { collectorNamespace, scrape, runbooks = RUNBOOKS } = metrics;
   warnOfMissingDashboard(request.path, metrics, 'Kafka Connect');
+  // Strimzi applies the connectors without a Job.
+  const jobAlerts = request.onStrimzi ? [] : [jobFailed('KafkaConnect', request)];
   return {
     port: METRICS_PORT.name,
     collectorNamespace,
     scrape,
     exporterRules: exporterRules(request).content,
-    alerts: withRunbooks(alerts(request), runbooks),
+    alerts: withRunbooks([...alerts(request), ...jobAlerts], runbooks),
   };
 }
 

@@ -29,6 +29,7 @@ export interface WorkersRequest {
   readonly name: string;
   readonly namespaceName: string;
   readonly replicas: number;
+  readonly onStrimzi: boolean;
   /** The version of the Kafka cluster. */
   readonly version: string;
   /** The workers as a client of the Kafka cluster. */

@@ -58,8 +58,16 @@ describe('workers', () => {
   test('get alerts with metrics', () => {
     const { rules } = synth(workers({ props: { metrics: Metrics.ofSystem() } }).chart).find('PrometheusRule', 'connect').spec.groups[0];
     expect(rules.map(({ alert }: any) => alert)).toEqual([
-      'KafkaConnectorFailed', 'KafkaMirrorStalled', 'KafkaMirrorWithoutTasks', 'KafkaConnectWorkersMissing', 'KafkaConnectNotRunning',
+      'KafkaConnectorFailed', 'KafkaMirrorStalled', 'KafkaMirrorWithoutTasks', 'KafkaConnectWorkersMissing', 'KafkaConnectNotRunning', 'KafkaConnectJobFailed',
     ]);
+  });
+
+  test('get an alert that matches the name of their Job', () => {
+    const { objects, find } = synth(workers({ props: { metrics: Metrics.ofSystem() } }).chart);
+    const { expr } = find('PrometheusRule', 'connect').spec.groups[0].rules.at(-1);
+    const pattern = new RegExp(`^${/job_name=~"(.*?)"/.exec(expr)![1]}$`);
+    const matched = objects.filter(({ kind, metadata }) => kind === 'Job' && pattern.test(metadata.name));
+    expect(matched.map(({ metadata }) => metadata.name)).toEqual([expect.stringMatching(/^connect-sync-/)]);
   });
 
   test.each<[string, Workers['props'], RegExp]>([
