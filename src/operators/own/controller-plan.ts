@@ -64,7 +64,7 @@ export function controllerPlan(request: ControllerRequest): WorkloadPlan {
       takeover: several ? Takeover.SYSTEM : Takeover.SAME_POD,
       lossOfOne: several ? LossEffect.NOTHING : LossEffect.PAUSE,
     }],
-    budgets: several ? [{ components: [COMPONENT], maxUnavailable: 1 }] : [],
+    budgets: several ? [{ components: [COMPONENT], maxUnavailable: 1, evictsUnready: true }] : [],
     endpoints: controller.webhook ? [webhookEndpoint()] : [],
     certificates: request.webhookSecret === undefined ? [] : [webhookCertificate(name, namespaceName, request.webhookSecret)],
     tasks: [],

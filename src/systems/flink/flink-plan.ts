@@ -100,7 +100,8 @@ export function flinkPlan(request: StreamRequest, options: FlinkOptions, program
     groups: groups(processor, components),
     ...(stores.claims.length > 0 ? { claims: stores.claims } : {}),
     ...(request.flows.length > 0 ? { flows: request.flows } : {}),
-    budgets: components.filter(({ replicas }) => replicas > 1).map((component) => ({ components: [component.name], maxUnavailable: 1 })),
+    budgets: components.filter(({ replicas }) => replicas > 1)
+      .map((component) => ({ components: [component.name], maxUnavailable: 1, evictsUnready: true })),
     endpoints: [{
       name: REST_PORT,
       suffix: REST_PORT,

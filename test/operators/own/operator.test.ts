@@ -44,7 +44,7 @@ test('two pods run on different nodes, and drains evict one at a time', () => {
   const objects = objectsOf({ replicas: 2 });
   const { spec } = objects.find(({ kind }) => kind === 'Deployment').spec.template;
   expect(spec.topologySpreadConstraints).toMatchObject([{ maxSkew: 1, minDomains: 3, topologyKey: 'kubernetes.io/hostname', whenUnsatisfiable: 'DoNotSchedule' }]);
-  expect(objects.find(({ kind }) => kind === 'PodDisruptionBudget').spec.maxUnavailable).toBe(1);
+  expect(objects.find(({ kind }) => kind === 'PodDisruptionBudget').spec).toMatchObject({ maxUnavailable: 1, unhealthyPodEvictionPolicy: 'AlwaysAllow' });
 });
 
 test('two pods prefer different zones', () => {

@@ -13,6 +13,11 @@ function onOperator(props: Partial<StreamProcessorProps>, options = {}) {
 
 const specOf = (props: Partial<StreamProcessorProps>, options = {}) => onOperator(props, options).find('FlinkDeployment', 'fraud').spec;
 
+test.each([['built-in objects', () => synth()], ['the operator', () => onOperator({})]])('a run on %s that does not start blocks no drain', (_, rendered) => {
+  const { find } = rendered();
+  for (const name of ['fraud-leader', 'fraud-worker']) expect(find('PodDisruptionBudget', name).spec.unhealthyPodEvictionPolicy).toBe('AlwaysAllow');
+});
+
 describe('a suspended processor', () => {
   test('has no pods, and keeps the template of its leaders', () => {
     const [running, suspended] = [synth(), synth({ suspended: true })];
