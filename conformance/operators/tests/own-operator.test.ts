@@ -57,7 +57,7 @@ describe('the API server', () => {
     ['a value that is not in the list', { image: 'memcached', probe: 'http' }, /spec\.probe: Unsupported value: "http"/, /spec\.probe: got .*http.*, expected .*tcp/],
     ['text that is not a quantity', { image: 'memcached', memory: 'much' }, /spec\.memory.*Invalid value: "much"/, /spec\.memory: got .*much.*, expected/],
     ['a missing field', { replicas: 1 }, /spec\.image: Required value/, /spec\.image: got nothing, expected/],
-    ['an unknown field', { image: 'memcached', replica: 1 }, /field not declared in schema|unknown field/, /spec\.replica: .*did you mean replicas/],
+    ['an unknown field', { image: 'memcached', replica: 1 }, /field not declared in schema|unknown field/, /spec\.replica: .*Did you mean replicas/],
   ])('rejects %s, like the synthesis', async (_, spec, server, synth) => {
     expect(await tried(ground.api, cacheWith(spec))).toMatch(server);
     expect(() => synthesized(spec)).toThrow(synth);
