@@ -21,21 +21,36 @@ export function sinceMinor({ kind, apiVersion, spec }: KubeObject): number {
 
 export interface Example { readonly name: string; readonly objects: KubeObject[] }
 
-/** All TypeScript examples. Another check compares the Python examples with them. */
+/** The examples that write a folder for each Kubernetes cluster. The objects of their clusters have the same names. */
+const OF_SEVERAL_CLUSTERS = ['two-clouds'];
+
+/** All TypeScript examples, with one entry for each Kubernetes cluster. Another check compares the Python examples with them. */
 export function examples(scratch: string): Example[] {
-  return fs.readdirSync(EXAMPLES).filter((name) => fs.existsSync(path.join(EXAMPLES, name, 'main.ts'))).map((name) => {
-    const { objects } = example(name, scratch);
-    return { name, objects: objects.filter(({ kind }) => !LEFT_OUT.includes(kind)) };
-  });
+  return fs.readdirSync(EXAMPLES).filter((name) => fs.existsSync(path.join(EXAMPLES, name, 'main.ts')))
+    .flatMap((name) => OF_SEVERAL_CLUSTERS.includes(name) ? clustersOf(name, scratch) : [example(name, scratch)])
+    .map(({ name, objects }) => ({ name, objects: objects.filter(({ kind }) => !LEFT_OUT.includes(kind)) }));
+}
+
+function clustersOf(name: string, scratch: string): Example[] {
+  const out = synthesize(name, scratch);
+  return fs.readdirSync(out).sort().map((cluster) => ({ name: `${name}/${cluster}`, objects: objectsIn(path.join(out, cluster)) }));
 }
 
 /** Returns all manifests of an example. */
 export function example(name: string, scratch: string): Example {
+  return { name, objects: objectsIn(synthesize(name, scratch)) };
+}
+
+/** Runs the program of an example, and returns the folder with its manifests. */
+function synthesize(name: string, scratch: string): string {
   const out = path.join(scratch, name);
   execFileSync(process.execPath, ['--import', 'tsx', path.join(EXAMPLES, name, 'main.ts')], {
     cwd: path.join(__dirname, '../..'), env: { ...process.env, PATH: PATH_OF_EXAMPLES, CDK8S_OUTDIR: out, TSX_TSCONFIG_PATH: 'conformance/tsconfig.json' },
   });
-  const files = fs.readdirSync(out, { recursive: true, encoding: 'utf8' }).filter((file) => fs.statSync(path.join(out, file)).isFile());
-  const objects = files.sort().flatMap((file) => Yaml.load(path.join(out, file)) as KubeObject[]);
-  return { name, objects };
+  return out;
+}
+
+function objectsIn(folder: string): KubeObject[] {
+  const files = fs.readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) => fs.statSync(path.join(folder, file)).isFile());
+  return files.sort().flatMap((file) => Yaml.load(path.join(folder, file)) as KubeObject[]);
 }
