@@ -15,6 +15,8 @@ export const DEFAULTS: readonly Default[] = [
     'logLevel': 'info',
     'maxSyncReplicas': 0,
     'minSyncReplicas': 0,
+    'monitoring.disableDefaultQueries': false,
+    'monitoring.enablePodMonitor': false,
     'postgresGID': 26,
     'postgresUID': 26,
     'primaryLease.leaseDurationSeconds': 15,
