@@ -2,10 +2,11 @@
 import { execFileSync } from 'child_process';
 import * as fs from 'fs';
 import * as path from 'path';
+import { withoutHeadlines } from './headlines';
 import { withProofMarks } from '../../build/proof-marks';
 
 const ROOT = path.join(__dirname, '../..');
-const PROOF_FILES = ['README.md', 'docs/reference/proof.json', 'docs/reference/proof.md', 'docs/reference/performance.md'];
+const PROOF_FILES = ['docs/reference/proof.json', 'docs/reference/proof.md', 'docs/reference/performance.md'];
 
 function git(root: string, ...args: string[]): string {
   return execFileSync('git', args, { cwd: root, encoding: 'utf8', maxBuffer: Infinity });
@@ -25,8 +26,13 @@ export function commitToProve(root = ROOT): string {
 export function changedSince(commit: string, root = ROOT): string[] {
   const files = (command: string, ...args: string[]) => git(root, command, '-z', ...args).split('\0').filter(Boolean);
   const differing = (filter: string) => files('diff', '--name-only', '--no-renames', `--diff-filter=${filter}`, commit);
-  const hasOnlyOtherMarks = (file: string) => file.endsWith('.md')
-    && withProofMarks(git(root, 'show', `${commit}:${file}`), {}) === withProofMarks(fs.readFileSync(path.join(root, file), 'utf8'), {});
-  const modified = differing('M').filter((file) => !hasOnlyOtherMarks(file));
+  const hasSameText = (file: string) => file.endsWith('.md')
+    && handWritten(file, git(root, 'show', `${commit}:${file}`)) === handWritten(file, fs.readFileSync(path.join(root, file), 'utf8'));
+  const modified = differing('M').filter((file) => !hasSameText(file));
   return [...modified, ...differing('m'), ...files('ls-files', '--others', '--exclude-standard')].filter((file) => !PROOF_FILES.includes(file)).sort();
+}
+
+/** Returns the text of a page without what a proof changes in it. */
+function handWritten(page: string, text: string): string {
+  return withProofMarks(page === 'README.md' ? withoutHeadlines(text) : text, {});
 }

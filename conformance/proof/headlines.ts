@@ -1,6 +1,7 @@
 // The table of the README's chapter "Measured".
 import { Proof } from './proof';
 import { longestPause, NONE, writesLost } from './summary';
+import { withRows } from '../../build/markdown';
 import { Claim } from '../harness/claim';
 
 /** For each row, the suite, and its experiments with a rolling restart, a crash and a lost zone. */
@@ -22,4 +23,9 @@ export function headlineRows(claims: readonly Claim[], proof: Proof): string[][]
   return HEADLINES.filter(({ suite }) => proof[suite]).map(({ system, suite, experiments }) => [
     system, ...experiments.map((experiment) => cell(suite, experiment)), String(proof[suite].load?.mean ?? 'not recorded'),
   ]);
+}
+
+/** Returns the README without the figures that a proof writes. */
+export function withoutHeadlines(readme: string): string {
+  return withRows(readme, HEADLINES.map(({ system }) => [system]));
 }
