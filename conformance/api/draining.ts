@@ -16,6 +16,14 @@ function complete(api: Api, job: KubeObject): Promise<KubeObject> {
   }, '/status'));
 }
 
+/** Applies a cluster, and completes its Job. While that Job runs, both policies of the guard refuse fewer brokers, and the API server reports either. */
+export async function installBrokers(cluster: LocalCluster, api: Api, installed: KafkaDeclaration): Promise<void> {
+  await api.applyAll(declare(installed));
+  // The API server refuses another start time, which the controller of Jobs may set at the same moment.
+  const completes = () => complete(api, objectOf(installed, 'Job', 'sync')).then(() => true, () => false);
+  await cluster.until('the first Job is complete', completes, PATIENCE_SECONDS);
+}
+
 /** `installed` has six brokers, and is applied. Three of them drain, and are removed too early, twice, and then in time. */
 export async function removeDrainedBrokers(cluster: LocalCluster, api: Api, installed: KafkaDeclaration): Promise<void> {
   const draining = { ...installed, draining: [3, 4, 5] }, fewer = { ...installed, brokers: 3 };

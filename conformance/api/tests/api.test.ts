@@ -13,7 +13,7 @@ import { accept, Acceptance } from '../acceptance';
 import { Default } from '../compare';
 import { DECLARED_LIMITS, rowsOf } from '../declared-limits';
 import { DEFAULTS } from '../defaults';
-import { removeDrainedBrokers } from '../draining';
+import { installBrokers, removeDrainedBrokers } from '../draining';
 import { Example, examples, sinceMinor } from '../examples';
 import { Checkable, checkable, FOLDER_VARIABLE } from '../further-definitions';
 import { newChart, objectsWithLimits, strimziConnect } from '../objects-with-limits';
@@ -179,7 +179,7 @@ describe.each(['usual', 'newest'] as const)('the %s API server with the guard `s
   beforeAll(async () => {
     api = await server(which);
     await api.apply(namespaceOf(growing.namespace));
-    await api.applyAll(declare(growing));
+    await installBrokers(cluster, api, growing);
     const refuses = () => api.apply(brokers(cut), { dryRun: true }).then(() => false, () => true);
     await cluster.until('the policy is in force', refuses, 60);
   }, 120_000);
