@@ -16,7 +16,7 @@ export const FLINK_CLAIMS: readonly Claim[] = [
   flink('kill-worker', `${SURVIVES_NODE}, ${ONCE}`, [Rule.CHECKPOINT_DURABLE, Rule.DELIVERY_END_TO_END],
     'a worker is killed: the job continues from a checkpoint', 'a worker crashes'),
   flink('kill-leader', `${SURVIVES_NODE}, ${ONCE}`, [Rule.AVAILABILITY_SINGLE_POINT, Rule.DELIVERY_END_TO_END],
-    'the leader is killed: the standby takes over, and the job continues from a checkpoint', 'the leader crashes'),
+    'the leader is killed, also after each restart: the standby takes over, and the job continues from a checkpoint', 'the leader crashes'),
   flink('evict-leaders', `${SURVIVES_NODE}, ${ONCE}`, [Rule.DISRUPTION_BUDGET],
     'evictions of both leaders are requested at the same time: one is granted, as in a node drain'),
   flink('lose-node', `${SURVIVES_NODE}, ${ONCE}`, [Rule.PLACEMENT_DOMAINS, Rule.AVAILABILITY_SINGLE_POINT], 'the node of the leader is lost, with a worker',

@@ -33,9 +33,10 @@ export async function killLeader(world: Processor): Promise<Figures> {
   const leader = await leads(world);
   let takeover = 0;
   const figures = await recovers(world, async () => world.cluster.killContainer(leader, 'leader'), async (began) => {
-    await world.leadsAnother(leader);
+    await standbyTakesOver(world, leader);
     takeover = secondsSince(began);
   });
+  await world.ready('leader', 2);
   return { takeover, ...figures };
 }
 
@@ -311,6 +312,25 @@ async function recovers(world: Processor, done: () => Promise<void>, noticed: (b
 
 const lessThanWhole = (world: Processor) => world.until('a task stops', async () => (await world.job())?.whole ? undefined : true, 120);
 const silence = (world: Processor) => world.until('the REST API stops responding', async () => await world.job() ? undefined : true, 60);
+
+/** Waits until the standby leads. The killed leader restarts in its pod, and may get the lease first, so each of its new processes is killed too. */
+async function standbyTakesOver(world: Processor, killed: KubeObject): Promise<void> {
+  const isKilled = (pod: KubeObject) => pod.metadata.name === killed.metadata.name;
+  const containerOf = (pod: KubeObject) => pod.status.containerStatuses.find(({ name }: { name: string }) => name === 'leader');
+  let lastKilled = containerOf(killed).containerID;
+  await world.until(`the standby of ${killed.metadata.name} is the leader`, async () => {
+    const leader = await world.leader();
+    if (leader && !isKilled(leader)) { return true; }
+    for (const pod of (await world.members('leader')).filter(isKilled)) {
+      const { containerID, state } = containerOf(pod);
+      if (state.running && containerID !== lastKilled) {
+        world.cluster.killContainer(pod, 'leader');
+        lastKilled = containerID;
+      }
+    }
+    return undefined;
+  });
+}
 
 async function leads(world: Processor): Promise<KubeObject> {
   return world.until('a pod is the leader', () => world.leader());
