@@ -11,6 +11,7 @@ export type TrainingPart = 'pytorch' | 'tensorflow' | 'training-operator' | 'job
 
 export interface Suite {
   readonly name: string;
+  /** The file with its tests, or a folder of such files. */
   readonly file: string;
   readonly about: string;
   /** The Kafka clusters that it uses. Its proof depends on one of their manifests. */

@@ -1,10 +1,16 @@
 import { spawnSync } from 'child_process';
 import { join } from 'path';
+import { testFiles } from '../../conformance/harness/jest';
 import { ALL, CHANGED, SHORT, SUITES, suitesOf } from '../../conformance/suites';
 
 test.each(SUITES.filter((suite) => suite.long).map((suite) => suite.name))('the proof of the long suite %s depends on manifests', (name) => {
   const { worlds, declared, example } = SUITES.find((suite) => suite.name === name)!;
   expect([...worlds, ...declared?.() ?? [], ...example ? [example] : []]).not.toEqual([]);
+});
+
+test.each(SUITES)('the suite $name has files with tests', (suite) => {
+  expect(testFiles(suite).length).toBeGreaterThan(0);
+  expect(testFiles(suite).filter((file) => !file.endsWith('.test.ts'))).toEqual([]);
 });
 
 test('an unproven suite runs only if it is named', () => {
