@@ -28,10 +28,10 @@ export const PERFORMANCE_SUITES: readonly Suite[] = [
   suite('kafka', 'three brokers and three controllers', { worlds: [declared.KAFKA] }),
   suite('postgresql', 'one instance of PostgreSQL', { declared: () => declarePostgres(declared.POSTGRESQL), images: [POSTGRESQL] }),
   suite('cloudnative-pg', 'three instances on CloudNativePG without backups; the pause of a handover', {
-    declared: () => declareOperated(declared.CLOUDNATIVE_PG), images: [POSTGRESQL, ...CLOUDNATIVE_PG, ...BACKUP_PLUGIN], unproven: true,
+    declared: () => declareOperated(declared.CLOUDNATIVE_PG), images: [POSTGRESQL, ...CLOUDNATIVE_PG, ...BACKUP_PLUGIN],
   }),
   suite('valkey', 'three pods of Valkey; the pause of a handover, and the cost of the proxy', {
     declared: () => declareValkey(declared.VALKEY), images: [VALKEY, HAPROXY, BASH],
   }),
-  suite('cassandra', 'three members of Cassandra', { declared: () => declareCassandra(declared.CASSANDRA), images: [CASSANDRA, BASH], unproven: true }),
+  suite('cassandra', 'three members of Cassandra', { declared: () => declareCassandra(declared.CASSANDRA), images: [CASSANDRA, BASH] }),
 ];
