@@ -1,13 +1,15 @@
-// Spark's history server, which reads the event logs of a job with the job's own settings for the store.
+// Spark's history server, which reads the event logs of a job with the job's own settings for the store, and trusts the same authority.
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { isReady } from '../../../harness/kubernetes/status';
 import { PATIENCE_SECONDS, SparkWorld } from '../world';
 
 const NAME = 'history', PORT = 18080;
+/** The variables with the store's keys and with Java's trust store. */
+const FOR_STORE = /^(AWS_|JDK_JAVA_OPTIONS$)/;
 
 /** Starts the server, and returns a function that reads a path of its API. */
 export async function startHistoryServer({ api, namespace }: SparkWorld, { spec }: KubeObject): Promise<<T>(path: string) => Promise<T>> {
-  const [{ image, command, env, securityContext }] = spec.containers;
+  const [{ image, command, env, securityContext, volumeMounts }] = spec.containers;
   const options = (command as string[]).filter((word) => /^--conf=spark\.(hadoop\.|eventLog\.dir=)/.test(word))
     .map((word) => word.replace('--conf=', '-D').replace('spark.eventLog.dir', 'spark.history.fs.logDirectory'));
   await api.apply({
@@ -16,11 +18,14 @@ export async function startHistoryServer({ api, namespace }: SparkWorld, { spec 
     metadata: { name: NAME, namespace, labels: { app: NAME } },
     spec: {
       securityContext: spec.securityContext,
+      volumes: spec.volumes,
+      initContainers: spec.initContainers,
       containers: [{
         name: NAME,
         image,
         command: ['/opt/spark/bin/spark-class', 'org.apache.spark.deploy.history.HistoryServer'],
-        env: [...env.filter(({ name }: { name: string }) => name.startsWith('AWS_')), { name: 'SPARK_HISTORY_OPTS', value: options.join(' ') }],
+        env: [...env.filter(({ name }: { name: string }) => FOR_STORE.test(name)), { name: 'SPARK_HISTORY_OPTS', value: options.join(' ') }],
+        volumeMounts,
         readinessProbe: { tcpSocket: { port: PORT }, periodSeconds: 1 },
         securityContext: { ...securityContext, readOnlyRootFilesystem: false },
       }],
