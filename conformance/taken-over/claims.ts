@@ -10,7 +10,7 @@ export const TAKEN_OVER_CLAIMS: readonly Claim[] = [
     'all current objects except StatefulSets are applied while a broker is down: the old rebalance Job ends, and the broker starts from its old template'),
   taken('unpruned', `${KEEPS}, ${SERVES}`, [Rule.UPDATE_SERIAL, Rule.AVAILABILITY_PAUSE],
     'the current manifests are applied, and nothing is deleted: each pod is replaced once'),
-  taken('topics', DERIVED, [], 'a Job of the release is still trying to create a topic: in the end the topic has the retention that is declared now'),
+  taken('topics', DERIVED, [], 'a Job of the release still tries to set another retention: the network policy locks it out, and the topic has the declared one'),
   taken('install-again', DERIVED, [], 'the manifests of the first release are applied to an empty cluster'),
   taken('pruned', KEEPS, [Rule.UPDATE_SERIAL, Rule.AVAILABILITY_PAUSE],
     'the current manifests are applied with pruning; a broker and a controller of the release crash before they are replaced, and start again'),

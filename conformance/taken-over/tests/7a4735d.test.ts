@@ -30,7 +30,7 @@ describe('a cluster of the first release, updated without pruning,', () => {
   test('replaces each pod once, and loses no message', async () => {
     await record('unpruned', () => takeOver(world));
   });
-  test('has the topic settings of the current declaration, although a Job of the release has set others', async () => {
+  test('has the topic settings of the current declaration, although a Job of the release tries to set others', async () => {
     await record('topics', () => topicsAsDeclared(world));
   });
 });

@@ -15,6 +15,7 @@ const JOBS = { apiVersion: 'batch/v1', kind: 'Job' }, STATEFUL_SETS = { apiVersi
 const nameOf = ({ kind, metadata: { name } }: KubeObject) => `${kind} ${name}`;
 const isWorkload = ({ kind }: KubeObject) => kind === 'StatefulSet';
 const isThrough = (job: KubeObject) => condition(job, 'Complete') || condition(job, 'Failed');
+const failedAttempts = (job: KubeObject): number => job.status?.failed ?? 0;
 
 /** Applies the release's manifests to an empty cluster, and returns the seconds until all members are Ready. */
 export async function installReleased(world: KafkaWorld): Promise<{ ready: number }> {
@@ -118,10 +119,16 @@ async function rolledOnce(world: KafkaWorld): Promise<number> {
   return [...uids].filter(([, own]) => own.size === 2).length;
 }
 
-/** Waits until all Jobs have ended, including those of the release, whose last change set another retention. The topic must have the current one. */
+/**
+ * The last change of the release set another retention, and its Job for topics still tries. The current network policy locks that Job out, so it uses
+ * up its attempts, which takes 40 minutes. Waits until it has lost one more attempt, and all other Jobs have ended. The topic must have the current retention.
+ */
 export async function topicsAsDeclared(world: KafkaWorld): Promise<{ jobs: number }> {
-  const jobs = await world.api.until(`${world.namespace}: all Jobs have ended`, { ...JOBS, namespace: world.namespace }, (all) => all.every(isThrough), PATIENCE_SECONDS,
-    (all) => all.filter((job) => !isThrough(job)).map((job) => job.metadata.name).join());
+  const lockedOut = releasedChange().find(({ kind, metadata }) => kind === 'Job' && metadata.name.startsWith(`${CLUSTER}-topics-`))!.metadata.name;
+  const failedBefore = failedAttempts((await world.api.get('batch/v1', 'Job', lockedOut, world.namespace))!);
+  const isSettled = (job: KubeObject) => job.metadata.name === lockedOut ? failedAttempts(job) > failedBefore : isThrough(job);
+  const jobs = await world.api.until(`${world.namespace}: ${lockedOut} has failed again, and the other Jobs have ended`, { ...JOBS, namespace: world.namespace },
+    (all) => all.every(isSettled), PATIENCE_SECONDS, (all) => all.filter((job) => !isSettled(job)).map((job) => job.metadata.name).join());
   const said = await world.insist(`kafka_tool 60 kafka-topics.sh ${CONNECTED} --describe --topic ${world.topic}`);
   const declared = world.declaration.topicConfig!['retention.ms'], retention = /retention\.ms=(\d+)/.exec(said)?.[1];
   if (retention !== declared) { throw new Broken(`topics: retention.ms is ${retention}, expected ${declared}`); }
