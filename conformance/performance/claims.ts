@@ -7,7 +7,7 @@ const valkey = claim('performance-valkey'), operated = claim('performance-cloudn
 
 export const PERFORMANCE_CLAIMS: readonly Claim[] = [
   ...PERFORMANCE_SUITES.flatMap(({ name }) => [
-    claim(name)('install', MEASURED, [], 'the cluster and a client with a grant are applied at once, to nodes that have the images'),
+    claim(name)('install', MEASURED, [], 'the system and its clients are applied at once, to nodes that have the images'),
     claim(name)('idle', MEASURED, [], 'the members run for 30 s without a client'),
   ]),
   operated('handover', SERVES, [], 'a standby is promoted on request', 'planned handover, without backups'),

@@ -1,5 +1,7 @@
 // The clusters that are measured. They have the library's defaults, apart from their small sizes.
 import { CassandraDeclaration } from '../systems/cassandra/declaration';
+import { FlinkDeclaration } from '../systems/flink/declaration';
+import { PAIR } from '../systems/flink/worlds';
 import { KafkaDeclaration } from '../systems/kafka/declaration';
 import { THREE } from '../systems/kafka/worlds';
 import { Declaration } from '../systems/postgresql/cloudnative-pg/declaration';
@@ -11,3 +13,4 @@ export const POSTGRESQL: PostgresDeclaration = { namespace: 'performance-postgre
 export const CLOUDNATIVE_PG: Declaration = { namespace: 'performance-cnpg' };
 export const VALKEY: ValkeyDeclaration = { namespace: 'performance-valkey', replicas: 3, volumes: true };
 export const CASSANDRA: CassandraDeclaration = { namespace: 'performance-cassandra', replicas: 3 };
+export const FLINK: FlinkDeclaration = { ...PAIR, namespace: 'performance-flink' };

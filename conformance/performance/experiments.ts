@@ -11,7 +11,7 @@ const CALM_SECONDS = 10;
 const PATIENCE_SECONDS = 120;
 const WITNESS = 'witness';
 
-/** A cluster with a client that has a grant. */
+/** A cluster with a client that has a grant, or a stream processor. */
 export interface Subject {
   readonly cluster: LocalCluster;
   readonly namespace: string;
@@ -56,7 +56,7 @@ export async function idle(subject: Subject): Promise<Figures> {
   };
 }
 
-/** Valkey has no such Deployment, because its client runs in the test's process. */
+/** Valkey has no such Deployment, because its client runs in the test's process. The programs of Flink and Spark generate their input. */
 async function stopWitness({ cluster: { api }, namespace }: Subject): Promise<void> {
   const witness = await api.get('apps/v1', 'Deployment', WITNESS, namespace);
   if (!witness) { return; }

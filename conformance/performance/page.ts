@@ -10,6 +10,9 @@ const SYSTEMS = {
   'cloudnative-pg': 'PostgreSQL on CloudNativePG, 3 instances',
   'valkey': 'Valkey, 3 pods',
   'cassandra': 'Cassandra, 3 members',
+  'flink': 'Flink, 2 leaders and 2 workers',
+  'kafka-streams': 'Kafka Streams, 2 pods',
+  'spark': 'Spark, a streaming query with 1 executor',
 };
 
 const HANDOVERS = [

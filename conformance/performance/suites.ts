@@ -4,11 +4,16 @@ import { Suite } from '../harness/suite';
 import { BASH } from '../images/bash/recipe';
 import { CASSANDRA } from '../images/cassandra/recipe';
 import { BACKUP_PLUGIN, CLOUDNATIVE_PG } from '../images/cloudnative-pg/recipe';
+import { COUNTS } from '../images/kafka-streams/recipe';
 import { POSTGRESQL } from '../images/postgresql/recipe';
+import { SPARK_JARS } from '../images/spark-jars/recipe';
 import { HAPROXY, VALKEY } from '../images/valkey/recipe';
 import { declare as declareCassandra } from '../systems/cassandra/declaration';
+import { declare as declareFlink } from '../systems/flink/declaration';
+import { declare as declareStreams, INSTALLED } from '../systems/kafka-streams/declaration';
 import { declare as declareOperated } from '../systems/postgresql/cloudnative-pg/declaration';
 import { declare as declarePostgres } from '../systems/postgresql/declaration';
+import { declareDistinct } from '../systems/spark/jars/declaration';
 import { declare as declareValkey } from '../systems/valkey/declaration';
 
 function suite(system: string, subject: string, needs: Partial<Suite>): Suite {
@@ -34,4 +39,7 @@ export const PERFORMANCE_SUITES: readonly Suite[] = [
     declared: () => declareValkey(declared.VALKEY), images: [VALKEY, HAPROXY, BASH],
   }),
   suite('cassandra', 'three members of Cassandra', { declared: () => declareCassandra(declared.CASSANDRA), images: [CASSANDRA, BASH] }),
+  suite('flink', 'two leaders and two workers of Flink', { declared: () => declareFlink(declared.FLINK), jobs: ['counting:1'] }),
+  suite('kafka-streams', 'two pods of Kafka Streams', { declared: () => declareStreams(INSTALLED), images: [COUNTS, BASH], kafka: true }),
+  suite('spark', 'the driver and the executor of a streaming query', { declared: () => declareDistinct(), images: [SPARK_JARS], objectStore: true }),
 ];

@@ -28,6 +28,12 @@ export class DistinctWorld extends SparkWorld {
     await this.until(`${more} more micro-batches are committed`, async () => this.logs().length >= before + more);
   }
 
+  /** Waits for the first micro-batch, and returns the time of its commit. */
+  public async firstCommit(): Promise<number> {
+    const log = await this.until('a micro-batch is committed', async () => this.logs()[0]);
+    return fs.statSync(log).mtimeMs;
+  }
+
   /** Checks that the committed files have each number once, and returns how many they have. */
   public writtenOnce(): number {
     const lines = (file: string) => fs.readFileSync(file, 'utf8').split('\n').filter(Boolean);
