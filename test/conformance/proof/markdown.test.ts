@@ -20,9 +20,11 @@ test('every claim belongs to a suite', () => {
   expect(CLAIMS.filter((c) => !suites.has(c.suite))).toEqual([]);
 });
 
-test('no measured experiment lost an acknowledged message', () => {
-  const lost = Object.values(readProof()).flatMap((p) => Object.entries(p.experiments)).filter(([, e]) => (e.figures.lost ?? 0) > 0);
-  expect(lost).toEqual([]);
+test('only the failovers between two sites, which promise a recovery point, may lose an acknowledged write', () => {
+  const mayLose = ['cloudnative-pg-sites/failover', 'cloudnative-pg-sites/failover-back'];
+  const lost = Object.entries(readProof()).flatMap(([suite, { experiments }]) =>
+    Object.entries(experiments).filter(([, { figures }]) => (figures.lost ?? 0) > 0).map(([name]) => `${suite}/${name}`));
+  expect(lost.filter((experiment) => !mayLose.includes(experiment))).toEqual([]);
 });
 
 test('a suite names the load, and whether policies were enforced', () => {
