@@ -69,7 +69,7 @@ export async function gather(suites: readonly Suite[], up: boolean): Promise<Omi
   for (const download of suites.flatMap((s) => s.downloads ?? [])) { await download(); }
   for (const job of new Set(suites.flatMap((s) => s.jobs ?? []))) { images.push(await JOB_IMAGES[job]()); }
   if (suites.some((s) => s.objectStore)) { images.push(await objectStoreImage()); }
-  if (suites.some((s) => s.jobs || s.alerts)) { await promtool(); }
+  if (suites.some((s) => s.alerts)) { await promtool(); }
   if (suites.some((s) => s.prometheus)) {
     await prometheusServer();
     await kubeStateMetrics();

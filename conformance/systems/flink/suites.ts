@@ -20,6 +20,7 @@ export const FLINK_SUITES: readonly Suite[] = [
       ...releasedProcessor(),
     ],
     jobs: ['counting:1', 'counting:2'],
+    alerts: true,
     objectStore: true,
     powerOverNodes: true,
     nodes: true,
