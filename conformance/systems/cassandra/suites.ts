@@ -29,7 +29,6 @@ export const CASSANDRA_SUITES: readonly Suite[] = [
     about: 'Cassandra keeps its rows through a decommission and a patch upgrade, and users keep only their declared permissions. The ring delay is 10 s instead of 30 s',
     declared: () => [SHRINKING, { ...SHRINKING, replicas: 2, decommissioned: [1] }, UPGRADING, { ...UPGRADING, version: undefined }].flatMap(declare),
     images: [...COMMON.images, FORMER_CASSANDRA],
-    unproven: true,
   },
   {
     ...COMMON,

@@ -36,7 +36,6 @@ export const FLINK_SUITES: readonly Suite[] = [
     powerOverNodes: true,
     nodes: true,
     long: true,
-    unproven: true,
   },
   {
     name: 'flink-controls',
@@ -61,7 +60,6 @@ export const FLINK_SUITES: readonly Suite[] = [
     powerOverNodes: true,
     nodes: true,
     long: true,
-    unproven: true,
   },
   {
     name: 'pipeline',

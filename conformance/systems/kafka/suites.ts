@@ -54,7 +54,6 @@ export const KAFKA_SUITES: readonly Suite[] = [
     about: 'an installed Kafka cluster gets full DNS names, which musl resolves with ndots 1, and egress rules',
     worlds: [THREE, RESTRICTED_NETWORK],
     images: [MUSL_LOOKUP],
-    unproven: true,
     powerOverNodes: true,
     nodes: true,
     long: true,
