@@ -16,8 +16,7 @@ async function firstWrite() {
 
 async function settled() {
   await world.running();
-  await world.ready('leader', 2);
-  await world.ready('worker', FLINK.parallelism);
+  await world.allReady();
   return [...await world.members('leader'), ...await world.members('worker')];
 }
 

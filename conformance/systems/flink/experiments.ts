@@ -16,8 +16,7 @@ export async function install(world: FlinkWorld, leaders = 2): Promise<Figures> 
   await world.apply();
   await world.running();
   const running = secondsSince(began);
-  await world.ready('leader', leaders);
-  await world.ready('worker', world.declaration.parallelism);
+  await world.allReady(leaders);
   await world.goesOn();
   return { running, records: (await world.exactlyOnce()).records };
 }

@@ -67,6 +67,12 @@ export class FlinkWorld extends Processor {
     this.objects = this.objects.filter(({ kind }) => !['Job', 'Deployment', 'StatefulSet'].includes(kind));
   }
 
+  /** Waits until the leaders and all workers are Ready. */
+  public async allReady(leaders = 2): Promise<void> {
+    await this.ready('leader', leaders);
+    await this.ready('worker', this.declaration.parallelism);
+  }
+
   /** Waits until a Job has ended. `task` is its name, or the beginning of its name. */
   public async through(task: string, seconds = PATIENCE_SECONDS): Promise<'Complete' | 'Failed'> {
     const { metadata: { name } } = this.objects.find((o) => o.kind === 'Job' && (o.metadata.name === task || o.metadata.name.startsWith(`${task}-`)))!;
