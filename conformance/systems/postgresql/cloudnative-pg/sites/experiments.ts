@@ -92,7 +92,7 @@ async function failOver(pair: Pair, from: Site, to: Site, lostAt: number, storeL
   const lostSeconds = lost.length === 0 ? 0 : (lostAt - lost[0].at) / 1000;
   expected(due.length > lost.length, `${to.namespace} has none of the ${due.length} rows`);
   expected(lostSeconds <= RECOVERY_POINT_SECONDS, `the writes of ${lostSeconds} s are lost, more than recoveryPoint`);
-  return { acknowledged: due.length, lost: lost.length, lostSeconds, promoted };
+  return { acknowledged: due.length, lostInFailure: lost.length, lostSeconds, promoted };
 }
 
 /** The worst case: the store of the primary is gone, and the primary gets no commit and keeps accepting writes. */
