@@ -9,6 +9,9 @@ import { evictTwo, rollWhileBehind } from '../experiments/maintenance';
 import { KafkaWorld } from '../world';
 import { SINGLE, THREE, UNCLEAN } from '../worlds';
 
+/** How long the cluster with OrderedReady may try to start again. Its installation has another limit, so an error shows which of them failed. */
+const RESTART_SECONDS = 120;
+
 let cluster: LocalCluster;
 let world: KafkaWorld | undefined;
 /** The experiment with OrderedReady. It mostly waits, so it runs in parallel to the others. */
@@ -24,7 +27,7 @@ beforeAll(async () => {
   const restart = async () => {
     await install(waiting);
     await waiting.jobDone();
-    await restartAll(cluster, waiting, (before) => waiting.allReady(120, before));
+    await restartAll(cluster, waiting, (before) => waiting.allReady(RESTART_SECONDS, before));
   };
   // The cluster is deleted immediately, because a broker that searches for a missing quorum uses a third of a core.
   ordered = restart().finally(() => waiting.remove());
@@ -72,7 +75,8 @@ test('brokers with readiness probe and preStop hook restart only when slow copie
 });
 
 test('a cluster with the policy OrderedReady does not start again after all pods stopped, because the first pod waits for the others', async () => {
-  await mustFail('ordered-ready', /all 6 members Ready; seen last: (?!.*(broker|controller)-1 )/s, () => ordered);
+  const onlyFirstPods = new RegExp(`^not in ${RESTART_SECONDS} s: ordered: all 6 members Ready; seen last: (?!.*(broker|controller)-1 )`, 's');
+  await mustFail('ordered-ready', onlyFirstPods, () => ordered);
 });
 
 test('members with placement as a preference share a zone while another zone is missing', async () => {
