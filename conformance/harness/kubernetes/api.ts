@@ -3,7 +3,7 @@ import { ChildProcess, spawn, spawnSync } from 'child_process';
 import * as fs from 'fs';
 import * as http from 'http';
 import * as path from 'path';
-import { condition } from './status';
+import { condition, describeStates } from './status';
 
 /** The fields of an object that the suites use. */
 export interface KubeObject {
@@ -236,7 +236,7 @@ export class Api {
    * `describe`. `holds` can also throw an error to stop earlier.
    */
   public async until(what: string, selection: Selection, holds: (objects: KubeObject[]) => boolean, seconds: number,
-    describe: (objects: KubeObject[]) => string = defaultDescription): Promise<KubeObject[]> {
+    describe: (objects: KubeObject[]) => string = describeStates): Promise<KubeObject[]> {
     const end = Date.now() + seconds * 1000;
     const url = await this.listPath(selection);
     for (;;) {
@@ -327,9 +327,4 @@ function warningsOf(headers: readonly string[]): string[] {
     if (headers[i].toLowerCase() === 'warning') { warnings.push(headers[i + 1].replace(/^299 - "(.*)"$/s, '$1')); }
   }
   return warnings;
-}
-
-function defaultDescription(objects: KubeObject[]): string {
-  return objects.map((o) => `${o.kind ?? ''} ${o.metadata.name} ${o.status?.phase ?? ''} ${(o.status?.containerStatuses ?? [])
-    .map((c: { name: string; ready: boolean; restartCount: number }) => `${c.name} ${c.ready ? 'ready' : 'not ready'} (${c.restartCount} restarts)`).join(', ')}`).join('; ') || 'nothing';
 }
