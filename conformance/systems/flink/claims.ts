@@ -62,7 +62,7 @@ export const FLINK_CLAIMS: readonly Claim[] = [
   pipeline('install', ONCE, [Rule.DELIVERY_END_TO_END],
     'Kafka, topics, users and a processor between two topics are installed at once: each acknowledged order is counted once'),
   pipeline('kill-worker', ONCE, [Rule.DELIVERY_END_TO_END], 'a worker is killed: open transactions are aborted, and committed output is not repeated'),
-  pipeline('kill-leader', ONCE, [Rule.DELIVERY_END_TO_END], 'the leader is killed'),
+  pipeline('kill-leader', ONCE, [Rule.DELIVERY_END_TO_END], 'the leader is killed, also after each restart, until the standby takes over'),
   pipeline('kill-broker', ONCE, [Rule.DELIVERY_END_TO_END], 'a broker is killed: reads, writes and transactions continue'),
   pipeline('at-least-once', ONCE, [Rule.DELIVERY_END_TO_END], 'control: with at-least-once delivery, a worker is killed: orders are counted twice'),
 
