@@ -48,15 +48,12 @@ export const SUITES: readonly Suite[] = [
   ...PERFORMANCE_SUITES,
 ];
 
-/** The suites that run without being named. */
-export const ESTABLISHED = SUITES.filter((s) => !s.unproven);
-
 /** Names for groups of suites. */
 export const ALL = 'all', SHORT = 'short', CHANGED = 'changed', UP = 'up';
 const GROUPS = [ALL, SHORT, CHANGED, UP];
 
 /**
- * Returns the suites with these names. Without names, all suites are returned, except unproven ones.
+ * Returns the suites with these names. Without names, all suites are returned.
  * @param proven whether a long suite's proof is valid for the current manifests and images
  */
 export function suitesOf(words: readonly string[], given: boolean, proven: (suite: string) => boolean): readonly Suite[] {
@@ -68,8 +65,8 @@ export function suitesOf(words: readonly string[], given: boolean, proven: (suit
   }
   if (words.includes(UP)) { return SUITES.filter((s) => words.includes(s.name)); }
   const ofWord = (word: string): readonly Suite[] => {
-    if (word === ALL) { return ESTABLISHED; }
-    if (word === SHORT) { return ESTABLISHED.filter((s) => !s.long); }
+    if (word === ALL) { return SUITES; }
+    if (word === SHORT) { return SUITES.filter((s) => !s.long); }
     return word === CHANGED ? changed(given, proven) : [known.get(word)!];
   };
   const named = [...new Set((words.length === 0 ? [ALL] : words).flatMap(ofWord))];
@@ -83,7 +80,7 @@ export function suitesOf(words: readonly string[], given: boolean, proven: (suit
 
 /** Returns the short suites and the long ones without a valid proof, except those that are part of another one. */
 function changed(given: boolean, proven: (suite: string) => boolean): readonly Suite[] {
-  const chosen = ESTABLISHED.filter((s) => !s.long || !proven(s.name));
+  const chosen = SUITES.filter((s) => !s.long || !proven(s.name));
   return given ? chosen : chosen.filter((s) => !chosen.some((other) => other.name === s.coveredBy));
 }
 
@@ -98,7 +95,7 @@ export function usage(): string {
   return [
     'npm run conformance -- [suite ...] [--prove] [--only pattern] [--kubeconfig file]',
     '',
-    ...SUITES.map((s) => line(s.name, s.unproven ? `${s.about} (unproven: runs only by name)` : s.about)),
+    ...SUITES.map((s) => line(s.name, s.about)),
     line(ALL, 'all suites; their measurements are written to docs/reference/proof.json'),
     line(SHORT, 'the suites that take a few minutes, which .ci/run runs'),
     line(CHANGED, 'all suites except long ones with a valid proof for the current manifests and images'),

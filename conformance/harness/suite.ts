@@ -60,6 +60,4 @@ export interface Suite {
   readonly coveredBy?: string;
   /** Whether it or its builds take long. `.ci/run` omits these suites. */
   readonly long?: boolean;
-  /** Whether it has never passed as a whole. It then runs only if it is named, and docs/reference/proof.md omits it. */
-  readonly unproven?: boolean;
 }

@@ -7,11 +7,11 @@ import { parseArgs } from 'util';
 import { CLAIMS } from './claims';
 import { pendingChanges, updatePages } from './pages';
 import { Proof, readProof, SuiteProof, withOutdated } from './proof';
-import { ESTABLISHED } from '../suites';
+import { SUITES } from '../suites';
 
 /** Returns a line for each suite that must run again. */
 export function lackingProofs(proof: Proof): string[] {
-  const claimed = ESTABLISHED.map(({ name }) => name).filter((name) => CLAIMS.some(({ suite }) => suite === name));
+  const claimed = SUITES.map(({ name }) => name).filter((name) => CLAIMS.some(({ suite }) => suite === name));
   return claimed.flatMap((name) => {
     const fault = faultOf(name, proof[name]);
     return fault ? [`${name}: the proof ${fault}. Run npm run conformance -- ${name} --prove`] : [];
@@ -22,7 +22,7 @@ function faultOf(name: string, proof: SuiteProof | undefined): string | undefine
   if (!proof) { return 'is missing'; }
   if (proof.outdated) { return 'is out of date'; }
   if (!proof.load) { return 'does not record the load of the machine'; }
-  const hasPods = ESTABLISHED.some((suite) => suite.name === name && suite.nodes);
+  const hasPods = SUITES.some((suite) => suite.name === name && suite.nodes);
   return hasPods && !proof.policies ? 'was measured without enforced network policies' : undefined;
 }
 

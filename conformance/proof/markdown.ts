@@ -7,7 +7,7 @@ import { summaryTable } from './summary';
 import { head, row, ruleLink } from '../../build/markdown';
 import { described } from '../harness/labels';
 import { Suite } from '../harness/suite';
-import { ESTABLISHED } from '../suites';
+import { SUITES } from '../suites';
 
 const OUTDATED = '**Out of date:** the manifests or images of this suite have changed since these measurements.';
 
@@ -43,7 +43,7 @@ export function proofMarkdown(proof: Proof): string {
     'A proof is valid for every commit with the same manifests and images. Other proofs are marked as out of date. The load is Linux\'s load average of one minute,',
     'and includes the suite\'s own processes. `npm run proof` generates this page from `docs/reference/proof.json`, which `npm run conformance -- all` writes; edit neither.',
     '',
-    ...ESTABLISHED.filter(({ name }) => CLAIMS.some((claim) => claim.suite === name)).flatMap((suite) => {
+    ...SUITES.filter(({ name }) => CLAIMS.some((claim) => claim.suite === name)).flatMap((suite) => {
       const own = proof[suite.name];
       return [
         `## ${suite.name}`,

@@ -13,13 +13,13 @@ test.each(SUITES)('the suite $name has files with tests', (suite) => {
   expect(testFiles(suite).filter((file) => !file.endsWith('.test.ts'))).toEqual([]);
 });
 
-test('an unproven suite runs only if it is named', () => {
-  const names = (...words: string[]) => suitesOf(words, false, () => false).map((suite) => suite.name);
-  expect(names(ALL)).toEqual(SUITES.filter((suite) => !suite.unproven).map((suite) => suite.name));
-  for (const { name } of SUITES.filter((suite) => suite.unproven)) {
-    expect([...names(), ...names(CHANGED)]).not.toContain(name);
-    expect(names(name)).toEqual([name]);
-  }
+test.each([[[]], [[ALL]]])('the words %j name all suites', (words) => {
+  expect(suitesOf(words, false, () => true)).toEqual(SUITES);
+});
+
+test('the changed suites include a long one only if its proof is not valid', () => {
+  const changed = suitesOf([CHANGED], false, (name) => name !== 'flink-runs');
+  expect(changed.filter(({ long }) => long).map(({ name }) => name)).toEqual(['flink-runs']);
 });
 
 test('the short suites include no long one, even if no proof is valid', () => {
