@@ -20,7 +20,7 @@ export const withoutGate: Break = workload((spec) => {
 
 export const withoutBudget: Break = (object) => object.kind === 'PodDisruptionBudget' ? undefined : object;
 
-/** Pods are started one after the other, although the readiness probe of the first needs the others. */
+/** Pods are started one after the other, although the first needs the others to start. */
 export const oneAfterTheOther: Break = workload((spec) => { spec.podManagementPolicy = 'OrderedReady'; });
 
 /** Placement is only a preference. */

@@ -67,7 +67,7 @@ export const KAFKA_CLAIMS: readonly Claim[] = [
   control('unclean-election', KEEPS, [Rule.ELECTION_CLEAN],
     'control: with unclean leader elections, a broker that missed messages returns first and becomes leader: messages are lost'),
   control('ordered-ready', DERIVED, [],
-    'control: with the policy OrderedReady, the cluster does not start again after all pods stopped at once, because the first pod waits for the others'),
+    'control: with the policy OrderedReady, a new cluster does not start, because the first controller waits until the others report empty volumes'),
   dayTwo('install', DERIVED, [], 'three brokers are installed, and the rebalance moves no partition'),
   dayTwo('grow-to-four', KEEPS, [Rule.REPLICATION_COPIES],
     'a fourth broker is added: it gets its share of the partitions, and the replication throttles are removed', 'a broker is added'),
@@ -90,7 +90,6 @@ export const KAFKA_CLAIMS: readonly Claim[] = [
   upkeep('lose-disk-controller', KEEPS, [Rule.QUORUM_MAJORITY], 'the disk of one controller is emptied while the others run'),
   dayTwo('no-lifting', KEEPS, [], 'control: a rebalance that never checks its throttles leaves them in place'),
   dayTwo('no-draining', KEEPS, [Rule.REPLICATION_COPIES], 'control: a broker is removed without draining: partitions have too few copies'),
-
 
   watched('install', DERIVED, [], 'members with the agent of the JMX exporter become Ready on an empty cluster'),
   watched('well', DERIVED, [], 'the metrics of real servers include all that the alerts need, and no alert fires'),

@@ -50,7 +50,7 @@ export function loseOnlyDisks(cluster: LocalCluster, world: KafkaWorld, ordinal:
 }
 
 /** Deletes all pods at once, as in a power failure. `back` waits for the new pods. */
-export async function restartAll(cluster: LocalCluster, world: KafkaWorld, back: (before: KubeObject[]) => Promise<unknown>,
+async function restartAll(cluster: LocalCluster, world: KafkaWorld, back: (before: KubeObject[]) => Promise<unknown>,
   emptied?: number): Promise<Figures> {
   return underLoad(world, { copiesSuffice: false }, async () => {
     const pods = await world.members();

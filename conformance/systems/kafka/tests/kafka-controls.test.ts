@@ -3,14 +3,11 @@ import { LocalCluster } from '../../../harness/cluster/cluster';
 import { mustFailWith } from '../../../harness/promises/must-fail';
 import { recorder } from '../../../harness/record';
 import { all, oneAfterTheOther, softPlacement, withoutBudget, withoutGate } from '../broken';
-import { laggardComesBackFirst, loseOnlyDisks, restartAll } from '../experiments/crashes';
+import { laggardComesBackFirst, loseOnlyDisks } from '../experiments/crashes';
 import { install, installWithZoneMissing } from '../experiments/installation';
 import { evictTwo, rollWhileBehind } from '../experiments/maintenance';
 import { KafkaWorld } from '../world';
 import { SINGLE, THREE, UNCLEAN } from '../worlds';
-
-/** How long the cluster with OrderedReady may try to start again. Its installation has another limit, so an error shows which of them failed. */
-const RESTART_SECONDS = 120;
 
 let cluster: LocalCluster;
 let world: KafkaWorld | undefined;
@@ -24,13 +21,8 @@ const mustFail = mustFailWith(record, Error);
 beforeAll(async () => {
   cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
   const waiting = new KafkaWorld(cluster.api, { ...THREE, namespace: 'ordered' }, oneAfterTheOther);
-  const restart = async () => {
-    await install(waiting);
-    await waiting.jobDone();
-    await restartAll(cluster, waiting, (before) => waiting.allReady(RESTART_SECONDS, before));
-  };
   // The cluster is deleted immediately, because a broker that searches for a missing quorum uses a third of a core.
-  ordered = restart().finally(() => waiting.remove());
+  ordered = install(waiting).finally(() => waiting.remove());
   ordered.catch(() => undefined); // the test that awaits the promise gets the error
 });
 
@@ -74,9 +66,8 @@ test('brokers with readiness probe and preStop hook restart only when slow copie
   await record('roll-behind', () => rollWhileBehind(world!));
 });
 
-test('a cluster with the policy OrderedReady does not start again after all pods stopped, because the first pod waits for the others', async () => {
-  const onlyFirstPods = new RegExp(`^not in ${RESTART_SECONDS} s: ordered: all 6 members Ready; seen last: (?!.*(broker|controller)-1 )`, 's');
-  await mustFail('ordered-ready', onlyFirstPods, () => ordered);
+test('a cluster with the policy OrderedReady does not start, because the first controller waits for the others', async () => {
+  await mustFail('ordered-ready', /all 6 members Ready; seen last: (?!.*(broker|controller)-1 ).*controller-0 Pending prepare runs /s, () => ordered);
 });
 
 test('members with placement as a preference share a zone while another zone is missing', async () => {
