@@ -20,6 +20,6 @@ test('an init container that has ended is omitted', () => {
   expect(describeStates([pod('Running', { terminated: { exitCode: 0 } })])).toBe('Pod controller-0 Running controller not ready (0 restarts)');
 });
 
-test('a wait that saw no object says so', () => {
+test('an empty list is described as nothing', () => {
   expect(describeStates([])).toBe('nothing');
 });
