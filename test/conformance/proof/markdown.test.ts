@@ -20,11 +20,10 @@ test('every claim belongs to a suite', () => {
   expect(CLAIMS.filter((c) => !suites.has(c.suite))).toEqual([]);
 });
 
-test('only the failovers between two sites, which promise a recovery point, may lose an acknowledged write', () => {
-  const mayLose = ['cloudnative-pg-sites/failover', 'cloudnative-pg-sites/failover-back'];
+test('no experiment that must keep all acknowledged writes lost one', () => {
   const lost = Object.entries(readProof()).flatMap(([suite, { experiments }]) =>
     Object.entries(experiments).filter(([, { figures }]) => (figures.lost ?? 0) > 0).map(([name]) => `${suite}/${name}`));
-  expect(lost.filter((experiment) => !mayLose.includes(experiment))).toEqual([]);
+  expect(lost).toEqual([]);
 });
 
 test('a suite names the load, and whether policies were enforced', () => {
