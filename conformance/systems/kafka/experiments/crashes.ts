@@ -49,15 +49,13 @@ export function loseOnlyDisks(cluster: LocalCluster, world: KafkaWorld, ordinal:
   return restartAll(cluster, world, (before) => world.othersReady(ordinal, before), ordinal);
 }
 
-/** Deletes all pods at once, as in a power failure. `back` waits for the new pods. */
+/** Deletes all pods at once, as in a power failure, and empties the disks of the members with the ordinal `emptied`. `back` waits for the new pods. */
 async function restartAll(cluster: LocalCluster, world: KafkaWorld, back: (before: KubeObject[]) => Promise<unknown>,
-  emptied?: number): Promise<Figures> {
+  emptied: number): Promise<Figures> {
   return underLoad(world, { copiesSuffice: false }, async () => {
     const pods = await world.members();
     for (const pod of pods) { cluster.killContainer(pod, pod.metadata.labels!['app.kubernetes.io/component']); }
-    if (emptied !== undefined) {
-      for (const component of ['broker', 'controller']) { await cluster.emptyVolume(world.namespace, `data-${CLUSTER}-${component}-${emptied}`); }
-    }
+    for (const component of ['broker', 'controller']) { await cluster.emptyVolume(world.namespace, `data-${CLUSTER}-${component}-${emptied}`); }
     // New pods, so that data in memory can't replace the data on the disk.
     for (const pod of pods) { await world.api.delete(pod, { gracePeriodSeconds: 0 }); }
     await back(pods);
