@@ -111,6 +111,16 @@ export class TrainingWorld {
     await this.until('the job shows the symptom', async () => symptom.test(await this.doing()) || undefined);
   }
 
+  /** Waits until a kubelet logs this about a pod of the namespace. Some causes of a pending pod appear in no event. */
+  public async kubeletLogs(symptom: RegExp): Promise<void> {
+    const { processes } = this.local;
+    const kubelets = processes.names().filter((name) => name.startsWith('kubelet-'));
+    await this.until(`a kubelet logs ${symptom}`, async () => {
+      const lines = kubelets.flatMap((name) => processes.tail(name, Infinity).split('\n'));
+      return lines.find((line) => line.includes(`pod="${this.namespace}/`) && symptom.test(line));
+    });
+  }
+
   /** Waits for a checkpoint, and returns its step. */
   public async checkpoint(): Promise<number> {
     return this.until('there is a checkpoint', async () => this.checkpoints().at(-1));

@@ -69,11 +69,13 @@ test('limits end trainers that hang and jobs that are evicted too often; without
 });
 
 test('one claim holds checkpoints, data, cache and output; with a volume for each mount, the pod never starts', async () => {
+  const repeated = world(VOLUME_FOR_EACH_MOUNT);
   await Promise.all([
     record('one-claim', () => trainOnOneClaim(world(ONE_CLAIM))),
-    mustFail('repeated-claim', /the job trains; \S+ Pending/, () => trainOnOneClaim(world(VOLUME_FOR_EACH_MOUNT))),
+    mustFail('repeated-claim', /the job trains; \S+ Pending/, () => trainOnOneClaim(repeated)),
     record('steps', () => passOutputOn(jobs('steps', steps))),
   ]);
+  await repeated.kubeletLogs(/unmounted volumes=\[\w/);
 });
 
 test('scratch space is reserved, but not by a limit alone', async () => {
