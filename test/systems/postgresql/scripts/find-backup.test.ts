@@ -9,6 +9,9 @@ const answers = () => callsOf(box(), 'PATCH').map((call) => JSON.parse(call.slic
 const [OLDER, NEWER] = ['20261223T030000Z-9', '20261224T030000Z-1'];
 const USED = [`${NEWER}/complete`, `${OLDER}/initialized-lost`, `${OLDER}/complete`];
 
+/** The answer of rclone to a write. It reads its input, because the script's pipe fails if the reader ends first. */
+const acceptsWrites = () => ({ when: 'rcat', run: `cat > /dev/null; echo "\${2#store/}" >> ${box().path('listing')}; exit` });
+
 test.each<[string, string[], string, string]>([
   ['an empty store', [], '', 'none'],
   ['an incomplete backup', [`${NEWER}/roles.sql`], '', 'none'],
@@ -16,14 +19,14 @@ test.each<[string, string[], string, string]>([
   ['a word of initializeAgain that stayed in the program', USED, 'lost', NEWER],
   ['a new word', USED, 'los', 'none'],
 ])('the answer for %s', (_, files, word, answer) => {
-  box().command('bin/rclone', { out: files.map((file) => `${file}\n`).join('') });
+  box().command('bin/rclone', acceptsWrites(), { out: files.map((file) => `${file}\n`).join('') });
   expect(find({ INITIALIZE_AGAIN: word }).code).toBe(0);
   expect(answers()).toEqual([answer]);
 });
 
 test('a word permits no second start if the Kubernetes cluster is lost before the next backup', () => {
   box().write('listing', `${NEWER}/complete\n`);
-  box().command('bin/rclone', { when: 'rcat', run: `echo "\${2#store/}" >> ${box().path('listing')}; exit` }, { run: `cat ${box().path('listing')}` });
+  box().command('bin/rclone', acceptsWrites(), { run: `cat ${box().path('listing')}` });
   find({ INITIALIZE_AGAIN: 'lost' });
   find({ INITIALIZE_AGAIN: 'lost' });
   expect(answers()).toEqual(['none', NEWER]);
