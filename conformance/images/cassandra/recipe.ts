@@ -3,6 +3,7 @@ import { appendFileSync, chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync
 import { join } from 'path';
 import { artifact } from '../../harness/artifacts/cache';
 import { command } from '../../harness/artifacts/command';
+import { condaInstall } from '../../harness/artifacts/conda';
 import { DEBIAN_PATH, debianLayer } from '../debian/recipe';
 import { dated, packed } from '../image';
 import { cachedImage, SuiteImage } from '../suite-image';
@@ -31,7 +32,7 @@ const run = (program: string, ...args: string[]) => command(program, args, { sec
 /** Debian trixie has no Java 17, so the runtime is linked from the JDK of conda-forge. */
 async function addJava(layer: string, work: string): Promise<void> {
   const prefix = join(work, 'conda');
-  await run('micromamba', 'create', '--yes', '--quiet', '--no-deps', '--prefix', prefix, '--channel', 'conda-forge', `openjdk=${JAVA_VERSION}`);
+  await condaInstall(prefix, '--no-deps', `openjdk=${JAVA_VERSION}`);
   await run(join(prefix, 'lib/jvm/bin/jlink'), `--add-modules=${MODULES.join(',')}`, '--no-header-files', '--no-man-pages', `--output=${join(layer, JAVA_HOME)}`);
 }
 

@@ -4,6 +4,7 @@ import { arch } from 'os';
 import { join } from 'path';
 import { artifact } from '../../harness/artifacts/cache';
 import { command } from '../../harness/artifacts/command';
+import { condaInstall } from '../../harness/artifacts/conda';
 import { baseEnv, baseLayer } from '../base/recipe';
 import { flinkLayer } from '../flink/recipe';
 import { dated, packed } from '../image';
@@ -34,7 +35,7 @@ async function pythonLayer(): Promise<string> {
     make: async (folder) => {
       const layer = mkdtempSync(join(folder, 'layer-'));
       const python = join(layer, PYTHON_HOME, 'bin/python3');
-      await run('micromamba', 'create', '--yes', '--quiet', '--always-copy', '--no-pyc', '--prefix', join(layer, PYTHON_HOME), '--channel', 'conda-forge', `python=${PYTHON}`, 'pip');
+      await condaInstall(join(layer, PYTHON_HOME), '--always-copy', '--no-pyc', `python=${PYTHON}`, 'pip');
       await run(python, '-m', 'pip', 'install', '--quiet', '--no-deps', '--no-compile', `--requirement=${REQUIREMENTS}`);
       await dated(layer);
       await run(python, '-c', `import ${LOADED.join(', ')}`);

@@ -1,7 +1,7 @@
 // The official Debian images of Valkey, Redis and HAProxy.
 import { cpSync, mkdirSync } from 'fs';
 import { dirname, join } from 'path';
-import { command } from '../../harness/artifacts/command';
+import { condaInstall } from '../../harness/artifacts/conda';
 import { DEBIAN_PATH, debianLayer } from '../debian/recipe';
 import { cachedImage, SuiteImage } from '../suite-image';
 import { ValkeyVersion } from 'cdk8s-data';
@@ -32,7 +32,7 @@ export const HAPROXY: SuiteImage = {
 /** No release of Debian has Redis 7.2. The programs of conda-forge run with Debian's OpenSSL. */
 async function addRedis(root: string): Promise<void> {
   const prefix = join(dirname(root), 'conda'), programs = join(root, 'usr/local/bin');
-  await command('micromamba', ['create', '--yes', '--quiet', '--prefix', prefix, '--channel', 'conda-forge', `redis-server=${REDIS_VERSION}`], { seconds: 900 });
+  await condaInstall(prefix, `redis-server=${REDIS_VERSION}`);
   mkdirSync(programs, { recursive: true });
   for (const name of ['redis-server', 'redis-cli']) { cpSync(join(prefix, 'bin', name), join(programs, name), { dereference: true }); }
 }
