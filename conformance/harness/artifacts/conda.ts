@@ -6,5 +6,5 @@ const SCRIPT = join(__dirname, '../../../build/conda-install.sh');
 
 /** Installs packages in a new folder. The arguments are the packages and options of `micromamba create`. */
 export async function condaInstall(prefix: string, ...args: string[]): Promise<void> {
-  await command(SCRIPT, [prefix, ...args], { seconds: 1800 });
+  await command(SCRIPT, [prefix, ...args], { seconds: 900 });
 }
