@@ -3,7 +3,7 @@
 #
 #   build/conda-install.sh <folder> <packages and options of `micromamba create`>
 #
-# micromamba 2.9 aborts on rare occasions ("Bad expected access"), for an unknown reason. So an aborted
+# micromamba 2.9 can abort with "Bad expected access", and the cause is unknown. So an aborted
 # installation is repeated, and each attempt has an empty cache. Any other failure is final.
 set -euo pipefail
 
