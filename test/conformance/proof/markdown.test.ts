@@ -1,5 +1,6 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
+import { ONCE } from '../../../conformance/harness/claim';
 import { CLAIMS } from '../../../conformance/proof/claims';
 import { proofMarkdown } from '../../../conformance/proof/markdown';
 import { readProof } from '../../../conformance/proof/proof';
@@ -18,6 +19,11 @@ test('every measured experiment has a claim that it proves', () => {
 test('every claim belongs to a suite', () => {
   const suites = new Set(SUITES.map((s) => s.name));
   expect(CLAIMS.filter((c) => !suites.has(c.suite))).toEqual([]);
+});
+
+test('no experiment with a database claims a guarantee of delivery', () => {
+  const ofDatabases = CLAIMS.filter(({ suite, experiment }) => /postgresql|cloudnative-pg|valkey|cassandra/.test(`${suite}/${experiment}`));
+  expect(ofDatabases.filter(({ guarantee }) => guarantee.includes(ONCE))).toEqual([]);
 });
 
 test('no experiment that must keep all acknowledged writes lost one', () => {

@@ -1,5 +1,5 @@
 // The claims of the experiments with CloudNativePG.
-import { Claim, claim, DERIVED, KEEPS, ONCE, POINT, SERVES, SURVIVES_NODE, SURVIVES_ZONE } from '../../../harness/claim';
+import { Claim, claim, DERIVED, KEEPS, POINT, SERVES, SURVIVES_NODE, SURVIVES_ZONE } from '../../../harness/claim';
 import { Rule } from 'cdk8s-data';
 
 const main = claim('cloudnative-pg', 'PostgreSQL on CloudNativePG'), control = claim('cloudnative-pg-controls'), lost = claim('cloudnative-pg-lost');
@@ -38,10 +38,10 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
   control('asynchronous', KEEPS, [Rule.REPLICATION_ACKNOWLEDGED_COPIES], 'control: the experiment `node` with asynchronous replication: acknowledged commits are lost'),
 
   lost('install', DERIVED, [], 'a new cluster with `backup` opens when its log is archived, and its first backup is completed'),
-  lost('no-volume', ONCE, [Rule.RECOVERY_PROVIDED],
+  lost('no-volume', POINT, [Rule.RECOVERY_PROVIDED],
     'all objects but the store and the passwords are deleted, and the same manifests applied: the empty cluster refuses its client, and adds no backup to the store'),
   lost('restored', POINT, [Rule.RECOVERY_PROVIDED], 'the steps in the log of the setup Job are taken: the cluster has its rows, and a backup in its new path'),
-  lost('forgotten-restore', ONCE, [Rule.RECOVERY_PROVIDED], 'that cluster is lost too: the older backup that its `restore` still names is refused'),
+  lost('forgotten-restore', POINT, [Rule.RECOVERY_PROVIDED], 'that cluster is lost too: the older backup that its `restore` still names is refused'),
   lost('taken-over', KEEPS, [], 'one apply takes over three instances of the release 622ad5b while a client writes; no instance restarts'),
   lost('volumes', KEEPS, [], 'all objects but the store are deleted, and the claims are created from their volumes as the manual says: the cluster has all rows'),
 
