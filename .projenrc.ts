@@ -63,6 +63,15 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     tsconfigPath: './test/tsconfig.json', // it resolves the import 'cdk8s-data'
     commandOptions: { fix: false },
   },
+  prettier: true, // ESLint reports unformatted code
+  prettierOptions: {
+    settings: {
+      printWidth: 120,
+      singleQuote: true,
+      quoteProps: javascript.QuoteProps.CONSISTENT,
+      embeddedLanguageFormatting: javascript.EmbeddedLanguageFormatting.OFF, // it would change the text of templates
+    },
+  },
 
   githubOptions: { mergify: false, pullRequestLint: false },
   pullRequestTemplate: false,
@@ -97,6 +106,19 @@ project.eslint?.allowDevDeps('**/examples/**');
 project.eslint?.allowDevDeps('**/bench/**');
 project.eslint?.allowDevDeps('**/build/**');
 project.eslint?.allowDevDeps('**/conformance/**');
+
+// Prettier formats only TypeScript, and neither frozen nor generated files.
+project.prettier?.ignoreFile?.addPatterns(
+  '*.*',
+  '!*.ts',
+  '/test/fixtures/released/',
+  '/src/systems/kafka/setting-definitions.ts',
+  '/src/systems/kafka-streams/setting-names.ts',
+);
+project.addTask('format', {
+  description: 'Format the TypeScript files',
+  exec: 'prettier --write --cache --log-level warn "**/*.ts"',
+});
 
 // compile: the library reads shell scripts from lib/. This folder is deleted first, so that removed files are not published.
 project.compileTask.prependExec('rm -rf lib');
@@ -170,7 +192,7 @@ for (const task of ['build', 'clobber', 'compat', 'eject', 'package', 'post-comp
 
 project.gitignore.exclude('.jsii.tabl.json', '/examples/*/dist/', '__pycache__/', '/.venv/');
 project.npmignore?.exclude(
-  '.jsii.tabl.json', '/.ci/', '/API.md', '/CONTRIBUTING.md', '/SECURITY.md', '/action.yml', '/build/', '/cdk8s.yaml', '/conformance/',
+  '.jsii.tabl.json', '/.ci/', '/.git-blame-ignore-revs', '/API.md', '/CONTRIBUTING.md', '/SECURITY.md', '/action.yml', '/build/', '/cdk8s.yaml', '/conformance/',
   '/docs/reference/proof.json', '/lib/cli/**/*.d.ts', '/rosetta/',
 );
 
