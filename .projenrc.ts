@@ -53,7 +53,9 @@ const project = new cdk8s.ConstructLibraryCdk8s({
       collectCoverage: false,
       globalSetup: '<rootDir>/test/stand-ins.cjs',
       maxWorkers: '100%', // jest would leave one core free; it reads a percentage above 100 as a number of workers
-      additionalOptions: { sandboxInjectedGlobals: ['Array', 'JSON', 'Map', 'Math', 'Number', 'Object', 'Set', 'String'] }, // reading a global is slow in jest's sandbox
+      additionalOptions: {
+        sandboxInjectedGlobals: ['Array', 'JSON', 'Map', 'Math', 'Number', 'Object', 'Set', 'String'],
+      }, // reading a global is slow in jest's sandbox
       testTimeout: 120_000, // some tests start programs, which takes long on a busy machine
       moduleNameMapper: { '^cdk8s-data$': '<rootDir>/src' },
     },
@@ -131,10 +133,15 @@ project.setScript('prepare', 'node build/prepare.mjs');
 project.setScript('prepack', 'node build/prepare.mjs');
 // `npx cdk8s` looks for a newer CLI in the registry at each start, and prints a stack trace if there is no response. Only an environment variable
 // disables that, and .npmrc can only set one through `node-options`.
-project.npmrc.addConfig('node-options', "${NODE_OPTIONS?} --import=data:text/javascript,process.env.CDK8S_CHECK_UPGRADE||='false'");
+project.npmrc.addConfig(
+  'node-options',
+  "${NODE_OPTIONS?} --import=data:text/javascript,process.env.CDK8S_CHECK_UPGRADE||='false'",
+);
 // The tools work without the install scripts of these dependencies. Without a decision here, npm lists them after each install.
-project.package.addField('allowScripts', Object.fromEntries(
-  ['@parcel/watcher', 'backport', 'esbuild', 'unrs-resolver'].map((name) => [name, false])));
+project.package.addField(
+  'allowScripts',
+  Object.fromEntries(['@parcel/watcher', 'backport', 'esbuild', 'unrs-resolver'].map((name) => [name, false])),
+);
 
 // Python users run package:python in a fresh clone, so it compiles first.
 project.tasks.tryFind('package:python')?.prependSpawn(project.compileTask);
@@ -186,18 +193,43 @@ new YamlFile(project, '.github/actionlint.yaml', {
   obj: { paths: { '.github/workflows/release.yml': { ignore: ['SC2015', 'SC2086', 'SC2236'] } } },
 });
 configureRelease(project);
-for (const task of ['build', 'clobber', 'compat', 'eject', 'package', 'post-compile', 'pre-compile', 'test:watch', 'watch']) {
+for (const task of [
+  'build',
+  'clobber',
+  'compat',
+  'eject',
+  'package',
+  'post-compile',
+  'pre-compile',
+  'test:watch',
+  'watch',
+]) {
   project.removeTask(task);
 }
 
 project.gitignore.exclude('.jsii.tabl.json', '/examples/*/dist/', '__pycache__/', '/.venv/');
 project.npmignore?.exclude(
-  '.jsii.tabl.json', '/.ci/', '/.git-blame-ignore-revs', '/API.md', '/CONTRIBUTING.md', '/SECURITY.md', '/action.yml', '/build/', '/cdk8s.yaml', '/conformance/',
-  '/docs/reference/proof.json', '/lib/cli/**/*.d.ts', '/rosetta/',
+  '.jsii.tabl.json',
+  '/.ci/',
+  '/.git-blame-ignore-revs',
+  '/API.md',
+  '/CONTRIBUTING.md',
+  '/SECURITY.md',
+  '/action.yml',
+  '/build/',
+  '/cdk8s.yaml',
+  '/conformance/',
+  '/docs/reference/proof.json',
+  '/lib/cli/**/*.d.ts',
+  '/rosetta/',
 );
 
 const onRunner = { runsOn: ['ubuntu-latest'], permissions: { contents: github.workflows.JobPermission.READ } };
-const install = [github.WorkflowSteps.checkout(), { uses: 'actions/setup-node@v7', with: { 'node-version': '22', 'cache': 'npm' } }, { run: 'npm ci' }];
+const install = [
+  github.WorkflowSteps.checkout(),
+  { uses: 'actions/setup-node@v7', with: { 'node-version': '22', 'cache': 'npm' } },
+  { run: 'npm ci' },
+];
 
 const tests = project.github!.addWorkflow('test');
 tests.on({ pullRequest: {}, push: { branches: ['main'] }, workflowDispatch: {} });
@@ -228,7 +260,11 @@ tests.addJob('packages', {
 // The suites of .ci/run use stand-ins. This workflow pulls the official images (docs/reference/images.md).
 const images = project.github!.addWorkflow('official-images');
 images.on({ schedule: [{ cron: '17 4 * * 1' }], workflowDispatch: {} });
-images.addJob('exist', { ...onRunner, timeoutMinutes: 20, steps: [...install, { run: 'npx tsx build/images/exist.ts' }] });
+images.addJob('exist', {
+  ...onRunner,
+  timeoutMinutes: 20,
+  steps: [...install, { run: 'npx tsx build/images/exist.ts' }],
+});
 for (const [cluster, suites] of Object.entries({ smoke: 'kafka-smoke shop-smoke', shop: 'shop' })) {
   images.addJob(cluster, {
     ...onRunner,

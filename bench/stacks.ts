@@ -18,18 +18,24 @@ export interface StackOptions {
 }
 
 function replaced(text: string, pattern: RegExp, replacement: string): string {
-  if (!pattern.test(text)) throw new Error(`examples/shop/main.ts does not contain ${pattern}. Change bench/stacks.ts with it.`);
+  if (!pattern.test(text)) {
+    throw new Error(`examples/shop/main.ts does not contain ${pattern}. Change bench/stacks.ts with it.`);
+  }
   return text.replace(pattern, replacement);
 }
 
 /** Returns the example with a chart and a namespace for each copy of its production stack. */
 function withStacks(example: string, stacks: number): string {
   const [platform] = /^Platform\..*(?=\.applyTo)/m.exec(example)!;
-  return replaced(replaced(example, /watches: \['shop'\]/, 'watches: [chart.namespace!]'), /^const app = [^]*/m, `
+  return replaced(
+    replaced(example, /watches: \['shop'\]/, 'watches: [chart.namespace!]'),
+    /^const app = [^]*/m,
+    `
     const app = new App();
     ${platform}.applyTo(app);
     for (let i = 0; i < ${stacks}; i++) shop(new Chart(app, 'shop-' + i, { namespace: 'shop-' + i }), true);
-    app.synth();`);
+    app.synth();`,
+  );
 }
 
 /** Writes a program as JavaScript that uses the compiled package, and returns its folder. */
@@ -38,16 +44,26 @@ function project(folder: string, source: string): string {
   symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
   symlinkSync(join(SHOP, 'charts'), join(folder, 'charts'));
   const linked = replaced(source, /'cdk8s-data'/, JSON.stringify(join(ROOT, 'lib')));
-  writeFileSync(join(folder, 'main.js'), transpile(`${linked}\n${REPORT_USAGE}`, { module: ModuleKind.CommonJS, target: ScriptTarget.ES2022 }));
+  writeFileSync(
+    join(folder, 'main.js'),
+    transpile(`${linked}\n${REPORT_USAGE}`, { module: ModuleKind.CommonJS, target: ScriptTarget.ES2022 }),
+  );
   return folder;
 }
 
 /** Returns the CPU time of a command with its children. */
 function cpuSeconds(cwd: string, ...command: string[]): number {
-  const { status, stdout, stderr } = spawnSync('bash', ['-c', '"$@" > /dev/null && times', 'bash', ...command], { cwd, encoding: 'utf8', env: { ...process.env, LC_ALL: 'C' } });
+  const { status, stdout, stderr } = spawnSync('bash', ['-c', '"$@" > /dev/null && times', 'bash', ...command], {
+    cwd,
+    encoding: 'utf8',
+    env: { ...process.env, LC_ALL: 'C' },
+  });
   if (status !== 0) throw new Error(`${command.join(' ')} failed: ${stderr}`);
   const [, ofChildren] = stdout.split('\n');
-  return [...ofChildren.matchAll(/(\d+)m([\d.]+)s/g)].reduce((sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds), 0);
+  return [...ofChildren.matchAll(/(\d+)m([\d.]+)s/g)].reduce(
+    (sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds),
+    0,
+  );
 }
 
 /** Returns the CPU time of a program, without and with its subprocesses. For the third-party chart of each stack, cdk8s starts Helm and another Node.js. */
@@ -58,27 +74,43 @@ function synthesize(folder: string): { own: number; all: number } {
 }
 
 function manifestsIn(folder: string): string {
-  return readdirSync(join(folder, 'dist')).map((file) => readFileSync(join(folder, 'dist', file), 'utf8')).join('---\n');
+  return readdirSync(join(folder, 'dist'))
+    .map((file) => readFileSync(join(folder, 'dist', file), 'utf8'))
+    .join('---\n');
 }
 
 /** Writes a chart in which only the namespace is a template. That is the least work that Helm can have with these objects. */
 function chartOf(folder: string, manifests: string): string {
   mkdirSync(join(folder, 'templates'), { recursive: true });
   writeFileSync(join(folder, 'Chart.yaml'), 'apiVersion: v2\nname: shop\nversion: 1.0.0\n');
-  const template = manifests.replace(/\{\{/g, '{{ "{{" }}').replace(/^ {2}namespace: shop-0$/gm, '  namespace: {{ .Release.Namespace }}');
+  const template = manifests
+    .replace(/\{\{/g, '{{ "{{" }}')
+    .replace(/^ {2}namespace: shop-0$/gm, '  namespace: {{ .Release.Namespace }}');
   writeFileSync(join(folder, 'templates/all.yaml'), template);
   return folder;
 }
 
 /** Prints the table, a row at a time. */
-export function measureStacks(scratch: string, { rounds, charts }: StackOptions, print: (...lines: string[]) => void): void {
-  if (spawnSync('helm', ['version']).status !== 0) throw new Error('examples/shop and the baseline need helm. Put it on the PATH.');
+export function measureStacks(
+  scratch: string,
+  { rounds, charts }: StackOptions,
+  print: (...lines: string[]) => void,
+): void {
+  if (spawnSync('helm', ['version']).status !== 0) {
+    throw new Error('examples/shop and the baseline need helm. Put it on the PATH.');
+  }
   const example = readFileSync(join(SHOP, 'main.ts'), 'utf8');
   const first = project(join(scratch, 'first'), withStacks(example, 1));
   synthesize(first);
 
-  const baselines = charts ? readdirSync(charts).map((name) => join(charts, name)) : [chartOf(join(scratch, 'chart'), manifestsIn(first))];
-  const render = (chart: string) => median(Array.from({ length: HELM_RUNS }, () => cpuSeconds(scratch, 'helm', 'template', 'shop', chart)), (seconds) => seconds);
+  const baselines = charts
+    ? readdirSync(charts).map((name) => join(charts, name))
+    : [chartOf(join(scratch, 'chart'), manifestsIn(first))];
+  const render = (chart: string) =>
+    median(
+      Array.from({ length: HELM_RUNS }, () => cpuSeconds(scratch, 'helm', 'template', 'shop', chart)),
+      (seconds) => seconds,
+    );
   const helm = baselines.reduce((sum, chart) => sum + render(chart), 0);
   print(
     `Baseline for each stack: \`helm template\` of ${charts ? readdirSync(charts).join(', ') : 'a chart with the same objects'}, ${helm.toFixed(2)} CPU seconds.`,
@@ -88,13 +120,26 @@ export function measureStacks(scratch: string, { rounds, charts }: StackOptions,
   );
   const programs = [
     { title: '`examples/shop`, with 2 stacks', source: example, stacks: 2, runs: rounds[0][1] },
-    ...rounds.map(([stacks, runs]) => ({ title: `${stacks} production stack${stacks === 1 ? '' : 's'}`, source: withStacks(example, stacks), stacks, runs })),
+    ...rounds.map(([stacks, runs]) => ({
+      title: `${stacks} production stack${stacks === 1 ? '' : 's'}`,
+      source: withStacks(example, stacks),
+      stacks,
+      runs,
+    })),
   ];
   for (const [index, { title, source, stacks, runs }] of programs.entries()) {
     const folder = project(join(scratch, `program-${index}`), source);
     const measured = Array.from({ length: runs }, () => synthesize(folder));
     const [own, all] = [median(measured, (run) => run.own), median(measured, (run) => run.all)];
     const figures = [own, own / stacks, all, helm * stacks, own / (helm * stacks)].map((figure) => figure.toFixed(2));
-    print(`| ${[title, manifestsIn(folder).match(/^kind: /gm)!.length.toLocaleString('en'), ...figures].join(' | ')} |`);
+    print(
+      `| ${[
+        title,
+        manifestsIn(folder)
+          .match(/^kind: /gm)!
+          .length.toLocaleString('en'),
+        ...figures,
+      ].join(' | ')} |`,
+    );
   }
 }

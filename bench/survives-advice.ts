@@ -9,13 +9,17 @@ import { readManifests } from '../src/core/manifests/read/manifests';
 import { followAll } from '../test/cli/survives/advice';
 
 function measure(folder: string): boolean {
-  const all = readFolder(folder, 'manifests').flatMap((file) => followAll(readManifests([file]).objects).map((one) => ({ ...one, file: file.name })));
+  const all = readFolder(folder, 'manifests').flatMap((file) =>
+    followAll(readManifests([file]).objects).map((one) => ({ ...one, file: file.name })),
+  );
   for (const { file, system, event, change, was, is = 'not followed' } of all.filter(({ improves }) => !improves)) {
     console.log(`${file} ${system} ${event}: ${was} -> ${is}\n  ${change}`);
   }
   const followed = all.filter(({ is }) => is !== undefined);
   const improved = followed.filter(({ improves }) => improves).length;
-  console.log(`${improved} of ${followed.length} verdicts improve; ${all.length - followed.length} more have advice that test/cli/survives/advice.ts can't follow`);
+  console.log(
+    `${improved} of ${followed.length} verdicts improve; ${all.length - followed.length} more have advice that test/cli/survives/advice.ts can't follow`,
+  );
   return improved === followed.length;
 }
 

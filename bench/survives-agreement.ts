@@ -19,18 +19,32 @@ function isDangerous(verdict: string, label: string): boolean {
 }
 
 function measure(folder: string): boolean {
-  const labels = readFileSync(join(folder, 'expected.tsv'), 'utf8').trimEnd().split('\n').slice(1).map((line) => line.split('\t'));
-  const reports = new Map<string, Report>([...new Set(labels.map(([file]) => file))]
-    .map((file) => [file, surveyRepository(readInputs([join(folder, file)]))]));
+  const labels = readFileSync(join(folder, 'expected.tsv'), 'utf8')
+    .trimEnd()
+    .split('\n')
+    .slice(1)
+    .map((line) => line.split('\t'));
+  const reports = new Map<string, Report>(
+    [...new Set(labels.map(([file]) => file))].map((file) => [
+      file,
+      surveyRepository(readInputs([join(folder, file)])),
+    ]),
+  );
   let [agreed, dangerous] = [0, 0];
   for (const [file, objects, , event, label, reason] of labels) {
-    const system = reports.get(file)?.systems.find((one) => [...one.objects].sort().join('+') === objects.split('+').sort().join('+'));
+    const system = reports
+      .get(file)
+      ?.systems.find((one) => [...one.objects].sort().join('+') === objects.split('+').sort().join('+'));
     const { verdict = 'no such system', reason: own = '' } = system?.events[event as EventName] ?? {};
     agreed += Number(verdict === label);
     dangerous += Number(isDangerous(verdict, label));
-    if (verdict !== label) console.log(`${file} ${objects} ${event}\n  label    ${label}: ${reason}\n  command  ${verdict}: ${own}`);
+    if (verdict !== label) {
+      console.log(`${file} ${objects} ${event}\n  label    ${label}: ${reason}\n  command  ${verdict}: ${own}`);
+    }
   }
-  console.log(`${agreed} of ${labels.length} verdicts agree (${(100 * agreed / labels.length).toFixed(1)} %), ${dangerous} are dangerously good`);
+  console.log(
+    `${agreed} of ${labels.length} verdicts agree (${((100 * agreed) / labels.length).toFixed(1)} %), ${dangerous} are dangerously good`,
+  );
   return agreed >= GOAL * labels.length && dangerous === 0;
 }
 

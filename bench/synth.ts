@@ -20,13 +20,25 @@ import { measureStacks } from './stacks';
 import type * as Library from 'cdk8s-data';
 
 const ROOT = join(__dirname, '..');
-if (!existsSync(join(ROOT, 'lib', 'index.js'))) throw new Error('There is no compiled package to measure. Run npm run compile.');
+if (!existsSync(join(ROOT, 'lib', 'index.js'))) {
+  throw new Error('There is no compiled package to measure. Run npm run compile.');
+}
 // Users run the compiled package. Unlike the sources, it also checks the names of props.
-const { DataStorage, Failure, KafkaCluster, KafkaVersion, Platform }: typeof Library = createRequire(__filename)('../lib');
-const { values: { quick, stacks: onlyStacks, charts } } = parseArgs({ options: { quick: { type: 'boolean' }, stacks: { type: 'boolean' }, charts: { type: 'string' } } });
+const { DataStorage, Failure, KafkaCluster, KafkaVersion, Platform }: typeof Library =
+  createRequire(__filename)('../lib');
+const {
+  values: { quick, stacks: onlyStacks, charts },
+} = parseArgs({ options: { quick: { type: 'boolean' }, stacks: { type: 'boolean' }, charts: { type: 'string' } } });
 /** The number of clusters, the number of runs with a single chart, and the number of runs with one chart per cluster. */
-const ALL_ROUNDS: [clusters: number, oneChart: number, chartEach: number][] = [[1, 15, 15], [100, 5, 5], [1000, 3, 1]];
-const QUICK_ROUNDS: typeof ALL_ROUNDS = [[1, 7, 7], [100, 3, 3]];
+const ALL_ROUNDS: [clusters: number, oneChart: number, chartEach: number][] = [
+  [1, 15, 15],
+  [100, 5, 5],
+  [1000, 3, 1],
+];
+const QUICK_ROUNDS: typeof ALL_ROUNDS = [
+  [1, 7, 7],
+  [100, 3, 3],
+];
 const rounds = quick ? QUICK_ROUNDS : ALL_ROUNDS;
 
 // ---- the program that is measured
@@ -80,7 +92,11 @@ interface Run {
   readonly objects: number;
 }
 
-const collect = global.gc ?? (() => { throw new Error('run it with node --expose-gc: npm run bench'); });
+const collect =
+  global.gc ??
+  (() => {
+    throw new Error('run it with node --expose-gc: npm run bench');
+  });
 
 function heap(): number {
   collect();
@@ -130,9 +146,21 @@ function compare(outdir: string, texts: Map<string, string>, shape: Shape, clust
     for (const act of i % 2 === 0 ? pair : pair.reverse()) act();
   }
   // The maximum, because the result can be too small (if memory of the last run is freed during this one), but never too large.
-  const middle = (runs: Run[]): Run =>
-    ({ ms: median(runs, (r) => r.ms), heapMiB: Math.max(...runs.map((r) => r.heapMiB)), objects: runs[0].objects });
-  return { shape, clusters, ours: middle(ours), raw: middle(raw), ratio: median(ours.map((run, i) => run.ms / raw[i].ms), (r) => r) };
+  const middle = (runs: Run[]): Run => ({
+    ms: median(runs, (r) => r.ms),
+    heapMiB: Math.max(...runs.map((r) => r.heapMiB)),
+    objects: runs[0].objects,
+  });
+  return {
+    shape,
+    clusters,
+    ours: middle(ours),
+    raw: middle(raw),
+    ratio: median(
+      ours.map((run, i) => run.ms / raw[i].ms),
+      (r) => r,
+    ),
+  };
 }
 
 // ---- the other costs
@@ -156,7 +184,10 @@ function loadMs(first: string | undefined, script: string): number {
 function importTable(): string[] {
   const times = quick ? 5 : 15;
   const ms = (first: string | undefined, script: string) =>
-    median(Array.from({ length: times }, () => loadMs(first, script)), (each) => each).toFixed(0);
+    median(
+      Array.from({ length: times }, () => loadMs(first, script)),
+      (each) => each,
+    ).toFixed(0);
   const plus = 'cdk8s-plus-27';
   return [
     '| loading, in a fresh process | CPU ms |',
@@ -172,17 +203,26 @@ function importTable(): string[] {
 
 function row(result: Result): string {
   const { shape, clusters, ours, raw, ratio } = result;
-  const rate = (run: Run) => (run.objects / run.ms * 1000).toFixed(0);
+  const rate = (run: Run) => ((run.objects / run.ms) * 1000).toFixed(0);
   return `| ${[
-    clusters, shape, ours.objects, ours.ms.toFixed(0), raw.ms.toFixed(0), `${ratio.toFixed(2)} x`, (ours.ms / clusters).toFixed(2),
-    rate(ours), rate(raw), ours.heapMiB.toFixed(1), raw.heapMiB.toFixed(1),
+    clusters,
+    shape,
+    ours.objects,
+    ours.ms.toFixed(0),
+    raw.ms.toFixed(0),
+    `${ratio.toFixed(2)} x`,
+    (ours.ms / clusters).toFixed(2),
+    rate(ours),
+    rate(raw),
+    ours.heapMiB.toFixed(1),
+    raw.heapMiB.toFixed(1),
   ].join(' | ')} |`;
 }
 
 function linearity(results: Result[], shape: Shape): string {
   const own = results.filter((r) => r.shape === shape && r.clusters >= 100);
   if (own.length < 2) return `- ${shape}: not measured (needs 100 and 1,000 clusters)`;
-  const growth = (of: (r: Result) => Run) => (of(own[1]).ms / own[1].clusters) / (of(own[0]).ms / own[0].clusters);
+  const growth = (of: (r: Result) => Run) => of(own[1]).ms / own[1].clusters / (of(own[0]).ms / own[0].clusters);
   return `- ${shape}: ${growth((r) => r.ours).toFixed(2)} x the time per cluster at ${own[1].clusters} as at ${own[0].clusters} (raw ${growth((r) => r.raw).toFixed(2)} x)`;
 }
 
@@ -190,8 +230,27 @@ function main(): void {
   const outdir = mkdtempSync(join(tmpdir(), 'bench-'));
   try {
     const say = (...lines: string[]) => process.stdout.write(`${lines.join('\n')}\n`);
-    say(`${cpus().length} cores (${cpus()[0]?.model.trim()}), Node ${process.version}, ${process.platform} ${process.arch}, load ${loadavg()[0].toFixed(1)}`, '');
-    measureStacks(outdir, { rounds: quick ? [[1, 3], [20, 1]] : [[1, 5], [20, 3], [200, 1]], charts: charts && resolve(charts) }, say);
+    say(
+      `${cpus().length} cores (${cpus()[0]?.model.trim()}), Node ${process.version}, ${process.platform} ${process.arch}, load ${loadavg()[0].toFixed(1)}`,
+      '',
+    );
+    measureStacks(
+      outdir,
+      {
+        rounds: quick
+          ? [
+              [1, 3],
+              [20, 1],
+            ]
+          : [
+              [1, 5],
+              [20, 3],
+              [200, 1],
+            ],
+        charts: charts && resolve(charts),
+      },
+      say,
+    );
     if (onlyStacks) return;
     const texts = contents(Math.max(...rounds.map(([clusters]) => clusters)));
     for (const shape of SHAPES) compare(outdir, texts, shape, 10, 2); // warm up

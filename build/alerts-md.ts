@@ -23,7 +23,9 @@ function alertRow({ name, severity, forSeconds, rule, why }: AlertDefinition): s
 }
 
 function metricRow({ name, bean, attribute, labels = {}, help }: ExportedMetric): string {
-  const own = Object.entries(labels).map(([label, value]) => `, ${label}="${value}"`).join('');
+  const own = Object.entries(labels)
+    .map(([label, value]) => `, ${label}="${value}"`)
+    .join('');
   return row(`\`${name}\`${own}`, `\`${bean}\``, `\`${attribute}\``, help);
 }
 
@@ -49,9 +51,9 @@ export function alertsMarkdown(): string {
     '',
     '## Exported metrics',
     '',
-    'The rules of the JMX exporter select only these metrics of Kafka; its agent adds metrics of the JVM. The names follow Strimzi\'s example rules. Each series has the',
+    "The rules of the JMX exporter select only these metrics of Kafka; its agent adds metrics of the JVM. The names follow Strimzi's example rules. Each series has the",
     'label `kafka_cluster="<namespace>/<name>"`. The size of logs has one series for each copy of a partition; the other metrics have a few for each member. Brokers have',
-    'no metric for the lag of consumer groups: use the consumer\'s metric `records-lag-max`, or a program that compares offsets.',
+    "no metric for the lag of consumer groups: use the consumer's metric `records-lag-max`, or a program that compares offsets.",
     '',
     ...head('metric', 'MBean', 'attribute', 'description'),
     ...EXPORTED.map(metricRow),
@@ -67,4 +69,6 @@ export function alertsMarkdown(): string {
   ].join('\n');
 }
 
-if (require.main === module) { writeFileSync(join(__dirname, '../docs/kafka/alerts.md'), alertsMarkdown()); }
+if (require.main === module) {
+  writeFileSync(join(__dirname, '../docs/kafka/alerts.md'), alertsMarkdown());
+}

@@ -7,7 +7,15 @@ import { filesOf, judge, Judged } from './charts/judged';
 import { SET_UPS, SetUp } from './charts/set-ups';
 import { HELM_FLAGS, helmFlag, isChart } from './charts/source';
 import { head, row } from './markdown';
-import { DecidingField, EVENT_WORDS, EventName, EVENTS, Judgement, SystemReport, VERDICT_WORDS } from '../src/cli/survives/report';
+import {
+  DecidingField,
+  EVENT_WORDS,
+  EventName,
+  EVENTS,
+  Judgement,
+  SystemReport,
+  VERDICT_WORDS,
+} from '../src/cli/survives/report';
 
 /** A shell script that writes the manifests of all set-ups to the current folder. */
 export function commands(setUps: Record<string, SetUp[]>): string {
@@ -16,7 +24,10 @@ export function commands(setUps: Record<string, SetUp[]>): string {
 }
 
 export function chartsMarkdown(setUps: Record<string, SetUp[]>, folder: string): string {
-  const chapters = Object.entries(setUps).map(([title, ofChapter]) => ({ title, judged: ofChapter.map((setUp) => judge(setUp, folder)) }));
+  const chapters = Object.entries(setUps).map(([title, ofChapter]) => ({
+    title,
+    judged: ofChapter.map((setUp) => judge(setUp, folder)),
+  }));
   const all = chapters.flatMap(({ judged }) => judged);
   return [
     '# What charts survive',
@@ -28,17 +39,21 @@ export function chartsMarkdown(setUps: Record<string, SetUp[]>, folder: string):
     'placement and synchronous replication to you. This page shows what follows from that, and which values change it.',
     '',
     '- A verdict is the worst case among the placements that the manifests permit in three zones. A preferred anti-affinity usually spreads pods, but',
-    '  doesn\'t guarantee it.',
+    "  doesn't guarantee it.",
     '- "Loses last writes" is the verdict "loses data" where only the writes are lost that an asynchronous replica had not received. Many applications',
     '  accept that in return for faster writes.',
     '- The verdicts come from the manifests and from the documented defaults of each system and operator. These set-ups were not run on a cluster.',
     '- Each set of suggested values was applied and judged again. Required placement rules need enough nodes and zones, or pods stay Pending.',
     '',
     ...head('set-up', ...EVENTS.map((event) => EVENT_WORDS[event])),
-    ...all.flatMap(({ setUp, systems }) => systems.map(({ before }) => row(
-      `[${setUp.title}](#${setUp.id})${systems.length > 1 ? `: ${before.name}` : ''}`,
-      ...EVENTS.map((event) => wordsOf(before.events[event])),
-    ))),
+    ...all.flatMap(({ setUp, systems }) =>
+      systems.map(({ before }) =>
+        row(
+          `[${setUp.title}](#${setUp.id})${systems.length > 1 ? `: ${before.name}` : ''}`,
+          ...EVENTS.map((event) => wordsOf(before.events[event])),
+        ),
+      ),
+    ),
     '',
     '## Repeat a result',
     '',
@@ -62,7 +77,9 @@ export function chartsMarkdown(setUps: Record<string, SetUp[]>, folder: string):
 
 function section({ setUp, systems }: Judged): string[] {
   const { id, title, source, note, mend } = setUp;
-  const version = isChart(source) ? `Chart \`${source.name}\` ${source.version}` : `\`${source.project}\` at ${source.ref}`;
+  const version = isChart(source)
+    ? `Chart \`${source.name}\` ${source.version}`
+    : `\`${source.project}\` at ${source.ref}`;
   const what = isChart(source) ? 'values' : 'fields';
   return [
     `### <a id="${id}"></a>${title}`,
@@ -73,11 +90,16 @@ function section({ setUp, systems }: Judged): string[] {
     ...systems.flatMap(({ before, after }) => [
       `**${before.summary}.** ${settings(before)}`,
       '',
-      ...head('event', 'verdict', 'why', ...mend ? [`with the ${what} below`] : ['what helps']),
-      ...rowsOf(before, (event) => mend ? outlook(after.events[event]) : before.events[event].change ?? ''),
+      ...head('event', 'verdict', 'why', ...(mend ? [`with the ${what} below`] : ['what helps'])),
+      ...rowsOf(before, (event) => (mend ? outlook(after.events[event]) : (before.events[event].change ?? ''))),
       '',
     ]),
-    ...mend ? block('text', mend.map((value) => isChart(source) ? helmFlag(value) : value.replace('.', ' ').replace('=', ': '))) : [],
+    ...(mend
+      ? block(
+          'text',
+          mend.map((value) => (isChart(source) ? helmFlag(value) : value.replace('.', ' ').replace('=', ': '))),
+        )
+      : []),
   ];
 }
 
@@ -95,7 +117,7 @@ function rowsOf({ events }: SystemReport, last: (event: EventName) => string): s
   const rows = new Map<string, { cells: string[]; names: string[] }>();
   for (const event of EVENTS) {
     const cells = [wordsOf(events[event]), events[event].reason, last(event)];
-    rows.set(cells.join(), { cells, names: [...rows.get(cells.join())?.names ?? [], EVENT_WORDS[event]] });
+    rows.set(cells.join(), { cells, names: [...(rows.get(cells.join())?.names ?? []), EVENT_WORDS[event]] });
   }
   return [...rows.values()].map(({ cells, names }) => row(names.join(', '), ...cells));
 }
@@ -103,9 +125,13 @@ function rowsOf({ events }: SystemReport, last: (event: EventName) => string): s
 /** The fields that decide any verdict, by object. */
 function settings({ events }: SystemReport): string {
   const fields = EVENTS.flatMap((event) => events[event].fields);
-  const text = ({ path, value }: DecidingField) => `\`${path.replace(/^spec\.(template\.spec\.)?/, '')}\`: ${value ?? 'not set'}`;
+  const text = ({ path, value }: DecidingField) =>
+    `\`${path.replace(/^spec\.(template\.spec\.)?/, '')}\`: ${value ?? 'not set'}`;
   const ofObject = (name: string) => [...new Set(fields.filter(({ object }) => object === name).map(text))].join('; ');
-  return ['The deciding fields:\n', ...[...new Set(fields.map(({ object }) => object))].map((name) => `- ${name}: ${ofObject(name)}`)].join('\n');
+  return [
+    'The deciding fields:\n',
+    ...[...new Set(fields.map(({ object }) => object))].map((name) => `- ${name}: ${ofObject(name)}`),
+  ].join('\n');
 }
 
 function block(language: string, lines: string[]): string[] {
@@ -114,7 +140,9 @@ function block(language: string, lines: string[]): string[] {
 
 if (require.main === module) {
   const [argument] = process.argv.slice(2);
-  if (argument === undefined) throw new Error('Name the folder with the manifests, or --commands for a script that fills it.');
+  if (argument === undefined) {
+    throw new Error('Name the folder with the manifests, or --commands for a script that fills it.');
+  }
   if (argument === '--commands') process.stdout.write(commands(SET_UPS));
   else writeFileSync(join(__dirname, '../docs/commands/what-charts-survive.md'), chartsMarkdown(SET_UPS, argument));
 }

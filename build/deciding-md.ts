@@ -20,12 +20,16 @@ const link = (text: string, source: string) => withProofMarks(`[${text}](${addre
 const mechanismsOf = (system: System) => system.mechanisms(withDefaults(system, {}));
 
 function example(): string[] {
-  const report = reportOf({ system: systemNamed('postgresql')!, given: {}, name: 'postgresql', file: '', set: [] }, CHECKED_ON);
+  const report = reportOf(
+    { system: systemNamed('postgresql')!, given: {}, name: 'postgresql', file: '', set: [] },
+    CHECKED_ON,
+  );
   return ['```text', '$ npx cdk8s-data decide postgresql', ...reportText(report), '```'];
 }
 
 function usualAnswers(): string[] {
-  const cell = (system: System, given: Given) => verdict(decide({ system, given }, CHECKED_ON)).replace(', use a managed service', '');
+  const cell = (system: System, given: Given) =>
+    verdict(decide({ system, given }, CHECKED_ON)).replace(', use a managed service', '');
   return [
     ...head('System', 'Operators are not allowed', 'Operators are allowed'),
     ...SYSTEMS.map((system) => row(system.title, cell(system, {}), cell(system, { mayInstallOperators: true }))),
@@ -35,7 +39,14 @@ function usualAnswers(): string[] {
 function features(): string[] {
   return [
     ...head('System', 'Values of `needs`'),
-    ...SYSTEMS.filter((system) => system.features).map(({ id, features: all }) => row(`\`${id}\``, Object.keys(all!).map((name) => `\`${name}\``).join(', '))),
+    ...SYSTEMS.filter((system) => system.features).map(({ id, features: all }) =>
+      row(
+        `\`${id}\``,
+        Object.keys(all!)
+          .map((name) => `\`${name}\``)
+          .join(', '),
+      ),
+    ),
   ];
 }
 
@@ -46,20 +57,27 @@ function maturity(): string[] {
     'months before, without merges and bots.',
     '',
     ...head('Operator', 'API', 'Share of two authors', 'Latest known release', 'Look again on', 'Below the floor'),
-    ...all.filter(({ id }, i) => all.findIndex((other) => other.id === id) === i).map((project) => row(
-      link(`${project.title} ${project.version}`, project.source),
-      project.api,
-      project.topTwoPercent === undefined ? 'closed source' : `${project.topTwoPercent} %`,
-      project.released,
-      expiry(project).from,
-      belowFloor(project).map(({ id }) => `\`${id}\``).join(', ') || 'no',
-    )),
+    ...all
+      .filter(({ id }, i) => all.findIndex((other) => other.id === id) === i)
+      .map((project) =>
+        row(
+          link(`${project.title} ${project.version}`, project.source),
+          project.api,
+          project.topTwoPercent === undefined ? 'closed source' : `${project.topTwoPercent} %`,
+          project.released,
+          expiry(project).from,
+          belowFloor(project)
+            .map(({ id }) => `\`${id}\``)
+            .join(', ') || 'no',
+        ),
+      ),
   ];
 }
 
 function operations(system: System): string[] {
   const mechanisms = mechanismsOf(system);
-  const cell = (operation?: OperationPlan) => operation ? `${link(operation.automation, operation.source)}: ${operation.how}` : '';
+  const cell = (operation?: OperationPlan) =>
+    operation ? `${link(operation.automation, operation.source)}: ${operation.how}` : '';
   const find = ({ operations: rows }: Mechanism, name: string) => rows.find((operation) => operation.name === name);
   const names = [...new Set(mechanisms.flatMap((mechanism) => mechanism.operations.map(({ name }) => name)))];
   return [
@@ -92,7 +110,13 @@ function whoDoesWhat(): string {
 /** Fills the parts between `<!-- made -->` comments, in their order. */
 function filled(name: string, ...parts: string[][]): [string, string] {
   const file = join(DOCS, name);
-  return [file, readFileSync(file, 'utf8').replace(/(?<=<!-- made -->\n)[^]*?(?=<!-- \/made -->)/g, () => `${parts.shift()!.join('\n')}\n`)];
+  return [
+    file,
+    readFileSync(file, 'utf8').replace(
+      /(?<=<!-- made -->\n)[^]*?(?=<!-- \/made -->)/g,
+      () => `${parts.shift()!.join('\n')}\n`,
+    ),
+  ];
 }
 
 /** Returns the pages by their paths. */

@@ -35,7 +35,9 @@ function forwardingPage(target: string): string {
 
 /** Returns the pages by their paths. */
 export function forwardingPages(): Record<string, string> {
-  return Object.fromEntries(Object.entries(FORWARDS).map(([page, target]) => [join(DOCS, page), forwardingPage(target)]));
+  return Object.fromEntries(
+    Object.entries(FORWARDS).map(([page, target]) => [join(DOCS, page), forwardingPage(target)]),
+  );
 }
 
 if (require.main === module) {

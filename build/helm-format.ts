@@ -14,18 +14,27 @@ const CDK8S = join(__dirname, '../node_modules/.bin/cdk8s');
 
 /** Returns the objects in an order that does not depend on Helm's. Environments may repeat a name, so the content decides too. */
 function objectsIn(texts: string[]): KubeObject[] {
-  const objects = texts.flatMap(readYaml).map(({ value }) => value as KubeObject).filter(Boolean);
+  const objects = texts
+    .flatMap(readYaml)
+    .map(({ value }) => value as KubeObject)
+    .filter(Boolean);
   const order = new Map(objects.map((object) => [object, keyOf(object) + JSON.stringify(object)]));
-  return objects.sort((a, b) => order.get(a)! < order.get(b)! ? -1 : 1);
+  return objects.sort((a, b) => (order.get(a)! < order.get(b)! ? -1 : 1));
 }
 
 function compare(name: string): void {
   const chart = mkdtempSync(join(tmpdir(), 'chart-'));
   try {
     const env = { ...process.env, CDK8S_CHECK_UPGRADE: 'false' };
-    execFileSync(CDK8S, ['synth', '--format', 'helm', '--chart-version', '1.0.0', '--output', chart], { cwd: join(EXAMPLES, name), env, stdio: 'pipe' });
+    execFileSync(CDK8S, ['synth', '--format', 'helm', '--chart-version', '1.0.0', '--output', chart], {
+      cwd: join(EXAMPLES, name),
+      env,
+      stdio: 'pipe',
+    });
     const written = objectsIn(readFolder(join(chart, 'templates'), 'chart').map(({ text }) => text));
-    const rendered = objectsIn([execFileSync('helm', ['template', 'release', chart], { encoding: 'utf8', maxBuffer: 2 ** 28 })]);
+    const rendered = objectsIn([
+      execFileSync('helm', ['template', 'release', chart], { encoding: 'utf8', maxBuffer: 2 ** 28 }),
+    ]);
     deepStrictEqual(rendered, written);
     console.log(`${name}: ${rendered.length} equal objects`);
   } catch (error) {
@@ -37,4 +46,8 @@ function compare(name: string): void {
 }
 
 const asked = process.argv.slice(2);
-for (const name of asked.length > 0 ? asked : readdirSync(EXAMPLES).filter((one) => existsSync(join(EXAMPLES, one, 'main.ts')))) compare(name);
+for (const name of asked.length > 0
+  ? asked
+  : readdirSync(EXAMPLES).filter((one) => existsSync(join(EXAMPLES, one, 'main.ts')))) {
+  compare(name);
+}

@@ -9,13 +9,24 @@ const FILE = join(__dirname, '../docs/reference/images.md');
 
 function rowOf(image: KnownImage): string {
   const { use, build } = image;
-  const names = namesOf(image).map((name) => `\`${name}\``).join(', ');
+  const names = namesOf(image)
+    .map((name) => `\`${name}\``)
+    .join(', ');
   if (!build) return row(names, use, 'unknown', 'unknown', 'unknown', 'not public');
-  return row(names, use, build.base, build.libc, build.architectures.join(', '), `[${build.read}](https://github.com/${build.project})`);
+  return row(
+    names,
+    use,
+    build.base,
+    build.libc,
+    build.architectures.join(', '),
+    `[${build.read}](https://github.com/${build.project})`,
+  );
 }
 
 function table(recommended: boolean): string[] {
-  const images = Object.values<KnownImage>(IMAGES).filter(({ onlyRecommended = false }) => onlyRecommended === recommended);
+  const images = Object.values<KnownImage>(IMAGES).filter(
+    ({ onlyRecommended = false }) => onlyRecommended === recommended,
+  );
   return [...head('Image', 'Use', 'Base', 'C library', 'Architectures', 'Dockerfile read on'), ...images.map(rowOf)];
 }
 

@@ -8,8 +8,24 @@ export function runWithJars(image: string, version: string, programs: string[]):
   const pom = join(__dirname, '../conformance/images', image, 'pom.xml');
   const libraries = mkdtempSync(join(tmpdir(), 'kafka-'));
   try {
-    execFileSync('mvn', ['--batch-mode', '--quiet', `--file=${pom}`, `-Dkafka.version=${version}`, 'dependency:copy-dependencies', `-DoutputDirectory=${libraries}`], { stdio: 'inherit' });
-    return programs.map((program) => execFileSync('java', ['-cp', `${libraries}/*`, program], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }));
+    execFileSync(
+      'mvn',
+      [
+        '--batch-mode',
+        '--quiet',
+        `--file=${pom}`,
+        `-Dkafka.version=${version}`,
+        'dependency:copy-dependencies',
+        `-DoutputDirectory=${libraries}`,
+      ],
+      { stdio: 'inherit' },
+    );
+    return programs.map((program) =>
+      execFileSync('java', ['-cp', `${libraries}/*`, program], {
+        encoding: 'utf8',
+        stdio: ['ignore', 'pipe', 'inherit'],
+      }),
+    );
   } finally {
     rmSync(libraries, { recursive: true });
   }

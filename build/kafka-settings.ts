@@ -11,26 +11,43 @@ const RECORDED = join(__dirname, '../test/systems/kafka/scripts/recorded');
 const PROGRAMS = { 'settings': 'Settings.java', 'topic-settings': 'TopicSettings.java' };
 
 function record(version: string): void {
-  const outputs = runWithJars('kafka', version, Object.values(PROGRAMS).map((program) => join(RECORDED, program)));
+  const outputs = runWithJars(
+    'kafka',
+    version,
+    Object.values(PROGRAMS).map((program) => join(RECORDED, program)),
+  );
   Object.keys(PROGRAMS).forEach((name, at) => writeFileSync(join(RECORDED, `${version}-${name}.txt`), outputs[at]));
 }
 
 /** Returns the settings of all versions as lines: `name TYPE [bounds]`. */
 function known(what: keyof typeof PROGRAMS): string[] {
-  const lines = VERSIONS.flatMap((version) => readFileSync(join(RECORDED, `${version}-${what}.txt`), 'utf8').trim().split('\n'));
+  const lines = VERSIONS.flatMap((version) =>
+    readFileSync(join(RECORDED, `${version}-${what}.txt`), 'utf8')
+      .trim()
+      .split('\n'),
+  );
   return [...new Map(lines.map((line) => [line.split(' ')[0], line])).values()].sort();
 }
 
 function constant(name: string, description: string, lines: string[]): string {
-  return [`/** ${description} */`, `export const ${name}: readonly string[] = [`, ...lines.map((line) => `  '${line}',`), '];', ''].join('\n');
+  return [
+    `/** ${description} */`,
+    `export const ${name}: readonly string[] = [`,
+    ...lines.map((line) => `  '${line}',`),
+    '];',
+    '',
+  ].join('\n');
 }
 
 export function settingDefinitions(): string {
   return [
     '// Made by `npx tsx build/kafka-settings.ts`; do not edit.',
     '',
-    constant('BROKER_SETTINGS', `Settings of brokers and controllers in Kafka ${VERSIONS.join(' and ')}, without those that the library owns: name, type, bounds or words.`,
-      known('settings').filter((line) => !isOwned(line.split(' ')[0]))),
+    constant(
+      'BROKER_SETTINGS',
+      `Settings of brokers and controllers in Kafka ${VERSIONS.join(' and ')}, without those that the library owns: name, type, bounds or words.`,
+      known('settings').filter((line) => !isOwned(line.split(' ')[0])),
+    ),
     constant('TOPIC_SETTINGS', 'Settings of topics.', known('topic-settings')),
   ].join('\n');
 }

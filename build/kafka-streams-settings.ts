@@ -12,9 +12,14 @@ const RECORDED = join(__dirname, '../test/systems/kafka-streams/recorded');
 const recording = (version: string) => join(RECORDED, `${version}-names.txt`);
 
 export function settingNames(): string {
-  const recorded = VERSIONS.flatMap((version) => readFileSync(recording(version), 'utf8').trim().split('\n')).map((line) => line.split(' '));
-  const namesOf = (owner: string) => [...new Set(recorded.filter(([of]) => of === owner).map(([, name]) => name))].sort();
-  const shared = namesOf('admin').filter((name) => namesOf('consumer').includes(name) && namesOf('producer').includes(name));
+  const recorded = VERSIONS.flatMap((version) => readFileSync(recording(version), 'utf8').trim().split('\n')).map(
+    (line) => line.split(' '),
+  );
+  const namesOf = (owner: string) =>
+    [...new Set(recorded.filter(([of]) => of === owner).map(([, name]) => name))].sort();
+  const shared = namesOf('admin').filter(
+    (name) => namesOf('consumer').includes(name) && namesOf('producer').includes(name),
+  );
   const list = (owner: string, names: string[]) => [`  ${owner}: [`, ...names.map((name) => `    '${name}',`), '  ],'];
   return [
     '// Made by `npx tsx build/kafka-streams-settings.ts`; do not edit.',
@@ -22,13 +27,20 @@ export function settingNames(): string {
     `/** The settings of Kafka Streams ${VERSIONS.join(' and ')}, of its clients and of topics. \`clients\`: those that all three clients have. */`,
     'export const SETTING_NAMES = {',
     ...list('clients', shared),
-    ...OWNERS.flatMap((owner) => list(owner, namesOf(owner).filter((name) => owner === 'topic' || !shared.includes(name)))),
+    ...OWNERS.flatMap((owner) =>
+      list(
+        owner,
+        namesOf(owner).filter((name) => owner === 'topic' || !shared.includes(name)),
+      ),
+    ),
     '};',
     '',
   ].join('\n');
 }
 
 if (require.main === module) {
-  for (const version of VERSIONS) writeFileSync(recording(version), runWithJars('kafka-streams', version, [join(RECORDED, 'Names.java')])[0]);
+  for (const version of VERSIONS) {
+    writeFileSync(recording(version), runWithJars('kafka-streams', version, [join(RECORDED, 'Names.java')])[0]);
+  }
   writeFileSync(join(__dirname, '../src/systems/kafka-streams/setting-names.ts'), settingNames());
 }

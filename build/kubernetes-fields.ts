@@ -13,7 +13,11 @@ interface Schema {
   readonly 'items'?: Schema;
   readonly 'additionalProperties'?: Schema;
   readonly 'properties'?: Record<string, Schema>;
-  readonly 'x-kubernetes-group-version-kind'?: readonly { readonly group: string; readonly version: string; readonly kind: string }[];
+  readonly 'x-kubernetes-group-version-kind'?: readonly {
+    readonly group: string;
+    readonly version: string;
+    readonly kind: string;
+  }[];
 }
 
 /** Definitions that accept other values than their schema: https://github.com/kubernetes/apimachinery (UnmarshalJSON of each). */
@@ -34,7 +38,10 @@ function shortNames(definitions: Record<string, Schema>): Map<string, string> {
 }
 
 /** Returns the types by name, each as one text: `replicas:int32 template:PodTemplateSpec`. */
-function fieldTable(definitions: Record<string, Schema>): { kinds: Record<string, string>; types: Record<string, string> } {
+function fieldTable(definitions: Record<string, Schema>): {
+  kinds: Record<string, string>;
+  types: Record<string, string>;
+} {
   const names = shortNames(definitions);
   const types: Record<string, string> = {};
 
@@ -43,7 +50,7 @@ function fieldTable(definitions: Record<string, Schema>): { kinds: Record<string
     if (schema.type === 'array') return `[${typeOf(schema.items ?? {})}]`;
     if (schema.type === 'object') return `{${typeOf(schema.additionalProperties ?? {})}}`;
     if (schema.type === 'string') return schema.format === 'byte' ? 'base64' : 'string';
-    return schema.type === 'integer' ? schema.format ?? 'int64' : schema.type ?? 'any';
+    return schema.type === 'integer' ? (schema.format ?? 'int64') : (schema.type ?? 'any');
   };
   const named = (definition: string): string => {
     if (Object.hasOwn(SPECIAL, definition)) return SPECIAL[definition];
@@ -52,7 +59,9 @@ function fieldTable(definitions: Record<string, Schema>): { kinds: Record<string
     const name = names.get(definition)!;
     if (types[name] === undefined) {
       types[name] = ''; // some types refer to themselves
-      types[name] = Object.entries(properties).map(([field, of]) => `${field}:${typeOf(of)}`).join(' ');
+      types[name] = Object.entries(properties)
+        .map(([field, of]) => `${field}:${typeOf(of)}`)
+        .join(' ');
     }
     return name;
   };
@@ -62,13 +71,22 @@ function fieldTable(definitions: Record<string, Schema>): { kinds: Record<string
     if (!kind || others.length > 0 || !schema.properties?.metadata?.$ref?.endsWith('.ObjectMeta')) return [];
     return [[[kind.group, kind.version, kind.kind].filter((part) => part !== '').join('/'), named(definition)]];
   });
-  const sorted = <T>(entries: Iterable<[string, T]>) => Object.fromEntries([...entries].sort(([a], [b]) => a < b ? -1 : 1));
+  const sorted = <T>(entries: Iterable<[string, T]>) =>
+    Object.fromEntries([...entries].sort(([a], [b]) => (a < b ? -1 : 1)));
   return { kinds: sorted(kinds as [string, string][]), types: sorted(Object.entries(types)) };
 }
 
 if (require.main === module) {
-  const { Dir: sources } = JSON.parse(execFileSync('go', ['mod', 'download', '-json', `k8s.io/kubernetes@${VERSION}`], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }));
+  const { Dir: sources } = JSON.parse(
+    execFileSync('go', ['mod', 'download', '-json', `k8s.io/kubernetes@${VERSION}`], {
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'inherit'],
+    }),
+  );
   const { definitions } = JSON.parse(readFileSync(join(sources, 'api/openapi-spec/swagger.json'), 'utf8'));
   const table = { source: `Kubernetes ${VERSION}, api/openapi-spec/swagger.json`, ...fieldTable(definitions) };
-  writeFileSync(join(__dirname, '../src/cli/check/schema/kubernetes-fields.json'), `${JSON.stringify(table, undefined, 1)}\n`);
+  writeFileSync(
+    join(__dirname, '../src/cli/check/schema/kubernetes-fields.json'),
+    `${JSON.stringify(table, undefined, 1)}\n`,
+  );
 }

@@ -15,7 +15,9 @@ export function withRows(page: string, rows: readonly string[][]): string {
   const lines = page.split('\n');
   for (const cells of rows) {
     const at = lines.findIndex((line) => line.startsWith(row(cells[0])));
-    if (at < 0) { throw new Error(`The page "${lines[0]}" has no row that begins with ${row(cells[0])}. Add one.`); }
+    if (at < 0) {
+      throw new Error(`The page "${lines[0]}" has no row that begins with ${row(cells[0])}. Add one.`);
+    }
     lines[at] = row(...cells);
   }
   return lines.join('\n');

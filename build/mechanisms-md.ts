@@ -43,7 +43,9 @@ export function confluentMarkdown(page = readFileSync(CONFLUENT_FILE, 'utf8')): 
 export function cassandraMarkdown(page = readFileSync(CASSANDRA_FILE, 'utf8')): string {
   return withTable(page, [
     ...head('operation', 'built-in objects', 'k8ssandra-operator'),
-    ...CASSANDRA.map((operation) => row(operation.name, cell(operation), cell(K8SSANDRA.find(({ name }) => name === operation.name)!))),
+    ...CASSANDRA.map((operation) =>
+      row(operation.name, cell(operation), cell(K8SSANDRA.find(({ name }) => name === operation.name)!)),
+    ),
   ]);
 }
 

@@ -23,7 +23,9 @@ interface Operation {
 /** The cluster of the examples. */
 export function cluster(): KafkaCluster {
   return new KafkaCluster(new Chart(new App(), 'operations', { namespace: 'orders' }), 'events', {
-    version: KafkaVersion.V4_3_1, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(100)),
+    version: KafkaVersion.V4_3_1,
+    replicas: 3,
+    storage: DataStorage.persistent(Size.gibibytes(100)),
   });
 }
 
@@ -47,7 +49,8 @@ export const OPERATIONS: readonly Operation[] = [
   {
     operation: 'restart, or a setting that needs one',
     library: `one member at a time; each delays its stop until it is safe (at most ${waits}), has a grace period of ${grace}, and is Ready when it is in sync again`,
-    person: 'apply the change while all members are Ready, or declare `guards.rollout` ([why](changes.md#changes-while-a-member-is-down))',
+    person:
+      'apply the change while all members are Ready, or declare `guards.rollout` ([why](changes.md#changes-while-a-member-is-down))',
     watched: [...WAY_BACK, 'KafkaUnderMinIsr', 'KafkaOfflinePartitions'],
   },
   {
@@ -64,8 +67,10 @@ export const OPERATIONS: readonly Operation[] = [
   },
   {
     operation: 'upgrade of Kafka',
-    library: 'a rolling restart with the new binaries, as above; a Job raises the metadata version after the last member is upgraded',
-    person: 'declare `metadataVersion` before the upgrade, and remove it when the new version has proven itself; after that, a downgrade is impossible',
+    library:
+      'a rolling restart with the new binaries, as above; a Job raises the metadata version after the last member is upgraded',
+    person:
+      'declare `metadataVersion` before the upgrade, and remove it when the new version has proven itself; after that, a downgrade is impossible',
     watched: [...WAY_BACK, 'KafkaMetadataErrors', 'KafkaMetadataLag'],
   },
   {
@@ -83,7 +88,8 @@ export const OPERATIONS: readonly Operation[] = [
   {
     operation: 'fewer brokers',
     library: 'a Job drains the declared brokers, and unregisters removed ones',
-    person: 'declare `draining` first, and fewer `replicas` when that Job is complete; check that the remaining disks have enough space',
+    person:
+      'declare `draining` first, and fewer `replicas` when that Job is complete; check that the remaining disks have enough space',
     watched: ['KafkaBrokersFenced', ...VOLUMES],
   },
   {
@@ -112,8 +118,10 @@ export const OPERATIONS: readonly Operation[] = [
   },
   {
     operation: 'loss of a disk',
-    library: 'a broker copies its data from the others, and a controller joins as a new voter; an outdated copy never becomes the leader',
-    person: 'delete the claim and the pod if the volume is gone; if a majority of the controllers lost their disks, restore one',
+    library:
+      'a broker copies its data from the others, and a controller joins as a new voter; an outdated copy never becomes the leader',
+    person:
+      'delete the claim and the pod if the volume is gone; if a majority of the controllers lost their disks, restore one',
     watched: ['KafkaLogDirectoryOffline', 'KafkaUnderReplicated', 'KafkaOfflinePartitions', 'KafkaUncleanElection'],
   },
   {
@@ -131,7 +139,9 @@ function link(name: string): string {
 function operationsTable(): string {
   return [
     ...head('operation', 'automatic', 'your steps', 'alerts'),
-    ...OPERATIONS.map(({ operation, library, person, watched }) => row(operation, library, person, watched.length > 0 ? watched.map(link).join(', ') : 'none')),
+    ...OPERATIONS.map(({ operation, library, person, watched }) =>
+      row(operation, library, person, watched.length > 0 ? watched.map(link).join(', ') : 'none'),
+    ),
   ].join('\n');
 }
 
@@ -144,9 +154,15 @@ function facts({ rule, severity, forSeconds }: AlertDefinition): string {
 export function operationsMarkdown(page: string): string {
   const between = /(?<=<!-- made -->\n)[^]*?(?=\n<!-- \/made -->)/;
   return ALERTS.reduce(
-    (text, alert) => text.replace(new RegExp(`^### ${alert.name}\n\n(> .*\n\n)?`, 'm'), () => `### ${alert.name}\n\n${facts(alert)}\n\n`),
+    (text, alert) =>
+      text.replace(
+        new RegExp(`^### ${alert.name}\n\n(> .*\n\n)?`, 'm'),
+        () => `### ${alert.name}\n\n${facts(alert)}\n\n`,
+      ),
     page.replace(between, operationsTable),
   );
 }
 
-if (require.main === module) { writeFileSync(FILE, operationsMarkdown(readFileSync(FILE, 'utf8'))); }
+if (require.main === module) {
+  writeFileSync(FILE, operationsMarkdown(readFileSync(FILE, 'utf8')));
+}

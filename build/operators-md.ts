@@ -9,11 +9,22 @@ const FILE = join(__dirname, '../docs/operators/README.md');
 
 function tables(): string {
   return [
-    ...head('operator, construct', 'lowest version (checked)', 'lowest Kubernetes', 'watches', 'Helm chart, or folder for Kustomize'),
-    ...CATALOGUE.map((entry) => row(
-      `\`${entry.name}\`, \`${entry.construct}\``, `${oldestVersion(entry)} (${entry.proven.join(', ')})`, `1.${entry.sources[0].leastKubernetesMinor}`,
-      entry.controllers.length === 0 ? 'nothing' : entry.watch || entry.watchedByChart ? 'selectable' : 'all', installedFrom(entry),
-    )),
+    ...head(
+      'operator, construct',
+      'lowest version (checked)',
+      'lowest Kubernetes',
+      'watches',
+      'Helm chart, or folder for Kustomize',
+    ),
+    ...CATALOGUE.map((entry) =>
+      row(
+        `\`${entry.name}\`, \`${entry.construct}\``,
+        `${oldestVersion(entry)} (${entry.proven.join(', ')})`,
+        `1.${entry.sources[0].leastKubernetesMinor}`,
+        entry.controllers.length === 0 ? 'nothing' : entry.watch || entry.watchedByChart ? 'selectable' : 'all',
+        installedFrom(entry),
+      ),
+    ),
     '',
     ...head('operator', 'effect of deleting', 'ports, by client'),
     ...CATALOGUE.map((entry) => row(`\`${entry.name}\``, entry.deleting.join('<br>'), portsByClient(entry))),
@@ -21,7 +32,11 @@ function tables(): string {
 }
 
 function portsByClient({ ports }: CatalogueEntry): string {
-  const of = (client: string) => ports.filter(({ from }) => from === client).map(({ to, number }) => `${number} (${to})`).join(', ');
+  const of = (client: string) =>
+    ports
+      .filter(({ from }) => from === client)
+      .map(({ to, number }) => `${number} (${to})`)
+      .join(', ');
   return [...new Set(ports.map(({ from }) => from))].map((client) => `${client}: ${of(client)}`).join('<br>') || 'none';
 }
 
@@ -35,4 +50,6 @@ export function operatorsMarkdown(page: string): string {
   return page.replace(/(?<=<!-- made -->\n)[^]*?(?=<!-- \/made -->)/, () => `${tables()}\n`);
 }
 
-if (require.main === module) { writeFileSync(FILE, operatorsMarkdown(readFileSync(FILE, 'utf8'))); }
+if (require.main === module) {
+  writeFileSync(FILE, operatorsMarkdown(readFileSync(FILE, 'utf8')));
+}

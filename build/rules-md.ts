@@ -14,7 +14,7 @@ export function rulesMarkdown(): string {
     '',
     'Each rule checks the plan of a workload against its guarantees. A violated rule is an error at synthesis, with the problem and the smallest',
     'change that fixes it. If a violation is acceptable, give the reason:',
-    '`acceptedRisks: [Risk.accept(Rule.STORAGE_DURABLE, \'rebuilt from the log in 5 minutes\')]`.',
+    "`acceptedRisks: [Risk.accept(Rule.STORAGE_DURABLE, 'rebuilt from the log in 5 minutes')]`.",
     'The manifests contain the reason.',
     '',
     ...head('id', 'constant', 'what it checks', 'source'),
@@ -26,10 +26,16 @@ export function rulesMarkdown(): string {
     'zone holds ceil(n/z). The loss of a zone is tolerated if it holds no more voters than the group can lose:',
     '',
     ...head('voters', 'majority', 'tolerated', 'most in one of 2 zones', 'of 3 zones', 'of 5 zones'),
-    ...[1, 2, 3, 4, 5, 6, 7].map((n) => row(n, majorityOf(n), toleratedBy(n), ...[2, 3, 5].map((z) =>
-      `${evenShare(n, z)}${evenShare(n, z) <= toleratedBy(n) ? ', may be lost' : ''}`))),
+    ...[1, 2, 3, 4, 5, 6, 7].map((n) =>
+      row(
+        n,
+        majorityOf(n),
+        toleratedBy(n),
+        ...[2, 3, 5].map((z) => `${evenShare(n, z)}${evenShare(n, z) <= toleratedBy(n) ? ', may be lost' : ''}`),
+      ),
+    ),
     '',
-    '- **Two zones can never survive the loss of one** with a majority: one of them holds at least half of the voters. You need a third zone; more voters don\'t help.',
+    "- **Two zones can never survive the loss of one** with a majority: one of them holds at least half of the voters. You need a third zone; more voters don't help.",
     '- An even number tolerates no more than the odd number below it, and four voters in three zones are worse than three.',
     '- Groups without votes serve as long as `copies - lost >= servesWith`. The loss of a node costs one copy, because each node holds at most one member.',
     '  The loss of a zone costs at most as many copies as the zone has members. If the system spreads copies over zones, each zone gets one copy before any',

@@ -14,7 +14,10 @@ async function main(): Promise<void> {
   try {
     const page = await browser.newPage({ viewport: { width: 1200, height: 800 } });
     await page.setContent(content);
-    await page.getByRole('button', { name: /^Lose zone/ }).nth(1).click();
+    await page
+      .getByRole('button', { name: /^Lose zone/ })
+      .nth(1)
+      .click();
     await page.getByRole('article').screenshot({ path: join(ROOT, 'docs/commands/survives.png') });
   } finally {
     await browser.close();

@@ -11,20 +11,40 @@ const FILE = join(__dirname, '../docs/training/controllers.md');
 function tables(): string {
   return [
     ...head('', ...RUNNERS.map(({ kind }) => `\`${kind}\``)),
-    row('declared by', ...RUNNERS.map(({ construct }) => construct.includes(' ') ? construct : `\`${construct}\``)),
+    row('declared by', ...RUNNERS.map(({ construct }) => (construct.includes(' ') ? construct : `\`${construct}\``))),
     row('runs', ...RUNNERS.map(({ systems }) => systems.join(', '))),
-    ...Object.values(Ability).map((ability) => row(ability, ...RUNNERS.map(({ abilities }) => `${abilities[ability].can ? 'yes' : 'no'}: ${abilities[ability].how}`))),
+    ...Object.values(Ability).map((ability) =>
+      row(
+        ability,
+        ...RUNNERS.map(({ abilities }) => `${abilities[ability].can ? 'yes' : 'no'}: ${abilities[ability].how}`),
+      ),
+    ),
     row('can wait in a queue of Kueue', ...RUNNERS.map(({ work }) => heldBack(work))),
     '',
     ...head('kind', 'sources'),
-    ...RUNNERS.map(({ kind, sources }) => row(`\`${kind}\``, sources.map((source) => `[${source.split('/').filter((part) => part !== '').at(-1)}](${source})`).join(', '))),
+    ...RUNNERS.map(({ kind, sources }) =>
+      row(
+        `\`${kind}\``,
+        sources
+          .map(
+            (source) =>
+              `[${source
+                .split('/')
+                .filter((part) => part !== '')
+                .at(-1)}](${source})`,
+          )
+          .join(', '),
+      ),
+    ),
   ].join('\n');
 }
 
 function heldBack(work: string): string {
   const integration = INTEGRATIONS.find(({ name }) => name === work);
   if (!integration) return 'no';
-  return integration.onUntil === undefined ? 'yes' : `yes before ${integration.onUntil}, later only if Kueue is configured for it; ${integration.note}`;
+  return integration.onUntil === undefined
+    ? 'yes'
+    : `yes before ${integration.onUntil}, later only if Kueue is configured for it; ${integration.note}`;
 }
 
 /** Returns the page with updated tables. */
@@ -32,4 +52,6 @@ export function trainingControllersMarkdown(page: string): string {
   return page.replace(/(?<=<!-- made -->\n)[^]*?(?=<!-- \/made -->)/, () => `${tables()}\n`);
 }
 
-if (require.main === module) { writeFileSync(FILE, trainingControllersMarkdown(readFileSync(FILE, 'utf8'))); }
+if (require.main === module) {
+  writeFileSync(FILE, trainingControllersMarkdown(readFileSync(FILE, 'utf8')));
+}

@@ -22,7 +22,11 @@ function systemsTable(): string {
   const tag = (image: string) => image.split(':')[1];
   return [
     ...head('Software', 'Accepted', 'Tested'),
-    row('Kubernetes', `1.${LOWEST_MINOR} or later`, `${KUBERNETES_VERSION}; API servers of ${API_SERVER_VERSIONS.join(' and ')}`),
+    row(
+      'Kubernetes',
+      `1.${LOWEST_MINOR} or later`,
+      `${KUBERNETES_VERSION}; API servers of ${API_SERVER_VERSIONS.join(' and ')}`,
+    ),
     row('Apache Kafka', `${OLDEST_KAFKA} or later`, TESTED_KAFKA_MINORS.join(', ')),
     row('PostgreSQL', `${OLDEST_POSTGRES} or later`, TESTED_POSTGRES_MAJORS.join(', ')),
     row('Valkey', `${OLDEST_VALKEY} or later; Redis 7.2`, `${TESTED_VALKEY_MINORS.join(', ')}; Redis 7.2`),
@@ -38,13 +42,18 @@ function systemsTable(): string {
 function operatorsTable(): string {
   return [
     ...head('Operator', 'Accepted', 'Checked'),
-    ...CATALOGUE.map((entry) => row(`\`${entry.construct}\``, `${oldestVersion(entry)} or later`, entry.proven.join(', '))),
+    ...CATALOGUE.map((entry) =>
+      row(`\`${entry.construct}\``, `${oldestVersion(entry)} or later`, entry.proven.join(', ')),
+    ),
   ].join('\n');
 }
 
 /** Returns the page with updated tables. */
 export function versionsMarkdown(page: string): string {
-  return page.replace(/(?<=<!-- made -->\n)[^]*?(?=<!-- \/made -->)/, () => `${systemsTable()}\n\n${operatorsTable()}\n`);
+  return page.replace(
+    /(?<=<!-- made -->\n)[^]*?(?=<!-- \/made -->)/,
+    () => `${systemsTable()}\n\n${operatorsTable()}\n`,
+  );
 }
 
 if (require.main === module) writeFileSync(FILE, versionsMarkdown(readFileSync(FILE, 'utf8')));

@@ -7,7 +7,21 @@ import { gitOpsDefinitions } from './api/definitions/git-ops';
 import { prometheusDefinitions } from './api/definitions/prometheus';
 import { strimziDefinitions } from './api/definitions/strimzi';
 import { trainingDefinitions } from './api/definitions/training';
-import { API_SERVER_VERSIONS, apiServer, argoCd, certManager, coredns, kube, kustomizeController, kwok, networkPolicies, missing as lacksForArtifacts, pause, promtool, tools } from './harness/artifacts';
+import {
+  API_SERVER_VERSIONS,
+  apiServer,
+  argoCd,
+  certManager,
+  coredns,
+  kube,
+  kustomizeController,
+  kwok,
+  networkPolicies,
+  missing as lacksForArtifacts,
+  pause,
+  promtool,
+  tools,
+} from './harness/artifacts';
 import { cacheFolder } from './harness/artifacts/cache';
 import { kubeStateMetrics, prometheusServer } from './harness/artifacts/prometheus';
 import { Parts } from './harness/cluster/parts';
@@ -28,7 +42,15 @@ import { Installable, installableJobset, installableTrainingOperator } from './s
 
 /** Programs that a run needs in addition to those for builds. */
 const PROGRAMS: Record<string, string> = {
-  git: 'git', openssl: 'openssl', mvn: 'Maven', java: 'a JDK', python3: 'Python 3', setpriv: 'util-linux', nsenter: 'util-linux', sysctl: 'procps', ps: 'procps',
+  git: 'git',
+  openssl: 'openssl',
+  mvn: 'Maven',
+  java: 'a JDK',
+  python3: 'Python 3',
+  setpriv: 'util-linux',
+  nsenter: 'util-linux',
+  sysctl: 'procps',
+  ps: 'procps',
 };
 
 const JOB_IMAGES: Record<FlinkJob, () => Promise<string>> = {
@@ -41,7 +63,8 @@ const JOB_IMAGES: Record<FlinkJob, () => Promise<string>> = {
 export function missing(): string[] {
   return [
     ...lacksForArtifacts(),
-    ...Object.entries(PROGRAMS).filter(([program]) => spawnSync('sh', ['-c', `command -v ${program}`]).status !== 0)
+    ...Object.entries(PROGRAMS)
+      .filter(([program]) => spawnSync('sh', ['-c', `command -v ${program}`]).status !== 0)
       .map(([program, of]) => `got no ${program} on the PATH; install ${of}`),
   ];
 }
@@ -51,7 +74,9 @@ type Last = 'kwok' | 'apiServers' | 'definitions' | 'complete';
 
 /** Builds the parts for suites that need no cluster. */
 export async function gatherAlone(suites: readonly Suite[]): Promise<void> {
-  if (suites.length === 0) { return; }
+  if (suites.length === 0) {
+    return;
+  }
   await promtool();
   await exporterJar();
 }
@@ -64,12 +89,24 @@ export async function gather(suites: readonly Suite[], up: boolean): Promise<Omi
   const certificates = await certManager();
   const enforcer = await networkPolicies();
   const images = [await pauseImage(path.dirname((await pause()).program))];
-  for (const each of kafkaVersions(suites, up)) { images.push(await kafkaImage(each)); }
-  for (const image of new Set(suites.flatMap((s) => s.images ?? []))) { images.push(await image.build()); }
-  for (const download of suites.flatMap((s) => s.downloads ?? [])) { await download(); }
-  for (const job of new Set(suites.flatMap((s) => s.jobs ?? []))) { images.push(await JOB_IMAGES[job]()); }
-  if (suites.some((s) => s.objectStore)) { images.push(await objectStoreImage()); }
-  if (suites.some((s) => s.alerts)) { await promtool(); }
+  for (const each of kafkaVersions(suites, up)) {
+    images.push(await kafkaImage(each));
+  }
+  for (const image of new Set(suites.flatMap((s) => s.images ?? []))) {
+    images.push(await image.build());
+  }
+  for (const download of suites.flatMap((s) => s.downloads ?? [])) {
+    await download();
+  }
+  for (const job of new Set(suites.flatMap((s) => s.jobs ?? []))) {
+    images.push(await JOB_IMAGES[job]());
+  }
+  if (suites.some((s) => s.objectStore)) {
+    images.push(await objectStoreImage());
+  }
+  if (suites.some((s) => s.alerts)) {
+    await promtool();
+  }
   if (suites.some((s) => s.prometheus)) {
     await prometheusServer();
     await kubeStateMetrics();
@@ -78,7 +115,9 @@ export async function gather(suites: readonly Suite[], up: boolean): Promise<Omi
     images.push(await exporterImage());
     await promtool();
   }
-  if (suites.some((s) => s.example === OWN_OPERATOR)) { images.push(await controllerImage()); }
+  if (suites.some((s) => s.example === OWN_OPERATOR)) {
+    images.push(await controllerImage());
+  }
   const flux = suites.some((s) => s.flux) ? await kustomizeController() : undefined;
   const argo = suites.some((s) => s.argoCd) ? await argoCd() : undefined;
   const training = await trainingParts(suites);
@@ -89,12 +128,22 @@ export async function gather(suites: readonly Suite[], up: boolean): Promise<Omi
 }
 
 /** Returns the images of trainers and operators, and the operators' manifests by name. */
-async function trainingParts(suites: readonly Suite[]): Promise<{ images: string[]; manifests: Record<string, string> }> {
+async function trainingParts(
+  suites: readonly Suite[],
+): Promise<{ images: string[]; manifests: Record<string, string> }> {
   const asked = new Set(suites.flatMap((s) => s.training ?? []));
-  const images: string[] = [], manifests: Record<string, string> = {};
-  if (asked.has('pytorch')) { images.push(await pytorchImage()); }
-  if (asked.has('tensorflow')) { images.push(await tensorflowImage()); }
-  const operators: [TrainingPart, () => Promise<Installable>][] = [['training-operator', installableTrainingOperator], ['jobset', installableJobset]];
+  const images: string[] = [],
+    manifests: Record<string, string> = {};
+  if (asked.has('pytorch')) {
+    images.push(await pytorchImage());
+  }
+  if (asked.has('tensorflow')) {
+    images.push(await tensorflowImage());
+  }
+  const operators: [TrainingPart, () => Promise<Installable>][] = [
+    ['training-operator', installableTrainingOperator],
+    ['jobset', installableJobset],
+  ];
   for (const [name, installable] of operators.filter(([each]) => asked.has(each))) {
     const operator = await installable();
     images.push(...operator.images);
@@ -106,19 +155,27 @@ async function trainingParts(suites: readonly Suite[]): Promise<{ images: string
 /** Returns the Kafka versions of the suites, or the newest one. */
 function kafkaVersions(suites: readonly Suite[], up: boolean): string[] {
   const worlds = suites.filter((s) => s.nodes).flatMap((s) => s.worlds);
-  const newest = up && suites.length === 0 || worlds.length > 0 || suites.some((s) => s.kafka);
-  return [...new Set([...newest ? [VERSION] : [], ...worlds.map((w) => w.version ?? VERSION)].map((v) => v.version))];
+  const newest = (up && suites.length === 0) || worlds.length > 0 || suites.some((s) => s.kafka);
+  return [...new Set([...(newest ? [VERSION] : []), ...worlds.map((w) => w.version ?? VERSION)].map((v) => v.version))];
 }
 
 /** Returns the additional parts for the last suites. */
 export async function gatherLast(suites: readonly Suite[]): Promise<Pick<Parts, Last>> {
-  const apiServers: Record<string, string> = {}, definitions: string[] = [];
+  const apiServers: Record<string, string> = {},
+    definitions: string[] = [];
   if (suites.some((s) => s.everyVersion)) {
     definitions.push(
-      await prometheusDefinitions(), await strimziDefinitions(), ...await gitOpsDefinitions(), await flinkDefinitions(), await trainingDefinitions(),
-      await cloudNativePgDefinitions(), await barmanPluginDefinitions(),
+      await prometheusDefinitions(),
+      await strimziDefinitions(),
+      ...(await gitOpsDefinitions()),
+      await flinkDefinitions(),
+      await trainingDefinitions(),
+      await cloudNativePgDefinitions(),
+      await barmanPluginDefinitions(),
     );
-    for (const each of API_SERVER_VERSIONS) { apiServers[each] = (await apiServer(each)).program; }
+    for (const each of API_SERVER_VERSIONS) {
+      apiServers[each] = (await apiServer(each)).program;
+    }
   }
   return { kwok: suites.some((s) => s.fakeNodes) ? await kwok() : undefined, apiServers, definitions, complete: true };
 }

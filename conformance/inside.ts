@@ -16,13 +16,16 @@ async function main(): Promise<number> {
   let enforced = () => false;
   if (folder) {
     execFileSync('mount', ['--make-rshared', '/']); // kubelet and runc need it; it only affects this mount namespace
-    for (const shared of ['/run', '/var/log/containers']) { // empty folders, because other clusters on this machine use them too
+    for (const shared of ['/run', '/var/log/containers']) {
+      // empty folders, because other clusters on this machine use them too
       fs.mkdirSync(shared, { recursive: true });
       execFileSync('mount', ['-t', 'tmpfs', '-o', 'mode=755', 'conformance', shared]);
     }
     const began = Date.now();
     const cluster = new LocalCluster(readParts(folder));
-    await cluster.up(words.includes(UP) || suites.some((s) => s.nodes) ? 3 : 0, GATES, (what) => console.log(`${((Date.now() - began) / 1000).toFixed(1)} s  ${what}`));
+    await cluster.up(words.includes(UP) || suites.some((s) => s.nodes) ? 3 : 0, GATES, (what) =>
+      console.log(`${((Date.now() - began) / 1000).toFixed(1)} s  ${what}`),
+    );
     enforced = () => enforcesPolicies(cluster.parts, cluster.processes);
     provisionVolumes(cluster.api, folder);
     await cluster.startCertManager();
@@ -36,15 +39,23 @@ Ctrl-C ends it.`);
       await new Promise(() => {});
     }
   }
-  const first = await jest(suites.filter((s) => !comesLast(s)), enforced);
+  const first = await jest(
+    suites.filter((s) => !comesLast(s)),
+    enforced,
+  );
   const last = suites.filter(comesLast);
-  if (last.length === 0) { return first; }
+  if (last.length === 0) {
+    return first;
+  }
   await completeParts(folder!);
   const second = await jest(last, enforced);
   return first || second;
 }
 
-main().then((code) => process.exit(code), (failed) => {
-  console.error(failed);
-  process.exit(1);
-});
+main().then(
+  (code) => process.exit(code),
+  (failed) => {
+    console.error(failed);
+    process.exit(1);
+  },
+);

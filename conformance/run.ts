@@ -19,31 +19,51 @@ import { ALL, suitesOf, UP, usage } from './suites';
 
 /** The signal handler. Before there is a cluster, it ends the builds with this program. */
 let stop: () => void = () => process.exit(130);
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) { process.on(signal, () => stop()); }
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
+  process.on(signal, () => stop());
+}
 
 async function main(): Promise<number> {
   const args = process.argv.slice(2);
-  if (args.includes('--help')) { console.log(usage()); return 0; }
+  if (args.includes('--help')) {
+    console.log(usage());
+    return 0;
+  }
   const at = args.indexOf('--kubeconfig');
   const kubeconfig = at < 0 ? undefined : args.splice(at, 2)[1];
-  if (at >= 0 && !kubeconfig) { throw new Error('--kubeconfig has no value. Add the path of the cluster\'s kubeconfig.'); }
-  if (kubeconfig && !fs.existsSync(kubeconfig)) { throw new Error(`--kubeconfig: the file ${kubeconfig} does not exist.`); }
-  if (kubeconfig && args.includes('--prove')) { throw new Error('--prove needs the cluster that a run starts. Omit --kubeconfig, or omit --prove.'); }
+  if (at >= 0 && !kubeconfig) {
+    throw new Error("--kubeconfig has no value. Add the path of the cluster's kubeconfig.");
+  }
+  if (kubeconfig && !fs.existsSync(kubeconfig)) {
+    throw new Error(`--kubeconfig: the file ${kubeconfig} does not exist.`);
+  }
+  if (kubeconfig && args.includes('--prove')) {
+    throw new Error('--prove needs the cluster that a run starts. Omit --kubeconfig, or omit --prove.');
+  }
   const prove = !kubeconfig && (args.includes('--prove') || args.includes(ALL));
   if (args.includes('--only')) {
     const pattern = args.splice(args.indexOf('--only'), 2)[1];
-    if (!pattern) { throw new Error('--only has no value. Add a part of a test\'s title.'); }
-    if (prove) { throw new Error('--only skips tests, but a proof needs all of them. Omit --only, or omit --prove and all.'); }
+    if (!pattern) {
+      throw new Error("--only has no value. Add a part of a test's title.");
+    }
+    if (prove) {
+      throw new Error('--only skips tests, but a proof needs all of them. Omit --only, or omit --prove and all.');
+    }
     process.env.CONFORMANCE_ONLY = pattern;
   }
   const commit = prove ? commitToProve() : undefined;
   const words = args.filter((a) => a !== '--prove');
   const suites = suitesOf(words, kubeconfig !== undefined, (suite) => {
     const proof = proven(suite);
-    if (proof) { console.log(`${suite}: skipped, because manifests and images are unchanged since its proof of ${proof.on} at ${proof.commit}`); }
+    if (proof) {
+      console.log(
+        `${suite}: skipped, because manifests and images are unchanged since its proof of ${proof.on} at ${proof.commit}`,
+      );
+    }
     return proof !== undefined;
   });
-  const alone = suites.filter((s) => s.alone && !words.includes(UP)), clustered = suites.filter((s) => !s.alone);
+  const alone = suites.filter((s) => s.alone && !words.includes(UP)),
+    clustered = suites.filter((s) => !s.alone);
   const names = words.includes(UP) ? [UP] : clustered.map((s) => s.name);
 
   const figures = path.join(cacheFolder(), `figures-${process.pid}`);
@@ -53,21 +73,31 @@ async function main(): Promise<number> {
   try {
     await gatherAlone(alone);
     const first = await jest(alone);
-    if (names.length === 0) { return first; }
-    const second = kubeconfig ? await onGivenCluster(names, kubeconfig) : await onOwnCluster(names, clustered, (version) => kubernetes = version);
+    if (names.length === 0) {
+      return first;
+    }
+    const second = kubeconfig
+      ? await onGivenCluster(names, kubeconfig)
+      : await onOwnCluster(names, clustered, (version) => (kubernetes = version));
     return first || second;
   } finally {
-    if (commit) { keepProofs(figures, commit, kubernetes); }
+    if (commit) {
+      keepProofs(figures, commit, kubernetes);
+    }
   }
 }
 
 /** Writes the proofs of the suites that have passed, also if others have failed or the run was interrupted. */
 function keepProofs(journal: string, commit: string, kubernetes: string): void {
   const passed = passedSuites(journal);
-  if (passed.length === 0) { return; }
+  if (passed.length === 0) {
+    return;
+  }
   const changed = changedSince(commit);
   if (changed.length > 0) {
-    throw new Error(`No proof is written, because these files changed during the run: ${changed.join(', ')}. Run it again in a working tree that nothing edits.`);
+    throw new Error(
+      `No proof is written, because these files changed during the run: ${changed.join(', ')}. Run it again in a working tree that nothing edits.`,
+    );
   }
   writeProof(passed, commit, kubernetes);
   updatePages(withOutdated(readProof()));
@@ -75,27 +105,59 @@ function keepProofs(journal: string, commit: string, kubernetes: string): void {
 }
 
 function onGivenCluster(names: readonly string[], kubeconfig: string): Promise<number> {
-  return ended(spawn(process.execPath, ['--import', 'tsx', path.join(__dirname, 'inside.ts'), ...names], {
-    stdio: 'inherit', env: { ...process.env, CONFORMANCE_KUBECONFIG: path.resolve(kubeconfig) },
-  }));
+  return ended(
+    spawn(process.execPath, ['--import', 'tsx', path.join(__dirname, 'inside.ts'), ...names], {
+      stdio: 'inherit',
+      env: { ...process.env, CONFORMANCE_KUBECONFIG: path.resolve(kubeconfig) },
+    }),
+  );
 }
 
 /** `starts` gets the version of Kubernetes. */
-async function onOwnCluster(names: readonly string[], clustered: readonly Suite[], starts: (version: string) => void): Promise<number> {
+async function onOwnCluster(
+  names: readonly string[],
+  clustered: readonly Suite[],
+  starts: (version: string) => void,
+): Promise<number> {
   const lacking = missing();
   if (lacking.length > 0) {
-    throw new Error(`this machine can't run a cluster: ${lacking.join('; ')}. Or use an existing cluster: npm run conformance -- --kubeconfig <file>`);
+    throw new Error(
+      `this machine can't run a cluster: ${lacking.join('; ')}. Or use an existing cluster: npm run conformance -- --kubeconfig <file>`,
+    );
   }
   const cache = cacheFolder();
-  for (const run of removeLeftovers(cache)) { console.log(`removed what run ${run} had left behind`); }
+  for (const run of removeLeftovers(cache)) {
+    console.log(`removed what run ${run} had left behind`);
+  }
   const parts = await gather(clustered, names.includes(UP));
   starts(parts.version);
   const { run, folder } = newRun(cache);
   writeParts({ ...parts, run, folder, apiServers: {}, definitions: [], complete: false });
   // pdeathsig: if this program is killed, unshare also ends, and with it (--kill-child) the first process of the namespace.
-  const inner = spawn('setpriv', ['--pdeathsig', 'KILL', '--', 'unshare', '--net', '--mount', '--pid', '--fork', '--mount-proc', '--kill-child', '--',
-    'tini', '--', process.execPath, '--import', 'tsx', path.join(__dirname, 'inside.ts'), ...names],
-  { stdio: 'inherit', env: { ...process.env, ...parts.env, CONFORMANCE_RUN: folder } });
+  const inner = spawn(
+    'setpriv',
+    [
+      '--pdeathsig',
+      'KILL',
+      '--',
+      'unshare',
+      '--net',
+      '--mount',
+      '--pid',
+      '--fork',
+      '--mount-proc',
+      '--kill-child',
+      '--',
+      'tini',
+      '--',
+      process.execPath,
+      '--import',
+      'tsx',
+      path.join(__dirname, 'inside.ts'),
+      ...names,
+    ],
+    { stdio: 'inherit', env: { ...process.env, ...parts.env, CONFORMANCE_RUN: folder } },
+  );
   stop = () => inner.kill('SIGKILL'); // the rest of this function cleans up
   const end = ended(inner);
   try {
@@ -112,17 +174,22 @@ async function onOwnCluster(names: readonly string[], clustered: readonly Suite[
 /** CONFORMANCE_LOGS is a folder in which the cluster's logs are kept. */
 function keepLogs(folder: string): void {
   const to = process.env.CONFORMANCE_LOGS;
-  if (to) { fs.cpSync(path.join(folder, 'log'), to, { recursive: true }); }
+  if (to) {
+    fs.cpSync(path.join(folder, 'log'), to, { recursive: true });
+  }
 }
 
 function ended(child: ReturnType<typeof spawn>): Promise<number> {
   return new Promise((resolve, reject) => {
     child.on('error', reject);
-    child.on('close', (code, signal) => resolve(signal ? 130 : code ?? 1));
+    child.on('close', (code, signal) => resolve(signal ? 130 : (code ?? 1)));
   });
 }
 
-main().then((code) => process.exit(code), (failed) => {
-  console.error(failed instanceof Error ? failed.message : failed);
-  process.exit(2);
-});
+main().then(
+  (code) => process.exit(code),
+  (failed) => {
+    console.error(failed instanceof Error ? failed.message : failed);
+    process.exit(2);
+  },
+);

@@ -49,32 +49,49 @@ export const SUITES: readonly Suite[] = [
 ];
 
 /** Names for groups of suites. */
-export const ALL = 'all', SHORT = 'short', CHANGED = 'changed', UP = 'up';
+export const ALL = 'all',
+  SHORT = 'short',
+  CHANGED = 'changed',
+  UP = 'up';
 const GROUPS = [ALL, SHORT, CHANGED, UP];
 
 /**
  * Returns the suites with these names. Without names, all suites are returned.
  * @param proven whether a long suite's proof is valid for the current manifests and images
  */
-export function suitesOf(words: readonly string[], given: boolean, proven: (suite: string) => boolean): readonly Suite[] {
+export function suitesOf(
+  words: readonly string[],
+  given: boolean,
+  proven: (suite: string) => boolean,
+): readonly Suite[] {
   const known = new Map(SUITES.map((s) => [s.name, s]));
   for (const word of words) {
     if (!GROUPS.includes(word) && !known.has(word)) {
       throw new Error(`there is no suite ${word}. Use one of these: ${[...known.keys(), ...GROUPS].join(', ')}`);
     }
   }
-  if (words.includes(UP)) { return SUITES.filter((s) => words.includes(s.name)); }
+  if (words.includes(UP)) {
+    return SUITES.filter((s) => words.includes(s.name));
+  }
   const ofWord = (word: string): readonly Suite[] => {
-    if (word === ALL) { return SUITES; }
-    if (word === SHORT) { return SUITES.filter((s) => !s.long); }
+    if (word === ALL) {
+      return SUITES;
+    }
+    if (word === SHORT) {
+      return SUITES.filter((s) => !s.long);
+    }
     return word === CHANGED ? changed(given, proven) : [known.get(word)!];
   };
   const named = [...new Set((words.length === 0 ? [ALL] : words).flatMap(ofWord))];
   const refused = given ? named.filter((s) => s.powerOverNodes) : [];
   if (refused.length > 0 && refused.length === named.length) {
-    throw new Error(`${refused.map((s) => s.name).join(', ')}: needs control over nodes, which --kubeconfig does not give. Omit that option (Linux, root).`);
+    throw new Error(
+      `${refused.map((s) => s.name).join(', ')}: needs control over nodes, which --kubeconfig does not give. Omit that option (Linux, root).`,
+    );
   }
-  for (const suite of refused) { console.log(`skipped: ${suite.name} needs control over nodes`); }
+  for (const suite of refused) {
+    console.log(`skipped: ${suite.name} needs control over nodes`);
+  }
   return named.filter((s) => !refused.includes(s));
 }
 
@@ -99,9 +116,12 @@ export function usage(): string {
     line(ALL, 'all suites; their measurements are written to docs/reference/proof.json'),
     line(SHORT, 'the suites that take a few minutes, which .ci/run runs'),
     line(CHANGED, 'all suites except long ones with a valid proof for the current manifests and images'),
-    line(UP, 'only a cluster, until you press Ctrl-C; it has the images of the named suites, or else Kafka\'s'),
+    line(UP, "only a cluster, until you press Ctrl-C; it has the images of the named suites, or else Kafka's"),
     '',
-    line('--prove', 'write the measurements of the suites that pass to docs/reference/proof.json; all changes must be committed'),
+    line(
+      '--prove',
+      'write the measurements of the suites that pass to docs/reference/proof.json; all changes must be committed',
+    ),
     line('--only', 'run only the tests whose titles match this regular expression'),
     line('--kubeconfig', 'use this cluster, and skip suites that need control over its nodes'),
   ].join('\n');

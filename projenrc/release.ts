@@ -25,7 +25,12 @@ export const RELEASE_OPTIONS = {
   jsiiReleaseVersion: '0.2.1061', // publib runs with the credentials, so it is pinned
   releaseToNpm: false, // `configureRelease` adds the job, because this option has no AS_TESTED
   publishToPypi: { distName: 'cdk8s-data', module: 'cdk8s_data', trustedPublishing: true, ...AS_TESTED },
-  publishToMaven: { javaPackage: 'io.github.cdk8sdata', mavenGroupId: 'io.github.cdk8s-data', mavenArtifactId: 'cdk8s-data', ...AS_TESTED },
+  publishToMaven: {
+    javaPackage: 'io.github.cdk8sdata',
+    mavenGroupId: 'io.github.cdk8s-data',
+    mavenArtifactId: 'cdk8s-data',
+    ...AS_TESTED,
+  },
   publishToGo: { moduleName: 'github.com/cdk8s-data/cdk8s-data-go', packageName: 'cdk8sdata', ...AS_TESTED },
 } satisfies Partial<cdk8s.ConstructLibraryCdk8sOptions>;
 
@@ -36,8 +41,12 @@ export function configureRelease(project: cdk8s.ConstructLibraryCdk8s): void {
   project.release!.addJobs({ provenance: provenanceJob() });
 
   const workflow = project.github!.tryFindWorkflow('release')!.file!;
-  workflow.addOverride('on.workflow_dispatch.inputs.version', { description: 'The version, such as 1.2.0', required: true, type: 'string' });
-  workflow.addOverride('jobs.release.if', 'github.ref == \'refs/heads/main\'');
+  workflow.addOverride('on.workflow_dispatch.inputs.version', {
+    description: 'The version, such as 1.2.0',
+    required: true,
+    type: 'string',
+  });
+  workflow.addOverride('jobs.release.if', "github.ref == 'refs/heads/main'");
   workflow.addOverride('jobs.release.permissions.contents', JobPermission.READ); // it runs the code of all dependencies
 }
 
@@ -76,8 +85,13 @@ function provenanceJob(): github.workflows.Job {
     runsOn: ['ubuntu-latest'],
     permissions: { contents: JobPermission.READ, idToken: JobPermission.WRITE, attestations: JobPermission.WRITE },
     steps: [
-      github.WorkflowSteps.downloadArtifact({ with: { artifactIds: ['${{ needs.release.outputs.artifact_id }}'], path: 'dist' } }),
-      { uses: 'actions/attest-build-provenance@v4.1.0', with: { 'subject-path': ['dist/js/*.tgz', 'dist/python/*', 'dist/java/**/*.jar'].join('\n') } },
+      github.WorkflowSteps.downloadArtifact({
+        with: { artifactIds: ['${{ needs.release.outputs.artifact_id }}'], path: 'dist' },
+      }),
+      {
+        uses: 'actions/attest-build-provenance@v4.1.0',
+        with: { 'subject-path': ['dist/js/*.tgz', 'dist/python/*', 'dist/java/**/*.jar'].join('\n') },
+      },
     ],
   };
 }

@@ -20,7 +20,7 @@ export function filesOf({ id, source, values = [], mend }: SetUp): { name: strin
   if (!isChart(source)) return [{ name: `${id}.yaml`, command: curlCommand(source) }];
   return [
     { name: `${id}.yaml`, command: helmCommand(source, values) },
-    ...mend ? [{ name: `${id}.mended.yaml`, command: helmCommand(source, [...values, ...mend]) }] : [],
+    ...(mend ? [{ name: `${id}.mended.yaml`, command: helmCommand(source, [...values, ...mend]) }] : []),
   ];
 }
 
@@ -31,14 +31,22 @@ export function judge(setUp: SetUp, folder: string): Judged {
     return readFileSync(join(folder, name), 'utf8');
   });
   const { id, mend } = setUp;
-  const [plain, mended] = [text, rendered ?? withValues(text, mend ?? [])].map((one) => survey(readManifests([{ name: id, text: one }])).systems);
-  if (plain.length === 0) throw new Error(`${id}.yaml in ${folder} has no data system. Write it again with: ${filesOf(setUp)[0].command}`);
+  const [plain, mended] = [text, rendered ?? withValues(text, mend ?? [])].map(
+    (one) => survey(readManifests([{ name: id, text: one }])).systems,
+  );
+  if (plain.length === 0) {
+    throw new Error(`${id}.yaml in ${folder} has no data system. Write it again with: ${filesOf(setUp)[0].command}`);
+  }
   const systems = plain.map((before) => ({ before, after: mended.find(({ name }) => name === before.name) }));
   if (!systems.every((pair): pair is Judged['systems'][number] => pair.after !== undefined)) {
     throw new Error(`The values that should mend ${id} rename or remove a data system. Make them a separate set-up.`);
   }
-  const improves = systems.some(({ before, after }) => EVENTS.some((event) => isWorse(before.events[event].verdict, after.events[event].verdict)));
-  if (mend !== undefined && !improves) throw new Error(`The values that should mend ${id} improve no verdict. Correct or remove them.`);
+  const improves = systems.some(({ before, after }) =>
+    EVENTS.some((event) => isWorse(before.events[event].verdict, after.events[event].verdict)),
+  );
+  if (mend !== undefined && !improves) {
+    throw new Error(`The values that should mend ${id} improve no verdict. Correct or remove them.`);
+  }
   return { setUp, systems };
 }
 
@@ -48,7 +56,9 @@ function withValues(text: string, values: string[]): string {
   for (const assignment of values) {
     const [object, ...path] = assignment.slice(0, assignment.indexOf('=')).split('.');
     const value: unknown = parse(assignment.slice(assignment.indexOf('=') + 1));
-    const document = documents.find((one) => [one.get('kind'), `${one.get('kind')}/${one.getIn(['metadata', 'name'])}`].includes(object));
+    const document = documents.find((one) =>
+      [one.get('kind'), `${one.get('kind')}/${one.getIn(['metadata', 'name'])}`].includes(object),
+    );
     if (document === undefined) throw new Error(`The example has no ${object}, so ${assignment} can't be set.`);
     document.setIn(path, value);
   }

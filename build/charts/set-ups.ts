@@ -14,7 +14,9 @@ export interface SetUp {
   readonly mend?: string[];
 }
 
-const chart = (repository: string) => (name: string, version: string): Chart => ({ name, version, repository });
+const chart =
+  (repository: string) =>
+  (name: string, version: string): Chart => ({ name, version, repository });
 const example = (project: string, ref: string, ...paths: string[]): Example => ({ project, ref, paths });
 
 const bitnami = chart('oci://registry-1.docker.io/bitnamicharts');
@@ -26,7 +28,14 @@ const CRUNCHY = 'postgres-operator.crunchydata.com';
 
 /** Constraints that require an even spread over zones of the pods with a label. */
 function zoneSpread(value: string, label: string): object[] {
-  return [{ maxSkew: 1, topologyKey: ZONE, whenUnsatisfiable: 'DoNotSchedule', labelSelector: { matchLabels: { [label]: value } } }];
+  return [
+    {
+      maxSkew: 1,
+      topologyKey: ZONE,
+      whenUnsatisfiable: 'DoNotSchedule',
+      labelSelector: { matchLabels: { [label]: value } },
+    },
+  ];
 }
 
 function overZones(path: string, value: string, label = 'app.kubernetes.io/name'): string {
@@ -49,7 +58,9 @@ export const SET_UPS: Record<string, SetUp[]> = {
       mend: [
         'postgresql.extraEnvVars=[{"name":"POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS","value":"1"}]',
         'pgpool.replicaCount=2',
-        ...['postgresql', 'pgpool'].map((part) => overZones(`${part}.topologySpreadConstraints`, part, 'app.kubernetes.io/component')),
+        ...['postgresql', 'pgpool'].map((part) =>
+          overZones(`${part}.topologySpreadConstraints`, part, 'app.kubernetes.io/component'),
+        ),
       ],
     },
     {
@@ -65,7 +76,11 @@ export const SET_UPS: Record<string, SetUp[]> = {
     {
       id: 'crunchy',
       title: 'Crunchy Postgres, high availability example',
-      source: example('CrunchyData/postgres-operator-examples', 'bf03957', 'kustomize/high-availability/ha-postgres.yaml'),
+      source: example(
+        'CrunchyData/postgres-operator-examples',
+        'bf03957',
+        'kustomize/high-availability/ha-postgres.yaml',
+      ),
       mend: [
         'PostgresCluster.spec.patroni.dynamicConfiguration.synchronous_mode=true',
         overZones('PostgresCluster.spec.instances.0.topologySpreadConstraints', 'pgha1', `${CRUNCHY}/instance-set`),
@@ -78,12 +93,14 @@ export const SET_UPS: Record<string, SetUp[]> = {
       source: percona('pg-db', '3.0.0'),
       mend: [
         'patroni.dynamicConfiguration.synchronous_mode=true',
-        `instances=${JSON.stringify([{
-          name: 'instance1',
-          replicas: 3,
-          dataVolumeClaimSpec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '5Gi' } } },
-          topologySpreadConstraints: zoneSpread('instance1', `${CRUNCHY}/instance-set`),
-        }])}`,
+        `instances=${JSON.stringify([
+          {
+            name: 'instance1',
+            replicas: 3,
+            dataVolumeClaimSpec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '5Gi' } } },
+            topologySpreadConstraints: zoneSpread('instance1', `${CRUNCHY}/instance-set`),
+          },
+        ])}`,
         overZones('proxy.pgBouncer.topologySpreadConstraints', 'pgbouncer', `${CRUNCHY}/role`),
       ],
     },
@@ -96,7 +113,12 @@ export const SET_UPS: Record<string, SetUp[]> = {
     },
   ],
   'MySQL and MariaDB': [
-    { id: 'bitnami-mysql', title: 'Bitnami MySQL with replication', source: bitnami('mysql', '14.0.3'), values: ['architecture=replication'] },
+    {
+      id: 'bitnami-mysql',
+      title: 'Bitnami MySQL with replication',
+      source: bitnami('mysql', '14.0.3'),
+      values: ['architecture=replication'],
+    },
     {
       id: 'bitnami-mariadb',
       title: 'Bitnami MariaDB',
@@ -113,7 +135,10 @@ export const SET_UPS: Record<string, SetUp[]> = {
       id: 'mariadb-operator',
       title: 'MariaDB operator, Galera example',
       source: example('mariadb-operator/mariadb-operator', '26.6.0', 'examples/manifests/mariadb_galera.yaml'),
-      mend: ['MariaDB.spec.affinity.antiAffinityEnabled=true', overZones('MariaDB.spec.topologySpreadConstraints', 'mariadb-galera', 'app.kubernetes.io/instance')],
+      mend: [
+        'MariaDB.spec.affinity.antiAffinityEnabled=true',
+        overZones('MariaDB.spec.topologySpreadConstraints', 'mariadb-galera', 'app.kubernetes.io/instance'),
+      ],
     },
     {
       id: 'mysql-innodbcluster',
@@ -148,7 +173,11 @@ export const SET_UPS: Record<string, SetUp[]> = {
       note: 'Sentinel shortens an outage to a failover. Redis replicates asynchronously, so a failover can lose the last writes.',
     },
     { id: 'bitnami-redis-cluster', title: 'Bitnami Redis Cluster', source: bitnami('redis-cluster', '13.0.4') },
-    { id: 'redis-ha', title: 'DandyDeveloper redis-ha', source: chart('https://dandydeveloper.github.io/charts')('redis-ha', '4.39.0') },
+    {
+      id: 'redis-ha',
+      title: 'DandyDeveloper redis-ha',
+      source: chart('https://dandydeveloper.github.io/charts')('redis-ha', '4.39.0'),
+    },
     {
       id: 'opstree-redis-cluster',
       title: 'Opstree Redis operator, cluster example',
@@ -158,7 +187,12 @@ export const SET_UPS: Record<string, SetUp[]> = {
       id: 'valkey',
       title: 'Valkey',
       source: chart('https://valkey.io/valkey-helm')('valkey', '0.11.0'),
-      mend: ['dataStorage.enabled=true', 'dataStorage.requestedSize=8Gi', 'deploymentStrategy=Recreate', 'valkeyConfig=appendonly yes'],
+      mend: [
+        'dataStorage.enabled=true',
+        'dataStorage.requestedSize=8Gi',
+        'deploymentStrategy=Recreate',
+        'valkeyConfig=appendonly yes',
+      ],
     },
   ],
   'MongoDB': [
@@ -172,14 +206,28 @@ export const SET_UPS: Record<string, SetUp[]> = {
     {
       id: 'mongodb-community',
       title: 'MongoDB Community operator, example',
-      source: example('mongodb/mongodb-kubernetes-operator', 'v0.13.0', 'config/samples/mongodb.com_v1_mongodbcommunity_cr.yaml'),
-      mend: [overZones('MongoDBCommunity.spec.statefulSet.spec.template.spec.topologySpreadConstraints', 'example-mongodb-svc', 'app')],
+      source: example(
+        'mongodb/mongodb-kubernetes-operator',
+        'v0.13.0',
+        'config/samples/mongodb.com_v1_mongodbcommunity_cr.yaml',
+      ),
+      mend: [
+        overZones(
+          'MongoDBCommunity.spec.statefulSet.spec.template.spec.topologySpreadConstraints',
+          'example-mongodb-svc',
+          'app',
+        ),
+      ],
     },
     {
       id: 'percona-mongodb',
       title: 'Percona Server for MongoDB',
       source: percona('psmdb-db', '1.22.2'),
-      mend: [...['replsets.rs0', 'sharding.configrs', 'sharding.mongos'].map((part) => `${part}.affinity.antiAffinityTopologyKey=${ZONE}`)],
+      mend: [
+        ...['replsets.rs0', 'sharding.configrs', 'sharding.mongos'].map(
+          (part) => `${part}.affinity.antiAffinityTopologyKey=${ZONE}`,
+        ),
+      ],
     },
   ],
   'Cassandra': [
@@ -193,14 +241,20 @@ export const SET_UPS: Record<string, SetUp[]> = {
     {
       id: 'cass-operator',
       title: 'K8ssandra cass-operator, example with three nodes',
-      source: example('k8ssandra/cass-operator', 'v1.32.0', 'config/samples/example-cassdc-three-nodes-single-rack.yaml'),
-      mend: [`CassandraDatacenter.spec.racks=${JSON.stringify([1, 2, 3].map((n) => ({ name: `rack${n}`, nodeAffinityLabels: { [ZONE]: `zone-${n}` } })))}`],
+      source: example(
+        'k8ssandra/cass-operator',
+        'v1.32.0',
+        'config/samples/example-cassdc-three-nodes-single-rack.yaml',
+      ),
+      mend: [
+        `CassandraDatacenter.spec.racks=${JSON.stringify([1, 2, 3].map((n) => ({ name: `rack${n}`, nodeAffinityLabels: { [ZONE]: `zone-${n}` } })))}`,
+      ],
     },
   ],
   'Elasticsearch and OpenSearch': [
     {
       id: 'elasticsearch',
-      title: 'Elastic\'s Elasticsearch chart',
+      title: "Elastic's Elasticsearch chart",
       source: elastic('elasticsearch', '8.5.1'),
       mend: [`antiAffinityTopologyKey=${ZONE}`],
     },
@@ -209,7 +263,11 @@ export const SET_UPS: Record<string, SetUp[]> = {
       title: 'Elastic Cloud on Kubernetes, example',
       source: example('elastic/cloud-on-k8s', 'v3.5.0', 'config/samples/elasticsearch/elasticsearch.yaml'),
       mend: [
-        overZones('Elasticsearch.spec.nodeSets.0.podTemplate.spec.topologySpreadConstraints', 'elasticsearch-sample', 'elasticsearch.k8s.elastic.co/cluster-name'),
+        overZones(
+          'Elasticsearch.spec.nodeSets.0.podTemplate.spec.topologySpreadConstraints',
+          'elasticsearch-sample',
+          'elasticsearch.k8s.elastic.co/cluster-name',
+        ),
       ],
     },
     {
@@ -222,13 +280,17 @@ export const SET_UPS: Record<string, SetUp[]> = {
       id: 'opensearch-operator',
       title: 'OpenSearch operator, cluster chart',
       source: chart('https://opensearch-project.github.io/opensearch-k8s-operator')('opensearch-cluster', '3.3.0'),
-      mend: [`cluster.nodePools=${JSON.stringify([{
-        component: 'masters',
-        replicas: 3,
-        diskSize: '30Gi',
-        roles: ['master', 'data'],
-        topologySpreadConstraints: zoneSpread('masters', 'opensearch.org/opensearch-nodepool'),
-      }])}`],
+      mend: [
+        `cluster.nodePools=${JSON.stringify([
+          {
+            component: 'masters',
+            replicas: 3,
+            diskSize: '30Gi',
+            roles: ['master', 'data'],
+            topologySpreadConstraints: zoneSpread('masters', 'opensearch.org/opensearch-nodepool'),
+          },
+        ])}`,
+      ],
     },
   ],
   'ClickHouse': [
@@ -236,12 +298,20 @@ export const SET_UPS: Record<string, SetUp[]> = {
       id: 'bitnami-clickhouse',
       title: 'Bitnami ClickHouse',
       source: bitnami('clickhouse', '9.4.4'),
-      mend: ['distributeReplicasByZone=true', 'podAntiAffinityPreset=hard', overZones('keeper.topologySpreadConstraints', 'keeper', 'app.kubernetes.io/component')],
+      mend: [
+        'distributeReplicasByZone=true',
+        'podAntiAffinityPreset=hard',
+        overZones('keeper.topologySpreadConstraints', 'keeper', 'app.kubernetes.io/component'),
+      ],
     },
     {
       id: 'altinity',
       title: 'Altinity operator, replication example',
-      source: example('Altinity/clickhouse-operator', 'release-0.25.6', 'docs/chi-examples/04-replication-zookeeper-05-simple-PV.yaml'),
+      source: example(
+        'Altinity/clickhouse-operator',
+        'release-0.25.6',
+        'docs/chi-examples/04-replication-zookeeper-05-simple-PV.yaml',
+      ),
     },
   ],
   'Kafka, RabbitMQ and NATS': [
@@ -260,22 +330,33 @@ export const SET_UPS: Record<string, SetUp[]> = {
       title: 'Strimzi, persistent example',
       source: example('strimzi/strimzi-kafka-operator', '1.2.0', 'examples/kafka/kafka-persistent.yaml'),
       mend: ['controller', 'broker'].map((pool) =>
-        overZones(`KafkaNodePool/${pool}.spec.template.pod.topologySpreadConstraints`, pool, 'strimzi.io/pool-name')),
+        overZones(`KafkaNodePool/${pool}.spec.template.pod.topologySpreadConstraints`, pool, 'strimzi.io/pool-name'),
+      ),
     },
     {
       id: 'bitnami-rabbitmq',
       title: 'Bitnami RabbitMQ with three nodes',
       source: bitnami('rabbitmq', '16.0.14'),
       values: ['replicaCount=3'],
-      mend: ['podAntiAffinityPreset=hard', 'extraConfiguration=default_queue_type = quorum', overZones('topologySpreadConstraints', 'rabbitmq')],
+      mend: [
+        'podAntiAffinityPreset=hard',
+        'extraConfiguration=default_queue_type = quorum',
+        overZones('topologySpreadConstraints', 'rabbitmq'),
+      ],
     },
     {
       id: 'rabbitmq-operator',
       title: 'RabbitMQ cluster operator, production example',
-      source: example('rabbitmq/cluster-operator', 'v2.22.3',
-        'docs/examples/production-ready/rabbitmq.yaml', 'docs/examples/production-ready/pod-disruption-budget.yaml'),
+      source: example(
+        'rabbitmq/cluster-operator',
+        'v2.22.3',
+        'docs/examples/production-ready/rabbitmq.yaml',
+        'docs/examples/production-ready/pod-disruption-budget.yaml',
+      ),
       note: 'The example is meant for quorum queues, which clients declare. The verdicts are for queues that are declared without a type.',
-      mend: ['RabbitmqCluster.spec.rabbitmq.additionalConfig="cluster_partition_handling = pause_minority\\ndefault_queue_type = quorum"'],
+      mend: [
+        'RabbitmqCluster.spec.rabbitmq.additionalConfig="cluster_partition_handling = pause_minority\\ndefault_queue_type = quorum"',
+      ],
     },
     {
       id: 'nats',

@@ -33,7 +33,7 @@ export function helmCommand({ name, version, repository }: Chart, values: string
 /** The shell command that prints the files of an example. */
 export function curlCommand({ project, ref, paths }: Example): string {
   const addresses = paths.map((path) => `https://raw.githubusercontent.com/${project}/${ref}/${path}`);
-  return ['curl -fsSL', ...paths.length > 1 ? ["-w '\\n---\\n'"] : [], ...addresses].join(' ');
+  return ['curl -fsSL', ...(paths.length > 1 ? ["-w '\\n---\\n'"] : []), ...addresses].join(' ');
 }
 
 export function helmFlag(value: string): string {

@@ -11,7 +11,9 @@ export interface Inspection {
 }
 
 interface Manifest {
-  readonly Descriptor: { readonly platform?: { readonly os: string; readonly architecture: string; readonly variant?: string } };
+  readonly Descriptor: {
+    readonly platform?: { readonly os: string; readonly architecture: string; readonly variant?: string };
+  };
 }
 
 /** Docker prints a list for an image with several platforms, and otherwise one manifest. */
@@ -32,7 +34,10 @@ export function problemOf({ build }: KnownImage, { status, stdout, stderr }: Ins
 }
 
 function inspect(name: string): Inspection {
-  const result = spawnSync('docker', ['manifest', 'inspect', '--verbose', name], { encoding: 'utf8', timeout: 300_000 });
+  const result = spawnSync('docker', ['manifest', 'inspect', '--verbose', name], {
+    encoding: 'utf8',
+    timeout: 300_000,
+  });
   return result.error ? { status: null, stdout: '', stderr: result.error.message } : result;
 }
 

@@ -11,7 +11,9 @@ import { ValkeyVersion } from '../../src/systems/valkey/valkey-version';
 
 /** Returns the versions of the constants of a class, such as `KafkaVersion.V4_3_1`. */
 function constantsOf(versions: object): string[] {
-  return Object.entries(versions).filter(([name]) => /^V\d/.test(name)).map(([, { version }]) => version);
+  return Object.entries(versions)
+    .filter(([name]) => /^V\d/.test(name))
+    .map(([, { version }]) => version);
 }
 
 const VERSIONS = new Map<KnownImage, readonly string[]>([

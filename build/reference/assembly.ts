@@ -62,15 +62,21 @@ export function compiledTypes(): Types {
 
 /** Returns a type and the library's types that it inherits from, the nearest first. */
 export function ancestry(types: Types, type: Type): Type[] {
-  const parents = [type.base, ...type.interfaces ?? []].flatMap((fqn) => types[fqn ?? ''] ?? []);
+  const parents = [type.base, ...(type.interfaces ?? [])].flatMap((fqn) => types[fqn ?? ''] ?? []);
   return [type, ...parents.flatMap((parent) => ancestry(types, parent))];
 }
 
 /** Returns the public properties or methods of a type, including inherited ones, by name. */
-export function membersOf<Kind extends 'properties' | 'methods'>(types: Types, type: Type, kind: Kind): NonNullable<Type[Kind]> {
-  const all = ancestry(types, type).flatMap((one): (Value | Method)[] => one[kind] ?? []).filter((member) => !member.protected);
+export function membersOf<Kind extends 'properties' | 'methods'>(
+  types: Types,
+  type: Type,
+  kind: Kind,
+): NonNullable<Type[Kind]> {
+  const all = ancestry(types, type)
+    .flatMap((one): (Value | Method)[] => one[kind] ?? [])
+    .filter((member) => !member.protected);
   const distinct = all.filter((member, at) => all.findIndex(({ name }) => name === member.name) === at);
-  return distinct.sort((a, b) => a.name < b.name ? -1 : 1) as NonNullable<Type[Kind]>;
+  return distinct.sort((a, b) => (a.name < b.name ? -1 : 1)) as NonNullable<Type[Kind]>;
 }
 
 /** Returns the full name of a type or of its elements, unless it is primitive. */

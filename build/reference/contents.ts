@@ -12,7 +12,12 @@ export interface Page {
 }
 
 /** The page for the types that are in no folder of another page. */
-const COMMON: Page = { name: 'common', title: 'Platforms, pods, stores and guarantees', folders: [], manual: 'platform.md' };
+const COMMON: Page = {
+  name: 'common',
+  title: 'Platforms, pods, stores and guarantees',
+  folders: [],
+  manual: 'platform.md',
+};
 
 export const PAGES: Page[] = [
   { name: 'kafka', title: 'Kafka', folders: ['systems/kafka'], manual: 'kafka/README.md' },
@@ -20,9 +25,24 @@ export const PAGES: Page[] = [
   { name: 'valkey', title: 'Valkey', folders: ['systems/valkey'], manual: 'valkey/README.md' },
   { name: 'cassandra', title: 'Cassandra', folders: ['systems/cassandra'], manual: 'cassandra/README.md' },
   { name: 'flink', title: 'Flink', folders: ['workloads/stream', 'systems/flink'], manual: 'flink/README.md' },
-  { name: 'kafka-streams', title: 'Kafka Streams', folders: ['workloads/stream', 'systems/kafka-streams'], manual: 'kafka-streams/README.md' },
-  { name: 'spark', title: 'Spark', folders: ['workloads/batch', 'workloads/stream', 'systems/spark'], manual: 'spark/README.md' },
-  { name: 'training', title: 'Training', folders: ['workloads/training', 'systems/training'], manual: 'training/README.md' },
+  {
+    name: 'kafka-streams',
+    title: 'Kafka Streams',
+    folders: ['workloads/stream', 'systems/kafka-streams'],
+    manual: 'kafka-streams/README.md',
+  },
+  {
+    name: 'spark',
+    title: 'Spark',
+    folders: ['workloads/batch', 'workloads/stream', 'systems/spark'],
+    manual: 'spark/README.md',
+  },
+  {
+    name: 'training',
+    title: 'Training',
+    folders: ['workloads/training', 'systems/training'],
+    manual: 'training/README.md',
+  },
   { name: 'operators', title: 'Operators', folders: ['operators', 'catalogue'], manual: 'operators/README.md' },
   { name: 'gitops', title: 'GitOps', folders: ['gitops'], manual: 'gitops.md' },
   COMMON,
@@ -50,10 +70,14 @@ export function shownMethods(types: Types, type: Type): Method[] {
 
 /** Returns the classes, and all types that their members lead to. */
 export function shownTypes(types: Types): Type[] {
-  const shown = new Set(Object.values(types).filter(({ kind, abstract, name }) => kind === 'class' && !abstract && !FOR_AUTHORS.includes(name)));
+  const shown = new Set(
+    Object.values(types).filter(
+      ({ kind, abstract, name }) => kind === 'class' && !abstract && !FOR_AUTHORS.includes(name),
+    ),
+  );
   for (const type of shown) {
-    const calls = [...type.initializer ? [type.initializer] : [], ...shownMethods(types, type)];
-    const passed = calls.flatMap(({ parameters = [], returns }) => [...parameters, ...returns ? [returns] : []]);
+    const calls = [...(type.initializer ? [type.initializer] : []), ...shownMethods(types, type)];
+    const passed = calls.flatMap(({ parameters = [], returns }) => [...parameters, ...(returns ? [returns] : [])]);
     const values = [...shownProperties(types, type), ...passed];
     for (const other of values.flatMap((value) => types[fqnOf(value.type) ?? ''] ?? [])) shown.add(other);
   }

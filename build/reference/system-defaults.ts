@@ -1,8 +1,18 @@
 // All clusters share the props of ClusterProps, whose docstrings can't name the default of each system. These are read from real plans.
 import { App, Chart, Size } from 'cdk8s';
 import {
-  CassandraCluster, CassandraVersion, CloudNativePg, DataCluster, DataStorage, KafkaCluster, KafkaVersion, Platform, PostgresCluster, PostgresVersion,
-  ValkeyCluster, ValkeyVersion,
+  CassandraCluster,
+  CassandraVersion,
+  CloudNativePg,
+  DataCluster,
+  DataStorage,
+  KafkaCluster,
+  KafkaVersion,
+  Platform,
+  PostgresCluster,
+  PostgresVersion,
+  ValkeyCluster,
+  ValkeyVersion,
 } from '../../src';
 import { MIB } from '../../src/core/props/bytes';
 
@@ -12,12 +22,19 @@ export function systemDefaults(): Record<string, string> {
   Platform.onPrem({ kubernetesVersion: '1.34' }).applyTo(chart);
   const size = { replicas: 3, storage: DataStorage.persistent(Size.gibibytes(100)) };
   const operator = CloudNativePg.existing({ version: '1.30.2' });
-  const valkey = (replicas: number) => new ValkeyCluster(chart, `valkey${replicas}`, { version: ValkeyVersion.V8, replicas });
+  const valkey = (replicas: number) =>
+    new ValkeyCluster(chart, `valkey${replicas}`, { version: ValkeyVersion.V8, replicas });
   const [single, replicated] = [valkey(1), valkey(3)];
   return {
-    'CassandraClusterProps.resources': resourcesOf(new CassandraCluster(chart, 'cassandra', { version: CassandraVersion.V5_0_9, ...size })),
-    'KafkaClusterProps.resources': resourcesOf(new KafkaCluster(chart, 'kafka', { version: KafkaVersion.V4_3_1, ...size })),
-    'PostgresClusterProps.resources': resourcesOf(new PostgresCluster(chart, 'postgres', { version: PostgresVersion.V17, operator, ...size })),
+    'CassandraClusterProps.resources': resourcesOf(
+      new CassandraCluster(chart, 'cassandra', { version: CassandraVersion.V5_0_9, ...size }),
+    ),
+    'KafkaClusterProps.resources': resourcesOf(
+      new KafkaCluster(chart, 'kafka', { version: KafkaVersion.V4_3_1, ...size }),
+    ),
+    'PostgresClusterProps.resources': resourcesOf(
+      new PostgresCluster(chart, 'postgres', { version: PostgresVersion.V17, operator, ...size }),
+    ),
     'ValkeyClusterProps.resources': resourcesOf(replicated),
     'ValkeyClusterProps.guarantees': `with one instance ${guaranteesOf(single)}; with more ${guaranteesOf(replicated)}`,
   };
@@ -29,6 +46,10 @@ function resourcesOf({ plan: { components, endpoints } }: DataCluster): string {
   return `${cpuMillis / 1000} CPU and ${memoryBytes / MIB} MiB of memory`;
 }
 
-function guaranteesOf({ plan: { promise: { survives, keepsAcknowledgedWrites, servesDuringMaintenance } } }: DataCluster): string {
+function guaranteesOf({
+  plan: {
+    promise: { survives, keepsAcknowledgedWrites, servesDuringMaintenance },
+  },
+}: DataCluster): string {
   return `\`{ survives: Failure.${survives.toUpperCase()}, keepsAcknowledgedWrites: ${keepsAcknowledgedWrites}, servesDuringMaintenance: ${servesDuringMaintenance} }\``;
 }

@@ -11,20 +11,38 @@ export interface Default {
   readonly value: unknown;
 }
 
-export interface Difference { readonly path: string; readonly got: unknown; readonly expected: unknown }
+export interface Difference {
+  readonly path: string;
+  readonly got: unknown;
+  readonly expected: unknown;
+}
 
 /** Returns all differences. Defaults that occur are added to `met`. */
-export function differences(ours: unknown, live: unknown, kind: string, defaults: readonly Default[], met: Set<Default>): Difference[] {
+export function differences(
+  ours: unknown,
+  live: unknown,
+  kind: string,
+  defaults: readonly Default[],
+  met: Set<Default>,
+): Difference[] {
   const changes = worldOf([ours as KubeObject], [live as KubeObject]).changes.flatMap((change) => change.differences);
-  return changes.flatMap(({ path, was, is }) => leaves(path.join('.'), was, is)).filter(({ path, got, expected }) => {
-    const known = defaults.find((row) => expected === undefined && row.kinds.includes(kind) && row.path === path && same(row.value, got));
-    if (known) { met.add(known); }
-    return !known;
-  });
+  return changes
+    .flatMap(({ path, was, is }) => leaves(path.join('.'), was, is))
+    .filter(({ path, got, expected }) => {
+      const known = defaults.find(
+        (row) => expected === undefined && row.kinds.includes(kind) && row.path === path && same(row.value, got),
+      );
+      if (known) {
+        met.add(known);
+      }
+      return !known;
+    });
 }
 
 /** Returns the fields of a map that the server added. */
 function leaves(path: string, expected: unknown, got: unknown): Difference[] {
-  if (expected !== undefined || !isMap(got) || Object.keys(got).length === 0) { return [{ path, got, expected }]; }
+  if (expected !== undefined || !isMap(got) || Object.keys(got).length === 0) {
+    return [{ path, got, expected }];
+  }
   return Object.entries(got).flatMap(([key, value]) => leaves(`${path}.${key}`, undefined, value));
 }

@@ -1,7 +1,8 @@
 // The defaults that CRDs add to objects of this library. A test fails if a row never applies.
 import { Default } from './compare';
 
-const below = (kind: string, values: Record<string, unknown>): Default[] => Object.entries(values).map(([path, value]) => ({ kinds: [kind], path: `spec.${path}`, value }));
+const below = (kind: string, values: Record<string, unknown>): Default[] =>
+  Object.entries(values).map(([path, value]) => ({ kinds: [kind], path: `spec.${path}`, value }));
 
 /** The manifests don't contain `suspend` and `managedBy`. Controllers of queues set these fields, and the next apply would revert them. */
 export const DEFAULTS: readonly Default[] = [
@@ -48,6 +49,9 @@ export const DEFAULTS: readonly Default[] = [
     'reaper.skipSchemaMigration': false,
     'secretsProvider': 'internal',
   }),
-  ...below('ObjectStore', { 'instanceSidecarConfiguration.logLevel': 'info', 'instanceSidecarConfiguration.retentionPolicyIntervalSeconds': 1800 }),
+  ...below('ObjectStore', {
+    'instanceSidecarConfiguration.logLevel': 'info',
+    'instanceSidecarConfiguration.retentionPolicyIntervalSeconds': 1800,
+  }),
   ...below('Pooler', { 'pgbouncer.paused': false }),
 ];

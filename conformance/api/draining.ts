@@ -6,33 +6,64 @@ import { CLUSTER, declare, KafkaDeclaration } from '../systems/kafka/declaration
 
 const PATIENCE_SECONDS = 60;
 
-const objectOf = (d: KafkaDeclaration, kind: string, prefix: string) => declare(d).find((o) => o.kind === kind && o.metadata.name.startsWith(`${CLUSTER}-${prefix}`))!;
+const objectOf = (d: KafkaDeclaration, kind: string, prefix: string) =>
+  declare(d).find((o) => o.kind === kind && o.metadata.name.startsWith(`${CLUSTER}-${prefix}`))!;
 
 function complete(api: Api, job: KubeObject): Promise<KubeObject> {
   const now = new Date(Date.now() + 1000).toISOString().replace(/\.\d+/, '');
-  const conditions = ['SuccessCriteriaMet', 'Complete'].map((type) => ({ type, status: 'True', lastProbeTime: now, lastTransitionTime: now }));
-  return api.get(job.apiVersion, job.kind, job.metadata.name, job.metadata.namespace).then((stored) => api.patch(job, {
-    status: { active: 0, ready: 0, terminating: 0, succeeded: 1, startTime: stored!.status?.startTime ?? now, completionTime: now, conditions },
-  }, '/status'));
+  const conditions = ['SuccessCriteriaMet', 'Complete'].map((type) => ({
+    type,
+    status: 'True',
+    lastProbeTime: now,
+    lastTransitionTime: now,
+  }));
+  return api.get(job.apiVersion, job.kind, job.metadata.name, job.metadata.namespace).then((stored) =>
+    api.patch(
+      job,
+      {
+        status: {
+          active: 0,
+          ready: 0,
+          terminating: 0,
+          succeeded: 1,
+          startTime: stored!.status?.startTime ?? now,
+          completionTime: now,
+          conditions,
+        },
+      },
+      '/status',
+    ),
+  );
 }
 
 /** Applies a cluster, and completes its Job. While that Job runs, both policies of the guard refuse fewer brokers, and the API server reports either. */
 export async function installBrokers(cluster: LocalCluster, api: Api, installed: KafkaDeclaration): Promise<void> {
   await api.applyAll(declare(installed));
   // The API server refuses another start time, which the controller of Jobs may set at the same moment.
-  const completes = () => complete(api, objectOf(installed, 'Job', 'sync')).then(() => true, () => false);
+  const completes = () =>
+    complete(api, objectOf(installed, 'Job', 'sync')).then(
+      () => true,
+      () => false,
+    );
   await cluster.until('the first Job is complete', completes, PATIENCE_SECONDS);
 }
 
 /** `installed` has six brokers, and is applied. Three of them drain, and are removed too early, twice, and then in time. */
-export async function removeDrainedBrokers(cluster: LocalCluster, api: Api, installed: KafkaDeclaration): Promise<void> {
-  const draining = { ...installed, draining: [3, 4, 5] }, fewer = { ...installed, brokers: 3 };
+export async function removeDrainedBrokers(
+  cluster: LocalCluster,
+  api: Api,
+  installed: KafkaDeclaration,
+): Promise<void> {
+  const draining = { ...installed, draining: [3, 4, 5] },
+    fewer = { ...installed, brokers: 3 };
   const [first, drain, last] = [installed, draining, fewer].map((d) => objectOf(d, 'Job', 'sync'));
   const smaller = objectOf(fewer, 'StatefulSet', 'broker');
   const answer = () => api.apply(smaller, { dryRun: true }).then(() => 'accepted', String);
   // The API server sees a changed Job after a moment.
   const answers = async (text: string) => {
-    await cluster.until(`the answer has ${text}`, async () => (await answer()).includes(text), PATIENCE_SECONDS).catch(() => {});
+    await cluster
+      .until(`the answer has ${text}`, async () => (await answer()).includes(text), PATIENCE_SECONDS)
+      .catch(() => {});
     expected((await answer()).includes(text), `fewer brokers: got ${await answer()}, expected ${text}`);
   };
   // as the Job of each declaration does

@@ -19,21 +19,29 @@ export function sinceMinor({ kind, apiVersion, spec }: KubeObject): number {
   return spec?.successPolicy ? 31 : spec?.backoffLimitPerIndex === undefined ? 0 : 29;
 }
 
-export interface Example { readonly name: string; readonly objects: KubeObject[] }
+export interface Example {
+  readonly name: string;
+  readonly objects: KubeObject[];
+}
 
 /** The examples that write a folder for each Kubernetes cluster. The objects of their clusters have the same names. */
 const OF_SEVERAL_CLUSTERS = ['two-clouds'];
 
 /** All TypeScript examples, with one entry for each Kubernetes cluster. Another check compares the Python examples with them. */
 export function examples(scratch: string): Example[] {
-  return fs.readdirSync(EXAMPLES).filter((name) => fs.existsSync(path.join(EXAMPLES, name, 'main.ts')))
-    .flatMap((name) => OF_SEVERAL_CLUSTERS.includes(name) ? clustersOf(name, scratch) : [example(name, scratch)])
+  return fs
+    .readdirSync(EXAMPLES)
+    .filter((name) => fs.existsSync(path.join(EXAMPLES, name, 'main.ts')))
+    .flatMap((name) => (OF_SEVERAL_CLUSTERS.includes(name) ? clustersOf(name, scratch) : [example(name, scratch)]))
     .map(({ name, objects }) => ({ name, objects: objects.filter(({ kind }) => !LEFT_OUT.includes(kind)) }));
 }
 
 function clustersOf(name: string, scratch: string): Example[] {
   const out = synthesize(name, scratch);
-  return fs.readdirSync(out).sort().map((cluster) => ({ name: `${name}/${cluster}`, objects: objectsIn(path.join(out, cluster)) }));
+  return fs
+    .readdirSync(out)
+    .sort()
+    .map((cluster) => ({ name: `${name}/${cluster}`, objects: objectsIn(path.join(out, cluster)) }));
 }
 
 /** Returns all manifests of an example. */
@@ -45,12 +53,15 @@ export function example(name: string, scratch: string): Example {
 function synthesize(name: string, scratch: string): string {
   const out = path.join(scratch, name);
   execFileSync(process.execPath, ['--import', 'tsx', path.join(EXAMPLES, name, 'main.ts')], {
-    cwd: path.join(__dirname, '../..'), env: { ...process.env, PATH: PATH_OF_EXAMPLES, CDK8S_OUTDIR: out, TSX_TSCONFIG_PATH: 'conformance/tsconfig.json' },
+    cwd: path.join(__dirname, '../..'),
+    env: { ...process.env, PATH: PATH_OF_EXAMPLES, CDK8S_OUTDIR: out, TSX_TSCONFIG_PATH: 'conformance/tsconfig.json' },
   });
   return out;
 }
 
 function objectsIn(folder: string): KubeObject[] {
-  const files = fs.readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) => fs.statSync(path.join(folder, file)).isFile());
+  const files = fs
+    .readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((file) => fs.statSync(path.join(folder, file)).isFile());
   return files.sort().flatMap((file) => Yaml.load(path.join(folder, file)) as KubeObject[]);
 }

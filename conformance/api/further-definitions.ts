@@ -31,24 +31,43 @@ function definedBy({ spec }: KubeObject): string {
 
 /** Returns the CRDs in the JSON and YAML files of a folder, including those in a `List`. */
 function definitionsIn(folder: string): KubeObject[] {
-  if (!fs.statSync(folder, { throwIfNoEntry: false })?.isDirectory()) { throw new Error(`${FOLDER_VARIABLE}: ${folder} is not a folder.`); }
-  const read = (file: string) => file.endsWith('.json') ? [JSON.parse(fs.readFileSync(file, 'utf8'))] : Yaml.load(file);
-  const found = fs.readdirSync(folder).sort().filter((name) => /\.(json|ya?ml)$/.test(name))
+  if (!fs.statSync(folder, { throwIfNoEntry: false })?.isDirectory()) {
+    throw new Error(`${FOLDER_VARIABLE}: ${folder} is not a folder.`);
+  }
+  const read = (file: string) =>
+    file.endsWith('.json') ? [JSON.parse(fs.readFileSync(file, 'utf8'))] : Yaml.load(file);
+  const found = fs
+    .readdirSync(folder)
+    .sort()
+    .filter((name) => /\.(json|ya?ml)$/.test(name))
     .flatMap((name) => read(path.join(folder, name)))
     .flatMap((document) => document?.items ?? [document])
     .filter((object) => object?.kind === 'CustomResourceDefinition');
-  if (found.length === 0) { throw new Error(`${FOLDER_VARIABLE}: ${folder} has no JSON or YAML file with a CustomResourceDefinition.`); }
+  if (found.length === 0) {
+    throw new Error(`${FOLDER_VARIABLE}: ${folder} has no JSON or YAML file with a CustomResourceDefinition.`);
+  }
   return found;
 }
 
 /** Finds the missing CRDs in the folder. Its other CRDs are ignored, so that they don't replace those that the suite builds. */
 export function checkable(examples: readonly Example[], folder?: string): Checkable {
-  const missing = new Set(examples.flatMap(({ objects }) => objects.map(kindOf)).filter((kind) => UNAVAILABLE_GROUPS.includes(kind.split('/')[0])));
-  const definitions = (folder ? definitionsIn(path.resolve(folder)) : []).filter((definition) => missing.has(definedBy(definition)));
-  const unchecked = [...missing].filter((kind) => !definitions.some((definition) => definedBy(definition) === kind)).sort();
+  const missing = new Set(
+    examples
+      .flatMap(({ objects }) => objects.map(kindOf))
+      .filter((kind) => UNAVAILABLE_GROUPS.includes(kind.split('/')[0])),
+  );
+  const definitions = (folder ? definitionsIn(path.resolve(folder)) : []).filter((definition) =>
+    missing.has(definedBy(definition)),
+  );
+  const unchecked = [...missing]
+    .filter((kind) => !definitions.some((definition) => definedBy(definition) === kind))
+    .sort();
   return {
     definitions,
-    examples: examples.map((example) => ({ ...example, objects: example.objects.filter((object) => !unchecked.includes(kindOf(object))) })),
+    examples: examples.map((example) => ({
+      ...example,
+      objects: example.objects.filter((object) => !unchecked.includes(kindOf(object))),
+    })),
     unchecked,
   };
 }

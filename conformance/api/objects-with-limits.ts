@@ -3,8 +3,25 @@ import { App, Chart, Duration, Size, Testing, YamlOutputType } from 'cdk8s';
 import { Cpu, Deployment } from 'cdk8s-plus-27';
 import { KubeObject } from '../harness/kubernetes/api';
 import {
-  Certificates, DataStorage, Failure, GitOpsLayout, GitOpsTool, KafkaAuthentication, KafkaCluster, KafkaClusterProps, KafkaConnect,
-  KafkaExternalAccess, KafkaMirrorSource, KafkaVersion, Metrics, OperatorInstall, Platform, PostgresCluster, PostgresVersion, Scrape, StrimziOperator,
+  Certificates,
+  DataStorage,
+  Failure,
+  GitOpsLayout,
+  GitOpsTool,
+  KafkaAuthentication,
+  KafkaCluster,
+  KafkaClusterProps,
+  KafkaConnect,
+  KafkaExternalAccess,
+  KafkaMirrorSource,
+  KafkaVersion,
+  Metrics,
+  OperatorInstall,
+  Platform,
+  PostgresCluster,
+  PostgresVersion,
+  Scrape,
+  StrimziOperator,
   StrimziOperatorProps,
 } from 'cdk8s-data';
 
@@ -35,7 +52,10 @@ export function strimzi(props: Partial<KafkaClusterProps> = {}, chart = newChart
     storage: DataStorage.persistent(Size.gibibytes(100), { storageClass: 'fast' }),
     guarantees: { survives: Failure.ZONE },
     operator: StrimziOperator.existing({ version: '1.2.0', watchesAll: true }),
-    metrics: Metrics.jmxExporter({ image: 'registry.example.com/exporter:1', scrape: Scrape.podMonitor({ every: Duration.seconds(30) }) }),
+    metrics: Metrics.jmxExporter({
+      image: 'registry.example.com/exporter:1',
+      scrape: Scrape.podMonitor({ every: Duration.seconds(30) }),
+    }),
     resources: { cpu: { request: Cpu.millis(500) }, memory: { limit: Size.gibibytes(4) } },
     heap: Size.gibibytes(2),
     rebalance: { bytesPerSecond: 100_000_000 },
@@ -51,8 +71,15 @@ export function builtIn(props: Partial<KafkaClusterProps> = {}, chart = newChart
 
 /** Kafka Connect on Strimzi with a capture, a mirror, and a suspended sink with a Secret and a grant. */
 export function strimziConnect(chart = newChart('limits-connect')): KafkaConnect {
-  const kafka = strimzi({}, chart), metrics = Metrics.ofSystem();
-  const connect = new KafkaConnect(chart, 'connect', { kafka, replicas: 3, image: 'registry.example.com/connect:1', metrics, pods: PODS });
+  const kafka = strimzi({}, chart),
+    metrics = Metrics.ofSystem();
+  const connect = new KafkaConnect(chart, 'connect', {
+    kafka,
+    replicas: 3,
+    image: 'registry.example.com/connect:1',
+    metrics,
+    pods: PODS,
+  });
   const database = new PostgresCluster(chart, 'db', {
     version: PostgresVersion.V17,
     replicas: 1,
@@ -61,10 +88,20 @@ export function strimziConnect(chart = newChart('limits-connect')): KafkaConnect
     metrics,
   }).addDatabase('orders');
   const reads = [connect.addCapture('orders', { database, tables: ['public.orders'] }).topic('public.orders')];
-  const source = KafkaMirrorSource.external({ bootstrapServers: 'kafka.example.com:9094', secretName: 'old-kafka', userName: 'mirror' });
-  connect.addMirror('from-old', { source, topics: [kafka.addTopic('returns', { partitions: 3 }).topicName], groups: ['billing'] });
+  const source = KafkaMirrorSource.external({
+    bootstrapServers: 'kafka.example.com:9094',
+    secretName: 'old-kafka',
+    userName: 'mirror',
+  });
+  connect.addMirror('from-old', {
+    source,
+    topics: [kafka.addTopic('returns', { partitions: 3 }).topicName],
+    groups: ['billing'],
+  });
   const secrets = [{ setting: 'api.token', secretName: 'archive', key: 'token' }];
-  database.grantReadWriteData(connect.addConnector('archive', { className: 'com.example.Sink', reads, secrets, suspended: true }));
+  database.grantReadWriteData(
+    connect.addConnector('archive', { className: 'com.example.Sink', reads, secrets, suspended: true }),
+  );
   return connect;
 }
 
@@ -82,23 +119,62 @@ export function delivered(tool: GitOpsTool): App {
 }
 
 const KINDS = [
-  'Application', 'Certificate', 'HelmRelease', 'Issuer', 'Kafka', 'KafkaConnect', 'KafkaConnector', 'KafkaNodePool', 'KafkaRebalance', 'KafkaTopic', 'KafkaUser', 'Kustomization',
-  'OCIRepository', 'PodMonitor', 'PrometheusRule',
+  'Application',
+  'Certificate',
+  'HelmRelease',
+  'Issuer',
+  'Kafka',
+  'KafkaConnect',
+  'KafkaConnector',
+  'KafkaNodePool',
+  'KafkaRebalance',
+  'KafkaTopic',
+  'KafkaUser',
+  'Kustomization',
+  'OCIRepository',
+  'PodMonitor',
+  'PrometheusRule',
 ];
 
 export function objectsWithLimits(): KubeObject[] {
   const outside = { bootstrapHost: 'kafka.example.com', brokerHost: 'broker-{ordinal}.kafka.example.com' };
-  const balanced = strimzi({ externalAccess: KafkaExternalAccess.loadBalancer({ ...outside, allowedSourceRanges: ['203.0.113.0/24'], externalDns: true }) });
+  const balanced = strimzi({
+    externalAccess: KafkaExternalAccess.loadBalancer({
+      ...outside,
+      allowedSourceRanges: ['203.0.113.0/24'],
+      externalDns: true,
+    }),
+  });
   const topic = balanced.addTopic('orders', { partitions: 12, config: { 'retention.ms': '1000' } });
-  topic.grantProduce(new Deployment(Chart.of(balanced), 'web', { containers: [{ image: 'web:1' }] }), { transactionalIdPrefix: 'web-' });
-  topic.grantConsume(new Deployment(Chart.of(balanced), 'read', { containers: [{ image: 'web:1' }] }), { group: 'read' });
+  topic.grantProduce(new Deployment(Chart.of(balanced), 'web', { containers: [{ image: 'web:1' }] }), {
+    transactionalIdPrefix: 'web-',
+  });
+  topic.grantConsume(new Deployment(Chart.of(balanced), 'read', { containers: [{ image: 'web:1' }] }), {
+    group: 'read',
+  });
   balanced.addUser('report', { authentication: KafkaAuthentication.scram() });
-  const nodes = strimzi({ externalAccess: KafkaExternalAccess.nodePort({ ...outside, firstNodePort: 30000 }) }, newChart('limits-nodes'));
-  const passing = strimzi({ storage: DataStorage.ephemeral(Size.gibibytes(10)), guarantees: { survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false } }, newChart('limits-passing'));
-  const ways = [OperatorInstall.argoCd(), OperatorInstall.flux({ every: Duration.minutes(5) })].map((install) => Chart.of(operator('strimzi', { install })));
+  const nodes = strimzi(
+    { externalAccess: KafkaExternalAccess.nodePort({ ...outside, firstNodePort: 30000 }) },
+    newChart('limits-nodes'),
+  );
+  const passing = strimzi(
+    {
+      storage: DataStorage.ephemeral(Size.gibibytes(10)),
+      guarantees: { survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false },
+    },
+    newChart('limits-passing'),
+  );
+  const ways = [OperatorInstall.argoCd(), OperatorInstall.flux({ every: Duration.minutes(5) })].map((install) =>
+    Chart.of(operator('strimzi', { install })),
+  );
   const tools = [
     GitOpsTool.argoCd({ repository: 'https://git.example.com/shop.git', revision: 'main', clusterName: 'east' }),
-    GitOpsTool.flux({ serviceAccountName: 'flux', dependsOn: ['others'], interval: Duration.minutes(5), timeout: Duration.seconds(90) }),
+    GitOpsTool.flux({
+      serviceAccountName: 'flux',
+      dependsOn: ['others'],
+      interval: Duration.minutes(5),
+      timeout: Duration.seconds(90),
+    }),
   ].map((tool) => delivered(tool));
   const charts = [balanced, nodes, passing, builtIn(), strimziConnect()].map((construct) => Chart.of(construct));
   const delivering = tools.flatMap((app) => app.node.findAll().filter((node): node is Chart => Chart.isChart(node)));

@@ -25,10 +25,31 @@ const BEYOND: Record<string, (bound: any, value: any) => any[]> = {
   maxLength: (bound) => ['a'.repeat(bound + 1)],
   minItems: (bound, value) => [value.slice(0, bound - 1)],
   maxItems: (bound, value) => [Array(bound + 1).fill(value[0])],
-  required: (bound: string[], value) => bound.filter((key) => key in value).map((key) => { const { [key]: _, ...rest } = value; return rest; }),
+  required: (bound: string[], value) =>
+    bound
+      .filter((key) => key in value)
+      .map((key) => {
+        const { [key]: _, ...rest } = value;
+        return rest;
+      }),
 };
 /** Keywords that valid JSON of the library can't violate, such as the type of a list. */
-const PASSED_OVER = ['type', 'format', 'description', 'properties', 'items', 'additionalProperties', 'default', 'nullable', 'title', 'oneOf', 'anyOf', 'allOf', 'not', 'example'];
+const PASSED_OVER = [
+  'type',
+  'format',
+  'description',
+  'properties',
+  'items',
+  'additionalProperties',
+  'default',
+  'nullable',
+  'title',
+  'oneOf',
+  'anyOf',
+  'allOf',
+  'not',
+  'example',
+];
 
 /** Returns all limits in the CRD's storage version on fields below `spec` that the object has. */
 export function limitsOf(definition: KubeObject, object: KubeObject): Limit[] {
@@ -38,24 +59,40 @@ export function limitsOf(definition: KubeObject, object: KubeObject): Limit[] {
 
 function within(object: KubeObject, schema: Schema, value: any, place: Place): Limit[] {
   const below = Array.isArray(value)
-    ? value.flatMap((item, i) => schema.items ? within(object, schema.items, item, [...place, i]) : [])
+    ? value.flatMap((item, i) => (schema.items ? within(object, schema.items, item, [...place, i]) : []))
     : typeof value === 'object' && value !== null
       ? Object.entries(value).flatMap(([key, of]) => {
-        const field = schema.properties?.[key] ?? (typeof schema.additionalProperties === 'object' ? schema.additionalProperties : undefined);
-        return field && of !== undefined ? within(object, field, of, [...place, key]) : [];
-      })
+          const field =
+            schema.properties?.[key] ??
+            (typeof schema.additionalProperties === 'object' ? schema.additionalProperties : undefined);
+          return field && of !== undefined ? within(object, field, of, [...place, key]) : [];
+        })
       : [];
   return [...own(object, schema, value, place), ...below];
 }
 
 function own(object: KubeObject, schema: Schema, value: any, place: Place): Limit[] {
   const limit = { kind: object.kind, path: pathOf(place) };
-  const rules = (schema['x-kubernetes-validations'] ?? []).map(({ rule }: any): Limit => ({ ...limit, keyword: rule.trim(), bound: rule }));
+  const rules = (schema['x-kubernetes-validations'] ?? []).map(({ rule }: any): Limit => ({
+    ...limit,
+    keyword: rule.trim(),
+    bound: rule,
+  }));
   const quantity = schema['x-kubernetes-int-or-string'] === true && typeof value === 'number';
-  return [...rules, ...Object.keys(schema).filter((keyword) => keyword in BEYOND && !quantity).flatMap((keyword) => {
-    const bound = schema[keyword];
-    return BEYOND[keyword](bound, value).map((beyond): Limit => ({ ...limit, keyword, bound, broken: changed(object, place, beyond) }));
-  })];
+  return [
+    ...rules,
+    ...Object.keys(schema)
+      .filter((keyword) => keyword in BEYOND && !quantity)
+      .flatMap((keyword) => {
+        const bound = schema[keyword];
+        return BEYOND[keyword](bound, value).map((beyond): Limit => ({
+          ...limit,
+          keyword,
+          bound,
+          broken: changed(object, place, beyond),
+        }));
+      }),
+  ];
 }
 
 /** Returns keywords that this file does not handle, so that none is missed. */
@@ -63,18 +100,24 @@ export function unknownKeywords(definition: KubeObject): string[] {
   const found = new Set<string>();
   const look = (schema: Schema) => {
     for (const key of Object.keys(schema)) {
-      if (!(key in BEYOND) && !PASSED_OVER.includes(key) && !key.startsWith('x-kubernetes-')) { found.add(key); }
+      if (!(key in BEYOND) && !PASSED_OVER.includes(key) && !key.startsWith('x-kubernetes-')) {
+        found.add(key);
+      }
     }
     for (const each of [...Object.values(schema.properties ?? {}), schema.items, schema.additionalProperties]) {
-      if (typeof each === 'object') { look(each as Schema); }
+      if (typeof each === 'object') {
+        look(each as Schema);
+      }
     }
   };
-  for (const { schema } of definition.spec.versions) { look(schema.openAPIV3Schema.properties.spec); }
+  for (const { schema } of definition.spec.versions) {
+    look(schema.openAPIV3Schema.properties.spec);
+  }
   return [...found].sort();
 }
 
 function pathOf(place: Place): string {
-  return place.map((step, i) => typeof step === 'number' ? '[]' : i === 0 ? step : `.${step}`).join('');
+  return place.map((step, i) => (typeof step === 'number' ? '[]' : i === 0 ? step : `.${step}`)).join('');
 }
 
 function changed(object: KubeObject, place: Place, value: unknown): KubeObject {

@@ -7,7 +7,8 @@ export const API_SUITES: readonly Suite[] = [
   {
     name: 'api',
     file: 'api/tests/api.test.ts',
-    about: 'the oldest, the usual and the newest API server accept every object of every example, and store it unchanged',
+    about:
+      'the oldest, the usual and the newest API server accept every object of every example, and store it unchanged',
     worlds: [THREE, GUARDED, WATCHED],
     examples: true,
     declared: objectsWithLimits,

@@ -2,31 +2,58 @@
 import { Claim, claim, POINT } from '../harness/claim';
 import { Rule } from 'cdk8s-data';
 
-const NOT_EMPTY = 'no silent start without the data', DRILL = 'a drill passes only with a usable backup', ISOLATED = 'a drill can\'t reach its cluster';
+const NOT_EMPTY = 'no silent start without the data',
+  DRILL = 'a drill passes only with a usable backup',
+  ISOLATED = "a drill can't reach its cluster";
 const RULES = [Rule.RECOVERY_PROVIDED];
 const proves = claim('backups');
 
 function drills(system: string, backup: string): Claim[] {
   return [
-    proves(`${system}-drill`, DRILL, RULES, `${backup} is restored and checked; the drill leaves no data, and no claim outlives its Job`),
+    proves(
+      `${system}-drill`,
+      DRILL,
+      RULES,
+      `${backup} is restored and checked; the drill leaves no data, and no claim outlives its Job`,
+    ),
     proves(`${system}-damaged`, DRILL, RULES, `control: 64 bytes of ${backup} are inverted`),
     proves(`${system}-empty`, DRILL, RULES, `control: ${backup} has no data`),
     proves(`${system}-old`, POINT, RULES, `control: ${backup} is older than the guarantee allows`),
-    proves(`${system}-isolated`, ISOLATED, [], 'a pod of the drill tries to connect to the cluster, and a pod of another task does'),
+    proves(
+      `${system}-isolated`,
+      ISOLATED,
+      [],
+      'a pod of the drill tries to connect to the cluster, and a pod of another task does',
+    ),
   ];
 }
 
 export const BACKUP_CLAIMS: readonly Claim[] = [
   proves('valkey-backup', POINT, RULES, 'three pods of Valkey are backed up from a replica'),
-  ...drills('valkey', 'Valkey\'s snapshot'),
+  ...drills('valkey', "Valkey's snapshot"),
   proves('valkey-volumes-lost', NOT_EMPTY, RULES, 'all volumes are lost; the primary refuses to start'),
-  proves('valkey-cluster-lost', NOT_EMPTY, RULES, 'all objects are lost too; the primary finds the backup, and refuses to start'),
+  proves(
+    'valkey-cluster-lost',
+    NOT_EMPTY,
+    RULES,
+    'all objects are lost too; the primary finds the backup, and refuses to start',
+  ),
   proves('valkey-forgotten-restore', NOT_EMPTY, RULES, '`restore` chooses an older backup; the primary refuses it'),
   proves('valkey-restore', POINT, RULES, 'the newest backup is restored; all servers have its keys'),
-  proves('valkey-used-word', NOT_EMPTY, RULES, '`initializeAgain` permits an empty start; everything is lost again before the next backup, and the primary refuses to start'),
-  ...drills('dump', 'PostgreSQL\'s dump'),
+  proves(
+    'valkey-used-word',
+    NOT_EMPTY,
+    RULES,
+    '`initializeAgain` permits an empty start; everything is lost again before the next backup, and the primary refuses to start',
+  ),
+  ...drills('dump', "PostgreSQL's dump"),
   proves('dump-alerts', DRILL, RULES, 'the failed drills of the controls raise their alerts in Prometheus'),
-  ...drills('archive', 'CloudNativePG\'s backup'),
+  ...drills('archive', "CloudNativePG's backup"),
   proves('archive-gap', DRILL, RULES, 'control: a file in the middle of the archived log is missing'),
-  claim('drill-alerts')('moments', DRILL, RULES, 'the alerts of all three drills are evaluated with simulated metrics of their Jobs'),
+  claim('drill-alerts')(
+    'moments',
+    DRILL,
+    RULES,
+    'the alerts of all three drills are evaluated with simulated metrics of their Jobs',
+  ),
 ];

@@ -6,9 +6,20 @@ import { ZONES } from '../harness/cluster/zones';
 import { KubeObject } from '../harness/kubernetes/api';
 import { storeIn } from '../harness/object-store';
 import { OPERATOR_NAMESPACE } from '../systems/postgresql/cloudnative-pg/declaration';
-import { CloudNativePg, DataStorage, Failure, Metrics, Platform, PostgresCluster, PostgresVersion, ValkeyCluster, ValkeyVersion } from 'cdk8s-data';
+import {
+  CloudNativePg,
+  DataStorage,
+  Failure,
+  Metrics,
+  Platform,
+  PostgresCluster,
+  PostgresVersion,
+  ValkeyCluster,
+  ValkeyVersion,
+} from 'cdk8s-data';
 
-export const CLUSTER = 'shop', DATABASE = 'orders';
+export const CLUSTER = 'shop',
+  DATABASE = 'orders';
 /** The path of the backups in the bucket. The controls have copies beside it. */
 export const LIVE = 'live';
 
@@ -37,17 +48,30 @@ export function declare({ namespace, drillPath, check, restore, initializeAgain,
   const common = {
     storage: DataStorage.persistent(Size.gibibytes(1)),
     resources: { cpu: { request: Cpu.millis(20) }, memory: { limit: Size.mebibytes(256) } },
-    backup: { store, schedule: DAILY, drill: { check, store: drillPath === undefined ? undefined : storeIn(namespace, drillPath) } },
+    backup: {
+      store,
+      schedule: DAILY,
+      drill: { check, store: drillPath === undefined ? undefined : storeIn(namespace, drillPath) },
+    },
     restore: restore && { store, clusterName: CLUSTER, ...restore },
     initializeAgain,
     metrics: metrics ? Metrics.ofSystem() : undefined,
   };
   if (namespace === VALKEY.namespace) {
-    new ValkeyCluster(chart, CLUSTER, { ...common, version: ValkeyVersion.V8, replicas: 3, guarantees: { recoveryPoint: Duration.hours(25) } });
+    new ValkeyCluster(chart, CLUSTER, {
+      ...common,
+      version: ValkeyVersion.V8,
+      replicas: 3,
+      guarantees: { recoveryPoint: Duration.hours(25) },
+    });
     return Testing.synth(chart);
   }
   const operated = namespace === ARCHIVE.namespace;
-  const operator = CloudNativePg.existing({ version: CLOUDNATIVE_PG_VERSION, namespaceName: OPERATOR_NAMESPACE, watches: [namespace] });
+  const operator = CloudNativePg.existing({
+    version: CLOUDNATIVE_PG_VERSION,
+    namespaceName: OPERATOR_NAMESPACE,
+    watches: [namespace],
+  });
   new PostgresCluster(chart, CLUSTER, {
     ...common,
     version: PostgresVersion.V17,

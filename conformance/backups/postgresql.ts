@@ -3,7 +3,17 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'fs';
 import { join } from 'path';
 import { setTimeout as sleep } from 'timers/promises';
 import { CLUSTER, DATABASE, declare } from './declaration';
-import { alertsFire, backdate, backupsIn, damage, drillFails, drillIsIsolated, drillPasses, FAILED, MISSED } from './drills';
+import {
+  alertsFire,
+  backdate,
+  backupsIn,
+  damage,
+  drillFails,
+  drillIsIsolated,
+  drillPasses,
+  FAILED,
+  MISSED,
+} from './drills';
 import { BackupWorld } from './world';
 import { condition } from '../harness/kubernetes/status';
 import { recorder } from '../harness/record';
@@ -20,12 +30,29 @@ const OLDEST_ARCHIVE_SECONDS = 150;
 
 async function install(world: BackupWorld): Promise<void> {
   await world.install();
-  await world.eventually('the setup Job is complete', async () =>
-    (await world.api.list(world.of('Job', 'batch/v1', 'app.kubernetes.io/component=setup'))).some((job) => condition(job, 'Complete')), 300);
+  await world.eventually(
+    'the setup Job is complete',
+    async () =>
+      (await world.api.list(world.of('Job', 'batch/v1', 'app.kubernetes.io/component=setup'))).some((job) =>
+        condition(job, 'Complete'),
+      ),
+    300,
+  );
 }
 
 function sqlIn(world: BackupWorld, pod: string, container: string): (sql: string) => Promise<string> {
-  return (sql) => world.exec(pod, container, 'psql', '--no-psqlrc', '--quiet', '--no-align', '--tuples-only', `--dbname=${DATABASE}`, `--command=${sql}`);
+  return (sql) =>
+    world.exec(
+      pod,
+      container,
+      'psql',
+      '--no-psqlrc',
+      '--quiet',
+      '--no-align',
+      '--tuples-only',
+      `--dbname=${DATABASE}`,
+      `--command=${sql}`,
+    );
 }
 
 export async function drillDumps(world: BackupWorld, record: Recorder): Promise<void> {
@@ -36,8 +63,14 @@ export async function drillDumps(world: BackupWorld, record: Recorder): Promise<
   await world.copyBackups('empty');
   await sql(INSERT);
   await world.backUp();
-  const damaged = await world.copyBackups('damaged'), newest = join(damaged, backupsIn(damaged).at(-1)!);
-  damage(join(newest, readdirSync(newest).find((name) => name.startsWith(DATABASE))!));
+  const damaged = await world.copyBackups('damaged'),
+    newest = join(damaged, backupsIn(damaged).at(-1)!);
+  damage(
+    join(
+      newest,
+      readdirSync(newest).find((name) => name.startsWith(DATABASE))!,
+    ),
+  );
   backdate(await world.copyBackups('old'));
 
   await record('dump-drill', () => drillPasses(world, CHECK));
@@ -48,7 +81,9 @@ export async function drillDumps(world: BackupWorld, record: Recorder): Promise<
   const prometheus = new Prometheus(world.cluster, world.namespace, 19090);
   try {
     await prometheus.start(declare({ ...world.declaration, metrics: true }));
-    await record('dump-alerts', () => alertsFire(world, prometheus, { PostgresDrillFailed: 2, PostgresDrillMissedGuarantee: 1 }));
+    await record('dump-alerts', () =>
+      alertsFire(world, prometheus, { PostgresDrillFailed: 2, PostgresDrillMissedGuarantee: 1 }),
+    );
   } finally {
     await prometheus.stop();
   }
@@ -71,7 +106,9 @@ export async function drillArchive(world: BackupWorld, record: Recorder): Promis
     return name;
   };
   await install(world);
-  await world.eventually('the first backup is complete', async () => readFileSync(join(fullBackup(world.folder()), 'backup.info'), 'utf8').includes('status=DONE'));
+  await world.eventually('the first backup is complete', async () =>
+    readFileSync(join(fullBackup(world.folder()), 'backup.info'), 'utf8').includes('status=DONE'),
+  );
   await archived(TABLE);
   await world.copyBackups('empty');
   const withRows = await archived(INSERT);

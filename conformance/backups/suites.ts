@@ -11,7 +11,8 @@ export const BACKUP_SUITES: readonly Suite[] = [
   {
     name: 'backups',
     file: 'backups/tests/backups.test.ts',
-    about: 'Valkey is restored from its backups and never starts empty beside them; restore drills fail with damaged, empty and old backups',
+    about:
+      'Valkey is restored from its backups and never starts empty beside them; restore drills fail with damaged, empty and old backups',
     worlds: [],
     declared: () => [VALKEY, { ...VALKEY, restore: {} }, DUMPS, ARCHIVE].flatMap(declare),
     images: [POSTGRESQL, ...CLOUDNATIVE_PG, ...BACKUP_PLUGIN, RCLONE, VALKEY_SERVER, HAPROXY, BASH],

@@ -11,7 +11,8 @@ import { Figures, recorder, seconds } from '../harness/record';
 
 const KEYS = 20000;
 const FILL = `for i = 1, ${KEYS} do redis.call('set', 'order:' .. i, redis.sha1hex(i)) end`;
-const PODS = [0, 1, 2].map((ordinal) => `${CLUSTER}-server-${ordinal}`), [FIRST] = PODS;
+const PODS = [0, 1, 2].map((ordinal) => `${CLUSTER}-server-${ordinal}`),
+  [FIRST] = PODS;
 const SERVERS = 'app.kubernetes.io/component=server';
 
 function send(world: BackupWorld, pod: string, ...words: string[]): Promise<string> {
@@ -20,15 +21,29 @@ function send(world: BackupWorld, pod: string, ...words: string[]): Promise<stri
 
 /** Returns the pods, and makes the kubelets update their mounts now. They would do it within about a minute. */
 async function refreshedPods(world: BackupWorld) {
-  const pods = (await world.api.list(world.of('Pod', 'v1', SERVERS))).map((pod) => ({ ...pod, apiVersion: 'v1', kind: 'Pod' }));
-  for (const pod of pods) { await world.api.patch(pod, { metadata: { annotations: { 'conformance/refreshed': String(Math.floor(Date.now() / 10_000)) } } }); }
+  const pods = (await world.api.list(world.of('Pod', 'v1', SERVERS))).map((pod) => ({
+    ...pod,
+    apiVersion: 'v1',
+    kind: 'Pod',
+  }));
+  for (const pod of pods) {
+    await world.api.patch(pod, {
+      metadata: { annotations: { 'conformance/refreshed': String(Math.floor(Date.now() / 10_000)) } },
+    });
+  }
   return pods;
 }
 
 async function serves(world: BackupWorld): Promise<void> {
-  await world.eventually('all servers are Ready', async () => (await refreshedPods(world)).filter(isReady).length === PODS.length);
+  await world.eventually(
+    'all servers are Ready',
+    async () => (await refreshedPods(world)).filter(isReady).length === PODS.length,
+  );
   await world.eventually('the record is written', async () =>
-    (await world.api.list(world.of('Job', 'batch/v1', 'app.kubernetes.io/component=backup'))).every((job) => condition(job, 'Complete')));
+    (await world.api.list(world.of('Job', 'batch/v1', 'app.kubernetes.io/component=backup'))).every((job) =>
+      condition(job, 'Complete'),
+    ),
+  );
 }
 
 /** The first pod must log the reason, and no pod may be Ready. */
@@ -41,9 +56,16 @@ async function refuses(world: BackupWorld, reason: RegExp): Promise<Figures> {
 }
 
 async function deletePods(world: BackupWorld): Promise<void> {
-  const pods = await refreshedPods(world), former = pods.map(({ metadata }) => metadata.uid);
-  for (const pod of pods) { await world.api.delete(pod, { gracePeriodSeconds: 1 }); }
-  await world.eventually('the pods are gone', async () => !(await world.api.list(world.of('Pod', 'v1', SERVERS))).some(({ metadata }) => former.includes(metadata.uid)));
+  const pods = await refreshedPods(world),
+    former = pods.map(({ metadata }) => metadata.uid);
+  for (const pod of pods) {
+    await world.api.delete(pod, { gracePeriodSeconds: 1 });
+  }
+  await world.eventually(
+    'the pods are gone',
+    async () =>
+      !(await world.api.list(world.of('Pod', 'v1', SERVERS))).some(({ metadata }) => former.includes(metadata.uid)),
+  );
 }
 
 async function loseVolumes(world: BackupWorld): Promise<void> {
@@ -58,7 +80,10 @@ async function applyAndDeletePods(world: BackupWorld, changes: Partial<Declarati
 
 async function hasKeys(world: BackupWorld, keys: number): Promise<void> {
   const found = await Promise.all(PODS.map(async (pod) => Number(await send(world, pod, 'DBSIZE'))));
-  expected(found.every((each) => each === keys), `the servers have ${found} keys, expected ${keys}`);
+  expected(
+    found.every((each) => each === keys),
+    `the servers have ${found} keys, expected ${keys}`,
+  );
 }
 
 /** Makes a backup without keys and one with them, and the copies for the controls. */
@@ -72,7 +97,10 @@ export async function backUp(world: BackupWorld): Promise<Figures> {
   const role = await send(world, origin, 'ROLE');
   expected(role.startsWith('slave'), `the snapshot is from ${origin}, which has the role ${role}`);
   const backups = backupsIn(world.folder());
-  expected(new Set(backups.map((name) => name.split('-')[1])).size === 1, `the backups ${backups} have different identifiers`);
+  expected(
+    new Set(backups.map((name) => name.split('-')[1])).size === 1,
+    `the backups ${backups} have different identifiers`,
+  );
   const damaged = await world.copyBackups('damaged');
   damage(join(damaged, backups.at(-1)!, 'dump.rdb'));
   backdate(await world.copyBackups('old'));
@@ -90,8 +118,14 @@ export async function drillSnapshots(world: BackupWorld, record: ReturnType<type
 }
 
 export async function loseAllVolumes(world: BackupWorld): Promise<Figures> {
-  await world.api.delete(declare(world.declaration).find(({ kind }) => kind === 'StatefulSet')!, { propagationPolicy: 'Orphan' });
-  await world.eventually('the StatefulSet is gone', async () => (await world.api.list(world.of('StatefulSet', 'apps/v1'))).length === 0);
+  await world.api.delete(
+    declare(world.declaration).find(({ kind }) => kind === 'StatefulSet')!,
+    { propagationPolicy: 'Orphan' },
+  );
+  await world.eventually(
+    'the StatefulSet is gone',
+    async () => (await world.api.list(world.of('StatefulSet', 'apps/v1'))).length === 0,
+  );
   await deletePods(world);
   await loseVolumes(world);
   await world.apply();
@@ -111,7 +145,9 @@ export async function loseCluster(world: BackupWorld): Promise<Figures> {
 
 /** The program has a `restore` that chooses the first backup. */
 export async function forgetRestore(world: BackupWorld): Promise<Figures> {
-  const before = backupsIn(world.folder()).at(-1)!.replace(/^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z.*/, '$1-$2-$3T$4:$5:$6Z');
+  const before = backupsIn(world.folder())
+    .at(-1)!
+    .replace(/^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z.*/, '$1-$2-$3T$4:$5:$6Z');
   await applyAndDeletePods(world, { restore: { before } });
   return refuses(world, /but the newest backup of this cluster is/);
 }
@@ -124,7 +160,10 @@ export async function restore(world: BackupWorld): Promise<Figures> {
   });
   await hasKeys(world, KEYS);
   const [, backup] = /the backup (\S+) from/.exec(await world.backUp())!;
-  expected(existsSync(join(world.folder(), backup)) && backupsIn(world.folder())[0].endsWith(backup.split('-')[1]), `the backup ${backup} has another identifier`);
+  expected(
+    existsSync(join(world.folder(), backup)) && backupsIn(world.folder())[0].endsWith(backup.split('-')[1]),
+    `the backup ${backup} has another identifier`,
+  );
   return { keys: KEYS, readySeconds };
 }
 

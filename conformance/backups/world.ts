@@ -25,7 +25,10 @@ export class BackupWorld {
   private bucket = '';
   private jobs = 0;
 
-  public constructor(public readonly cluster: LocalCluster, public declaration: Declaration) {
+  public constructor(
+    public readonly cluster: LocalCluster,
+    public declaration: Declaration,
+  ) {
     this.api = cluster.api;
     this.namespace = declaration.namespace;
   }
@@ -47,7 +50,11 @@ export class BackupWorld {
 
   /** Returns the cluster's folder below a path of the bucket, as a folder of this machine. */
   public folder(path = LIVE): string {
-    return join(this.bucket, path, readdirSync(join(this.bucket, path)).find((name) => name.startsWith(CLUSTER))!);
+    return join(
+      this.bucket,
+      path,
+      readdirSync(join(this.bucket, path)).find((name) => name.startsWith(CLUSTER))!,
+    );
   }
 
   /** Copies the backups to another path of the bucket, and returns the cluster's folder there. */
@@ -58,10 +65,20 @@ export class BackupWorld {
 
   /** Runs a Job of a CronJob, as a variant of the program declares it. `script` replaces its command. */
   public async run(task: string, variant: Partial<Declaration> = {}, script?: string): Promise<Outcome> {
-    const cronJob = declare({ ...this.declaration, ...variant }).find(({ kind, metadata }) => kind === 'CronJob' && metadata.name === `${CLUSTER}-${task}`)!;
-    const { metadata, spec } = cronJob.spec.jobTemplate, name = `${cronJob.metadata.name}-${++this.jobs}`;
-    if (script !== undefined) { spec.template.spec.containers[0].command = ['bash', '-c', script]; }
-    const job = { apiVersion: 'batch/v1', kind: 'Job', metadata: { ...metadata, name, namespace: this.namespace }, spec };
+    const cronJob = declare({ ...this.declaration, ...variant }).find(
+      ({ kind, metadata }) => kind === 'CronJob' && metadata.name === `${CLUSTER}-${task}`,
+    )!;
+    const { metadata, spec } = cronJob.spec.jobTemplate,
+      name = `${cronJob.metadata.name}-${++this.jobs}`;
+    if (script !== undefined) {
+      spec.template.spec.containers[0].command = ['bash', '-c', script];
+    }
+    const job = {
+      apiVersion: 'batch/v1',
+      kind: 'Job',
+      metadata: { ...metadata, name, namespace: this.namespace },
+      spec,
+    };
     await this.api.applyAll([job]);
     const reason = await this.eventually(`the Job ${name} has ended`, async () => {
       const { status } = (await this.api.get('batch/v1', 'Job', name, this.namespace))!;
@@ -74,31 +91,44 @@ export class BackupWorld {
   /** Makes a backup, and returns its log. */
   public async backUp(): Promise<string> {
     const { reason, log } = await this.run('backup');
-    if (reason !== 'Complete') { throw new Error(`the backup has failed: ${log}`); }
+    if (reason !== 'Complete') {
+      throw new Error(`the backup has failed: ${log}`);
+    }
     return log;
   }
 
   /** Returns the logs of the first containers of some pods. */
   public async logs(labels?: string): Promise<string> {
     const pods = await this.api.list(this.of('Pod', 'v1', labels));
-    const logOf = ({ metadata, spec }: KubeObject) => this.api.logs(this.namespace, metadata.name, spec.containers[0].name).catch(String);
+    const logOf = ({ metadata, spec }: KubeObject) =>
+      this.api.logs(this.namespace, metadata.name, spec.containers[0].name).catch(String);
     const logs = await Promise.all(pods.map(logOf));
-    return logs.map((log, at) => `${pods[at].metadata.name} (${pods[at].status.phase}):\n${log.slice(-2500)}`).join('\n');
+    return logs
+      .map((log, at) => `${pods[at].metadata.name} (${pods[at].status.phase}):\n${log.slice(-2500)}`)
+      .join('\n');
   }
 
   /** Runs a program in a pod, and returns its output. */
   public async exec(pod: string, container: string, ...words: string[]): Promise<string> {
     const { code, out, err } = await this.api.exec(this.namespace, pod, container, words);
-    if (code !== 0) { throw new Error(`${pod}: ${words.join(' ')}: ${err.trim()}`); }
+    if (code !== 0) {
+      throw new Error(`${pod}: ${words.join(' ')}: ${err.trim()}`);
+    }
     return out.trim();
   }
 
   /** Repeats `attempt` until it returns a true value. The error has the logs of all pods. */
-  public async eventually<T>(what: string, attempt: () => Promise<T | false | undefined>, seconds = PATIENCE_SECONDS): Promise<T> {
+  public async eventually<T>(
+    what: string,
+    attempt: () => Promise<T | false | undefined>,
+    seconds = PATIENCE_SECONDS,
+  ): Promise<T> {
     let failure = '';
     for (const end = Date.now() + seconds * 1000; Date.now() < end; await sleep(1500)) {
       const outcome = await attempt().catch((error) => void (failure = String(error)));
-      if (outcome) { return outcome; }
+      if (outcome) {
+        return outcome;
+      }
     }
     const message = `${this.namespace}: not in ${seconds} s: ${what} ${failure}\n${await this.logs()}`;
     // The other systems run at the same time, and Jest reports only when they have ended.

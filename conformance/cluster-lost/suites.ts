@@ -24,10 +24,13 @@ export const CLUSTER_LOST_SUITES: readonly Suite[] = [
   {
     name: 'cluster-lost',
     file: 'cluster-lost/tests/cluster-lost.test.ts',
-    about: 'all objects except the volumes and the store are deleted, and the same manifests are applied: each system has its data, or names the next step',
+    about:
+      'all objects except the volumes and the store are deleted, and the same manifests are applied: each system has its data, or names the next step',
     worlds: [THREE],
     declared: () => [
-      ...[flink.LOST, flink.LOST_WITH_BUCKET].flatMap(declareStream), ...[LOST, UPGRADED].flatMap(declarePostgres), ...valkey.declare(valkey.STORE),
+      ...[flink.LOST, flink.LOST_WITH_BUCKET].flatMap(declareStream),
+      ...[LOST, UPGRADED].flatMap(declarePostgres),
+      ...valkey.declare(valkey.STORE),
       ...cassandra.declare(cassandra.DISKS),
       ...[streams.ROLLED, streams.SUSPENDED].flatMap(streams.declare),
       ...[spark.STREAM, spark.SUSPENDED_STREAM].flatMap(spark.declareStream),

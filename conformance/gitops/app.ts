@@ -13,7 +13,9 @@ import { PAUSE_IMAGE } from '../images/pause';
 import { manifests } from '../operators/own/example';
 import { GitOpsLayout, GitOpsTool, Operator, Platform, StatusCheck } from 'cdk8s-data';
 
-export const OPERATOR = 'cache-operator', SHOP = 'shop', SCRIPTS = 'scripts';
+export const OPERATOR = 'cache-operator',
+  SHOP = 'shop',
+  SCRIPTS = 'scripts';
 export const NAMESPACES = [OPERATOR, SHOP];
 /** The folder of the manifests in the repository, which is the layout's default. */
 const DIST = 'dist';
@@ -25,7 +27,8 @@ export const SCRIPT = 'echo "${GREETING:-hello} from $$"\n';
 export const FLUX_TIMEOUT_SECONDS = 20;
 
 export const TOOLS = {
-  'argo-cd': (url = 'https://git.example.com/shop/shop.git') => GitOpsTool.argoCd({ repository: url, healthChecks: true }),
+  'argo-cd': (url = 'https://git.example.com/shop/shop.git') =>
+    GitOpsTool.argoCd({ repository: url, healthChecks: true }),
   'flux': () => GitOpsTool.flux({ timeout: Duration.seconds(FLUX_TIMEOUT_SECONDS) }),
 } as const;
 
@@ -60,14 +63,21 @@ function controllerName(): string {
 
 /** Writes the app to an empty folder, which represents its repository. */
 export function synthesize(repository: string, tool: Tool, contents: Contents = {}): void {
-  const { caches = { sessions: PAUSE_IMAGE, pages: PAUSE_IMAGE }, substituted = false, unmarked = false, leftOut = false } = contents;
+  const {
+    caches = { sessions: PAUSE_IMAGE, pages: PAUSE_IMAGE },
+    substituted = false,
+    unmarked = false,
+    leftOut = false,
+  } = contents;
   const app = new App({
     outdir: path.join(repository, DIST),
     yamlOutputType: tool === 'flux' ? YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE : YamlOutputType.FILE_PER_CHART,
   });
   Platform.onPrem({ zones: ['zone-a', 'zone-b', 'zone-c'], kubernetesVersion: '1.34' }).applyTo(app);
   const foundation = new Chart(app, 'foundation');
-  for (const name of leftOut ? [OPERATOR] : NAMESPACES) { new ApiObject(foundation, name, namespaceOf(name)); }
+  for (const name of leftOut ? [OPERATOR] : NAMESPACES) {
+    new ApiObject(foundation, name, namespaceOf(name));
+  }
   const operator = new Operator(new Chart(app, OPERATOR, { namespace: OPERATOR }), OPERATOR, {
     group: 'cache.example.com',
     resources: [CACHE],
@@ -80,9 +90,16 @@ export function synthesize(repository: string, tool: Tool, contents: Contents = 
     },
   });
   const shop = new Chart(app, SHOP, { namespace: SHOP });
-  for (const [name, image] of Object.entries(caches)) { operator.resource('Cache').create(shop, name, { spec: { image, replicas: 2, probe: 'none' } }); }
+  for (const [name, image] of Object.entries(caches)) {
+    operator.resource('Cache').create(shop, name, { spec: { image, replicas: 2, probe: 'none' } });
+  }
   const marks = substituted ? { annotations: { 'kustomize.toolkit.fluxcd.io/substitute': 'enabled' } } : {};
-  new ApiObject(shop, SCRIPTS, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: SCRIPTS, ...marks }, data: { 'greet.sh': SCRIPT } });
+  new ApiObject(shop, SCRIPTS, {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: SCRIPTS, ...marks },
+    data: { 'greet.sh': SCRIPT },
+  });
   if (unmarked) {
     const { metadata } = foundation.apiObjects.find(({ kind }) => kind === 'CustomResourceDefinition')!;
     metadata.addAnnotation(...PRUNED[tool]);
@@ -101,8 +118,13 @@ export function synthesize(repository: string, tool: Tool, contents: Contents = 
 /** Returns the objects of a file in the repository, or of all files in a folder. */
 export function objectsAt(repository: string, at: string = DIST): KubeObject[] {
   const whole = path.join(repository, at);
-  if (!fs.statSync(whole).isDirectory()) { return parseAllDocuments(fs.readFileSync(whole, 'utf8')).map((document) => document.toJS() as KubeObject); }
-  return fs.readdirSync(whole).sort().flatMap((name) => objectsAt(repository, path.join(at, name)));
+  if (!fs.statSync(whole).isDirectory()) {
+    return parseAllDocuments(fs.readFileSync(whole, 'utf8')).map((document) => document.toJS() as KubeObject);
+  }
+  return fs
+    .readdirSync(whole)
+    .sort()
+    .flatMap((name) => objectsAt(repository, path.join(at, name)));
 }
 
 /** Calls a function with a repository to which the app was just written. */
@@ -118,5 +140,7 @@ export function withRepository<T>(tool: Tool, contents: Contents, run: (reposito
 
 /** The manifests for each tool, on which the proofs depend. */
 export function declared(): KubeObject[] {
-  return (Object.keys(TOOLS) as Tool[]).flatMap((tool) => withRepository(tool, {}, (repository) => objectsAt(repository)));
+  return (Object.keys(TOOLS) as Tool[]).flatMap((tool) =>
+    withRepository(tool, {}, (repository) => objectsAt(repository)),
+  );
 }

@@ -22,8 +22,19 @@ export class Repository {
     fs.rmSync(path.join(this.folder, 'dist'), { recursive: true, force: true });
     synthesize(this.folder, this.tool, contents);
     this.git('add', '--all', 'dist');
-    if (this.git('status', '--porcelain') === '') { return undefined; }
-    this.git('-c', 'user.name=deliver', '-c', 'user.email=deliver@example.com', 'commit', '--quiet', '--message', 'Manifests');
+    if (this.git('status', '--porcelain') === '') {
+      return undefined;
+    }
+    this.git(
+      '-c',
+      'user.name=deliver',
+      '-c',
+      'user.email=deliver@example.com',
+      'commit',
+      '--quiet',
+      '--message',
+      'Manifests',
+    );
     return this.git('rev-parse', 'HEAD').trim();
   }
 

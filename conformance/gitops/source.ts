@@ -23,7 +23,9 @@ export class Source {
     this.server = http.createServer((_, answer) => answer.end(this.archive)).listen(0, '127.0.0.1');
   }
 
-  public get folder(): string { return this.repository.folder; }
+  public get folder(): string {
+    return this.repository.folder;
+  }
 
   public close(): void {
     this.server.close();
@@ -33,19 +35,41 @@ export class Source {
   /** Commits the current app and notifies Flux. Returns the revision, or undefined if nothing changed. */
   public async commit(contents: Contents = {}): Promise<string | undefined> {
     const commit = this.repository.commit(contents);
-    if (!commit) { return undefined; }
+    if (!commit) {
+      return undefined;
+    }
     this.archive = this.repository.archive();
     const revision = `deploy@sha1:${commit}`;
     const digest = `sha256:${createHash('sha256').update(this.archive).digest('hex')}`;
     const url = `http://127.0.0.1:${(this.server.address() as AddressInfo).port}/${digest.slice(-8)}.tar.gz`;
     await this.api.apply(REPOSITORY);
-    await this.api.patch(REPOSITORY, {
-      status: {
-        artifact: { digest, revision, url, path: 'dist', size: this.archive.length, lastUpdateTime: new Date().toISOString().replace(/\.\d+/, '') },
-        conditions: [{ type: 'Ready', status: 'True', reason: 'Succeeded', message: revision, lastTransitionTime: '2026-01-01T00:00:00Z', observedGeneration: 1 }],
-        observedGeneration: 1,
+    await this.api.patch(
+      REPOSITORY,
+      {
+        status: {
+          artifact: {
+            digest,
+            revision,
+            url,
+            path: 'dist',
+            size: this.archive.length,
+            lastUpdateTime: new Date().toISOString().replace(/\.\d+/, ''),
+          },
+          conditions: [
+            {
+              type: 'Ready',
+              status: 'True',
+              reason: 'Succeeded',
+              message: revision,
+              lastTransitionTime: '2026-01-01T00:00:00Z',
+              observedGeneration: 1,
+            },
+          ],
+          observedGeneration: 1,
+        },
       },
-    }, '/status');
+      '/status',
+    );
     return revision;
   }
 }

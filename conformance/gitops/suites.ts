@@ -7,7 +7,8 @@ export const GITOPS_SUITES: readonly Suite[] = [
   {
     name: 'gitops',
     file: 'gitops/tests/gitops.test.ts',
-    about: 'the layouts for Argo CD and Flux can be applied in order and all at once, and protected objects are kept; the tools are simulated',
+    about:
+      'the layouts for Argo CD and Flux can be applied in order and all at once, and protected objects are kept; the tools are simulated',
     worlds: [],
     example: OWN_OPERATOR, // for its operator
     declared,

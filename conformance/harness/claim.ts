@@ -12,14 +12,23 @@ export interface Claim {
   readonly summary?: { readonly system: string; readonly event: string };
 }
 
-export const SURVIVES_ZONE = '`survives: ZONE`', SURVIVES_NODE = '`survives: NODE`', KEEPS = '`keepsAcknowledgedWrites`', SERVES = '`servesDuringMaintenance`',
-  ONCE = '`delivery: EXACTLY_ONCE`', POINT = '`recoveryPoint`', DERIVED = 'correct manifests';
+export const SURVIVES_ZONE = '`survives: ZONE`',
+  SURVIVES_NODE = '`survives: NODE`',
+  KEEPS = '`keepsAcknowledgedWrites`',
+  SERVES = '`servesDuringMaintenance`',
+  ONCE = '`delivery: EXACTLY_ONCE`',
+  POINT = '`recoveryPoint`',
+  DERIVED = 'correct manifests';
 
 /** Returns a function that creates the claims of a suite. A claim with an `event` gets a row in the summary, under the name `system`. */
 export function claim(suite: string, system?: string) {
   return (experiment: string, guarantee: string, rules: readonly Rule[], done: string, event?: string): Claim => {
-    if (event === undefined) { return { suite, experiment, guarantee, rules, done }; }
-    if (system === undefined) { throw new Error(`${suite}/${experiment} has an event, but no system. Pass the system's name to claim().`); }
+    if (event === undefined) {
+      return { suite, experiment, guarantee, rules, done };
+    }
+    if (system === undefined) {
+      throw new Error(`${suite}/${experiment} has an event, but no system. Pass the system's name to claim().`);
+    }
     return { suite, experiment, guarantee, rules, done, summary: { system, event } };
   };
 }

@@ -19,25 +19,42 @@ export interface Ground {
 
 /** `leastZones`: the number of zones that the suite needs. */
 export async function clusterOfThisRun(leastZones = 3): Promise<Ground> {
-  const folder = process.env.CONFORMANCE_RUN, given = process.env.CONFORMANCE_KUBECONFIG;
+  const folder = process.env.CONFORMANCE_RUN,
+    given = process.env.CONFORMANCE_KUBECONFIG;
   const local = folder ? await LocalCluster.join(folder) : undefined;
-  const api = local?.api ?? await Api.open('kubectl', given!, path.join(fs.mkdtempSync(path.join(os.tmpdir(), 'conformance-')), 'api.sock'));
+  const api =
+    local?.api ??
+    (await Api.open('kubectl', given!, path.join(fs.mkdtempSync(path.join(os.tmpdir(), 'conformance-')), 'api.sock')));
   const nodes = await api.list({ apiVersion: 'v1', kind: 'Node' });
   const zones = [...new Set(nodes.map((n) => n.metadata.labels?.[ZONE_LABEL]).filter((z): z is string => !!z))].sort();
-  if (zones.length < leastZones) { throw new Error(`the cluster has nodes in ${zones.length} zones (label ${ZONE_LABEL}), expected ${leastZones} or more`); }
-  if (!await api.get('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'certificates.cert-manager.io')) {
-    throw new Error('the cluster has no cert-manager (certificates.cert-manager.io), which the manifests need. Install it first.');
+  if (zones.length < leastZones) {
+    throw new Error(
+      `the cluster has nodes in ${zones.length} zones (label ${ZONE_LABEL}), expected ${leastZones} or more`,
+    );
+  }
+  if (!(await api.get('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'certificates.cert-manager.io'))) {
+    throw new Error(
+      'the cluster has no cert-manager (certificates.cert-manager.io), which the manifests need. Install it first.',
+    );
   }
   const version = (await api.request('GET', '/version')).body;
   const kubernetesVersion = `${version.major}.${String(version.minor).replace(/\D.*/, '')}`;
   const suffix = Date.now().toString(36);
-  return { api, local, zones: zones.slice(0, 3), kubernetesVersion, namespace: (word) => local ? word : `conformance-${word}-${suffix}` };
+  return {
+    api,
+    local,
+    zones: zones.slice(0, 3),
+    kubernetesVersion,
+    namespace: (word) => (local ? word : `conformance-${word}-${suffix}`),
+  };
 }
 
 /** Checks that a fixed namespace is free, because the suite deletes it at its end. */
 export async function checkUnused({ api, local }: Ground, namespace: string): Promise<void> {
-  if (!local && await api.get('v1', 'Namespace', namespace)) {
-    throw new Error(`the cluster has a namespace ${namespace}, which this suite would overwrite and delete. Use another cluster.`);
+  if (!local && (await api.get('v1', 'Namespace', namespace))) {
+    throw new Error(
+      `the cluster has a namespace ${namespace}, which this suite would overwrite and delete. Use another cluster.`,
+    );
   }
 }
 

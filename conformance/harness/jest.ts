@@ -13,10 +13,13 @@ import { Suite } from './suite';
 export async function jest(suites: readonly Suite[], enforcesPolicies: () => boolean = () => false): Promise<number> {
   let firstFailure = 0;
   for (const suite of suites) {
-    const enforcedBefore = enforcesPolicies(), load = sampleLoad();
+    const enforcedBefore = enforcesPolicies(),
+      load = sampleLoad();
     const code = await runFiles(testFiles(suite));
     const conditions = { load: load(), policies: suite.nodes === true && enforcedBefore && enforcesPolicies() };
-    if (code === 0) { addToJournal({ suite: suite.name, passed: conditions }); }
+    if (code === 0) {
+      addToJournal({ suite: suite.name, passed: conditions });
+    }
     console.log(`${suite.name}: ${code === 0 ? 'passed' : 'FAILED'} at a mean load of ${conditions.load.mean}`);
     firstFailure ||= code;
   }
@@ -30,10 +33,22 @@ export function testFiles({ file }: Suite): string[] {
 }
 
 function runFiles(files: readonly string[]): Promise<number> {
-  const root = path.join(__dirname, '../..'), only = process.env.CONFORMANCE_ONLY;
+  const root = path.join(__dirname, '../..'),
+    only = process.env.CONFORMANCE_ONLY;
   return new Promise((resolve) => {
-    spawn(process.execPath, [path.join(root, 'node_modules/jest/bin/jest.js'), '--config', path.join(__dirname, '../jest.config.json'), '--runInBand', '--verbose',
-      ...only ? [`--testNamePattern=${only}`] : [],
-      '--runTestsByPath', ...files], { stdio: 'inherit', cwd: root }).on('close', (code) => resolve(code ?? 1));
+    spawn(
+      process.execPath,
+      [
+        path.join(root, 'node_modules/jest/bin/jest.js'),
+        '--config',
+        path.join(__dirname, '../jest.config.json'),
+        '--runInBand',
+        '--verbose',
+        ...(only ? [`--testNamePattern=${only}`] : []),
+        '--runTestsByPath',
+        ...files,
+      ],
+      { stdio: 'inherit', cwd: root },
+    ).on('close', (code) => resolve(code ?? 1));
   });
 }

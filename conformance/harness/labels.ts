@@ -228,10 +228,18 @@ export type FigureName = keyof typeof LABELS;
 
 /** Returns the figures of an experiment as text. Throws if one has no label. */
 export function described(figures: Readonly<Record<string, number>>): string {
-  return Object.entries(figures).flatMap(([name, value]) => {
-    const label: string | undefined = LABELS[name as FigureName];
-    if (label === undefined) { throw new Error(`The figure ${name} has no label. Add one to conformance/harness/labels.ts, and run npm run proof.`); }
-    if (!label.includes('#') && value === 0) { return []; }
-    return label.replace('#', value.toLocaleString('en')).replace('(s)', value === 1 ? '' : 's');
-  }).join(', ');
+  return Object.entries(figures)
+    .flatMap(([name, value]) => {
+      const label: string | undefined = LABELS[name as FigureName];
+      if (label === undefined) {
+        throw new Error(
+          `The figure ${name} has no label. Add one to conformance/harness/labels.ts, and run npm run proof.`,
+        );
+      }
+      if (!label.includes('#') && value === 0) {
+        return [];
+      }
+      return label.replace('#', value.toLocaleString('en')).replace('(s)', value === 1 ? '' : 's');
+    })
+    .join(', ');
 }

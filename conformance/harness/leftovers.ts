@@ -30,10 +30,14 @@ export function removeLeftovers(cache: string): string[] {
     const words = fs.existsSync(file) ? fs.readFileSync(file, 'utf8') : '';
     return words === '' ? owner(Number(run.split('-')[0])) === undefined : owner(Number(words.split(' ')[0])) !== words;
   });
-  for (const run of dead) { removeRun(cache, run); }
+  for (const run of dead) {
+    removeRun(cache, run);
+  }
   for (const part of fs.existsSync(cache) ? fs.readdirSync(cache) : []) {
     const made = /^image-store-.*-(\d+-[a-z0-9]+)\.part$/.exec(part);
-    if (made && dead.includes(made[1])) { fs.rmSync(path.join(cache, part), { recursive: true, force: true }); }
+    if (made && dead.includes(made[1])) {
+      fs.rmSync(path.join(cache, part), { recursive: true, force: true });
+    }
   }
   return dead;
 }

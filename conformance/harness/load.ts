@@ -18,6 +18,9 @@ export function sampleLoad(read: () => number = () => os.loadavg()[0]): () => Lo
     clearInterval(timer);
     samples.push(read());
     const rounded = (load: number) => Math.round(load * 10) / 10;
-    return { mean: rounded(samples.reduce((sum, load) => sum + load) / samples.length), peak: rounded(Math.max(...samples)) };
+    return {
+      mean: rounded(samples.reduce((sum, load) => sum + load) / samples.length),
+      peak: rounded(Math.max(...samples)),
+    };
   };
 }

@@ -7,7 +7,9 @@ const KEPT = /^(s3-.*|store-keys|kube-root-ca\.crt)$/;
 
 async function deleteAll(api: Api, namespace: string, apiVersion: string, kind: string): Promise<void> {
   for (const object of await api.list({ apiVersion, kind, namespace })) {
-    if (!KEPT.test(object.metadata.name)) { await api.delete({ ...object, apiVersion, kind }); }
+    if (!KEPT.test(object.metadata.name)) {
+      await api.delete({ ...object, apiVersion, kind });
+    }
   }
 }
 
@@ -20,9 +22,16 @@ export async function loseObjects(api: Api, namespace: string, declared: readonl
     await api.delete(object, object.kind === 'StatefulSet' ? { propagationPolicy: 'Orphan' } : {});
   }
   await deleteAll(api, namespace, 'batch/v1', 'Job');
-  for (const pod of (await api.list(pods)).filter(isLost)) { await api.delete({ ...pod, apiVersion: 'v1', kind: 'Pod' }, { gracePeriodSeconds: 1 }); }
+  for (const pod of (await api.list(pods)).filter(isLost)) {
+    await api.delete({ ...pod, apiVersion: 'v1', kind: 'Pod' }, { gracePeriodSeconds: 1 });
+  }
   await api.until(`${namespace}: all pods are gone`, pods, (all) => !all.some(isLost), PATIENCE_SECONDS);
-  await api.until(`${namespace}: all StatefulSets are gone`, { apiVersion: 'apps/v1', kind: 'StatefulSet', namespace }, (all) => all.length === 0, PATIENCE_SECONDS);
+  await api.until(
+    `${namespace}: all StatefulSets are gone`,
+    { apiVersion: 'apps/v1', kind: 'StatefulSet', namespace },
+    (all) => all.length === 0,
+    PATIENCE_SECONDS,
+  );
   await deleteAll(api, namespace, 'v1', 'Secret');
   await deleteAll(api, namespace, 'v1', 'ConfigMap');
 }
@@ -31,5 +40,10 @@ export async function loseObjects(api: Api, namespace: string, declared: readonl
 export async function loseClaim(api: Api, namespace: string, name: string): Promise<void> {
   const claims = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace };
   await api.delete({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name, namespace } });
-  await api.until(`the claim ${name} is gone`, claims, (all) => !all.some(({ metadata }) => metadata.name === name), PATIENCE_SECONDS);
+  await api.until(
+    `the claim ${name} is gone`,
+    claims,
+    (all) => !all.some(({ metadata }) => metadata.name === name),
+    PATIENCE_SECONDS,
+  );
 }

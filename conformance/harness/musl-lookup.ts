@@ -11,13 +11,21 @@ export async function unresolvedByMusl(api: Api, names: readonly string[]): Prom
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { name: `${NAME}-${Date.now()}`, namespace: 'default' },
-    spec: { containers: [{ name: NAME, image: MUSL_LOOKUP_IMAGE, args: names }], dnsConfig: { options: [{ name: 'ndots', value: '1' }] }, restartPolicy: 'Never' },
+    spec: {
+      containers: [{ name: NAME, image: MUSL_LOOKUP_IMAGE, args: names }],
+      dnsConfig: { options: [{ name: 'ndots', value: '1' }] },
+      restartPolicy: 'Never',
+    },
   };
   const { name, namespace } = pod.metadata;
   await api.apply(pod);
   try {
-    await api.until('musl has looked up the names', { apiVersion: 'v1', kind: 'Pod', namespace },
-      (pods) => pods.some(({ metadata, status }) => metadata.name === name && status.phase === 'Succeeded'), PATIENCE_SECONDS);
+    await api.until(
+      'musl has looked up the names',
+      { apiVersion: 'v1', kind: 'Pod', namespace },
+      (pods) => pods.some(({ metadata, status }) => metadata.name === name && status.phase === 'Succeeded'),
+      PATIENCE_SECONDS,
+    );
     const lines = (await api.logs(namespace!, name)).split('\n');
     return names.filter((each) => !lines.includes(`${each} resolves`));
   } finally {

@@ -15,13 +15,37 @@ export interface PrivateCertificate {
 export function privateCertificate(names: string[]): PrivateCertificate {
   const folder = mkdtempSync(join(tmpdir(), 'private-ca-'));
   const read = (file: string) => readFileSync(join(folder, file), 'utf8');
-  const create = (name: string, extensions: string[], signer: string[] = []) => execFileSync('openssl', [
-    'req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes', '-days', '30', '-subj', `/CN=private ${name}`,
-    '-keyout', `${name}.key`, '-out', `${name}.crt`, ...extensions.flatMap((extension) => ['-addext', extension]), ...signer,
-  ], { cwd: folder, stdio: ['ignore', 'ignore', 'pipe'] });
+  const create = (name: string, extensions: string[], signer: string[] = []) =>
+    execFileSync(
+      'openssl',
+      [
+        'req',
+        '-x509',
+        '-newkey',
+        'ec',
+        '-pkeyopt',
+        'ec_paramgen_curve:prime256v1',
+        '-nodes',
+        '-days',
+        '30',
+        '-subj',
+        `/CN=private ${name}`,
+        '-keyout',
+        `${name}.key`,
+        '-out',
+        `${name}.crt`,
+        ...extensions.flatMap((extension) => ['-addext', extension]),
+        ...signer,
+      ],
+      { cwd: folder, stdio: ['ignore', 'ignore', 'pipe'] },
+    );
   try {
     create('ca', ['keyUsage=critical,keyCertSign']);
-    create('server', ['basicConstraints=critical,CA:FALSE', `subjectAltName=${names.join(',')}`], ['-CA', 'ca.crt', '-CAkey', 'ca.key']);
+    create(
+      'server',
+      ['basicConstraints=critical,CA:FALSE', `subjectAltName=${names.join(',')}`],
+      ['-CA', 'ca.crt', '-CAkey', 'ca.key'],
+    );
     return { ca: read('ca.crt'), certificate: read('server.crt'), key: read('server.key') };
   } finally {
     rmSync(folder, { recursive: true });

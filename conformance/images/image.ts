@@ -42,7 +42,9 @@ export async function writeImage(image: Image, file: string): Promise<void> {
     const config = JSON.stringify(configOf(image, digests));
     const configFile = `${createHash('sha256').update(config).digest('hex')}.json`;
     writeFileSync(join(parts, 'image', configFile), config);
-    const manifest = [{ Config: configFile, RepoTags: [image.name], Layers: digests.map((digest) => `${digest}/layer.tar`) }];
+    const manifest = [
+      { Config: configFile, RepoTags: [image.name], Layers: digests.map((digest) => `${digest}/layer.tar`) },
+    ];
     writeFileSync(join(parts, 'image', 'manifest.json'), JSON.stringify(manifest));
     await tar(join(parts, 'image'), file, ['--dereference']);
   } finally {
@@ -57,12 +59,16 @@ export function packed(root: string, file: string): Promise<void> {
 
 /** Sets the date that the files of a folder get in the layer. Java compares the dates of its jars with those in its class archive. */
 export async function dated(root: string): Promise<void> {
-  await command('find', [root, '-exec', 'touch', '--no-dereference', `--date=@${DATE}`, '{}', '+'], { seconds: SECONDS });
+  await command('find', [root, '-exec', 'touch', '--no-dereference', `--date=@${DATE}`, '{}', '+'], {
+    seconds: SECONDS,
+  });
 }
 
 async function tar(folder: string, file: string, options: readonly string[]): Promise<void> {
   const same = ['--format=gnu', '--sort=name', `--mtime=@${DATE}`, '--numeric-owner'];
-  await command('tar', ['--create', `--file=${file}`, `--directory=${folder}`, ...same, ...options, '.'], { seconds: SECONDS });
+  await command('tar', ['--create', `--file=${file}`, `--directory=${folder}`, ...same, ...options, '.'], {
+    seconds: SECONDS,
+  });
 }
 
 function configOf(image: Image, digests: readonly string[]) {

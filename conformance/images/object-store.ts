@@ -12,15 +12,26 @@ const FOLDER = 'usr/local/bin';
 /** Returns the image as a tar archive. */
 export async function objectStoreImage(): Promise<string> {
   const { program } = await versitygw();
-  return join(await artifact({
-    name: 'image-versitygw',
-    inputs: [{ path: program }, { path: join(__dirname, 'image.ts') }, OBJECT_STORE_IMAGE],
-    make: async (folder) => {
-      const root = mkdtempSync(join(folder, 'root-'));
-      mkdirSync(join(root, 'layer', FOLDER), { recursive: true });
-      cpSync(program, join(root, 'layer', FOLDER, basename(program)));
-      await writeImage({ name: OBJECT_STORE_IMAGE, layers: [join(root, 'layer')], entrypoint: [`/${FOLDER}/${basename(program)}`], user: '65532:65532' }, join(folder, 'image.tar'));
-      rmSync(root, { recursive: true });
-    },
-  }), 'image.tar');
+  return join(
+    await artifact({
+      name: 'image-versitygw',
+      inputs: [{ path: program }, { path: join(__dirname, 'image.ts') }, OBJECT_STORE_IMAGE],
+      make: async (folder) => {
+        const root = mkdtempSync(join(folder, 'root-'));
+        mkdirSync(join(root, 'layer', FOLDER), { recursive: true });
+        cpSync(program, join(root, 'layer', FOLDER, basename(program)));
+        await writeImage(
+          {
+            name: OBJECT_STORE_IMAGE,
+            layers: [join(root, 'layer')],
+            entrypoint: [`/${FOLDER}/${basename(program)}`],
+            user: '65532:65532',
+          },
+          join(folder, 'image.tar'),
+        );
+        rmSync(root, { recursive: true });
+      },
+    }),
+    'image.tar',
+  );
 }

@@ -23,16 +23,20 @@ export interface TopLayer {
 
 /** Returns an image as a tar archive in the cache. Its layers must be artifacts, because their paths stand for their content. */
 export async function cachedImage(name: string, image: Image, top?: TopLayer): Promise<string> {
-  return join(await artifact({
-    name: `image-${name}`,
-    title: image.name,
-    inputs: [{ path: join(__dirname, 'image.ts') }, JSON.stringify(image), ...top?.inputs ?? []],
-    make: async (folder) => {
-      const work = mkdtempSync(join(folder, 'work-')), root = join(work, 'root');
-      mkdirSync(root);
-      await top?.fill(root);
-      await writeImage({ ...image, layers: [...image.layers, ...top ? [root] : []] }, join(folder, 'image.tar'));
-      rmSync(work, { recursive: true });
-    },
-  }), 'image.tar');
+  return join(
+    await artifact({
+      name: `image-${name}`,
+      title: image.name,
+      inputs: [{ path: join(__dirname, 'image.ts') }, JSON.stringify(image), ...(top?.inputs ?? [])],
+      make: async (folder) => {
+        const work = mkdtempSync(join(folder, 'work-')),
+          root = join(work, 'root');
+        mkdirSync(root);
+        await top?.fill(root);
+        await writeImage({ ...image, layers: [...image.layers, ...(top ? [root] : [])] }, join(folder, 'image.tar'));
+        rmSync(work, { recursive: true });
+      },
+    }),
+    'image.tar',
+  );
 }

@@ -10,23 +10,32 @@ const TRAINERS = join(__dirname, '../systems/training/trainers');
 export const AT = '/opt/trainers';
 
 /** Returns a key that identifies a layer, independent of the cache's path. */
-export function keyOf(layer: string): string { return basename(dirname(layer)); }
+export function keyOf(layer: string): string {
+  return basename(dirname(layer));
+}
 
 /** Returns the layer as a tar archive, with the shared programs and those of a framework. */
 export async function trainersLayer(framework: string): Promise<string> {
-  const names = readdirSync(TRAINERS).filter((name) => name.endsWith('.py') && (name.startsWith(`${framework}_`) || !name.includes('_')));
-  return join(await artifact({
-    name: `image-trainers-${framework}`,
-    inputs: [{ path: __filename }, ...names.map((name) => ({ path: join(TRAINERS, name) }))],
-    make: async (folder) => {
-      const work = mkdtempSync(join(folder, 'work-'));
-      mkdirSync(join(work, AT), { recursive: true });
-      for (const name of names) { cpSync(join(TRAINERS, name), join(work, AT, name)); }
-      await command('chmod', ['-R', 'u=rwX,go=rX', work], { seconds: 60 });
-      await command('chown', ['-R', '0:0', work], { seconds: 60 });
-      await dated(work);
-      await packed(work, join(folder, 'layer.tar'));
-      rmSync(work, { recursive: true });
-    },
-  }), 'layer.tar');
+  const names = readdirSync(TRAINERS).filter(
+    (name) => name.endsWith('.py') && (name.startsWith(`${framework}_`) || !name.includes('_')),
+  );
+  return join(
+    await artifact({
+      name: `image-trainers-${framework}`,
+      inputs: [{ path: __filename }, ...names.map((name) => ({ path: join(TRAINERS, name) }))],
+      make: async (folder) => {
+        const work = mkdtempSync(join(folder, 'work-'));
+        mkdirSync(join(work, AT), { recursive: true });
+        for (const name of names) {
+          cpSync(join(TRAINERS, name), join(work, AT, name));
+        }
+        await command('chmod', ['-R', 'u=rwX,go=rX', work], { seconds: 60 });
+        await command('chown', ['-R', '0:0', work], { seconds: 60 });
+        await dated(work);
+        await packed(work, join(folder, 'layer.tar'));
+        rmSync(work, { recursive: true });
+      },
+    }),
+    'layer.tar',
+  );
 }

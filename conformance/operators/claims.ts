@@ -6,21 +6,64 @@ const operators = claim('operators');
 const own = claim('own-operator');
 
 export const OPERATOR_CLAIMS: readonly Claim[] = [
-  operators('install', DERIVED, [], 'a vendored release is accepted with strict field validation; it is a stand-in with the structure of the real release'),
-  operators('change', DERIVED, [], 'the operator watches another namespace: its permissions are added there, and no CRD changes'),
+  operators(
+    'install',
+    DERIVED,
+    [],
+    'a vendored release is accepted with strict field validation; it is a stand-in with the structure of the real release',
+  ),
+  operators(
+    'change',
+    DERIVED,
+    [],
+    'the operator watches another namespace: its permissions are added there, and no CRD changes',
+  ),
   operators('narrow', DERIVED, [], 'the operator stops watching a namespace: its permissions there are deleted'),
   operators('remove', DERIVED, [], 'the operator is removed: the CRDs and their custom resources remain'),
 
-  own('install', DERIVED, [], 'the CRD, the permissions and two controllers of the example are installed: a Cache becomes Ready, and so do its pods'),
+  own(
+    'install',
+    DERIVED,
+    [],
+    'the CRD, the permissions and two controllers of the example are installed: a Cache becomes Ready, and so do its pods',
+  ),
   own('change', DERIVED, [], 'the number of pods changes, then the memory, which replaces the pods'),
   own('scale', DERIVED, [], '`kubectl scale` changes the number of pods of the Cache'),
-  own('meddle', DERIVED, [], 'another client scales the Deployment to zero and deletes the Service: the controller restores both'),
-  own('kill-leader', SURVIVES_NODE, [Rule.AVAILABILITY_SINGLE_POINT],
-    'the leader is killed, its pod is deleted, and the Cache changes: another controller applies the change when the lease has expired'),
-  own('stop-leader', SERVES, [Rule.DISRUPTION_BUDGET], 'the leader is stopped, as in a node drain: it releases the lease'),
-  own('no-right', DERIVED, [],
-    'control: without one of its permissions, the controller applies nothing and reports the reason in the status; with the permission it continues'),
-  own('refuse', DERIVED, [], 'the webhook of the controller rejects a Cache that has the name of an existing Deployment'),
-  own('silence', DERIVED, [], 'control: while no controller runs, new Caches are rejected in the watched namespace and accepted in all others'),
+  own(
+    'meddle',
+    DERIVED,
+    [],
+    'another client scales the Deployment to zero and deletes the Service: the controller restores both',
+  ),
+  own(
+    'kill-leader',
+    SURVIVES_NODE,
+    [Rule.AVAILABILITY_SINGLE_POINT],
+    'the leader is killed, its pod is deleted, and the Cache changes: another controller applies the change when the lease has expired',
+  ),
+  own(
+    'stop-leader',
+    SERVES,
+    [Rule.DISRUPTION_BUDGET],
+    'the leader is stopped, as in a node drain: it releases the lease',
+  ),
+  own(
+    'no-right',
+    DERIVED,
+    [],
+    'control: without one of its permissions, the controller applies nothing and reports the reason in the status; with the permission it continues',
+  ),
+  own(
+    'refuse',
+    DERIVED,
+    [],
+    'the webhook of the controller rejects a Cache that has the name of an existing Deployment',
+  ),
+  own(
+    'silence',
+    DERIVED,
+    [],
+    'control: while no controller runs, new Caches are rejected in the watched namespace and accepted in all others',
+  ),
   own('remove', DERIVED, [], 'the Cache is deleted, and with it its Deployment, Service and pods'),
 ];

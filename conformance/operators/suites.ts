@@ -6,7 +6,8 @@ export const OPERATOR_SUITES: readonly Suite[] = [
   {
     name: 'own-operator',
     file: 'operators/tests/own-operator.test.ts',
-    about: 'the operator of examples/own-operator applies its custom resources, also after failures and changes by others',
+    about:
+      'the operator of examples/own-operator applies its custom resources, also after failures and changes by others',
     worlds: [],
     example: OWN_OPERATOR,
     powerOverNodes: true, // no registry has the controller's image

@@ -30,7 +30,12 @@ export async function install(subject: Subject): Promise<Figures> {
   await subject.apply();
   const [written, ready] = await Promise.all([subject.firstWrite(), subject.settled().then(() => secondsSince(began))]);
   const used = (await subject.settled()).map((pod) => usageOf(subject.cluster, pod).cpuSeconds);
-  return { firstWrite: (written - began) / 1000, ready, startCpuSeconds: total(used, 'all'), startScriptCpuSeconds: total(used, 'scripts') };
+  return {
+    firstWrite: (written - began) / 1000,
+    ready,
+    startCpuSeconds: total(used, 'all'),
+    startScriptCpuSeconds: total(used, 'scripts'),
+  };
 }
 
 /** Stops the client, and measures the members. */
@@ -39,11 +44,14 @@ export async function idle(subject: Subject): Promise<Figures> {
   const pods = await subject.settled();
   await sleep(CALM_SECONDS * 1000);
   const measure = () => pods.map((pod) => usageOf(subject.cluster, pod));
-  const began = Date.now(), before = measure();
+  const began = Date.now(),
+    before = measure();
   await sleep(IDLE_SECONDS * 1000);
-  const seconds = secondsSince(began), after = measure();
+  const seconds = secondsSince(began),
+    after = measure();
   // The kernel counts the time of a process in ticks, so a difference can be slightly negative.
-  const rate = (pod: number, part: keyof Share) => Math.max(0, after[pod].cpuSeconds[part] - before[pod].cpuSeconds[part]) / seconds * 1000;
+  const rate = (pod: number, part: keyof Share) =>
+    (Math.max(0, after[pod].cpuSeconds[part] - before[pod].cpuSeconds[part]) / seconds) * 1000;
   const millicores = pods.map((_, pod) => ({ all: rate(pod, 'all'), scripts: rate(pod, 'scripts') }));
   const mebibytes = after.map((usage) => usage.mebibytes);
   return {
@@ -59,8 +67,14 @@ export async function idle(subject: Subject): Promise<Figures> {
 /** Valkey has no such Deployment, because its client runs in the test's process. The programs of Flink and Spark generate their input. */
 async function stopWitness({ cluster: { api }, namespace }: Subject): Promise<void> {
   const witness = await api.get('apps/v1', 'Deployment', WITNESS, namespace);
-  if (!witness) { return; }
+  if (!witness) {
+    return;
+  }
   await api.patch(witness, { spec: { replicas: 0 } });
-  await api.until('the witness is gone', { apiVersion: 'v1', kind: 'Pod', namespace },
-    (pods) => !pods.some(({ metadata }) => metadata.name.startsWith(`${WITNESS}-`)), PATIENCE_SECONDS);
+  await api.until(
+    'the witness is gone',
+    { apiVersion: 'v1', kind: 'Pod', namespace },
+    (pods) => !pods.some(({ metadata }) => metadata.name.startsWith(`${WITNESS}-`)),
+    PATIENCE_SECONDS,
+  );
 }

@@ -27,7 +27,8 @@ const whole = (value: number | undefined) => Math.round(value!).toLocaleString('
 const withShare = (all: number | undefined, scripts: number | undefined) => `${whole(all)} (${whole(scripts)})`;
 
 function systemCells({ experiments }: SuiteProof): string[] {
-  const start: Figures = experiments.install.figures, idle: Figures = experiments.idle.figures;
+  const start: Figures = experiments.install.figures,
+    idle: Figures = experiments.idle.figures;
   return [
     `${whole(start.firstWrite)} s`,
     withShare(start.startCpuSeconds, start.startScriptCpuSeconds),
@@ -38,7 +39,12 @@ function systemCells({ experiments }: SuiteProof): string[] {
 }
 
 function connectionCells({ writesPerSecond, readsPerSecond, medianMicroseconds, slowMicroseconds }: Figures): string[] {
-  return [whole(writesPerSecond), whole(readsPerSecond), `${whole(medianMicroseconds)} µs`, `${whole(slowMicroseconds)} µs`];
+  return [
+    whole(writesPerSecond),
+    whole(readsPerSecond),
+    `${whole(medianMicroseconds)} µs`,
+    `${whole(slowMicroseconds)} µs`,
+  ];
 }
 
 /** Returns the rows for which there is a proof with its load. */
@@ -49,9 +55,12 @@ function measuredRows(proof: Proof): string[][] {
   };
   return [
     ...Object.entries(SYSTEMS).flatMap(([system, title]) => measured(`performance-${system}`, title, systemCells)),
-    ...HANDOVERS.flatMap(({ title, suite, experiment }) => measured(suite, title, (own) => [`${own.experiments[experiment].figures.longestGap} s`])),
+    ...HANDOVERS.flatMap(({ title, suite, experiment }) =>
+      measured(suite, title, (own) => [`${own.experiments[experiment].figures.longestGap} s`]),
+    ),
     ...Object.entries(CONNECTIONS).flatMap(([experiment, title]) =>
-      measured('performance-valkey', title, (own) => connectionCells(own.experiments[experiment].figures))),
+      measured('performance-valkey', title, (own) => connectionCells(own.experiments[experiment].figures)),
+    ),
   ];
 }
 

@@ -31,15 +31,34 @@ function suite(system: string, subject: string, needs: Partial<Suite>): Suite {
 
 export const PERFORMANCE_SUITES: readonly Suite[] = [
   suite('kafka', 'three brokers and three controllers', { worlds: [declared.KAFKA] }),
-  suite('postgresql', 'one instance of PostgreSQL', { declared: () => declarePostgres(declared.POSTGRESQL), images: [POSTGRESQL] }),
+  suite('postgresql', 'one instance of PostgreSQL', {
+    declared: () => declarePostgres(declared.POSTGRESQL),
+    images: [POSTGRESQL],
+  }),
   suite('cloudnative-pg', 'three instances on CloudNativePG without backups; the pause of a handover', {
-    declared: () => declareOperated(declared.CLOUDNATIVE_PG), images: [POSTGRESQL, ...CLOUDNATIVE_PG, ...BACKUP_PLUGIN],
+    declared: () => declareOperated(declared.CLOUDNATIVE_PG),
+    images: [POSTGRESQL, ...CLOUDNATIVE_PG, ...BACKUP_PLUGIN],
   }),
   suite('valkey', 'three pods of Valkey; the pause of a handover, and the cost of the proxy', {
-    declared: () => declareValkey(declared.VALKEY), images: [VALKEY, HAPROXY, BASH],
+    declared: () => declareValkey(declared.VALKEY),
+    images: [VALKEY, HAPROXY, BASH],
   }),
-  suite('cassandra', 'three members of Cassandra', { declared: () => declareCassandra(declared.CASSANDRA), images: [CASSANDRA, BASH] }),
-  suite('flink', 'two leaders and two workers of Flink', { declared: () => declareFlink(declared.FLINK), jobs: ['counting:1'] }),
-  suite('kafka-streams', 'two pods of Kafka Streams', { declared: () => declareStreams(INSTALLED), images: [COUNTS, BASH], kafka: true }),
-  suite('spark', 'the driver and the executor of a streaming query', { declared: () => declareDistinct(), images: [SPARK_JARS], objectStore: true }),
+  suite('cassandra', 'three members of Cassandra', {
+    declared: () => declareCassandra(declared.CASSANDRA),
+    images: [CASSANDRA, BASH],
+  }),
+  suite('flink', 'two leaders and two workers of Flink', {
+    declared: () => declareFlink(declared.FLINK),
+    jobs: ['counting:1'],
+  }),
+  suite('kafka-streams', 'two pods of Kafka Streams', {
+    declared: () => declareStreams(INSTALLED),
+    images: [COUNTS, BASH],
+    kafka: true,
+  }),
+  suite('spark', 'the driver and the executor of a streaming query', {
+    declared: () => declareDistinct(),
+    images: [SPARK_JARS],
+    objectStore: true,
+  }),
 ];

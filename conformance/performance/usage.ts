@@ -14,7 +14,10 @@ const FORKING = ['manager', 'postgres'];
 const TICKS_PER_SECOND = 100;
 
 /** An amount for a whole pod, and the part of it that is not the servers'. */
-export interface Share { readonly all: number; readonly scripts: number }
+export interface Share {
+  readonly all: number;
+  readonly scripts: number;
+}
 
 export interface Usage {
   /** Since the start of the pod, with its init containers. */
@@ -23,15 +26,23 @@ export interface Usage {
   readonly mebibytes: Share;
 }
 
-interface Process { readonly name: string; readonly cpuSeconds: number; readonly mebibytes: number }
+interface Process {
+  readonly name: string;
+  readonly cpuSeconds: number;
+  readonly mebibytes: number;
+}
 
 export function usageOf(cluster: LocalCluster, pod: KubeObject): Usage {
-  const node = nodeCgroup(cluster.parts.run, Number(pod.spec.nodeName.replace('node-', ''))), uid = pod.metadata.uid!;
+  const node = nodeCgroup(cluster.parts.run, Number(pod.spec.nodeName.replace('node-', ''))),
+    uid = pod.metadata.uid!;
   const processes = processesIn(node, `pod${uid}`).flatMap(readProcess);
   const cpuSeconds = cpuSecondsOfPod(node, uid);
   const servers = processes.filter(({ name }) => SERVERS.includes(name));
-  if (servers.every(({ name }) => name === 'pause')) { throw new Error(`${pod.metadata.name} has no known server among ${processes.map(({ name }) => name)}`); }
-  const sum = (of: Process[], amount: 'cpuSeconds' | 'mebibytes') => of.reduce((total, process) => total + process[amount], 0);
+  if (servers.every(({ name }) => name === 'pause')) {
+    throw new Error(`${pod.metadata.name} has no known server among ${processes.map(({ name }) => name)}`);
+  }
+  const sum = (of: Process[], amount: 'cpuSeconds' | 'mebibytes') =>
+    of.reduce((total, process) => total + process[amount], 0);
   const mebibytes = sum(processes, 'mebibytes');
   return {
     cpuSeconds: { all: cpuSeconds, scripts: cpuSeconds - sum(servers, 'cpuSeconds') },
@@ -52,5 +63,7 @@ function readProcess(pid: number): Process[] {
   // fields 14 to 17 of proc_pid_stat(5)
   const [user, system, childrenUser, childrenSystem] = fields.split(' ').slice(11, 15).map(Number);
   const ticks = user + system + (FORKING.includes(name) ? childrenUser + childrenSystem : 0);
-  return [{ name, cpuSeconds: ticks / TICKS_PER_SECOND, mebibytes: Number(/^Pss: +(\d+) kB/m.exec(maps)?.[1] ?? 0) / 1024 }];
+  return [
+    { name, cpuSeconds: ticks / TICKS_PER_SECOND, mebibytes: Number(/^Pss: +(\d+) kB/m.exec(maps)?.[1] ?? 0) / 1024 },
+  ];
 }

@@ -19,9 +19,15 @@ export function lackingProofs(proof: Proof): string[] {
 }
 
 function faultOf(name: string, proof: SuiteProof | undefined): string | undefined {
-  if (!proof) { return 'is missing'; }
-  if (proof.outdated) { return 'is out of date'; }
-  if (!proof.load) { return 'does not record the load of the machine'; }
+  if (!proof) {
+    return 'is missing';
+  }
+  if (proof.outdated) {
+    return 'is out of date';
+  }
+  if (!proof.load) {
+    return 'does not record the load of the machine';
+  }
   const hasPods = SUITES.some((suite) => suite.name === name && suite.nodes);
   return hasPods && !proof.policies ? 'was measured without enforced network policies' : undefined;
 }
@@ -37,7 +43,11 @@ function main(): void {
   if (values.check) {
     failWith(lackingProofs(proof));
   } else if (values['dry-run']) {
-    failWith([...pendingChanges(proof).keys()].map((file) => `${relative('.', file)} does not agree with the proofs. Run npm run proof`));
+    failWith(
+      [...pendingChanges(proof).keys()].map(
+        (file) => `${relative('.', file)} does not agree with the proofs. Run npm run proof`,
+      ),
+    );
   } else {
     updatePages(proof);
     for (const line of lackingProofs(proof)) console.log(line);

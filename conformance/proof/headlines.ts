@@ -17,15 +17,21 @@ export function headlineRows(claims: readonly Claim[], proof: Proof): string[][]
   const cell = (suite: string, experiment: string) => {
     const claim = claims.find((other) => other.suite === suite && other.experiment === experiment)!;
     const { figures } = proof[suite].experiments[experiment];
-    const pause = longestPause(claim, figures), lost = writesLost(claim, figures);
+    const pause = longestPause(claim, figures),
+      lost = writesLost(claim, figures);
     return lost === NONE ? pause : `${pause}; ${lost} lost`;
   };
   return HEADLINES.filter(({ suite }) => proof[suite]).map(({ system, suite, experiments }) => [
-    system, ...experiments.map((experiment) => cell(suite, experiment)), String(proof[suite].load?.mean ?? 'not recorded'),
+    system,
+    ...experiments.map((experiment) => cell(suite, experiment)),
+    String(proof[suite].load?.mean ?? 'not recorded'),
   ]);
 }
 
 /** Returns the README without the figures that a proof writes. */
 export function withoutHeadlines(readme: string): string {
-  return withRows(readme, HEADLINES.map(({ system }) => [system]));
+  return withRows(
+    readme,
+    HEADLINES.map(({ system }) => [system]),
+  );
 }

@@ -13,9 +13,13 @@ const OUTDATED = '**Out of date:** the manifests or images of this suite have ch
 
 /** Returns the sentences on when and how a suite ran. */
 function measurement(suite: Suite, proof: SuiteProof | undefined): string {
-  if (!proof) { return 'Not measured yet.'; }
+  if (!proof) {
+    return 'Not measured yet.';
+  }
   const when = `Measured on ${proof.on} at commit ${proof.commit}: ${proof.cluster}.`;
-  if (!proof.load) { return `${when} The load of the machine was not recorded.`; }
+  if (!proof.load) {
+    return `${when} The load of the machine was not recorded.`;
+  }
   const policies = suite.nodes ? ` Network policies were ${proof.policies ? 'enforced' : 'not enforced'}.` : '';
   return `${when} The load was ${proof.load.mean} on average, and at most ${proof.load.peak}.${policies}`;
 }
@@ -40,8 +44,8 @@ export function proofMarkdown(proof: Proof): string {
     'intentional defect, to show that the tests detect it. To repeat a suite, run `npm run conformance -- <suite>`.',
     '[conformance/README.md](../../conformance/README.md) lists the requirements.',
     '',
-    'A proof is valid for every commit with the same manifests and images. Other proofs are marked as out of date. The load is Linux\'s load average of one minute,',
-    'and includes the suite\'s own processes. `npm run proof` generates this page from `docs/reference/proof.json`, which `npm run conformance -- all` writes; edit neither.',
+    "A proof is valid for every commit with the same manifests and images. Other proofs are marked as out of date. The load is Linux's load average of one minute,",
+    "and includes the suite's own processes. `npm run proof` generates this page from `docs/reference/proof.json`, which `npm run conformance -- all` writes; edit neither.",
     '',
     ...SUITES.filter(({ name }) => CLAIMS.some((claim) => claim.suite === name)).flatMap((suite) => {
       const own = proof[suite.name];
@@ -50,13 +54,18 @@ export function proofMarkdown(proof: Proof): string {
         '',
         `${suite.about[0].toUpperCase()}${suite.about.slice(1)}. ${measurement(suite, own)}`,
         '',
-        ...own?.outdated ? [OUTDATED, ''] : [],
+        ...(own?.outdated ? [OUTDATED, ''] : []),
         ...head('guarantee', 'rules', 'experiment', 'measured'),
-        ...CLAIMS.filter((c) => c.suite === suite.name).map((c) => row(
-          c.guarantee,
-          c.rules.map(ruleLink).join(', '),
-          `\`${c.experiment}\`: ${c.done}`,
-          own?.experiments[c.experiment] ? described(own.experiments[c.experiment].figures) || 'passed' : 'not measured yet')),
+        ...CLAIMS.filter((c) => c.suite === suite.name).map((c) =>
+          row(
+            c.guarantee,
+            c.rules.map(ruleLink).join(', '),
+            `\`${c.experiment}\`: ${c.done}`,
+            own?.experiments[c.experiment]
+              ? described(own.experiments[c.experiment].figures) || 'passed'
+              : 'not measured yet',
+          ),
+        ),
         '',
       ];
     }),

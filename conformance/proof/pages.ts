@@ -16,9 +16,10 @@ const PERFORMANCE_PAGE = join(ROOT, 'docs/reference/performance.md');
 
 /** The pages that users read. */
 function manual(): string[] {
-  const pagesIn = (folder: string) => readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.md') && !file.includes('node_modules'))
-    .map((file) => join(ROOT, folder, file));
+  const pagesIn = (folder: string) =>
+    readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
+      .filter((file) => file.endsWith('.md') && !file.includes('node_modules'))
+      .map((file) => join(ROOT, folder, file));
   return [README, ...pagesIn('docs'), ...pagesIn('examples')];
 }
 

@@ -3,7 +3,14 @@ import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';
 import { example, examples, EXAMPLES } from '../api/examples';
-import { API_SERVER_VERSIONS, ARGO_CD_VERSION, JOBSET_VERSION, KUSTOMIZE_CONTROLLER_VERSION, PROMTOOL_VERSION, TRAINING_OPERATOR_VERSION } from '../harness/artifacts';
+import {
+  API_SERVER_VERSIONS,
+  ARGO_CD_VERSION,
+  JOBSET_VERSION,
+  KUSTOMIZE_CONTROLLER_VERSION,
+  PROMTOOL_VERSION,
+  TRAINING_OPERATOR_VERSION,
+} from '../harness/artifacts';
 import { Input, keyOf } from '../harness/artifacts/cache';
 import { Conditions, Experiment, PassedSuite } from '../harness/journal';
 import { TrainingPart } from '../harness/suite';
@@ -39,18 +46,33 @@ export function readProof(): Proof {
 
 /** The inputs on which a suite's measurements depend. */
 export function suiteKey(suite: string): string {
-  const { worlds, example: name, examples: all, everyVersion, declared, flux, argoCd, training = [] } = SUITES.find((s) => s.name === suite)!;
+  const {
+    worlds,
+    example: name,
+    examples: all,
+    everyVersion,
+    declared,
+    flux,
+    argoCd,
+    training = [],
+  } = SUITES.find((s) => s.name === suite)!;
   return keyOf([
-    suite, ...worlds.map((world) => JSON.stringify(declare(world))),
-    ...imageInputs(suite), ...name ? exampleInputs(name) : [], ...all ? [inScratch((scratch) => JSON.stringify(examples(scratch)))] : [],
-    ...everyVersion ? [...API_SERVER_VERSIONS, below('api')] : [],
-    ...declared ? [JSON.stringify(declared())] : [], ...flux ? [KUSTOMIZE_CONTROLLER_VERSION] : [], ...argoCd ? [ARGO_CD_VERSION] : [],
+    suite,
+    ...worlds.map((world) => JSON.stringify(declare(world))),
+    ...imageInputs(suite),
+    ...(name ? exampleInputs(name) : []),
+    ...(all ? [inScratch((scratch) => JSON.stringify(examples(scratch)))] : []),
+    ...(everyVersion ? [...API_SERVER_VERSIONS, below('api')] : []),
+    ...(declared ? [JSON.stringify(declared())] : []),
+    ...(flux ? [KUSTOMIZE_CONTROLLER_VERSION] : []),
+    ...(argoCd ? [ARGO_CD_VERSION] : []),
     ...training.flatMap((part) => TRAINING[part].inputs),
   ]);
 }
 
 const below = (name: string): Input => ({ path: path.join(__dirname, '..', name) });
-const trained = (framework: TrainingPart): Input[] => [`images/${framework}`, 'images/python', 'images/trainers.ts', 'systems/training/trainers'].map(below);
+const trained = (framework: TrainingPart): Input[] =>
+  [`images/${framework}`, 'images/python', 'images/trainers.ts', 'systems/training/trainers'].map(below);
 const controlled = (version: string): Input[] => [version, below('systems/training/operators.ts')];
 
 /** The images of frameworks and training operators, with their names and the inputs on which a proof depends. */
@@ -58,21 +80,27 @@ const TRAINING: Readonly<Record<TrainingPart, { readonly inputs: readonly Input[
   'pytorch': { inputs: trained('pytorch'), said: `PyTorch ${PYTORCH_IMAGE.split(':')[1]}` },
   'tensorflow': { inputs: trained('tensorflow'), said: `TensorFlow ${TENSORFLOW_IMAGE.split(':')[1]}` },
   'training-operator': {
-    inputs: controlled(TRAINING_OPERATOR_VERSION), said: `training-operator ${TRAINING_OPERATOR_VERSION}, and manifests made for ${TRAINING_OPERATOR_VERSION}`,
+    inputs: controlled(TRAINING_OPERATOR_VERSION),
+    said: `training-operator ${TRAINING_OPERATOR_VERSION}, and manifests made for ${TRAINING_OPERATOR_VERSION}`,
   },
-  'jobset': { inputs: controlled(JOBSET_VERSION), said: `JobSet ${JOBSET_VERSION}, and manifests made for ${JOBSET_VERSION}` },
+  'jobset': {
+    inputs: controlled(JOBSET_VERSION),
+    said: `JobSet ${JOBSET_VERSION}, and manifests made for ${JOBSET_VERSION}`,
+  },
 };
 
 /** Returns the recipes of the images that the suite's pods use. */
 function imageInputs(name: string): Input[] {
   const suite = SUITES.find((s) => s.name === name)!;
   const recipes = [
-    ...suite.nodes ? ['base', 'image.ts', 'pause.ts'] : [],
-    ...suite.nodes && suite.worlds.length > 0 || suite.kafka ? ['kafka', 'alpine'] : [],
-    ...suite.jobs ? ['flink'] : [],
+    ...(suite.nodes ? ['base', 'image.ts', 'pause.ts'] : []),
+    ...((suite.nodes && suite.worlds.length > 0) || suite.kafka ? ['kafka', 'alpine'] : []),
+    ...(suite.jobs ? ['flink'] : []),
   ].map((recipe) => path.join('images', recipe));
-  const sources = new Set((suite.jobs ?? []).map((job) => job.startsWith('totals') ? 'systems/flink/pipeline/job' : 'systems/flink/job'));
-  const named = new Set([...(suite.images ?? []).flatMap((image) => image.sources), ...suite.sources ?? []]);
+  const sources = new Set(
+    (suite.jobs ?? []).map((job) => (job.startsWith('totals') ? 'systems/flink/pipeline/job' : 'systems/flink/job')),
+  );
+  const named = new Set([...(suite.images ?? []).flatMap((image) => image.sources), ...(suite.sources ?? [])]);
   return [...recipes, ...sources, ...named].map(below);
 }
 
@@ -103,14 +131,16 @@ export function proven(suite: string): SuiteProof | undefined {
 
 function versions(name: string, kubernetes: string): string {
   const suite = SUITES.find((s) => s.name === name)!;
-  if (suite.alone) { return `promtool ${PROMTOOL_VERSION}, JMX exporter ${EXPORTER_VERSION}`; }
+  if (suite.alone) {
+    return `promtool ${PROMTOOL_VERSION}, JMX exporter ${EXPORTER_VERSION}`;
+  }
   return [
     `Kubernetes ${suite.everyVersion ? [kubernetes, ...API_SERVER_VERSIONS].sort().join(', ') : kubernetes}`,
-    ...suite.nodes && suite.worlds.length > 0 || suite.kafka ? [`Kafka ${VERSION.version}`] : [],
-    ...suite.jobs ? [`Flink ${FLINK.version}`] : [],
-    ...suite.example ? [`controller-runtime ${CONTROLLER_RUNTIME_VERSION}`] : [],
-    ...suite.argoCd ? [`Argo CD ${ARGO_CD_VERSION}`] : [],
-    ...suite.flux ? [`kustomize-controller ${KUSTOMIZE_CONTROLLER_VERSION}`] : [],
+    ...((suite.nodes && suite.worlds.length > 0) || suite.kafka ? [`Kafka ${VERSION.version}`] : []),
+    ...(suite.jobs ? [`Flink ${FLINK.version}`] : []),
+    ...(suite.example ? [`controller-runtime ${CONTROLLER_RUNTIME_VERSION}`] : []),
+    ...(suite.argoCd ? [`Argo CD ${ARGO_CD_VERSION}`] : []),
+    ...(suite.flux ? [`kustomize-controller ${KUSTOMIZE_CONTROLLER_VERSION}`] : []),
     ...(suite.training ?? []).map((part) => TRAINING[part].said),
     ...(suite.images ?? []).flatMap((image) => image.said ?? []),
   ].join(', ');
@@ -139,5 +169,10 @@ export function proofJson(proof: Proof): string {
 
 /** Returns the proofs, each with `outdated` if its suite has another key today. */
 export function withOutdated(proof: Proof, keyOfSuite: (suite: string) => string = suiteKey): Proof {
-  return Object.fromEntries(Object.entries(proof).map(([suite, own]) => [suite, { ...own, outdated: own.key !== keyOfSuite(suite) || undefined }]));
+  return Object.fromEntries(
+    Object.entries(proof).map(([suite, own]) => [
+      suite,
+      { ...own, outdated: own.key !== keyOfSuite(suite) || undefined },
+    ]),
+  );
 }

@@ -27,5 +27,7 @@ export function development(): KubeObject[] {
 
 /** Returns all objects except the workloads that need a JVM or its results. Kafka's certificates stay, because the web application mounts one. */
 export function withoutJvm(): KubeObject[] {
-  return development().filter(({ kind, metadata: { name } }) => !WORKLOADS.includes(kind) || !HEAVY.includes(name.split('-')[0]));
+  return development().filter(
+    ({ kind, metadata: { name } }) => !WORKLOADS.includes(kind) || !HEAVY.includes(name.split('-')[0]),
+  );
 }

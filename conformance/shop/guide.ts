@@ -11,7 +11,11 @@ const LAST_LINE = 'app.synth();';
 
 /** The headings with commands. */
 export const STEPS = {
-  query: '2. Query a database', chart: '6. Add an application from a Helm chart', apply: '9. Apply all steps', order: 'Send an order', night: 'Start the nightly jobs',
+  query: '2. Query a database',
+  chart: '6. Add an application from a Helm chart',
+  apply: '9. Apply all steps',
+  order: 'Send an order',
+  night: 'Start the nightly jobs',
 };
 
 const [FIRST_PROGRAM, ...ADDITIONS] = [...PAGE.matchAll(/^```ts .*\n([^]*?)^```/gm)].map(([, code]) => code);
@@ -35,12 +39,15 @@ export class Project {
   /** @param cluster the folder with kubectl unless it is on the PATH, and the kubeconfig */
   public constructor(cluster?: { readonly bin?: string; readonly kubeconfig: string }) {
     const tsconfig = join(this.folder, 'tsconfig.json');
-    writeFileSync(tsconfig, JSON.stringify({ compilerOptions: { paths: { 'cdk8s-data': [join(ROOT, 'src/index.ts')] } } }));
+    writeFileSync(
+      tsconfig,
+      JSON.stringify({ compilerOptions: { paths: { 'cdk8s-data': [join(ROOT, 'src/index.ts')] } } }),
+    );
     symlinkSync(join(ROOT, 'node_modules'), join(this.folder, 'node_modules'));
     this.env = {
       TSX_TSCONFIG_PATH: tsconfig,
-      PATH: [...cluster?.bin ? [cluster.bin] : [], PATH_OF_EXAMPLES].join(delimiter),
-      ...cluster ? { KUBECONFIG: cluster.kubeconfig } : {},
+      PATH: [...(cluster?.bin ? [cluster.bin] : []), PATH_OF_EXAMPLES].join(delimiter),
+      ...(cluster ? { KUBECONFIG: cluster.kubeconfig } : {}),
     };
   }
 
@@ -50,7 +57,11 @@ export class Project {
 
   /** Runs commands, and returns their output. */
   public run(commands: string): Promise<string> {
-    return command('bash', ['-e', '-c', commands.replaceAll('/path/to/cdk8s-data', ROOT)], { seconds: 900, env: this.env, cwd: this.folder });
+    return command('bash', ['-e', '-c', commands.replaceAll('/path/to/cdk8s-data', ROOT)], {
+      seconds: 900,
+      env: this.env,
+      cwd: this.folder,
+    });
   }
 
   public remove(): void {

@@ -8,13 +8,15 @@ import { Figures, seconds } from '../harness/record';
 
 /** Runs the commands of a step of the guide, and returns their output. */
 function follow(world: World, project: Project, step: string): Promise<string> {
-  return project.run(commandsOf(step)).catch(async (failed) => { throw new Broken(`${failed.message}\n${await world.logs()}`); });
+  return project.run(commandsOf(step)).catch(async (failed) => {
+    throw new Broken(`${failed.message}\n${await world.logs()}`);
+  });
 }
 
 export async function firstQuery(world: World, project: Project): Promise<Figures> {
   project.write(PROGRAMS.first);
   let output = '';
-  const secondsUntilAnswer = await seconds(async () => output = await follow(world, project, STEPS.query));
+  const secondsUntilAnswer = await seconds(async () => (output = await follow(world, project, STEPS.query)));
   expected(/psql +\| orders/.test(output), `the query printed ${output}`);
   return { secondsUntilAnswer };
 }
@@ -23,7 +25,8 @@ export async function applyAllSteps(world: World, project: Project): Promise<Fig
   project.write(PROGRAMS.whole);
   await follow(world, project, STEPS.chart);
   const secondsUntilAvailable = await seconds(() => follow(world, project, STEPS.apply));
-  const pods = await world.pods(), nodes = new Set(pods.map(({ spec }) => spec.nodeName));
+  const pods = await world.pods(),
+    nodes = new Set(pods.map(({ spec }) => spec.nodeName));
   // The nodes of a cluster from --kubeconfig are not cordoned.
   expected(nodes.size === 1 || !process.env.CONFORMANCE_RUN, `the pods are on ${nodes.size} nodes`);
   return { secondsUntilAvailable, pods: pods.length };
@@ -45,7 +48,7 @@ export async function sell(world: World): Promise<void> {
 /** The forecast is the mean revenue of the products. */
 export async function runNightlyJobs(world: World, project: Project): Promise<Figures> {
   let output = '';
-  const secondsForBoth = await seconds(async () => output = await follow(world, project, STEPS.night));
+  const secondsForBoth = await seconds(async () => (output = await follow(world, project, STEPS.night)));
   const sales = await world.sql('orders', 'SELECT product, sum(cents) FROM orders_sale GROUP BY 1 ORDER BY 1');
   const report = await world.sql('reports', 'SELECT product, cents FROM revenue ORDER BY 1');
   expected(report === sales && report.includes('tea|450'), `Spark wrote ${report}, expected ${sales}`);

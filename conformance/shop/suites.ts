@@ -19,7 +19,8 @@ export const SHOP_SUITES: readonly Suite[] = [
     ...COMMON,
     name: 'shop-smoke',
     file: 'shop/tests/shop-smoke.test.ts',
-    about: 'Django, Celery, BullMQ and Miniflux work with only their grants, also after restarts and with a changed password',
+    about:
+      'Django, Celery, BullMQ and Miniflux work with only their grants, also after restarts and with a changed password',
     declared: withoutJvm,
     images: IMAGES,
   },
@@ -27,7 +28,8 @@ export const SHOP_SUITES: readonly Suite[] = [
     ...COMMON,
     name: 'shop',
     file: 'shop/tests/shop.test.ts',
-    about: 'the commands of the guide install the shop on one node, and an order travels through all systems, also after a restart of each',
+    about:
+      'the commands of the guide install the shop on one node, and an order travels through all systems, also after a restart of each',
     declared: development,
     images: [...IMAGES, SALES, REPORT, FORECAST],
     kafka: true,
@@ -47,7 +49,8 @@ export const SHOP_SUITES: readonly Suite[] = [
     ...COMMON,
     name: 'grant-secrets',
     file: 'shop/tests/grant-secrets.test.ts',
-    about: 'CloudNativePG and Kafka write the Secrets of their clients, also for another namespace, and a job gets a bundle of authorities',
+    about:
+      'CloudNativePG and Kafka write the Secrets of their clients, also for another namespace, and a job gets a bundle of authorities',
     declared: declareSecrets,
     images: [POSTGRESQL, BASH, WEB, ...CLOUDNATIVE_PG, ...BACKUP_PLUGIN],
     kafka: true,

@@ -12,12 +12,19 @@ export const PATIENCE_SECONDS = 300;
 export const SPECIAL_PASSWORD = 'p@ss:w/rd?#%41+ &x="\\\'$(HOME)ä';
 
 export class World {
-  public constructor(public readonly api: Api, public readonly namespace: string, public readonly objects: readonly KubeObject[]) {}
+  public constructor(
+    public readonly api: Api,
+    public readonly namespace: string,
+    public readonly objects: readonly KubeObject[],
+  ) {}
 
   /** cdk8s-plus can't express the level `restricted` without a patch, so the namespace has the level below it. */
   public async apply(): Promise<void> {
     const labels = { 'pod-security.kubernetes.io/enforce': 'baseline' };
-    await this.api.applyAll([{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: this.namespace, labels } }, ...this.objects]);
+    await this.api.applyAll([
+      { apiVersion: 'v1', kind: 'Namespace', metadata: { name: this.namespace, labels } },
+      ...this.objects,
+    ]);
   }
 
   public remove(): Promise<void> {
@@ -27,20 +34,26 @@ export class World {
   /** Returns the pods whose names begin with a word, except those that are being deleted. */
   public async pods(name = ''): Promise<KubeObject[]> {
     const all = await this.api.list({ apiVersion: 'v1', kind: 'Pod', namespace: this.namespace });
-    return all.filter(({ metadata }) => metadata.name.startsWith(name) && !metadata.deletionTimestamp).map((pod) => ({ ...pod, apiVersion: 'v1', kind: 'Pod' }));
+    return all
+      .filter(({ metadata }) => metadata.name.startsWith(name) && !metadata.deletionTimestamp)
+      .map((pod) => ({ ...pod, apiVersion: 'v1', kind: 'Pod' }));
   }
 
   /** Waits until a workload has pods, and all are Ready. */
   public async ready(...names: string[]): Promise<void> {
     for (const name of names) {
-      await this.eventually(`${name} is Ready`, () => this.pods(name).then((pods) => pods.length > 0 && pods.every(isReady)));
+      await this.eventually(`${name} is Ready`, () =>
+        this.pods(name).then((pods) => pods.length > 0 && pods.every(isReady)),
+      );
     }
   }
 
   /** Waits for the Job whose name begins with a word. */
   public async complete(name: string): Promise<void> {
     const jobs = () => this.api.list({ apiVersion: 'batch/v1', kind: 'Job', namespace: this.namespace });
-    await this.eventually(`the Job ${name} is complete`, async () => (await jobs()).some((job) => job.metadata.name.startsWith(name) && condition(job, 'Complete')));
+    await this.eventually(`the Job ${name} is complete`, async () =>
+      (await jobs()).some((job) => job.metadata.name.startsWith(name) && condition(job, 'Complete')),
+    );
   }
 
   /** Deletes a Job and applies it again, as the manual says to do after a password was changed. */
@@ -54,7 +67,9 @@ export class World {
   /** Deletes the pods of workloads, and waits for their successors. */
   public async restart(...names: string[]): Promise<void> {
     for (const name of names) {
-      for (const pod of await this.pods(name)) { await this.api.delete(pod); }
+      for (const pod of await this.pods(name)) {
+        await this.api.delete(pod);
+      }
     }
     await this.ready(...names);
   }
@@ -64,14 +79,24 @@ export class World {
   }
 
   public async setPassword(secretName: string, password: string): Promise<void> {
-    await this.api.apply({ apiVersion: 'v1', kind: 'Secret', metadata: { name: secretName, namespace: this.namespace }, stringData: { password } }, { manager: 'person' });
+    await this.api.apply(
+      {
+        apiVersion: 'v1',
+        kind: 'Secret',
+        metadata: { name: secretName, namespace: this.namespace },
+        stringData: { password },
+      },
+      { manager: 'person' },
+    );
   }
 
   /** Runs a command in the first container of a workload. Returns its output, or throws it. */
   public async run(name: string, ...command: string[]): Promise<string> {
     const [{ metadata, spec }] = await this.pods(name);
     const { code, out, err } = await this.api.exec(this.namespace, metadata.name, spec.containers[0].name, command);
-    if (code !== 0) { throw new Error(`${name}: exit code ${code}: ${out}${err.slice(-1500)}`); }
+    if (code !== 0) {
+      throw new Error(`${name}: exit code ${code}: ${out}${err.slice(-1500)}`);
+    }
     return out.trim();
   }
 
@@ -86,21 +111,28 @@ export class World {
       let reason = 'false';
       try {
         const outcome = await attempt();
-        if (outcome !== false) { return outcome; }
+        if (outcome !== false) {
+          return outcome;
+        }
       } catch (failed) {
         reason = String(failed);
       }
-      if (Date.now() > end) { throw new Broken(`not in ${PATIENCE_SECONDS} s: ${what} (${reason})\n${await this.logs()}`); }
+      if (Date.now() > end) {
+        throw new Broken(`not in ${PATIENCE_SECONDS} s: ${what} (${reason})\n${await this.logs()}`);
+      }
     }
   }
 
   /** The states and last lines of all containers, for errors. */
   public async logs(): Promise<string> {
     const tails = (await this.pods()).flatMap(({ metadata: { name: pod }, status }) =>
-      [...status.initContainerStatuses ?? [], ...status.containerStatuses ?? [{ state: status.conditions }]].map(async ({ name, state }) => {
-        const log = await this.api.logs(this.namespace, pod, name).catch(() => '');
-        return `${pod} ${name} ${JSON.stringify(state)}:\n${log.split('\n').slice(-12).join('\n')}`;
-      }));
+      [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [{ state: status.conditions }])].map(
+        async ({ name, state }) => {
+          const log = await this.api.logs(this.namespace, pod, name).catch(() => '');
+          return `${pod} ${name} ${JSON.stringify(state)}:\n${log.split('\n').slice(-12).join('\n')}`;
+        },
+      ),
+    );
     return (await Promise.all(tails)).join('\n');
   }
 }

@@ -10,10 +10,14 @@ export type Series = Record<string, string>;
 export type Course = (seconds: number) => number | undefined;
 
 export const MINUTE = 60;
-const STEP_SECONDS = 30, LAST_SECONDS = 180 * MINUTE;
+const STEP_SECONDS = 30,
+  LAST_SECONDS = 180 * MINUTE;
 
 function values(course: Course): string {
-  return Array.from({ length: LAST_SECONDS / STEP_SECONDS + 1 }, (_, step) => course(step * STEP_SECONDS) ?? 'stale').join(' ');
+  return Array.from(
+    { length: LAST_SECONDS / STEP_SECONDS + 1 },
+    (_, step) => course(step * STEP_SECONDS) ?? 'stale',
+  ).join(' ');
 }
 
 /** Returns a series of kube-state-metrics. */
@@ -41,13 +45,21 @@ export interface Playing {
 
 /** @throws if a change names a metric that the system did not export */
 export function played(file: string, { pod, isUp = () => true, changes = {} }: Playing): Series {
-  const text = recorded(file), seen = samples(/^[a-z]+/m.exec(text)![0], pod, text);
+  const text = recorded(file),
+    seen = samples(/^[a-z]+/m.exec(text)![0], pod, text);
   const unknown = Object.keys(changes).find((ending) => !seen.some(({ metric }) => metric.endsWith(ending)));
-  if (unknown) { throw new Error(`${file} has no metric ${unknown}`); }
-  return Object.fromEntries(seen.map(({ metric, labels, value }) => {
-    const [, change] = Object.entries(changes).find(([ending]) => metric.endsWith(ending)) ?? [];
-    return [`${metric}{${labels},namespace="${NAMESPACE}"}`, values((seconds) => isUp(seconds) ? change?.(seconds, value) ?? value : undefined)];
-  }));
+  if (unknown) {
+    throw new Error(`${file} has no metric ${unknown}`);
+  }
+  return Object.fromEntries(
+    seen.map(({ metric, labels, value }) => {
+      const [, change] = Object.entries(changes).find(([ending]) => metric.endsWith(ending)) ?? [];
+      return [
+        `${metric}{${labels},namespace="${NAMESPACE}"}`,
+        values((seconds) => (isUp(seconds) ? (change?.(seconds, value) ?? value) : undefined)),
+      ];
+    }),
+  );
 }
 
 /** A counter that grows. */

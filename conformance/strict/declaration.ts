@@ -6,22 +6,52 @@ import { storeIn } from '../harness/object-store';
 import { MAILER_IMAGE, WEB_IMAGE } from '../images/shop/recipe';
 import { addClient } from '../systems/cassandra/client';
 import {
-  BatchJob, CassandraCluster, CassandraVersion, Checkpoints, DataStorage, Delivery, Failure, FlinkApplication, FlinkVersion, Jax, KafkaCluster,
-  KafkaVersion, Platform, PostgresCluster, PostgresDatabase, PostgresVersion, Risk, Rule, Sink, SparkApplication, SparkVersion, StreamProcessor,
-  TrainingJob, UrlDialect, ValkeyCluster, ValkeyVersion,
+  BatchJob,
+  CassandraCluster,
+  CassandraVersion,
+  Checkpoints,
+  DataStorage,
+  Delivery,
+  Failure,
+  FlinkApplication,
+  FlinkVersion,
+  Jax,
+  KafkaCluster,
+  KafkaVersion,
+  Platform,
+  PostgresCluster,
+  PostgresDatabase,
+  PostgresVersion,
+  Risk,
+  Rule,
+  Sink,
+  SparkApplication,
+  SparkVersion,
+  StreamProcessor,
+  TrainingJob,
+  UrlDialect,
+  ValkeyCluster,
+  ValkeyVersion,
 } from 'cdk8s-data';
 
-export const NAMESPACE = 'strict', STORE_NAMESPACE = 'strict-store', DOMAIN = 'corp.example';
+export const NAMESPACE = 'strict',
+  STORE_NAMESPACE = 'strict-store',
+  DOMAIN = 'corp.example';
 /** The client of Cassandra. */
 export const PROFILES = 'profiles';
 
 /** The test starts the runs of all schedules. */
 const YEARLY = '0 0 1 1 *';
 const ONE_POD = {
-  replicas: 1, storage: DataStorage.persistent(Size.gibibytes(2)), guarantees: { survives: Failure.NONE, servesDuringMaintenance: false },
+  replicas: 1,
+  storage: DataStorage.persistent(Size.gibibytes(2)),
+  guarantees: { survives: Failure.NONE, servesDuringMaintenance: false },
 };
 
-const sized = (mebibytes: number) => ({ cpu: { request: Cpu.millis(50) }, memory: { limit: Size.mebibytes(mebibytes) } });
+const sized = (mebibytes: number) => ({
+  cpu: { request: Cpu.millis(50) },
+  memory: { limit: Size.mebibytes(mebibytes) },
+});
 const withDisk = (mebibytes: number) => ({ ...sized(mebibytes), ephemeralStorage: { limit: Size.gibibytes(1) } });
 
 const TRAINING = {
@@ -46,8 +76,10 @@ function container(name: string, props: ContainerProps): ContainerProps {
 
 /** cdk8s-plus can't express the level `restricted`. */
 function restrict(workload: Deployment): void {
-  const dropped = (list: string, count: number) => Array.from({ length: count }, (_, at) =>
-    JsonPatch.add(`/spec/template/spec/${list}/${at}/securityContext/capabilities`, { drop: ['ALL'] }));
+  const dropped = (list: string, count: number) =>
+    Array.from({ length: count }, (_, at) =>
+      JsonPatch.add(`/spec/template/spec/${list}/${at}/securityContext/capabilities`, { drop: ['ALL'] }),
+    );
   ApiObject.of(workload).addJsonPatch(
     JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
     ...dropped('containers', workload.containers.length),
@@ -57,30 +89,47 @@ function restrict(workload: Deployment): void {
 
 function application(chart: Chart, name: string, props: ContainerProps, init?: ContainerProps): Deployment {
   const containers = [container(name, props)];
-  const deployment = new Deployment(chart, name, { metadata: { name }, replicas: 1, containers, initContainers: init && [init] });
+  const deployment = new Deployment(chart, name, {
+    metadata: { name },
+    replicas: 1,
+    containers,
+    initContainers: init && [init],
+  });
   restrict(deployment);
   return deployment;
 }
 
 function strictChart(): Chart {
   const app = new App();
-  Platform.openShift({ kubernetesVersion: '1.34', clusterDomain: DOMAIN, containerLimits: {}, egress: {}, fullDnsNames: true }).applyTo(app);
+  Platform.openShift({
+    kubernetesVersion: '1.34',
+    clusterDomain: DOMAIN,
+    containerLimits: {},
+    egress: {},
+    fullDnsNames: true,
+  }).applyTo(app);
   return new Chart(app, 'shop', { namespace: NAMESPACE });
 }
 
 /** Returns a training that writes its checkpoints to an existing claim. */
 export function declareTrainingOn(claim: string): KubeObject[] {
   const chart = strictChart();
-  new TrainingJob(chart, claim, { ...TRAINING, checkpoints: Checkpoints.claim(claim, { every: Duration.minutes(10), takes: Duration.seconds(10) }) });
+  new TrainingJob(chart, claim, {
+    ...TRAINING,
+    checkpoints: Checkpoints.claim(claim, { every: Duration.minutes(10), takes: Duration.seconds(10) }),
+  });
   return chart.toJson();
 }
 
 /** Returns the synthesized manifests in the order of the file. `restored`: with a second PostgreSQL, which starts from the backup of the first. */
 export function declare(restored = false): KubeObject[] {
   const chart = strictChart();
-  const postgres = { ...ONE_POD, version: PostgresVersion.V17, resources: sized(512) }, backups = storeIn(STORE_NAMESPACE, 'backups');
+  const postgres = { ...ONE_POD, version: PostgresVersion.V17, resources: sized(512) },
+    backups = storeIn(STORE_NAMESPACE, 'backups');
   const db = new PostgresCluster(chart, 'db', { ...postgres, backup: { store: backups, schedule: YEARLY } });
-  if (restored) { new PostgresCluster(chart, 'copy', { ...postgres, restore: { store: backups, clusterName: 'db' } }); }
+  if (restored) {
+    new PostgresCluster(chart, 'copy', { ...postgres, restore: { store: backups, clusterName: 'db' } });
+  }
   const orders = db.addDatabase('orders');
 
   const migrate = container('migrate', { image: WEB_IMAGE, command: ['python3', '-m', 'django', 'migrate'] });
@@ -90,10 +139,20 @@ export function declare(restored = false): KubeObject[] {
   orders.grantReadWrite(web, { url: 'DATABASE_URL', containers: ['migrate'], user: db.addUser('migration') });
 
   // With three pods, Valkey also has Sentinels and proxies.
-  const queue = new ValkeyCluster(chart, 'queue', { version: ValkeyVersion.V8, replicas: 3, storage: ONE_POD.storage, resources: sized(256) });
-  const worker = application(chart, 'worker', { image: WEB_IMAGE, command: ['python3', '-m', 'celery', '--app=orders.tasks', 'worker', '--concurrency=2'] });
+  const queue = new ValkeyCluster(chart, 'queue', {
+    version: ValkeyVersion.V8,
+    replicas: 3,
+    storage: ONE_POD.storage,
+    resources: sized(256),
+  });
+  const worker = application(chart, 'worker', {
+    image: WEB_IMAGE,
+    command: ['python3', '-m', 'celery', '--app=orders.tasks', 'worker', '--concurrency=2'],
+  });
   orders.grantReadWriteData(worker, { url: 'DATABASE_URL' });
-  for (const django of [web, worker]) { queue.grantFullAccess(django, { url: 'CELERY_BROKER_URL', urlDialect: UrlDialect.REDIS_PY }); }
+  for (const django of [web, worker]) {
+    queue.grantFullAccess(django, { url: 'CELERY_BROKER_URL', urlDialect: UrlDialect.REDIS_PY });
+  }
   queue.grantFullAccess(web, { url: 'CACHE_URL', urlDialect: UrlDialect.REDIS_PY, database: 1 });
 
   const mailer = application(chart, 'mailer', { image: MAILER_IMAGE });
@@ -111,7 +170,12 @@ function byJdbc(database: PostgresDatabase, url: string) {
 }
 
 function addStream(chart: Chart, web: Deployment, orders: PostgresDatabase): void {
-  const events = new KafkaCluster(chart, 'events', { ...ONE_POD, version: KafkaVersion.V4_3_1, resources: sized(768), controllerResources: sized(768) });
+  const events = new KafkaCluster(chart, 'events', {
+    ...ONE_POD,
+    version: KafkaVersion.V4_3_1,
+    resources: sized(768),
+    controllerResources: sized(768),
+  });
   const shipped = events.addTopic('shipped', { partitions: 2 });
   shipped.grantProduce(web);
   new StreamProcessor(chart, 'sales', {
@@ -147,21 +211,31 @@ function addNightlyJobs(chart: Chart, orders: PostgresDatabase, reports: Postgre
     reads: [byJdbc(orders, 'ORDERS_URL')],
     writes: [Sink.idempotent(byJdbc(reports, 'REPORTS_URL'))],
   });
-  reports.grantRead(new TrainingJob(chart, 'forecast', {
-    ...TRAINING,
-    schedule: YEARLY,
-    acceptedRisks: [Risk.accept(Rule.CHECKPOINT_DURABLE, 'the training takes a minute')],
-  }));
+  reports.grantRead(
+    new TrainingJob(chart, 'forecast', {
+      ...TRAINING,
+      schedule: YEARLY,
+      acceptedRisks: [Risk.accept(Rule.CHECKPOINT_DURABLE, 'the training takes a minute')],
+    }),
+  );
 }
 
 function addCassandra(chart: Chart): void {
-  const users = new CassandraCluster(chart, 'users', { ...ONE_POD, version: CassandraVersion.V5_0_9, resources: sized(1152) });
+  const users = new CassandraCluster(chart, 'users', {
+    ...ONE_POD,
+    version: CassandraVersion.V5_0_9,
+    resources: sized(1152),
+  });
   const client = addClient(chart, PROFILES);
   ApiObject.of(client).addJsonPatch(
-    ...['runAsUser', 'runAsGroup'].map((id) => JsonPatch.remove(`/spec/template/spec/containers/0/securityContext/${id}`)),
+    ...['runAsUser', 'runAsGroup'].map((id) =>
+      JsonPatch.remove(`/spec/template/spec/containers/0/securityContext/${id}`),
+    ),
     // The classes of cdk8s-plus drop a quantity that is a plain text.
     JsonPatch.add('/spec/template/spec/containers/0/resources/limits/cpu', { value: '1' }),
     JsonPatch.add('/spec/template/spec/containers/0/resources/limits/ephemeral-storage', { value: '1Gi' }),
   );
-  users.addKeyspace(PROFILES, { schema: ['CREATE TABLE IF NOT EXISTS customers (name text PRIMARY KEY)'] }).grantReadWrite(client);
+  users
+    .addKeyspace(PROFILES, { schema: ['CREATE TABLE IF NOT EXISTS customers (name text PRIMARY KEY)'] })
+    .grantReadWrite(client);
 }

@@ -13,7 +13,13 @@ export const CERTIFICATE_RIGHTS: KubeObject = {
   apiVersion: `${RBAC}/v1`,
   kind: 'ClusterRole',
   metadata: { name: 'cert-manager-edit', labels: { [`${RBAC}/aggregate-to-admin`]: 'true' } },
-  rules: [{ apiGroups: ['cert-manager.io'], resources: ['certificates', 'issuers'], verbs: ['create', 'delete', 'get', 'list', 'patch', 'update', 'watch'] }],
+  rules: [
+    {
+      apiGroups: ['cert-manager.io'],
+      resources: ['certificates', 'issuers'],
+      verbs: ['create', 'delete', 'get', 'list', 'patch', 'update', 'watch'],
+    },
+  ],
 };
 
 export const RESTRICTIONS: readonly KubeObject[] = [
@@ -36,6 +42,14 @@ export const RESTRICTIONS: readonly KubeObject[] = [
     apiVersion: 'v1',
     kind: 'ResourceQuota',
     metadata: { name: 'limits', namespace: NAMESPACE },
-    spec: { hard: { 'limits.cpu': '60', 'limits.ephemeral-storage': '200Gi', 'limits.memory': '20Gi', 'requests.cpu': '6', 'requests.memory': '20Gi' } },
+    spec: {
+      hard: {
+        'limits.cpu': '60',
+        'limits.ephemeral-storage': '200Gi',
+        'limits.memory': '20Gi',
+        'requests.cpu': '6',
+        'requests.memory': '20Gi',
+      },
+    },
   },
 ];

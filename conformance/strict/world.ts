@@ -32,12 +32,21 @@ export class StrictWorld extends World {
       const { data } = (await api.get('v1', 'Secret', name, STORE_NAMESPACE))!;
       await api.apply({ apiVersion: 'v1', kind: 'Secret', metadata: { name, namespace: NAMESPACE }, data });
     }
-    const team = await Api.open(cluster.kubectl, pki.kubeconfig(TEAM, `/CN=${TEAM}`), path.join(parts.folder, `${TEAM}.sock`));
+    const team = await Api.open(
+      cluster.kubectl,
+      pki.kubeconfig(TEAM, `/CN=${TEAM}`),
+      path.join(parts.folder, `${TEAM}.sock`),
+    );
     return new StrictWorld(team, cluster, webhook, bucket);
   }
 
   /** `bucket`: the folder with the objects of the store. */
-  private constructor(team: Api, public readonly cluster: LocalCluster, private readonly webhook: PodWebhook, public readonly bucket: string) {
+  private constructor(
+    team: Api,
+    public readonly cluster: LocalCluster,
+    private readonly webhook: PodWebhook,
+    public readonly bucket: string,
+  ) {
     super(team, NAMESPACE, declare());
   }
 
@@ -53,7 +62,9 @@ export class StrictWorld extends World {
 
   /** Deletes the workloads of constructs, and ends their pods at once. */
   public async end(...constructs: string[]): Promise<void> {
-    for (const workload of this.workloadsOf(constructs)) { await this.api.delete(workload); }
+    for (const workload of this.workloadsOf(constructs)) {
+      await this.api.delete(workload);
+    }
     const pods = await this.api.list({ apiVersion: 'v1', kind: 'Pod', namespace: NAMESPACE });
     for (const pod of pods.filter(({ metadata }) => constructs.includes(constructOf(metadata.name)))) {
       await this.api.delete({ ...pod, apiVersion: 'v1', kind: 'Pod' }, { gracePeriodSeconds: 0 });
@@ -68,21 +79,35 @@ export class StrictWorld extends World {
   public async remove(): Promise<void> {
     this.api.close();
     await this.webhook.stop();
-    await Promise.all([NAMESPACE, STORE_NAMESPACE].map((name) => removeAtOnce(this.cluster.api, name, [CERTIFICATE_RIGHTS], PATIENCE_SECONDS)));
+    await Promise.all(
+      [NAMESPACE, STORE_NAMESPACE].map((name) =>
+        removeAtOnce(this.cluster.api, name, [CERTIFICATE_RIGHTS], PATIENCE_SECONDS),
+      ),
+    );
     await useDomain(this.cluster, DEFAULT_DOMAIN);
   }
 
   /** Starts a run of the CronJob whose name begins with a word, and returns its log. It fails with the first failed pod. */
   public async runNow(name: string): Promise<string> {
-    const { jobTemplate } = this.objects.find(({ kind, metadata }) => kind === 'CronJob' && metadata.name.startsWith(name))!.spec;
+    const { jobTemplate } = this.objects.find(
+      ({ kind, metadata }) => kind === 'CronJob' && metadata.name.startsWith(name),
+    )!.spec;
     const job = `${name}-now`;
-    await this.api.apply({ apiVersion: 'batch/v1', kind: 'Job', metadata: { ...jobTemplate.metadata, name: job, namespace: NAMESPACE }, spec: jobTemplate.spec });
+    await this.api.apply({
+      apiVersion: 'batch/v1',
+      kind: 'Job',
+      metadata: { ...jobTemplate.metadata, name: job, namespace: NAMESPACE },
+      spec: jobTemplate.spec,
+    });
     const { status } = await this.eventually(`${job} ends`, async () => {
       const found = (await this.api.get('batch/v1', 'Job', job, NAMESPACE))!;
       return (condition(found, 'Complete') || found.status.failed > 0) && found;
     });
-    const [pod] = await this.pods(job), log = await this.api.logs(NAMESPACE, pod.metadata.name, pod.spec.containers[0].name).catch(String);
-    if (status.failed > 0) { throw new Broken(`${job} has failed:\n${log.slice(-4000)}`); }
+    const [pod] = await this.pods(job),
+      log = await this.api.logs(NAMESPACE, pod.metadata.name, pod.spec.containers[0].name).catch(String);
+    if (status.failed > 0) {
+      throw new Broken(`${job} has failed:\n${log.slice(-4000)}`);
+    }
     return log;
   }
 
@@ -93,6 +118,9 @@ export class StrictWorld extends World {
   }
 
   private workloadsOf(constructs: string[]): KubeObject[] {
-    return this.objects.filter(({ kind, metadata }) => ['Deployment', 'Job', 'StatefulSet'].includes(kind) && constructs.includes(constructOf(metadata.name)));
+    return this.objects.filter(
+      ({ kind, metadata }) =>
+        ['Deployment', 'Job', 'StatefulSet'].includes(kind) && constructs.includes(constructOf(metadata.name)),
+    );
   }
 }

@@ -19,11 +19,16 @@ export const TAKEN_OVER_SUITES: readonly Suite[] = [
   {
     name: 'taken-over',
     file: 'taken-over/tests/',
-    about: 'installations of released versions are updated with the current manifests, and keep their data and passwords',
+    about:
+      'installations of released versions are updated with the current manifests, and keep their data and passwords',
     worlds: [TAKEN_OVER],
     declared: () => [
-      ...releasedCluster(), ...releasedChange(), ...declarePostgres(DATABASE), ...[RELEASED_CACHE, RELEASED_STORE].flatMap(declareValkey),
-      ...declareCassandra(RING), ...declareStream(STREAM),
+      ...releasedCluster(),
+      ...releasedChange(),
+      ...declarePostgres(DATABASE),
+      ...[RELEASED_CACHE, RELEASED_STORE].flatMap(declareValkey),
+      ...declareCassandra(RING),
+      ...declareStream(STREAM),
     ],
     jobs: ['counting:1'],
     images: [POSTGRESQL, RCLONE, VALKEY, HAPROXY, CASSANDRA, BASH],

@@ -6,22 +6,55 @@ const proves = claim('watched');
 const ALERTS = 'alerts fire when they should';
 
 export const WATCHED_CLAIMS: readonly Claim[] = [
-  ...[['postgresql', 'PostgreSQL'], ['valkey', 'Valkey']].flatMap(([id, system]) => [
+  ...[
+    ['postgresql', 'PostgreSQL'],
+    ['valkey', 'Valkey'],
+  ].flatMap(([id, system]) => [
     proves(`${id}-on`, DERIVED, [], `\`metrics\` is added to ${system} with data: all data and all Secrets stay`),
-    proves(`${id}-healthy`, ALERTS, [], `Prometheus scrapes ${system}'s exporter, the kubelets and kube-state-metrics: no alert is active`),
-    proves(`${id}-rights`, DERIVED, [Rule.SECURITY_AUTHENTICATED], 'the login of the exporter is enough for it, and can neither read nor change data'),
-    proves(`${id}-policies`, DERIVED, [], 'a pod in the collector\'s namespace reaches only the exporter, and a pod beside the cluster nothing'),
+    proves(
+      `${id}-healthy`,
+      ALERTS,
+      [],
+      `Prometheus scrapes ${system}'s exporter, the kubelets and kube-state-metrics: no alert is active`,
+    ),
+    proves(
+      `${id}-rights`,
+      DERIVED,
+      [Rule.SECURITY_AUTHENTICATED],
+      'the login of the exporter is enough for it, and can neither read nor change data',
+    ),
+    proves(
+      `${id}-policies`,
+      DERIVED,
+      [],
+      "a pod in the collector's namespace reaches only the exporter, and a pod beside the cluster nothing",
+    ),
     proves(`${id}-dashboard`, DERIVED, [], 'each query of the dashboard has a result'),
     proves(`${id}-connections`, ALERTS, [], 'clients open most connections, and close them'),
     proves(`${id}-setup`, ALERTS, [], 'the Job that creates databases or users fails, and the commit is reverted'),
     proves(`${id}-volume`, ALERTS, [], 'a file fills the volume'),
     proves(`${id}-no-primary`, ALERTS, [], 'all servers are lost, and come back'),
-    proves(`${id}-backups`, POINT, [Rule.RECOVERY_PROVIDED], 'the key of the store is wrong: a scheduled backup fails, and the last one becomes too old; a new backup ends both alerts'),
+    proves(
+      `${id}-backups`,
+      POINT,
+      [Rule.RECOVERY_PROVIDED],
+      'the key of the store is wrong: a scheduled backup fails, and the last one becomes too old; a new backup ends both alerts',
+    ),
     proves(`${id}-all`, ALERTS, [], `each alert of ${system} has fired in one of these experiments`),
   ]),
   proves('postgresql-slots', DERIVED, [], 'the exporter reports the state of a replication slot'),
-  proves('postgresql-off', DERIVED, [Rule.SECURITY_AUTHENTICATED], '`metrics` is removed: the role of the exporter can\'t log in'),
-  proves('valkey-memory', ALERTS, [], 'keys fill the memory: a warning while writes succeed, and a critical alert when they fail'),
+  proves(
+    'postgresql-off',
+    DERIVED,
+    [Rule.SECURITY_AUTHENTICATED],
+    "`metrics` is removed: the role of the exporter can't log in",
+  ),
+  proves(
+    'valkey-memory',
+    ALERTS,
+    [],
+    'keys fill the memory: a warning while writes succeed, and a critical alert when they fail',
+  ),
   proves('valkey-behind', ALERTS, [], 'a replica stays connected, but applies no writes'),
   proves('valkey-missing', ALERTS, [], 'a pod is lost'),
 ];

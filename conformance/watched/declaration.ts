@@ -3,11 +3,21 @@ import { App, Chart, Duration, Size } from 'cdk8s';
 import { Cpu } from 'cdk8s-plus-27';
 import { KubeObject } from '../harness/kubernetes/api';
 import { storeIn } from '../harness/object-store';
-import { DataStorage, Failure, Metrics, Platform, PostgresCluster, PostgresVersion, ValkeyCluster, ValkeyVersion } from 'cdk8s-data';
+import {
+  DataStorage,
+  Failure,
+  Metrics,
+  Platform,
+  PostgresCluster,
+  PostgresVersion,
+  ValkeyCluster,
+  ValkeyVersion,
+} from 'cdk8s-data';
 
 /** The shortest that a schedule provides. */
 export const RECOVERY_POINT_SECONDS = 301;
-export const MAX_CONNECTIONS = 50, MAX_CLIENTS = 200;
+export const MAX_CONNECTIONS = 50,
+  MAX_CLIENTS = 200;
 export const USER = 'shop';
 
 export interface Variant {
@@ -44,7 +54,10 @@ function common(namespace: string, { metrics }: Variant) {
   };
 }
 
-const resources = (mebibytes: number) => ({ cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(mebibytes) } });
+const resources = (mebibytes: number) => ({
+  cpu: { request: Cpu.millis(100) },
+  memory: { limit: Size.mebibytes(mebibytes) },
+});
 const recoveryPoint = Duration.seconds(RECOVERY_POINT_SECONDS);
 
 export const POSTGRES: WatchedSystem = {
@@ -64,7 +77,9 @@ export const POSTGRES: WatchedSystem = {
       guarantees: { survives: Failure.NONE, servesDuringMaintenance: false, recoveryPoint },
     });
     db.addDatabase('orders').allowReadWrite(db.addUser(USER));
-    if (variant.extended) { db.addDatabase('faulty', { initSql: ['SELECT FROM missing'] }); }
+    if (variant.extended) {
+      db.addDatabase('faulty', { initSql: ['SELECT FROM missing'] });
+    }
     return chart.toJson();
   },
 };
@@ -86,7 +101,9 @@ export const VALKEY: WatchedSystem = {
       guarantees: { recoveryPoint },
     });
     sessions.addUser(USER).allowReadWrite('*');
-    if (variant.extended) { sessions.addUser('further').allowRead('*'); }
+    if (variant.extended) {
+      sessions.addUser('further').allowRead('*');
+    }
     return chart.toJson();
   },
 };

@@ -20,8 +20,27 @@ function asSuperuser(world: WatchedWorld, sql: string): Promise<string> {
 }
 
 /** The same with a password. */
-async function as(world: WatchedWorld, { role, secret }: typeof CLIENT, database: string, sql: string): Promise<string> {
-  return inServer(world, 'env', `PGPASSWORD=${await world.secret(secret)}`, 'psql', '-At', '-h', 'localhost', '-U', role, '-d', database, '-c', sql);
+async function as(
+  world: WatchedWorld,
+  { role, secret }: typeof CLIENT,
+  database: string,
+  sql: string,
+): Promise<string> {
+  return inServer(
+    world,
+    'env',
+    `PGPASSWORD=${await world.secret(secret)}`,
+    'psql',
+    '-At',
+    '-h',
+    'localhost',
+    '-U',
+    role,
+    '-d',
+    database,
+    '-c',
+    sql,
+  );
 }
 
 /** Adding `metrics` does not restart the server, and a client reads its rows with its password. */
@@ -40,7 +59,13 @@ export async function turnOnPostgres(world: WatchedWorld): Promise<Figures> {
 export async function postgresRights(world: WatchedWorld): Promise<Figures> {
   const failed = await world.prometheus.query('pg_scrape_collector_success == 0 or pg_exporter_last_scrape_error == 1');
   expected(failed.length === 0, `collectors fail: ${JSON.stringify(failed)}`);
-  const refused = [['orders', 'SELECT 1'], ...['CREATE DATABASE own', 'CREATE TABLE own ()', 'TABLE pg_authid', 'SHOW data_directory'].map((sql) => ['postgres', sql])];
+  const refused = [
+    ['orders', 'SELECT 1'],
+    ...['CREATE DATABASE own', 'CREATE TABLE own ()', 'TABLE pg_authid', 'SHOW data_directory'].map((sql) => [
+      'postgres',
+      sql,
+    ]),
+  ];
   for (const [database, sql] of refused) {
     const answer = await as(world, EXPORTER, database, sql);
     expected(answer.includes('permission denied'), `${sql} in ${database}: ${answer}`);
@@ -51,9 +76,19 @@ export async function postgresRights(world: WatchedWorld): Promise<Figures> {
 /** The exporter reports the state of a replication slot. The slot stays for the dashboard. */
 export async function slots(world: WatchedWorld): Promise<Figures> {
   await asSuperuser(world, "SELECT pg_create_physical_replication_slot('forgotten', true)");
-  const metrics = ['slot_slot_is_active', 'slot_safe_wal_size_bytes', 'slot_wal_status', 'slots_active', 'slots_pg_wal_lsn_diff'];
+  const metrics = [
+    'slot_slot_is_active',
+    'slot_safe_wal_size_bytes',
+    'slot_wal_status',
+    'slots_active',
+    'slots_pg_wal_lsn_diff',
+  ];
   for (const metric of metrics.map((name) => `pg_replication_${name}{slot_name="forgotten"}`)) {
-    await world.eventually(`the exporter has ${metric}`, async () => (await world.prometheus.query(metric)).length === 1, 20);
+    await world.eventually(
+      `the exporter has ${metric}`,
+      async () => (await world.prometheus.query(metric)).length === 1,
+      20,
+    );
   }
   return { metrics: metrics.length };
 }
@@ -61,7 +96,12 @@ export async function slots(world: WatchedWorld): Promise<Figures> {
 export async function postgresConnections(world: WatchedWorld): Promise<Figures> {
   const connections = MAX_CONNECTIONS - 7;
   await world.isSilent('ConnectionsNearLimit');
-  const clients = inServer(world, 'bash', '-c', `pgbench --no-vacuum --client=${connections} --transactions=1 --file=- postgres <<< 'SELECT pg_sleep(100)'`);
+  const clients = inServer(
+    world,
+    'bash',
+    '-c',
+    `pgbench --no-vacuum --client=${connections} --transactions=1 --file=- postgres <<< 'SELECT pg_sleep(100)'`,
+  );
   await world.fires('ConnectionsNearLimit', /use 9\d/, 60);
   await asSuperuser(world, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'pgbench'");
   await clients;

@@ -13,7 +13,8 @@ export const WATCHED_SUITES: readonly Suite[] = [
   {
     name: 'watched',
     file: 'watched/tests/watched.test.ts',
-    about: 'PostgreSQL and Valkey get metrics while they hold data, and each alert fires in Prometheus for a real fault',
+    about:
+      'PostgreSQL and Valkey get metrics while they hold data, and each alert fires in Prometheus for a real fault',
     worlds: [],
     declared: () => [POSTGRES, VALKEY].flatMap((system) => VARIANTS.flatMap((variant) => system.declare(variant))),
     images: [POSTGRESQL, POSTGRES_EXPORTER, VALKEY_SERVER, REDIS_EXPORTER, HAPROXY, BASH, RCLONE],

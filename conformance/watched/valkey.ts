@@ -7,7 +7,8 @@ import { expected } from '../harness/promises/broken';
 import { Figures } from '../harness/record';
 import { Connection, Login, Reply } from '../systems/valkey/connection';
 
-const ADMIN = 'default', EXPORTER = 'cdk8s-data-metrics';
+const ADMIN = 'default',
+  EXPORTER = 'cdk8s-data-metrics';
 const ADMIN_SECRET = 'sessions-admin-password';
 const MIB = 1024 * 1024;
 /** More mebibytes than the pods have. */
@@ -15,13 +16,23 @@ const MOST_KEYS = 300;
 
 async function login(world: WatchedWorld, { status }: KubeObject, user: string): Promise<Login> {
   const password = await world.secret(user === ADMIN ? ADMIN_SECRET : `sessions-${user}-password`);
-  return { address: status.podIP, port: 6379, host: `sessions.${world.namespace}.svc`, ca: await world.secret('sessions-server-tls', 'ca.crt'), user, password };
+  return {
+    address: status.podIP,
+    port: 6379,
+    host: `sessions.${world.namespace}.svc`,
+    ca: await world.secret('sessions-server-tls', 'ca.crt'),
+    user,
+    password,
+  };
 }
 
 /** Sends a command to a pod, and returns the reply or the text of the error. */
 async function send(world: WatchedWorld, pod: KubeObject, user: string, ...command: string[]): Promise<Reply> {
   const connection = await Connection.open(await login(world, pod, user));
-  return connection.send(...command).catch(String).finally(() => connection.close());
+  return connection
+    .send(...command)
+    .catch(String)
+    .finally(() => connection.close());
 }
 
 async function withRole(world: WatchedWorld, role: 'master' | 'slave'): Promise<KubeObject> {
@@ -44,8 +55,18 @@ export async function turnOnValkey(world: WatchedWorld): Promise<Figures> {
 export async function valkeyRights(world: WatchedWorld): Promise<Figures> {
   const primary = await withRole(world, 'master');
   const denied = String(await send(world, primary, ADMIN, 'ACL', 'LOG'));
-  expected(!denied.includes(`username,${EXPORTER}`) || !denied.includes('reason,command'), `the exporter was refused: ${denied}`);
-  const refused = [['GET', 'order:1'], ['SET', 'order:1', '0'], ['CONFIG', 'GET', 'masterauth'], ['SLOWLOG', 'GET'], ['CLIENT', 'LIST'], ['SUBSCRIBE', 'news']];
+  expected(
+    !denied.includes(`username,${EXPORTER}`) || !denied.includes('reason,command'),
+    `the exporter was refused: ${denied}`,
+  );
+  const refused = [
+    ['GET', 'order:1'],
+    ['SET', 'order:1', '0'],
+    ['CONFIG', 'GET', 'masterauth'],
+    ['SLOWLOG', 'GET'],
+    ['CLIENT', 'LIST'],
+    ['SUBSCRIBE', 'news'],
+  ];
   for (const command of refused) {
     const answer = String(await send(world, primary, EXPORTER, ...command));
     expected(answer.includes('NOPERM'), `${command.join(' ')} is allowed`);
@@ -57,14 +78,19 @@ export async function valkeyRights(world: WatchedWorld): Promise<Figures> {
 export async function fullMemory(world: WatchedWorld): Promise<Figures> {
   const client = await Connection.open(await login(world, await withRole(world, 'master'), ADMIN));
   const keys: string[] = [];
-  const addMebibyte = () => client.send('SETRANGE', keys[keys.push(`large:${keys.length}`) - 1], String(MIB), 'x').catch(String);
+  const addMebibyte = () =>
+    client.send('SETRANGE', keys[keys.push(`large:${keys.length}`) - 1], String(MIB), 'x').catch(String);
   const usedShare = async () => {
     const info = String(await client.send('INFO', 'memory'));
-    const [used, most] = ['used_memory', 'maxmemory'].map((name) => Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(info)![1]));
+    const [used, most] = ['used_memory', 'maxmemory'].map((name) =>
+      Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(info)![1]),
+    );
     return used / most;
   };
   const fillTo = async (share: number) => {
-    while (await usedShare() < share && keys.length < MOST_KEYS) { await addMebibyte(); }
+    while ((await usedShare()) < share && keys.length < MOST_KEYS) {
+      await addMebibyte();
+    }
   };
   await world.isSilent('MemoryFilling');
   await fillTo(0.93);
@@ -73,7 +99,11 @@ export async function fullMemory(world: WatchedWorld): Promise<Figures> {
   await fillTo(1);
   await Promise.all([
     world.fires('WritesRefused', /OOM/, 60),
-    world.eventually('writes fail until the alert fires', async () => await addMebibyte() && world.fired.has('ValkeyWritesRefused'), 60),
+    world.eventually(
+      'writes fail until the alert fires',
+      async () => (await addMebibyte()) && world.fired.has('ValkeyWritesRefused'),
+      60,
+    ),
   ]);
   await client.send('DEL', ...keys);
   client.close();
@@ -82,9 +112,13 @@ export async function fullMemory(world: WatchedWorld): Promise<Figures> {
 }
 
 export async function valkeyConnections(world: WatchedWorld): Promise<Figures> {
-  const primary = await withRole(world, 'master'), asClient = await login(world, primary, USER), connections: Connection[] = [];
+  const primary = await withRole(world, 'master'),
+    asClient = await login(world, primary, USER),
+    connections: Connection[] = [];
   await world.isSilent('ConnectionsNearLimit');
-  while (connections.length <= 0.8 * MAX_CLIENTS) { connections.push(await Connection.open(asClient)); }
+  while (connections.length <= 0.8 * MAX_CLIENTS) {
+    connections.push(await Connection.open(asClient));
+  }
   await world.fires('ConnectionsNearLimit', new RegExp(`${primary.metadata.name} uses 8\\d`), 60);
   connections.forEach((connection) => connection.close());
   await world.ends('ConnectionsNearLimit');

@@ -27,7 +27,11 @@ export class WatchedWorld {
   public disk = '';
   private applied: KubeObject[] = [];
 
-  public constructor(public readonly cluster: LocalCluster, public readonly system: WatchedSystem, prometheusPort: number) {
+  public constructor(
+    public readonly cluster: LocalCluster,
+    public readonly system: WatchedSystem,
+    prometheusPort: number,
+  ) {
     this.api = cluster.api;
     this.namespace = system.namespace;
     this.prometheus = new Prometheus(cluster, system.namespace, prometheusPort);
@@ -54,16 +58,26 @@ export class WatchedWorld {
 
   /** Returns the applied object whose name begins with the cluster's name and `part`. */
   public declared(kind: string, part: string): KubeObject {
-    return this.applied.find((object) => object.kind === kind && object.metadata.name.startsWith(`${this.system.name}-${part}`))!;
+    return this.applied.find(
+      (object) => object.kind === kind && object.metadata.name.startsWith(`${this.system.name}-${part}`),
+    )!;
   }
 
   /** Waits until the applied Jobs have succeeded, and all other pods are Ready with the newest template. */
   public async settled(): Promise<void> {
-    const isDone = ({ kind, metadata, spec, status }: KubeObject) => kind === 'Job' ? status.succeeded > 0
-      : status.observedGeneration === metadata.generation
-        && [status.replicas, status.updatedReplicas, status.readyReplicas].every((count) => count === spec.replicas);
-    for (const { apiVersion, kind, metadata: { name } } of this.applied.filter((object) => /^(Job|StatefulSet|Deployment)$/.test(object.kind))) {
-      await this.eventually(`${kind} ${name} is done`, async () => isDone((await this.api.get(apiVersion, kind, name, this.namespace))!));
+    const isDone = ({ kind, metadata, spec, status }: KubeObject) =>
+      kind === 'Job'
+        ? status.succeeded > 0
+        : status.observedGeneration === metadata.generation &&
+          [status.replicas, status.updatedReplicas, status.readyReplicas].every((count) => count === spec.replicas);
+    for (const {
+      apiVersion,
+      kind,
+      metadata: { name },
+    } of this.applied.filter((object) => /^(Job|StatefulSet|Deployment)$/.test(object.kind))) {
+      await this.eventually(`${kind} ${name} is done`, async () =>
+        isDone((await this.api.get(apiVersion, kind, name, this.namespace))!),
+      );
     }
   }
 
@@ -72,7 +86,9 @@ export class WatchedWorld {
   }
 
   public async pods(prefix: string): Promise<KubeObject[]> {
-    return (await this.api.list(this.of('Pod'))).filter(({ metadata }) => metadata.name.startsWith(prefix)).map((pod) => ({ ...pod, apiVersion: 'v1', kind: 'Pod' }));
+    return (await this.api.list(this.of('Pod')))
+      .filter(({ metadata }) => metadata.name.startsWith(prefix))
+      .map((pod) => ({ ...pod, apiVersion: 'v1', kind: 'Pod' }));
   }
 
   public async secret(name: string, key = 'password'): Promise<string> {
@@ -82,17 +98,29 @@ export class WatchedWorld {
   /** Ends the servers from an ordinal on without their shutdown, and keeps them down until `apply`. */
   public async loseServers(remaining: number): Promise<void> {
     await this.api.patch(this.declared('StatefulSet', 'server'), { spec: { replicas: remaining } });
-    for (const pod of (await this.pods(`${this.system.name}-server-`)).slice(remaining)) { await this.api.delete(pod, { gracePeriodSeconds: 0 }); }
+    for (const pod of (await this.pods(`${this.system.name}-server-`)).slice(remaining)) {
+      await this.api.delete(pod, { gracePeriodSeconds: 0 });
+    }
   }
 
   /** Takes the remaining attempts from a Job as soon as a pod has logged an error. They would need ten minutes or more. */
   public async giveUp(job: string, error: RegExp): Promise<void> {
     await this.eventually(`a pod of ${job} logs ${error}`, async () => {
-      const logs = await Promise.all((await this.pods(job)).map(({ metadata }) => this.api.logs(this.namespace, metadata.name).catch(() => '')));
+      const logs = await Promise.all(
+        (await this.pods(job)).map(({ metadata }) => this.api.logs(this.namespace, metadata.name).catch(() => '')),
+      );
       return logs.some((log) => error.test(log));
     });
-    await this.api.patch({ apiVersion: 'batch/v1', kind: 'Job', metadata: { name: job, namespace: this.namespace } }, { spec: { activeDeadlineSeconds: 1 } });
-    await this.api.until(`${job} has failed`, this.of('Job', 'batch/v1'), (jobs) => jobs.some((each) => named(job)(each) && condition(each, 'Failed')), PATIENCE_SECONDS);
+    await this.api.patch(
+      { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: job, namespace: this.namespace } },
+      { spec: { activeDeadlineSeconds: 1 } },
+    );
+    await this.api.until(
+      `${job} has failed`,
+      this.of('Job', 'batch/v1'),
+      (jobs) => jobs.some((each) => named(job)(each) && condition(each, 'Failed')),
+      PATIENCE_SECONDS,
+    );
   }
 
   /** Returns the pending and firing alerts with a name, which is given without the system's prefix. */
@@ -107,8 +135,14 @@ export class WatchedWorld {
 
   /** Waits until an alert fires with a summary. */
   public async fires(alert: string, summary: RegExp, seconds = PATIENCE_SECONDS): Promise<ActiveAlert> {
-    const firing = await this.eventually(`${alert} fires with ${summary}`, async () =>
-      (await this.active(alert)).find(({ state, annotations }) => state === 'firing' && summary.test(annotations.summary)), seconds);
+    const firing = await this.eventually(
+      `${alert} fires with ${summary}`,
+      async () =>
+        (await this.active(alert)).find(
+          ({ state, annotations }) => state === 'firing' && summary.test(annotations.summary),
+        ),
+      seconds,
+    );
     this.fired.add(firing.labels.alertname);
     return firing;
   }
@@ -118,23 +152,38 @@ export class WatchedWorld {
   }
 
   /** Repeats `attempt` until its result is truthy. The error has the active alerts, and the logs of the pods that are not Ready and of the exporters. */
-  public async eventually<T>(what: string, attempt: () => Promise<T | undefined | false>, seconds = PATIENCE_SECONDS): Promise<T> {
+  public async eventually<T>(
+    what: string,
+    attempt: () => Promise<T | undefined | false>,
+    seconds = PATIENCE_SECONDS,
+  ): Promise<T> {
     let reason = '';
     for (const end = Date.now() + seconds * 1000; Date.now() < end; await sleep(1000)) {
       try {
         const outcome = await attempt();
-        if (outcome) { return outcome; }
+        if (outcome) {
+          return outcome;
+        }
       } catch (failed) {
-        if (failed instanceof Broken) { throw failed; }
+        if (failed instanceof Broken) {
+          throw failed;
+        }
         reason = String(failed);
       }
     }
-    const alerts = (await this.prometheus.alerts().catch(() => [])).map(({ labels, annotations }) => `${labels.alertname}: ${annotations.summary}`);
-    throw new Error([`not in ${seconds} s: ${what} ${reason}`, ...alerts, ...await this.logs()].join('\n'));
+    const alerts = (await this.prometheus.alerts().catch(() => [])).map(
+      ({ labels, annotations }) => `${labels.alertname}: ${annotations.summary}`,
+    );
+    throw new Error([`not in ${seconds} s: ${what} ${reason}`, ...alerts, ...(await this.logs())].join('\n'));
   }
 
   private async provideDisk(claim: string): Promise<string> {
-    const claims = await this.api.until(`${claim} exists`, this.of('PersistentVolumeClaim'), (all) => all.some(named(claim)), PATIENCE_SECONDS);
+    const claims = await this.api.until(
+      `${claim} exists`,
+      this.of('PersistentVolumeClaim'),
+      (all) => all.some(named(claim)),
+      PATIENCE_SECONDS,
+    );
     const folder = volumeFolder(this.cluster.parts.folder, claims.find(named(claim))!);
     mkdirSync(folder, { recursive: true });
     execFileSync('mount', ['-t', 'tmpfs', '-o', `size=${DISK},mode=755`, 'disk', folder]);
@@ -143,10 +192,17 @@ export class WatchedWorld {
   }
 
   private async logs(): Promise<string[]> {
-    const containers = (await this.pods(this.system.name)).flatMap((pod) => (pod.spec.containers as { name: string }[])
-      .filter(({ name }) => name === 'metrics' || !isReady(pod)).map(({ name }) => [pod.metadata.name, name]));
-    return Promise.all(containers.map(async ([pod, name]) =>
-      `${pod} ${name}:\n${(await this.api.logs(this.namespace, pod, name).catch(String)).split('\n').slice(-8).join('\n')}`));
+    const containers = (await this.pods(this.system.name)).flatMap((pod) =>
+      (pod.spec.containers as { name: string }[])
+        .filter(({ name }) => name === 'metrics' || !isReady(pod))
+        .map(({ name }) => [pod.metadata.name, name]),
+    );
+    return Promise.all(
+      containers.map(
+        async ([pod, name]) =>
+          `${pod} ${name}:\n${(await this.api.logs(this.namespace, pod, name).catch(String)).split('\n').slice(-8).join('\n')}`,
+      ),
+    );
   }
 }
 

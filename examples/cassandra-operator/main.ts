@@ -1,6 +1,15 @@
 import { ApiObject, App, Chart, Duration, JsonPatch, Size } from 'cdk8s';
 import { Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
-import { CassandraCluster, CassandraVersion, DataStorage, Failure, K8ssandraOperator, Metrics, ObjectStore, Platform } from 'cdk8s-data';
+import {
+  CassandraCluster,
+  CassandraVersion,
+  DataStorage,
+  Failure,
+  K8ssandraOperator,
+  Metrics,
+  ObjectStore,
+  Platform,
+} from 'cdk8s-data';
 
 const app = new App();
 Platform.onPrem({ zones: ['zone-a', 'zone-b', 'zone-c'], kubernetesVersion: '1.34' }).applyTo(app);
@@ -13,14 +22,23 @@ const users = new CassandraCluster(chart, 'users', {
   storage: DataStorage.persistent(Size.gibibytes(200)),
   guarantees: { survives: Failure.ZONE, recoveryPoint: Duration.hours(8), recoveryTime: Duration.hours(2) },
   operator: K8ssandraOperator.existing({ version: '1.32.5', watches: ['shop'] }),
-  backup: { store: ObjectStore.s3Compatible({ endpoint: 'https://s3.example.com', bucket: 'shop-backups', secretName: 'backup-keys' }), speed: Size.mebibytes(50) },
+  backup: {
+    store: ObjectStore.s3Compatible({
+      endpoint: 'https://s3.example.com',
+      bucket: 'shop-backups',
+      secretName: 'backup-keys',
+    }),
+    speed: Size.mebibytes(50),
+  },
   metrics: Metrics.ofSystem(),
 });
 
 // Keyspaces and grants are the same as without an operator.
 const shop = new Deployment(chart, 'shop', {
   metadata: { name: 'shop' },
-  containers: [{ name: 'shop', image: 'registry.example.com/shop:1.0', imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT }],
+  containers: [
+    { name: 'shop', image: 'registry.example.com/shop:1.0', imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT },
+  ],
 });
 users.addKeyspace('profiles').grantReadWrite(shop);
 

@@ -28,11 +28,15 @@ shop.addContainer({
   name: 'shop',
   image: `docker.io/library/cassandra:${CassandraVersion.V5_0_9.version}`,
   imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT,
-  command: ['bash', '-c', `export HOME=/tmp; trap exit TERM
+  command: [
+    'bash',
+    '-c',
+    `export HOME=/tmp; trap exit TERM
 while sleep 5; do
   cqlsh --cqlshrc "\${CASSANDRA_CA_FILE%/trust/*}/config/cqlshrc" -p "$CASSANDRA_PASSWORD" --insecure-password-without-warning -k "$CASSANDRA_KEYSPACE" \\
     -e "CONSISTENCY $CASSANDRA_CONSISTENCY; INSERT INTO visits (id) VALUES (now()); SELECT count(*) FROM visits"
-done`],
+done`,
+  ],
   volumeMounts: [{ path: '/tmp', volume: Volume.fromEmptyDir(chart, 'tmp', 'tmp') }],
   resources: { memory: { request: Size.mebibytes(128), limit: Size.mebibytes(128) } },
   securityContext: { user: 1000, group: 1000 },

@@ -1,8 +1,19 @@
 import { ApiObject, App, Chart, Duration, JsonPatch, Size } from 'cdk8s';
 import { Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
 import {
-  CloudNativePg, DataStorage, Delivery, KafkaCluster, KafkaConnect, KafkaStreamsApplication, KafkaStreamsVersion, KafkaVersion, Metrics, Platform,
-  PostgresCluster, PostgresVersion, StreamProcessor,
+  CloudNativePg,
+  DataStorage,
+  Delivery,
+  KafkaCluster,
+  KafkaConnect,
+  KafkaStreamsApplication,
+  KafkaStreamsVersion,
+  KafkaVersion,
+  Metrics,
+  Platform,
+  PostgresCluster,
+  PostgresVersion,
+  StreamProcessor,
 } from 'cdk8s-data';
 
 const app = new App();
@@ -23,12 +34,18 @@ const orders = db.addDatabase('orders', {
 });
 const shop = new Deployment(chart, 'shop', {
   metadata: { name: 'shop' },
-  containers: [{ name: 'shop', image: 'registry.example.com/shop:1.0', imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT }],
+  containers: [
+    { name: 'shop', image: 'registry.example.com/shop:1.0', imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT },
+  ],
 });
 orders.grantReadWriteData(shop);
 
 // Each change of the table becomes a record. The standbys keep a copy of the slot, and synthesis checks that the volume keeps the log of six hours.
-const events = new KafkaCluster(chart, 'events', { version: KafkaVersion.V4_3_1, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(100)) });
+const events = new KafkaCluster(chart, 'events', {
+  version: KafkaVersion.V4_3_1,
+  replicas: 3,
+  storage: DataStorage.persistent(Size.gibibytes(100)),
+});
 const connect = new KafkaConnect(chart, 'connect', { kafka: events, replicas: 2, metrics });
 const changes = connect.addCapture('orders', {
   database: orders,
@@ -40,7 +57,10 @@ const changes = connect.addCapture('orders', {
 
 // The guarantee is checked from the table to the topic of the alerts.
 new StreamProcessor(chart, 'fraud', {
-  application: KafkaStreamsApplication.image({ version: KafkaStreamsVersion.V4_3_1, image: 'registry.example.com/fraud:1.0' }),
+  application: KafkaStreamsApplication.image({
+    version: KafkaStreamsVersion.V4_3_1,
+    image: 'registry.example.com/fraud:1.0',
+  }),
   parallelism: 2,
   reads: [changes.topic('public.orders')],
   writes: [events.addTopic('alerts', { partitions: 6 })],

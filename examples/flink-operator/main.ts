@@ -1,6 +1,15 @@
 import { App, Chart, Duration } from 'cdk8s';
 import {
-  Delivery, Failure, FlinkApplication, FlinkOperator, FlinkVersion, ObjectStore, Platform, Sink, Source, StreamProcessor,
+  Delivery,
+  Failure,
+  FlinkApplication,
+  FlinkOperator,
+  FlinkVersion,
+  ObjectStore,
+  Platform,
+  Sink,
+  Source,
+  StreamProcessor,
 } from 'cdk8s-data';
 
 const app = new App();
@@ -20,7 +29,11 @@ new StreamProcessor(chart, 'fraud', {
   }),
   parallelism: 6,
   pods: { secretVariables: [{ name: 'LEDGER_PASSWORD', secretName: 'ledger', key: 'password' }] },
-  state: ObjectStore.s3({ bucket: 'shop-flink', region: 'eu-central-1', roleArn: 'arn:aws:iam::111122223333:role/fraud' }),
+  state: ObjectStore.s3({
+    bucket: 'shop-flink',
+    region: 'eu-central-1',
+    roleArn: 'arn:aws:iam::111122223333:role/fraud',
+  }),
   checkpointEvery: Duration.minutes(1),
   reads: [Source.external('sensors')],
   writes: [Sink.idempotent(Sink.external('ledger'))],

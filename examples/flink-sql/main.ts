@@ -1,13 +1,27 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { App, Chart, Size } from 'cdk8s';
-import { DataStorage, Delivery, FlinkApplication, FlinkVersion, KafkaCluster, KafkaVersion, ObjectStore, Platform, StreamProcessor } from 'cdk8s-data';
+import {
+  DataStorage,
+  Delivery,
+  FlinkApplication,
+  FlinkVersion,
+  KafkaCluster,
+  KafkaVersion,
+  ObjectStore,
+  Platform,
+  StreamProcessor,
+} from 'cdk8s-data';
 
 const app = new App();
 Platform.onPrem({ zones: ['zone-a', 'zone-b', 'zone-c'], kubernetesVersion: '1.34' }).applyTo(app);
 const chart = new Chart(app, 'archive', { namespace: 'orders' });
 
-const events = new KafkaCluster(chart, 'events', { version: KafkaVersion.V4_3_1, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(100)) });
+const events = new KafkaCluster(chart, 'events', {
+  version: KafkaVersion.V4_3_1,
+  replicas: 3,
+  storage: DataStorage.persistent(Size.gibibytes(100)),
+});
 const orders = events.addTopic('orders', { partitions: 12 });
 const largeOrders = events.addTopic('large-orders', { partitions: 12 });
 const minio = { endpoint: 'https://minio.storage.svc:9000', secretName: 'minio-keys' };

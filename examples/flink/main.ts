@@ -1,5 +1,15 @@
 import { App, Chart, Duration } from 'cdk8s';
-import { Delivery, Failure, FlinkApplication, FlinkVersion, ObjectStore, Platform, Sink, Source, StreamProcessor } from 'cdk8s-data';
+import {
+  Delivery,
+  Failure,
+  FlinkApplication,
+  FlinkVersion,
+  ObjectStore,
+  Platform,
+  Sink,
+  Source,
+  StreamProcessor,
+} from 'cdk8s-data';
 
 const app = new App();
 Platform.eks({ region: 'eu-central-1', kubernetesVersion: '1.34', storageClass: 'gp3' }).applyTo(app);
@@ -17,7 +27,11 @@ new StreamProcessor(chart, 'fraud', {
   }),
   parallelism: 6,
   pods: { secretVariables: [{ name: 'LEDGER_PASSWORD', secretName: 'ledger', key: 'password' }] },
-  state: ObjectStore.s3({ bucket: 'shop-flink', region: 'eu-central-1', roleArn: 'arn:aws:iam::111122223333:role/fraud' }),
+  state: ObjectStore.s3({
+    bucket: 'shop-flink',
+    region: 'eu-central-1',
+    roleArn: 'arn:aws:iam::111122223333:role/fraud',
+  }),
   checkpointEvery: Duration.minutes(1),
   reads: [Source.external('sensors')],
   writes: [Sink.idempotent(Sink.external('ledger'))],

@@ -1,7 +1,16 @@
 import { ApiObject, App, Chart, Size } from 'cdk8s';
 import { ApiResource } from 'cdk8s-plus-27';
 import { CACHE } from './cache';
-import { DataStorage, GitOpsLayout, GitOpsTool, KafkaCluster, KafkaVersion, Operator, Platform, StatusCheck } from 'cdk8s-data';
+import {
+  DataStorage,
+  GitOpsLayout,
+  GitOpsTool,
+  KafkaCluster,
+  KafkaVersion,
+  Operator,
+  Platform,
+  StatusCheck,
+} from 'cdk8s-data';
 
 const app = new App();
 Platform.aks({ region: 'eastus', kubernetesVersion: '1.34' }).applyTo(app);
@@ -36,7 +45,9 @@ const events = new KafkaCluster(shop, 'events', {
   storage: DataStorage.persistent(Size.gibibytes(100)),
 });
 events.addTopic('orders', { partitions: 12 });
-caches.resource('Cache').create(shop, 'sessions', { spec: { image: 'docker.io/library/memcached:1.6.25', replicas: 3 } });
+caches
+  .resource('Cache')
+  .create(shop, 'sessions', { spec: { image: 'docker.io/library/memcached:1.6.25', replicas: 3 } });
 
 new GitOpsLayout(app, 'delivery', {
   tool: GitOpsTool.argoCd({

@@ -1,5 +1,18 @@
 import { App, Chart, Duration, Size } from 'cdk8s';
-import { Accelerator, BestScore, Checkpoints, Jax, Kueue, Metrics, Network, Platform, Risk, Rule, Sweep, TrainingJob } from 'cdk8s-data';
+import {
+  Accelerator,
+  BestScore,
+  Checkpoints,
+  Jax,
+  Kueue,
+  Metrics,
+  Network,
+  Platform,
+  Risk,
+  Rule,
+  Sweep,
+  TrainingJob,
+} from 'cdk8s-data';
 
 const app = new App();
 Platform.aks({ region: 'eastus', kubernetesVersion: '1.34' }).applyTo(app);

@@ -23,11 +23,19 @@ const invoices = events.addTopic('invoices', { partitions: 3, config: { 'cleanup
 
 // The grants give any cdk8s-plus workload a certificate, permissions, mounted files and access through the network policies.
 const shop = new Deployment(chart, 'shop', { replicas: 2, metadata: { name: 'shop' } });
-shop.addContainer({ name: 'shop', image: 'registry.example.com/shop:1.0', imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT });
+shop.addContainer({
+  name: 'shop',
+  image: 'registry.example.com/shop:1.0',
+  imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT,
+});
 orders.grantProduce(shop);
 
 const billing = new Deployment(chart, 'billing', { replicas: 1, metadata: { name: 'billing' } });
-billing.addContainer({ name: 'billing', image: 'registry.example.com/billing:1.0', imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT });
+billing.addContainer({
+  name: 'billing',
+  image: 'registry.example.com/billing:1.0',
+  imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT,
+});
 orders.grantConsume(billing, { group: 'billing' });
 invoices.grantProduce(billing, { transactionalIdPrefix: 'billing-' });
 

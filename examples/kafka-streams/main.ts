@@ -1,6 +1,14 @@
 import { App, Chart, Size } from 'cdk8s';
 import {
-  DataStorage, Delivery, Failure, KafkaCluster, KafkaStreamsApplication, KafkaStreamsVersion, KafkaVersion, Platform, StreamProcessor,
+  DataStorage,
+  Delivery,
+  Failure,
+  KafkaCluster,
+  KafkaStreamsApplication,
+  KafkaStreamsVersion,
+  KafkaVersion,
+  Platform,
+  StreamProcessor,
 } from 'cdk8s-data';
 
 const app = new App();

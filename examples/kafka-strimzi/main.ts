@@ -1,6 +1,14 @@
 import { ApiObject, App, Chart, JsonPatch, Size } from 'cdk8s';
 import { Cpu, Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
-import { DataStorage, Failure, KafkaAuthentication, KafkaCluster, KafkaVersion, Platform, StrimziOperator } from 'cdk8s-data';
+import {
+  DataStorage,
+  Failure,
+  KafkaAuthentication,
+  KafkaCluster,
+  KafkaVersion,
+  Platform,
+  StrimziOperator,
+} from 'cdk8s-data';
 
 const app = new App();
 Platform.onPrem({
@@ -25,11 +33,19 @@ const invoices = events.addTopic('invoices', { partitions: 3, config: { 'cleanup
 
 // The grants give any cdk8s-plus workload a certificate, permissions, mounted files and access through the network policies.
 const shop = new Deployment(chart, 'shop', { replicas: 2, metadata: { name: 'shop' } });
-shop.addContainer({ name: 'shop', image: 'registry.example.com/shop:1.0', imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT });
+shop.addContainer({
+  name: 'shop',
+  image: 'registry.example.com/shop:1.0',
+  imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT,
+});
 orders.grantProduce(shop);
 
 const billing = new Deployment(chart, 'billing', { replicas: 1, metadata: { name: 'billing' } });
-billing.addContainer({ name: 'billing', image: 'registry.example.com/billing:1.0', imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT });
+billing.addContainer({
+  name: 'billing',
+  image: 'registry.example.com/billing:1.0',
+  imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT,
+});
 orders.grantConsume(billing, { group: 'billing' });
 invoices.grantProduce(billing, { transactionalIdPrefix: 'billing-' });
 

@@ -1,7 +1,16 @@
 import { App, Chart, Duration, Size } from 'cdk8s';
 import { Cpu } from 'cdk8s-plus-27';
 import {
-  DataStorage, Delivery, Failure, FlinkApplication, FlinkVersion, KafkaCluster, KafkaVersion, ObjectStore, Platform, StreamProcessor,
+  DataStorage,
+  Delivery,
+  Failure,
+  FlinkApplication,
+  FlinkVersion,
+  KafkaCluster,
+  KafkaVersion,
+  ObjectStore,
+  Platform,
+  StreamProcessor,
 } from 'cdk8s-data';
 
 const app = new App();
@@ -28,7 +37,11 @@ new StreamProcessor(chart, 'fraud', {
     workerResources: { cpu: { request: Cpu.units(1) }, memory: { limit: Size.gibibytes(4) } },
   }),
   parallelism: 6,
-  state: ObjectStore.s3Compatible({ bucket: 'flink', endpoint: 'https://minio.storage.svc:9000', secretName: 'minio-keys' }),
+  state: ObjectStore.s3Compatible({
+    bucket: 'flink',
+    endpoint: 'https://minio.storage.svc:9000',
+    secretName: 'minio-keys',
+  }),
   checkpointEvery: Duration.minutes(1),
   reads: [orders],
   writes: [alerts],

@@ -1,6 +1,15 @@
 import { ApiObject, App, Chart, Duration, JsonPatch, Size } from 'cdk8s';
 import { Cpu, Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
-import { CloudNativePg, DataStorage, Failure, Metrics, ObjectStore, Platform, PostgresCluster, PostgresVersion } from 'cdk8s-data';
+import {
+  CloudNativePg,
+  DataStorage,
+  Failure,
+  Metrics,
+  ObjectStore,
+  Platform,
+  PostgresCluster,
+  PostgresVersion,
+} from 'cdk8s-data';
 
 const app = new App();
 Platform.onPrem({ zones: ['zone-a', 'zone-b', 'zone-c'], kubernetesVersion: '1.34' }).applyTo(app);
@@ -14,7 +23,13 @@ const db = new PostgresCluster(chart, 'db', {
   resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(512) } },
   guarantees: { survives: Failure.ZONE, recoveryPoint: Duration.minutes(5), recoveryTime: Duration.hours(1) },
   operator: CloudNativePg.existing({ version: '1.30.2', watches: ['shop'] }),
-  backup: { store: ObjectStore.s3Compatible({ endpoint: 'https://s3.example.com', bucket: 'shop-backups', secretName: 'backup-keys' }) },
+  backup: {
+    store: ObjectStore.s3Compatible({
+      endpoint: 'https://s3.example.com',
+      bucket: 'shop-backups',
+      secretName: 'backup-keys',
+    }),
+  },
   pooler: { replicas: 2 },
   metrics: Metrics.ofSystem(),
 });
@@ -22,10 +37,15 @@ const db = new PostgresCluster(chart, 'db', {
 const orders = db.addDatabase('orders', { extensions: ['vector'] });
 
 // The grants are the same as without an operator.
-const [shop, report] = ['shop', 'report'].map((name) => new Deployment(chart, name, {
-  metadata: { name },
-  containers: [{ name, image: `registry.example.com/${name}:1.0`, imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT }],
-}));
+const [shop, report] = ['shop', 'report'].map(
+  (name) =>
+    new Deployment(chart, name, {
+      metadata: { name },
+      containers: [
+        { name, image: `registry.example.com/${name}:1.0`, imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT },
+      ],
+    }),
+);
 orders.grantReadWrite(shop);
 orders.grantRead(report);
 

@@ -17,8 +17,15 @@ const db = new PostgresCluster(chart, 'db', {
 const orders = db.addDatabase('orders');
 
 // The grant gives any cdk8s-plus workload a role, a random password, the PG* variables and access through the network policies.
-const shop = new Deployment(new Chart(app, 'shop', { namespace: 'shop' }), 'shop', { replicas: 2, metadata: { name: 'shop' } });
-shop.addContainer({ name: 'shop', image: 'registry.example.com/shop:1.0', imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT });
+const shop = new Deployment(new Chart(app, 'shop', { namespace: 'shop' }), 'shop', {
+  replicas: 2,
+  metadata: { name: 'shop' },
+});
+shop.addContainer({
+  name: 'shop',
+  image: 'registry.example.com/shop:1.0',
+  imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT,
+});
 orders.grantReadWrite(shop);
 
 // Settings of the pod security level `restricted` that cdk8s-plus can't express.

@@ -6,8 +6,15 @@ const app = new App();
 Platform.eks({ region: 'eu-central-1', storageClass: 'gp3', kubernetesVersion: '1.34' }).applyTo(app);
 const chart = new Chart(app, 'training', { namespace: 'research' });
 
-const alone = Risk.accept(Rule.GANG_ALL_OR_NOTHING, 'the node pool has room for all of its pods, and nothing else runs there');
-const models = ObjectStore.s3({ bucket: 'shop-models', region: 'eu-central-1', roleArn: 'arn:aws:iam::111122223333:role/training' });
+const alone = Risk.accept(
+  Rule.GANG_ALL_OR_NOTHING,
+  'the node pool has room for all of its pods, and nothing else runs there',
+);
+const models = ObjectStore.s3({
+  bucket: 'shop-models',
+  region: 'eu-central-1',
+  roleArn: 'arn:aws:iam::111122223333:role/training',
+});
 
 // Four nodes with eight GPUs each, connected by EFA; torchrun starts a process for each GPU.
 new TrainingJob(chart, 'ranking', {
@@ -20,7 +27,17 @@ new TrainingJob(chart, 'ranking', {
   network: Network.efa({ instanceType: 'p5.48xlarge' }),
   sharedMemory: Size.gibibytes(64),
   checkpoints: Checkpoints.store(models, { every: Duration.minutes(15), takes: Duration.seconds(25) }),
-  data: [{ name: 'clicks', store: ObjectStore.s3({ bucket: 'shop-clicks', path: '2026', region: 'eu-central-1', roleArn: 'arn:aws:iam::111122223333:role/training' }) }],
+  data: [
+    {
+      name: 'clicks',
+      store: ObjectStore.s3({
+        bucket: 'shop-clicks',
+        path: '2026',
+        region: 'eu-central-1',
+        roleArn: 'arn:aws:iam::111122223333:role/training',
+      }),
+    },
+  ],
   acceptedRisks: [alone],
 });
 

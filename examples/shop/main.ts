@@ -1,26 +1,64 @@
 import { App, Chart, Duration, Helm, Size } from 'cdk8s';
 import { ContainerProps, Cpu, Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
 import {
-  BatchJob, ClaimAccess, CloudNativePg, DataStorage, Delivery, Failure, FlinkApplication, FlinkVersion, Jax, KafkaCluster, KafkaVersion, ObjectStore,
-  Platform, PostgresCluster, PostgresVersion, Risk, Rule, SharedVolume, Sink, SparkApplication, SparkVersion, StreamProcessor, TrainingJob,
-  UrlDialect, ValkeyCluster, ValkeyVersion,
+  BatchJob,
+  ClaimAccess,
+  CloudNativePg,
+  DataStorage,
+  Delivery,
+  Failure,
+  FlinkApplication,
+  FlinkVersion,
+  Jax,
+  KafkaCluster,
+  KafkaVersion,
+  ObjectStore,
+  Platform,
+  PostgresCluster,
+  PostgresVersion,
+  Risk,
+  Rule,
+  SharedVolume,
+  Sink,
+  SparkApplication,
+  SparkVersion,
+  StreamProcessor,
+  TrainingJob,
+  UrlDialect,
+  ValkeyCluster,
+  ValkeyVersion,
 } from 'cdk8s-data';
 
 function shop(chart: Chart, production: boolean): void {
   // Production has three of everything, in three zones. Development fits on one node, and needs neither a bucket nor an operator.
   const sized = (mebibytes: number) => ({
-    cpu: { request: Cpu.millis(production ? 500 : 50) }, memory: { limit: Size.mebibytes(production ? 4 * mebibytes : mebibytes) },
+    cpu: { request: Cpu.millis(production ? 500 : 50) },
+    memory: { limit: Size.mebibytes(production ? 4 * mebibytes : mebibytes) },
   });
   const cluster = {
     replicas: production ? 3 : 1,
     storage: DataStorage.persistent(Size.gibibytes(production ? 100 : 2)),
     guarantees: production ? { survives: Failure.ZONE } : { survives: Failure.NONE, servesDuringMaintenance: false },
   };
-  const bucket = (name: string) => ObjectStore.s3({ bucket: `shop-${name}`, region: 'eu-central-1', roleArn: `arn:aws:iam::111122223333:role/shop-${name}` });
-  const container = (name: string, props: ContainerProps) =>
-    ({ name, imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT, resources: sized(256), securityContext: { user: 1000 }, ...props });
+  const bucket = (name: string) =>
+    ObjectStore.s3({
+      bucket: `shop-${name}`,
+      region: 'eu-central-1',
+      roleArn: `arn:aws:iam::111122223333:role/shop-${name}`,
+    });
+  const container = (name: string, props: ContainerProps) => ({
+    name,
+    imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT,
+    resources: sized(256),
+    securityContext: { user: 1000 },
+    ...props,
+  });
   const deployment = (name: string, props: ContainerProps) =>
-    new Deployment(chart, name, { metadata: { name }, replicas: cluster.replicas, containers: [container(name, props)] });
+    new Deployment(chart, name, {
+      metadata: { name },
+      replicas: cluster.replicas,
+      containers: [container(name, props)],
+    });
 
   const db = new PostgresCluster(chart, 'db', {
     ...cluster,
@@ -41,9 +79,14 @@ function shop(chart: Chart, production: boolean): void {
 
   // Valkey is the queue of a Celery worker, and Django's cache.
   const queue = new ValkeyCluster(chart, 'queue', { ...cluster, version: ValkeyVersion.V8, resources: sized(256) });
-  const worker = deployment('worker', { image, command: ['python3', '-m', 'celery', '--app=orders.tasks', 'worker', '--concurrency=2'] });
+  const worker = deployment('worker', {
+    image,
+    command: ['python3', '-m', 'celery', '--app=orders.tasks', 'worker', '--concurrency=2'],
+  });
   orders.grantReadWriteData(worker, { url: 'DATABASE_URL' });
-  for (const django of [web, worker]) queue.grantFullAccess(django, { url: 'CELERY_BROKER_URL', urlDialect: UrlDialect.REDIS_PY });
+  for (const django of [web, worker]) {
+    queue.grantFullAccess(django, { url: 'CELERY_BROKER_URL', urlDialect: UrlDialect.REDIS_PY });
+  }
   queue.grantFullAccess(web, { url: 'CACHE_URL', urlDialect: UrlDialect.REDIS_PY, database: 1 });
 
   // Node.js with BullMQ. It reads only one file of certificate authorities.
@@ -52,11 +95,20 @@ function shop(chart: Chart, production: boolean): void {
   queue.grantFullAccess(mailer, { url: 'REDIS_URL', caBundle: { variable: 'NODE_EXTRA_CA_CERTS' } });
 
   // A third-party chart, which reads the URL of its database from a Secret.
-  const news = new Helm(chart, 'news', { chart: `${__dirname}/charts/miniflux`, releaseName: 'news', values: { image: 'docker.io/miniflux/miniflux:2.2.6' } });
+  const news = new Helm(chart, 'news', {
+    chart: `${__dirname}/charts/miniflux`,
+    releaseName: 'news',
+    values: { image: 'docker.io/miniflux/miniflux:2.2.6' },
+  });
   db.addDatabase('news').grantReadWrite(news, { secret: { name: 'miniflux', keys: { DATABASE_URL: '{url}' } } });
 
   // Django writes each shipped order to a topic, and Flink from there into the database.
-  const events = new KafkaCluster(chart, 'events', { ...cluster, version: KafkaVersion.V4_3_1, resources: sized(768), controllerResources: sized(768) });
+  const events = new KafkaCluster(chart, 'events', {
+    ...cluster,
+    version: KafkaVersion.V4_3_1,
+    resources: sized(768),
+    controllerResources: sized(768),
+  });
   const shipped = events.addTopic('shipped', { partitions: 6 });
   shipped.grantProduce(web);
   const ordersByJdbc = orders.withOptions({ url: 'ORDERS_URL', urlDialect: UrlDialect.JDBC });
@@ -92,23 +144,30 @@ function shop(chart: Chart, production: boolean): void {
     reads: [ordersByJdbc],
     writes: [Sink.idempotent(reports.withOptions({ url: 'REPORTS_URL', urlDialect: UrlDialect.JDBC }))],
   });
-  reports.grantRead(new TrainingJob(chart, 'forecast', {
-    run: 'r1',
-    schedule: '0 4 * * *',
-    deadline: Duration.hours(1),
-    framework: Jax.distributed({ nodes: 1 }),
-    image: 'registry.example.com/shop-forecast:1.0',
-    command: ['python3', '/app/train.py'],
-    resources: sized(1024),
-    acceptedRisks: [Risk.accept(Rule.CHECKPOINT_DURABLE, 'the training takes a minute')],
-  }));
+  reports.grantRead(
+    new TrainingJob(chart, 'forecast', {
+      run: 'r1',
+      schedule: '0 4 * * *',
+      deadline: Duration.hours(1),
+      framework: Jax.distributed({ nodes: 1 }),
+      image: 'registry.example.com/shop-forecast:1.0',
+      command: ['python3', '/app/train.py'],
+      resources: sized(1024),
+      acceptedRisks: [Risk.accept(Rule.CHECKPOINT_DURABLE, 'the training takes a minute')],
+    }),
+  );
 }
 
 const app = new App();
 shop(new Chart(app, 'development', { namespace: 'shop-dev' }), false);
 
 const production = new Chart(app, 'production', { namespace: 'shop' });
-Platform.eks({ region: 'eu-central-1', zones: ['eu-central-1a', 'eu-central-1b', 'eu-central-1c'], kubernetesVersion: '1.34', storageClass: 'gp3' }).applyTo(production);
+Platform.eks({
+  region: 'eu-central-1',
+  zones: ['eu-central-1a', 'eu-central-1b', 'eu-central-1c'],
+  kubernetesVersion: '1.34',
+  storageClass: 'gp3',
+}).applyTo(production);
 shop(production, true);
 
 app.synth();

@@ -1,6 +1,16 @@
 import { App, Chart, Duration, Size } from 'cdk8s';
 import {
-  BatchJob, Delivery, ObjectStore, Platform, Sink, Source, SparkApplication, SparkOperator, SparkVersion, StreamProcessor, Volcano,
+  BatchJob,
+  Delivery,
+  ObjectStore,
+  Platform,
+  Sink,
+  Source,
+  SparkApplication,
+  SparkOperator,
+  SparkVersion,
+  StreamProcessor,
+  Volcano,
 } from 'cdk8s-data';
 
 const app = new App();
@@ -8,9 +18,13 @@ Platform.eks({ region: 'eu-central-1', kubernetesVersion: '1.34', storageClass: 
 const chart = new Chart(app, 'analytics', { namespace: 'analytics' });
 const operator = SparkOperator.existing({ version: '2.5.2', watches: ['analytics'], volcano: true });
 
-const bucket = (name: string, path: string) => ObjectStore.s3({
-  bucket: name, path, region: 'eu-central-1', roleArn: 'arn:aws:iam::111122223333:role/analytics',
-});
+const bucket = (name: string, path: string) =>
+  ObjectStore.s3({
+    bucket: name,
+    path,
+    region: 'eu-central-1',
+    roleArn: 'arn:aws:iam::111122223333:role/analytics',
+  });
 const clicks = bucket('shop-lake', 'clicks');
 
 // The same as examples/spark, with a queue instead of a deadline. A run starts when the queue has capacity for the driver and two executors.
@@ -49,7 +63,10 @@ new StreamProcessor(chart, 'clicks', {
     jar: 'local:///app/clicks.jar',
     entryClass: 'shop.Clicks',
     coresPerExecutor: 2,
-    config: { 'spark.sql.streaming.checkpointFileManagerClass': 'org.apache.spark.internal.io.cloud.AbortableStreamBasedCheckpointFileManager' },
+    config: {
+      'spark.sql.streaming.checkpointFileManagerClass':
+        'org.apache.spark.internal.io.cloud.AbortableStreamBasedCheckpointFileManager',
+    },
   }),
   parallelism: 6,
   state: bucket('shop-spark', 'state'),

@@ -1,13 +1,27 @@
 import { App, Chart, Duration, Size } from 'cdk8s';
-import { BatchJob, Delivery, ObjectStore, Platform, Sink, Source, SparkApplication, SparkVersion, StreamProcessor } from 'cdk8s-data';
+import {
+  BatchJob,
+  Delivery,
+  ObjectStore,
+  Platform,
+  Sink,
+  Source,
+  SparkApplication,
+  SparkVersion,
+  StreamProcessor,
+} from 'cdk8s-data';
 
 const app = new App();
 Platform.eks({ region: 'eu-central-1', kubernetesVersion: '1.34', storageClass: 'gp3' }).applyTo(app);
 const chart = new Chart(app, 'analytics', { namespace: 'analytics' });
 
-const bucket = (name: string, path: string) => ObjectStore.s3({
-  bucket: name, path, region: 'eu-central-1', roleArn: 'arn:aws:iam::111122223333:role/analytics',
-});
+const bucket = (name: string, path: string) =>
+  ObjectStore.s3({
+    bucket: name,
+    path,
+    region: 'eu-central-1',
+    roleArn: 'arn:aws:iam::111122223333:role/analytics',
+  });
 const clicks = bucket('shop-lake', 'clicks');
 
 // Each night, 2 to 20 executors on spot nodes. The program overwrites the folder reports/day=<day>, so a repeated attempt has no further effect.
@@ -45,7 +59,10 @@ new StreamProcessor(chart, 'clicks', {
     jar: 'local:///app/clicks.jar',
     entryClass: 'shop.Clicks',
     coresPerExecutor: 2,
-    config: { 'spark.sql.streaming.checkpointFileManagerClass': 'org.apache.spark.internal.io.cloud.AbortableStreamBasedCheckpointFileManager' },
+    config: {
+      'spark.sql.streaming.checkpointFileManagerClass':
+        'org.apache.spark.internal.io.cloud.AbortableStreamBasedCheckpointFileManager',
+    },
   }),
   parallelism: 6,
   state: bucket('shop-spark', 'state'),

@@ -1,12 +1,25 @@
 import { App, Chart, Duration, Size } from 'cdk8s';
 import { Cpu } from 'cdk8s-plus-27';
-import { Accelerator, Checkpoints, Network, Platform, Risk, Rule, SharedVolume, TensorFlow, TrainingJob } from 'cdk8s-data';
+import {
+  Accelerator,
+  Checkpoints,
+  Network,
+  Platform,
+  Risk,
+  Rule,
+  SharedVolume,
+  TensorFlow,
+  TrainingJob,
+} from 'cdk8s-data';
 
 const app = new App();
 Platform.aks({ region: 'eastus', zones: ['1', '2', '3'], kubernetesVersion: '1.34' }).applyTo(app);
 const chart = new Chart(app, 'training', { namespace: 'research' });
 
-const alone = Risk.accept(Rule.GANG_ALL_OR_NOTHING, 'the node pool has room for all of its pods, and nothing else runs there');
+const alone = Risk.accept(
+  Rule.GANG_ALL_OR_NOTHING,
+  'the node pool has room for all of its pods, and nothing else runs there',
+);
 
 // Four synchronous workers with a GPU each, on spot nodes. After the loss of a node, training continues from the last checkpoint.
 new TrainingJob(chart, 'mnist', {
@@ -19,7 +32,9 @@ new TrainingJob(chart, 'mnist', {
   network: Network.tcp(),
   spot: true,
   checkpoints: Checkpoints.create(Size.gibibytes(100), {
-    storageClass: 'azurefile-csi-premium', every: Duration.minutes(10), takes: Duration.seconds(20),
+    storageClass: 'azurefile-csi-premium',
+    every: Duration.minutes(10),
+    takes: Duration.seconds(20),
   }),
   data: [{ name: 'images', store: SharedVolume.existing('images') }],
   deadline: Duration.hours(24),

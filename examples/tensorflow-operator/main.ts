@@ -1,7 +1,18 @@
 import { App, Chart, Duration, Size } from 'cdk8s';
 import { Cpu } from 'cdk8s-plus-27';
 import {
-  Accelerator, Checkpoints, JobSetController, KubeflowTrainer, Kueue, Network, Platform, PyTorch, Risk, Rule, TensorFlow, TrainingJob,
+  Accelerator,
+  Checkpoints,
+  JobSetController,
+  KubeflowTrainer,
+  Kueue,
+  Network,
+  Platform,
+  PyTorch,
+  Risk,
+  Rule,
+  TensorFlow,
+  TrainingJob,
   TrainingOperator,
 } from 'cdk8s-data';
 
@@ -27,7 +38,9 @@ new TrainingJob(chart, 'clicks', {
   network: Network.tcp(),
   checkpoints,
   deadline: Duration.hours(24),
-  acceptedRisks: [Risk.accept(Rule.GANG_ALL_OR_NOTHING, 'the node pool has room for all of its pods, and nothing else runs there')],
+  acceptedRisks: [
+    Risk.accept(Rule.GANG_ALL_OR_NOTHING, 'the node pool has room for all of its pods, and nothing else runs there'),
+  ],
 });
 
 // A PyTorchJob that can continue with two of its four nodes.

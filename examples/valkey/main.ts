@@ -23,10 +23,14 @@ shop.addContainer({
   name: 'shop',
   image: `docker.io/valkey/valkey:${ValkeyVersion.V8.version}`,
   imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT,
-  command: ['bash', '-c', `export REDISCLI_AUTH=$VALKEY_PASSWORD; trap exit TERM
+  command: [
+    'bash',
+    '-c',
+    `export REDISCLI_AUTH=$VALKEY_PASSWORD; trap exit TERM
 while sleep 1; do
   timeout 3 valkey-cli -h $VALKEY_HOST --tls --cacert $VALKEY_CA_FILE --user $VALKEY_USERNAME incr session:visits
-done`],
+done`,
+  ],
   resources: { memory: { request: Size.mebibytes(32), limit: Size.mebibytes(32) } },
   securityContext: { user: 1000, group: 1000 },
 });

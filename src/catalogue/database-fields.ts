@@ -7,8 +7,9 @@ export interface DatabaseField {
   readonly upgrade?: string;
 }
 
-const CLOUD_NATIVE_PG = 'CloudNativePG stops all instances of the cluster and runs pg_upgrade, and the applications wait: take a backup, try it on a copy, '
-  + 'plan the downtime, then let this rule through';
+const CLOUD_NATIVE_PG =
+  'CloudNativePG stops all instances of the cluster and runs pg_upgrade, and the applications wait: take a backup, try it on a copy, ' +
+  'plan the downtime, then let this rule through';
 
 /** The version fields in the CRDs of database operators, by group and kind. */
 export const DATABASE_FIELDS: Readonly<Record<string, readonly DatabaseField[]>> = {
@@ -18,19 +19,30 @@ export const DATABASE_FIELDS: Readonly<Record<string, readonly DatabaseField[]>>
     { path: 'spec.imageCatalogRef.major', system: 'postgresql', upgrade: CLOUD_NATIVE_PG },
   ],
   // https://opensource.zalando.com/postgres-operator/docs/administrator.html
-  'acid.zalan.do/postgresql': [{
-    path: 'spec.postgresql.version',
-    system: 'postgresql',
-    upgrade: 'the operator runs pg_upgrade only if its major_version_upgrade_mode allows it: take a backup, read its documentation on major versions, then let this rule through',
-  }],
+  'acid.zalan.do/postgresql': [
+    {
+      path: 'spec.postgresql.version',
+      system: 'postgresql',
+      upgrade:
+        'the operator runs pg_upgrade only if its major_version_upgrade_mode allows it: take a backup, read its documentation on major versions, then let this rule through',
+    },
+  ],
   // https://access.crunchydata.com/documentation/postgres-operator/latest/guides/major-postgres-version-upgrade/
-  'postgres-operator.crunchydata.com/PostgresCluster': [{
-    path: 'spec.postgresVersion', system: 'postgresql', upgrade: 'create a PGUpgrade, shut the cluster down and let the upgrade finish first; then let this rule through',
-  }],
+  'postgres-operator.crunchydata.com/PostgresCluster': [
+    {
+      path: 'spec.postgresVersion',
+      system: 'postgresql',
+      upgrade: 'create a PGUpgrade, shut the cluster down and let the upgrade finish first; then let this rule through',
+    },
+  ],
   // https://docs.percona.com/percona-operator-for-postgresql/3.0.0/upgrade-options.html
-  'pgv2.percona.com/PerconaPGCluster': [{
-    path: 'spec.postgresVersion', system: 'postgresql', upgrade: 'create a PerconaPGUpgrade instead, which upgrades the data and writes the new version into the cluster',
-  }],
+  'pgv2.percona.com/PerconaPGCluster': [
+    {
+      path: 'spec.postgresVersion',
+      system: 'postgresql',
+      upgrade: 'create a PerconaPGUpgrade instead, which upgrades the data and writes the new version into the cluster',
+    },
+  ],
   'elasticsearch.k8s.elastic.co/Elasticsearch': [{ path: 'spec.version', system: 'elasticsearch' }],
   'k8s.mariadb.com/MariaDB': [{ path: 'spec.image' }],
   'mongodbcommunity.mongodb.com/MongoDBCommunity': [{ path: 'spec.version', system: 'mongodb' }],

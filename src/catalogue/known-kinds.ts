@@ -8,5 +8,10 @@ import { SPARK_KINDS } from '../systems/spark/operator/changes';
 
 /** The custom resources with known effects of changes, by group and kind. For others, the library only knows whether they hold data. */
 export const KNOWN_KINDS: Readonly<Record<string, KnownKind>> = {
-  ...CLOUD_NATIVE_PG_KINDS, ...CONFLUENT_KINDS, ...FLINK_KINDS, ...K8SSANDRA_KINDS, ...SPARK_KINDS, ...STRIMZI_KINDS,
+  ...CLOUD_NATIVE_PG_KINDS,
+  ...CONFLUENT_KINDS,
+  ...FLINK_KINDS,
+  ...K8SSANDRA_KINDS,
+  ...SPARK_KINDS,
+  ...STRIMZI_KINDS,
 };

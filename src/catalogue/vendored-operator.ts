@@ -56,12 +56,32 @@ export class VendoredOperator extends Construct {
     const { operatorName, version, folder = VENDOR_FOLDER, definitionsIn } = props;
     const known = CATALOGUE.find(({ name }) => name === operatorName);
     if (known && !known.alsoUnlisted) {
-      refuse({ path, what: 'operatorName', got: shown(operatorName), expected: 'an operator without a separate construct', change: `use ${known.construct}` });
+      refuse({
+        path,
+        what: 'operatorName',
+        got: shown(operatorName),
+        expected: 'an operator without a separate construct',
+        change: `use ${known.construct}`,
+      });
     }
     if (!isOperatorName(operatorName)) {
-      refuse({ path, what: 'operatorName', got: shown(operatorName), expected: 'lower case letters, digits and hyphens', change: 'write the name under which the release was vendored' });
+      refuse({
+        path,
+        what: 'operatorName',
+        got: shown(operatorName),
+        expected: 'lower case letters, digits and hyphens',
+        change: 'write the name under which the release was vendored',
+      });
     }
-    if (!isVersion(version)) refuse({ path, what: 'version', got: shown(version), expected: 'a version in the form 1.2.0', change: "write the vendored version, such as '1.27.0'" });
+    if (!isVersion(version)) {
+      refuse({
+        path,
+        what: 'version',
+        got: shown(version),
+        expected: 'a version in the form 1.2.0',
+        change: "write the vendored version, such as '1.27.0'",
+      });
+    }
     const entry = unlisted(operatorName, version);
     const release = readRelease(path, entry, version, folder);
     const elsewhere = definitionsIn ? new Construct(definitionsIn, `${id}-definitions`) : this;
@@ -87,11 +107,14 @@ function onPlatform(scope: Construct, entry: CatalogueEntry, object: KubeObject)
   const site = withResolvedTokens(scope, Platform._appliedTo(scope)?.toSite());
   const moved = withImagesFrom(entry, object, site?.imageRegistry, site?.images);
   if (!site) return moved;
-  return site.pods ? asAsked(moved, {}, { path: scope.node.path, site, pods: site.pods, environment: {} }) : admitted(site, moved);
+  return site.pods
+    ? asAsked(moved, {}, { path: scope.node.path, site, pods: site.pods, environment: {} })
+    : admitted(site, moved);
 }
 
 function add(scope: Construct, object: KubeObject, home: string | undefined): ApiObject {
-  const { name, namespace = isKnown(kindOf(object)) && !isClusterScoped(kindOf(object)) ? home : undefined } = object.metadata;
-  const id = [object.kind, name, ...namespace === undefined ? [] : [namespace]].join('-');
+  const { name, namespace = isKnown(kindOf(object)) && !isClusterScoped(kindOf(object)) ? home : undefined } =
+    object.metadata;
+  const id = [object.kind, name, ...(namespace === undefined ? [] : [namespace])].join('-');
   return new PlannedObject(scope, id, { ...object, metadata: { ...object.metadata, name, namespace } });
 }

@@ -12,16 +12,38 @@ import * as vendor from './vendor/cli';
 import { wrong } from '../core/manifests/read/usage-error';
 
 const COMMANDS: Record<string, { readonly usage: string; run(words: string[]): Answer | Promise<Answer> }> = {
-  survives: { ...survives, run: (words) => survives.run(words, COST_SECTION) }, check, cost, decide, images, vendor, types,
+  survives: { ...survives, run: (words) => survives.run(words, COST_SECTION) },
+  check,
+  cost,
+  decide,
+  images,
+  vendor,
+  types,
 };
 
 /** Runs a command and returns its output. The first argument is the name of the command, which gets the other arguments. */
 export async function run(words: string[]): Promise<Answer> {
   const [name, ...rest] = words;
-  if (isHelp(name) && rest.length === 0) return { exitCode: 0, out: Object.values(COMMANDS).map(({ usage }) => usage).join('\n'), err: '' };
+  if (isHelp(name) && rest.length === 0) {
+    return {
+      exitCode: 0,
+      out: Object.values(COMMANDS)
+        .map(({ usage }) => usage)
+        .join('\n'),
+      err: '',
+    };
+  }
   try {
     if (name === undefined || !Object.hasOwn(COMMANDS, name)) {
-      wrong('cdk8s-data', 'command', name === undefined ? 'nothing' : `'${name}'`, Object.keys(COMMANDS).join(', ').replace(/, (?=[^,]*$)/, ' or '), 'see cdk8s-data --help');
+      wrong(
+        'cdk8s-data',
+        'command',
+        name === undefined ? 'nothing' : `'${name}'`,
+        Object.keys(COMMANDS)
+          .join(', ')
+          .replace(/, (?=[^,]*$)/, ' or '),
+        'see cdk8s-data --help',
+      );
     }
     return await COMMANDS[name].run(rest);
   } catch (error) {

@@ -73,9 +73,9 @@ function script({ ready, failed = [] }: ResourceHealth): string {
   return [
     START,
     STALE,
-    ...checks.some(({ _lua }) => _lua.includes('condition(')) ? [CONDITION] : [],
-    ...checks.some(({ _lua }) => _lua.includes('conditionBecause(')) ? [CONDITION_BECAUSE] : [],
-    ...checks.some(({ _lua }) => _lua.includes('field(')) ? [FIELD] : [],
+    ...(checks.some(({ _lua }) => _lua.includes('condition(')) ? [CONDITION] : []),
+    ...(checks.some(({ _lua }) => _lua.includes('conditionBecause(')) ? [CONDITION_BECAUSE] : []),
+    ...(checks.some(({ _lua }) => _lua.includes('field(')) ? [FIELD] : []),
     failed.length === 0
       ? `if ${all} then\n  hs.status = "Healthy"\nend\n`
       : `if ${joined(failed, 'or')} then\n  hs.status = "Degraded"\nelseif ${all} then\n  hs.status = "Healthy"\nend\n`,

@@ -27,27 +27,28 @@ export function argoCd(options: ArgoCdOptions): Delivery {
   const revision = checkedText(path, 'revision', options.revision ?? 'HEAD', 'main');
   const project = checkedName(path, 'project', options.project ?? 'default');
   const namespaceName = checkedName(path, 'namespaceName', options.namespaceName ?? 'argocd');
-  const destination = options.clusterName === undefined
-    ? { server: 'https://kubernetes.default.svc' }
-    : { name: checkedText(path, 'clusterName', options.clusterName, 'east') };
+  const destination =
+    options.clusterName === undefined
+      ? { server: 'https://kubernetes.default.svc' }
+      : { name: checkedText(path, 'clusterName', options.clusterName, 'east') };
 
   const application = ({ name, stage, files }: Delivered): ApiObjectProps => {
     const wave = STAGES.indexOf(stage) - (STAGES.length - 1);
     return {
       apiVersion: 'argoproj.io/v1alpha1',
       kind: 'Application',
-      metadata: { name, namespace: namespaceName, ...wave === 0 ? {} : { annotations: { [WAVE]: String(wave) } } },
+      metadata: { name, namespace: namespaceName, ...(wave === 0 ? {} : { annotations: { [WAVE]: String(wave) } }) },
       spec: {
         destination,
         project,
         source: {
-          ...files.file === undefined ? {} : { directory: { include: files.file } },
+          ...(files.file === undefined ? {} : { directory: { include: files.file } }),
           path: files.folder,
           repoURL: repository,
           targetRevision: revision,
         },
         syncPolicy: {
-          automated: { ...stage === 'definitions' ? {} : { prune: true }, selfHeal: true },
+          automated: { ...(stage === 'definitions' ? {} : { prune: true }), selfHeal: true },
           // By default a failed sync is not retried. This retries with the newest revision until the sync succeeds.
           retry: { backoff: { duration: '10s', factor: 2, maxDuration: '3m' }, limit: -1, refresh: true },
           // another Application installs the CRDs
@@ -63,11 +64,11 @@ export function argoCd(options: ArgoCdOptions): Delivery {
     title: 'Argo CD',
     objects: (delivered) => ({
       ...Object.fromEntries(delivered.map((one) => [`application-${one.name}`, application(one)])),
-      ...options.healthChecks ? { 'health-checks': healthChecks(namespaceName, delivered) } : {},
+      ...(options.healthChecks ? { 'health-checks': healthChecks(namespaceName, delivered) } : {}),
     }),
     mark: (object) => {
       if (!isKept(object)) return;
-      addOptions(object, [...isDefinition(object) ? [ON_THE_SERVER] : [], ...KEPT]);
+      addOptions(object, [...(isDefinition(object) ? [ON_THE_SERVER] : []), ...KEPT]);
     },
   };
 }
@@ -89,7 +90,10 @@ function healthChecks(namespaceName: string, delivered: Delivered[]): ApiObjectP
 
 /** Adds sync options. Options that the user set are kept. */
 function addOptions(object: ApiObject, options: string[]): void {
-  const said = (annotation(object, SYNC_OPTIONS) ?? '').split(',').map((option) => option.trim()).filter((option) => option !== '');
+  const said = (annotation(object, SYNC_OPTIONS) ?? '')
+    .split(',')
+    .map((option) => option.trim())
+    .filter((option) => option !== '');
   const name = (option: string) => option.split('=')[0];
   const missing = options.filter((option) => !said.some((other) => name(other) === name(option)));
   if (missing.length > 0) object.metadata.addAnnotation(SYNC_OPTIONS, [...said, ...missing].join(','));

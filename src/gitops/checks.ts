@@ -19,14 +19,26 @@ const INITIAL_NAMESPACES = ['default', 'kube-node-lease', 'kube-public', 'kube-s
 /** The namespaced kinds of Kubernetes itself, from `kubectl api-resources --namespaced`. */
 const NAMESPACED = new Set([
   ...[
-    'ConfigMap', 'Endpoints', 'LimitRange', 'PersistentVolumeClaim', 'Pod', 'PodTemplate', 'ReplicationController', 'ResourceQuota', 'Secret',
-    'Service', 'ServiceAccount',
+    'ConfigMap',
+    'Endpoints',
+    'LimitRange',
+    'PersistentVolumeClaim',
+    'Pod',
+    'PodTemplate',
+    'ReplicationController',
+    'ResourceQuota',
+    'Secret',
+    'Service',
+    'ServiceAccount',
   ].map((kind) => `core/${kind}`),
   ...['DaemonSet', 'Deployment', 'ReplicaSet', 'StatefulSet'].map((kind) => `apps/${kind}`),
   ...['CronJob', 'Job'].map((kind) => `batch/${kind}`),
   ...['Ingress', 'NetworkPolicy'].map((kind) => `networking.k8s.io/${kind}`),
   ...['Role', 'RoleBinding'].map((kind) => `rbac.authorization.k8s.io/${kind}`),
-  'autoscaling/HorizontalPodAutoscaler', 'coordination.k8s.io/Lease', 'discovery.k8s.io/EndpointSlice', 'policy/PodDisruptionBudget',
+  'autoscaling/HorizontalPodAutoscaler',
+  'coordination.k8s.io/Lease',
+  'discovery.k8s.io/EndpointSlice',
+  'policy/PodDisruptionBudget',
 ]);
 
 /** Returns the errors of a layout, when all objects are known. */
@@ -45,26 +57,32 @@ export function problems(layout: Chart, placements: Placement[], existingNamespa
 /** Git does not store empty folders, and the tools report an error for a missing folder. */
 function empty(path: string, { chart, stage }: Placement): string[] {
   if (objectsOf(chart).length > 0) return [];
-  return [message({
-    path,
-    what: stage,
-    got: `${chart.node.path}, which has no objects`,
-    expected: 'charts with objects',
-    change: 'remove it until it has objects',
-  })];
+  return [
+    message({
+      path,
+      what: stage,
+      got: `${chart.node.path}, which has no objects`,
+      expected: 'charts with objects',
+      change: 'remove it until it has objects',
+    }),
+  ];
 }
 
 function strayDefinitions(path: string, { chart, stage }: Placement): string[] {
   if (stage === 'definitions') return [];
-  const stray = objectsOf(chart).filter(isDefinition).map(({ name }) => name);
+  const stray = objectsOf(chart)
+    .filter(isDefinition)
+    .map(({ name }) => name);
   if (stray.length === 0) return [];
-  return [message({
-    path,
-    what: stage,
-    got: `the definition${stray.length > 1 ? 's' : ''} ${stray.join(', ')} in ${chart.node.path}`,
-    expected: 'CRDs in separate charts, because pruning a CRD deletes all its custom resources',
-    change: 'create them in a chart that is listed in definitions',
-  })];
+  return [
+    message({
+      path,
+      what: stage,
+      got: `the definition${stray.length > 1 ? 's' : ''} ${stray.join(', ')} in ${chart.node.path}`,
+      expected: 'CRDs in separate charts, because pruning a CRD deletes all its custom resources',
+      change: 'create them in a chart that is listed in definitions',
+    }),
+  ];
 }
 
 /**
@@ -72,15 +90,19 @@ function strayDefinitions(path: string, { chart, stage }: Placement): string[] {
  * https://github.com/argoproj/argo-cd/blob/v3.5.1/controller/state.go; https://github.com/fluxcd/flux2/issues/3742).
  */
 function nowhere(path: string, { chart, stage }: Placement): string[] {
-  const [object] = objectsOf(chart).filter((candidate) => NAMESPACED.has(kindOf(candidate)) && candidate.metadata.namespace === undefined);
+  const [object] = objectsOf(chart).filter(
+    (candidate) => NAMESPACED.has(kindOf(candidate)) && candidate.metadata.namespace === undefined,
+  );
   if (!object) return [];
-  return [message({
-    path,
-    what: stage,
-    got: `${object.kind} ${object.name} of ${chart.node.path} without a namespace`,
-    expected: 'a namespace, because GitOps tools have no current namespace',
-    change: `write new Chart(app, '${chart.node.id}', { namespace: 'orders' })`,
-  })];
+  return [
+    message({
+      path,
+      what: stage,
+      got: `${object.kind} ${object.name} of ${chart.node.path} without a namespace`,
+      expected: 'a namespace, because GitOps tools have no current namespace',
+      change: `write new Chart(app, '${chart.node.id}', { namespace: 'orders' })`,
+    }),
+  ];
 }
 
 function missingNamespaces(path: string, placements: Placement[], existing: string[]): string[] {
@@ -100,13 +122,19 @@ function missingNamespaces(path: string, placements: Placement[], existing: stri
     if (INITIAL_NAMESPACES.includes(namespace) || existing.includes(namespace)) return [];
     const maker = made.get(namespace);
     if (maker !== undefined && STAGES.indexOf(maker) <= STAGES.indexOf(stage)) return [];
-    return [message({
-      path,
-      what: `namespace ${namespace} of ${chart.node.path}`,
-      got: maker === undefined ? 'no object that creates it' : `an object that creates it in ${maker}, which are applied later`,
-      expected: 'a Namespace object in a chart of definitions, or a namespace that exists already',
-      change: maker === undefined ? `create it there, or write existingNamespaces: ['${namespace}']` : 'move it there',
-    })];
+    return [
+      message({
+        path,
+        what: `namespace ${namespace} of ${chart.node.path}`,
+        got:
+          maker === undefined
+            ? 'no object that creates it'
+            : `an object that creates it in ${maker}, which are applied later`,
+        expected: 'a Namespace object in a chart of definitions, or a namespace that exists already',
+        change:
+          maker === undefined ? `create it there, or write existingNamespaces: ['${namespace}']` : 'move it there',
+      }),
+    ];
   });
 }
 
@@ -120,29 +148,38 @@ function overwritten(path: string, chart: Chart): string[] {
     const other = files.get(file);
     files.set(file, shown);
     if (other === undefined || other === shown) return []; // watchNames() reports duplicate objects
-    return [message({
-      path,
-      what: `file ${file} of ${chart.node.path}`,
-      got: `${other} and ${shown}`,
-      expected: 'one object, because cdk8s names files by kind and name and would overwrite one of them',
-      change: 'move one of them to another chart, or rename it',
-    })];
+    return [
+      message({
+        path,
+        what: `file ${file} of ${chart.node.path}`,
+        got: `${other} and ${shown}`,
+        expected: 'one object, because cdk8s names files by kind and name and would overwrite one of them',
+        change: 'move one of them to another chart, or rename it',
+      }),
+    ];
   });
 }
 
 /** Finds dependencies between charts. With them, cdk8s adds numbers to all file names, and the paths in the tool's objects would be wrong. */
 function numberedFiles(layout: Chart): string[] {
   const nested = layout.node.root.node.findAll().find((node) => Chart.isChart(node) && Chart.isChart(node.node.scope));
-  const dependent = layout.node.root.node.findAll().find((node) => node.node.dependencies.some((other) => chartOf(other) !== chartOf(node)));
-  const found = nested ? `${nested.node.path}, a chart in a chart` : dependent && `${dependent.node.path}, which depends on another chart`;
+  const dependent = layout.node.root.node
+    .findAll()
+    .find((node) => node.node.dependencies.some((other) => chartOf(other) !== chartOf(node)));
+  const found = nested
+    ? `${nested.node.path}, a chart in a chart`
+    : dependent && `${dependent.node.path}, which depends on another chart`;
   if (!found) return [];
-  return [message({
-    path: layout.node.path,
-    what: 'order of charts',
-    got: found,
-    expected: 'no order between charts, because cdk8s would number their files and rename them whenever a chart is added',
-    change: nested ? 'create it in the app' : 'remove addDependency, because the tool applies the stages in order',
-  })];
+  return [
+    message({
+      path: layout.node.path,
+      what: 'order of charts',
+      got: found,
+      expected:
+        'no order between charts, because cdk8s would number their files and rename them whenever a chart is added',
+      change: nested ? 'create it in the app' : 'remove addDependency, because the tool applies the stages in order',
+    }),
+  ];
 }
 
 function chartOf(node: IConstruct): IConstruct | undefined {

@@ -18,9 +18,18 @@ export function filesOf(chart: Chart, root: string): Files {
 }
 
 /** Checks that each chart has separate files, because the tool applies charts one by one. */
-export function checkOutput(path: string, app: App, delivery: { readonly title: string; readonly takesSingleFiles: boolean }): void {
+export function checkOutput(
+  path: string,
+  app: App,
+  delivery: { readonly title: string; readonly takesSingleFiles: boolean },
+): void {
   const type = app.yamlOutputType;
-  if (type === YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE || type === YamlOutputType.FILE_PER_CHART && delivery.takesSingleFiles) return;
+  if (
+    type === YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE ||
+    (type === YamlOutputType.FILE_PER_CHART && delivery.takesSingleFiles)
+  ) {
+    return;
+  }
   const folders = 'YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE';
   refuse({
     path,
@@ -36,7 +45,13 @@ export function checkOutput(path: string, app: App, delivery: { readonly title: 
 /** Checks the path of a folder, relative to the root of the repository: `dist`, `clusters/east`, or `.`. */
 export function checkedFolder(path: string, folder: string): string {
   if (typeof folder !== 'string' || !/^(\.|[\w.-]+(\/[\w.-]+)*)$/.test(folder) || folder.split('/').includes('..')) {
-    refuse({ path, what: 'folder', got: `'${folder}'`, expected: 'the path of a folder, relative to the root of the repository', change: "write folder: 'dist'" });
+    refuse({
+      path,
+      what: 'folder',
+      got: `'${folder}'`,
+      expected: 'the path of a folder, relative to the root of the repository',
+      change: "write folder: 'dist'",
+    });
   }
   return folder;
 }

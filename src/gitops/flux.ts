@@ -28,15 +28,22 @@ export function flux(options: FluxOptions): Delivery {
   const namespaceName = checkedName(path, 'namespaceName', options.namespaceName ?? 'flux-system');
   const source = options.source ?? FluxSource.gitRepository('flux-system');
   if (typeof source !== 'object' || !('_kind' in source)) {
-    refuse({ path, what: 'source', got: `'${source}'`, expected: "a value such as FluxSource.gitRepository('flux-system')", change: 'use such a value' });
+    refuse({
+      path,
+      what: 'source',
+      got: `'${source}'`,
+      expected: "a value such as FluxSource.gitRepository('flux-system')",
+      change: 'use such a value',
+    });
   }
   const others = (options.dependsOn ?? []).map((name) => checkedName(path, 'dependsOn', name));
   const interval = seconds(path, 'interval', options.interval ?? Duration.minutes(10), 60);
   const timeout = seconds(path, 'timeout', options.timeout ?? Duration.minutes(5), 1);
-  const serviceAccountName = options.serviceAccountName && checkedName(path, 'serviceAccountName', options.serviceAccountName);
+  const serviceAccountName =
+    options.serviceAccountName && checkedName(path, 'serviceAccountName', options.serviceAccountName);
 
   const kustomization = ({ name, stage, files, after, health }: Delivered): ApiObjectProps => {
-    const dependsOn = [...after, ...stage === 'definitions' ? [] : others];
+    const dependsOn = [...after, ...(stage === 'definitions' ? [] : others)];
     return {
       apiVersion: `${GROUP}/v1`,
       kind: 'Kustomization',
@@ -44,7 +51,7 @@ export function flux(options: FluxOptions): Delivery {
       spec: {
         // the data systems must survive the deletion of this object
         deletionPolicy: 'Orphan',
-        ...dependsOn.length > 0 ? { dependsOn: dependsOn.map((other) => ({ name: other })) } : {},
+        ...(dependsOn.length > 0 ? { dependsOn: dependsOn.map((other) => ({ name: other })) } : {}),
         healthCheckExprs: Lazy.any({ produce: () => expressions(health()) }),
         interval: written(interval),
         path: `./${files.folder}`,
@@ -62,7 +69,8 @@ export function flux(options: FluxOptions): Delivery {
     namespaceName,
     takesSingleFiles: false,
     title: 'Flux',
-    objects: (delivered) => Object.fromEntries(delivered.map((one) => [`kustomization-${one.name}`, kustomization(one)])),
+    objects: (delivered) =>
+      Object.fromEntries(delivered.map((one) => [`kustomization-${one.name}`, kustomization(one)])),
     mark: (object) => {
       if (isKept(object)) addUnlessSaid(object, PRUNE);
       if (SUBSTITUTED.test(JSON.stringify(object.toJson()))) addUnlessSaid(object, SUBSTITUTE);
@@ -71,7 +79,9 @@ export function flux(options: FluxOptions): Delivery {
 }
 
 function addUnlessSaid(object: ApiObject, key: string): void {
-  if (annotation(object, key) === undefined && object.metadata.getLabel(key) === undefined) object.metadata.addAnnotation(key, DISABLED);
+  if (annotation(object, key) === undefined && object.metadata.getLabel(key) === undefined) {
+    object.metadata.addAnnotation(key, DISABLED);
+  }
 }
 
 /**

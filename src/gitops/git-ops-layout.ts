@@ -84,7 +84,13 @@ export class GitOpsLayout extends Chart {
     const folder = checkedFolder(path, props.folder ?? 'dist');
     this.placements = STAGES.flatMap((stage) => (props[stage] ?? []).map((chart) => this.place(stage, chart)));
     if (this.placements.length === 0) {
-      refuse({ path, what: STAGES.join(', '), got: 'no chart', expected: 'at least one', change: 'write workloads: [chart]' });
+      refuse({
+        path,
+        what: STAGES.join(', '),
+        got: 'no chart',
+        expected: 'at least one',
+        change: 'write workloads: [chart]',
+      });
     }
     const delivered = this.placements.map(({ chart, stage, name }): Delivered => ({
       name,
@@ -108,7 +114,8 @@ export class GitOpsLayout extends Chart {
         path,
         what: stage,
         got: `the layout ${chart.node.path}`,
-        expected: 'charts to deploy: the objects of a layout are applied manually, or by the bootstrap of Argo CD or Flux',
+        expected:
+          'charts to deploy: the objects of a layout are applied manually, or by the bootstrap of Argo CD or Flux',
         change: 'remove it',
       });
     }
@@ -132,7 +139,11 @@ export class GitOpsLayout extends Chart {
       });
     }
     places.set(chart, `${stage} of ${path}`);
-    return { chart, stage, name: checkedName(path, `name for ${chart.node.path}`, `${Names.toDnsLabel(this)}-${Names.toDnsLabel(chart)}`) };
+    return {
+      chart,
+      stage,
+      name: checkedName(path, `name for ${chart.node.path}`, `${Names.toDnsLabel(this)}-${Names.toDnsLabel(chart)}`),
+    };
   }
 
   /** Returns the names for the charts of the previous stage. Stages without charts are skipped. */
@@ -160,10 +171,14 @@ export class GitOpsLayout extends Chart {
 
 /** Warns about charts that no layout deploys. This can be intended. */
 function warnOfForgotten(root: IConstruct): void {
-  for (const chart of root.node.findAll().filter((node) => Chart.isChart(node) && !places.has(node) && !layouts.has(node) && !told.has(node))) {
+  for (const chart of root.node
+    .findAll()
+    .filter((node) => Chart.isChart(node) && !places.has(node) && !layouts.has(node) && !told.has(node))) {
     told.add(chart);
-    warn(`${chart.node.path}: the chart is in no layout, so it is not deployed. `
-      + 'Add it to definitions, operators or workloads of a layout.');
+    warn(
+      `${chart.node.path}: the chart is in no layout, so it is not deployed. ` +
+        'Add it to definitions, operators or workloads of a layout.',
+    );
   }
 }
 

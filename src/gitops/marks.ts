@@ -4,7 +4,12 @@ import { ApiObject } from 'cdk8s';
  * Kinds that the tools must never delete. Deleting a CRD deletes all its custom resources, deleting a namespace deletes all its objects, and deleting
  * a claim or a volume deletes its data.
  */
-const KEPT = new Set(['apiextensions.k8s.io/CustomResourceDefinition', 'core/Namespace', 'core/PersistentVolumeClaim', 'core/PersistentVolume']);
+const KEPT = new Set([
+  'apiextensions.k8s.io/CustomResourceDefinition',
+  'core/Namespace',
+  'core/PersistentVolumeClaim',
+  'core/PersistentVolume',
+]);
 
 export function kindOf(object: ApiObject): string {
   return `${object.apiGroup}/${object.kind}`;

@@ -4,4 +4,4 @@
  */
 export const STAGES = ['definitions', 'operators', 'workloads'] as const;
 
-export type Stage = typeof STAGES[number];
+export type Stage = (typeof STAGES)[number];

@@ -36,11 +36,22 @@ export class StatusCheck {
    */
   public static condition(type: string, options: StatusConditionOptions = {}): StatusCheck {
     const { status = 'True', reason, exceptReason } = options;
-    words('condition', [type, status, reason, exceptReason].filter((word) => word !== undefined));
-    const because = reason !== undefined ? ` && c.?reason.orValue('') == '${reason}'` : exceptReason !== undefined ? ` && c.?reason.orValue('') != '${exceptReason}'` : '';
+    words(
+      'condition',
+      [type, status, reason, exceptReason].filter((word) => word !== undefined),
+    );
+    const because =
+      reason !== undefined
+        ? ` && c.?reason.orValue('') == '${reason}'`
+        : exceptReason !== undefined
+          ? ` && c.?reason.orValue('') != '${exceptReason}'`
+          : '';
     return new StatusCheck(
       `status.?conditions.orValue([]).exists(c, c.type == '${type}' && c.status == '${status}'${because})`,
-      `${reason === undefined ? 'condition' : 'conditionBecause'}(${[type, status, reason ?? exceptReason].filter((word) => word !== undefined).map(quoted).join(', ')})`,
+      `${reason === undefined ? 'condition' : 'conditionBecause'}(${[type, status, reason ?? exceptReason]
+        .filter((word) => word !== undefined)
+        .map(quoted)
+        .join(', ')})`,
     );
   }
 
@@ -61,11 +72,19 @@ export class StatusCheck {
     }
     words('field', values);
     if (values.length === 0) {
-      refuse({ path: 'StatusCheck.field', what: 'values', got: 'none', expected: 'at least one', change: "write values such as ['Ready']" });
+      refuse({
+        path: 'StatusCheck.field',
+        what: 'values',
+        got: 'none',
+        expected: 'at least one',
+        change: "write values such as ['Ready']",
+      });
     }
     const value = `string(status.?${path.replace(/\./g, '.?')}.orValue(''))`;
     return new StatusCheck(
-      values.length === 1 ? `${value} == '${values[0]}'` : `${value} in [${values.map((one) => `'${one}'`).join(', ')}]`,
+      values.length === 1
+        ? `${value} == '${values[0]}'`
+        : `${value} in [${values.map((one) => `'${one}'`).join(', ')}]`,
       `field({ ${path.split('.').map(quoted).join(', ')} }, { ${values.map(quoted).join(', ')} })`,
     );
   }
@@ -76,9 +95,18 @@ export class StatusCheck {
    */
   public static anyOf(checks: StatusCheck[]): StatusCheck {
     if (checks.length === 0) {
-      refuse({ path: 'StatusCheck.anyOf', what: 'checks', got: 'none', expected: 'at least one', change: "write checks such as [StatusCheck.condition('Ready')]" });
+      refuse({
+        path: 'StatusCheck.anyOf',
+        what: 'checks',
+        got: 'none',
+        expected: 'at least one',
+        change: "write checks such as [StatusCheck.condition('Ready')]",
+      });
     }
-    return new StatusCheck(`(${checks.map(({ _cel }) => _cel).join(' || ')})`, `(${checks.map(({ _lua }) => _lua).join(' or ')})`);
+    return new StatusCheck(
+      `(${checks.map(({ _cel }) => _cel).join(' || ')})`,
+      `(${checks.map(({ _lua }) => _lua).join(' or ')})`,
+    );
   }
 
   /** Succeeds if the check fails. This includes a status without the field or condition. */

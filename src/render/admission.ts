@@ -13,8 +13,12 @@ const COMPUTE_CLASS = 'cloud.google.com/compute-class';
 export function withLeastCpu(plan: WorkloadPlan, operated: boolean): WorkloadPlan {
   const least = plan.site.admission?.leastApartCpuMillis;
   if (least === undefined) return plan;
-  const isApart = (component: ComponentPlan) => hasAntiAffinity(component) || (operated && component.life === ComponentLife.MEMBER);
-  return { ...plan, components: plan.components.map((component) => isApart(component) ? requesting(least, component) : component) };
+  const isApart = (component: ComponentPlan) =>
+    hasAntiAffinity(component) || (operated && component.life === ComponentLife.MEMBER);
+  return {
+    ...plan,
+    components: plan.components.map((component) => (isApart(component) ? requesting(least, component) : component)),
+  };
 }
 
 /** The requests of all containers of the pod count. */
@@ -28,24 +32,34 @@ function requesting(least: number, component: ComponentPlan): ComponentPlan {
 
 /** Returns the reasons for which the platform would reject pods. They are warnings, because its rules change with its versions. */
 export function admissionWarnings(plan: WorkloadPlan): Omit<Problem, 'path'>[] {
-  return plan.components.filter(({ pod }) => pod?.nodeSelector?.[COMPUTE_CLASS] === undefined)
+  return plan.components
+    .filter(({ pod }) => pod?.nodeSelector?.[COMPUTE_CLASS] === undefined)
     .flatMap((component) => [...ofDisk(plan, component), ...ofModel(plan, component)]);
 }
 
 function ofDisk({ site: { admission } }: WorkloadPlan, component: ComponentPlan): Omit<Problem, 'path'>[] {
   const { name, companions = [], temporaryBytes = 0, resources } = component;
   if (admission?.mostDiskBytes === undefined || resources.devices) return [];
-  const needed = (admission.limits?.diskBytes ?? 0) * (1 + companions.length) + volumeBytesOf(component) + temporaryBytes;
-  return needed <= admission.mostDiskBytes ? [] : [{
-    what: `ephemeral storage of ${name}`,
-    problem: `the pods request ${inWords(needed)}, and the platform rejects more than ${inWords(admission.mostDiskBytes)}`,
-    change: `declare less, keep the data on a persistent volume, or select larger machines with '${COMPUTE_CLASS}' in pods.nodeSelector`,
-  }];
+  const needed =
+    (admission.limits?.diskBytes ?? 0) * (1 + companions.length) + volumeBytesOf(component) + temporaryBytes;
+  return needed <= admission.mostDiskBytes
+    ? []
+    : [
+        {
+          what: `ephemeral storage of ${name}`,
+          problem: `the pods request ${inWords(needed)}, and the platform rejects more than ${inWords(admission.mostDiskBytes)}`,
+          change: `declare less, keep the data on a persistent volume, or select larger machines with '${COMPUTE_CLASS}' in pods.nodeSelector`,
+        },
+      ];
 }
 
-function ofModel({ site }: WorkloadPlan, { name, resources: { devices = {} }, pod }: ComponentPlan): Omit<Problem, 'path'>[] {
+function ofModel(
+  { site }: WorkloadPlan,
+  { name, resources: { devices = {} }, pod }: ComponentPlan,
+): Omit<Problem, 'path'>[] {
   if (!site.admission?.needsAcceleratorModel) return [];
-  return (site.accelerators ?? []).filter(({ resource, modelLabel }) => resource in devices && pod?.nodeSelector?.[modelLabel!] === undefined)
+  return (site.accelerators ?? [])
+    .filter(({ resource, modelLabel }) => resource in devices && pod?.nodeSelector?.[modelLabel!] === undefined)
     .map(({ resource }) => ({
       what: `accelerators of ${name}`,
       problem: `the platform rejects pods that request ${resource} without its model`,

@@ -7,7 +7,13 @@ import { checkedImage, registryOf } from '../core/props/image';
 import { imageName, IMAGES } from '../core/props/known-images';
 
 /** The kinds that report their end in conditions, by API group. */
-const ENDING = ['batch/Job', 'jobset.x-k8s.io/JobSet', 'kubeflow.org/PyTorchJob', 'kubeflow.org/TFJob', 'trainer.kubeflow.org/TrainJob'];
+const ENDING = [
+  'batch/Job',
+  'jobset.x-k8s.io/JobSet',
+  'kubeflow.org/PyTorchJob',
+  'kubeflow.org/TFJob',
+  'trainer.kubeflow.org/TrainJob',
+];
 
 /** A job that another one waits for. */
 export interface Awaited {
@@ -23,7 +29,14 @@ interface ScriptImage {
 
 /** @throws if a job with `after` also has a schedule, or is suspended */
 export function checkWaiting(path: string, scheduled: boolean, suspended = false): void {
-  if (scheduled) refuse({ path, what: 'after', problem: 'a job starts either after another one or on a schedule', change: 'remove after or schedule' });
+  if (scheduled) {
+    refuse({
+      path,
+      what: 'after',
+      problem: 'a job starts either after another one or on a schedule',
+      change: 'remove after or schedule',
+    });
+  }
   if (suspended) {
     refuse({
       path,
@@ -35,8 +48,14 @@ export function checkWaiting(path: string, scheduled: boolean, suspended = false
 }
 
 /** Returns the object to wait for. @throws if the job is in another namespace, or has no end that can be observed */
-export function afterPlan(path: string, namespaceName: string, { construct, plan }: Awaited, { scriptImage, imageRegistry }: ScriptImage): AfterPlan {
-  const complaint = { path, what: 'after' }, other = construct.node.path;
+export function afterPlan(
+  path: string,
+  namespaceName: string,
+  { construct, plan }: Awaited,
+  { scriptImage, imageRegistry }: ScriptImage,
+): AfterPlan {
+  const complaint = { path, what: 'after' },
+    other = construct.node.path;
   if (plan.namespaceName !== namespaceName) {
     refuse({
       ...complaint,
@@ -46,16 +65,27 @@ export function afterPlan(path: string, namespaceName: string, { construct, plan
   }
   const finish = plan.components.find((component) => component.finish)?.finish;
   if (finish?.schedule) {
-    refuse({ ...complaint, problem: `${other} has a schedule, so it never ends`, change: 'run both steps in the command of the scheduled job' });
+    refuse({
+      ...complaint,
+      problem: `${other} has a schedule, so it never ends`,
+      change: 'run both steps in the command of the scheduled job',
+    });
   }
-  const object = construct.node.children.filter(ApiObject.isApiObject)
-    .find(({ apiGroup, kind }) => finish?.after ? kind === 'CronJob' : ENDING.includes(`${apiGroup}/${kind}`));
-  if (!object) refuse({ ...complaint, problem: `the controller of ${other} reports no condition when the job ends`, change: 'remove the controller or operator of that job' });
+  const object = construct.node.children
+    .filter(ApiObject.isApiObject)
+    .find(({ apiGroup, kind }) => (finish?.after ? kind === 'CronJob' : ENDING.includes(`${apiGroup}/${kind}`)));
+  if (!object) {
+    refuse({
+      ...complaint,
+      problem: `the controller of ${other} reports no condition when the job ends`,
+      change: 'remove the controller or operator of that job',
+    });
+  }
   return {
     apiVersion: object!.apiVersion,
     resource: finish?.after ? 'jobs' : `${object!.kind.toLowerCase()}s`,
     name: object!.name,
-    ...finish?.after ? { starter: starterName(plan) } : {},
+    ...(finish?.after ? { starter: starterName(plan) } : {}),
     image: checkedImage(path, 'scriptImage', scriptImage ?? imageName(IMAGES.bash, registryOf(path, imageRegistry))),
   };
 }

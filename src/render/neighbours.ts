@@ -10,13 +10,20 @@ const dataSystemsOf = once<Map<string, string[]>, IConstruct>(() => new Map());
 export function addNeighbour(scope: IConstruct, { groups, namespaceName }: WorkloadPlan): void {
   if (!groups.some(({ holdsState }) => holdsState)) return;
   const systems = dataSystemsOf(scope.node.root);
-  systems.set(namespaceName, [...systems.get(namespaceName) ?? [], scope.node.path]);
+  systems.set(namespaceName, [...(systems.get(namespaceName) ?? []), scope.node.path]);
 }
 
 /** Returns a warning if pods of the workload may delete any pod of their namespace, and the app has a data system there. */
-export function threatToNeighbours(scope: IConstruct, { components, namespaceName }: WorkloadPlan): Problem | undefined {
+export function threatToNeighbours(
+  scope: IConstruct,
+  { components, namespaceName }: WorkloadPlan,
+): Problem | undefined {
   const deleting = components.find(({ permissions = [] }) =>
-    permissions.some(({ resource, verbs, resourceNames }) => resource === 'pods' && verbs.includes('delete') && resourceNames === undefined));
+    permissions.some(
+      ({ resource, verbs, resourceNames }) =>
+        resource === 'pods' && verbs.includes('delete') && resourceNames === undefined,
+    ),
+  );
   if (deleting === undefined) return undefined;
   const { path, root } = scope.node;
   const others = (dataSystemsOf(root).get(namespaceName) ?? []).filter((other) => other !== path);

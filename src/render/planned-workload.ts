@@ -9,7 +9,18 @@ import { onSteadyNodes } from './steady-nodes';
 import { Naming, watchNames } from './unique-names';
 import { message, warn } from '../core/guarantees/message';
 import { verify } from '../core/guarantees/verify';
-import { ComponentPlan, ConflictPlan, ContentPlan, MechanismPlan, PodPlan, PrincipalPlan, SecretMountPlan, SitePlan, TaskPlan, WorkloadPlan } from '../core/plan';
+import {
+  ComponentPlan,
+  ConflictPlan,
+  ContentPlan,
+  MechanismPlan,
+  PodPlan,
+  PrincipalPlan,
+  SecretMountPlan,
+  SitePlan,
+  TaskPlan,
+  WorkloadPlan,
+} from '../core/plan';
 import { withResolvedTokens } from '../core/props/tokens';
 
 /**
@@ -30,10 +41,16 @@ export class PlannedWorkload {
 
   /** `pods`: the user's additions to the pods of tasks that are declared later. `naming`: the names from which object names are made. */
   constructor(
-    private readonly scope: Construct, declared: WorkloadPlan, private readonly operatedBy: Renderer,
-    naming: Naming, private readonly pods?: PodPlan,
+    private readonly scope: Construct,
+    declared: WorkloadPlan,
+    private readonly operatedBy: Renderer,
+    naming: Naming,
+    private readonly pods?: PodPlan,
   ) {
-    const base = this.base = withLeastCpu(onSteadyNodes(scope.node.path, withResolvedTokens(scope, declared)), operatedBy !== BUILTIN);
+    const base = (this.base = withLeastCpu(
+      onSteadyNodes(scope.node.path, withResolvedTokens(scope, declared)),
+      operatedBy !== BUILTIN,
+    ));
     this.rendering = operatedBy.render(scope, base);
     watchNames(scope, naming);
     addNeighbour(scope, base);
@@ -83,13 +100,19 @@ export class PlannedWorkload {
   /** Mounts a further Secret into the members of a component. */
   public mountSecret(componentName: string, secret: SecretMountPlan): void {
     // sorted, because another order of declarations must not restart the pods
-    this.lateSecrets.set(componentName, [...this.lateSecrets.get(componentName) ?? [], secret].sort((a, b) => a.name < b.name ? -1 : 1));
+    this.lateSecrets.set(
+      componentName,
+      [...(this.lateSecrets.get(componentName) ?? []), secret].sort((a, b) => (a.name < b.name ? -1 : 1)),
+    );
     this.rendering.replacePods({ ...this.base, components: this.components });
   }
 
   /** Adds mounts or variables to the pods of a component. */
   public changePods(componentName: string, change: (component: ComponentPlan) => ComponentPlan): void {
-    this.changed.set(componentName, change(this.changed.get(componentName) ?? this.base.components.find(({ name }) => name === componentName)!));
+    this.changed.set(
+      componentName,
+      change(this.changed.get(componentName) ?? this.base.components.find(({ name }) => name === componentName)!),
+    );
     this.rendering.replacePods({ ...this.base, components: this.components });
   }
 
@@ -112,7 +135,7 @@ export class PlannedWorkload {
 
   private withLateSecrets(component: ComponentPlan): ComponentPlan {
     const late = this.lateSecrets.get(component.name);
-    return late ? { ...component, secrets: [...component.secrets ?? [], ...late] } : component;
+    return late ? { ...component, secrets: [...(component.secrets ?? []), ...late] } : component;
   }
 
   /** cdk8s validates the whole app several times, so the result is cached until something changes. */
@@ -140,13 +163,21 @@ export class PlannedWorkload {
     const { path } = this.scope.node;
     const planned = verify(this.plan, path);
     const rendered = this.rendering.patches === 0 ? planned : this.checkRendered();
-    const unproven = this.base.unproven === undefined ? []
-      : [`${path}: version: ${this.base.unproven} is not covered by this library's tests. Test it before you use it in production.`];
+    const unproven =
+      this.base.unproven === undefined
+        ? []
+        : [
+            `${path}: version: ${this.base.unproven} is not covered by this library's tests. Test it before you use it in production.`,
+          ];
     const needless = planned.warnings.filter((warning) => rendered.warnings.includes(warning));
-    const ofPlatform = [...admissionWarnings(this.plan), ...ownerWarnings(this.plan)].map((problem) => message({ path, ...problem }));
+    const ofPlatform = [...admissionWarnings(this.plan), ...ownerWarnings(this.plan)].map((problem) =>
+      message({ path, ...problem }),
+    );
     for (const warning of [...needless, ...unproven, ...ofPlatform]) this.warnOnce(warning);
     const patched = this.rendering.patchedObjects.map(({ kind, name }) => `${kind} ${name}`).join(', ');
-    const broken = rendered.errors.filter((error) => !planned.errors.includes(error)).map((error) => `${error} (after the patch of ${patched})`);
+    const broken = rendered.errors
+      .filter((error) => !planned.errors.includes(error))
+      .map((error) => `${error} (after the patch of ${patched})`);
     // cdk8s adds the path
     return [...planned.errors, ...broken].map((error) => error.replace(`${path}: `, ''));
   }

@@ -11,7 +11,10 @@ export function queueLabels(path: string, { queue }: WorkloadPlan, kind: string)
       what: 'queue',
       got: `${kind} in ${queue.name}, a queue of ${queue.keptBy}`,
       expected: `a kind that ${queue.keptBy} can suspend: ${queue.kinds.join(', ') || 'none'}`,
-      change: told === undefined ? 'remove the queue, or use another mechanism' : `write ${told} where ${queue.keptBy} is declared, or remove the queue`,
+      change:
+        told === undefined
+          ? 'remove the queue, or use another mechanism'
+          : `write ${told} where ${queue.keptBy} is declared, or remove the queue`,
     });
   }
   return queue.labels ?? {};

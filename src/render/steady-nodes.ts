@@ -11,12 +11,18 @@ import { selectsSpotNodes, staying } from '../core/props/nodes';
 /** Returns the plan in which pods with data avoid spot nodes, and those without a standby also Karpenter's consolidation. */
 export function onSteadyNodes(path: string, plan: WorkloadPlan): WorkloadPlan {
   if (!plan.site.steadyNodes) return plan;
-  return { ...plan, components: plan.components.map((component) => needsSteadyNodes(plan, component) ? steady(path, plan, component) : component) };
+  return {
+    ...plan,
+    components: plan.components.map((component) =>
+      needsSteadyNodes(plan, component) ? steady(path, plan, component) : component,
+    ),
+  };
 }
 
 /** A cache without a volume and without guarantees may be lost at any time. Workers of streams and jobs have their state elsewhere. */
 function needsSteadyNodes({ groups, promise }: WorkloadPlan, { name, volumes = [] }: ComponentPlan): boolean {
-  const promises = promise.survives !== Failure.NONE || promise.keepsAcknowledgedWrites || promise.servesDuringMaintenance;
+  const promises =
+    promise.survives !== Failure.NONE || promise.keepsAcknowledgedWrites || promise.servesDuringMaintenance;
   const holdsData = groups.some(({ holdsState, components }) => holdsState && components.includes(name));
   return holdsData && (promises || volumes.some(({ durable }) => durable));
 }
@@ -32,5 +38,5 @@ function steady(path: string, { site, budgets }: WorkloadPlan, component: Compon
     });
   }
   const evictedInTurns = replicas > 1 && budgets.some(({ components }) => components.includes(name));
-  return { ...component, steady: true, ...evictedInTurns ? {} : { pod: staying(pod) } };
+  return { ...component, steady: true, ...(evictedInTurns ? {} : { pod: staying(pod) }) };
 }

@@ -83,7 +83,7 @@ function count(scope: IConstruct): number {
 function duplicates(root: IConstruct): Found {
   const seen = new Map<string, ApiObject>();
   const found: Found = new Map();
-  const say = (scope: IConstruct, text: string) => found.set(scope, [...new Set([...found.get(scope) ?? [], text])]);
+  const say = (scope: IConstruct, text: string) => found.set(scope, [...new Set([...(found.get(scope) ?? []), text])]);
   const ports = new NodePorts();
   for (const node of root.node.findAll()) {
     if (!ApiObject.isApiObject(node)) continue;
@@ -140,12 +140,14 @@ class NodePorts {
 
   public add(service: ApiObject): void {
     const { spec } = service.toJson();
-    const ports: number[] = (spec?.ports ?? []).map(({ nodePort }: any) => nodePort).filter((port: unknown) => typeof port === 'number');
+    const ports: number[] = (spec?.ports ?? [])
+      .map(({ nodePort }: any) => nodePort)
+      .filter((port: unknown) => typeof port === 'number');
     if (ports.length === 0) return;
     const platform = Platform._appliedTo(service);
     // a Service may use the same port for several protocols
     const one = { service, owner: workloadOf(service) ?? service, ports: [...new Set(ports)] };
-    this.services.set(platform, [...this.services.get(platform) ?? [], one]);
+    this.services.set(platform, [...(this.services.get(platform) ?? []), one]);
   }
 
   /** Reports one error for each workload, because overlapping port ranges are a single mistake. */
@@ -157,8 +159,11 @@ class NodePorts {
       for (const { service, owner, ports } of services) {
         for (const port of ports) {
           const other = first.get(port);
-          if (!other) first.set(port, owner);
-          else if (!complaints.has(owner)) complaints.set(owner, { owner, complaint: samePort(port, other, highest, owner !== service) });
+          if (!other) {
+            first.set(port, owner);
+          } else if (!complaints.has(owner)) {
+            complaints.set(owner, { owner, complaint: samePort(port, other, highest, owner !== service) });
+          }
         }
       }
       return [...complaints.values()];
@@ -191,14 +196,23 @@ function workloadOf({ node }: IConstruct): IConstruct | undefined {
 
 /** If two workloads have the same name, all their objects conflict. This is reported once. */
 function ofWorkload(owner: IConstruct, twice: Twice): string {
-  const { first, second: { kind, metadata }, name } = twice;
+  const {
+    first,
+    second: { kind, metadata },
+    name,
+  } = twice;
   const { prop, change, shared } = namings.get(owner)!;
   const other = workloadOf(first);
   if (!other || other === owner) return line(plain(twice));
   const { prop: others, shared: sharedThere } = namings.get(other)!;
   if (others === prop) {
     const got = `${prop} in ${metadata.namespace ?? '(no namespace)'}, which ${other.node.path} already has`;
-    return line({ what: 'name', got, expected: 'a unique name, because the names of all objects begin with it', change });
+    return line({
+      what: 'name',
+      got,
+      expected: 'a unique name, because the names of all objects begin with it',
+      change,
+    });
   }
   // names that consist of several parts can be equal by coincidence
   if (shared === undefined || shared.work !== sharedThere?.work) return line({ ...plain(twice), change });

@@ -37,6 +37,9 @@ export function databaseOf(image: unknown): DatabaseImage | undefined {
   const [, name, tag] = parts;
   const system = NAMES[name];
   // extensions write their own version first, and that of PostgreSQL behind pg: 2.17.2-pg17
-  const version = system === 'postgresql' ? /pg(\d+)/.exec(tag)?.[1] ?? (/^timescaledb|^pgvector/.test(name) ? undefined : tag) : tag;
+  const version =
+    system === 'postgresql'
+      ? (/pg(\d+)/.exec(tag)?.[1] ?? (/^timescaledb|^pgvector/.test(name) ? undefined : tag))
+      : tag;
   return version !== undefined && /^v?\d/.test(version) ? { system, version } : undefined;
 }

@@ -26,9 +26,13 @@ beforeEach(async () => {
     for await (const chunk of request) text += chunk;
     const route = `${request.method} ${pathname.replace('/repos/a/b/issues/', '')}`;
     const page = Number(searchParams.get('page'));
-    if (request.headers.authorization !== 'Bearer token' || (request.method !== 'GET' && !canWrite)) response.statusCode = 403;
-    else if (route === 'POST 7/comments') comments.push({ id: comments.length, ...JSON.parse(text) });
-    else if (route.startsWith('PATCH comments/')) Object.assign(comments[Number(route.split('/')[1])], JSON.parse(text));
+    if (request.headers.authorization !== 'Bearer token' || (request.method !== 'GET' && !canWrite)) {
+      response.statusCode = 403;
+    } else if (route === 'POST 7/comments') {
+      comments.push({ id: comments.length, ...JSON.parse(text) });
+    } else if (route.startsWith('PATCH comments/')) {
+      Object.assign(comments[Number(route.split('/')[1])], JSON.parse(text));
+    }
     response.end(JSON.stringify(route === 'GET 7/comments' ? comments.slice(100 * (page - 1), 100 * page) : {}));
   });
   await new Promise<void>((resolve) => github.listen(0, '127.0.0.1', resolve));
@@ -42,18 +46,30 @@ afterEach(() => {
 });
 
 /** Runs the last step of the action in a shallow clone of the merge commit, as a runner does. */
-function pullRequest(image: string, inputs: Record<string, string> = {}): Promise<{ exitCode: number; out: string; summary: string }> {
+function pullRequest(
+  image: string,
+  inputs: Record<string, string> = {},
+): Promise<{ exitCode: number; out: string; summary: string }> {
   const base = repo.git('rev-list', '--max-parents=0', 'HEAD');
   repo.write('k8s/db.yaml', statefulSet('db', image));
   const head = repo.commit();
-  repo.git('branch', '--force', 'merge', repo.git('commit-tree', '-p', base, '-p', head, '-m', 'merge', `${head}^{tree}`));
+  repo.git(
+    'branch',
+    '--force',
+    'merge',
+    repo.git('commit-tree', '-p', base, '-p', head, '-m', 'merge', `${head}^{tree}`),
+  );
   const [clone, event, summary] = ['clone', 'event.json', 'summary.md'].map((name) => join(repo.root, '..', name));
   rmSync(clone, { recursive: true, force: true });
   execFileSync(TOOLS.git, ['clone', '--quiet', '--depth=1', '--branch=merge', `file://${repo.root}`, clone]);
   writeFileSync(event, JSON.stringify({ pull_request: { number: 7, base: { sha: base }, head: { sha: head } } }));
   writeFileSync(summary, '');
   const step = ACTION.runs.steps.at(-1);
-  const valueOf = (expression: string) => expression.replace(/\$\{\{ inputs\.(\w+) \}\}/, (_, name) => ({ token: 'token', ...inputs })[name as 'token'] ?? ACTION.inputs[name].default);
+  const valueOf = (expression: string) =>
+    expression.replace(
+      /\$\{\{ inputs\.(\w+) \}\}/,
+      (_, name) => ({ token: 'token', ...inputs })[name as 'token'] ?? ACTION.inputs[name].default,
+    );
   const env = {
     ...Object.fromEntries(Object.entries<string>(step.env).map(([name, value]) => [name, valueOf(value)])),
     PATH,
@@ -63,13 +79,21 @@ function pullRequest(image: string, inputs: Record<string, string> = {}): Promis
     GITHUB_REPOSITORY: 'a/b',
     GITHUB_STEP_SUMMARY: summary,
   };
-  return new Promise((resolve) => execFile('bash', ['-eo', 'pipefail', '-c', step.run], { cwd: clone, env }, (error, out) =>
-    resolve({ exitCode: Number(error?.code ?? 0), out, summary: readFileSync(summary, 'utf8') })));
+  return new Promise((resolve) =>
+    execFile('bash', ['-eo', 'pipefail', '-c', step.run], { cwd: clone, env }, (error, out) =>
+      resolve({ exitCode: Number(error?.code ?? 0), out, summary: readFileSync(summary, 'utf8') }),
+    ),
+  );
 }
 
 test('the action fails on a harmful change, and replaces its comment when the change is taken back', async () => {
-  expect(await pullRequest('postgres:17.1')).toMatchObject({ exitCode: 1, out: expect.stringMatching(/^::error file=k8s\/db\.yaml,line=\d+,title=needs two steps/) });
-  expect(comments.slice(100)).toMatchObject([{ body: expect.stringMatching(/must not be applied[^]*\| `db`<br>PostgreSQL 17\.1/) }]);
+  expect(await pullRequest('postgres:17.1')).toMatchObject({
+    exitCode: 1,
+    out: expect.stringMatching(/^::error file=k8s\/db\.yaml,line=\d+,title=needs two steps/),
+  });
+  expect(comments.slice(100)).toMatchObject([
+    { body: expect.stringMatching(/must not be applied[^]*\| `db`<br>PostgreSQL 17\.1/) },
+  ]);
   expect((await pullRequest('postgres:16.1')).exitCode).toBe(0);
   expect(comments.slice(100)).toMatchObject([{ body: expect.stringContaining('Nothing changes.') }]);
 });
@@ -81,6 +105,8 @@ test('a pull request that changes no manifest gets no comment', async () => {
 test('with a token that can only read, the summary has the text and the exit code is that of the requirement', async () => {
   canWrite = false;
   expect(await pullRequest('postgres:16.2', { require: 'node' })).toEqual({
-    exitCode: 1, out: expect.stringContaining('::warning title=No comment::GitHub answered 403'), summary: expect.stringContaining('pauses (fails)'),
+    exitCode: 1,
+    out: expect.stringContaining('::warning title=No comment::GitHub answered 403'),
+    summary: expect.stringContaining('pauses (fails)'),
   });
 });

@@ -47,7 +47,10 @@ test('a successful installation runs once and leaves no cache', () => {
 });
 
 test('an aborted installation is repeated without its files and its cache', () => {
-  expect(install('abort', 'succeed')).toMatchObject({ status: 0, stderr: expect.stringContaining('aborted in attempt 1 of 3') });
+  expect(install('abort', 'succeed')).toMatchObject({
+    status: 0,
+    stderr: expect.stringContaining('aborted in attempt 1 of 3'),
+  });
   expect(fs.readdirSync(inFolder('programs'))).toEqual(['helm']);
 });
 

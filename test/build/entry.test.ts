@@ -5,7 +5,9 @@ import { join } from 'path';
 const ROOT = join(__dirname, '..', '..');
 
 function run(script: string): unknown {
-  return JSON.parse(execFileSync(process.execPath, ['-p', `JSON.stringify((() => { ${script} })())`], { cwd: ROOT, encoding: 'utf8' }));
+  return JSON.parse(
+    execFileSync(process.execPath, ['-p', `JSON.stringify((() => { ${script} })())`], { cwd: ROOT, encoding: 'utf8' }),
+  );
 }
 
 /** Returns the files of the package that a program loads, and those of its bundled dependencies. */
@@ -28,7 +30,14 @@ const KAFKA = `
 test('a Kafka program loads no other system, operator or package', () => {
   const files = filesOf(KAFKA);
   expect(files).toContain('systems/kafka/kafka-cluster.js');
-  expect(files.filter((file) => !/^(index\.js|core\/|render\/|workloads\/(cluster|grantees)\/|systems\/kafka\/(?!strimzi|confluent))/.test(file))).toEqual([]);
+  expect(
+    files.filter(
+      (file) =>
+        !/^(index\.js|core\/|render\/|workloads\/(cluster|grantees)\/|systems\/kafka\/(?!strimzi|confluent))/.test(
+          file,
+        ),
+    ),
+  ).toEqual([]);
 });
 
 test('a file that is imported by its path has the same exports as the package', () => {
@@ -36,5 +45,7 @@ test('a file that is imported by its path has the same exports as the package', 
 });
 
 test('a stack trace names the compiled file', () => {
-  expect(run("try { require('./lib').KafkaVersion.of('four'); } catch (error) { return error.stack; }")).toContain('lib/systems/kafka/kafka-version.js');
+  expect(run("try { require('./lib').KafkaVersion.of('four'); } catch (error) { return error.stack; }")).toContain(
+    'lib/systems/kafka/kafka-version.js',
+  );
 });

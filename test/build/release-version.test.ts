@@ -7,10 +7,13 @@ const SCRIPT = 'build/release-version.sh';
 
 let repo: string;
 const read = (file: string) => readFileSync(join(repo, file), 'utf8');
-const git = (...words: string[]) => execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...words], { cwd: repo, stdio: 'pipe' });
+const git = (...words: string[]) =>
+  execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...words], { cwd: repo, stdio: 'pipe' });
 const commit = (subject: string) => git('commit', '--allow-empty', '--message', subject);
-const contact = (email: string) => writeFileSync(join(repo, 'package.json'), JSON.stringify({ name: 'a', version: '0.0.0', author: { email } }));
-const release = (version: string) => spawnSync(join(repo, SCRIPT), { env: { ...process.env, RELEASE_VERSION: version }, encoding: 'utf8' });
+const contact = (email: string) =>
+  writeFileSync(join(repo, 'package.json'), JSON.stringify({ name: 'a', version: '0.0.0', author: { email } }));
+const release = (version: string) =>
+  spawnSync(join(repo, SCRIPT), { env: { ...process.env, RELEASE_VERSION: version }, encoding: 'utf8' });
 
 beforeEach(() => {
   repo = mkdtempSync(join(tmpdir(), 'cdk8s-data-'));
@@ -23,7 +26,11 @@ afterEach(() => rmSync(repo, { recursive: true }));
 
 test('the first release gets the version that was asked for', () => {
   expect(release('0.1.0').status).toBe(0);
-  expect([JSON.parse(read('package.json')).version, read('dist/version.txt'), read('dist/releasetag.txt')]).toEqual(['0.1.0', '0.1.0', 'v0.1.0']);
+  expect([JSON.parse(read('package.json')).version, read('dist/version.txt'), read('dist/releasetag.txt')]).toEqual([
+    '0.1.0',
+    '0.1.0',
+    'v0.1.0',
+  ]);
 });
 
 test('the notes list the commits since the highest tag', () => {
@@ -36,9 +43,13 @@ test('the notes list the commits since the highest tag', () => {
 });
 
 test.each([
-  ['', 'is no version'], ['v1.2.0', 'is no version'], ['1.2', 'is no version'], ['1.02.0', 'is no version'],
-  ['0.10.0', 'is not above 0.10.0'], ['0.9.1', 'is not above 0.10.0'],
-])('the version \'%s\' is refused', (version, problem) => {
+  ['', 'is no version'],
+  ['v1.2.0', 'is no version'],
+  ['1.2', 'is no version'],
+  ['1.02.0', 'is no version'],
+  ['0.10.0', 'is not above 0.10.0'],
+  ['0.9.1', 'is not above 0.10.0'],
+])("the version '%s' is refused", (version, problem) => {
   git('tag', 'v0.10.0');
   expect(release(version)).toMatchObject({ status: 1, stderr: expect.stringContaining(problem) });
   expect(existsSync(join(repo, 'dist'))).toBe(false);

@@ -12,7 +12,9 @@ import { BROOM } from '../operators/vendor/stand-ins';
 const ROOT = join(__dirname, '../..');
 
 test('the code for vendored releases contains no names of operators', () => {
-  const files = ['src/operators/vendor', 'src/cli/vendor'].flatMap((folder) => readdirSync(join(ROOT, folder)).map((name) => join(folder, name)));
+  const files = ['src/operators/vendor', 'src/cli/vendor'].flatMap((folder) =>
+    readdirSync(join(ROOT, folder)).map((name) => join(folder, name)),
+  );
   for (const file of files) {
     // cert-manager is allowed, because releases of other operators contain its resources
     const code = readFileSync(join(ROOT, file), 'utf8').replaceAll(/^ *(\*|\/\*\*|\/\/).*$/gm, '');
@@ -24,10 +26,14 @@ describe.each(CATALOGUE.map((entry) => [entry.name, entry] as const))('%s', (nam
   test('has a valid catalogue entry', () => {
     expect(name).toMatch(/^[a-z0-9-]+$/);
     expect([...entry.sources].sort((a, b) => compareVersions(b.since, a.since))).toEqual(entry.sources);
-    expect(entry.sources.every(({ manifests }) => manifests === undefined || /^https:\/\/.*\{version\}/.test(manifests))).toBe(true);
+    expect(
+      entry.sources.every(({ manifests }) => manifests === undefined || /^https:\/\/.*\{version\}/.test(manifests)),
+    ).toBe(true);
     expect([...entry.definitions].sort()).toEqual(entry.definitions);
     expect(entry.proven.length).toBeGreaterThan(0);
-    for (const version of entry.proven) expect([version, isVersion(version), sourceOf(entry, version)]).toEqual([version, true, expect.anything()]);
+    for (const version of entry.proven) {
+      expect([version, isVersion(version), sourceOf(entry, version)]).toEqual([version, true, expect.anything()]);
+    }
   });
 });
 
@@ -38,12 +44,27 @@ test('the tables of docs/operators/README.md are up to date: npx tsx build/opera
 });
 
 test('versions are compared as numbers', () => {
-  expect(['1.10.0', '1.9.9', '0.99.0', '1.10.1'].sort(compareVersions)).toEqual(['0.99.0', '1.9.9', '1.10.0', '1.10.1']);
+  expect(['1.10.0', '1.9.9', '0.99.0', '1.10.1'].sort(compareVersions)).toEqual([
+    '0.99.0',
+    '1.9.9',
+    '1.10.0',
+    '1.10.1',
+  ]);
 });
 
 test('several pods of an operator without leader election are refused', () => {
   const chart = new Chart(new App(), 'operators', { namespace: 'cleaning' });
-  expect(() => new Installation(chart, { ...BROOM, sources: [{ ...BROOM.sources[0], leastKubernetesMinor: 27 }] }, { version: '2.0.0', replicas: 2 }, () => { throw new Error('too late'); })).toThrow(
+  expect(
+    () =>
+      new Installation(
+        chart,
+        { ...BROOM, sources: [{ ...BROOM.sources[0], leastKubernetesMinor: 27 }] },
+        { version: '2.0.0', replicas: 2 },
+        () => {
+          throw new Error('too late');
+        },
+      ),
+  ).toThrow(
     'operators: replicas: got 2, expected 1, because the pods of broom have no leader election and would interfere with each other. Write replicas: 1',
   );
 });
@@ -53,13 +74,21 @@ describe('a chart from an https repository is installed', () => {
 
   test('by Argo CD', () => {
     expect(argoApplication(helm, { namespaceName: 'argocd', project: 'default' }).spec.source).toEqual({
-      repoURL: 'https://charts.example.com', chart: 'broom', targetRevision: 'v2.0.0', helm: { releaseName: 'broom', valuesObject: { a: 1 } },
+      repoURL: 'https://charts.example.com',
+      chart: 'broom',
+      targetRevision: 'v2.0.0',
+      helm: { releaseName: 'broom', valuesObject: { a: 1 } },
     });
   });
 
   test('by Flux', () => {
     const [repository, release] = fluxRelease(helm, 600);
-    expect(repository).toEqual({ apiVersion: 'source.toolkit.fluxcd.io/v1', kind: 'HelmRepository', metadata: { name: 'broom', namespace: 'cleaning' }, spec: { interval: '600s', url: 'https://charts.example.com' } });
+    expect(repository).toEqual({
+      apiVersion: 'source.toolkit.fluxcd.io/v1',
+      kind: 'HelmRepository',
+      metadata: { name: 'broom', namespace: 'cleaning' },
+      spec: { interval: '600s', url: 'https://charts.example.com' },
+    });
     expect(release.spec).toEqual({
       chart: { spec: { chart: 'broom', version: 'v2.0.0', sourceRef: { kind: 'HelmRepository', name: 'broom' } } },
       install: { crds: 'CreateReplace' },

@@ -31,7 +31,11 @@ test.each([
 });
 
 test.each(['--help', '-h'])('%s prints the usage of each command', async (word) => {
-  expect(await run([word])).toEqual({ exitCode: 0, out: `${survives}\n${USAGE}\n${cost}\n${decide}\n${images}\n${usage}\n${types}`, err: '' });
+  expect(await run([word])).toEqual({
+    exitCode: 0,
+    out: `${survives}\n${USAGE}\n${cost}\n${decide}\n${images}\n${usage}\n${types}`,
+    err: '',
+  });
   expect((await run(['check', word])).out).toBe(USAGE);
   expect((await run(['vendor', word])).out).toBe(usage);
   expect((await run(['types', word])).out).toBe(types);
@@ -39,7 +43,9 @@ test.each(['--help', '-h'])('%s prints the usage of each command', async (word) 
 
 describe('bin/cdk8s-data as a process', () => {
   let home: string;
-  beforeEach(() => { home = mkdtempSync(join(tmpdir(), 'cdk8s-data-')); });
+  beforeEach(() => {
+    home = mkdtempSync(join(tmpdir(), 'cdk8s-data-'));
+  });
   afterEach(() => rmSync(home, { recursive: true }));
 
   function write(file: string, content: string): string {
@@ -54,29 +60,63 @@ describe('bin/cdk8s-data as a process', () => {
     const launcher = join(home, 'package/bin/cdk8s-data');
     mkdirSync(dirname(launcher), { recursive: true });
     copyFileSync(join(REPOSITORY, 'bin/cdk8s-data'), launcher);
-    write('package/lib/cli/main.js', `module.exports = require(${JSON.stringify(join(REPOSITORY, 'src/cli/main.ts'))});\n`);
+    write(
+      'package/lib/cli/main.js',
+      `module.exports = require(${JSON.stringify(join(REPOSITORY, 'src/cli/main.ts'))});\n`,
+    );
     return spawnSync(process.execPath, ['--import', 'tsx', launcher, ...words], { cwd: REPOSITORY, encoding: 'utf8' });
   }
 
   test('reads standard input to its end, such as the output of kubectl or helm', () => {
     const old = write('old.yaml', stringify(ours()));
-    const piped = (input: string, ...words: string[]) => spawnSync(process.execPath, ['--import', 'tsx', join(home, 'package/bin/cdk8s-data'), 'check', ...words],
-      { cwd: REPOSITORY, encoding: 'utf8', input });
+    const piped = (input: string, ...words: string[]) =>
+      spawnSync(process.execPath, ['--import', 'tsx', join(home, 'package/bin/cdk8s-data'), 'check', ...words], {
+        cwd: REPOSITORY,
+        encoding: 'utf8',
+        input,
+      });
     launch('--help');
     const long = `# ${'a comment '.repeat(20_000)}\n`;
-    expect(piped(`${long}---\n${stringify(ours({ spec: { replicas: 2 } }))}`, '--previous', old, '-')).toMatchObject({ status: 1, stdout: expect.stringContaining('change/scale-in') });
-    expect(piped(stringify(ours()), '--previous', '-', '-')).toMatchObject({ status: 2, stderr: expect.stringContaining('got the previous manifests') });
+    expect(piped(`${long}---\n${stringify(ours({ spec: { replicas: 2 } }))}`, '--previous', old, '-')).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining('change/scale-in'),
+    });
+    expect(piped(stringify(ours()), '--previous', '-', '-')).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('got the previous manifests'),
+    });
   });
 
   test('is executable', () => {
-    expect(execFileSync('git', ['ls-files', '-s', 'bin/cdk8s-data'], { cwd: REPOSITORY, encoding: 'utf8' })).toMatch(/^100755 /);
+    expect(execFileSync('git', ['ls-files', '-s', 'bin/cdk8s-data'], { cwd: REPOSITORY, encoding: 'utf8' })).toMatch(
+      /^100755 /,
+    );
   });
 
   test('exits with the code of the command, and writes errors to stderr', () => {
-    const [old, now] = [write('old.yaml', stringify(ours())), write('new.yaml', stringify(ours({ spec: { replicas: 2 } })))];
-    expect(launch('check', '--previous', old, write('same.yaml', stringify(ours())))).toMatchObject({ status: 0, stdout: 'nothing changes\n', stderr: '' });
-    expect(launch('check', '--previous', old, now)).toMatchObject({ status: 1, stdout: expect.stringContaining('destroys data (change/scale-in)'), stderr: '' });
-    expect(launch('check')).toMatchObject({ status: 2, stdout: '', stderr: expect.stringContaining('got no --previous') });
-    expect(launch('vendor', 'strimzi@1.2.0', '--from', old, '--to', home)).toMatchObject({ status: 1, stdout: '', stderr: expect.stringContaining('strimzi@1.2.0: definitions: got none') });
+    const [old, now] = [
+      write('old.yaml', stringify(ours())),
+      write('new.yaml', stringify(ours({ spec: { replicas: 2 } }))),
+    ];
+    expect(launch('check', '--previous', old, write('same.yaml', stringify(ours())))).toMatchObject({
+      status: 0,
+      stdout: 'nothing changes\n',
+      stderr: '',
+    });
+    expect(launch('check', '--previous', old, now)).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining('destroys data (change/scale-in)'),
+      stderr: '',
+    });
+    expect(launch('check')).toMatchObject({
+      status: 2,
+      stdout: '',
+      stderr: expect.stringContaining('got no --previous'),
+    });
+    expect(launch('vendor', 'strimzi@1.2.0', '--from', old, '--to', home)).toMatchObject({
+      status: 1,
+      stdout: '',
+      stderr: expect.stringContaining('strimzi@1.2.0: definitions: got none'),
+    });
   }, 60_000);
 });

@@ -3,10 +3,13 @@ import { join } from 'path';
 import { testFiles } from '../../conformance/harness/jest';
 import { ALL, CHANGED, SHORT, SUITES, suitesOf } from '../../conformance/suites';
 
-test.each(SUITES.filter((suite) => suite.long).map((suite) => suite.name))('the proof of the long suite %s depends on manifests', (name) => {
-  const { worlds, declared, example } = SUITES.find((suite) => suite.name === name)!;
-  expect([...worlds, ...declared?.() ?? [], ...example ? [example] : []]).not.toEqual([]);
-});
+test.each(SUITES.filter((suite) => suite.long).map((suite) => suite.name))(
+  'the proof of the long suite %s depends on manifests',
+  (name) => {
+    const { worlds, declared, example } = SUITES.find((suite) => suite.name === name)!;
+    expect([...worlds, ...(declared?.() ?? []), ...(example ? [example] : [])]).not.toEqual([]);
+  },
+);
 
 test.each(SUITES)('the suite $name has files with tests', (suite) => {
   expect(testFiles(suite).length).toBeGreaterThan(0);
@@ -23,7 +26,11 @@ test('the changed suites include a long one only if its proof is not valid', () 
 });
 
 test('the short suites include no long one, even if no proof is valid', () => {
-  expect(suitesOf([SHORT], false, () => false).map(({ name }) => name).sort()).toEqual(['kafka-smoke', 'operators', 'placement', 'reader', 'shop-smoke']);
+  expect(
+    suitesOf([SHORT], false, () => false)
+      .map(({ name }) => name)
+      .sort(),
+  ).toEqual(['kafka-smoke', 'operators', 'placement', 'reader', 'shop-smoke']);
 });
 
 test('npm run conformance passes a pattern with spaces and a pipe as one argument', () => {

@@ -9,17 +9,30 @@ const TREE = PAGE.split('```')[1];
 const LAYERS = [...TREE.matchAll(/^ {2}([-a-z]+)\//gm)].map(([, folder]) => folder);
 
 function foldersIn(folder: string): string[] {
-  return readdirSync(join(ROOT, folder), { withFileTypes: true }).filter((entry) => entry.isDirectory()).map(({ name }) => name);
+  return readdirSync(join(ROOT, folder), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name);
 }
 
 /** Returns the imports of each file in src/, without those of types only. */
 function importsOfFiles(): Map<string, string[]> {
-  const files = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.ts'));
-  return new Map(files.map((file) => {
-    const paths = [...readFileSync(join(ROOT, 'src', file), 'utf8').matchAll(/^(?:import|export|\}) (?!type ).*from '(\.[^']*)';$/gm)];
-    const imported = paths.map(([, path]) => join(dirname(file), path));
-    return [file, imported.map((path) => [`${path}.ts`, join(path, 'index.ts')].find((name) => files.includes(name))!)];
-  }));
+  const files = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' }).filter((name) =>
+    name.endsWith('.ts'),
+  );
+  return new Map(
+    files.map((file) => {
+      const paths = [
+        ...readFileSync(join(ROOT, 'src', file), 'utf8').matchAll(
+          /^(?:import|export|\}) (?!type ).*from '(\.[^']*)';$/gm,
+        ),
+      ];
+      const imported = paths.map(([, path]) => join(dirname(file), path));
+      return [
+        file,
+        imported.map((path) => [`${path}.ts`, join(path, 'index.ts')].find((name) => files.includes(name))!),
+      ];
+    }),
+  );
 }
 
 /** Returns the nodes of a graph that are part of a cycle, or lead to one. */
@@ -36,7 +49,9 @@ const IMPORTS = [...importsOfFiles()].flatMap(([file, imported]) => imported.map
 
 test('the tree lists each folder of src/ once, and names their subfolders', () => {
   expect([...LAYERS].sort()).toEqual(foldersIn('src').sort());
-  expect(LAYERS.flatMap((layer) => foldersIn(`src/${layer}`)).filter((folder) => !TREE.includes(`${folder}/`))).toEqual([]);
+  expect(LAYERS.flatMap((layer) => foldersIn(`src/${layer}`)).filter((folder) => !TREE.includes(`${folder}/`))).toEqual(
+    [],
+  );
 });
 
 test('folders import only from the folders below them in the tree', () => {
@@ -48,14 +63,16 @@ test('folders import only from the folders below them in the tree', () => {
 
 test('no system imports another', () => {
   const systemOf = (file: string) => /^systems\/([-a-z]+)\//.exec(file)?.[1];
-  expect(IMPORTS.filter(([file, other]) => systemOf(file) && systemOf(other) && systemOf(file) !== systemOf(other))).toEqual([]);
+  expect(
+    IMPORTS.filter(([file, other]) => systemOf(file) && systemOf(other) && systemOf(file) !== systemOf(other)),
+  ).toEqual([]);
 });
 
 test('no subfolder imports itself through other subfolders', () => {
   const subfolderOf = (file: string) => /^[-a-z]+\/[-a-z]+\//.exec(file)?.[0];
   const graph = new Map<string, string[]>();
   for (const [from, to] of IMPORTS.map((files) => files.map(subfolderOf))) {
-    if (from && to && from !== to) graph.set(from, [...graph.get(from) ?? [], to]);
+    if (from && to && from !== to) graph.set(from, [...(graph.get(from) ?? []), to]);
   }
   expect(graph.size).toBeGreaterThan(25);
   expect(inCycles(graph)).toEqual([]);
@@ -66,7 +83,9 @@ test('no file imports itself through other files', () => {
 });
 
 test('each file and folder that the page names exists', () => {
-  const named = [...PAGE.matchAll(/`((?:src\/|test\/|build\/|core\/|render\/builtin|workloads\/|cli\/)[^`<]*)`/g)].map(([, path]) => path);
+  const named = [...PAGE.matchAll(/`((?:src\/|test\/|build\/|core\/|render\/builtin|workloads\/|cli\/)[^`<]*)`/g)].map(
+    ([, path]) => path,
+  );
   expect(named.length).toBeGreaterThan(30);
   expect(named.filter((path) => !existsSync(join(ROOT, path)) && !existsSync(join(ROOT, 'src', path)))).toEqual([]);
 });

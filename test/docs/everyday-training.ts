@@ -1,17 +1,39 @@
 import { Chart, Duration, Size } from 'cdk8s';
 import {
-  Accelerator, BestScore, Checkpoints, ClaimAccess, Jax, Kueue, Network, ObjectStore, Platform, PyTorch, SharedVolume, Sweep, TensorFlow, TrainingJob,
+  Accelerator,
+  BestScore,
+  Checkpoints,
+  ClaimAccess,
+  Jax,
+  Kueue,
+  Network,
+  ObjectStore,
+  Platform,
+  PyTorch,
+  SharedVolume,
+  Sweep,
+  TensorFlow,
+  TrainingJob,
 } from '../../src';
 
 /** Ten everyday jobs, written only with the names that docs/training has. Each function returns its last job. */
 
-const common = { run: 'r1', image: 'registry.example.com/train:1', command: ['python', 'train.py'], resources: { memory: { limit: Size.gibibytes(64) } } };
+const common = {
+  run: 'r1',
+  image: 'registry.example.com/train:1',
+  command: ['python', 'train.py'],
+  resources: { memory: { limit: Size.gibibytes(64) } },
+};
 const times = { every: Duration.minutes(10), takes: Duration.seconds(15) };
 const team = SharedVolume.existing('team');
 const queue = Kueue.existing({ version: '0.19.2', watches: ['research'] }).queue('research');
 const eks = Platform.eks({ region: 'eu-central-1', storageClass: 'gp3', kubernetesVersion: '1.34' });
 const gke = Platform.gke({ region: 'us-east5', kubernetesVersion: '1.34' });
-const s3 = ObjectStore.s3({ bucket: 'models', region: 'eu-central-1', roleArn: 'arn:aws:iam::111122223333:role/training' });
+const s3 = ObjectStore.s3({
+  bucket: 'models',
+  region: 'eu-central-1',
+  roleArn: 'arn:aws:iam::111122223333:role/training',
+});
 const gcs = ObjectStore.gcs({ bucket: 'models', serviceAccount: 'training@project.iam.gserviceaccount.com' });
 const oneGpu = Accelerator.nvidia({ perWorker: 1 });
 
@@ -41,10 +63,15 @@ export function fsdpWithEfa(chart: Chart): TrainingJob {
 }
 
 export function accelerateWithDeepSpeed(chart: Chart): TrainingJob {
-  const script = 'exec accelerate launch --config_file $DATA_CONFIG/zero.yaml --deepspeed_multinode_launcher standard --num_machines $PET_NNODES'
-    + ' --num_processes $((PET_NNODES * PET_NPROC_PER_NODE)) --machine_rank $PET_NODE_RANK --main_process_ip $PET_MASTER_ADDR'
-    + ' --main_process_port $PET_MASTER_PORT --rdzv_conf $PET_RDZV_CONF train.py';
-  return new TrainingJob(chart, 'zero', { ...sixteenGpus, command: ['sh', '-c', script], data: [{ name: 'config', store: team, folder: 'config' }] });
+  const script =
+    'exec accelerate launch --config_file $DATA_CONFIG/zero.yaml --deepspeed_multinode_launcher standard --num_machines $PET_NNODES' +
+    ' --num_processes $((PET_NNODES * PET_NPROC_PER_NODE)) --machine_rank $PET_NODE_RANK --main_process_ip $PET_MASTER_ADDR' +
+    ' --main_process_port $PET_MASTER_PORT --rdzv_conf $PET_RDZV_CONF train.py';
+  return new TrainingJob(chart, 'zero', {
+    ...sixteenGpus,
+    command: ['sh', '-c', script],
+    data: [{ name: 'config', store: team, folder: 'config' }],
+  });
 }
 
 export function lightningWithWandb(chart: Chart): TrainingJob {
@@ -112,7 +139,14 @@ export function prepareTrainEvaluate(chart: Chart): TrainingJob {
   const data = [prepare.outputAs('tokens')];
   const checkpoints = Checkpoints.create(Size.gibibytes(100), { ...times, access: ClaimAccess.ONE_NODE });
   const train = new TrainingJob(chart, 'train', { ...step, accelerators: oneGpu, after: prepare, data, checkpoints });
-  return new TrainingJob(chart, 'evaluate', { ...step, command: ['python', 'evaluate.py'], accelerators: oneGpu, after: train, data, output: team });
+  return new TrainingJob(chart, 'evaluate', {
+    ...step,
+    command: ['python', 'evaluate.py'],
+    accelerators: oneGpu,
+    after: train,
+    data,
+    output: team,
+  });
 }
 
 export function spotWithScratch(chart: Chart): TrainingJob {

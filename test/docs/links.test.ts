@@ -5,9 +5,14 @@ import { forwardingPages } from '../../build/forwarding-md';
 import { releasedManifests, releasedPrograms, RELEASES } from '../released/releases';
 
 const root = join(__dirname, '..', '..');
-const pagesIn = (folder: string) => readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.md') && !file.includes('node_modules')).map((file) => join(root, folder, file));
-const pages = [...['README.md', 'CONTRIBUTING.md', 'SECURITY.md'].map((file) => join(root, file)), ...['docs', 'conformance', 'examples'].flatMap(pagesIn)];
+const pagesIn = (folder: string) =>
+  readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.md') && !file.includes('node_modules'))
+    .map((file) => join(root, folder, file));
+const pages = [
+  ...['README.md', 'CONTRIBUTING.md', 'SECURITY.md'].map((file) => join(root, file)),
+  ...['docs', 'conformance', 'examples'].flatMap(pagesIn),
+];
 
 const withoutCode = (markdown: string) => markdown.replace(/^ *```[^]*?^ *```/gm, '');
 
@@ -15,33 +20,52 @@ const withoutCode = (markdown: string) => markdown.replace(/^ *```[^]*?^ *```/gm
 function fragments(page: string): Set<string> {
   const text = withoutCode(readFileSync(page, 'utf8'));
   const headings = [...text.matchAll(/^#+ (.*)$/gm)].map(([, heading]) =>
-    heading.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1').toLowerCase().replace(/[^\p{L}\p{N}\s_-]/gu, '').trim().replace(/\s/g, '-'));
+    heading
+      .replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N}\s_-]/gu, '')
+      .trim()
+      .replace(/\s/g, '-'),
+  );
   return new Set([...headings, ...[...text.matchAll(/<a id="([^"]+)"/g)].map(([, id]) => id)]);
 }
 
 function brokenLinks(page: string): string[] {
-  return [...withoutCode(readFileSync(page, 'utf8')).matchAll(/\]\((?!\w+:)([^)\s]*)\)/g)].map(([, link]) => link).filter((link) => {
-    const [file, fragment] = link.split('#');
-    const target = file === '' ? page : join(dirname(page), file);
-    return !existsSync(target) || fragment !== undefined && target.endsWith('.md') && !fragments(target).has(fragment);
-  });
+  return [...withoutCode(readFileSync(page, 'utf8')).matchAll(/\]\((?!\w+:)([^)\s]*)\)/g)]
+    .map(([, link]) => link)
+    .filter((link) => {
+      const [file, fragment] = link.split('#');
+      const target = file === '' ? page : join(dirname(page), file);
+      return (
+        !existsSync(target) || (fragment !== undefined && target.endsWith('.md') && !fragments(target).has(fragment))
+      );
+    });
 }
 
-test.each(pages.map((page) => [relative(root, page), page]))('every link in %s leads to an existing page and heading', (_name, page) => {
-  expect(brokenLinks(page)).toEqual([]);
-});
+test.each(pages.map((page) => [relative(root, page), page]))(
+  'every link in %s leads to an existing page and heading',
+  (_name, page) => {
+    expect(brokenLinks(page)).toEqual([]);
+  },
+);
 
 /** Returns the places in the manual that a text names, such as `docs/kafka/operations.md#kafkavolumefull`. docs/src and docs/content belong to other projects. */
 function placesIn(text: string): string[] {
-  return [...text.matchAll(/(?:(?<![\w./}-])|(?<=cdk8s-data\/blob\/main\/))docs\/(?!src\/|content\/)[\w/-]+\.md(?:#[\w-]+)?/g)].map(([place]) => place);
+  return [
+    ...text.matchAll(
+      /(?:(?<![\w./}-])|(?<=cdk8s-data\/blob\/main\/))docs\/(?!src\/|content\/)[\w/-]+\.md(?:#[\w-]+)?/g,
+    ),
+  ].map(([place]) => place);
 }
 
 function isMissing(place: string): boolean {
   const [file, fragment] = place.split('#');
-  return !existsSync(join(root, file)) || fragment !== undefined && !fragments(join(root, file)).has(fragment);
+  return !existsSync(join(root, file)) || (fragment !== undefined && !fragments(join(root, file)).has(fragment));
 }
 
-const sources = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' }).filter((file) => /\.(ts|sh|py)$/.test(file));
+const sources = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' }).filter((file) =>
+  /\.(ts|sh|py)$/.test(file),
+);
 const namedBySources = [...new Set(sources.flatMap((file) => placesIn(readFileSync(join(root, 'src', file), 'utf8'))))];
 
 test('each page and heading that a docstring, an error or a script names exists', () => {
@@ -50,24 +74,39 @@ test('each page and heading that a docstring, an error or a script names exists'
 });
 
 test('each page and heading that released manifests name exists', () => {
-  const files = RELEASES.flatMap((commit) => releasedPrograms(commit).flatMap((program) => releasedManifests(commit, program)));
+  const files = RELEASES.flatMap((commit) =>
+    releasedPrograms(commit).flatMap((program) => releasedManifests(commit, program)),
+  );
   const named = [...new Set(files.flatMap(({ text }) => placesIn(text)))];
-  expect(named).toEqual(expect.arrayContaining(['docs/postgresql.md', 'docs/postgresql-operator.md#postgresnoprimary']));
+  expect(named).toEqual(
+    expect.arrayContaining(['docs/postgresql.md', 'docs/postgresql-operator.md#postgresnoprimary']),
+  );
   expect(named.filter(isMissing)).toEqual([]);
 });
 
-test.each(Object.entries(forwardingPages()).map(([file, page]) => [relative(root, file), page]))('%s is up to date: npx tsx build/forwarding-md.ts', (file, page) => {
-  expect(readFileSync(join(root, file), 'utf8')).toBe(page);
-});
+test.each(Object.entries(forwardingPages()).map(([file, page]) => [relative(root, file), page]))(
+  '%s is up to date: npx tsx build/forwarding-md.ts',
+  (file, page) => {
+    expect(readFileSync(join(root, file), 'utf8')).toBe(page);
+  },
+);
 
 test('the index of the manual links to each page, except those that only forward', () => {
   const index = readFileSync(join(root, 'docs/README.md'), 'utf8');
-  const listed = pagesIn('docs').filter((page) => !(page in forwardingPages())).map((page) => relative(join(root, 'docs'), page));
+  const listed = pagesIn('docs')
+    .filter((page) => !(page in forwardingPages()))
+    .map((page) => relative(join(root, 'docs'), page));
   expect(listed.filter((page) => page !== 'README.md' && !index.includes(`](${page})`))).toEqual([]);
 });
 
 test('the package contains the manual', () => {
-  const [{ files }] = JSON.parse(execFileSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], { cwd: root, encoding: 'utf8', stdio: 'pipe' }));
+  const [{ files }] = JSON.parse(
+    execFileSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], {
+      cwd: root,
+      encoding: 'utf8',
+      stdio: 'pipe',
+    }),
+  );
   const packed = files.map(({ path }: { path: string }) => path);
   expect(packed).toEqual(expect.arrayContaining(pagesIn('docs').map((page) => relative(root, page))));
 });

@@ -13,14 +13,20 @@ const MODULES: Readonly<Record<string, unknown>> = { 'cdk8s': cdk8s, 'cdk8s-plus
 /** These programs read a vendored release or the output of controller-gen. */
 const READS_FILES = /new StrimziOperator\(|definitions: \[/;
 
-const programs = readdirSync(DOCS, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.md')).sort()
+const programs = readdirSync(DOCS, { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.md'))
+  .sort()
   .flatMap((page) => snippetsOf(join(DOCS, page)))
-  .flatMap(({ at, statements }) => statements === undefined || READS_FILES.test(statements) ? [] : [[at, statements]]);
+  .flatMap(({ at, statements }) =>
+    statements === undefined || READS_FILES.test(statements) ? [] : [[at, statements]],
+  );
 
 function synthesize(statements: string): void {
   const app = new cdk8s.App();
   const chart = new cdk8s.Chart(app, 'shop', { namespace: 'shop' });
-  const { outputText } = ts.transpileModule(statements, { compilerOptions: { module: ts.ModuleKind.CommonJS, target: ts.ScriptTarget.ES2022 } });
+  const { outputText } = ts.transpileModule(statements, {
+    compilerOptions: { module: ts.ModuleKind.CommonJS, target: ts.ScriptTarget.ES2022 },
+  });
   compileFunction(outputText, ['require', 'exports', 'chart'])((name: string) => MODULES[name], {}, chart);
   app.synthYaml();
 }

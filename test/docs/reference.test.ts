@@ -6,13 +6,20 @@ import { FOLDER, referencePages } from '../../build/reference-md';
 
 const pages = referencePages();
 
-test.each(Object.keys(pages))('docs/reference/api/%s is up to date: npm run compile && npx tsx build/reference-md.ts', (file) => {
-  expect(readFileSync(join(FOLDER, file), 'utf8')).toBe(pages[file]);
-});
+test.each(Object.keys(pages))(
+  'docs/reference/api/%s is up to date: npm run compile && npx tsx build/reference-md.ts',
+  (file) => {
+    expect(readFileSync(join(FOLDER, file), 'utf8')).toBe(pages[file]);
+  },
+);
 
 test('each system has a page, and no page is left over', () => {
-  const systems = readdirSync(join(__dirname, '../../src/systems'), { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  expect(PAGES.flatMap(({ folders }) => folders)).toEqual(expect.arrayContaining(systems.map(({ name }) => `systems/${name}`)));
+  const systems = readdirSync(join(__dirname, '../../src/systems'), { withFileTypes: true }).filter((entry) =>
+    entry.isDirectory(),
+  );
+  expect(PAGES.flatMap(({ folders }) => folders)).toEqual(
+    expect.arrayContaining(systems.map(({ name }) => `systems/${name}`)),
+  );
   expect(readdirSync(FOLDER).sort()).toEqual(Object.keys(pages).sort());
 });
 
@@ -32,6 +39,8 @@ test("the resources of a cluster are the system's own default", () => {
 
 test('each optional prop documents its default, which the pages would otherwise show as none', () => {
   const structs = Object.values(compiledTypes()).filter(({ datatype }) => datatype);
-  const undocumented = structs.flatMap(({ name, properties = [] }) => properties.filter(({ optional, docs }) => optional && !docs?.default).map((prop) => `${name}.${prop.name}`));
+  const undocumented = structs.flatMap(({ name, properties = [] }) =>
+    properties.filter(({ optional, docs }) => optional && !docs?.default).map((prop) => `${name}.${prop.name}`),
+  );
   expect(undocumented).toEqual([]);
 });

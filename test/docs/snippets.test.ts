@@ -4,10 +4,14 @@ import { compile, snippetsOf } from './snippets';
 
 const root = join(__dirname, '..', '..');
 const docs = join(root, 'docs');
-const pages = existsSync(docs) ? readdirSync(docs, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.md')) : [];
+const pages = existsSync(docs)
+  ? readdirSync(docs, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.md'))
+  : [];
 
 test('every snippet of README.md and docs/ compiles', () => {
-  const snippets = [join(root, 'README.md'), ...pages.sort().map((page) => join(docs, page))].flatMap((file) => snippetsOf(file));
+  const snippets = [join(root, 'README.md'), ...pages.sort().map((page) => join(docs, page))].flatMap((file) =>
+    snippetsOf(file),
+  );
   expect(compile(snippets)).toEqual([]);
 });
 

@@ -24,7 +24,8 @@ function complete(code: string, directives: string): string {
   const name = /\bfixture=(\S+)/.exec(directives)?.[1] ?? 'default';
   const fixture = readFileSync(join(root, 'rosetta', `${name}.ts-fixture`), 'utf8');
   const source = ts.createSourceFile('snippet.ts', code, ts.ScriptTarget.Latest);
-  const isImport = (statement: ts.Statement) => ts.isImportDeclaration(statement) || ts.isImportEqualsDeclaration(statement);
+  const isImport = (statement: ts.Statement) =>
+    ts.isImportDeclaration(statement) || ts.isImportEqualsDeclaration(statement);
   const text = (statements: ts.Statement[]) => statements.map((statement) => statement.getFullText(source)).join('');
   const imports = text(source.statements.filter(isImport));
   const rest = text(source.statements.filter((statement) => !isImport(statement)));
@@ -48,7 +49,11 @@ export function snippetsOf(file: string, markdown = readFileSync(file, 'utf8')):
 /** Compiles all snippets at once with the settings of the examples, and returns the errors. */
 export function compile(snippets: Snippet[]): string[] {
   const config = join(root, 'test', 'tsconfig.json');
-  const { options } = ts.parseJsonConfigFileContent(ts.readConfigFile(config, ts.sys.readFile).config, ts.sys, dirname(config));
+  const { options } = ts.parseJsonConfigFileContent(
+    ts.readConfigFile(config, ts.sys.readFile).config,
+    ts.sys,
+    dirname(config),
+  );
   options.noUnusedLocals = false; // a snippet may declare names without using them
   options.noUnusedParameters = false;
   const host = ts.createCompilerHost(options);

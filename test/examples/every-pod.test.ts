@@ -29,13 +29,20 @@ Platform.prototype.toSite = function () {
 describe.each(NAMES)('example %s on a platform with a registry and additions to pods', (name) => {
   jest.spyOn(process.stderr, 'write').mockReturnValue(true);
   const apps = appsOf(name);
-  const objects = apps.flatMap(({ node }) => node.findAll()).filter(ApiObject.isApiObject)
+  const objects = apps
+    .flatMap(({ node }) => node.findAll())
+    .filter(ApiObject.isApiObject)
     .filter((object) => PlannedObject.prototype.isPrototypeOf(object));
   const manifests = objects.map((object) => object.toJson());
 
   test('has them in every pod template', () => {
-    for (const { template: { metadata, spec } } of podTemplates(manifests)) {
-      expect(metadata).toMatchObject({ labels: { team: 'checkout' }, annotations: { 'example.com/owner': 'checkout' } });
+    for (const {
+      template: { metadata, spec },
+    } of podTemplates(manifests)) {
+      expect(metadata).toMatchObject({
+        labels: { team: 'checkout' },
+        annotations: { 'example.com/owner': 'checkout' },
+      });
       expect(spec.tolerations).toContainEqual({ key: 'company', operator: 'Exists' });
       expect(spec.imagePullSecrets).toContainEqual({ name: 'mirror' });
       const [{ env, volumeMounts }] = spec.containers;
@@ -47,17 +54,24 @@ describe.each(NAMES)('example %s on a platform with a registry and additions to 
   });
 
   test('pulls only the images that it names from elsewhere', () => {
-    const others = foundImages(manifests).map(({ image }) => image).filter((image) => !image.startsWith(`${MIRROR}/`));
-    const sources = readdirSync(join(EXAMPLES, name)).filter((file) => file.endsWith('.ts')).map((file) => readFileSync(join(EXAMPLES, name, file), 'utf8'));
+    const others = foundImages(manifests)
+      .map(({ image }) => image)
+      .filter((image) => !image.startsWith(`${MIRROR}/`));
+    const sources = readdirSync(join(EXAMPLES, name))
+      .filter((file) => file.endsWith('.ts'))
+      .map((file) => readFileSync(join(EXAMPLES, name, file), 'utf8'));
     expect(others.filter((image) => !sources.join().includes(image.replace(/:[^/]*$/, '')))).toEqual([]);
   });
 
   test('accepts a patch that adds a label and an annotation to every object and pod template', () => {
     for (const [at, object] of objects.entries()) {
       object.metadata.addLabel('cost-centre', '7');
-      object.addJsonPatch(...podTemplates(manifests[at]).flatMap(({ pointer }) => [
-        JsonPatch.add(`${pointer}/metadata/labels/cost-centre`, '7'), JsonPatch.add(`${pointer}/metadata/annotations/example.com~1note`, 'x'),
-      ]));
+      object.addJsonPatch(
+        ...podTemplates(manifests[at]).flatMap(({ pointer }) => [
+          JsonPatch.add(`${pointer}/metadata/labels/cost-centre`, '7'),
+          JsonPatch.add(`${pointer}/metadata/annotations/example.com~1note`, 'x'),
+        ]),
+      );
     }
     for (const app of apps) expect(() => app.synthYaml()).not.toThrow();
   });

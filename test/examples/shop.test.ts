@@ -7,27 +7,43 @@ import { commandsOf, PROGRAMS, Project, STEPS } from '../../conformance/shop/gui
 const objectsIn = (yaml: string): any[] => parseAllDocuments(yaml).map((document) => document.toJS());
 
 let files: Record<string, string>;
-beforeAll(() => { files = synth('shop'); });
+beforeAll(() => {
+  files = synth('shop');
+});
 
 /** Returns the variables and mounts of each container. Other examples have snapshots of whole manifests; this one shows the wiring. */
 function wiring(value: any): Record<string, string[]> {
   if (value === null || typeof value !== 'object') return {};
   if (!Array.isArray(value.containers)) return Object.assign({}, ...Object.values(value).map(wiring));
-  return Object.fromEntries([...value.initContainers ?? [], ...value.containers].map(({ name, env = [], volumeMounts = [] }) => [name, [
-    ...env.filter((variable: any) => /^(PG|VALKEY_|NODE_EXTRA)|_URL$/.test(variable.name))
-      .map((variable: any) => `${variable.name}=${variable.value ?? `<${variable.valueFrom.secretKeyRef.name} ${variable.valueFrom.secretKeyRef.key}>`}`),
-    ...volumeMounts.map(({ mountPath }: any) => mountPath).filter((path: string) => /^\/etc\/(postgresql|valkey|kafka|ca-bundle)\/.*/.test(`${path}/`)),
-  ]]));
+  return Object.fromEntries(
+    [...(value.initContainers ?? []), ...value.containers].map(({ name, env = [], volumeMounts = [] }) => [
+      name,
+      [
+        ...env
+          .filter((variable: any) => /^(PG|VALKEY_|NODE_EXTRA)|_URL$/.test(variable.name))
+          .map(
+            (variable: any) =>
+              `${variable.name}=${variable.value ?? `<${variable.valueFrom.secretKeyRef.name} ${variable.valueFrom.secretKeyRef.key}>`}`,
+          ),
+        ...volumeMounts
+          .map(({ mountPath }: any) => mountPath)
+          .filter((path: string) => /^\/etc\/(postgresql|valkey|kafka|ca-bundle)\/.*/.test(`${path}/`)),
+      ],
+    ]),
+  );
 }
 
 test.each(['development', 'production'])('the clients of %s have their grants', (stage) => {
-  const clients = objectsIn(files[`${stage}.k8s.yaml`])
-    .filter(({ kind, metadata }) => /^(Deployment|Job|CronJob)$/.test(kind) && !/^(db|queue|events)-/.test(metadata.name));
+  const clients = objectsIn(files[`${stage}.k8s.yaml`]).filter(
+    ({ kind, metadata }) => /^(Deployment|Job|CronJob)$/.test(kind) && !/^(db|queue|events)-/.test(metadata.name),
+  );
   expect(Object.fromEntries(clients.map((object) => [object.metadata.name, wiring(object)]))).toMatchSnapshot();
 });
 
 test('the program has no patch, and names no Secret of the library', () => {
-  expect(readFileSync(join(EXAMPLES, 'shop/main.ts'), 'utf8')).not.toMatch(/JsonPatch|secretName|-password|-url\b|-tls\b/i);
+  expect(readFileSync(join(EXAMPLES, 'shop/main.ts'), 'utf8')).not.toMatch(
+    /JsonPatch|secretName|-password|-url\b|-tls\b/i,
+  );
 });
 
 test('the steps of the guide write the manifests of development', async () => {

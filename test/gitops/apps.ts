@@ -6,7 +6,8 @@ export const argoCd = () => GitOpsTool.argoCd({ repository: REPOSITORY });
 export const flux = () => GitOpsTool.flux();
 
 /** Returns an app that writes each chart to a folder. Argo CD and Flux can both read that. */
-export const folders = (props: AppProps = {}) => new App({ yamlOutputType: YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE, ...props });
+export const folders = (props: AppProps = {}) =>
+  new App({ yamlOutputType: YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE, ...props });
 
 const IN_NO_NAMESPACE = ['CustomResourceDefinition', 'Namespace', 'PersistentVolume'];
 
@@ -14,7 +15,12 @@ const IN_NO_NAMESPACE = ['CustomResourceDefinition', 'Namespace', 'PersistentVol
 export function object(chart: Chart, kind: string, name: string, more: any = {}): ApiObject {
   const { metadata, ...rest } = more;
   const place = IN_NO_NAMESPACE.includes(kind) ? {} : { namespace: chart.namespace ?? 'default' };
-  return new ApiObject(chart, `${kind}-${name}-${metadata?.namespace ?? ''}`, { apiVersion: API[kind] ?? 'v1', kind, ...rest, metadata: { name, ...place, ...metadata } });
+  return new ApiObject(chart, `${kind}-${name}-${metadata?.namespace ?? ''}`, {
+    apiVersion: API[kind] ?? 'v1',
+    kind,
+    ...rest,
+    metadata: { name, ...place, ...metadata },
+  });
 }
 
 const API: Record<string, string> = {

@@ -4,7 +4,13 @@ import { KNOWN_HEALTH } from '../../src/gitops/known-health';
 const key = 'resource.customizations.health.';
 const checks = argoCdHealthChecks(KNOWN_HEALTH);
 
-test.each(['kafka.strimzi.io_Kafka', 'flink.apache.org_FlinkDeployment', 'kueue.x-k8s.io_LocalQueue', 'valkey.io_ValkeyCluster', 'k8ssandra.io_K8ssandraCluster'])('the health check of %s', (kind) => {
+test.each([
+  'kafka.strimzi.io_Kafka',
+  'flink.apache.org_FlinkDeployment',
+  'kueue.x-k8s.io_LocalQueue',
+  'valkey.io_ValkeyCluster',
+  'k8ssandra.io_K8ssandraCluster',
+])('the health check of %s', (kind) => {
   expect(checks[`${key}${kind}`]).toMatchSnapshot();
 });
 

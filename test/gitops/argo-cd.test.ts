@@ -8,7 +8,13 @@ const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 test('three stages become three Applications, and the one for definitions never prunes', () => {
   const app = new App();
   const layout = new GitOpsLayout(app, 'shop', {
-    tool: GitOpsTool.argoCd({ repository: REPOSITORY, revision: 'deploy', project: 'shop', namespaceName: 'gitops', clusterName: 'east' }),
+    tool: GitOpsTool.argoCd({
+      repository: REPOSITORY,
+      revision: 'deploy',
+      project: 'shop',
+      namespaceName: 'gitops',
+      clusterName: 'east',
+    }),
     definitions: [chartWith(app, 'definitions')],
     operators: [chartWith(app, 'operators', 'Secret')],
     workloads: [chartWith(app, 'kafka', 'Service')],
@@ -28,9 +34,12 @@ describe('sync options', () => {
   test('CustomResourceDefinitions are applied server-side, and are never pruned or deleted', () => {
     expect(marked('CustomResourceDefinition')).toBe('ServerSideApply=true,Prune=false,Delete=false');
   });
-  test.each(['Namespace', 'PersistentVolumeClaim', 'PersistentVolume'])('%s objects are never pruned or deleted, because their content may be lost', (kind) => {
-    expect(marked(kind)).toBe('Prune=false,Delete=false');
-  });
+  test.each(['Namespace', 'PersistentVolumeClaim', 'PersistentVolume'])(
+    '%s objects are never pruned or deleted, because their content may be lost',
+    (kind) => {
+      expect(marked(kind)).toBe('Prune=false,Delete=false');
+    },
+  );
   test.each(['ConfigMap', 'Deployment', 'Certificate', 'Kafka'])('%s objects have none', (kind) => {
     expect(marked(kind)).toBeUndefined();
   });
@@ -42,7 +51,11 @@ describe('sync options', () => {
 test('a Kafka cluster has no sync waves or hooks, because a sync with several waves waits for health and delays the next commit', () => {
   const app = new App();
   const chart = new Chart(app, 'kafka', { namespace: 'shop' });
-  const events = new KafkaCluster(chart, 'events', { version: KafkaVersion.V4_3_1, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(1)) });
+  const events = new KafkaCluster(chart, 'events', {
+    version: KafkaVersion.V4_3_1,
+    replicas: 3,
+    storage: DataStorage.persistent(Size.gibibytes(1)),
+  });
   events.addTopic('orders', { partitions: 3 });
   new GitOpsLayout(app, 'shop', { tool: argoCd(), workloads: [chart], existingNamespaces: ['shop'] });
   const annotations = chart.toJson().flatMap(({ metadata }) => Object.keys(metadata.annotations ?? {}));
@@ -54,7 +67,10 @@ test('healthChecks: true renders the checks of Applications and of kinds that Ar
   const app = new App();
   const chart = chartWith(app, 'kafka', 'KafkaUser');
   object(chart, 'KafkaMirrorMaker2', 'r');
-  const layout = new GitOpsLayout(app, 'shop', { tool: GitOpsTool.argoCd({ repository: REPOSITORY, healthChecks: true }), workloads: [chart] });
+  const layout = new GitOpsLayout(app, 'shop', {
+    tool: GitOpsTool.argoCd({ repository: REPOSITORY, healthChecks: true }),
+    workloads: [chart],
+  });
   const config = layout.toJson().find(({ kind }) => kind === 'ConfigMap');
   expect(config.metadata).toEqual({
     name: 'argocd-cm',
@@ -62,19 +78,28 @@ test('healthChecks: true renders the checks of Applications and of kinds that Ar
     labels: { 'app.kubernetes.io/name': 'argocd-cm', 'app.kubernetes.io/part-of': 'argocd' },
     annotations: { [SYNC_OPTIONS]: 'ServerSideApply=true,Prune=false,Delete=false' },
   });
-  expect(Object.keys(config.data)).toEqual(['resource.customizations.health.argoproj.io_Application', 'resource.customizations.health.kafka.strimzi.io_KafkaMirrorMaker2']);
+  expect(Object.keys(config.data)).toEqual([
+    'resource.customizations.health.argoproj.io_Application',
+    'resource.customizations.health.kafka.strimzi.io_KafkaMirrorMaker2',
+  ]);
 });
 
 test('two layouts with health checks are refused', () => {
   const app = new App();
   for (const id of ['a', 'b']) {
-    new GitOpsLayout(app, id, { tool: GitOpsTool.argoCd({ repository: REPOSITORY, healthChecks: true }), workloads: [chartWith(app, `of-${id}`, 'ConfigMap', id)] });
+    new GitOpsLayout(app, id, {
+      tool: GitOpsTool.argoCd({ repository: REPOSITORY, healthChecks: true }),
+      workloads: [chartWith(app, `of-${id}`, 'ConfigMap', id)],
+    });
   }
   expect(() => app.synthYaml()).toThrow('ConfigMap argocd/argocd-cm, which already exists as a/health-checks');
 });
 
 test.each([
-  [{}, "GitOpsTool.argoCd: repository: got nothing, expected a text without spaces. Write repository: 'https://git.example.com/shop/deploy.git'"],
+  [
+    {},
+    "GitOpsTool.argoCd: repository: got nothing, expected a text without spaces. Write repository: 'https://git.example.com/shop/deploy.git'",
+  ],
   [{ repository: 'a b' }, "repository: got 'a b'"],
   [{ repository: REPOSITORY, project: 'My Project' }, "GitOpsTool.argoCd: project: got 'My Project'"],
   [{ repository: REPOSITORY, namespaceName: '' }, "namespaceName: got ''"],

@@ -29,8 +29,9 @@ describe('charts', () => {
   });
   test('without objects are refused, because git does not keep empty folders', () => {
     const app = new App();
-    expect(said(app, { definitions: [new Chart(app, 'later')], workloads: [chartWith(app, 'kafka')] }))
-      .toContain('definitions: got later, which has no objects, expected charts with objects. Remove it until it has objects');
+    expect(said(app, { definitions: [new Chart(app, 'later')], workloads: [chartWith(app, 'kafka')] })).toContain(
+      'definitions: got later, which has no objects, expected charts with objects. Remove it until it has objects',
+    );
   });
 });
 
@@ -43,31 +44,43 @@ describe('objects without a namespace', () => {
   };
 
   test('are refused if their kind needs one, because GitOps tools have no current namespace', () => {
-    expect(of('ConfigMap')).toContain("workloads: got ConfigMap c of kafka without a namespace, expected a namespace, because GitOps tools have no current namespace. Write new Chart(app, 'kafka', { namespace: 'orders' })");
+    expect(of('ConfigMap')).toContain(
+      "workloads: got ConfigMap c of kafka without a namespace, expected a namespace, because GitOps tools have no current namespace. Write new Chart(app, 'kafka', { namespace: 'orders' })",
+    );
   });
-  test.each(['Namespace', 'PersistentVolume', 'Cache'])('are accepted if their kind is cluster-scoped or unknown: %s', (kind) => {
-    expect(of(kind)).toBe('');
-  });
+  test.each(['Namespace', 'PersistentVolume', 'Cache'])(
+    'are accepted if their kind is cluster-scoped or unknown: %s',
+    (kind) => {
+      expect(of(kind)).toBe('');
+    },
+  );
 });
 
 describe('CustomResourceDefinitions', () => {
   test('in the definitions are accepted', () => {
     const app = new App();
-    expect(said(app, { definitions: [chartWith(app, 'definitions', 'CustomResourceDefinition', 'caches.example.com')] })).toBe('');
+    expect(
+      said(app, { definitions: [chartWith(app, 'definitions', 'CustomResourceDefinition', 'caches.example.com')] }),
+    ).toBe('');
   });
   test.each(['operators', 'workloads'])('in the %s are refused, and the error lists them', (stage) => {
     const app = new App();
     const chart = chartWith(app, 'cache', 'CustomResourceDefinition', 'caches.example.com');
     object(chart, 'CustomResourceDefinition', 'rings.example.com');
-    expect(said(app, { [stage]: [chart] })).toContain(`${stage}: got the definitions caches.example.com, rings.example.com in cache, expected CRDs in separate charts`);
+    expect(said(app, { [stage]: [chart] })).toContain(
+      `${stage}: got the definitions caches.example.com, rings.example.com in cache, expected CRDs in separate charts`,
+    );
   });
 });
 
 describe('namespaces', () => {
   test('that no chart creates are refused, and the error names the first chart that uses them', () => {
     const app = new App();
-    expect(said(app, { workloads: [inNamespace(app, 'kafka', 'orders'), inNamespace(app, 'clients', 'orders')] }))
-      .toContain("namespace orders of kafka: got no object that creates it, expected a Namespace object in a chart of definitions, or a namespace that exists already. Create it there, or write existingNamespaces: ['orders']");
+    expect(
+      said(app, { workloads: [inNamespace(app, 'kafka', 'orders'), inNamespace(app, 'clients', 'orders')] }),
+    ).toContain(
+      "namespace orders of kafka: got no object that creates it, expected a Namespace object in a chart of definitions, or a namespace that exists already. Create it there, or write existingNamespaces: ['orders']",
+    );
   });
   test('in existingNamespaces are accepted', () => {
     const app = new App();
@@ -85,8 +98,13 @@ describe('namespaces', () => {
   });
   test('that are created in the workloads are refused for operators, which are applied earlier', () => {
     const app = new App();
-    const charts = { operators: [inNamespace(app, 'operator', 'system')], workloads: [chartWith(app, 'namespaces', 'Namespace', 'system')] };
-    expect(said(app, charts)).toContain('namespace system of operator: got an object that creates it in workloads, which are applied later');
+    const charts = {
+      operators: [inNamespace(app, 'operator', 'system')],
+      workloads: [chartWith(app, 'namespaces', 'Namespace', 'system')],
+    };
+    expect(said(app, charts)).toContain(
+      'namespace system of operator: got an object that creates it in workloads, which are applied later',
+    );
   });
 });
 
@@ -95,7 +113,9 @@ describe('files', () => {
     const app = folders();
     const chart = new Chart(app, 'kafka');
     for (const namespace of ['default', 'kube-system']) object(chart, 'ConfigMap', 'c', { metadata: { namespace } });
-    expect(said(app, { workloads: [chart] })).toContain('file ConfigMap.c of kafka: got ConfigMap default/c and ConfigMap kube-system/c, expected one object');
+    expect(said(app, { workloads: [chart] })).toContain(
+      'file ConfigMap.c of kafka: got ConfigMap default/c and ConfigMap kube-system/c, expected one object',
+    );
   });
   test('may contain such objects if each chart is a single file', () => {
     const app = new App();
@@ -113,13 +133,17 @@ describe('files', () => {
     const app = new App();
     const [kafka, clients] = [chartWith(app, 'kafka'), chartWith(app, 'clients', 'Secret')];
     clients.addDependency(kafka);
-    expect(said(app, { workloads: [kafka, clients] })).toContain('order of charts: got clients, which depends on another chart, expected no order between charts');
+    expect(said(app, { workloads: [kafka, clients] })).toContain(
+      'order of charts: got clients, which depends on another chart, expected no order between charts',
+    );
   });
   test('are refused if a chart is inside another one, because cdk8s would number them', () => {
     const app = new App();
     const kafka = chartWith(app, 'kafka');
     object(new Chart(kafka, 'inner'), 'Secret', 'c');
-    expect(said(app, { workloads: [kafka] })).toContain('order of charts: got kafka/inner, a chart in a chart, expected no order between charts');
+    expect(said(app, { workloads: [kafka] })).toContain(
+      'order of charts: got kafka/inner, a chart in a chart, expected no order between charts',
+    );
   });
   test('are accepted if objects in the same chart depend on each other', () => {
     const app = new App();

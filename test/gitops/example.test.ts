@@ -11,7 +11,9 @@ const FILES = ['delivery.k8s.yaml', 'foundation.k8s.yaml', 'operators.k8s.yaml',
 const step = (name: string) => pipeline.jobs.deliver.steps.find((one: any) => one.name === name);
 
 let scratch: string;
-beforeEach(() => { scratch = mkdtempSync(join(tmpdir(), 'gitops-')); });
+beforeEach(() => {
+  scratch = mkdtempSync(join(tmpdir(), 'gitops-'));
+});
 afterEach(() => rmSync(scratch, { recursive: true }));
 
 /** Runs the program like the CLI of cdk8s, which empties the folder first. */
@@ -27,10 +29,15 @@ function synth(folder: string): string {
   return out;
 }
 
-const bytes = (folder: string) => readdirSync(folder).sort().map((file) => [file, readFileSync(join(folder, file), 'utf8')]);
+const bytes = (folder: string) =>
+  readdirSync(folder)
+    .sort()
+    .map((file) => [file, readFileSync(join(folder, file), 'utf8')]);
 
 test('cache.ts is the same as in examples/own-operator', () => {
-  expect(readFileSync(join(example, 'cache.ts'), 'utf8')).toBe(readFileSync(join(example, '..', 'own-operator', 'cache.ts'), 'utf8'));
+  expect(readFileSync(join(example, 'cache.ts'), 'utf8')).toBe(
+    readFileSync(join(example, '..', 'own-operator', 'cache.ts'), 'utf8'),
+  );
 });
 
 test('a second synthesis writes the same files, and the check reports nothing', async () => {
@@ -42,10 +49,16 @@ test('a second synthesis writes the same files, and the check reports nothing', 
 
 describe('the pipeline', () => {
   let deployed: string;
-  const git = (...words: string[]) => execFileSync('git', words, { cwd: deployed, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
+  const git = (...words: string[]) =>
+    execFileSync('git', words, { cwd: deployed, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
   const commits = () => Number(git('rev-list', '--count', 'origin/deploy'));
   const bash = (script: string, env: Record<string, string> = {}) =>
-    execFileSync('bash', ['-c', script], { cwd: scratch, encoding: 'utf8', env: { PATH: process.env.PATH, HOME: scratch, ...env }, stdio: ['ignore', 'pipe', 'pipe'] });
+    execFileSync('bash', ['-c', script], {
+      cwd: scratch,
+      encoding: 'utf8',
+      env: { PATH: process.env.PATH, HOME: scratch, ...env },
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
   const commit = () => bash(step('Commit').run, { GITHUB_SHA: '0123abc' });
 
   /** Creates the branch as described in the README, and synthesizes the manifests. */
@@ -64,7 +77,9 @@ describe('the pipeline', () => {
 
   test('commits the synthesized files only if they changed', () => {
     commit();
-    expect(git('ls-tree', '-r', '--name-only', 'origin/deploy').split('\n').filter(Boolean)).toEqual(FILES.map((file) => `dist/${file}`));
+    expect(git('ls-tree', '-r', '--name-only', 'origin/deploy').split('\n').filter(Boolean)).toEqual(
+      FILES.map((file) => `dist/${file}`),
+    );
     expect(commits()).toBe(2);
     synth('dist');
     expect(commit()).toBe('Nothing changed.\n');
@@ -80,16 +95,40 @@ describe('the pipeline', () => {
 
   test('stops before the commit if the check reports a dangerous change', async () => {
     const names = pipeline.jobs.deliver.steps.map((one: any) => one.name ?? one.run ?? one.uses);
-    expect(names).toEqual(['actions/checkout@v6', 'actions/checkout@v6', 'actions/setup-node@v6', 'npm ci', 'Synthesize', 'Check', 'Commit']);
+    expect(names).toEqual([
+      'actions/checkout@v6',
+      'actions/checkout@v6',
+      'actions/setup-node@v6',
+      'npm ci',
+      'Synthesize',
+      'Check',
+      'Commit',
+    ]);
     const check = async (allow = '') => {
-      const words = bash(`set -- ${step('Check').run.replace('npx cdk8s-data', '')}; printf '%s\\n' "$@"`, { ALLOW: allow }).trim().split('\n');
-      return (await run(words.map((word, i) => words[i - 1] === '--previous' ? join(scratch, word) : word).concat(join(scratch, 'dist')))).exitCode;
+      const words = bash(`set -- ${step('Check').run.replace('npx cdk8s-data', '')}; printf '%s\\n' "$@"`, {
+        ALLOW: allow,
+      })
+        .trim()
+        .split('\n');
+      return (
+        await run(
+          words
+            .map((word, i) => (words[i - 1] === '--previous' ? join(scratch, word) : word))
+            .concat(join(scratch, 'dist')),
+        )
+      ).exitCode;
     };
     expect(await check()).toBe(0); // there are no previous manifests
     cpSync(join(scratch, 'dist'), join(deployed, 'dist'), { recursive: true });
     expect(await check()).toBe(0);
     const shop = join(scratch, 'dist', 'shop.k8s.yaml');
-    writeFileSync(shop, readFileSync(shop, 'utf8').replace(/replicas: 3(?=\n  selector:\n    matchLabels:\n.*component: broker)/, 'replicas: 2'));
+    writeFileSync(
+      shop,
+      readFileSync(shop, 'utf8').replace(
+        /replicas: 3(?=\n  selector:\n    matchLabels:\n.*component: broker)/,
+        'replicas: 2',
+      ),
+    );
     expect(await check()).toBe(1);
     expect(await check('change/scale-in')).toBe(0);
   });

@@ -10,7 +10,10 @@ const layout = (tool: GitOpsTool, yamlOutputType: YamlOutputType, folder?: strin
 };
 
 test('Argo CD selects the file of a chart in the common folder', () => {
-  expect(layout(argoCd(), FILE_PER_CHART).source).toMatchObject({ path: 'dist', directory: { include: 'kafka.k8s.yaml' } });
+  expect(layout(argoCd(), FILE_PER_CHART).source).toMatchObject({
+    path: 'dist',
+    directory: { include: 'kafka.k8s.yaml' },
+  });
 });
 
 test('Argo CD reads the folder of a chart', () => {
@@ -24,12 +27,17 @@ test('Flux reads the folder of a chart', () => {
   expect(layout(flux(), FOLDER_PER_CHART_FILE_PER_RESOURCE, '.').path).toBe('./kafka');
 });
 
-test('Flux with a single folder for all charts is refused, because it can\'t select a file', () => {
-  expect(() => layout(flux(), FILE_PER_CHART)).toThrow('shop: yamlOutputType of the app: got FILE_PER_CHART, expected a folder for each chart, because Flux applies whole folders. '
-    + 'Write new App({ yamlOutputType: YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE })');
+test("Flux with a single folder for all charts is refused, because it can't select a file", () => {
+  expect(() => layout(flux(), FILE_PER_CHART)).toThrow(
+    'shop: yamlOutputType of the app: got FILE_PER_CHART, expected a folder for each chart, because Flux applies whole folders. ' +
+      'Write new App({ yamlOutputType: YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE })',
+  );
 });
 
-test.each([['Argo CD', argoCd], ['Flux', flux]])('%s with charts that share a file or mix their files is refused', (_, tool) => {
+test.each([
+  ['Argo CD', argoCd],
+  ['Flux', flux],
+])('%s with charts that share a file or mix their files is refused', (_, tool) => {
   expect(() => layout(tool(), FILE_PER_APP)).toThrow('got FILE_PER_APP');
   expect(() => layout(tool(), FILE_PER_RESOURCE)).toThrow('got FILE_PER_RESOURCE');
 });

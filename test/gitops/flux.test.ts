@@ -27,7 +27,11 @@ test('all options of the tool are rendered', () => {
     interval: Duration.hours(1),
     timeout: Duration.seconds(90),
   });
-  const layout = new GitOpsLayout(app, 'shop', { tool, definitions: [chartWith(app, 'definitions')], workloads: [chartWith(app, 'kafka', 'Service')] });
+  const layout = new GitOpsLayout(app, 'shop', {
+    tool,
+    definitions: [chartWith(app, 'definitions')],
+    workloads: [chartWith(app, 'kafka', 'Service')],
+  });
   const [definitions, kafka] = layout.toJson();
   expect(definitions.spec.dependsOn).toBeUndefined();
   expect(kafka.metadata.namespace).toBe('apps');
@@ -55,20 +59,27 @@ describe('annotations', () => {
     return annotationsOf(chart, kind, 'x');
   };
 
-  test.each(['CustomResourceDefinition', 'Namespace', 'PersistentVolumeClaim', 'PersistentVolume'])('disable pruning of %s objects', (kind) => {
-    expect(marked(kind)).toEqual({ [PRUNE]: 'disabled' });
-  });
+  test.each(['CustomResourceDefinition', 'Namespace', 'PersistentVolumeClaim', 'PersistentVolume'])(
+    'disable pruning of %s objects',
+    (kind) => {
+      expect(marked(kind)).toEqual({ [PRUNE]: 'disabled' });
+    },
+  );
   test.each(['ConfigMap', 'Deployment', 'Certificate', 'Kafka'])('are not added to %s objects', (kind) => {
     expect(marked(kind)).toBeUndefined();
   });
   test('disable substitution for a script with a variable in braces', () => {
-    expect(marked('ConfigMap', { data: { 'run.sh': 'echo "${HOSTNAME##*-}"\n' } })).toEqual({ [SUBSTITUTE]: 'disabled' });
+    expect(marked('ConfigMap', { data: { 'run.sh': 'echo "${HOSTNAME##*-}"\n' } })).toEqual({
+      [SUBSTITUTE]: 'disabled',
+    });
   });
   test('disable substitution for a script with two dollar signs', () => {
     expect(marked('ConfigMap', { data: { 'run.sh': 'echo $$\n' } })).toEqual({ [SUBSTITUTE]: 'disabled' });
   });
   test('disable substitution for a command with a variable in braces', () => {
-    expect(marked('Deployment', { spec: { template: { spec: { containers: [{ name: 'c', args: ['${A}'] }] } } } })).toEqual({ [SUBSTITUTE]: 'disabled' });
+    expect(
+      marked('Deployment', { spec: { template: { spec: { containers: [{ name: 'c', args: ['${A}'] }] } } } }),
+    ).toEqual({ [SUBSTITUTE]: 'disabled' });
   });
   test('are not added for a variable without braces', () => {
     expect(marked('ConfigMap', { data: { 'run.sh': 'echo $HOSTNAME\n' } })).toBeUndefined();
@@ -89,7 +100,11 @@ describe('annotations', () => {
 test('substitution is disabled for every object of a Kafka cluster that contains variables in braces', () => {
   const app = folders();
   const chart = new Chart(app, 'kafka', { namespace: 'shop' });
-  const events = new KafkaCluster(chart, 'events', { version: KafkaVersion.V4_3_1, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(1)) });
+  const events = new KafkaCluster(chart, 'events', {
+    version: KafkaVersion.V4_3_1,
+    replicas: 3,
+    storage: DataStorage.persistent(Size.gibibytes(1)),
+  });
   events.addTopic('orders', { partitions: 3 });
   new GitOpsLayout(app, 'shop', { tool: flux(), workloads: [chart], existingNamespaces: ['shop'] });
   const braces = chart.toJson().filter((json) => JSON.stringify(json).includes('${'));
@@ -100,19 +115,30 @@ test('substitution is disabled for every object of a Kafka cluster that contains
 test('a Kafka resource of Strimzi that is still being created does not count as failed', () => {
   const app = folders();
   const layout = new GitOpsLayout(app, 'shop', { tool: flux(), workloads: [chartWith(app, 'kafka', 'Kafka')] });
-  expect(layout.toJson()[0].spec.healthCheckExprs).toEqual([{
-    apiVersion: 'kafka.strimzi.io/v1',
-    kind: 'Kafka',
-    current: expect.stringContaining("status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.status == 'True') && "),
-    failed: "status.?conditions.orValue([]).exists(c, c.type == 'NotReady' && c.status == 'True' && c.?reason.orValue('') != 'Creating')",
-  }]);
+  expect(layout.toJson()[0].spec.healthCheckExprs).toEqual([
+    {
+      apiVersion: 'kafka.strimzi.io/v1',
+      kind: 'Kafka',
+      current: expect.stringContaining(
+        "status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.status == 'True') && ",
+      ),
+      failed:
+        "status.?conditions.orValue([]).exists(c, c.type == 'NotReady' && c.status == 'True' && c.?reason.orValue('') != 'Creating')",
+    },
+  ]);
 });
 
 test.each([
-  [{ interval: Duration.seconds(30) }, 'GitOpsTool.flux: interval: got 30 s, expected a whole number of seconds, at least 60'],
+  [
+    { interval: Duration.seconds(30) },
+    'GitOpsTool.flux: interval: got 30 s, expected a whole number of seconds, at least 60',
+  ],
   [{ timeout: Duration.millis(500) }, 'GitOpsTool.flux: timeout: got 0.5 s'],
   [{ timeout: '5m' }, "timeout: got '5m'"],
-  [{ source: 'flux-system' }, "GitOpsTool.flux: source: got 'flux-system', expected a value such as FluxSource.gitRepository('flux-system')"],
+  [
+    { source: 'flux-system' },
+    "GitOpsTool.flux: source: got 'flux-system', expected a value such as FluxSource.gitRepository('flux-system')",
+  ],
   [{ dependsOn: ['Cert Manager'] }, "dependsOn: got 'Cert Manager'"],
   [{ namespaceName: 'Flux' }, "namespaceName: got 'Flux'"],
 ])('an invalid option is refused: %j', (options, message) => {

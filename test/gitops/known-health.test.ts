@@ -10,15 +10,25 @@ test('each kind has a condition for ready', () => {
   expect(KNOWN_HEALTH.filter(({ ready }) => ready.length === 0)).toEqual([]);
 });
 
-const of = (group: string, kind: string) => KNOWN_HEALTH.find((health) => health.group === group && health.kind === kind)!;
+const of = (group: string, kind: string) =>
+  KNOWN_HEALTH.find((health) => health.group === group && health.kind === kind)!;
 
 test('a paused Pooler of CloudNativePG is ready', () => {
-  expect(of('postgresql.cnpg.io', 'Pooler').ready.map(({ _cel }) => _cel)).toEqual(["string(status.?phase.orValue('')) in ['active', 'paused']"]);
+  expect(of('postgresql.cnpg.io', 'Pooler').ready.map(({ _cel }) => _cel)).toEqual([
+    "string(status.?phase.orValue('')) in ['active', 'paused']",
+  ]);
 });
 
-test.each(['DriverStartTimedOut', 'DriverReadyTimedOut', 'ExecutorsStartTimedOut', 'Failed'])('an application of Apache Spark in the state %s has failed', (state) => {
-  expect(of('spark.apache.org', 'SparkApplication').failed!.map(({ _cel }) => _cel).join()).toContain(`'${state}'`);
-});
+test.each(['DriverStartTimedOut', 'DriverReadyTimedOut', 'ExecutorsStartTimedOut', 'Failed'])(
+  'an application of Apache Spark in the state %s has failed',
+  (state) => {
+    expect(
+      of('spark.apache.org', 'SparkApplication')
+        .failed!.map(({ _cel }) => _cel)
+        .join(),
+    ).toContain(`'${state}'`);
+  },
+);
 
 test('KafkaRebalance has no check, because it may never get a status or may wait for a person', () => {
   expect(of('kafka.strimzi.io', 'KafkaRebalance')).toBeUndefined();
@@ -33,8 +43,18 @@ test('a Kafka resource is not ready while brokers are filled or emptied, or whil
 
 test.each([
   ['a KafkaTopic has failed if it is not Ready', 'kafka.strimzi.io', 'KafkaTopic', ['condition("Ready", "False")']],
-  ['Kibana has not failed if it is red, because it is red during its first start', 'kibana.k8s.elastic.co', 'Kibana', []],
-  ['an inactive queue has failed unless it is held', 'kueue.x-k8s.io', 'ClusterQueue', ['condition("Active", "False", "Stopped")']],
+  [
+    'Kibana has not failed if it is red, because it is red during its first start',
+    'kibana.k8s.elastic.co',
+    'Kibana',
+    [],
+  ],
+  [
+    'an inactive queue has failed unless it is held',
+    'kueue.x-k8s.io',
+    'ClusterQueue',
+    ['condition("Active", "False", "Stopped")'],
+  ],
 ])('%s', (_, group, kind, failed) => {
   expect(of(group, kind).failed!.map(({ _lua }) => _lua)).toEqual(failed);
 });

@@ -8,15 +8,19 @@ test('a path selects a nested field', () => {
 
 test('a condition can exclude a reason', () => {
   const check = StatusCheck.condition('Ready', { status: 'False', exceptReason: 'Creating' });
-  expect(check._cel).toBe("status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.status == 'False' && c.?reason.orValue('') != 'Creating')");
+  expect(check._cel).toBe(
+    "status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.status == 'False' && c.?reason.orValue('') != 'Creating')",
+  );
   expect(check._lua).toBe('condition("Ready", "False", "Creating")');
 });
 
 test('checks can be combined with anyOf() and not()', () => {
   const held = StatusCheck.condition('Active', { status: 'False', reason: 'Stopped' });
   const check = StatusCheck.anyOf([StatusCheck.condition('Active'), StatusCheck.not(held)]);
-  expect(check._cel).toBe("(status.?conditions.orValue([]).exists(c, c.type == 'Active' && c.status == 'True')"
-    + " || !(status.?conditions.orValue([]).exists(c, c.type == 'Active' && c.status == 'False' && c.?reason.orValue('') == 'Stopped')))");
+  expect(check._cel).toBe(
+    "(status.?conditions.orValue([]).exists(c, c.type == 'Active' && c.status == 'True')" +
+      " || !(status.?conditions.orValue([]).exists(c, c.type == 'Active' && c.status == 'False' && c.?reason.orValue('') == 'Stopped')))",
+  );
   expect(check._lua).toBe('(condition("Active", "True") or not (conditionBecause("Active", "False", "Stopped")))');
   expect(() => StatusCheck.anyOf([])).toThrow('StatusCheck.anyOf: checks: got none');
 });

@@ -3,7 +3,13 @@ import { OperatorInstall, Platform } from '../../src';
 
 /** All settings for the pods of an operator. */
 export const EVERYTHING = {
-  labels: { team: 'a' }, annotations: { note: 'b' }, nodeSelector: { pool: 'c' }, tolerations: [{ key: 'd' }], priorityClass: 'e', imagePullSecrets: ['f'], environment: { G: 'h' },
+  labels: { team: 'a' },
+  annotations: { note: 'b' },
+  nodeSelector: { pool: 'c' },
+  tolerations: [{ key: 'd' }],
+  priorityClass: 'e',
+  imagePullSecrets: ['f'],
+  environment: { G: 'h' },
 };
 
 export const BY = { argoCd: { install: OperatorInstall.argoCd() }, flux: { install: OperatorInstall.flux() } };

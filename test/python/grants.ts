@@ -5,7 +5,11 @@ import { DataStorage, KafkaAuthentication, KafkaCluster, KafkaVersion } from 'cd
 
 const app = new App();
 const chart = new Chart(app, 'shop', { namespace: 'orders' });
-const events = new KafkaCluster(chart, 'events', { version: KafkaVersion.V4_3_1, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(1)) });
+const events = new KafkaCluster(chart, 'events', {
+  version: KafkaVersion.V4_3_1,
+  replicas: 3,
+  storage: DataStorage.persistent(Size.gibibytes(1)),
+});
 const orders = events.addTopic('orders', { partitions: 12 });
 
 const container = { name: 'main', image: 'registry.example.com/shop:1' };

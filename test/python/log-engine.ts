@@ -5,5 +5,9 @@ import { DataCluster, DataStorage } from 'cdk8s-data';
 
 const app = new App();
 const chart = new Chart(app, 'journal', { namespace: 'orders' });
-new DataCluster(chart, 'journal', { engine: new LogEngine(), replicas: 3, storage: DataStorage.persistent(Size.gibibytes(1)) });
+new DataCluster(chart, 'journal', {
+  engine: new LogEngine(),
+  replicas: 3,
+  storage: DataStorage.persistent(Size.gibibytes(1)),
+});
 app.synth();

@@ -33,7 +33,8 @@ export function incompatibilities(before: Assembly, after: Assembly): string[] {
   const folders = [before, after].map(asPackage);
   try {
     const { status, stderr } = spawnSync(process.execPath, [require.resolve('jsii-diff/bin/jsii-diff'), ...folders], {
-      encoding: 'utf8', env: { ...process.env, JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION: '20' },
+      encoding: 'utf8',
+      env: { ...process.env, JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION: '20' },
     });
     const found = stderr.split('\n').filter((line) => /^err /.test(line));
     if (status !== (found.length > 0 ? 1 : 0)) throw new Error(`jsii-diff exited with ${status}: ${stderr}`);

@@ -5,7 +5,9 @@ import { run } from '../../src/cli/main';
 
 /** Runs check on the change from the program kafka to the program quickstart. */
 function check(commit: string, options: string[]) {
-  return withReleasedManifests(commit, ['kafka', 'quickstart'], (folder) => run(['check', '--previous', join(folder, 'kafka'), join(folder, 'quickstart'), ...options]));
+  return withReleasedManifests(commit, ['kafka', 'quickstart'], (folder) =>
+    run(['check', '--previous', join(folder, 'kafka'), join(folder, 'quickstart'), ...options]),
+  );
 }
 
 test.each(RELEASES)('check --json has the fields of %s, and the same verdict', async (commit) => {
@@ -21,15 +23,29 @@ test.each(RELEASES)('check --json has the fields of %s, and the same verdict', a
 test.each(RELEASES)('check --allow accepts every rule of %s', async (commit) => {
   const rules = readFileSync(releasedPath(commit, 'rules.txt'), 'utf8').trim().split('\n');
   // The two folders have different zones. 7a4735d wrongly called that a rolling restart, and had no rule for it.
-  const { exitCode, err } = await check(commit, [...rules, 'change/fixed-on-disk'].flatMap((rule) => ['--allow', rule]));
+  const { exitCode, err } = await check(
+    commit,
+    [...rules, 'change/fixed-on-disk'].flatMap((rule) => ['--allow', rule]),
+  );
   expect({ exitCode, err }).toEqual({ exitCode: 0, err: '' });
 });
 
-test.each(['kafka', 'postgresql'])('decide --check reads the record of 622ad5b for %s, and the decision holds', async (system) => {
-  const { exitCode, out, err } = await run(['decide', system, '--check', '--records', releasedPath('622ad5b', 'decisions'), '--today', '2026-12-25']);
-  expect({ exitCode, err }).toEqual({ exitCode: 0, err: '' });
-  expect(out).toContain(`${system}.md: the decision holds`);
-});
+test.each(['kafka', 'postgresql'])(
+  'decide --check reads the record of 622ad5b for %s, and the decision holds',
+  async (system) => {
+    const { exitCode, out, err } = await run([
+      'decide',
+      system,
+      '--check',
+      '--records',
+      releasedPath('622ad5b', 'decisions'),
+      '--today',
+      '2026-12-25',
+    ]);
+    expect({ exitCode, err }).toEqual({ exitCode: 0, err: '' });
+    expect(out).toContain(`${system}.md: the decision holds`);
+  },
+);
 
 function fieldsOf(findings: object[]): string[] {
   return [...new Set(findings.flatMap((finding) => Object.keys(finding)))];

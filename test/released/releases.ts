@@ -24,14 +24,20 @@ export function releasedPrograms(commit: string): string[] {
 
 /** Returns the files that the release synthesized for a program. */
 export function releasedManifests(commit: string, program: string): { name: string; text: string }[] {
-  return readdirSync(releasedPath(commit, 'manifests', program)).sort().map((file) => {
-    const name = basename(file, '.gz');
-    return { name, text: releasedText(commit, join('manifests', program, name)) };
-  });
+  return readdirSync(releasedPath(commit, 'manifests', program))
+    .sort()
+    .map((file) => {
+      const name = basename(file, '.gz');
+      return { name, text: releasedText(commit, join('manifests', program, name)) };
+    });
 }
 
 /** Unpacks the manifests of a release into a temporary folder, which has a subfolder for each program and exists until `use` has finished. */
-export async function withReleasedManifests<T>(commit: string, programs: string[], use: (folder: string) => Promise<T>): Promise<T> {
+export async function withReleasedManifests<T>(
+  commit: string,
+  programs: string[],
+  use: (folder: string) => Promise<T>,
+): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'cdk8s-data-'));
   try {
     for (const program of programs) {

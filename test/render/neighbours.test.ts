@@ -6,7 +6,9 @@ function warningsOf(chart: Chart): string[] {
   const written = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
   App.of(chart).synthYaml();
   App.of(chart).synthYaml();
-  const warnings = written.mock.calls.map(([text]) => String(text)).filter((text) => text.includes('may delete any pod'));
+  const warnings = written.mock.calls
+    .map(([text]) => String(text))
+    .filter((text) => text.includes('may delete any pod'));
   written.mockRestore();
   return warnings;
 }
@@ -19,7 +21,11 @@ test.each<[string, (chart: Chart) => unknown]>([
   const chart = shop();
   declare(chart);
   events(chart);
-  expect(warningsOf(chart)).toEqual([expect.stringMatching(/^warning: shop\/\w+: namespace: its driver may delete any pod in shop, including those of shop\/events/)]);
+  expect(warningsOf(chart)).toEqual([
+    expect.stringMatching(
+      /^warning: shop\/\w+: namespace: its driver may delete any pod in shop, including those of shop\/events/,
+    ),
+  ]);
 });
 
 test('a cluster in another namespace or another app gives no warning', () => {

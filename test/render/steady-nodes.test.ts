@@ -1,7 +1,17 @@
 import { App, Chart, Size } from 'cdk8s';
 import {
-  CassandraCluster, CassandraVersion, DataStorage, Failure, K8ssandraOperator, ObjectStore, Platform, PostgresCluster, PostgresVersion, ValkeyCluster,
-  ValkeyClusterProps, ValkeyVersion,
+  CassandraCluster,
+  CassandraVersion,
+  DataStorage,
+  Failure,
+  K8ssandraOperator,
+  ObjectStore,
+  Platform,
+  PostgresCluster,
+  PostgresVersion,
+  ValkeyCluster,
+  ValkeyClusterProps,
+  ValkeyVersion,
 } from '../../src';
 import { warningsOf } from '../workloads/training/declare';
 
@@ -43,22 +53,50 @@ test('a cache without a volume and without guarantees runs anywhere', () => {
 test('a single PostgreSQL and its running backup are not consolidated, unlike the setup Job', () => {
   const chart = chartOn(true);
   const backup = { store: ObjectStore.s3({ bucket: 'backups', region: 'eu-central-1' }) };
-  new PostgresCluster(chart, 'db', { version: PostgresVersion.V17, replicas: 1, storage, guarantees: NO_GUARANTEES, backup }).addDatabase('orders');
-  const annotation = (wanted: string) => chart.toJson().filter(({ kind }) => kind === wanted)
-    .map(({ spec }) => (spec.jobTemplate?.spec ?? spec).template.metadata.annotations?.[STAYS]);
-  expect([annotation('StatefulSet'), annotation('CronJob'), annotation('Job').filter(Boolean)]).toEqual([['true'], ['true'], []]);
+  new PostgresCluster(chart, 'db', {
+    version: PostgresVersion.V17,
+    replicas: 1,
+    storage,
+    guarantees: NO_GUARANTEES,
+    backup,
+  }).addDatabase('orders');
+  const annotation = (wanted: string) =>
+    chart
+      .toJson()
+      .filter(({ kind }) => kind === wanted)
+      .map(({ spec }) => (spec.jobTemplate?.spec ?? spec).template.metadata.annotations?.[STAYS]);
+  expect([annotation('StatefulSet'), annotation('CronJob'), annotation('Job').filter(Boolean)]).toEqual([
+    ['true'],
+    ['true'],
+    [],
+  ]);
 });
 
 test('the annotation of the user wins', () => {
-  expect(valkeyPod({ replicas: 1, storage, guarantees: NO_GUARANTEES, pods: { annotations: { [STAYS]: 'false' } } }).metadata.annotations[STAYS]).toBe('false');
+  expect(
+    valkeyPod({ replicas: 1, storage, guarantees: NO_GUARANTEES, pods: { annotations: { [STAYS]: 'false' } } }).metadata
+      .annotations[STAYS],
+  ).toBe('false');
 });
 
 test('members that select spot nodes are refused, because they would stay pending', () => {
-  expect(() => valkeyPod({ pods: { nodeSelector: { 'karpenter.sh/capacity-type': 'spot' } } })).toThrow('data/cache: pods.nodeSelector: it selects spot nodes');
+  expect(() => valkeyPod({ pods: { nodeSelector: { 'karpenter.sh/capacity-type': 'spot' } } })).toThrow(
+    'data/cache: pods.nodeSelector: it selects spot nodes',
+  );
 });
 
-test.each([[{}, true], [{ 'karpenter.sh/capacity-type': 'on-demand' }, false]])('on k8ssandra-operator, members with the node selector %j get a warning: %s', (nodeSelector, warns) => {
+test.each([
+  [{}, true],
+  [{ 'karpenter.sh/capacity-type': 'on-demand' }, false],
+])('on k8ssandra-operator, members with the node selector %j get a warning: %s', (nodeSelector, warns) => {
   const operator = K8ssandraOperator.existing({ version: '1.32.5', watches: ['data'] });
-  const declaring = () => new CassandraCluster(chartOn(true), 'ring', { version: CassandraVersion.V5_0_9, replicas: 3, storage, operator, pods: { nodeSelector } });
+  const declaring = () =>
+    new CassandraCluster(chartOn(true), 'ring', {
+      version: CassandraVersion.V5_0_9,
+      replicas: 3,
+      storage,
+      operator,
+      pods: { nodeSelector },
+    });
   expect(warningsOf(declaring).includes("can't keep the members off spot nodes")).toBe(warns);
 });

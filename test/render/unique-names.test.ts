@@ -17,13 +17,21 @@ describe('node ports', () => {
     exposed(app, 'shop', 30010);
     exposed(app, 'lab', 30012);
     const errors = app.node.findAll().flatMap(({ node }) => node.validate());
-    expect(errors).toEqual([expect.stringMatching(/^node port 30012: got a port that shop\/events already uses, .*Use ports from 30016 on \(firstNodePort\)/)]);
+    expect(errors).toEqual([
+      expect.stringMatching(
+        /^node port 30012: got a port that shop\/events already uses, .*Use ports from 30016 on \(firstNodePort\)/,
+      ),
+    ]);
   });
 
   test('that another Service of the app uses are refused', () => {
     const app = new App();
     exposed(app, 'shop', 30010);
-    new ApiObject(new Chart(app, 'web'), 'service', { apiVersion: 'v1', kind: 'Service', spec: { type: 'NodePort', ports: [{ port: 80, nodePort: 30011 }] } });
+    new ApiObject(new Chart(app, 'web'), 'service', {
+      apiVersion: 'v1',
+      kind: 'Service',
+      spec: { type: 'NodePort', ports: [{ port: 80, nodePort: 30011 }] },
+    });
     expect(() => app.synthYaml()).toThrow('web/service: node port 30011: got a port that shop/events already uses');
   });
 
@@ -39,7 +47,11 @@ describe('node ports', () => {
     const web = new Chart(app, 'web');
     exposed(app, 'shop', 30010);
     app.synthYaml();
-    new ApiObject(web, 'service', { apiVersion: 'v1', kind: 'Service', spec: { type: 'NodePort', ports: [{ port: 80, nodePort: 30011 }] } });
+    new ApiObject(web, 'service', {
+      apiVersion: 'v1',
+      kind: 'Service',
+      spec: { type: 'NodePort', ports: [{ port: 80, nodePort: 30011 }] },
+    });
     expect(() => app.synthYaml()).toThrow('[shop/events] node port 30011: got a port that web/service already uses');
   });
 
@@ -60,15 +72,25 @@ describe('node ports', () => {
   test('may be the same for two protocols of one Service', () => {
     const app = new App();
     exposed(app, 'shop', 30010);
-    const ports = ['TCP', 'UDP'].map((protocol) => ({ name: protocol.toLowerCase(), port: 53, nodePort: 30053, protocol }));
-    new ApiObject(new Chart(app, 'dns'), 'service', { apiVersion: 'v1', kind: 'Service', spec: { type: 'NodePort', ports } });
+    const ports = ['TCP', 'UDP'].map((protocol) => ({
+      name: protocol.toLowerCase(),
+      port: 53,
+      nodePort: 30053,
+      protocol,
+    }));
+    new ApiObject(new Chart(app, 'dns'), 'service', {
+      apiVersion: 'v1',
+      kind: 'Service',
+      spec: { type: 'NodePort', ports },
+    });
     expect(() => app.synthYaml()).not.toThrow();
   });
 });
 
 describe('a file for each resource', () => {
   const errorsOf = (app: App) => app.node.findAll().flatMap(({ node }) => node.validate());
-  const settings = (chart: Chart, namespace: string) => new ApiObject(chart, namespace, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings', namespace } });
+  const settings = (chart: Chart, namespace: string) =>
+    new ApiObject(chart, namespace, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings', namespace } });
 
   function stages(yamlOutputType: YamlOutputType): App {
     const app = new App({ yamlOutputType });
@@ -78,16 +100,25 @@ describe('a file for each resource', () => {
   }
 
   test('two charts with the same cluster id are refused once, and the advised output type is accepted', () => {
-    expect(errorsOf(stages(YamlOutputType.FILE_PER_RESOURCE))).toEqual([expect.stringMatching(
-      /^staging\/events: yamlOutputType: FILE_PER_RESOURCE writes the file \S+ twice, so production\/events\/.* would be missing.*FOLDER_PER_CHART_FILE_PER_RESOURCE/)]);
+    expect(errorsOf(stages(YamlOutputType.FILE_PER_RESOURCE))).toEqual([
+      expect.stringMatching(
+        /^staging\/events: yamlOutputType: FILE_PER_RESOURCE writes the file \S+ twice, so production\/events\/.* would be missing.*FOLDER_PER_CHART_FILE_PER_RESOURCE/,
+      ),
+    ]);
     expect(errorsOf(stages(YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE))).toEqual([]);
   });
 
   test('an object of another namespace that would replace one of a cluster in the folder of its chart is refused', () => {
     const app = new App({ yamlOutputType: YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE });
     const chart = Chart.of(exposed(app, 'shop', 30010));
-    new ApiObject(chart, 'alias', { apiVersion: 'v1', kind: 'Service', metadata: { name: 'events-broker', namespace: 'web' } });
-    expect(errorsOf(app)).toEqual([expect.stringMatching(/^shop\/alias: .*Service.events-broker twice.*YamlOutputType.FILE_PER_CHART/)]);
+    new ApiObject(chart, 'alias', {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'events-broker', namespace: 'web' },
+    });
+    expect(errorsOf(app)).toEqual([
+      expect.stringMatching(/^shop\/alias: .*Service.events-broker twice.*YamlOutputType.FILE_PER_CHART/),
+    ]);
   });
 
   test('two objects of the program that share a file get a warning', () => {
@@ -97,7 +128,9 @@ describe('a file for each resource', () => {
     settings(chart, 'web');
     settings(chart, 'lab');
     expect(errorsOf(app)).toEqual([]);
-    expect(written.mock.calls.flat().join('')).toContain('warning: shop/lab: yamlOutputType: FILE_PER_RESOURCE writes the file ConfigMap.settings twice');
+    expect(written.mock.calls.flat().join('')).toContain(
+      'warning: shop/lab: yamlOutputType: FILE_PER_RESOURCE writes the file ConfigMap.settings twice',
+    );
     written.mockRestore();
   });
 });

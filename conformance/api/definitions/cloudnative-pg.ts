@@ -6,10 +6,12 @@ import { BARMAN_PLUGIN_VERSION, CLOUDNATIVE_PG_VERSION } from '../../harness/art
 export function cloudNativePgDefinitions(): Promise<string> {
   return moduleDefinitions({
     name: 'cloudnative-pg-definitions',
-    title: 'CloudNativePG\'s definitions',
+    title: "CloudNativePG's definitions",
     module: 'github.com/cloudnative-pg/cloudnative-pg',
     version: `v${CLOUDNATIVE_PG_VERSION}`,
-    files: ['clusters', 'databases', 'poolers', 'scheduledbackups'].map((plural) => `config/crd/bases/postgresql.cnpg.io_${plural}.yaml`),
+    files: ['clusters', 'databases', 'poolers', 'scheduledbackups'].map(
+      (plural) => `config/crd/bases/postgresql.cnpg.io_${plural}.yaml`,
+    ),
   });
 }
 
@@ -17,7 +19,7 @@ export function cloudNativePgDefinitions(): Promise<string> {
 export function barmanPluginDefinitions(): Promise<string> {
   return moduleDefinitions({
     name: 'plugin-barman-cloud-definitions',
-    title: 'the definitions of CloudNativePG\'s backup plugin',
+    title: "the definitions of CloudNativePG's backup plugin",
     module: 'github.com/cloudnative-pg/plugin-barman-cloud',
     version: `v${BARMAN_PLUGIN_VERSION}`,
     files: ['config/crd/bases/barmancloud.cnpg.io_objectstores.yaml'],

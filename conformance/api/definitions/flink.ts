@@ -4,7 +4,8 @@ import { join } from 'path';
 import { artifact } from '../../harness/artifacts/cache';
 import { command } from '../../harness/artifacts/command';
 
-const API = 'org.apache.flink:flink-kubernetes-operator-api', VERSION = '1.10.0';
+const API = 'org.apache.flink:flink-kubernetes-operator-api',
+  VERSION = '1.10.0';
 const PLUGIN = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1';
 const FILE = 'META-INF/fabric8/flinkdeployments.flink.apache.org-v1.yml';
 const SECONDS = 600;
@@ -18,7 +19,11 @@ export function flinkDefinitions(): Promise<string> {
     make: async (folder) => {
       const tools = join(folder, 'tools');
       mkdirSync(tools);
-      await command('mvn', ['--batch-mode', '--quiet', `${PLUGIN}:copy`, `-Dartifact=${API}:${VERSION}`, '-DoutputDirectory=.'], { cwd: tools, seconds: SECONDS });
+      await command(
+        'mvn',
+        ['--batch-mode', '--quiet', `${PLUGIN}:copy`, `-Dartifact=${API}:${VERSION}`, '-DoutputDirectory=.'],
+        { cwd: tools, seconds: SECONDS },
+      );
       await command('sh', ['-c', 'python3 -m zipfile --extract *.jar .'], { cwd: tools, seconds: SECONDS });
       copyFileSync(join(tools, FILE), join(folder, 'flinkdeployments.yaml'));
       rmSync(tools, { recursive: true });

@@ -23,8 +23,16 @@ export function moduleDefinitions({ name, title, module, version, files }: Modul
     title: `${title} ${version}`,
     inputs: [module, version, ...files],
     make: async (folder) => {
-      const { Dir } = JSON.parse(await command('go', ['mod', 'download', '-json', `${module}@${version}`], { cwd: folder, env: { GOFLAGS: '-mod=mod', GOWORK: 'off' }, seconds: SECONDS }));
-      for (const file of files) { copyFileSync(join(Dir, file), join(folder, basename(file))); }
+      const { Dir } = JSON.parse(
+        await command('go', ['mod', 'download', '-json', `${module}@${version}`], {
+          cwd: folder,
+          env: { GOFLAGS: '-mod=mod', GOWORK: 'off' },
+          seconds: SECONDS,
+        }),
+      );
+      for (const file of files) {
+        copyFileSync(join(Dir, file), join(folder, basename(file)));
+      }
     },
   });
 }

@@ -5,9 +5,11 @@ import { moduleDefinitions } from './go-module';
 export function prometheusDefinitions(): Promise<string> {
   return moduleDefinitions({
     name: 'prometheus-definitions',
-    title: 'the Prometheus operator\'s definitions',
+    title: "the Prometheus operator's definitions",
     module: 'github.com/prometheus-operator/prometheus-operator',
     version: 'v0.85.0',
-    files: ['podmonitors', 'prometheusrules'].map((plural) => `example/prometheus-operator-crd/monitoring.coreos.com_${plural}.yaml`),
+    files: ['podmonitors', 'prometheusrules'].map(
+      (plural) => `example/prometheus-operator-crd/monitoring.coreos.com_${plural}.yaml`,
+    ),
   });
 }

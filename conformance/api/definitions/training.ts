@@ -9,7 +9,11 @@ const SECONDS = 600;
 /** An older version than the manifests are made for, because the oldest API server does not support the CEL rules of newer CRDs. */
 const JOBSET_DEFINITION = '0.8.0';
 
-interface Source { readonly module: string; readonly version: string; readonly files: readonly string[] }
+interface Source {
+  readonly module: string;
+  readonly version: string;
+  readonly files: readonly string[];
+}
 
 const SOURCES: readonly Source[] = [
   {
@@ -20,9 +24,15 @@ const SOURCES: readonly Source[] = [
   {
     module: 'github.com/kubeflow/trainer/v2',
     version: '2.0.0',
-    files: ['clustertrainingruntimes', 'trainingruntimes', 'trainjobs'].map((plural) => `manifests/base/crds/trainer.kubeflow.org_${plural}.yaml`),
+    files: ['clustertrainingruntimes', 'trainingruntimes', 'trainjobs'].map(
+      (plural) => `manifests/base/crds/trainer.kubeflow.org_${plural}.yaml`,
+    ),
   },
-  { module: 'sigs.k8s.io/jobset', version: JOBSET_DEFINITION, files: ['config/components/crd/bases/jobset.x-k8s.io_jobsets.yaml'] },
+  {
+    module: 'sigs.k8s.io/jobset',
+    version: JOBSET_DEFINITION,
+    files: ['config/components/crd/bases/jobset.x-k8s.io_jobsets.yaml'],
+  },
 ];
 
 /** Returns the folder with the files. */
@@ -33,9 +43,16 @@ export function trainingDefinitions(): Promise<string> {
     inputs: [JSON.stringify(SOURCES)],
     make: async (folder) => {
       for (const { module, version, files } of SOURCES) {
-        const { Dir } = JSON.parse(await command('go', ['mod', 'download', '-json', `${module}@v${version}`],
-          { cwd: folder, env: { GOFLAGS: '-mod=mod', GOWORK: 'off' }, seconds: SECONDS }));
-        for (const file of files) { copyFileSync(join(Dir, file), join(folder, file.split('/').at(-1)!)); }
+        const { Dir } = JSON.parse(
+          await command('go', ['mod', 'download', '-json', `${module}@v${version}`], {
+            cwd: folder,
+            env: { GOFLAGS: '-mod=mod', GOWORK: 'off' },
+            seconds: SECONDS,
+          }),
+        );
+        for (const file of files) {
+          copyFileSync(join(Dir, file), join(folder, file.split('/').at(-1)!));
+        }
       }
     },
   });

@@ -34,10 +34,15 @@ beforeAll(async () => {
   openNodes = await cluster.closeNodes(); // if other suites have nodes, six Kafka clusters would start there
   further = checkable(examples(scratch), process.env[FOLDER_VARIABLE]);
   all = further.examples;
-  for (const kind of further.unchecked) { process.stdout.write(`    not checked: ${kind}, because no folder in ${FOLDER_VARIABLE} has its CRD\n`); }
+  for (const kind of further.unchecked) {
+    process.stdout.write(`    not checked: ${kind}, because no folder in ${FOLDER_VARIABLE} has its CRD\n`);
+  }
   // Clusters of the experiments are included, because together they read the zone of a pod in every way that the library supports.
   const externalAccess = KafkaExternalAccess.loadBalancer({
-    bootstrapHost: 'kafka.example.com', brokerHost: 'broker-{ordinal}.kafka.example.com', allowedSourceRanges: ['203.0.113.0/24'], externalDns: true,
+    bootstrapHost: 'kafka.example.com',
+    brokerHost: 'broker-{ordinal}.kafka.example.com',
+    allowedSourceRanges: ['203.0.113.0/24'],
+    externalDns: true,
   });
   all.push({ name: 'balanced', objects: declare({ ...THREE, namespace: 'balanced', externalAccess }) });
   all.push({ name: 'strimzi-connect', objects: Chart.of(strimziConnect(newChart('accepted-connect'))).toJson() });
@@ -56,7 +61,7 @@ const servers: Partial<Record<Which, Promise<Api>>> = {};
 
 /** Returns the API server of this version, with all CRDs. They are installed once, because that can take minutes. */
 function server(which: Which): Promise<Api> {
-  return servers[which] ??= withDefinitions(which);
+  return (servers[which] ??= withDefinitions(which));
 }
 
 async function withDefinitions(which: Which): Promise<Api> {
@@ -83,7 +88,10 @@ describe.each(['oldest', 'usual', 'newest'] as const)('the %s API server', (whic
     await api.applyAll(further.definitions);
     await record(which, async () => {
       const minor = Number((await versionOf(api)).split('.')[1]);
-      seen = await accept(api, all.map((each) => ({ ...each, objects: each.objects.filter((object) => sinceMinor(object) <= minor) })));
+      seen = await accept(
+        api,
+        all.map((each) => ({ ...each, objects: each.objects.filter((object) => sinceMinor(object) <= minor) })),
+      );
       seen.met.forEach((d) => met.add(d));
       process.stdout.write(`    ${await versionOf(api)}\n`);
       return {
@@ -108,12 +116,16 @@ describe.each(['oldest', 'usual', 'newest'] as const)('the %s API server', (whic
   });
   test('rejects an unknown field, in built-in objects and in custom resources', async () => {
     const kinds = [
-      ['apps', 'StatefulSet'], ['cert-manager.io', 'Certificate'], ['monitoring.coreos.com', 'PodMonitor'],
+      ['apps', 'StatefulSet'],
+      ['cert-manager.io', 'Certificate'],
+      ['monitoring.coreos.com', 'PodMonitor'],
       ...['Kafka', 'KafkaUser', 'KafkaConnect', 'KafkaConnector'].map((kind) => ['kafka.strimzi.io', kind]),
       ...further.definitions.map(({ spec }) => [spec.group, spec.names.kind]),
     ];
     for (const [group, kind] of kinds) {
-      const object = structuredClone(all.flatMap((e) => e.objects).find((o) => o.kind === kind && o.apiVersion.startsWith(`${group}/`))!) as KubeObject;
+      const object = structuredClone(
+        all.flatMap((e) => e.objects).find((o) => o.kind === kind && o.apiVersion.startsWith(`${group}/`))!,
+      ) as KubeObject;
       object.spec.replica = 3;
       await expect(api.apply(object, { dryRun: true })).rejects.toThrow(/replica/);
     }
@@ -121,55 +133,79 @@ describe.each(['oldest', 'usual', 'newest'] as const)('the %s API server', (whic
   describe('with the limits in CRDs on fields that the library writes', () => {
     const found = new Map<string, Limit & { readonly object: KubeObject }>();
     const unknown = new Set<string>();
-    const nameOf = ({ kind, path: at, keyword }: Pick<Limit, 'keyword' | 'kind' | 'path'>) => `${kind} ${at} ${keyword}`;
+    const nameOf = ({ kind, path: at, keyword }: Pick<Limit, 'keyword' | 'kind' | 'path'>) =>
+      `${kind} ${at} ${keyword}`;
 
     beforeAll(async () => {
       const definitions = await api.list({ apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition' });
       for (const object of objectsWithLimits()) {
-        const definition = definitions.find(({ spec }) => spec.names.kind === object.kind && object.apiVersion.startsWith(`${spec.group}/`))!;
+        const definition = definitions.find(
+          ({ spec }) => spec.names.kind === object.kind && object.apiVersion.startsWith(`${spec.group}/`),
+        )!;
         unknownKeywords(definition).forEach((keyword) => unknown.add(keyword));
         for (const limit of limitsOf(definition, object)) {
           const [{ breaks }] = [...rowsOf(limit), {} as { breaks?: (spec: any) => void }];
           const broken = limit.broken ?? structuredClone(object);
-          if (!limit.broken) { breaks?.(broken.spec); }
+          if (!limit.broken) {
+            breaks?.(broken.spec);
+          }
           // several limits can have the same name: one for each required field, or in different objects
-          found.set(`${nameOf(limit)} ${JSON.stringify(Object.keys(limit.broken?.spec ?? {}))}`, { ...limit, broken, object });
+          found.set(`${nameOf(limit)} ${JSON.stringify(Object.keys(limit.broken?.spec ?? {}))}`, {
+            ...limit,
+            broken,
+            object,
+          });
         }
       }
       const namespaces = new Set([...found.values()].map(({ object }) => object.metadata.namespace!));
-      for (const namespace of namespaces) { await api.apply(namespaceOf(namespace)); }
+      for (const namespace of namespaces) {
+        await api.apply(namespaceOf(namespace));
+      }
     });
 
     test('accepts the objects that respect them', async () => {
-      for (const object of new Set([...found.values()].map((limit) => limit.object))) { await api.apply(object, { dryRun: true }); }
+      for (const object of new Set([...found.values()].map((limit) => limit.object))) {
+        await api.apply(object, { dryRun: true });
+      }
     });
     test('rejects each object that violates one', async () => {
       const taken: string[] = [];
       for (const limit of found.values()) {
-        await api.apply(limit.broken!, { dryRun: true }).then(() => taken.push(nameOf(limit)), (error) => expect(String(error)).toMatch(/ is invalid: |associative list with keys has an element that omits/));
+        await api.apply(limit.broken!, { dryRun: true }).then(
+          () => taken.push(nameOf(limit)),
+          (error) =>
+            expect(String(error)).toMatch(/ is invalid: |associative list with keys has an element that omits/),
+        );
       }
       expect(taken).toEqual([]);
       process.stdout.write(`    ${found.size} objects that violate a limit were rejected\n`);
     });
-    test('finds only violations that are an error at synthesis or can\'t be declared', () => {
+    test("finds only violations that are an error at synthesis or can't be declared", () => {
       expect([...found.values()].filter((limit) => rowsOf(limit).length !== 1).map(nameOf)).toEqual([]);
-      expect(DECLARED_LIMITS.filter((row) => ![...found.values()].some((limit) => rowsOf(limit).includes(row))).map(nameOf)).toEqual([]);
+      expect(
+        DECLARED_LIMITS.filter((row) => ![...found.values()].some((limit) => rowsOf(limit).includes(row))).map(nameOf),
+      ).toEqual([]);
       expect([...unknown]).toEqual([]);
     });
   });
   test('warns about a pod that violates the level `restricted`', async () => {
     await api.apply(namespaceOf('strict'));
-    const careless = structuredClone(all.flatMap((e) => e.objects).find((o) => o.kind === 'StatefulSet')!) as KubeObject;
+    const careless = structuredClone(
+      all.flatMap((e) => e.objects).find((o) => o.kind === 'StatefulSet')!,
+    ) as KubeObject;
     (careless.metadata as { namespace: string }).namespace = 'strict';
     delete careless.spec.template.spec.securityContext;
-    for (const container of careless.spec.template.spec.containers) { delete container.securityContext; }
+    for (const container of careless.spec.template.spec.containers) {
+      delete container.securityContext;
+    }
     expect((await api.apply(careless, { dryRun: true })).warnings.join()).toMatch(/restricted/);
   });
 });
 
 describe.each(['usual', 'newest'] as const)('the %s API server with the guard `scaleIn`', (which) => {
   const growing = { ...THREE, namespace: 'guarded', brokers: 6, guarded: true };
-  const brokers = (d: KafkaDeclaration) => declare(d).find((o) => o.kind === 'StatefulSet' && o.metadata.name === `${CLUSTER}-broker`)!;
+  const brokers = (d: KafkaDeclaration) =>
+    declare(d).find((o) => o.kind === 'StatefulSet' && o.metadata.name === `${CLUSTER}-broker`)!;
   const cut = { ...growing, brokers: 3 };
   const told = { refused: 0, taken: 0 };
   let api: Api;
@@ -180,19 +216,33 @@ describe.each(['usual', 'newest'] as const)('the %s API server with the guard `s
     api = await server(which);
     await api.apply(namespaceOf(growing.namespace));
     await installBrokers(cluster, api, growing);
-    const refuses = () => api.apply(brokers(cut), { dryRun: true }).then(() => false, () => true);
+    const refuses = () =>
+      api.apply(brokers(cut), { dryRun: true }).then(
+        () => false,
+        () => true,
+      );
     await cluster.until('the policy is in force', refuses, 60);
   }, 120_000);
 
   test('rejects the removal of brokers that were not drained, and names the fix', async () => {
-    await expect(api.apply(brokers(cut), { dryRun: true })).rejects.toThrow(/members from 3 on are to go.*lists none: declare them as draining/);
+    await expect(api.apply(brokers(cut), { dryRun: true })).rejects.toThrow(
+      /members from 3 on are to go.*lists none: declare them as draining/,
+    );
     told.refused++;
   });
   test('rejects fewer brokers through /scale, which `kubectl scale` uses, and accepts more', async () => {
-    const scale = (replicas: number) => api.request('PATCH', `/apis/apps/v1/namespaces/${growing.namespace}/statefulsets/${CLUSTER}-broker/scale?dryRun=All`,
-      { spec: { replicas } }, 'application/merge-patch+json');
+    const scale = (replicas: number) =>
+      api.request(
+        'PATCH',
+        `/apis/apps/v1/namespaces/${growing.namespace}/statefulsets/${CLUSTER}-broker/scale?dryRun=All`,
+        { spec: { replicas } },
+        'application/merge-patch+json',
+      );
     const refused = await scale(3);
-    expect([refused.status, refused.body.message]).toEqual([422, expect.stringMatching(/members are not taken away through \/scale/)]);
+    expect([refused.status, refused.body.message]).toEqual([
+      422,
+      expect.stringMatching(/members are not taken away through \/scale/),
+    ]);
     expect((await scale(7)).status).toBe(200);
     told.refused++;
     told.taken++;
@@ -207,7 +257,8 @@ describe.each(['usual', 'newest'] as const)('the %s API server with the guard `s
 
 describe('a rolling restart that begins while a pod is down', () => {
   const guarded = { ...THREE, namespace: 'held', guardedRollout: true };
-  const DOWN = 'events-broker-0', HEALTHY = 'events-broker-2';
+  const DOWN = 'events-broker-0',
+    HEALTHY = 'events-broker-2';
 
   test('restarts a healthy pod without the guard', async () => {
     await record('no-rollout-guard', async () => {
@@ -225,7 +276,9 @@ describe('a rolling restart that begins while a pod is down', () => {
       await cluster.until('the policy is in force', async () => rollout.refusal(2) !== '', 60);
       const restarted = await rollout.replacedAfter(() => rollout.change());
       expect(restarted).toEqual([]);
-      expect(rollout.refusal(2)).toMatch(/events-broker-2 is not restarted while only 2 of 3 pods of events-broker are Ready/);
+      expect(rollout.refusal(2)).toMatch(
+        /events-broker-2 is not restarted while only 2 of 3 pods of events-broker are Ready/,
+      );
 
       expect(await rollout.replacedAfter(() => rollout.delete(0))).toEqual([DOWN]);
       expect(await rollout.isUpdated()).toBe(true);
@@ -248,6 +301,8 @@ describe('a rolling restart that begins while a pod is down', () => {
 
 test('every row in the table of defaults applies to an object', () => {
   const checked = new Set(all.flatMap(({ objects }) => objects.map(({ kind }) => kind)));
-  const rows = DEFAULTS.filter(({ kinds }) => further.unchecked.length === 0 || kinds.some((kind) => checked.has(kind)));
+  const rows = DEFAULTS.filter(
+    ({ kinds }) => further.unchecked.length === 0 || kinds.some((kind) => checked.has(kind)),
+  );
   expect(rows.filter((d) => !met.has(d)).map((d) => `${d.kinds} ${d.path} ${d.value}`)).toEqual([]);
 });

@@ -12,7 +12,9 @@ const worlds: BackupWorld[] = [];
 let cluster: LocalCluster;
 let operator: InstalledCloudNativePg | undefined;
 
-beforeAll(async () => { cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!); });
+beforeAll(async () => {
+  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
+});
 
 afterAll(async () => {
   await Promise.all(worlds.map((world) => world.remove()));
@@ -32,20 +34,29 @@ function inWorld(declaration: Declaration, run: (world: BackupWorld) => Promise<
   };
 }
 
-test.concurrent('Valkey is backed up and drilled, and starts on empty volumes only from its newest backup', inWorld(VALKEY, async (world) => {
-  await record('valkey-backup', () => valkey.backUp(world));
-  await valkey.drillSnapshots(world, record);
-  await record('valkey-volumes-lost', () => valkey.loseAllVolumes(world));
-  await record('valkey-cluster-lost', () => valkey.loseCluster(world));
-  await record('valkey-forgotten-restore', () => valkey.forgetRestore(world));
-  await record('valkey-restore', () => valkey.restore(world));
-  await record('valkey-used-word', () => valkey.useWordTwice(world));
-}));
+test.concurrent(
+  'Valkey is backed up and drilled, and starts on empty volumes only from its newest backup',
+  inWorld(VALKEY, async (world) => {
+    await record('valkey-backup', () => valkey.backUp(world));
+    await valkey.drillSnapshots(world, record);
+    await record('valkey-volumes-lost', () => valkey.loseAllVolumes(world));
+    await record('valkey-cluster-lost', () => valkey.loseCluster(world));
+    await record('valkey-forgotten-restore', () => valkey.forgetRestore(world));
+    await record('valkey-restore', () => valkey.restore(world));
+    await record('valkey-used-word', () => valkey.useWordTwice(world));
+  }),
+);
 
-test.concurrent('the drill of dumps passes only with a sound and recent one', inWorld(DUMPS, (world) => drillDumps(world, record)));
+test.concurrent(
+  'the drill of dumps passes only with a sound and recent one',
+  inWorld(DUMPS, (world) => drillDumps(world, record)),
+);
 
-test.concurrent('the drill of an archive passes only with a sound and recent one', inWorld(ARCHIVE, async (world) => {
-  operator = new InstalledCloudNativePg(cluster.api);
-  await operator.install([world.namespace]);
-  await drillArchive(world, record);
-}));
+test.concurrent(
+  'the drill of an archive passes only with a sound and recent one',
+  inWorld(ARCHIVE, async (world) => {
+    operator = new InstalledCloudNativePg(cluster.api);
+    await operator.install([world.namespace]);
+    await drillArchive(world, record);
+  }),
+);

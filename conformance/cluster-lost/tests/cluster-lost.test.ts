@@ -53,12 +53,17 @@ describe('Kafka', () => {
 
   test('has all messages after the loss', () => record('kafka', () => kafka.loseCluster(world)));
 
-  test('bootstraps no second quorum when the first disk is replaced afterwards', () => record('kafka-first-disk', () => kafka.replaceFirstDisk(world)));
+  test('bootstraps no second quorum when the first disk is replaced afterwards', () =>
+    record('kafka-first-disk', () => kafka.replaceFirstDisk(world)));
 
-  test('bootstraps no second quorum when the first disk is lost too', () => record('kafka-no-first-disk', () => kafka.loseClusterAndFirstDisk(world)));
+  test('bootstraps no second quorum when the first disk is lost too', () =>
+    record('kafka-no-first-disk', () => kafka.loseClusterAndFirstDisk(world)));
 });
 
-describe.each([['volume', LOST], ['bucket', LOST_WITH_BUCKET]] as const)('Flink with its state in a %s', (place, declaration) => {
+describe.each([
+  ['volume', LOST],
+  ['bucket', LOST_WITH_BUCKET],
+] as const)('Flink with its state in a %s', (place, declaration) => {
   const record = recorder('cluster-lost', true);
   let world: FlinkWorld;
 
@@ -70,7 +75,8 @@ describe.each([['volume', LOST], ['bucket', LOST_WITH_BUCKET]] as const)('Flink 
 
   test('does not run without its state after the loss', () => record(`flink-${place}`, () => flink.loseCluster(world)));
 
-  test('continues from its last checkpoint after the step that its log names', () => record(`flink-${place}-continued`, () => flink.continueFromStore(world)));
+  test('continues from its last checkpoint after the step that its log names', () =>
+    record(`flink-${place}-continued`, () => flink.continueFromStore(world)));
 });
 
 describe('Kafka Streams', () => {
@@ -83,12 +89,14 @@ describe('Kafka Streams', () => {
   });
   afterAll(() => world.remove());
 
-  test('keeps its volumes while it is suspended', () => record('kafka-streams-suspended', () => streams.suspendAndResume(world)));
+  test('keeps its volumes while it is suspended', () =>
+    record('kafka-streams-suspended', () => streams.suspendAndResume(world)));
 
-  test('is not evicted as a whole while it waits for Kafka', () => record('kafka-streams-unready', async () => {
-    await streams.loseClusterAndOneVolume(world);
-    return streams.evictUnready(world);
-  }));
+  test('is not evicted as a whole while it waits for Kafka', () =>
+    record('kafka-streams-unready', async () => {
+      await streams.loseClusterAndOneVolume(world);
+      return streams.evictUnready(world);
+    }));
 
   test('counts each order once after the loss', () => record('kafka-streams', () => streams.continueFromKafka(world)));
 });
@@ -103,7 +111,8 @@ describe('a Spark stream', () => {
   });
   afterAll(() => world.remove());
 
-  test('continues from its checkpoint after it was suspended', () => record('spark-suspended', () => spark.suspendAndResume(world)));
+  test('continues from its checkpoint after it was suspended', () =>
+    record('spark-suspended', () => spark.suspendAndResume(world)));
 
   test('continues from its checkpoint after the loss', () => record('spark', () => spark.loseCluster(world)));
 });
@@ -121,9 +130,12 @@ describe('PostgreSQL', () => {
 
   test('starts with an empty store', () => record('postgresql-empty-store', () => postgres.installWithBackup(world)));
   test('continues with its volume', () => record('postgresql', () => postgres.loseClusterButVolume(world)));
-  test('refuses to start empty without its volume', () => record('postgresql-no-volume', () => postgres.loseClusterAndVolume(world)));
-  test('is restored from the backup of a read-only database', () => record('postgresql-read-only', () => postgres.restoreFrozen(world, upgraded)));
-  test('refuses the older backup of a forgotten restore', () => record('postgresql-forgotten-restore', () => postgres.loseClusterWithForgottenRestore(upgraded)));
+  test('refuses to start empty without its volume', () =>
+    record('postgresql-no-volume', () => postgres.loseClusterAndVolume(world)));
+  test('is restored from the backup of a read-only database', () =>
+    record('postgresql-read-only', () => postgres.restoreFrozen(world, upgraded)));
+  test('refuses the older backup of a forgotten restore', () =>
+    record('postgresql-forgotten-restore', () => postgres.loseClusterWithForgottenRestore(upgraded)));
 });
 
 describe('A training job', () => {
@@ -144,7 +156,8 @@ describe('A training job', () => {
     ]);
   });
   test('repeats no step if it had ended', () => record('training-finished', () => training.loseAfterEnd(onClaim)));
-  test('starts from step 0 without its claim', () => record('training-no-volume', () => training.loseWithClaim(onClaim)));
+  test('starts from step 0 without its claim', () =>
+    record('training-no-volume', () => training.loseWithClaim(onClaim)));
 });
 
 describe('Valkey', () => {
@@ -159,9 +172,11 @@ describe('Valkey', () => {
 
   test('has its keys after the loss', () => record('valkey', () => valkey.loseCluster(world, 'all')));
 
-  test('has its keys if one volume remains', () => record('valkey-one-volume', () => valkey.loseCluster(world, 'of one replica')));
+  test('has its keys if one volume remains', () =>
+    record('valkey-one-volume', () => valkey.loseCluster(world, 'of one replica')));
 
-  test('logs its empty start if no volume remains', () => record('valkey-no-volume', () => valkey.loseClusterAndVolumes(world)));
+  test('logs its empty start if no volume remains', () =>
+    record('valkey-no-volume', () => valkey.loseClusterAndVolumes(world)));
 });
 
 describe('Cassandra', () => {
@@ -176,5 +191,6 @@ describe('Cassandra', () => {
 
   test('returns to an earlier declaration without pruning', () => record('cassandra-revert', () => revertGrant(world)));
 
-  test('founds no second ring, and has all rows after the loss', () => record('cassandra', () => cassandra.loseCluster(world)));
+  test('founds no second ring, and has all rows after the loss', () =>
+    record('cassandra', () => cassandra.loseCluster(world)));
 });

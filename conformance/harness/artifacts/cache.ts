@@ -1,6 +1,21 @@
 // Caches built artifacts. Each artifact has a folder for each state of its inputs.
 import { createHash } from 'crypto';
-import { chmodSync, closeSync, existsSync, fsyncSync, lstatSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, readlinkSync, renameSync, rmSync, utimesSync } from 'fs';
+import {
+  chmodSync,
+  closeSync,
+  existsSync,
+  fsyncSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  renameSync,
+  rmSync,
+  utimesSync,
+} from 'fs';
 import { homedir } from 'os';
 import { join } from 'path';
 import { withoutComments } from './comments';
@@ -31,7 +46,10 @@ const ABANDONED = 1;
 
 /** The root folder of the cache. */
 export function cacheFolder(): string {
-  return process.env.CDK8S_DATA_CACHE || join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'cdk8s-data', 'conformance');
+  return (
+    process.env.CDK8S_DATA_CACHE ||
+    join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'cdk8s-data', 'conformance')
+  );
 }
 
 const underWay = new Map<string, Promise<string>>();
@@ -42,7 +60,9 @@ const underWay = new Map<string, Promise<string>>();
  */
 export function artifact(recipe: Recipe): Promise<string> {
   if (!/^[a-z0-9][a-z0-9.-]*$/.test(recipe.name)) {
-    throw new Error(`artifact: name: got '${recipe.name}', expected lower-case letters, digits, dots and dashes; write it so`);
+    throw new Error(
+      `artifact: name: got '${recipe.name}', expected lower-case letters, digits, dots and dashes; write it so`,
+    );
   }
   const all = join(cacheFolder(), recipe.name);
   const folder = join(all, keyOf(recipe.inputs));
@@ -76,7 +96,9 @@ async function build(recipe: Recipe, all: string, folder: string): Promise<void>
     for (const file of filesIn(part)) written(join(part, file));
     rename(part, folder);
   } catch (error) {
-    throw new Error(`${title} was not built, after ${seconds()}: ${error instanceof Error ? error.message : error}`, { cause: error });
+    throw new Error(`${title} was not built, after ${seconds()}: ${error instanceof Error ? error.message : error}`, {
+      cause: error,
+    });
   } finally {
     rmSync(part, { recursive: true, force: true });
   }
@@ -139,6 +161,8 @@ export function keyOf(inputs: readonly Input[]): string {
 function filesIn(path: string): string[] {
   if (!lstatSync(path).isDirectory()) return [''];
   return readdirSync(path, { withFileTypes: true })
-    .flatMap((entry) => (entry.isDirectory() ? filesIn(join(path, entry.name)).map((file) => join(entry.name, file)) : [entry.name]))
+    .flatMap((entry) =>
+      entry.isDirectory() ? filesIn(join(path, entry.name)).map((file) => join(entry.name, file)) : [entry.name],
+    )
     .sort();
 }

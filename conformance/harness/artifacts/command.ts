@@ -35,7 +35,12 @@ export function command(program: string, args: readonly string[], options: Optio
     process.once('exit', withUs);
     for (const signal of STOPS) process.once(signal, stopped); // before the start, so that no signal falls in between
     // A separate process group, so that the children of a compiler are also killed.
-    const child = spawn(program, args, { cwd: options.cwd, env: { ...process.env, ...options.env }, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
+    const child = spawn(program, args, {
+      cwd: options.cwd,
+      env: { ...process.env, ...options.env },
+      stdio: ['ignore', 'pipe', 'pipe'],
+      detached: true,
+    });
     const timer = setTimeout(() => {
       late = true;
       end('SIGKILL');
@@ -59,7 +64,11 @@ export function command(program: string, args: readonly string[], options: Optio
       done();
       if (code === 0) return resolve(out);
       const how = late ? `took more than ${options.seconds} s` : `ended with ${signal ?? `exit code ${code}`}`;
-      const tail = said.trimEnd().split('\n').slice(-TAIL).map((line) => `  ${line}`);
+      const tail = said
+        .trimEnd()
+        .split('\n')
+        .slice(-TAIL)
+        .map((line) => `  ${line}`);
       reject(new Error([`${[program, ...args].join(' ')}: ${how}`, ...tail].join('\n')));
     });
   });

@@ -13,17 +13,22 @@ const DIRECTIVE = /^\s*\/\/(go:| ?\+)/;
  */
 export function withoutComments(file: string, content: Buffer): string | Buffer {
   if (SLASHES.has(extname(file))) return withoutSlashes(content.toString());
-  if (HASHES.has(extname(file)) || content.subarray(0, 2).toString() === '#!') return content.toString().replace(/^[ \t]*#(?!!).*\n/gm, '');
+  if (HASHES.has(extname(file)) || content.subarray(0, 2).toString() === '#!') {
+    return content.toString().replace(/^[ \t]*#(?!!).*\n/gm, '');
+  }
   return content;
 }
 
 function withoutSlashes(text: string): string {
   let inside = false;
-  return text.split('\n').filter((line) => {
-    const opens = !inside && /^\s*\/\*/.test(line);
-    if (!inside && !opens) return DIRECTIVE.test(line) || !/^\s*\/\//.test(line);
-    const end = line.indexOf('*/', opens ? line.indexOf('/*') + 2 : 0);
-    inside = end < 0;
-    return end >= 0 && line.slice(end + 2).trim() !== '';
-  }).join('\n');
+  return text
+    .split('\n')
+    .filter((line) => {
+      const opens = !inside && /^\s*\/\*/.test(line);
+      if (!inside && !opens) return DIRECTIVE.test(line) || !/^\s*\/\//.test(line);
+      const end = line.indexOf('*/', opens ? line.indexOf('/*') + 2 : 0);
+      inside = end < 0;
+      return end >= 0 && line.slice(end + 2).trim() !== '';
+    })
+    .join('\n');
 }

@@ -34,7 +34,9 @@ export interface GoProgram {
 /** Returns the pinned version of a module without the v. The folder is below go/, or an absolute path. */
 export function pinned(folder: string, module: string): string {
   const version = new RegExp(`^\\s*(?:require )?${module} v(\\S+)`, 'm').exec(goMod(folder))?.[1];
-  if (!version) throw new Error(`${resolve(FOLDER, folder)}/go.mod has no version of ${module}. Run go mod tidy there.`);
+  if (!version) {
+    throw new Error(`${resolve(FOLDER, folder)}/go.mod has no version of ${module}. Run go mod tidy there.`);
+  }
   return version;
 }
 
@@ -57,16 +59,27 @@ export async function goProgram(told: GoProgram): Promise<string> {
   const run = (args: string[]) => command('go', args, { cwd, env: ENV, seconds: SECONDS });
   const version = module && pinned(cwd, module);
   const flags = Object.entries(variables(version ?? '')).map(([variable, value]) => `-X ${variable}=${value}`);
-  const build = ['build', '-mod=readonly', '-trimpath', '-buildvcs=false', ...tags ? [`-tags=${tags}`] : [], '-ldflags', ['-s', '-w', ...flags].join(' ')];
+  const build = [
+    'build',
+    '-mod=readonly',
+    '-trimpath',
+    '-buildvcs=false',
+    ...(tags ? [`-tags=${tags}`] : []),
+    '-ldflags',
+    ['-s', '-w', ...flags].join(' '),
+  ];
   const go = await run(['env', 'GOVERSION', 'GOOS', 'GOARCH']);
   return artifact({
     name,
     title: version ? `${program} ${version}` : program,
-    inputs: [{ path: cwd }, go, build.join(' '), JSON.stringify(ENV), ...told.inputs ?? []],
+    inputs: [{ path: cwd }, go, build.join(' '), JSON.stringify(ENV), ...(told.inputs ?? [])],
     make: (folder) => {
       const made = turn.then(async () => {
         await run([...build, '-o', join(folder, program), told.package ?? '.']);
-        await also?.(folder, async (of) => JSON.parse(await run(['mod', 'download', '-json', `${of}@v${pinned(cwd, of)}`])).Dir);
+        await also?.(
+          folder,
+          async (of) => JSON.parse(await run(['mod', 'download', '-json', `${of}@v${pinned(cwd, of)}`])).Dir,
+        );
       });
       turn = made.catch(() => undefined);
       return made;

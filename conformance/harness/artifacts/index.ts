@@ -22,7 +22,15 @@ const VERSITYGW = 'github.com/versity/versitygw';
 const CLOUDNATIVE_PG = 'github.com/cloudnative-pg/cloudnative-pg';
 const BARMAN_PLUGIN = 'github.com/cloudnative-pg/plugin-barman-cloud';
 
-const COMPONENTS = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-proxy', 'kube-scheduler', 'kubectl', 'kubelet'];
+const COMPONENTS = [
+  'etcd',
+  'kube-apiserver',
+  'kube-controller-manager',
+  'kube-proxy',
+  'kube-scheduler',
+  'kubectl',
+  'kubelet',
+];
 
 /** API servers for acceptance tests, by the folder below go/: the oldest version that can be built, and the newest. */
 const API_SERVERS = ['apiserver-1.28', 'apiserver-1.36'];
@@ -36,8 +44,13 @@ export const API_SERVER_VERSIONS: readonly string[] = API_SERVERS.map((name) => 
 /** Linker flags that set the version of Kubernetes programs. */
 function kubernetesVersion(version: string): Record<string, string> {
   const [major, minor] = version.split('.');
-  return Object.fromEntries(['k8s.io/component-base/version', 'k8s.io/client-go/pkg/version']
-    .flatMap((of) => [[`${of}.gitVersion`, `v${version}`], [`${of}.gitMajor`, major], [`${of}.gitMinor`, minor]]));
+  return Object.fromEntries(
+    ['k8s.io/component-base/version', 'k8s.io/client-go/pkg/version'].flatMap((of) => [
+      [`${of}.gitVersion`, `v${version}`],
+      [`${of}.gitMajor`, major],
+      [`${of}.gitMinor`, minor],
+    ]),
+  );
 }
 
 /** etcd and Kubernetes. `bin` is the folder with etcd, kube-apiserver, kube-controller-manager, kube-proxy, kube-scheduler, kubectl and kubelet. */
@@ -56,7 +69,13 @@ export async function kube(): Promise<{ readonly bin: string; readonly version: 
 export async function apiServer(version: string): Promise<{ readonly program: string; readonly version: string }> {
   const name = API_SERVERS[API_SERVER_VERSIONS.indexOf(version)];
   if (!name) throw new Error(`there is no API server ${version}. Use ${API_SERVER_VERSIONS.join(' or ')}.`);
-  const folder = await goProgram({ name, program: 'kube-apiserver', module: KUBERNETES, variables: kubernetesVersion, tags: 'providerless' });
+  const folder = await goProgram({
+    name,
+    program: 'kube-apiserver',
+    module: KUBERNETES,
+    variables: kubernetesVersion,
+    tags: 'providerless',
+  });
   return { program: join(folder, 'kube-apiserver'), version };
 }
 
@@ -71,7 +90,11 @@ export async function certManager(): Promise<{ readonly program: string; readonl
   const folder = await goProgram({
     name: 'cert-manager',
     module: CERT_MANAGER,
-    also: async (to, source) => writeFileSync(join(to, crds), joined(yamlFiles(join(await source(CERT_MANAGER), 'deploy/crds')).map(withoutTemplates))),
+    also: async (to, source) =>
+      writeFileSync(
+        join(to, crds),
+        joined(yamlFiles(join(await source(CERT_MANAGER), 'deploy/crds')).map(withoutTemplates)),
+      ),
     inputs: [crds, withoutTemplates.toString()],
   });
   return { program: join(folder, 'cert-manager'), crds: join(folder, crds) };
@@ -80,7 +103,11 @@ export async function certManager(): Promise<{ readonly program: string; readonl
 /** The module contains the CRDs as Helm templates. Only their labels, annotations and comments are templated, which the API server does not need. */
 function withoutTemplates(crd: string): string {
   const plain = crd.replace(/^ {2}(# START annotations|labels:)[^]*?(?=^spec:)/m, '').replace(/^#.*\n/gm, '');
-  if (plain.includes('{{')) throw new Error('cert-manager: deploy/crds: got a template in a definition, expected it in metadata alone; mend withoutTemplates');
+  if (plain.includes('{{')) {
+    throw new Error(
+      'cert-manager: deploy/crds: got a template in a definition, expected it in metadata alone; mend withoutTemplates',
+    );
+  }
   return plain;
 }
 
@@ -110,12 +137,14 @@ export const KUSTOMIZE_CONTROLLER_VERSION = pinned('kustomize-controller', KUSTO
 
 /** Flux's kustomize-controller and its CRD. */
 export async function kustomizeController(): Promise<{ readonly program: string; readonly crds: string }> {
-  const name = 'kustomize-controller', crds = 'crds.yaml';
+  const name = 'kustomize-controller',
+    crds = 'crds.yaml';
   const folder = await goProgram({
     name,
     module: KUSTOMIZE_CONTROLLER,
     package: KUSTOMIZE_CONTROLLER,
-    also: async (to, source) => writeFileSync(join(to, crds), joined(yamlFiles(join(await source(KUSTOMIZE_CONTROLLER), 'config/crd/bases')))),
+    also: async (to, source) =>
+      writeFileSync(join(to, crds), joined(yamlFiles(join(await source(KUSTOMIZE_CONTROLLER), 'config/crd/bases')))),
     inputs: [crds],
   });
   return { program: join(folder, name), crds: join(folder, crds) };
@@ -150,7 +179,12 @@ export const PROMTOOL_VERSION = pinned('promtool', PROMETHEUS);
 /** promtool, which checks Prometheus rules and tests them with artificial series. Its version is that of the Go module: v0.316 is Prometheus 3.16. */
 export async function promtool(): Promise<{ readonly program: string }> {
   // Without service discovery for clouds, half of the source files remain.
-  const folder = await goProgram({ name: 'promtool', module: PROMETHEUS, package: `${PROMETHEUS}/cmd/promtool`, tags: 'remove_all_sd' });
+  const folder = await goProgram({
+    name: 'promtool',
+    module: PROMETHEUS,
+    package: `${PROMETHEUS}/cmd/promtool`,
+    tags: 'remove_all_sd',
+  });
   return { program: join(folder, 'promtool') };
 }
 
@@ -185,7 +219,12 @@ export const VERSITYGW_VERSION = pinned('versitygw', VERSITYGW);
 
 /** versitygw, an S3-compatible object store that keeps objects as files. */
 export async function versitygw(): Promise<{ readonly program: string }> {
-  return { program: join(await goProgram({ name: 'versitygw', module: VERSITYGW, package: `${VERSITYGW}/cmd/versitygw` }), 'versitygw') };
+  return {
+    program: join(
+      await goProgram({ name: 'versitygw', module: VERSITYGW, package: `${VERSITYGW}/cmd/versitygw` }),
+      'versitygw',
+    ),
+  };
 }
 
 export const CLOUDNATIVE_PG_VERSION = pinned('cloudnative-pg', CLOUDNATIVE_PG);
@@ -228,11 +267,17 @@ async function copied(from: string, to: string): Promise<void> {
 
 /** Returns the documents of the YAML files in a folder. */
 function yamlFiles(folder: string): string[] {
-  return readdirSync(folder).filter((name) => name.endsWith('.yaml') && name !== 'kustomization.yaml').sort().map((name) => readFileSync(join(folder, name), 'utf8'));
+  return readdirSync(folder)
+    .filter((name) => name.endsWith('.yaml') && name !== 'kustomization.yaml')
+    .sort()
+    .map((name) => readFileSync(join(folder, name), 'utf8'));
 }
 
 function joined(documents: readonly string[]): string {
-  return documents.map((each) => each.trimEnd().replace(/^---\n/, '')).join('\n---\n').concat('\n');
+  return documents
+    .map((each) => each.trimEnd().replace(/^---\n/, ''))
+    .join('\n---\n')
+    .concat('\n');
 }
 
 /** Builds an artifact by name, and returns its folder. */
@@ -243,7 +288,9 @@ export const ARTIFACTS: Readonly<Record<string, () => Promise<string>>> = {
   'coredns': async () => dirname((await coredns()).program),
   'cert-manager': async () => dirname((await certManager()).program),
   'network-policies': async () => dirname((await networkPolicies()).program),
-  ...Object.fromEntries(API_SERVERS.map((name, i) => [name, async () => dirname((await apiServer(API_SERVER_VERSIONS[i])).program)])),
+  ...Object.fromEntries(
+    API_SERVERS.map((name, i) => [name, async () => dirname((await apiServer(API_SERVER_VERSIONS[i])).program)]),
+  ),
   'kwok': async () => dirname((await kwok()).program),
   'argocd': async () => (await argoCd()).bin,
   'kustomize-controller': async () => dirname((await kustomizeController()).program),
@@ -256,6 +303,11 @@ export const ARTIFACTS: Readonly<Record<string, () => Promise<string>>> = {
 
 /** Returns descriptions of the tools that this machine lacks to build all artifacts. */
 export function missing(): string[] {
-  const versions = Object.keys(ARTIFACTS).filter((name) => name !== 'tools').map(goNeeded);
-  return lacking({ go: versions.reduce((highest, version) => (atLeast(version, highest) ? version : highest)), debian: true });
+  const versions = Object.keys(ARTIFACTS)
+    .filter((name) => name !== 'tools')
+    .map(goNeeded);
+  return lacking({
+    go: versions.reduce((highest, version) => (atLeast(version, highest) ? version : highest)),
+    debian: true,
+  });
 }

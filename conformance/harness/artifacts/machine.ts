@@ -21,12 +21,23 @@ export function lacking(needs: Needs): string[] {
   if (platform !== 'linux') lacks.push(`got ${platform}, expected Linux; run it in a virtual machine with Linux`);
   if (needs.go) {
     const go = /^go(\d+\.\d+(?:\.\d+)?)/.exec(said('go', 'env', 'GOVERSION') ?? '')?.[1];
-    if (!go) lacks.push(`got no Go on the PATH, expected ${needs.go} or later; install it from go.dev/dl or your distribution`);
-    else if (!atLeast(go, needs.go)) lacks.push(`got Go ${go}, expected ${needs.go} or later; upgrade it`);
+    if (!go) {
+      lacks.push(
+        `got no Go on the PATH, expected ${needs.go} or later; install it from go.dev/dl or your distribution`,
+      );
+    } else if (!atLeast(go, needs.go)) {
+      lacks.push(`got Go ${go}, expected ${needs.go} or later; upgrade it`);
+    }
   }
   if (needs.debian) {
-    for (const [program, option] of [['apt-get', '--version'], ['dpkg', '--version'], ['unshare', '--version']]) {
-      if (said(program, option) === undefined) lacks.push(`got no ${program} on the PATH, expected Debian or Ubuntu; run it there`);
+    for (const [program, option] of [
+      ['apt-get', '--version'],
+      ['dpkg', '--version'],
+      ['unshare', '--version'],
+    ]) {
+      if (said(program, option) === undefined) {
+        lacks.push(`got no ${program} on the PATH, expected Debian or Ubuntu; run it there`);
+      }
     }
     const user = process.getuid?.();
     if (user !== 0) lacks.push(`got user ${user}, expected root, because only root can create namespaces; use sudo`);
@@ -44,7 +55,11 @@ export function atLeast(version: string, other: string): boolean {
 /** Returns the output of a program, or undefined if it does not exist. */
 function said(program: string, ...args: string[]): string | undefined {
   try {
-    return execFileSync(program, args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'], env: { ...process.env, GOTOOLCHAIN: 'local' } });
+    return execFileSync(program, args, {
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'ignore'],
+      env: { ...process.env, GOTOOLCHAIN: 'local' },
+    });
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === 'ENOENT' ? undefined : '';
   }

@@ -12,18 +12,21 @@ const SECONDS = 600;
 
 /** Returns the path of the program. */
 export async function prometheusServer(): Promise<string> {
-  return join(await artifact({
-    name: 'prometheus',
-    inputs: [{ path: DOWNLOAD }, arch()],
-    make: async (folder) => {
-      const work = mkdtempSync(join(folder, 'work-'));
-      await command('bash', [DOWNLOAD, work, 'prometheus'], { seconds: SECONDS });
-      const archive = readdirSync(work).find((name) => name.startsWith('prometheus_'))!;
-      await command('dpkg-deb', ['--extract', join(work, archive), join(work, 'root')], { seconds: SECONDS });
-      copyFileSync(join(work, 'root/usr/bin/prometheus'), join(folder, 'prometheus'));
-      rmSync(work, { recursive: true });
-    },
-  }), 'prometheus');
+  return join(
+    await artifact({
+      name: 'prometheus',
+      inputs: [{ path: DOWNLOAD }, arch()],
+      make: async (folder) => {
+        const work = mkdtempSync(join(folder, 'work-'));
+        await command('bash', [DOWNLOAD, work, 'prometheus'], { seconds: SECONDS });
+        const archive = readdirSync(work).find((name) => name.startsWith('prometheus_'))!;
+        await command('dpkg-deb', ['--extract', join(work, archive), join(work, 'root')], { seconds: SECONDS });
+        copyFileSync(join(work, 'root/usr/bin/prometheus'), join(folder, 'prometheus'));
+        rmSync(work, { recursive: true });
+      },
+    }),
+    'prometheus',
+  );
 }
 
 /** Returns the path of the program. */

@@ -4,7 +4,18 @@ import * as fs from 'fs';
 import * as path from 'path';
 import { argoCdArgv, INSTALLED } from './argo-cd';
 import { nodeCgroup, processesIn } from './cgroups';
-import { apiServerArgv, ApiServerOptions, controllerManagerArgv, Gates, NODE_GRACE_SECONDS, schedulerArgv, signServer, startDns, startEtcd, startProxy } from './control-plane';
+import {
+  apiServerArgv,
+  ApiServerOptions,
+  controllerManagerArgv,
+  Gates,
+  NODE_GRACE_SECONDS,
+  schedulerArgv,
+  signServer,
+  startDns,
+  startEtcd,
+  startProxy,
+} from './control-plane';
 import { FAKE } from './fake-nodes';
 import { fluxArgv, SOURCES } from './flux';
 import { imageStore } from './image-store';
@@ -37,12 +48,18 @@ export class LocalCluster {
   }
 
   public get api(): Api {
-    if (!this.opened) { throw new Error('the cluster has not been started yet'); }
+    if (!this.opened) {
+      throw new Error('the cluster has not been started yet');
+    }
     return this.opened;
   }
 
-  public get kubectl(): string { return path.join(this.parts.kube, 'kubectl'); }
-  public get admin(): string { return path.join(this.parts.folder, 'admin.kubeconfig'); }
+  public get kubectl(): string {
+    return path.join(this.parts.kube, 'kubectl');
+  }
+  public get admin(): string {
+    return path.join(this.parts.folder, 'admin.kubeconfig');
+  }
 
   /** Starts the cluster and waits until it is Ready. Reports the duration of each step. */
   public async up(nodes: number, gates: Gates, said: (what: string) => void = () => {}): Promise<void> {
@@ -53,7 +70,9 @@ export class LocalCluster {
     startEtcd(this.parts, this.processes);
     this.processes.start('apiserver', apiServerArgv(this.pki, this.ownApiServer(gates)));
     const storing = imageStore(this.parts, this.processes);
-    this.opened = await this.answering('apiserver', () => Api.open(this.kubectl, this.admin, path.join(this.parts.folder, `api-${process.pid}.sock`)));
+    this.opened = await this.answering('apiserver', () =>
+      Api.open(this.kubectl, this.admin, path.join(this.parts.folder, `api-${process.pid}.sock`)),
+    );
     await this.untilReady(); // the controllers exit if this takes more than 10 s after their start
     said('API server responds');
     this.processes.start('controllers', controllerManagerArgv(this.parts, this.pki, this.admin, gates));
@@ -68,7 +87,11 @@ export class LocalCluster {
   }
 
   private untilReady(): Promise<void> {
-    return this.until('the API server is ready', async () => (await this.api.request('GET', '/readyz')).status === 200, 60);
+    return this.until(
+      'the API server is ready',
+      async () => (await this.api.request('GET', '/readyz')).status === 200,
+      60,
+    );
   }
 
   /** Applies the CRDs of cert-manager's release. */
@@ -78,7 +101,9 @@ export class LocalCluster {
 
   /** Applies the CRDs of the operators that the library supports. */
   public async installDefinitions(api: Api): Promise<void> {
-    for (const folder of this.parts.definitions) { await install(api, folder); }
+    for (const folder of this.parts.definitions) {
+      await install(api, folder);
+    }
   }
 
   /** Starts cert-manager, with its CRDs and controllers. */
@@ -91,7 +116,9 @@ export class LocalCluster {
   /** Starts Flux's kustomize-controller, with the CRDs that it needs. */
   public async startFlux(): Promise<void> {
     const { flux } = this.parts;
-    if (!flux) { throw new Error('this run has no Flux, because none of its suites needs it'); }
+    if (!flux) {
+      throw new Error('this run has no Flux, because none of its suites needs it');
+    }
     await install(this.api, flux.crds);
     await this.api.applyAll(SOURCES);
     this.processes.start('flux', fluxArgv(flux.program, this.admin, this.parts.folder));
@@ -104,14 +131,20 @@ export class LocalCluster {
   /** Starts Argo CD in its namespace, which must exist and contain the settings. */
   public async startArgoCd(): Promise<void> {
     const { argoCd } = this.parts;
-    if (!argoCd) { throw new Error('this run has no Argo CD, because none of its suites needs it'); }
+    if (!argoCd) {
+      throw new Error('this run has no Argo CD, because none of its suites needs it');
+    }
     await install(this.api, argoCd.crds);
     await this.api.applyAll(INSTALLED);
-    for (const [name, argv] of Object.entries(argoCdArgv(argoCd.bin, this.admin, this.parts.folder))) { this.processes.start(name, argv); }
+    for (const [name, argv] of Object.entries(argoCdArgv(argoCd.bin, this.admin, this.parts.folder))) {
+      this.processes.start(name, argv);
+    }
   }
 
   public async stopArgoCd(): Promise<void> {
-    for (const name of this.processes.names().filter((each) => each.startsWith('argocd-'))) { await this.processes.stop(name); }
+    for (const name of this.processes.names().filter((each) => each.startsWith('argocd-'))) {
+      await this.processes.stop(name);
+    }
   }
 
   /** Restarts the API server, the controllers and the scheduler with these feature gates. Pods are not affected. */
@@ -135,11 +168,17 @@ export class LocalCluster {
       await this.processes.stop(`containerd-${index}`, 'SIGKILL');
     }
     const killed = lost.flatMap((index) => [...processesIn(nodeCgroup(this.parts.run, index)), ...this.shims(index)]);
-    if (lost.length === 0) { throw new Error(`${zone} has no node`); }
+    if (lost.length === 0) {
+      throw new Error(`${zone} has no node`);
+    }
     killed.forEach(kill);
     const names = lost.map((n) => `node-${n}`);
-    await this.api.until(`${names.join(', ')} marked as lost`, { apiVersion: 'v1', kind: 'Node' },
-      (nodes) => !nodes.some((n) => names.includes(n.metadata.name) && condition(n, 'Ready')), 90);
+    await this.api.until(
+      `${names.join(', ')} marked as lost`,
+      { apiVersion: 'v1', kind: 'Node' },
+      (nodes) => !nodes.some((n) => names.includes(n.metadata.name) && condition(n, 'Ready')),
+      90,
+    );
   }
 
   /** Restarts the nodes of that zone. */
@@ -151,27 +190,39 @@ export class LocalCluster {
     }
     await Promise.all(back.map((index) => kubeletRuns(this.processes, index)));
     const names = back.map((n) => `node-${n}`);
-    await this.api.until(`${names.join(', ')} back`, { apiVersion: 'v1', kind: 'Node' },
-      (nodes) => nodes.filter((n) => names.includes(n.metadata.name) && condition(n, 'Ready')).length === names.length, 90);
+    await this.api.until(
+      `${names.join(', ')} back`,
+      { apiVersion: 'v1', kind: 'Node' },
+      (nodes) => nodes.filter((n) => names.includes(n.metadata.name) && condition(n, 'Ready')).length === names.length,
+      90,
+    );
   }
 
   /** Prevents pods from starting on the existing nodes until the returned function is called. The objects are still accepted and scheduled. */
   public async closeNodes(): Promise<() => void> {
     const names = (await this.api.list({ apiVersion: 'v1', kind: 'Node' })).map(({ metadata: { name } }) => name);
     const tell = (verb: 'cordon' | 'uncordon') => {
-      if (names.length === 0) { return; }
+      if (names.length === 0) {
+        return;
+      }
       const { code, err } = this.api.run(verb, ...names);
-      if (code !== 0) { throw new Error(`${verb} ${names}: ${err}`); }
+      if (code !== 0) {
+        throw new Error(`${verb} ${names}: ${err}`);
+      }
     };
     tell('cordon');
     return () => tell('uncordon');
   }
 
-  public zoneOfNode(node: string): string { return zoneOf(Number(/^node-(\d+)$/.exec(node)![1])); }
+  public zoneOfNode(node: string): string {
+    return zoneOf(Number(/^node-(\d+)$/.exec(node)![1]));
+  }
 
   /** Kills all processes of a container with SIGKILL. */
   public killContainer(pod: KubeObject, container: string): void {
-    const id = (pod.status.containerStatuses as { name: string; containerID: string }[]).find((c) => c.name === container)?.containerID?.replace(/^.*:\/\//, '');
+    const id = (pod.status.containerStatuses as { name: string; containerID: string }[])
+      .find((c) => c.name === container)
+      ?.containerID?.replace(/^.*:\/\//, '');
     const index = Number(/^node-(\d+)$/.exec(pod.spec.nodeName)![1]);
     const pids = id ? processesIn(nodeCgroup(this.parts.run, index), id) : [];
     if (pids.length === 0) {
@@ -183,18 +234,32 @@ export class LocalCluster {
   /** Empties the disk of a claim, to simulate a lost disk. */
   public async emptyVolume(namespace: string, claim: string): Promise<void> {
     const found = await this.api.get('v1', 'PersistentVolumeClaim', claim, namespace);
-    if (!found) { throw new Error(`there is no claim ${namespace}/${claim}`); }
+    if (!found) {
+      throw new Error(`there is no claim ${namespace}/${claim}`);
+    }
     const folder = volumeFolder(this.parts.folder, found);
     const entries = fs.readdirSync(folder);
-    if (entries.length === 0) { throw new Error(`the disk of ${namespace}/${claim} is already empty`); }
-    for (const entry of entries) { fs.rmSync(path.join(folder, entry), { recursive: true, force: true }); }
+    if (entries.length === 0) {
+      throw new Error(`the disk of ${namespace}/${claim} is already empty`);
+    }
+    for (const entry of entries) {
+      fs.rmSync(path.join(folder, entry), { recursive: true, force: true });
+    }
   }
 
   /** Starts kwok for fake nodes only. It only renews leases if a duration is set, four times in that duration. */
   public startKwok(): void {
-    if (!this.parts.kwok) { throw new Error('this run has no kwok, because none of its suites needs it'); }
-    this.processes.start('kwok', [this.parts.kwok.program, `--kubeconfig=${this.admin}`, `--config=${this.parts.kwok.stages}`,
-      '--manage-all-nodes=false', `--manage-nodes-with-annotation-selector=${FAKE}`, `--node-lease-duration-seconds=${NODE_GRACE_SECONDS}`]);
+    if (!this.parts.kwok) {
+      throw new Error('this run has no kwok, because none of its suites needs it');
+    }
+    this.processes.start('kwok', [
+      this.parts.kwok.program,
+      `--kubeconfig=${this.admin}`,
+      `--config=${this.parts.kwok.stages}`,
+      '--manage-all-nodes=false',
+      `--manage-nodes-with-annotation-selector=${FAKE}`,
+      `--node-lease-duration-seconds=${NODE_GRACE_SECONDS}`,
+    ]);
   }
 
   /** Delays the volume of a claim, which may not exist yet, until releaseVolume() is called. */
@@ -205,45 +270,69 @@ export class LocalCluster {
   public async releaseVolume(namespace: string, claim: string): Promise<void> {
     fs.rmSync(holdFile(this.parts.folder, namespace, claim));
     const found = await this.api.get('v1', 'PersistentVolumeClaim', claim, namespace);
-    if (found) { await provision(this.api, this.parts.folder, found); }
+    if (found) {
+      await provision(this.api, this.parts.folder, found);
+    }
   }
 
   /** Starts another API server with a separate etcd for acceptance tests, without controllers and nodes. */
   public async apiServer(version: string, port: number): Promise<Api> {
     const name = `apiserver-${version}`;
     startEtcd(this.parts, this.processes, `etcd-${version}`, port + 1000);
-    this.processes.start(name, apiServerArgv(this.pki, { program: this.parts.apiServers[version], port, etcdPort: port + 1000 }));
+    this.processes.start(
+      name,
+      apiServerArgv(this.pki, { program: this.parts.apiServers[version], port, etcdPort: port + 1000 }),
+    );
     const kubeconfig = path.join(this.parts.folder, `${name}.kubeconfig`);
     fs.writeFileSync(kubeconfig, fs.readFileSync(this.admin, 'utf8').replace(':6443', `:${port}`), { mode: 0o600 });
     return this.answering(name, async () => {
       const api = await Api.open(this.kubectl, kubeconfig, path.join(this.parts.folder, `${name}.sock`));
-      await this.until(`API server ${version} is ready`, async () => (await api.request('GET', '/readyz')).status === 200, 60);
+      await this.until(
+        `API server ${version} is ready`,
+        async () => (await api.request('GET', '/readyz')).status === 200,
+        60,
+      );
       return api;
     });
   }
 
   /** Waits for a condition that can't be watched. */
   public async until(what: string, holds: () => Promise<boolean>, seconds: number): Promise<void> {
-    for (const end = Date.now() + seconds * 1000; !await holds().catch(() => false);) {
-      if (Date.now() > end) { throw new Error(`not in ${seconds} s: ${what}`); }
+    for (const end = Date.now() + seconds * 1000; !(await holds().catch(() => false));) {
+      if (Date.now() > end) {
+        throw new Error(`not in ${seconds} s: ${what}`);
+      }
       await new Promise((go) => setTimeout(go, 100));
     }
   }
 
   private async addNodes(store: string, count: number, gates: Gates): Promise<void> {
     const from = this.nodes().length;
-    for (let index = from; index < count; index++) { await startNode(this.parts, this.processes, this.pki, store, index, gates); }
-    for (let index = from; index < count; index++) { await kubeletRuns(this.processes, index); }
+    for (let index = from; index < count; index++) {
+      await startNode(this.parts, this.processes, this.pki, store, index, gates);
+    }
+    for (let index = from; index < count; index++) {
+      await kubeletRuns(this.processes, index);
+    }
     await this.nodesReady(count);
-    if (from === 0 && count > 0) { await enforcePolicies(this.parts, this.processes, this.admin); }
+    if (from === 0 && count > 0) {
+      await enforcePolicies(this.parts, this.processes, this.admin);
+    }
   }
 
   private async nodesReady(count: number): Promise<void> {
-    await this.api.until(`${count} nodes are Ready`, { apiVersion: 'v1', kind: 'Node' }, (nodes) => nodes.filter((n) => condition(n, 'Ready')).length === count, 90,
-      (nodes) => `${nodes.map((n) => n.metadata.name)}; kubelet-0: ${this.processes.tail('kubelet-0', 3)}`);
+    await this.api.until(
+      `${count} nodes are Ready`,
+      { apiVersion: 'v1', kind: 'Node' },
+      (nodes) => nodes.filter((n) => condition(n, 'Ready')).length === count,
+      90,
+      (nodes) => `${nodes.map((n) => n.metadata.name)}; kubelet-0: ${this.processes.tail('kubelet-0', 3)}`,
+    );
   }
 
-  public processEnv(): NodeJS.ProcessEnv { return { ...process.env, ...this.parts.env }; }
+  public processEnv(): NodeJS.ProcessEnv {
+    return { ...process.env, ...this.parts.env };
+  }
 
   private ownApiServer(gates: Gates): ApiServerOptions {
     return { program: path.join(this.parts.kube, 'kube-apiserver'), gates };
@@ -251,8 +340,12 @@ export class LocalCluster {
 
   private async answering<T>(name: string, ask: () => Promise<T>): Promise<T> {
     for (const end = Date.now() + 120_000; ;) {
-      try { return await ask(); } catch (failed) {
-        if (Date.now() > end || !this.processes.running(name)) { throw new Error(`${name}: ${failed}\n${this.processes.tail(name)}`); }
+      try {
+        return await ask();
+      } catch (failed) {
+        if (Date.now() > end || !this.processes.running(name)) {
+          throw new Error(`${name}: ${failed}\n${this.processes.tail(name)}`);
+        }
         await new Promise((go) => setTimeout(go, 200));
       }
     }
@@ -260,23 +353,41 @@ export class LocalCluster {
 
   private shims(index: number): number[] {
     const sock = path.join(this.parts.folder, `node-${index}`, 'containerd.sock');
-    return execFileSync('ps', ['-eo', 'pid,args'], { encoding: 'utf8' }).split('\n')
-      .filter((l) => l.includes('containerd-shim') && l.includes(sock)).map((l) => Number(l.trim().split(' ')[0]));
+    return execFileSync('ps', ['-eo', 'pid,args'], { encoding: 'utf8' })
+      .split('\n')
+      .filter((l) => l.includes('containerd-shim') && l.includes(sock))
+      .map((l) => Number(l.trim().split(' ')[0]));
   }
 
   private nodes(): number[] {
-    return this.processes.names().map((n) => /^kubelet-(\d+)$/.exec(n)?.[1]).filter((n) => n !== undefined).map(Number).sort();
+    return this.processes
+      .names()
+      .map((n) => /^kubelet-(\d+)$/.exec(n)?.[1])
+      .filter((n) => n !== undefined)
+      .map(Number)
+      .sort();
   }
 }
 
 function kill(pid: number): void {
-  try { process.kill(pid, 'SIGKILL'); } catch { /* it has already ended */ }
+  try {
+    process.kill(pid, 'SIGKILL');
+  } catch {
+    /* it has already ended */
+  }
 }
 
 /** Applies the CRDs of a file or folder, and waits until the API server serves them. */
 async function install(api: Api, at: string): Promise<void> {
   // an earlier suite may have used CRDs with the same names
   const applied = api.run('apply', '--server-side', '--force-conflicts', '--validate=false', '-f', at);
-  if (applied.code !== 0) { throw new Error(`CRDs in ${at}: ${applied.err}`); }
-  for (const definition of await api.list({ apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition' })) { await api.served(definition); }
+  if (applied.code !== 0) {
+    throw new Error(`CRDs in ${at}: ${applied.err}`);
+  }
+  for (const definition of await api.list({
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+  })) {
+    await api.served(definition);
+  }
 }

@@ -17,15 +17,30 @@ export async function addFakeNodes(api: Api, count: number): Promise<void> {
       metadata: {
         name,
         annotations: { [ANNOTATION]: VALUE },
-        labels: { 'kubernetes.io/hostname': name, 'kubernetes.io/os': 'linux', [ZONE_LABEL]: zoneOf(index), 'topology.kubernetes.io/region': 'conformance' },
+        labels: {
+          'kubernetes.io/hostname': name,
+          'kubernetes.io/os': 'linux',
+          [ZONE_LABEL]: zoneOf(index),
+          'topology.kubernetes.io/region': 'conformance',
+        },
       },
     });
   }
   // Without leases the nodes are Ready until the node controller misses their heartbeat. Pods that it then marks as not ready remain in this state.
-  await api.until(`${count} fake nodes have a lease`, { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', namespace: 'kube-node-lease' },
-    (leases) => names.every((name) => leases.some((l) => l.metadata.name === name)), 60, (leases) => `leases of ${leases.map((l) => l.metadata.name).join(', ')}`);
-  await api.until(`${count} fake nodes are Ready`, { apiVersion: 'v1', kind: 'Node' }, (nodes) => nodes.filter((n) => isFake(n) && condition(n, 'Ready')).length === count, 60,
-    (nodes) => nodes.map((n) => `${n.metadata.name} ${condition(n, 'Ready')}`).join(', '));
+  await api.until(
+    `${count} fake nodes have a lease`,
+    { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', namespace: 'kube-node-lease' },
+    (leases) => names.every((name) => leases.some((l) => l.metadata.name === name)),
+    60,
+    (leases) => `leases of ${leases.map((l) => l.metadata.name).join(', ')}`,
+  );
+  await api.until(
+    `${count} fake nodes are Ready`,
+    { apiVersion: 'v1', kind: 'Node' },
+    (nodes) => nodes.filter((n) => isFake(n) && condition(n, 'Ready')).length === count,
+    60,
+    (nodes) => nodes.map((n) => `${n.metadata.name} ${condition(n, 'Ready')}`).join(', '),
+  );
 }
 
 export async function removeFakeNodes(api: Api): Promise<void> {

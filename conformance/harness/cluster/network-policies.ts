@@ -15,12 +15,21 @@ const PATIENCE_SECONDS = 60;
 /** Starts the enforcer, and waits for its first rules. The first node must exist. */
 export async function enforcePolicies(parts: Parts, processes: Processes, kubeconfig: string): Promise<void> {
   if (!fs.existsSync(BRIDGE_FILTER)) {
-    throw new Error('NetworkPolicies can\'t be enforced, because packets between pods would bypass iptables. Run modprobe br_netfilter.');
+    throw new Error(
+      "NetworkPolicies can't be enforced, because packets between pods would bypass iptables. Run modprobe br_netfilter.",
+    );
   }
   fs.writeFileSync(BRIDGE_FILTER, '1'); // a setting of this network namespace
-  processes.start(ENFORCER, [parts.networkPolicies, `--kubeconfig=${kubeconfig}`, '--node=node-0', `--service-cluster-ip-range=${SERVICE_NETWORK}`]);
+  processes.start(ENFORCER, [
+    parts.networkPolicies,
+    `--kubeconfig=${kubeconfig}`,
+    '--node=node-0',
+    `--service-cluster-ip-range=${SERVICE_NETWORK}`,
+  ]);
   for (const end = Date.now() + PATIENCE_SECONDS * 1000; !hasRules(parts);) {
-    if (Date.now() > end || !processes.running(ENFORCER)) { throw new Error(`the enforcer of NetworkPolicies wrote no rules: ${processes.tail(ENFORCER)}`); }
+    if (Date.now() > end || !processes.running(ENFORCER)) {
+      throw new Error(`the enforcer of NetworkPolicies wrote no rules: ${processes.tail(ENFORCER)}`);
+    }
     await new Promise((go) => setTimeout(go, 200));
   }
 }
@@ -31,5 +40,8 @@ export function enforcesPolicies(parts: Parts, processes: Processes): boolean {
 }
 
 function hasRules({ env }: Parts): boolean {
-  return spawnSync('iptables', ['--wait', '--list-rules', 'KUBE-ROUTER-FORWARD'], { env: { ...process.env, ...env } }).status === 0;
+  return (
+    spawnSync('iptables', ['--wait', '--list-rules', 'KUBE-ROUTER-FORWARD'], { env: { ...process.env, ...env } })
+      .status === 0
+  );
 }

@@ -16,7 +16,9 @@ export function podRange(index: number): { readonly rangeStart: string; readonly
 export function raise(env: NodeJS.ProcessEnv): void {
   const ip = (...args: string[]) => execFileSync('ip', args, { env, stdio: ['ignore', 'ignore', 'pipe'] });
   if (execFileSync('ip', ['-o', 'link'], { env, encoding: 'utf8' }).trim().split('\n').length > 1) {
-    throw new Error('this network namespace has other interfaces. The cluster needs a separate one, which npm run conformance creates.');
+    throw new Error(
+      'this network namespace has other interfaces. The cluster needs a separate one, which npm run conformance creates.',
+    );
   }
   ip('link', 'set', 'lo', 'up');
   // A fixed MAC address. Otherwise the bridge uses the lowest one of its ports, which changes with the pods. The ARP caches of the pods

@@ -51,7 +51,9 @@ export function writeParts(parts: Parts): void {
 export async function completeParts(folder: string): Promise<Parts> {
   for (;;) {
     const parts = readParts(folder);
-    if (parts.complete) { return parts; }
+    if (parts.complete) {
+      return parts;
+    }
     await new Promise((go) => setTimeout(go, 500));
   }
 }

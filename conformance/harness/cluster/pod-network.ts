@@ -13,24 +13,36 @@ const LOOPBACK = /^(0100007F|0{16}FFFF00000100007F|0{24}01000000):/;
 
 export class PodNetwork {
   public static async of(cluster: LocalCluster, { metadata, status }: KubeObject): Promise<PodNetwork> {
-    const all = await ip(cluster, '-all', 'netns', 'exec', 'ip', '-oneline', 'address').catch(({ stdout }) => String(stdout)); // pods may end meanwhile
+    const all = await ip(cluster, '-all', 'netns', 'exec', 'ip', '-oneline', 'address').catch(({ stdout }) =>
+      String(stdout),
+    ); // pods may end meanwhile
     const own = all.split('netns: ').find((text) => text.includes(` ${status.podIP}/`));
-    if (!own) { throw new Error(`${metadata.name}: no network namespace has its address ${status.podIP}`); }
+    if (!own) {
+      throw new Error(`${metadata.name}: no network namespace has its address ${status.podIP}`);
+    }
     return new PodNetwork(cluster, own.split('\n')[0]);
   }
 
-  private constructor(private readonly cluster: LocalCluster, private readonly name: string) {}
+  private constructor(
+    private readonly cluster: LocalCluster,
+    private readonly name: string,
+  ) {}
 
   /** Returns the TCP ports on which the pod listens for other pods. */
   public async listeningPorts(): Promise<number[]> {
-    const sockets = (await this.run('cat', '/proc/net/tcp', '/proc/net/tcp6')).split('\n').map((line) => line.trim().split(/\s+/));
+    const sockets = (await this.run('cat', '/proc/net/tcp', '/proc/net/tcp6'))
+      .split('\n')
+      .map((line) => line.trim().split(/\s+/));
     const listening = sockets.filter(([, local, , state]) => state === LISTENING && !LOOPBACK.test(local));
     return [...new Set(listening.map(([, local]) => parseInt(local.split(':')[1], 16)))].sort((a, b) => a - b);
   }
 
   /** Whether the pod can open a TCP connection. */
   public connects(address: string, port: number): Promise<boolean> {
-    return this.run('timeout', String(CONNECT_SECONDS), 'bash', '-c', `exec 3<>/dev/tcp/${address}/${port}`).then(() => true, () => false);
+    return this.run('timeout', String(CONNECT_SECONDS), 'bash', '-c', `exec 3<>/dev/tcp/${address}/${port}`).then(
+      () => true,
+      () => false,
+    );
   }
 
   private run(...command: string[]): Promise<string> {

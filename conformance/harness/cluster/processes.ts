@@ -4,17 +4,29 @@ import { spawn } from 'child_process';
 import * as fs from 'fs';
 import * as path from 'path';
 
-interface Started { readonly argv: string[]; readonly env: Record<string, string>; readonly pid: number }
+interface Started {
+  readonly argv: string[];
+  readonly env: Record<string, string>;
+  readonly pid: number;
+}
 
 export class Processes {
-  public constructor(private readonly run: string, private readonly env: Record<string, string>) {
+  public constructor(
+    private readonly run: string,
+    private readonly env: Record<string, string>,
+  ) {
     fs.mkdirSync(path.join(run, 'processes'), { recursive: true });
     fs.mkdirSync(path.join(run, 'log'), { recursive: true });
   }
 
   public start(name: string, argv: readonly string[]): void {
     const log = fs.openSync(path.join(this.run, 'log', `${name}.log`), 'a');
-    const child = spawn(argv[0], argv.slice(1), { cwd: this.run, detached: true, env: { ...process.env, ...this.env }, stdio: ['ignore', log, log] });
+    const child = spawn(argv[0], argv.slice(1), {
+      cwd: this.run,
+      detached: true,
+      env: { ...process.env, ...this.env },
+      stdio: ['ignore', log, log],
+    });
     fs.closeSync(log);
     child.on('error', (failed) => fs.appendFileSync(this.logOf(name), `${failed}\n`));
     child.unref();
@@ -32,10 +44,14 @@ export class Processes {
 
   public async stop(name: string, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
     const { pid } = this.read(name);
-    if (!alive(pid)) { return; }
+    if (!alive(pid)) {
+      return;
+    }
     process.kill(pid, signal);
     for (const end = Date.now() + 20_000; alive(pid);) {
-      if (Date.now() > end) { process.kill(pid, 'SIGKILL'); }
+      if (Date.now() > end) {
+        process.kill(pid, 'SIGKILL');
+      }
       await new Promise((go) => setTimeout(go, 20));
     }
   }
@@ -47,17 +63,27 @@ export class Processes {
 
   /** The last lines of its log, for errors. */
   public tail(name: string, lines = 15): string {
-    return fs.existsSync(this.logOf(name)) ? fs.readFileSync(this.logOf(name), 'utf8').split('\n').slice(-lines).join('\n') : 'no log';
+    return fs.existsSync(this.logOf(name))
+      ? fs.readFileSync(this.logOf(name), 'utf8').split('\n').slice(-lines).join('\n')
+      : 'no log';
   }
 
   public running(name: string): boolean {
     return alive(this.read(name).pid);
   }
 
-  private logOf(name: string): string { return path.join(this.run, 'log', `${name}.log`); }
-  private file(name: string): string { return path.join(this.run, 'processes', `${name}.json`); }
-  private read(name: string): Started { return JSON.parse(fs.readFileSync(this.file(name), 'utf8')); }
-  private write(name: string, started: Started): void { fs.writeFileSync(this.file(name), JSON.stringify(started)); }
+  private logOf(name: string): string {
+    return path.join(this.run, 'log', `${name}.log`);
+  }
+  private file(name: string): string {
+    return path.join(this.run, 'processes', `${name}.json`);
+  }
+  private read(name: string): Started {
+    return JSON.parse(fs.readFileSync(this.file(name), 'utf8'));
+  }
+  private write(name: string, started: Started): void {
+    fs.writeFileSync(this.file(name), JSON.stringify(started));
+  }
 }
 
 /** Whether a process is running. Zombies don't count. */

@@ -12,5 +12,10 @@ export function zoneOf(index: number): string {
 
 /** Returns the zone of each node, from the API server. */
 export async function zonesOfNodes(api: Api): Promise<Map<string, string>> {
-  return new Map((await api.list({ apiVersion: 'v1', kind: 'Node' })).map((n) => [n.metadata.name, n.metadata.labels?.[ZONE_LABEL] ?? '']));
+  return new Map(
+    (await api.list({ apiVersion: 'v1', kind: 'Node' })).map((n) => [
+      n.metadata.name,
+      n.metadata.labels?.[ZONE_LABEL] ?? '',
+    ]),
+  );
 }

@@ -10,6 +10,11 @@ export const RESTRICTED = [
 
 /** Spreads the pods with these labels evenly over the zones. */
 export function overZones(matchLabels: Record<string, string>): JsonPatch {
-  const constraint = { topologyKey: ZONE_LABEL, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule', labelSelector: { matchLabels } };
+  const constraint = {
+    topologyKey: ZONE_LABEL,
+    maxSkew: 1,
+    whenUnsatisfiable: 'DoNotSchedule',
+    labelSelector: { matchLabels },
+  };
   return JsonPatch.add('/spec/template/spec/topologySpreadConstraints', [constraint]);
 }

@@ -3,5 +3,7 @@ export class Broken extends Error {}
 
 /** Throws a Broken error with this message unless the condition holds. */
 export function expected(holds: boolean, otherwise: string): void {
-  if (!holds) { throw new Broken(otherwise); }
+  if (!holds) {
+    throw new Broken(otherwise);
+  }
 }

@@ -19,11 +19,17 @@ export interface Access {
 }
 
 /** Runs the control for any number of systems of an installation. It also works in a namespace that is restricted, has a quota, and denies by default. */
-export async function onlyGrantedPodsConnect(cluster: LocalCluster, namespace: string, accesses: readonly Access[]): Promise<Figures> {
+export async function onlyGrantedPodsConnect(
+  cluster: LocalCluster,
+  namespace: string,
+  accesses: readonly Access[],
+): Promise<Figures> {
   const stranger = await Stranger.start(cluster, namespace);
   try {
     let refusedPorts = 0;
-    for (const access of accesses) { refusedPorts += await stranger.isRefused(access); }
+    for (const access of accesses) {
+      refusedPorts += await stranger.isRefused(access);
+    }
     return { systems: accesses.length, refusedPorts };
   } finally {
     await stranger.remove();
@@ -35,11 +41,19 @@ export class Stranger {
   public static async start(cluster: LocalCluster, namespace: string): Promise<Stranger> {
     const stranger = new Stranger(cluster, namespace);
     await cluster.api.applyAll(stranger.objects);
-    await cluster.api.until('the stranger runs', { apiVersion: 'v1', kind: 'Pod', namespace, labels: `app=${NAME}` }, (pods) => pods.some(isReady), PATIENCE_SECONDS);
+    await cluster.api.until(
+      'the stranger runs',
+      { apiVersion: 'v1', kind: 'Pod', namespace, labels: `app=${NAME}` },
+      (pods) => pods.some(isReady),
+      PATIENCE_SECONDS,
+    );
     return stranger;
   }
 
-  private constructor(private readonly cluster: LocalCluster, private readonly namespace: string) {}
+  private constructor(
+    private readonly cluster: LocalCluster,
+    private readonly namespace: string,
+  ) {}
 
   /**
    * Checks that the stranger is refused on each port on which a server listens, and returns their number. A refusal looks like a closed port, so the granted
@@ -55,14 +69,20 @@ export class Stranger {
       const open = await Promise.all(ports.map((port) => network.connects(server.status.podIP, port)));
       return ports.filter((_, i) => open[i]);
     };
-    const connects = (from: KubeObject) => this.cluster.until(`${from.metadata.name} connects to ${server.metadata.name} on one of the ports ${ports}`,
-      async () => (await openPorts(from)).length > 0, PATIENCE_SECONDS);
+    const connects = (from: KubeObject) =>
+      this.cluster.until(
+        `${from.metadata.name} connects to ${server.metadata.name} on one of the ports ${ports}`,
+        async () => (await openPorts(from)).length > 0,
+        PATIENCE_SECONDS,
+      );
 
     await connects(client);
     const forStranger = await openPorts(stranger);
     expected(forStranger.length === 0, `a pod without a grant connects to ${server.metadata.name} on ${forStranger}`);
 
-    const admission = this.policy(`${NAME}-to-${server.metadata.name}`, server.metadata.labels!, { ingress: [{ from: [{ podSelector: { matchLabels: { app: NAME } } }] }] });
+    const admission = this.policy(`${NAME}-to-${server.metadata.name}`, server.metadata.labels!, {
+      ingress: [{ from: [{ podSelector: { matchLabels: { app: NAME } } }] }],
+    });
     await this.cluster.api.apply(admission);
     try {
       await connects(stranger);
@@ -73,13 +93,20 @@ export class Stranger {
   }
 
   public async remove(): Promise<void> {
-    for (const object of this.objects) { await this.cluster.api.delete(object, { gracePeriodSeconds: 0 }); }
+    for (const object of this.objects) {
+      await this.cluster.api.delete(object, { gracePeriodSeconds: 0 });
+    }
   }
 
   private async running(name: string): Promise<KubeObject[]> {
     const all = await this.cluster.api.list({ apiVersion: 'v1', kind: 'Pod', namespace: this.namespace });
-    const pods = all.filter(({ metadata, status }) => metadata.name.startsWith(name) && status.phase === 'Running' && !metadata.deletionTimestamp);
-    if (pods.length === 0) { throw new Error(`no pod ${name} runs in ${this.namespace}`); }
+    const pods = all.filter(
+      ({ metadata, status }) =>
+        metadata.name.startsWith(name) && status.phase === 'Running' && !metadata.deletionTimestamp,
+    );
+    if (pods.length === 0) {
+      throw new Error(`no pod ${name} runs in ${this.namespace}`);
+    }
     return pods;
   }
 
@@ -92,18 +119,25 @@ export class Stranger {
       spec: {
         automountServiceAccountToken: false,
         securityContext: { runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } },
-        containers: [{
-          name: NAME,
-          image: PAUSE_IMAGE,
-          resources: { requests: size, limits: size },
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
-        }],
+        containers: [
+          {
+            name: NAME,
+            image: PAUSE_IMAGE,
+            resources: { requests: size, limits: size },
+            securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
+          },
+        ],
       },
     };
     return [this.policy(NAME, { app: NAME }, { egress: [{}], policyTypes: ['Egress'] }), pod];
   }
 
   private policy(name: string, matchLabels: Record<string, string>, rules: object): KubeObject {
-    return { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name, namespace: this.namespace }, spec: { podSelector: { matchLabels }, ...rules } };
+    return {
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'NetworkPolicy',
+      metadata: { name, namespace: this.namespace },
+      spec: { podSelector: { matchLabels }, ...rules },
+    };
   }
 }

@@ -22,8 +22,18 @@ export async function exporterJar(): Promise<string> {
     title: `the JMX exporter ${EXPORTER_VERSION}`,
     inputs: [EXPORTER_VERSION, PLUGIN],
     make: async (to) => {
-      await command('mvn', ['--batch-mode', '--quiet', `${PLUGIN}:copy`, `-Dartifact=io.prometheus.jmx:${JAR}:${EXPORTER_VERSION}`, `-DoutputDirectory=${to}`,
-        '-Dmdep.stripVersion=true'], { seconds: SECONDS });
+      await command(
+        'mvn',
+        [
+          '--batch-mode',
+          '--quiet',
+          `${PLUGIN}:copy`,
+          `-Dartifact=io.prometheus.jmx:${JAR}:${EXPORTER_VERSION}`,
+          `-DoutputDirectory=${to}`,
+          '-Dmdep.stripVersion=true',
+        ],
+        { seconds: SECONDS },
+      );
     },
   });
   return join(folder, `${JAR}.jar`);
@@ -33,18 +43,29 @@ export async function exporterJar(): Promise<string> {
 export async function exporterImage(): Promise<string> {
   const base = await baseLayer();
   const jar = await exporterJar();
-  return join(await artifact({
-    name: 'image-jmx-exporter',
-    title: `the image of the JMX exporter ${EXPORTER_VERSION}`,
-    inputs: [{ path: __filename }, { path: join(__dirname, '../../images/image.ts') }, basename(dirname(base)), { path: jar }],
-    make: async (folder) => {
-      const root = mkdtempSync(join(folder, 'root-'));
-      mkdirSync(join(root, 'layer'));
-      cpSync(jar, join(root, 'layer', `${JAR}.jar`));
-      await command('chmod', ['-R', 'u=rwX,go=rX', join(root, 'layer')], { seconds: SECONDS });
-      await dated(join(root, 'layer'));
-      await writeImage({ name: EXPORTER_IMAGE, layers: [base, join(root, 'layer')], env: baseEnv }, join(folder, 'image.tar'));
-      rmSync(root, { recursive: true });
-    },
-  }), 'image.tar');
+  return join(
+    await artifact({
+      name: 'image-jmx-exporter',
+      title: `the image of the JMX exporter ${EXPORTER_VERSION}`,
+      inputs: [
+        { path: __filename },
+        { path: join(__dirname, '../../images/image.ts') },
+        basename(dirname(base)),
+        { path: jar },
+      ],
+      make: async (folder) => {
+        const root = mkdtempSync(join(folder, 'root-'));
+        mkdirSync(join(root, 'layer'));
+        cpSync(jar, join(root, 'layer', `${JAR}.jar`));
+        await command('chmod', ['-R', 'u=rwX,go=rX', join(root, 'layer')], { seconds: SECONDS });
+        await dated(join(root, 'layer'));
+        await writeImage(
+          { name: EXPORTER_IMAGE, layers: [base, join(root, 'layer')], env: baseEnv },
+          join(folder, 'image.tar'),
+        );
+        rmSync(root, { recursive: true });
+      },
+    }),
+    'image.tar',
+  );
 }

@@ -30,7 +30,11 @@ export class Prometheus {
   private discovery?: NodeJS.Timeout;
 
   /** It uses `port` and the two next ones, on the loopback address. */
-  public constructor(private readonly cluster: LocalCluster, private readonly namespace: string, private readonly port: number) {
+  public constructor(
+    private readonly cluster: LocalCluster,
+    private readonly namespace: string,
+    private readonly port: number,
+  ) {
     this.folder = join(cluster.parts.folder, `prometheus-${namespace}`);
   }
 
@@ -40,26 +44,45 @@ export class Prometheus {
     const specOf = (wanted: string) => objects.find(({ kind }) => kind === wanted)!.spec;
     const { groups }: Rules = specOf('PrometheusRule');
     mkdirSync(folder, { recursive: true });
-    this.write('rules.yaml', { groups: groups.map((group) => ({ ...group, rules: group.rules.map((rule) => ({ ...rule, for: HELD })) })) });
+    this.write('rules.yaml', {
+      groups: groups.map((group) => ({ ...group, rules: group.rules.map((rule) => ({ ...rule, for: HELD })) })),
+    });
     this.write('prometheus.yaml', await this.configuration());
     await this.discover(specOf('PodMonitor'));
     this.discovery = setInterval(() => this.discover(specOf('PodMonitor')).catch(() => undefined), 2000).unref();
     cluster.processes.start(`kube-state-metrics-${namespace}`, [
-      await kubeStateMetrics(), `--kubeconfig=${cluster.admin}`, `--namespaces=${namespace}`, '--resources=cronjobs,jobs',
-      '--host=127.0.0.1', `--port=${port + 1}`, '--telemetry-host=127.0.0.1', `--telemetry-port=${port + 2}`,
+      await kubeStateMetrics(),
+      `--kubeconfig=${cluster.admin}`,
+      `--namespaces=${namespace}`,
+      '--resources=cronjobs,jobs',
+      '--host=127.0.0.1',
+      `--port=${port + 1}`,
+      '--telemetry-host=127.0.0.1',
+      `--telemetry-port=${port + 2}`,
     ]);
     cluster.processes.start(`prometheus-${namespace}`, [
-      await prometheusServer(), `--config.file=${folder}/prometheus.yaml`, `--storage.tsdb.path=${folder}/data`, `--web.listen-address=127.0.0.1:${port}`,
+      await prometheusServer(),
+      `--config.file=${folder}/prometheus.yaml`,
+      `--storage.tsdb.path=${folder}/data`,
+      `--web.listen-address=127.0.0.1:${port}`,
     ]);
-    await cluster.until('Prometheus scrapes kube-state-metrics', async () => (await this.query('kube_job_created')).length > 0, 60).catch((failed) => {
-      throw new Error(`${failed.message}\n${['prometheus', 'kube-state-metrics'].map((name) => cluster.processes.tail(`${name}-${namespace}`)).join('\n')}`);
-    });
+    await cluster
+      .until('Prometheus scrapes kube-state-metrics', async () => (await this.query('kube_job_created')).length > 0, 60)
+      .catch((failed) => {
+        throw new Error(
+          `${failed.message}\n${['prometheus', 'kube-state-metrics'].map((name) => cluster.processes.tail(`${name}-${namespace}`)).join('\n')}`,
+        );
+      });
   }
 
   public async stop(): Promise<void> {
-    if (!this.discovery) { return; }
+    if (!this.discovery) {
+      return;
+    }
     clearInterval(this.discovery);
-    for (const name of ['prometheus', 'kube-state-metrics']) { await this.cluster.processes.stop(`${name}-${this.namespace}`); }
+    for (const name of ['prometheus', 'kube-state-metrics']) {
+      await this.cluster.processes.stop(`${name}-${this.namespace}`);
+    }
   }
 
   public async query(expression: string): Promise<Series[]> {
@@ -68,27 +91,41 @@ export class Prometheus {
 
   /** Returns the pending and the firing alerts. Throws if a rule can't be evaluated, because it would look silent. */
   public async alerts(): Promise<ActiveAlert[]> {
-    const { groups } = await this.get<{ groups: { rules: { name: string; lastError?: string; alerts: ActiveAlert[] }[] }[] }>('rules');
+    const { groups } = await this.get<{
+      groups: { rules: { name: string; lastError?: string; alerts: ActiveAlert[] }[] }[];
+    }>('rules');
     const rules = groups.flatMap((group) => group.rules);
-    for (const { name, lastError } of rules) { expected(!lastError, `${name} can't be evaluated: ${lastError}`); }
+    for (const { name, lastError } of rules) {
+      expected(!lastError, `${name} can't be evaluated: ${lastError}`);
+    }
     return rules.flatMap(({ alerts }) => alerts);
   }
 
   private async get<T>(path: string): Promise<T> {
-    const answer = await (await fetch(`http://127.0.0.1:${this.port}/api/v1/${path}`, { signal: AbortSignal.timeout(20_000) })).json() as { data: T; error?: string };
-    if (answer.error) { throw new Error(`${decodeURIComponent(path)}: ${answer.error}`); }
+    const answer = (await (
+      await fetch(`http://127.0.0.1:${this.port}/api/v1/${path}`, { signal: AbortSignal.timeout(20_000) })
+    ).json()) as { data: T; error?: string };
+    if (answer.error) {
+      throw new Error(`${decodeURIComponent(path)}: ${answer.error}`);
+    }
     return answer.data;
   }
 
   private async configuration(): Promise<object> {
     const { api, pki } = this.cluster;
-    const kubelets = (await api.list({ apiVersion: 'v1', kind: 'Node' })).map(({ status }) => `${HOST}:${status.daemonEndpoints.kubeletEndpoint.Port}`);
+    const kubelets = (await api.list({ apiVersion: 'v1', kind: 'Node' })).map(
+      ({ status }) => `${HOST}:${status.daemonEndpoints.kubeletEndpoint.Port}`,
+    );
     return {
       global: { scrape_interval: INTERVAL, scrape_timeout: INTERVAL, evaluation_interval: INTERVAL },
       rule_files: ['rules.yaml'],
       scrape_configs: [
         { job_name: 'pods', file_sd_configs: [{ files: ['targets.json'] }] },
-        { job_name: 'kube-state-metrics', honor_labels: true, static_configs: [{ targets: [`127.0.0.1:${this.port + 1}`] }] },
+        {
+          job_name: 'kube-state-metrics',
+          honor_labels: true,
+          static_configs: [{ targets: [`127.0.0.1:${this.port + 1}`] }],
+        },
         {
           job_name: 'kubelet',
           honor_labels: true,
@@ -109,13 +146,25 @@ export class Prometheus {
     const { namespace } = this;
     const labels = [
       ...Object.entries(selector.matchLabels ?? {}).map((label) => label.join('=')),
-      ...(selector.matchExpressions ?? []).map(({ key, values }: { key: string; values: string[] }) => `${key} in (${values})`),
+      ...(selector.matchExpressions ?? []).map(
+        ({ key, values }: { key: string; values: string[] }) => `${key} in (${values})`,
+      ),
     ].join();
-    const pods = (await this.cluster.api.list({ apiVersion: 'v1', kind: 'Pod', namespace, labels })).filter(({ status }) => status.podIP);
-    this.write('targets.json', pods.flatMap(({ metadata, spec, status }) => (spec.containers as { ports?: { name: string; containerPort: number }[] }[])
-      .flatMap(({ ports = [] }) => ports)
-      .filter(({ name }) => name === port)
-      .map(({ containerPort }) => ({ targets: [`${status.podIP}:${containerPort}`], labels: { namespace, pod: metadata.name } }))));
+    const pods = (await this.cluster.api.list({ apiVersion: 'v1', kind: 'Pod', namespace, labels })).filter(
+      ({ status }) => status.podIP,
+    );
+    this.write(
+      'targets.json',
+      pods.flatMap(({ metadata, spec, status }) =>
+        (spec.containers as { ports?: { name: string; containerPort: number }[] }[])
+          .flatMap(({ ports = [] }) => ports)
+          .filter(({ name }) => name === port)
+          .map(({ containerPort }) => ({
+            targets: [`${status.podIP}:${containerPort}`],
+            labels: { namespace, pod: metadata.name },
+          })),
+      ),
+    );
   }
 
   private write(name: string, content: unknown): void {

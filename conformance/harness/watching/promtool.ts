@@ -31,7 +31,9 @@ export interface AlertRule {
 }
 
 /** The groups of a PrometheusRule, which are also the content of a rule file. */
-export interface Rules { readonly groups: { readonly name: string; readonly rules: AlertRule[] }[] }
+export interface Rules {
+  readonly groups: { readonly name: string; readonly rules: AlertRule[] }[];
+}
 
 const SECONDS = 600;
 const INTERVAL = '30s';
@@ -39,7 +41,9 @@ const INTERVAL = '30s';
 /** Checks the rules. Each finding of the linter is an error. */
 export async function checkRules(folder: string, rules: Rules): Promise<string> {
   const file = written(folder, 'rules.yaml', rules);
-  return command((await promtool()).program, ['check', 'rules', '--lint=all', '--lint-fatal', file], { seconds: SECONDS });
+  return command((await promtool()).program, ['check', 'rules', '--lint=all', '--lint-fatal', file], {
+    seconds: SECONDS,
+  });
 }
 
 /** Evaluates the alerts with the series of each moment. Throws an error if an expected alert is missing, another one fires, or a summary is different. */
@@ -56,10 +60,12 @@ export async function tryMoments(folder: string, rules: Rules, moments: readonly
       alert_rule_test: all.map((rule) => ({
         eval_time: at,
         alertname: rule.alert,
-        exp_alerts: firing.filter(({ alert }) => alert === rule.alert).map(({ labels = {}, summary }) => ({
-          exp_labels: { ...labels, ...rule.labels },
-          exp_annotations: { ...rule.annotations, summary },
-        })),
+        exp_alerts: firing
+          .filter(({ alert }) => alert === rule.alert)
+          .map(({ labels = {}, summary }) => ({
+            exp_labels: { ...labels, ...rule.labels },
+            exp_annotations: { ...rule.annotations, summary },
+          })),
       })),
     })),
   });
@@ -72,7 +78,9 @@ export function rulesIn(objects: readonly KubeObject[]): Rules {
 }
 
 /** Checks each set of rules, and evaluates it with its moments. A set without moments is only checked. */
-export async function tryAlerts(...trials: readonly (readonly [Rules, readonly Moment[]])[]): Promise<{ situations: number }> {
+export async function tryAlerts(
+  ...trials: readonly (readonly [Rules, readonly Moment[]])[]
+): Promise<{ situations: number }> {
   const folder = mkdtempSync(join(tmpdir(), 'conformance-alerts-'));
   try {
     for (const [rules, moments] of trials) {

@@ -32,12 +32,22 @@ export function valuesOf(seen: readonly Sample[], metric: string): number[] {
 
 /** Reads the metrics of pods from inside their containers. With HTTP 1.0 the response is not chunked, and the server closes the connection at its end. */
 export async function scrape(
-  api: Api, namespace: string, system: string, port: number, members: readonly { readonly pod: string; readonly container: string }[],
+  api: Api,
+  namespace: string,
+  system: string,
+  port: number,
+  members: readonly { readonly pod: string; readonly container: string }[],
 ): Promise<Sample[]> {
   const ask = `exec 3<>/dev/tcp/127.0.0.1/${port}; printf "GET /metrics HTTP/1.0\\r\\n\\r\\n" >&3; cat <&3`;
-  return (await Promise.all(members.map(async ({ pod, container }) => {
-    const { code, out, err } = await api.exec(namespace, pod, container, ['bash', '-c', ask]);
-    if (code !== 0) { throw new Error(`${namespace}: ${pod} returned no metrics (${code}): ${err.slice(-300)}`); }
-    return samples(system, pod, out);
-  }))).flat();
+  return (
+    await Promise.all(
+      members.map(async ({ pod, container }) => {
+        const { code, out, err } = await api.exec(namespace, pod, container, ['bash', '-c', ask]);
+        if (code !== 0) {
+          throw new Error(`${namespace}: ${pod} returned no metrics (${code}): ${err.slice(-300)}`);
+        }
+        return samples(system, pod, out);
+      }),
+    )
+  ).flat();
 }

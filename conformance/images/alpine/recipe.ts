@@ -31,16 +31,28 @@ export async function alpinePrograms(): Promise<AlpinePrograms> {
     make: async (folder) => {
       await command('bash', [DOWNLOAD, folder, ...PACKAGES], { seconds: SECONDS });
       // musl-dev depends on Debian's compiler, but that of this machine is used.
-      for (const file of readdirSync(folder).filter((name) => /^(gcc|cpp|binutils|libgcc|lib.*san)/.test(name))) { rmSync(join(folder, file)); }
+      for (const file of readdirSync(folder).filter((name) => /^(gcc|cpp|binutils|libgcc|lib.*san)/.test(name))) {
+        rmSync(join(folder, file));
+      }
     },
   });
-  const build = (name: string, ...sources: string[]) => artifact({
-    name: `alpine-${name}`,
-    title: `${name}, as in Alpine`,
-    inputs: [packages, ...['toolchain.sh', `${name}.sh`, ...sources].map((file) => ({ path: join(__dirname, file) }))],
-    make: async (folder) => { await command('bash', [join(__dirname, `${name}.sh`), packages, folder], { seconds: SECONDS }); },
-  });
-  const [busybox, bash, network] = await Promise.all([build('busybox'), build('bash'), build('network', 'getent.c', 'musl-search.c', 'ssl_client.c')]);
+  const build = (name: string, ...sources: string[]) =>
+    artifact({
+      name: `alpine-${name}`,
+      title: `${name}, as in Alpine`,
+      inputs: [
+        packages,
+        ...['toolchain.sh', `${name}.sh`, ...sources].map((file) => ({ path: join(__dirname, file) })),
+      ],
+      make: async (folder) => {
+        await command('bash', [join(__dirname, `${name}.sh`), packages, folder], { seconds: SECONDS });
+      },
+    });
+  const [busybox, bash, network] = await Promise.all([
+    build('busybox'),
+    build('bash'),
+    build('network', 'getent.c', 'musl-search.c', 'ssl_client.c'),
+  ]);
   return { busybox, bash, network };
 }
 
@@ -49,9 +61,13 @@ export function writeBashRoot(root: string, programs: AlpinePrograms): void {
   addCommonPrograms(root, programs);
   cpSync(join(programs.bash, 'bash'), join(root, 'usr/local/bin/bash'));
   cpSync(join(programs.busybox, 'busybox'), join(root, 'bin/busybox'));
-  const applets = `${readFileSync(join(__dirname, '..', 'base', 'applets.txt'), 'utf8')} ${REPLACED_APPLETS}`.trim().split(/\s+/);
+  const applets = `${readFileSync(join(__dirname, '..', 'base', 'applets.txt'), 'utf8')} ${REPLACED_APPLETS}`
+    .trim()
+    .split(/\s+/);
   const paths = readFileSync(join(programs.busybox, 'busybox.links'), 'utf8').split('\n');
-  for (const path of paths.filter((each) => applets.includes(basename(each)))) { link(root, path, '/bin/busybox'); }
+  for (const path of paths.filter((each) => applets.includes(basename(each)))) {
+    link(root, path, '/bin/busybox');
+  }
   // Debian's OpenSSL reads the trusted certificates from another path than Alpine's.
   link(root, 'usr/lib/ssl/cert.pem', '/etc/ssl/cert.pem');
   write(root, 'etc/ssl/cert.pem', '');
@@ -71,7 +87,9 @@ export function replaceInBase(layer: string, programs: AlpinePrograms): void {
 }
 
 function addCommonPrograms(root: string, { network }: AlpinePrograms): void {
-  for (const program of ['getent', 'ssl_client']) { cpSync(join(network, program), join(root, 'usr/bin', program)); }
+  for (const program of ['getent', 'ssl_client']) {
+    cpSync(join(network, program), join(root, 'usr/bin', program));
+  }
   cpSync(join(network, 'glibc'), join(root, 'opt/glibc'), { recursive: true });
 }
 

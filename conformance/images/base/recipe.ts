@@ -7,7 +7,17 @@ import { command } from '../../harness/artifacts/command';
 import { dated, packed } from '../image';
 
 /** The packages, without dependencies. No version is pinned, because a mirror has only one of each until the next point release of Debian. */
-const PACKAGES = ['openjdk-21-jre-headless', 'bash', 'busybox', 'coreutils', 'libc-bin', 'openssl', 'procps', 'tzdata', 'util-linux'];
+const PACKAGES = [
+  'openjdk-21-jre-headless',
+  'bash',
+  'busybox',
+  'coreutils',
+  'libc-bin',
+  'openssl',
+  'procps',
+  'tzdata',
+  'util-linux',
+];
 const SECONDS = 900;
 
 /** The environment variables of the official image's lower layers, except JAVA_VERSION. */
@@ -21,20 +31,23 @@ export const baseEnv = {
 
 /** Returns the layer as a tar archive. */
 export async function baseLayer(): Promise<string> {
-  return join(await artifact({
-    name: 'image-base',
-    title: 'the base of images (Debian trixie, Java 21)',
-    inputs: [{ path: __dirname }, { path: join(__dirname, '..', 'image.ts') }, arch()],
-    make: async (folder) => {
-      const work = mkdtempSync(join(folder, 'work-'));
-      const packages = join(work, 'packages');
-      const root = join(work, 'root');
-      mkdirSync(root);
-      await command('bash', [join(__dirname, 'download.sh'), packages, ...PACKAGES], { seconds: SECONDS });
-      await command('bash', [join(__dirname, 'root.sh'), packages, root], { seconds: SECONDS });
-      await dated(root);
-      await packed(root, join(folder, 'layer.tar'));
-      rmSync(work, { recursive: true });
-    },
-  }), 'layer.tar');
+  return join(
+    await artifact({
+      name: 'image-base',
+      title: 'the base of images (Debian trixie, Java 21)',
+      inputs: [{ path: __dirname }, { path: join(__dirname, '..', 'image.ts') }, arch()],
+      make: async (folder) => {
+        const work = mkdtempSync(join(folder, 'work-'));
+        const packages = join(work, 'packages');
+        const root = join(work, 'root');
+        mkdirSync(root);
+        await command('bash', [join(__dirname, 'download.sh'), packages, ...PACKAGES], { seconds: SECONDS });
+        await command('bash', [join(__dirname, 'root.sh'), packages, root], { seconds: SECONDS });
+        await dated(root);
+        await packed(root, join(folder, 'layer.tar'));
+        rmSync(work, { recursive: true });
+      },
+    }),
+    'layer.tar',
+  );
 }

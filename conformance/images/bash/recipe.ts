@@ -12,13 +12,17 @@ const SOURCES = ['alpine', 'bash', 'base/applets.txt'];
 export const BASH: SuiteImage = {
   build: async () => {
     const programs = await alpinePrograms();
-    return cachedImage('bash', { name: BASH_IMAGE, layers: [], env: { PATH }, cmd: ['bash'] }, {
-      inputs: [...Object.values(programs), ...SOURCES.map((source) => ({ path: join(__dirname, '..', source) }))],
-      fill: (root) => {
-        writeBashRoot(root, programs);
-        chmodSync(join(root, 'tmp'), 0o1777);
+    return cachedImage(
+      'bash',
+      { name: BASH_IMAGE, layers: [], env: { PATH }, cmd: ['bash'] },
+      {
+        inputs: [...Object.values(programs), ...SOURCES.map((source) => ({ path: join(__dirname, '..', source) }))],
+        fill: (root) => {
+          writeBashRoot(root, programs);
+          chmodSync(join(root, 'tmp'), 0o1777);
+        },
       },
-    });
+    );
   },
   sources: SOURCES.map((source) => `images/${source}`),
 };

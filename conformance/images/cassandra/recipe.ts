@@ -1,5 +1,15 @@
 // The image docker.io/library/cassandra, with Cassandra's jars from Maven and this project's scripts, at the paths of the official image.
-import { appendFileSync, chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'fs';
+import {
+  appendFileSync,
+  chmodSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'fs';
 import { join } from 'path';
 import { artifact } from '../../harness/artifacts/cache';
 import { command } from '../../harness/artifacts/command';
@@ -9,7 +19,8 @@ import { dated, packed } from '../image';
 import { cachedImage, SuiteImage } from '../suite-image';
 
 /** The version in pom.xml. */
-const VERSION = '5.0.9', JAVA_VERSION = '17.0.18';
+const VERSION = '5.0.9',
+  JAVA_VERSION = '17.0.18';
 /** The patch version from which an experiment upgrades. */
 export const FORMER_VERSION = '5.0.8';
 
@@ -19,13 +30,28 @@ export const CASSANDRA_IMAGE = imageName(VERSION);
 /** The folder with cqlsh's libraries, among them the driver for Python. */
 export const PYTHON_LIBRARIES = '/opt/cassandra/pylib';
 
-const JAVA_HOME = '/opt/java/openjdk', CASSANDRA_HOME = '/opt/cassandra', CASSANDRA_CONF = '/etc/cassandra';
+const JAVA_HOME = '/opt/java/openjdk',
+  CASSANDRA_HOME = '/opt/cassandra',
+  CASSANDRA_CONF = '/etc/cassandra';
 const PACKAGES = ['iproute2', 'libstdc++6', 'procps', 'python3'];
 const WHEELS = ['cqlsh==6.2.2', 'cassandra-driver==3.30.1'];
 
 /** The modules of a runtime, without compiler and diagnostic tools. */
-const MODULES = ['java.se', 'jdk.charsets', 'jdk.crypto.ec', 'jdk.httpserver', 'jdk.jfr', 'jdk.management', 'jdk.management.agent', 'jdk.naming.dns',
-  'jdk.naming.rmi', 'jdk.net', 'jdk.security.auth', 'jdk.unsupported', 'jdk.zipfs'];
+const MODULES = [
+  'java.se',
+  'jdk.charsets',
+  'jdk.crypto.ec',
+  'jdk.httpserver',
+  'jdk.jfr',
+  'jdk.management',
+  'jdk.management.agent',
+  'jdk.naming.dns',
+  'jdk.naming.rmi',
+  'jdk.net',
+  'jdk.security.auth',
+  'jdk.unsupported',
+  'jdk.zipfs',
+];
 
 const run = (program: string, ...args: string[]) => command(program, args, { seconds: 1200 });
 
@@ -33,21 +59,56 @@ const run = (program: string, ...args: string[]) => command(program, args, { sec
 async function addJava(layer: string, work: string): Promise<void> {
   const prefix = join(work, 'conda');
   await condaInstall(prefix, '--no-deps', `openjdk=${JAVA_VERSION}`);
-  await run(join(prefix, 'lib/jvm/bin/jlink'), `--add-modules=${MODULES.join(',')}`, '--no-header-files', '--no-man-pages', `--output=${join(layer, JAVA_HOME)}`);
+  await run(
+    join(prefix, 'lib/jvm/bin/jlink'),
+    `--add-modules=${MODULES.join(',')}`,
+    '--no-header-files',
+    '--no-man-pages',
+    `--output=${join(layer, JAVA_HOME)}`,
+  );
 }
 
 async function addCassandra(layer: string, work: string, version: string): Promise<void> {
-  const home = join(layer, CASSANDRA_HOME), conf = join(layer, CASSANDRA_CONF), pom = join(work, 'pom.xml');
+  const home = join(layer, CASSANDRA_HOME),
+    conf = join(layer, CASSANDRA_CONF),
+    pom = join(work, 'pom.xml');
   // Maven accepts no property as the version of a parent.
-  writeFileSync(pom, readFileSync(join(__dirname, 'pom.xml'), 'utf8').replace(`<version>${VERSION}</version>`, `<version>${version}</version>`));
-  await run('mvn', '--batch-mode', '--quiet', `--file=${pom}`, 'dependency:copy-dependencies', `-DoutputDirectory=${join(home, 'lib')}`,
-    '-DincludeScope=runtime');
-  await run('python3', '-m', 'pip', 'install', '--quiet', '--no-compile', '--python-version=3.13', '--only-binary=:all:',
-    `--target=${join(layer, PYTHON_LIBRARIES)}`, ...WHEELS);
+  writeFileSync(
+    pom,
+    readFileSync(join(__dirname, 'pom.xml'), 'utf8').replace(
+      `<version>${VERSION}</version>`,
+      `<version>${version}</version>`,
+    ),
+  );
+  await run(
+    'mvn',
+    '--batch-mode',
+    '--quiet',
+    `--file=${pom}`,
+    'dependency:copy-dependencies',
+    `-DoutputDirectory=${join(home, 'lib')}`,
+    '-DincludeScope=runtime',
+  );
+  await run(
+    'python3',
+    '-m',
+    'pip',
+    'install',
+    '--quiet',
+    '--no-compile',
+    '--python-version=3.13',
+    '--only-binary=:all:',
+    `--target=${join(layer, PYTHON_LIBRARIES)}`,
+    ...WHEELS,
+  );
   cpSync(join(__dirname, 'bin'), join(home, 'bin'), { recursive: true });
   cpSync(join(__dirname, 'conf'), conf, { recursive: true });
   appendFileSync(join(conf, 'jvm17-server.options'), readFileSync(join(conf, 'jvm17-clients.options')));
-  for (const [link, target] of [['conf', CASSANDRA_CONF], ['data', '/var/lib/cassandra'], ['logs', '/var/log/cassandra']]) {
+  for (const [link, target] of [
+    ['conf', CASSANDRA_CONF],
+    ['data', '/var/lib/cassandra'],
+    ['logs', '/var/log/cassandra'],
+  ]) {
     symlinkSync(target, join(home, link));
   }
   mkdirSync(join(conf, 'triggers'));
@@ -58,23 +119,48 @@ async function addCassandra(layer: string, work: string, version: string): Promi
 
 /** Returns the layer with Java and Cassandra as a tar archive. */
 async function cassandraLayer(base: string, version: string): Promise<string> {
-  return join(await artifact({
-    name: 'image-cassandra-layer',
-    title: `Cassandra ${version} for images`,
-    inputs: [{ path: __dirname }, base, version],
-    make: async (folder) => {
-      const work = mkdtempSync(join(folder, 'work-')), below = join(work, 'below'), layer = join(work, 'layer');
-      for (const each of [below, layer]) { mkdirSync(each); }
-      await run('tar', '--extract', '--numeric-owner', '--same-permissions', `--file=${base}`, `--directory=${below}`);
-      await addJava(layer, work);
-      await addCassandra(layer, work, version);
-      await dated(layer);
-      await run('unshare', '--mount', '--net', '--pid', '--fork', '--kill-child', 'bash', join(__dirname, 'archive.sh'), below, layer);
-      chmodSync(join(layer, CASSANDRA_CONF), 0o1777);
-      await packed(layer, join(folder, 'layer.tar'));
-      rmSync(work, { recursive: true });
-    },
-  }), 'layer.tar');
+  return join(
+    await artifact({
+      name: 'image-cassandra-layer',
+      title: `Cassandra ${version} for images`,
+      inputs: [{ path: __dirname }, base, version],
+      make: async (folder) => {
+        const work = mkdtempSync(join(folder, 'work-')),
+          below = join(work, 'below'),
+          layer = join(work, 'layer');
+        for (const each of [below, layer]) {
+          mkdirSync(each);
+        }
+        await run(
+          'tar',
+          '--extract',
+          '--numeric-owner',
+          '--same-permissions',
+          `--file=${base}`,
+          `--directory=${below}`,
+        );
+        await addJava(layer, work);
+        await addCassandra(layer, work, version);
+        await dated(layer);
+        await run(
+          'unshare',
+          '--mount',
+          '--net',
+          '--pid',
+          '--fork',
+          '--kill-child',
+          'bash',
+          join(__dirname, 'archive.sh'),
+          below,
+          layer,
+        );
+        chmodSync(join(layer, CASSANDRA_CONF), 0o1777);
+        await packed(layer, join(folder, 'layer.tar'));
+        rmSync(work, { recursive: true });
+      },
+    }),
+    'layer.tar',
+  );
 }
 
 const cassandraImage = (version: string): SuiteImage => ({
@@ -83,7 +169,13 @@ const cassandraImage = (version: string): SuiteImage => ({
     return cachedImage('cassandra', {
       name: imageName(version),
       layers: [base, await cassandraLayer(base, version)],
-      env: { JAVA_HOME, CASSANDRA_HOME, CASSANDRA_CONF, CASSANDRA_VERSION: version, PATH: `${CASSANDRA_HOME}/bin:${JAVA_HOME}/bin:${DEBIAN_PATH}` },
+      env: {
+        JAVA_HOME,
+        CASSANDRA_HOME,
+        CASSANDRA_CONF,
+        CASSANDRA_VERSION: version,
+        PATH: `${CASSANDRA_HOME}/bin:${JAVA_HOME}/bin:${DEBIAN_PATH}`,
+      },
       cmd: ['cassandra', '-f'],
       volumes: ['/var/lib/cassandra'],
       ports: [7000, 7001, 7199, 9042, 9160].map((port) => `${port}/tcp`),
@@ -93,4 +185,5 @@ const cassandraImage = (version: string): SuiteImage => ({
   said: `Cassandra ${version}`,
 });
 
-export const CASSANDRA = cassandraImage(VERSION), FORMER_CASSANDRA = cassandraImage(FORMER_VERSION);
+export const CASSANDRA = cassandraImage(VERSION),
+  FORMER_CASSANDRA = cassandraImage(FORMER_VERSION);

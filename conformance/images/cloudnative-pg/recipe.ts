@@ -5,7 +5,13 @@ import { join } from 'path';
 import { BARMAN_PATH, BARMAN_VERSION, barmanLayers } from './barman';
 import { BARMAN_PLUGIN_VERSION, barmanPlugin, CLOUDNATIVE_PG_VERSION, cloudNativePg } from '../../harness/artifacts';
 import { DEBIAN_PATH, debianLayer } from '../debian/recipe';
-import { addPgvector, POSTGRESQL_BIN, POSTGRESQL_SOURCES, POSTGRESQL_VERSION, postgresqlLayer } from '../postgresql/recipe';
+import {
+  addPgvector,
+  POSTGRESQL_BIN,
+  POSTGRESQL_SOURCES,
+  POSTGRESQL_VERSION,
+  postgresqlLayer,
+} from '../postgresql/recipe';
 import { cachedImage, SuiteImage, TopLayer } from '../suite-image';
 
 const REGISTRY = 'ghcr.io/cloudnative-pg';
@@ -14,7 +20,12 @@ export const SIDECAR_IMAGE = `${REGISTRY}/plugin-barman-cloud-sidecar:v${BARMAN_
 /** The operator's default (pkg/versions). The image contains Debian's PgBouncer, which is older. */
 const PGBOUNCER_IMAGE = `${REGISTRY}/pgbouncer:1.26.1`;
 
-const sources = ['images/cloudnative-pg', 'images/python', 'harness/artifacts/go/cloudnative-pg', ...POSTGRESQL_SOURCES];
+const sources = [
+  'images/cloudnative-pg',
+  'images/python',
+  'harness/artifacts/go/cloudnative-pg',
+  ...POSTGRESQL_SOURCES,
+];
 const MANAGER = { entrypoint: ['/manager'], user: '65532:65532' };
 
 /** Returns a layer that is built again when this file or one of the inputs changes. */
@@ -25,35 +36,50 @@ function top(fill: TopLayer['fill'], ...inputs: string[]): TopLayer {
 /** Writes the users of an image: root, and the one that runs its program. */
 function addUser(root: string, name: string, user: number, group: number): void {
   mkdirSync(join(root, 'etc'), { recursive: true });
-  writeFileSync(join(root, 'etc/passwd'), `root:x:0:0::/root:/bin/bash\n${name}:x:${user}:${group}::/var/lib/postgresql:/bin/bash\n`);
+  writeFileSync(
+    join(root, 'etc/passwd'),
+    `root:x:0:0::/root:/bin/bash\n${name}:x:${user}:${group}::/var/lib/postgresql:/bin/bash\n`,
+  );
   writeFileSync(join(root, 'etc/group'), `root:x:0:\n${name}:x:${group}:\n`);
 }
 
 async function operator(): Promise<string> {
   const { program } = await cloudNativePg();
-  return cachedImage('cloudnative-pg', { name: `${REGISTRY}/cloudnative-pg:${CLOUDNATIVE_PG_VERSION}`, layers: [], ...MANAGER }, top((root) => {
-    // The operator finds the architectures that it supports by these names.
-    const file = `operator/manager_${arch() === 'x64' ? 'amd64' : arch()}`;
-    cpSync(program, join(root, file));
-    symlinkSync(file, join(root, 'manager'));
-  }, program));
+  return cachedImage(
+    'cloudnative-pg',
+    { name: `${REGISTRY}/cloudnative-pg:${CLOUDNATIVE_PG_VERSION}`, layers: [], ...MANAGER },
+    top((root) => {
+      // The operator finds the architectures that it supports by these names.
+      const file = `operator/manager_${arch() === 'x64' ? 'amd64' : arch()}`;
+      cpSync(program, join(root, file));
+      symlinkSync(file, join(root, 'manager'));
+    }, program),
+  );
 }
 
 async function postgresql(): Promise<string> {
   const name = `${REGISTRY}/postgresql:${POSTGRESQL_VERSION}-standard-trixie`;
-  return cachedImage('cloudnative-pg-postgresql', { name, layers: [await postgresqlLayer()], env: { PATH: `${POSTGRESQL_BIN}:${DEBIAN_PATH}` }, user: '26' }, top(async (root) => {
-    await addPgvector(root);
-    addUser(root, 'postgres', 26, 26);
-  }));
+  return cachedImage(
+    'cloudnative-pg-postgresql',
+    { name, layers: [await postgresqlLayer()], env: { PATH: `${POSTGRESQL_BIN}:${DEBIAN_PATH}` }, user: '26' },
+    top(async (root) => {
+      await addPgvector(root);
+      addUser(root, 'postgres', 26, 26);
+    }),
+  );
 }
 
 async function pgbouncer(): Promise<string> {
   const layers = [await debianLayer({ name: 'pgbouncer', packages: ['pgbouncer'] })];
-  return cachedImage('pgbouncer', { name: PGBOUNCER_IMAGE, layers, env: { PATH: DEBIAN_PATH }, user: '998' }, top((root) => {
-    mkdirSync(join(root, 'usr/bin'), { recursive: true });
-    symlinkSync('../sbin/pgbouncer', join(root, 'usr/bin/pgbouncer'));
-    addUser(root, 'pgbouncer', 998, 996);
-  }));
+  return cachedImage(
+    'pgbouncer',
+    { name: PGBOUNCER_IMAGE, layers, env: { PATH: DEBIAN_PATH }, user: '998' },
+    top((root) => {
+      mkdirSync(join(root, 'usr/bin'), { recursive: true });
+      symlinkSync('../sbin/pgbouncer', join(root, 'usr/bin/pgbouncer'));
+      addUser(root, 'pgbouncer', 998, 996);
+    }),
+  );
 }
 
 async function withPlugin(): Promise<TopLayer> {
@@ -66,7 +92,11 @@ async function plugin(): Promise<string> {
 }
 
 async function sidecar(): Promise<string> {
-  return cachedImage('plugin-barman-cloud-sidecar', { name: SIDECAR_IMAGE, layers: await barmanLayers(), ...MANAGER, user: '26:26', env: { PATH: BARMAN_PATH } }, await withPlugin());
+  return cachedImage(
+    'plugin-barman-cloud-sidecar',
+    { name: SIDECAR_IMAGE, layers: await barmanLayers(), ...MANAGER, user: '26:26', env: { PATH: BARMAN_PATH } },
+    await withPlugin(),
+  );
 }
 
 /** The images of the operator and of its instances. */

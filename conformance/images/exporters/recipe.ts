@@ -17,16 +17,22 @@ interface Exporter {
 }
 
 function exporterImage({ name, module, main, repository, path, user }: Exporter): SuiteImage {
-  const folder = join(__dirname, name), version = pinned(folder, module), program = basename(path);
+  const folder = join(__dirname, name),
+    version = pinned(folder, module),
+    program = basename(path);
   const build = async () => {
     const built = join(await goProgram({ name, folder, program, module, package: module + main }), program);
-    return cachedImage(name, { name: `${repository}:v${version}`, layers: [], entrypoint: [path], user }, {
-      inputs: [built],
-      fill: (root) => {
-        mkdirSync(join(root, dirname(path)), { recursive: true });
-        cpSync(built, join(root, path));
+    return cachedImage(
+      name,
+      { name: `${repository}:v${version}`, layers: [], entrypoint: [path], user },
+      {
+        inputs: [built],
+        fill: (root) => {
+          mkdirSync(join(root, dirname(path)), { recursive: true });
+          cpSync(built, join(root, path));
+        },
       },
-    });
+    );
   };
   return { build, sources: ['images/exporters'], said: `${program} ${version}` };
 }

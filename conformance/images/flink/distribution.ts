@@ -16,12 +16,21 @@ const PLUGIN = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1';
  */
 const OPTIONAL = ['flink-s3-fs-hadoop', 'flink-s3-fs-presto'];
 /** The options of pip name one version of Python. The packages for other versions contain the same scripts. */
-const PYTHON = ['--python-version', '3.11', '--platform', `manylinux2014_${arch() === 'x64' ? 'x86_64' : 'aarch64'}`, '--only-binary', ':all:'];
+const PYTHON = [
+  '--python-version',
+  '3.11',
+  '--platform',
+  `manylinux2014_${arch() === 'x64' ? 'x86_64' : 'aarch64'}`,
+  '--only-binary',
+  ':all:',
+];
 const SECONDS = 1800;
 
 /** Returns the folder that becomes FLINK_HOME in the image. */
 export function flinkDistribution(version: string): Promise<string> {
-  if (!FLINK_VERSIONS.includes(version)) { throw new Error(`no image of Flink ${version}: run one, and add it to FLINK_VERSIONS`); }
+  if (!FLINK_VERSIONS.includes(version)) {
+    throw new Error(`no image of Flink ${version}: run one, and add it to FLINK_VERSIONS`);
+  }
   return artifact({
     name: `flink-${version}`,
     title: `Flink ${version}`,
@@ -33,18 +42,37 @@ export function flinkDistribution(version: string): Promise<string> {
         await run('python3', '-m', 'pip', '--quiet', 'download', '--no-deps', ...PYTHON, `${name}==${version}`);
       }
       await run('sh', '-c', 'for wheel in *.whl; do python3 -m zipfile --extract "$wheel" .; done');
-      for (const part of ['bin', 'conf', 'lib', 'opt', 'plugins']) { cpSync(join(work, 'pyflink', part), join(folder, part), { recursive: true }); }
+      for (const part of ['bin', 'conf', 'lib', 'opt', 'plugins']) {
+        cpSync(join(work, 'pyflink', part), join(folder, part), { recursive: true });
+      }
       for (const each of OPTIONAL) {
-        await run('mvn', '--batch-mode', '--quiet', `${PLUGIN}:copy`, `-Dartifact=org.apache.flink:${each}:${version}`, `-DoutputDirectory=${join(folder, 'opt')}`);
+        await run(
+          'mvn',
+          '--batch-mode',
+          '--quiet',
+          `${PLUGIN}:copy`,
+          `-Dartifact=org.apache.flink:${each}:${version}`,
+          `-DoutputDirectory=${join(folder, 'opt')}`,
+        );
       }
       for (const empty of ['log', 'usrlib']) {
-        if (!existsSync(join(folder, empty))) { mkdirSync(join(folder, empty)); }
+        if (!existsSync(join(folder, empty))) {
+          mkdirSync(join(folder, empty));
+        }
       }
       // As in the official image, the processes listen on all addresses instead of localhost.
       await run('chmod', '-R', '+x', join(folder, 'bin'));
-      const local = ['rest.address', 'rest.bind-address', 'jobmanager.bind-host', 'taskmanager.bind-host'].flatMap((key) => ['-repKV', `${key},localhost,0.0.0.0`]);
-      await run('bash', join(folder, 'bin/config-parser-utils.sh'), ...['conf', 'bin', 'lib'].map((part) => join(folder, part)), ...local,
-        '-rmKV', 'taskmanager.host=localhost');
+      const local = ['rest.address', 'rest.bind-address', 'jobmanager.bind-host', 'taskmanager.bind-host'].flatMap(
+        (key) => ['-repKV', `${key},localhost,0.0.0.0`],
+      );
+      await run(
+        'bash',
+        join(folder, 'bin/config-parser-utils.sh'),
+        ...['conf', 'bin', 'lib'].map((part) => join(folder, part)),
+        ...local,
+        '-rmKV',
+        'taskmanager.host=localhost',
+      );
       rmSync(work, { recursive: true });
     },
   });

@@ -54,7 +54,7 @@ export function toolsOf(version: string): Record<string, Tool> {
 export function launcher({ class: name, heap }: Tool): string {
   return [
     '#!/usr/bin/env bash',
-    ...heap ? [`export KAFKA_HEAP_OPTS=\${KAFKA_HEAP_OPTS:-${heap}}`] : [],
+    ...(heap ? [`export KAFKA_HEAP_OPTS=\${KAFKA_HEAP_OPTS:-${heap}}`] : []),
     `exec "$(dirname "$0")/kafka-run-class.sh" ${name} "$@"`,
     '',
   ].join('\n');

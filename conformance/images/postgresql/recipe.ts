@@ -7,7 +7,9 @@ import { Image } from '../image';
 import { cachedImage, SuiteImage } from '../suite-image';
 
 /** The versions in Debian trixie. */
-export const POSTGRESQL_MAJOR = '17', POSTGRESQL_VERSION = `${POSTGRESQL_MAJOR}.12`, PGVECTOR_VERSION = '0.8.0';
+export const POSTGRESQL_MAJOR = '17',
+  POSTGRESQL_VERSION = `${POSTGRESQL_MAJOR}.12`,
+  PGVECTOR_VERSION = '0.8.0';
 
 export const POSTGRESQL_IMAGE = `docker.io/library/postgres:${POSTGRESQL_VERSION}`;
 export const PGVECTOR_IMAGE = `docker.io/pgvector/pgvector:${PGVECTOR_VERSION}-pg${POSTGRESQL_MAJOR}`;
@@ -42,9 +44,21 @@ async function official(name: string): Promise<Image> {
 
 /** Unpacks only the package of pgvector into a root folder, because the layer below has its dependencies. */
 export async function addPgvector(root: string): Promise<void> {
-  const name = `postgresql-${POSTGRESQL_MAJOR}-pgvector`, archives = join(dirname(root), 'packages');
+  const name = `postgresql-${POSTGRESQL_MAJOR}-pgvector`,
+    archives = join(dirname(root), 'packages');
   await command('bash', [join(__dirname, '..', 'base', 'download.sh'), archives, name], { seconds: 900 });
-  await command('dpkg-deb', ['-x', join(archives, readdirSync(archives).find((file) => file.startsWith(`${name}_`))!), root], { seconds: 60 });
+  await command(
+    'dpkg-deb',
+    [
+      '-x',
+      join(
+        archives,
+        readdirSync(archives).find((file) => file.startsWith(`${name}_`))!,
+      ),
+      root,
+    ],
+    { seconds: 60 },
+  );
 }
 
 export const POSTGRESQL: SuiteImage = {
@@ -54,7 +68,8 @@ export const POSTGRESQL: SuiteImage = {
 };
 
 export const PGVECTOR: SuiteImage = {
-  build: async () => cachedImage('pgvector', await official(PGVECTOR_IMAGE), { inputs: [{ path: __dirname }], fill: addPgvector }),
+  build: async () =>
+    cachedImage('pgvector', await official(PGVECTOR_IMAGE), { inputs: [{ path: __dirname }], fill: addPgvector }),
   sources: POSTGRESQL_SOURCES,
   said: `pgvector ${PGVECTOR_VERSION}`,
 };

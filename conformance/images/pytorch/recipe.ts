@@ -12,10 +12,23 @@ export const PYTORCH_IMAGE = 'conformance/pytorch-trainer:2.6';
 export async function pytorchImage(): Promise<string> {
   const base = await pythonLayer('pytorch', ['python3-torch', 'python3-boto3'], join(__dirname, 'without-libuv.py'));
   const trainers = await trainersLayer('pytorch');
-  return join(await artifact({
-    name: 'image-pytorch',
-    title: 'the image of PyTorch',
-    inputs: [{ path: __dirname }, { path: join(__dirname, '..', 'image.ts') }, keyOf(base), keyOf(trainers)],
-    make: (folder) => writeImage({ name: PYTORCH_IMAGE, layers: [base, trainers], cmd: ['python3'], env: { ...pythonEnv, USE_LIBUV: '0' }, user: TRAINER }, join(folder, 'image.tar')),
-  }), 'image.tar');
+  return join(
+    await artifact({
+      name: 'image-pytorch',
+      title: 'the image of PyTorch',
+      inputs: [{ path: __dirname }, { path: join(__dirname, '..', 'image.ts') }, keyOf(base), keyOf(trainers)],
+      make: (folder) =>
+        writeImage(
+          {
+            name: PYTORCH_IMAGE,
+            layers: [base, trainers],
+            cmd: ['python3'],
+            env: { ...pythonEnv, USE_LIBUV: '0' },
+            user: TRAINER,
+          },
+          join(folder, 'image.tar'),
+        ),
+    }),
+    'image.tar',
+  );
 }

@@ -5,20 +5,36 @@ import { command } from '../../harness/artifacts/command';
 import { goProgram, pinned } from '../../harness/artifacts/go';
 import { cachedImage, SuiteImage } from '../suite-image';
 
-const MODULE = 'github.com/rclone/rclone', FOLDER = join(__dirname, 'program');
+const MODULE = 'github.com/rclone/rclone',
+  FOLDER = join(__dirname, 'program');
 const VERSION = pinned(FOLDER, MODULE);
 
 async function build(): Promise<string> {
-  const program = join(await goProgram({ name: 'rclone', folder: FOLDER, module: MODULE, variables: (of) => ({ [`${MODULE}/fs.Version`]: `v${of}` }) }), 'rclone');
-  return cachedImage('rclone', {
-    name: `docker.io/rclone/rclone:${VERSION}`, layers: [], entrypoint: ['rclone'], env: { PATH: '/usr/local/bin:/bin', XDG_CONFIG_HOME: '/config' },
-  }, {
-    inputs: [program, { path: __dirname }],
-    fill: async (root) => {
-      await command('bash', [join(__dirname, 'root.sh'), root], { seconds: 900 });
-      cpSync(program, join(root, 'usr/local/bin/rclone'));
+  const program = join(
+    await goProgram({
+      name: 'rclone',
+      folder: FOLDER,
+      module: MODULE,
+      variables: (of) => ({ [`${MODULE}/fs.Version`]: `v${of}` }),
+    }),
+    'rclone',
+  );
+  return cachedImage(
+    'rclone',
+    {
+      name: `docker.io/rclone/rclone:${VERSION}`,
+      layers: [],
+      entrypoint: ['rclone'],
+      env: { PATH: '/usr/local/bin:/bin', XDG_CONFIG_HOME: '/config' },
     },
-  });
+    {
+      inputs: [program, { path: __dirname }],
+      fill: async (root) => {
+        await command('bash', [join(__dirname, 'root.sh'), root], { seconds: 900 });
+        cpSync(program, join(root, 'usr/local/bin/rclone'));
+      },
+    },
+  );
 }
 
 export const RCLONE: SuiteImage = { build, sources: ['images/rclone'], said: `rclone ${VERSION}` };

@@ -22,22 +22,55 @@ const sourcesOf = (folder: string) => ['images/extended.ts', 'images/shop/jobs.t
 
 /** Returns the paths of the jar of the Flink job, and of the jars that it needs. */
 async function salesJars(): Promise<string[]> {
-  const flink = await flinkDistribution(FLINK), sources = join(__dirname, 'sales');
+  const flink = await flinkDistribution(FLINK),
+    sources = join(__dirname, 'sales');
   const jars = await artifact({
     name: 'shop-sales',
     title: 'the job from the topic into the database',
     inputs: [{ path: sources }, FLINK],
     make: async (folder) => {
       const classes = join(folder, 'classes');
-      await run('mvn', '--batch-mode', '--quiet', `--file=${join(sources, 'pom.xml')}`, 'dependency:copy-dependencies', `-DoutputDirectory=${folder}`, '-DincludeScope=runtime');
+      await run(
+        'mvn',
+        '--batch-mode',
+        '--quiet',
+        `--file=${join(sources, 'pom.xml')}`,
+        'dependency:copy-dependencies',
+        `-DoutputDirectory=${folder}`,
+        '-DincludeScope=runtime',
+      );
       mkdirSync(classes);
-      await run('javac', '--release', '17', '-nowarn', '-proc:none', '-cp', `${join(folder, '*')}:${join(flink, 'lib', '*')}`, '-d', classes, join(sources, 'Sales.java'));
-      await run('jar', '--create', `--file=${join(folder, 'sales.jar')}`, '--date=1980-01-02T00:00:00Z', '--main-class=Sales', '-C', classes, '.');
+      await run(
+        'javac',
+        '--release',
+        '17',
+        '-nowarn',
+        '-proc:none',
+        '-cp',
+        `${join(folder, '*')}:${join(flink, 'lib', '*')}`,
+        '-d',
+        classes,
+        join(sources, 'Sales.java'),
+      );
+      await run(
+        'jar',
+        '--create',
+        `--file=${join(folder, 'sales.jar')}`,
+        '--date=1980-01-02T00:00:00Z',
+        '--main-class=Sales',
+        '-C',
+        classes,
+        '.',
+      );
       rmSync(classes, { recursive: true });
-      for (const logger of readdirSync(folder).filter((jar) => jar.startsWith('slf4j-api-'))) { rmSync(join(folder, logger)); } // Flink has its own
+      for (const logger of readdirSync(folder).filter((jar) => jar.startsWith('slf4j-api-'))) {
+        rmSync(join(folder, logger));
+      } // Flink has its own
     },
   });
-  return readdirSync(jars).sort().map((jar) => join(jars, jar));
+  return readdirSync(jars)
+    .sort()
+    .map((jar) => join(jars, jar));
 }
 
 export const SALES: SuiteImage = {
@@ -66,14 +99,15 @@ export const REPORT: SuiteImage = {
 const PSYCOPG = REQUIREMENTS.filter((line) => /^(psycopg|typing-extensions)/.test(line));
 
 export const FORECAST: SuiteImage = {
-  build: () => extendedImage('shop-forecast', JAX, {
-    name: 'registry.example.com/shop-forecast:1.0',
-    inputs: [{ path: join(__dirname, 'forecast') }, ...PSYCOPG],
-    fill: async (root) => {
-      cpSync(join(__dirname, 'forecast'), join(root, 'app'), { recursive: true });
-      await installWheels(root, PSYCOPG);
-    },
-  }),
+  build: () =>
+    extendedImage('shop-forecast', JAX, {
+      name: 'registry.example.com/shop-forecast:1.0',
+      inputs: [{ path: join(__dirname, 'forecast') }, ...PSYCOPG],
+      fill: async (root) => {
+        cpSync(join(__dirname, 'forecast'), join(root, 'app'), { recursive: true });
+        await installWheels(root, PSYCOPG);
+      },
+    }),
   sources: [...JAX.sources, ...sourcesOf('forecast')],
   said: JAX.said,
 };

@@ -10,7 +10,8 @@ import { packed } from '../image';
 import { compiled, pythonEnv, pythonLayer } from '../python/recipe';
 import { cachedImage, SuiteImage, TopLayer } from '../suite-image';
 
-export const WEB_IMAGE = 'registry.example.com/shop:1.0', MAILER_IMAGE = 'registry.example.com/shop-mailer:1.0';
+export const WEB_IMAGE = 'registry.example.com/shop:1.0',
+  MAILER_IMAGE = 'registry.example.com/shop-mailer:1.0';
 
 /** The packages of the web application, and the other clients that the suites try. */
 export const REQUIREMENTS = readFileSync(join(__dirname, 'requirements.txt'), 'utf8').split('\n').filter(Boolean);
@@ -23,22 +24,33 @@ const readable = (root: string) => command('chmod', ['-R', 'u=rwX,go=rX', root],
 
 /** Returns the packages as a layer in a tar archive. They are compiled, because each start of Django would take several seconds longer. */
 async function packagesLayer(base: string): Promise<string> {
-  return join(await artifact({
-    name: 'image-shop-wheels',
-    title: 'Django and Celery for images',
-    inputs: [{ path: join(__dirname, 'wheels.ts') }, base, ...REQUIREMENTS, arch()],
-    make: async (folder) => {
-      const work = mkdtempSync(join(folder, 'work-')), layer = join(work, 'layer'), root = join(work, 'root');
-      for (const each of [root, join(layer, SITE, '..')]) { mkdirSync(each, { recursive: true }); }
-      await command('tar', ['--extract', '--numeric-owner', '--same-permissions', `--file=${base}`, `--directory=${root}`], { seconds: SECONDS });
-      await installWheels(root, REQUIREMENTS);
-      await compiled(root, `/${SITE}`);
-      await command('mv', [join(root, SITE), join(layer, SITE)], { seconds: SECONDS });
-      await readable(layer);
-      await packed(layer, join(folder, 'layer.tar'));
-      rmSync(work, { recursive: true });
-    },
-  }), 'layer.tar');
+  return join(
+    await artifact({
+      name: 'image-shop-wheels',
+      title: 'Django and Celery for images',
+      inputs: [{ path: join(__dirname, 'wheels.ts') }, base, ...REQUIREMENTS, arch()],
+      make: async (folder) => {
+        const work = mkdtempSync(join(folder, 'work-')),
+          layer = join(work, 'layer'),
+          root = join(work, 'root');
+        for (const each of [root, join(layer, SITE, '..')]) {
+          mkdirSync(each, { recursive: true });
+        }
+        await command(
+          'tar',
+          ['--extract', '--numeric-owner', '--same-permissions', `--file=${base}`, `--directory=${root}`],
+          { seconds: SECONDS },
+        );
+        await installWheels(root, REQUIREMENTS);
+        await compiled(root, `/${SITE}`);
+        await command('mv', [join(root, SITE), join(layer, SITE)], { seconds: SECONDS });
+        await readable(layer);
+        await packed(layer, join(folder, 'layer.tar'));
+        rmSync(work, { recursive: true });
+      },
+    }),
+    'layer.tar',
+  );
 }
 
 /** Returns a layer with a folder of this directory in /app. */
@@ -59,32 +71,65 @@ const sharedLayer = () => debianLayer({ name: 'shop', packages: ['nodejs', 'mini
 export const WEB: SuiteImage = {
   build: async () => {
     const base = await pythonLayer('shop-web', ['libstdc++6']); // for greenlet, which SQLAlchemy loads
-    return cachedImage('shop-web', {
-      name: WEB_IMAGE,
-      layers: [base, await packagesLayer(base)],
-      cmd: ['python3', '-m', 'gunicorn', '--bind=:8000', '--no-control-socket', 'django.core.wsgi:get_wsgi_application()'],
-      // cdk8s-plus makes the root file system read-only, and Celery and gunicorn write temporary files.
-      env: { ...pythonEnv, PYTHONPATH: '/app', DJANGO_SETTINGS_MODULE: 'settings', TMPDIR: '/dev/shm' },
-      user: USER,
-    }, program('web'));
+    return cachedImage(
+      'shop-web',
+      {
+        name: WEB_IMAGE,
+        layers: [base, await packagesLayer(base)],
+        cmd: [
+          'python3',
+          '-m',
+          'gunicorn',
+          '--bind=:8000',
+          '--no-control-socket',
+          'django.core.wsgi:get_wsgi_application()',
+        ],
+        // cdk8s-plus makes the root file system read-only, and Celery and gunicorn write temporary files.
+        env: { ...pythonEnv, PYTHONPATH: '/app', DJANGO_SETTINGS_MODULE: 'settings', TMPDIR: '/dev/shm' },
+        user: USER,
+      },
+      program('web'),
+    );
   },
-  sources: ['images/python', ...['recipe.ts', 'wheels.ts', 'requirements.txt', 'web'].map((file) => `images/shop/${file}`)],
+  sources: [
+    'images/python',
+    ...['recipe.ts', 'wheels.ts', 'requirements.txt', 'web'].map((file) => `images/shop/${file}`),
+  ],
   said: `Django ${versionOf('django')}, Celery ${versionOf('celery')}`,
 };
 
 export const MAILER: SuiteImage = {
-  build: async () => cachedImage('shop-mailer', {
-    name: MAILER_IMAGE, layers: [await sharedLayer()], cmd: ['node', '/app/mailer.cjs'], env: { PATH: DEBIAN_PATH }, user: USER,
-  }, program('mailer', (cwd) => command('npm', ['ci', '--omit=optional', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd, seconds: SECONDS }))),
+  build: async () =>
+    cachedImage(
+      'shop-mailer',
+      {
+        name: MAILER_IMAGE,
+        layers: [await sharedLayer()],
+        cmd: ['node', '/app/mailer.cjs'],
+        env: { PATH: DEBIAN_PATH },
+        user: USER,
+      },
+      program('mailer', (cwd) =>
+        command('npm', ['ci', '--omit=optional', '--ignore-scripts', '--no-audit', '--no-fund'], {
+          cwd,
+          seconds: SECONDS,
+        }),
+      ),
+    ),
   sources: ['images/debian', 'images/shop/recipe.ts', 'images/shop/mailer'],
   said: `BullMQ ${JSON.parse(readFileSync(join(__dirname, 'mailer/package.json'), 'utf8')).dependencies.bullmq}`,
 };
 
 /** Debian's build of the program, at the path and with the user of the official image. */
 export const MINIFLUX: SuiteImage = {
-  build: async () => cachedImage('miniflux', {
-    name: 'docker.io/miniflux/miniflux:2.2.6', layers: [await sharedLayer()], cmd: ['/usr/bin/miniflux'], env: { LISTEN_ADDR: '0.0.0.0:8080' }, user: '65534',
-  }),
+  build: async () =>
+    cachedImage('miniflux', {
+      name: 'docker.io/miniflux/miniflux:2.2.6',
+      layers: [await sharedLayer()],
+      cmd: ['/usr/bin/miniflux'],
+      env: { LISTEN_ADDR: '0.0.0.0:8080' },
+      user: '65534',
+    }),
   sources: ['images/debian', 'images/shop/recipe.ts'],
   said: 'Miniflux 2.2.6',
 };

@@ -13,8 +13,22 @@ export const SITE = `usr/local/lib/python${PYTHON}/dist-packages`;
 /** Installs exactly these packages, without their dependencies. */
 export async function installWheels(root: string, requirements: readonly string[]): Promise<void> {
   const machine = arch() === 'x64' ? 'x86_64' : 'aarch64';
-  await command('python3', [
-    '-m', 'pip', 'install', `--python-version=${PYTHON}`, '--implementation=cp', ...PLATFORMS.map((platform) => `--platform=${platform}_${machine}`),
-    '--only-binary=:all:', '--no-deps', '--no-compile', '--quiet', `--target=${join(root, SITE)}`, ...requirements,
-  ], { seconds: 900 });
+  await command(
+    'python3',
+    [
+      '-m',
+      'pip',
+      'install',
+      `--python-version=${PYTHON}`,
+      '--implementation=cp',
+      ...PLATFORMS.map((platform) => `--platform=${platform}_${machine}`),
+      '--only-binary=:all:',
+      '--no-deps',
+      '--no-compile',
+      '--quiet',
+      `--target=${join(root, SITE)}`,
+      ...requirements,
+    ],
+    { seconds: 900 },
+  );
 }

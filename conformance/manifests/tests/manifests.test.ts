@@ -14,7 +14,9 @@ import { samples } from '../samples';
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'conformance-manifests-'));
 let kubectl: string;
 
-beforeAll(async () => { kubectl = path.join((await kube()).bin, 'kubectl'); });
+beforeAll(async () => {
+  kubectl = path.join((await kube()).bin, 'kubectl');
+});
 afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));
 
 function read(file: string): { objects?: Read[]; noted?: boolean; refusal?: string } {
@@ -22,7 +24,9 @@ function read(file: string): { objects?: Read[]; noted?: boolean; refusal?: stri
     const { objects, notes } = readManifests(readFolder(file, 'manifests'));
     return { objects: objects.map((object) => exact(jsonText(object, 2))), noted: notes.length > 0 };
   } catch (error) {
-    if (error instanceof UsageError) { return { refusal: error.message }; }
+    if (error instanceof UsageError) {
+      return { refusal: error.message };
+    }
     throw error;
   }
 }
@@ -30,20 +34,25 @@ function read(file: string): { objects?: Read[]; noted?: boolean; refusal?: stri
 /** Errors for files that only kubectl accepts, because the package `yaml` requires the spaces of YAML 1.2. */
 const STRICTER = /Comments must be separated/;
 
-test.each(Object.entries(samples()))('a file of the kind %s has the same values as in kubectl, and is not accepted if kubectl rejects it', (kind, all) => {
-  const folder = path.join(scratch, kind);
-  fs.mkdirSync(folder);
-  const files = all.map((content, i) => {
-    const file = path.join(folder, `${kind}-${i}.yaml`);
-    fs.writeFileSync(file, content(`${kind}-${i}`));
-    return file;
-  });
-  const expected = readByKubectl(kubectl, folder, files);
-  expect([...expected.values()].filter((objects) => objects?.length).length).toBeGreaterThan(files.length / 4);
-  const differences = files.flatMap((file) => {
-    const [ours, theirs] = [read(file), expected.get(file)];
-    const agrees = theirs ? isDeepStrictEqual(ours.objects, theirs) || STRICTER.test(ours.refusal ?? '') : ours.refusal ?? ours.noted;
-    return agrees ? [] : [{ text: fs.readFileSync(file, 'utf8'), ours, theirs }];
-  });
-  expect(differences).toEqual([]);
-});
+test.each(Object.entries(samples()))(
+  'a file of the kind %s has the same values as in kubectl, and is not accepted if kubectl rejects it',
+  (kind, all) => {
+    const folder = path.join(scratch, kind);
+    fs.mkdirSync(folder);
+    const files = all.map((content, i) => {
+      const file = path.join(folder, `${kind}-${i}.yaml`);
+      fs.writeFileSync(file, content(`${kind}-${i}`));
+      return file;
+    });
+    const expected = readByKubectl(kubectl, folder, files);
+    expect([...expected.values()].filter((objects) => objects?.length).length).toBeGreaterThan(files.length / 4);
+    const differences = files.flatMap((file) => {
+      const [ours, theirs] = [read(file), expected.get(file)];
+      const agrees = theirs
+        ? isDeepStrictEqual(ours.objects, theirs) || STRICTER.test(ours.refusal ?? '')
+        : (ours.refusal ?? ours.noted);
+      return agrees ? [] : [{ text: fs.readFileSync(file, 'utf8'), ours, theirs }];
+    });
+    expect(differences).toEqual([]);
+  },
+);

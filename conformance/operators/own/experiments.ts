@@ -11,7 +11,7 @@ export async function install(world: OperatorWorld): Promise<Figures> {
   const ready = await seconds(async () => {
     await world.install();
     await world.leader(await world.bothReady());
-    await until('the webhook responds', async () => await tried(world.api, world.cache) === 'accepted');
+    await until('the webhook responds', async () => (await tried(world.api, world.cache)) === 'accepted');
   });
   const converged = await seconds(async () => {
     await world.api.apply(world.cache);
@@ -32,15 +32,28 @@ export async function change(world: OperatorWorld): Promise<Figures> {
     await world.converged();
   });
   const after = await world.serving();
-  expected(after.every((pod) => !before.includes(pod.metadata.uid)), 'memory changed: got existing pods, expected new ones');
-  expected(after.every((pod) => pod.spec.containers[0].resources.limits.memory === '96Mi'), 'memory changed: expected that new pods have the new limit');
+  expected(
+    after.every((pod) => !before.includes(pod.metadata.uid)),
+    'memory changed: got existing pods, expected new ones',
+  );
+  expected(
+    after.every((pod) => pod.spec.containers[0].resources.limits.memory === '96Mi'),
+    'memory changed: expected that new pods have the new limit',
+  );
   return { more, template };
 }
 
 /** Changes the number of pods with `kubectl scale`, which uses the same API as a HorizontalPodAutoscaler. */
 export async function scale(world: OperatorWorld): Promise<Figures> {
   const converged = await seconds(async () => {
-    const { code, err } = world.api.run('scale', 'cache.cache.example.com', world.cache.metadata.name, '-n', world.namespace, '--replicas=2');
+    const { code, err } = world.api.run(
+      'scale',
+      'cache.cache.example.com',
+      world.cache.metadata.name,
+      '-n',
+      world.namespace,
+      '--replicas=2',
+    );
     expected(code === 0, `kubectl scale: ${err}`);
     expected((await world.converged()).spec.replicas === 2, 'kubectl scale: expected spec.replicas 2');
   });
@@ -51,28 +64,48 @@ export async function scale(world: OperatorWorld): Promise<Figures> {
 
 /** Changes and deletes objects of the Cache. The controller must restore them, whatever has changed. */
 export async function meddle(world: OperatorWorld): Promise<Figures> {
-  const deployment = world.child('apps/v1', 'Deployment'), service = world.child('v1', 'Service');
+  const deployment = world.child('apps/v1', 'Deployment'),
+    service = world.child('v1', 'Service');
   const scaleRestored = await seconds(async () => {
     await world.api.patch(deployment, { spec: { replicas: 0 } });
-    await world.api.until('the Deployment has its replicas again', { apiVersion: 'apps/v1', kind: 'Deployment', namespace: world.namespace },
-      ([{ spec }]) => spec.replicas === 2, PATIENCE_SECONDS);
+    await world.api.until(
+      'the Deployment has its replicas again',
+      { apiVersion: 'apps/v1', kind: 'Deployment', namespace: world.namespace },
+      ([{ spec }]) => spec.replicas === 2,
+      PATIENCE_SECONDS,
+    );
     // The spec of the Cache is unchanged, so its status stays Ready until the controller notices the missing pods.
-    await until('the pods exist again', () => world.converged().then(() => true, (error) => {
-      if (error instanceof Broken) { return false; }
-      throw error;
-    }));
+    await until('the pods exist again', () =>
+      world.converged().then(
+        () => true,
+        (error) => {
+          if (error instanceof Broken) {
+            return false;
+          }
+          throw error;
+        },
+      ),
+    );
   });
   const { uid } = (await world.api.get('v1', 'Service', service.metadata.name, world.namespace))!.metadata;
   const serviceRestored = await seconds(async () => {
     await world.api.delete(service);
-    await world.api.until('a new Service exists', { apiVersion: 'v1', kind: 'Service', namespace: world.namespace },
-      (all) => all.length === 1 && all[0].metadata.uid !== uid, PATIENCE_SECONDS);
+    await world.api.until(
+      'a new Service exists',
+      { apiVersion: 'v1', kind: 'Service', namespace: world.namespace },
+      (all) => all.length === 1 && all[0].metadata.uid !== uid,
+      PATIENCE_SECONDS,
+    );
   });
   return { scaleRestored, serviceRestored };
 }
 
 /** Changes the Cache right after the leader is gone. Another pod must become the leader and apply the change: the standby, or the replacement of the leader. */
-async function withoutLeader(world: OperatorWorld, replicas: number, go: (leader: KubeObject) => Promise<void>): Promise<Figures> {
+async function withoutLeader(
+  world: OperatorWorld,
+  replicas: number,
+  go: (leader: KubeObject) => Promise<void>,
+): Promise<Figures> {
   const leader = await world.leader(await world.bothReady());
   await go(leader);
   const converged = await seconds(async () => {
@@ -80,7 +113,10 @@ async function withoutLeader(world: OperatorWorld, replicas: number, go: (leader
     await world.converged();
   });
   const pods = await world.bothReady();
-  expected(!pods.some((pod) => pod.metadata.uid === leader.metadata.uid), `${leader.metadata.name}: expected that the pod is gone`);
+  expected(
+    !pods.some((pod) => pod.metadata.uid === leader.metadata.uid),
+    `${leader.metadata.name}: expected that the pod is gone`,
+  );
   await world.leader(pods, 1);
   return { converged };
 }
@@ -104,13 +140,22 @@ export async function takeRight(world: OperatorWorld, patience: number): Promise
   const rules = role.rules.filter((rule: { resources: string[] }) => !rule.resources.includes('deployments'));
   expected(rules.length === role.rules.length - 1, `Role ${role.metadata.name}: expected one rule on deployments`);
   await world.api.apply({ ...role, rules });
-  await until('the permission is removed', async () => !await world.may('patch', 'apps', 'deployments'));
+  await until('the permission is removed', async () => !(await world.may('patch', 'apps', 'deployments')));
   await world.api.patch(world.cache, { spec: { replicas: 5 } });
-  const failed: unknown = await world.converged(patience).then(() => undefined, (error) => error);
-  expected(failed instanceof Error && /not in \d+ s: Cache .* is Ready/.test(failed.message), `without a permission: got ${failed ?? 'a Cache that is Ready'}, expected one that is not`);
+  const failed: unknown = await world.converged(patience).then(
+    () => undefined,
+    (error) => error,
+  );
+  expected(
+    failed instanceof Error && /not in \d+ s: Cache .* is Ready/.test(failed.message),
+    `without a permission: got ${failed ?? 'a Cache that is Ready'}, expected one that is not`,
+  );
   const cache = (await world.api.get(world.cache.apiVersion, 'Cache', world.cache.metadata.name, world.namespace))!;
   const why = cache.status.conditions.find((c: { type: string }) => c.type === 'Ready');
-  expected(!condition(cache, 'Ready') && /deployments.* forbidden/.test(why.message), `without a permission: got ${JSON.stringify(why)}, expected the reason`);
+  expected(
+    !condition(cache, 'Ready') && /deployments.* forbidden/.test(why.message),
+    `without a permission: got ${JSON.stringify(why)}, expected the reason`,
+  );
   await world.api.apply(role);
   return { recovered: await seconds(() => world.converged()) };
 }
@@ -123,13 +168,22 @@ export async function refuse(world: OperatorWorld): Promise<Figures> {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
     metadata: { name: 'theirs', namespace },
-    spec: { replicas: 0, selector: { matchLabels: labels }, template: { metadata: { labels }, spec: { containers: [{ name: 'a', image: cache.spec.image }] } } },
+    spec: {
+      replicas: 0,
+      selector: { matchLabels: labels },
+      template: { metadata: { labels }, spec: { containers: [{ name: 'a', image: cache.spec.image }] } },
+    },
   };
   await world.api.apply(theirs);
   const named = (name: string) => ({ ...cache, metadata: { name, namespace } });
   let said = '';
-  const answered = await seconds(async () => { said = await tried(world.api, named('theirs')); });
-  expected(/v1\.caches\.cache\.example\.com.* denied the request: there is a \*v1\.Deployment theirs already/.test(said), `a name that is in use: got ${said}, expected that it is denied`);
+  const answered = await seconds(async () => {
+    said = await tried(world.api, named('theirs'));
+  });
+  expected(
+    /v1\.caches\.cache\.example\.com.* denied the request: there is a \*v1\.Deployment theirs already/.test(said),
+    `a name that is in use: got ${said}, expected that it is denied`,
+  );
   const free = await tried(world.api, named('free'));
   expected(free === 'accepted', `a name that is not in use: got ${free}, expected that it is accepted`);
   await world.api.delete(theirs);
@@ -144,14 +198,26 @@ export async function silence(world: OperatorWorld): Promise<Figures> {
   await world.api.until('no controller is left', world.pods, (all) => all.length === 0, PATIENCE_SECONDS);
   const inNamespace = (namespace: string) => ({ ...world.cache, metadata: { name: 'new', namespace } });
   const asked = await tried(world.api, inNamespace(world.namespace));
-  expected(/failed calling webhook/.test(asked), `without a webhook server: got ${asked}, expected that it is rejected`);
+  expected(
+    /failed calling webhook/.test(asked),
+    `without a webhook server: got ${asked}, expected that it is rejected`,
+  );
   for (const elsewhere of [controller.metadata.namespace!, 'kube-system']) {
     const taken = await tried(world.api, inNamespace(elsewhere));
-    expected(taken === 'accepted', `without a webhook server, in ${elsewhere}: got ${taken}, expected that it is accepted`);
+    expected(
+      taken === 'accepted',
+      `without a webhook server, in ${elsewhere}: got ${taken}, expected that it is accepted`,
+    );
   }
   await pods(2);
   return {
-    back: await seconds(() => until('the webhook responds', async () => await tried(world.api, inNamespace(world.namespace)) === 'accepted', PATIENCE_SECONDS)),
+    back: await seconds(() =>
+      until(
+        'the webhook responds',
+        async () => (await tried(world.api, inNamespace(world.namespace))) === 'accepted',
+        PATIENCE_SECONDS,
+      ),
+    ),
   };
 }
 
@@ -161,8 +227,17 @@ export async function remove(world: OperatorWorld): Promise<Figures> {
   return {
     gone: await seconds(async () => {
       await world.api.delete(world.cache);
-      for (const [apiVersion, kind] of [['apps/v1', 'Deployment'], ['v1', 'Service'], ['v1', 'Pod']]) {
-        await world.api.until(`no ${kind} is left`, { apiVersion, kind, namespace: world.namespace }, (all) => all.length === 0, PATIENCE_SECONDS);
+      for (const [apiVersion, kind] of [
+        ['apps/v1', 'Deployment'],
+        ['v1', 'Service'],
+        ['v1', 'Pod'],
+      ]) {
+        await world.api.until(
+          `no ${kind} is left`,
+          { apiVersion, kind, namespace: world.namespace },
+          (all) => all.length === 0,
+          PATIENCE_SECONDS,
+        );
       }
     }),
   };
@@ -170,12 +245,17 @@ export async function remove(world: OperatorWorld): Promise<Figures> {
 
 /** Returns the answer of the API server for a Cache, without creating it. */
 export async function tried(api: Api, cache: KubeObject): Promise<string> {
-  return api.apply(cache, { dryRun: true }).then(() => 'accepted', (refused: Error) => refused.message);
+  return api.apply(cache, { dryRun: true }).then(
+    () => 'accepted',
+    (refused: Error) => refused.message,
+  );
 }
 
 async function until(what: string, holds: () => Promise<boolean>, patience = 20): Promise<void> {
-  for (const end = Date.now() + patience * 1000; !await holds();) {
-    if (Date.now() > end) { throw new Error(`not in ${patience} s: ${what}`); }
+  for (const end = Date.now() + patience * 1000; !(await holds());) {
+    if (Date.now() > end) {
+      throw new Error(`not in ${patience} s: ${what}`);
+    }
     await new Promise((go) => setTimeout(go, 200));
   }
 }

@@ -3,7 +3,19 @@ import { App, Chart } from 'cdk8s';
 import { CACHE } from '../../../examples/own-operator/cache';
 import { clusterOfThisRun, Ground } from '../../harness/ground';
 import { recorder } from '../../harness/record';
-import { change, install, killLeader, meddle, refuse, remove, scale, silence, stopLeader, takeRight, tried } from '../own/experiments';
+import {
+  change,
+  install,
+  killLeader,
+  meddle,
+  refuse,
+  remove,
+  scale,
+  silence,
+  stopLeader,
+  takeRight,
+  tried,
+} from '../own/experiments';
 import { OperatorWorld } from '../own/world';
 import { Operator } from 'cdk8s-data';
 
@@ -31,19 +43,26 @@ test('kubectl scale changes the number of pods', () => record('scale', () => sca
 
 test('changes and deletions by other clients are reverted', () => record('meddle', () => meddle(world)));
 
-test('the standby applies a change after the leader is killed', () => record('kill-leader', () => killLeader(ground.local!, world)));
+test('the standby applies a change after the leader is killed', () =>
+  record('kill-leader', () => killLeader(ground.local!, world)));
 
-test('the standby takes over immediately when the leader is stopped', () => record('stop-leader', () => stopLeader(world)));
+test('the standby takes over immediately when the leader is stopped', () =>
+  record('stop-leader', () => stopLeader(world)));
 
 test('negative control: without a permission no change is applied, and the status of the Cache names the reason', () =>
   record('no-right', () => takeRight(world, LONG_ENOUGH_SECONDS)));
 
 test('a Cache with the name of an existing Deployment is rejected', () => record('refuse', () => refuse(world)));
 
-test('negative control: without a running controller, the webhook rejects Caches only in the watched namespace', () => record('silence', () => silence(world)));
+test('negative control: without a running controller, the webhook rejects Caches only in the watched namespace', () =>
+  record('silence', () => silence(world)));
 
 describe('the API server', () => {
-  const cacheWith = (spec: object, name = 'other') => ({ ...world.cache, metadata: { name, namespace: world.namespace }, spec });
+  const cacheWith = (spec: object, name = 'other') => ({
+    ...world.cache,
+    metadata: { name, namespace: world.namespace },
+    spec,
+  });
 
   test('adds the same defaults as the synthesis', async () => {
     const { body } = await ground.api.apply(cacheWith({ image: 'memcached' }), { dryRun: true });
@@ -52,33 +71,66 @@ describe('the API server', () => {
   });
 
   test.each([
-    ['a number out of range', { image: 'memcached', replicas: 51 }, /spec\.replicas: Invalid value: 51/, /spec\.replicas: got 51, expected .*50/],
-    ['a port below its range', { image: 'memcached', port: 80 }, /spec\.port: Invalid value: 80/, /spec\.port: got 80, expected .*1,?024/],
-    ['a value that is not in the list', { image: 'memcached', probe: 'http' }, /spec\.probe: Unsupported value: "http"/, /spec\.probe: got .*http.*, expected .*tcp/],
-    ['text that is not a quantity', { image: 'memcached', memory: 'much' }, /spec\.memory.*Invalid value: "much"/, /spec\.memory: got .*much.*, expected/],
+    [
+      'a number out of range',
+      { image: 'memcached', replicas: 51 },
+      /spec\.replicas: Invalid value: 51/,
+      /spec\.replicas: got 51, expected .*50/,
+    ],
+    [
+      'a port below its range',
+      { image: 'memcached', port: 80 },
+      /spec\.port: Invalid value: 80/,
+      /spec\.port: got 80, expected .*1,?024/,
+    ],
+    [
+      'a value that is not in the list',
+      { image: 'memcached', probe: 'http' },
+      /spec\.probe: Unsupported value: "http"/,
+      /spec\.probe: got .*http.*, expected .*tcp/,
+    ],
+    [
+      'text that is not a quantity',
+      { image: 'memcached', memory: 'much' },
+      /spec\.memory.*Invalid value: "much"/,
+      /spec\.memory: got .*much.*, expected/,
+    ],
     ['a missing field', { replicas: 1 }, /spec\.image: Required value/, /spec\.image: got nothing, expected/],
-    ['an unknown field', { image: 'memcached', replica: 1 }, /field not declared in schema|unknown field/, /spec\.replica: .*Did you mean replicas/],
+    [
+      'an unknown field',
+      { image: 'memcached', replica: 1 },
+      /field not declared in schema|unknown field/,
+      /spec\.replica: .*Did you mean replicas/,
+    ],
   ])('rejects %s, like the synthesis', async (_, spec, server, synth) => {
     expect(await tried(ground.api, cacheWith(spec))).toMatch(server);
     expect(() => synthesized(spec)).toThrow(synth);
   });
 
   test('rejects a violation of the CEL rule with the message of the example', async () => {
-    const message = /spec\.maxUnavailable: Invalid value: .*must be less than replicas: else all servers are replaced at once/;
+    const message =
+      /spec\.maxUnavailable: Invalid value: .*must be less than replicas: else all servers are replaced at once/;
     expect(await tried(ground.api, cacheWith({ image: 'memcached', replicas: 3, maxUnavailable: 3 }))).toMatch(message);
     expect(await tried(ground.api, cacheWith({ image: 'memcached', replicas: 3, maxUnavailable: 2 }))).toBe('accepted');
     expect(await tried(ground.api, cacheWith({ image: 'memcached', replicas: 1, maxUnavailable: 3 }))).toBe('accepted');
   });
 
   test('rejects a number out of range also in the scale subresource', async () => {
-    const { status, body } = await ground.api.request('PATCH', `${world.path}/scale`, { spec: { replicas: 51 } }, 'application/merge-patch+json');
+    const { status, body } = await ground.api.request(
+      'PATCH',
+      `${world.path}/scale`,
+      { spec: { replicas: 51 } },
+      'application/merge-patch+json',
+    );
     expect(status).toBe(422);
     expect(body.message).toMatch(/spec\.replicas: Invalid value: 51/);
   });
 
   test('rejects a changed port', async () => {
     const { name } = world.cache.metadata;
-    expect(await tried(ground.api, cacheWith({ ...world.cache.spec, port: 11311 }, name))).toMatch(/spec\.port: Invalid value: .*is immutable/);
+    expect(await tried(ground.api, cacheWith({ ...world.cache.spec, port: 11311 }, name))).toMatch(
+      /spec\.port: Invalid value: .*is immutable/,
+    );
     expect(await tried(ground.api, cacheWith({ ...world.cache.spec, port: 11311 }))).toBe('accepted');
   });
 });
@@ -88,6 +140,10 @@ test('the objects of a Cache are deleted with it', () => record('remove', () => 
 /** Returns the synthesized Cache with this spec, or throws the error of the library. */
 function synthesized(spec: object) {
   const chart = new Chart(new App(), 'shop', { namespace: 'shop' });
-  const operator = new Operator(chart, 'cache-operator', { group: 'cache.example.com', resources: [CACHE], controller: { image: 'registry.example.com/cache-operator:1.0.0' } });
+  const operator = new Operator(chart, 'cache-operator', {
+    group: 'cache.example.com',
+    resources: [CACHE],
+    controller: { image: 'registry.example.com/cache-operator:1.0.0' },
+  });
   return operator.resource('Cache').create(chart, 'other', { spec }).toJson() as { spec: object };
 }

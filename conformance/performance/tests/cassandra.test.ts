@@ -17,7 +17,11 @@ beforeAll(async () => {
     cluster,
     namespace: world.namespace,
     apply: () => world.apply(),
-    firstWrite: () => world.setUp().then(() => writesContinue(world)).then(() => world.ledger.acknowledged[0].at),
+    firstWrite: () =>
+      world
+        .setUp()
+        .then(() => writesContinue(world))
+        .then(() => world.ledger.acknowledged[0].at),
     settled: () => world.setUp().then(() => world.settled()),
   };
 });

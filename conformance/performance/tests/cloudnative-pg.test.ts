@@ -23,7 +23,11 @@ beforeAll(async () => {
     namespace: world.namespace,
     apply: () => world.api.apply(namespaceOf(world.namespace)).then(() => world.apply(CLOUDNATIVE_PG)),
     firstWrite: () => world.writer.goesOn(HEALING_SECONDS).then(() => world.writer.acknowledged[0].at),
-    settled: () => world.healthy().then(() => world.setUp()).then(() => world.instances()),
+    settled: () =>
+      world
+        .healthy()
+        .then(() => world.setUp())
+        .then(() => world.instances()),
   };
 });
 

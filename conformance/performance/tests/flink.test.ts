@@ -11,13 +11,15 @@ let subject: Subject;
 
 async function firstWrite() {
   await world.running();
-  return world.until('a record is committed', async () => (await world.counted()).records > 0 ? Date.now() : undefined);
+  return world.until('a record is committed', async () =>
+    (await world.counted()).records > 0 ? Date.now() : undefined,
+  );
 }
 
 async function settled() {
   await world.running();
   await world.allReady();
-  return [...await world.members('leader'), ...await world.members('worker')];
+  return [...(await world.members('leader')), ...(await world.members('worker'))];
 }
 
 beforeAll(async () => {

@@ -18,7 +18,13 @@ beforeAll(async () => {
   const cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
   world = new DistinctWorld(cluster, NAMESPACE);
   await world.create();
-  subject = { cluster, namespace: NAMESPACE, apply: () => world.apply(declareDistinct()), firstWrite: () => world.firstCommit(), settled };
+  subject = {
+    cluster,
+    namespace: NAMESPACE,
+    apply: () => world.apply(declareDistinct()),
+    firstWrite: () => world.firstCommit(),
+    settled,
+  };
 });
 
 afterAll(async () => {

@@ -20,7 +20,10 @@ beforeAll(async () => {
     cluster,
     namespace: world.namespace,
     apply: () => world.apply(),
-    firstWrite: () => world.eventually('a first write', () => world.send(CLIENT, 'SET', 'session:first', 'written')).then(() => Date.now()),
+    firstWrite: () =>
+      world
+        .eventually('a first write', () => world.send(CLIENT, 'SET', 'session:first', 'written'))
+        .then(() => Date.now()),
     settled: () => world.settled(),
   };
 });

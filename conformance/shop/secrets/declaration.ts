@@ -9,7 +9,17 @@ import { OPERATOR_NAMESPACE } from '../../systems/postgresql/cloudnative-pg/decl
 import { idle, ONE_NODE, sized } from '../options/declaration';
 import { SPECIAL_PASSWORD } from '../world';
 import {
-  CloudNativePg, Jax, KafkaAuthentication, KafkaCluster, KafkaVersion, Platform, PostgresCluster, PostgresVersion, Risk, Rule, SecretSync,
+  CloudNativePg,
+  Jax,
+  KafkaAuthentication,
+  KafkaCluster,
+  KafkaVersion,
+  Platform,
+  PostgresCluster,
+  PostgresVersion,
+  Risk,
+  Rule,
+  SecretSync,
   TrainingJob,
 } from 'cdk8s-data';
 
@@ -44,17 +54,28 @@ export function declare(): KubeObject[] {
     ...ONE_NODE,
     version: PostgresVersion.V17,
     resources: sized(512),
-    operator: CloudNativePg.existing({ version: CLOUDNATIVE_PG_VERSION, namespaceName: OPERATOR_NAMESPACE, watches: [NAMESPACE] }),
+    operator: CloudNativePg.existing({
+      version: CLOUDNATIVE_PG_VERSION,
+      namespaceName: OPERATOR_NAMESPACE,
+      watches: [NAMESPACE],
+    }),
     secretSync: SecretSync.externalSecrets(),
   });
   const pages = db.addDatabase('pages');
   const passwordSecret = new BasicAuthSecret(chart, 'chosen', {
-    metadata: { name: 'chosen', labels: { 'cnpg.io/reload': 'true' } }, username: 'wiki', password: SPECIAL_PASSWORD,
+    metadata: { name: 'chosen', labels: { 'cnpg.io/reload': 'true' } },
+    username: 'wiki',
+    password: SPECIAL_PASSWORD,
   });
   pages.grantRead(wiki, { user: db.addUser('wiki', { passwordSecret }), url: 'DATABASE_URL' });
   pages.grantRead(idle(finance, 'ledger', WEB_IMAGE), { url: 'DATABASE_URL' });
 
-  const events = new KafkaCluster(chart, 'events', { ...ONE_NODE, version: KafkaVersion.V4_3_1, resources: sized(768), controllerResources: sized(768) });
+  const events = new KafkaCluster(chart, 'events', {
+    ...ONE_NODE,
+    version: KafkaVersion.V4_3_1,
+    resources: sized(768),
+    controllerResources: sized(768),
+  });
   const edits = events.addTopic('edits', { partitions: 1 });
   edits.grantProduce(wiki, {
     user: events.addUser('wiki', { authentication: KafkaAuthentication.scram() }),

@@ -31,20 +31,36 @@ export async function connectFromOtherNamespace(other: World, copying: KubeObjec
   await other.apply();
   const requests = copying.filter(({ kind }) => kind === 'ExternalSecret');
   for (const { spec } of requests) {
-    const store = copying.find(({ kind, metadata }) => kind === 'SecretStore' && metadata.name === spec.secretStoreRef.name)!;
+    const store = copying.find(
+      ({ kind, metadata }) => kind === 'SecretStore' && metadata.name === spec.secretStoreRef.name,
+    )!;
     const { auth, remoteNamespace } = store.spec.provider.kubernetes;
     const read = (name: string) => {
       const account = `system:serviceaccount:${other.namespace}:${auth.serviceAccount.name}`;
-      const { code, out, err } = other.api.run('get', 'secret', name, `--namespace=${remoteNamespace}`, `--as=${account}`, '--output=json');
+      const { code, out, err } = other.api.run(
+        'get',
+        'secret',
+        name,
+        `--namespace=${remoteNamespace}`,
+        `--as=${account}`,
+        '--output=json',
+      );
       expected(code === 0, err);
       return JSON.parse(out).data;
     };
     const data = read(spec.dataFrom[0].extract.key);
-    for (const { secretKey, remoteRef } of spec.data ?? []) { data[secretKey] = read(remoteRef.key)[remoteRef.property]; }
-    await other.api.apply({ apiVersion: 'v1', kind: 'Secret', metadata: { name: spec.target.name, namespace: other.namespace }, data });
+    for (const { secretKey, remoteRef } of spec.data ?? []) {
+      data[secretKey] = read(remoteRef.key)[remoteRef.property];
+    }
+    await other.api.apply({
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: spec.target.name, namespace: other.namespace },
+      data,
+    });
   }
   await other.ready('ledger');
-  return { ...await connectByUrl(other, 'ledger'), copies: requests.length };
+  return { ...(await connectByUrl(other, 'ledger')), copies: requests.length };
 }
 
 export async function verifyWithBundle(world: World): Promise<Figures> {

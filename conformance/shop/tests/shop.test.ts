@@ -31,14 +31,24 @@ afterAll(async () => {
 test('the first program of the guide answers a query', () => record('first-query', () => firstQuery(world, project)));
 test('the whole program is installed on one node', () => record('install', () => applyAllSteps(world, project)));
 test('an order travels through all systems', () => record('order', () => sendOrder(world, project)));
-testWithPower('a pod without a grant connects to neither Kafka nor Flink', () => record('stranger', () => onlyGrantedPodsConnect(ground.local!, NAMESPACE, [
-  { servers: 'events-broker', granted: 'web' },
-  { servers: 'events-controller', granted: 'events-broker' },
-  { servers: 'sales-leader', granted: 'sales-worker' },
-  { servers: 'sales-worker', granted: 'sales-leader' },
-])));
+testWithPower('a pod without a grant connects to neither Kafka nor Flink', () =>
+  record('stranger', () =>
+    onlyGrantedPodsConnect(ground.local!, NAMESPACE, [
+      { servers: 'events-broker', granted: 'web' },
+      { servers: 'events-controller', granted: 'events-broker' },
+      { servers: 'sales-leader', granted: 'sales-worker' },
+      { servers: 'sales-worker', granted: 'sales-leader' },
+    ]),
+  ),
+);
 test.each([
-  ['PostgreSQL', 'db-server'], ['Valkey', 'queue-server'], ['Kafka', 'events-broker'], ['Flink', 'sales-worker'],
-])('it does so after a restart of %s', (system, pods) => record(`restart-${system.toLowerCase()}`, () => restart(world, pods, sell)));
-test('the passwords get special characters', () => record('password', () => changePasswords(world, ['report', 'forecast'])));
+  ['PostgreSQL', 'db-server'],
+  ['Valkey', 'queue-server'],
+  ['Kafka', 'events-broker'],
+  ['Flink', 'sales-worker'],
+])('it does so after a restart of %s', (system, pods) =>
+  record(`restart-${system.toLowerCase()}`, () => restart(world, pods, sell)),
+);
+test('the passwords get special characters', () =>
+  record('password', () => changePasswords(world, ['report', 'forecast'])));
 test('Spark and the training read the orders at night', () => record('night', () => runNightlyJobs(world, project)));

@@ -6,14 +6,24 @@ import { OF_FLINK, OF_KAFKA_STREAMS, OF_PAUSE, OF_SPARK } from '../moments';
 
 const record = recorder('stream-alerts', false);
 
-test('Kafka Streams pages when it keeps crashing or is behind', () => record('kafka-streams', () => tryAlerts([rulesIn(declare(KAFKA_STREAMS)), OF_KAFKA_STREAMS])));
+test('Kafka Streams pages when it keeps crashing or is behind', () =>
+  record('kafka-streams', () => tryAlerts([rulesIn(declare(KAFKA_STREAMS)), OF_KAFKA_STREAMS])));
 
-test('a Spark stream pages when it keeps crashing or is behind', () => record('spark', () => tryAlerts([rulesIn(declare(SPARK)), OF_SPARK])));
+test('a Spark stream pages when it keeps crashing or is behind', () =>
+  record('spark', () => tryAlerts([rulesIn(declare(SPARK)), OF_SPARK])));
 
-test('Flink pages when it is behind', () => record('flink', () => {
-  const [group] = rulesIn(declare(FLINK)).groups;
-  return tryAlerts([{ groups: [{ ...group, rules: group.rules.filter(({ alert }) => alert === 'StreamLagging') }] }, OF_FLINK]);
-}));
+test('Flink pages when it is behind', () =>
+  record('flink', () => {
+    const [group] = rulesIn(declare(FLINK)).groups;
+    return tryAlerts([
+      { groups: [{ ...group, rules: group.rules.filter(({ alert }) => alert === 'StreamLagging') }] },
+      OF_FLINK,
+    ]);
+  }));
 
-test('a pause pages nobody', () => record('suspended', () =>
-  tryAlerts(...[KAFKA_STREAMS, SPARK].map((props) => [rulesIn(declare({ ...props, suspended: true })), OF_PAUSE] as const))));
+test('a pause pages nobody', () =>
+  record('suspended', () =>
+    tryAlerts(
+      ...[KAFKA_STREAMS, SPARK].map((props) => [rulesIn(declare({ ...props, suspended: true })), OF_PAUSE] as const),
+    ),
+  ));

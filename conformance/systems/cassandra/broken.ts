@@ -6,7 +6,9 @@ function replaced(text: string, by: string): Defect {
   const quoted = (plain: string) => JSON.stringify(plain).slice(1, -1);
   return (objects) => {
     const all = JSON.stringify(objects);
-    if (!all.includes(quoted(text))) { throw new Error(`the manifests don't contain ${text}, so this defect has no effect`); }
+    if (!all.includes(quoted(text))) {
+      throw new Error(`the manifests don't contain ${text}, so this defect has no effect`);
+    }
     return JSON.parse(all.split(quoted(text)).join(quoted(by)));
   };
 }
@@ -23,6 +25,9 @@ export const CARELESS: readonly Defect[] = [
   // no repair is scheduled
   replaced('"full":{"enabled":true', '"full":{"enabled":false'),
   // a member with an empty volume takes its place in the ring without copying data, as a seed does, and without a repair
-  replaced(' -Dcassandra.replace_address_first_boot=', ' -Dcassandra.auto_bootstrap=false -Dcassandra.allow_unsafe_replace=true -Dcassandra.replace_address_first_boot='),
+  replaced(
+    ' -Dcassandra.replace_address_first_boot=',
+    ' -Dcassandra.auto_bootstrap=false -Dcassandra.allow_unsafe_replace=true -Dcassandra.replace_address_first_boot=',
+  ),
   replaced('mark(UNREPAIRED)', 'pass'),
 ];

@@ -8,10 +8,14 @@ import { EXPORTER_IMAGE } from '../../harness/watching/exporter';
 import { FORMER_VERSION } from '../../images/cassandra/recipe';
 import { CassandraCluster, CassandraVersion, DataStorage, Failure, Metrics, Platform } from 'cdk8s-data';
 
-export const CLUSTER = 'users', KEYSPACE = 'profiles', OTHER_KEYSPACE = 'orders', TABLE = `${KEYSPACE}.witness`;
+export const CLUSTER = 'users',
+  KEYSPACE = 'profiles',
+  OTHER_KEYSPACE = 'orders',
+  TABLE = `${KEYSPACE}.witness`;
 
 /** The container of a member, and the StatefulSet. */
-export const MEMBER = 'node', MEMBERS = `${CLUSTER}-${MEMBER}`;
+export const MEMBER = 'node',
+  MEMBERS = `${CLUSTER}-${MEMBER}`;
 
 export interface CassandraDeclaration {
   readonly namespace: string;
@@ -39,18 +43,39 @@ export interface CassandraDeclaration {
 export const THREE: CassandraDeclaration = { namespace: 'cassandra', replicas: 3, metrics: true, promptRepairs: true };
 export const DISKS: CassandraDeclaration = { namespace: 'cassandra-disks', replicas: 3, shortDelays: true };
 export const GROWING: CassandraDeclaration = { ...DISKS, namespace: 'cassandra-growing' };
-export const SHRINKING: CassandraDeclaration = { ...DISKS, namespace: 'cassandra-shrinking', replicas: 1, oneCopy: true, guarded: true };
-export const UPGRADING: CassandraDeclaration = { ...DISKS, namespace: 'cassandra-upgrading', version: FORMER_VERSION, readerWrites: true, outsider: true };
+export const SHRINKING: CassandraDeclaration = {
+  ...DISKS,
+  namespace: 'cassandra-shrinking',
+  replicas: 1,
+  oneCopy: true,
+  guarded: true,
+};
+export const UPGRADING: CassandraDeclaration = {
+  ...DISKS,
+  namespace: 'cassandra-upgrading',
+  version: FORMER_VERSION,
+  readerWrites: true,
+  outsider: true,
+};
 export const FAULTY: CassandraDeclaration = { ...DISKS, namespace: 'cassandra-faulty', promptRepairs: true };
 
 /** The scheduler of repairs checks every ten seconds instead of every five minutes whether one is due, and does not pause between keyspaces. */
-const PROMPT = { repair_check_interval: '10s', repair_task_min_duration: '0s', global_settings: { initial_scheduler_delay: '60s' } };
+const PROMPT = {
+  repair_check_interval: '10s',
+  repair_task_min_duration: '0s',
+  global_settings: { initial_scheduler_delay: '60s' },
+};
 
-const ONE_COPY = { replicationFactor: 1, singleRack: true, guarantees: { survives: Failure.NONE, servesDuringMaintenance: false } };
+const ONE_COPY = {
+  replicationFactor: 1,
+  singleRack: true,
+  guarantees: { survives: Failure.NONE, servesDuringMaintenance: false },
+};
 
 /** Returns the synthesized manifests in the order of the file. */
 export function declare(declaration: CassandraDeclaration): KubeObject[] {
-  const { namespace, replicas, shortDelays, metrics, promptRepairs, version, oneCopy, decommissioned, guarded } = declaration;
+  const { namespace, replicas, shortDelays, metrics, promptRepairs, version, oneCopy, decommissioned, guarded } =
+    declaration;
   const { readerWrites, withoutReader, outsider } = declaration;
   const app = new App();
   Platform.onPrem({ zones: ZONES, kubernetesVersion: '1.34' }).applyTo(app);
@@ -60,20 +85,24 @@ export function declare(declaration: CassandraDeclaration): KubeObject[] {
     replicas,
     storage: DataStorage.persistent(Size.gibibytes(2)),
     resources: { cpu: { request: Cpu.millis(200) }, memory: { limit: Size.mebibytes(1152) } },
-    ...oneCopy ? ONE_COPY : { guarantees: { survives: Failure.ZONE } },
+    ...(oneCopy ? ONE_COPY : { guarantees: { survives: Failure.ZONE } }),
     decommissioned,
     guards: guarded ? { scaleIn: true } : undefined,
     // Without the dynamic snitch, a member answers a read with the consistency ONE from its own data.
-    config: { dynamic_snitch: false, ...promptRepairs ? { auto_repair: PROMPT } : {} },
+    config: { dynamic_snitch: false, ...(promptRepairs ? { auto_repair: PROMPT } : {}) },
     jvmOptions: shortDelays ? ['-Dcassandra.ring_delay_ms=10000', '-Dcassandra.broadcast_interval_ms=20000'] : [],
     pods: shortDelays ? { environment: { PAUSE_SECONDS: '1' } } : undefined,
     metrics: metrics ? Metrics.jmxExporter({ image: EXPORTER_IMAGE, dashboard: true }) : undefined,
   });
   // Without read repair, the experiments' own reads don't restore a missing row.
-  const profiles = users.addKeyspace(KEYSPACE, { schema: ["CREATE TABLE IF NOT EXISTS witness (id text PRIMARY KEY) WITH read_repair = 'NONE'"] });
+  const profiles = users.addKeyspace(KEYSPACE, {
+    schema: ["CREATE TABLE IF NOT EXISTS witness (id text PRIMARY KEY) WITH read_repair = 'NONE'"],
+  });
   users.addKeyspace(OTHER_KEYSPACE);
   profiles.grantReadWrite(addClient(chart, WITNESS));
-  if (!withoutReader) { profiles[readerWrites ? 'grantReadWrite' : 'grantRead'](addClient(chart, READER)); }
+  if (!withoutReader) {
+    profiles[readerWrites ? 'grantReadWrite' : 'grantRead'](addClient(chart, READER));
+  }
   if (outsider) {
     const user = users.addUser(OUTSIDER);
     profiles.allowRead(user);

@@ -11,7 +11,11 @@ import { Figures } from '../../harness/record';
 const ROWS = 12;
 
 /** A line of `nodetool status`. */
-interface Status { readonly state: string; readonly address: string; readonly rack: string }
+interface Status {
+  readonly state: string;
+  readonly address: string;
+  readonly rack: string;
+}
 
 /** Returns the ring as that member reports it. */
 async function ringOf(world: CassandraWorld, pod: KubeObject): Promise<Status[]> {
@@ -32,33 +36,52 @@ export async function addressOf(world: CassandraWorld, pod: KubeObject): Promise
 
 /** Each of these pods must report a ring of exactly these pods, all of them up. Unless there is only one, each rack must be the zone of its pod, and have its share of the members. */
 export async function oneRing(world: CassandraWorld, pods: readonly KubeObject[]): Promise<void> {
-  await Promise.all(pods.map(async (reporter) => {
-    const { name } = reporter.metadata;
-    const ring = await world.eventually(`${name} reports all members as up`, async () => {
-      const seen = await ringOf(world, reporter);
-      if (seen.some(({ state }) => state !== 'UN')) { throw new Error(JSON.stringify(seen)); }
-      return seen;
-    });
-    expected(ring.length === pods.length, `there is not exactly one ring: that of ${name} has ${ring.length} members, expected ${pods.length}`);
-    if (world.declaration.oneCopy) { return; }
-    for (const pod of pods) {
-      const rack = (await lineOf(world, ring, pod))?.rack, zone = world.cluster.zoneOfNode(pod.spec.nodeName);
-      expected(rack === zone, `${pod.metadata.name} is in ${zone}, but ${name} reports the rack ${rack}`);
-      expected(ring.filter((line) => line.rack === rack).length <= Math.ceil(pods.length / ZONES.length), `the racks are unequal: ${ring.map((line) => line.rack)}`);
-    }
-  }));
+  await Promise.all(
+    pods.map(async (reporter) => {
+      const { name } = reporter.metadata;
+      const ring = await world.eventually(`${name} reports all members as up`, async () => {
+        const seen = await ringOf(world, reporter);
+        if (seen.some(({ state }) => state !== 'UN')) {
+          throw new Error(JSON.stringify(seen));
+        }
+        return seen;
+      });
+      expected(
+        ring.length === pods.length,
+        `there is not exactly one ring: that of ${name} has ${ring.length} members, expected ${pods.length}`,
+      );
+      if (world.declaration.oneCopy) {
+        return;
+      }
+      for (const pod of pods) {
+        const rack = (await lineOf(world, ring, pod))?.rack,
+          zone = world.cluster.zoneOfNode(pod.spec.nodeName);
+        expected(rack === zone, `${pod.metadata.name} is in ${zone}, but ${name} reports the rack ${rack}`);
+        expected(
+          ring.filter((line) => line.rack === rack).length <= Math.ceil(pods.length / ZONES.length),
+          `the racks are unequal: ${ring.map((line) => line.rack)}`,
+        );
+      }
+    }),
+  );
 }
 
 /** Waits until each of these members reports another one as down. */
 export async function seenAsDown(world: CassandraWorld, reporters: readonly KubeObject[]): Promise<void> {
-  await Promise.all(reporters.map((pod) => world.eventually('a member is down', async () => (await ringOf(world, pod)).some(({ state }) => state === 'DN'))));
+  await Promise.all(
+    reporters.map((pod) =>
+      world.eventually('a member is down', async () => (await ringOf(world, pod)).some(({ state }) => state === 'DN')),
+    ),
+  );
 }
 
 /** Waits until further rows are acknowledged. */
 export async function writesContinue({ ledger }: CassandraWorld): Promise<void> {
   const since = Date.now();
   while (ledger.acknowledged.filter(({ at }) => at > since).length < ROWS) {
-    if (Date.now() > since + PATIENCE_SECONDS * 1000) { throw new Broken(`writes did not continue; last error: ${ledger.errors.at(-1)?.message ?? 'none'}`); }
+    if (Date.now() > since + PATIENCE_SECONDS * 1000) {
+      throw new Broken(`writes did not continue; last error: ${ledger.errors.at(-1)?.message ?? 'none'}`);
+    }
     await sleep(200);
   }
 }
@@ -75,18 +98,28 @@ export async function stored(world: CassandraWorld, member?: string): Promise<st
 }
 
 /** Waits until writes continue, and returns the measurements of an event that began at `since`. A quorum must return each acknowledged row. */
-export async function nothingLost(world: CassandraWorld, since: number): Promise<{ acknowledged: number; lost: number; longestGap: number }> {
+export async function nothingLost(
+  world: CassandraWorld,
+  since: number,
+): Promise<{ acknowledged: number; lost: number; longestGap: number }> {
   await writesContinue(world);
   const now = Date.now();
   return { ...world.ledger.keptIn(await stored(world), now), longestGap: world.ledger.longestGap(since, now) };
 }
 
 /** Runs an event during which a quorum must always be available, unless writes may pause. Afterwards the ring must be complete, and no row may be lost. */
-export async function survived(world: CassandraWorld, event: (pods: KubeObject[]) => Promise<Figures | void>, mayPause = false): Promise<Figures> {
+export async function survived(
+  world: CassandraWorld,
+  event: (pods: KubeObject[]) => Promise<Figures | void>,
+  mayPause = false,
+): Promise<Figures> {
   const pods = await world.settled();
   await writesContinue(world);
-  const began = Date.now(), figures = await event(pods);
+  const began = Date.now(),
+    figures = await event(pods);
   await oneRing(world, await world.settled());
-  if (!mayPause) { alwaysAvailable(world, began); }
-  return { ...await nothingLost(world, began), ...figures };
+  if (!mayPause) {
+    alwaysAvailable(world, began);
+  }
+  return { ...(await nothingLost(world, began)), ...figures };
 }

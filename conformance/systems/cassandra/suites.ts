@@ -11,7 +11,8 @@ export const CASSANDRA_SUITES: readonly Suite[] = [
     ...COMMON,
     name: 'cassandra',
     file: 'systems/cassandra/tests/cassandra.test.ts',
-    about: 'Cassandra forms one ring, enforces its grants, repairs its members, and keeps all rows that a quorum has acknowledged through restarts and failures',
+    about:
+      'Cassandra forms one ring, enforces its grants, repairs its members, and keeps all rows that a quorum has acknowledged through restarts and failures',
     declared: () => declare(THREE),
     metrics: true,
   },
@@ -26,8 +27,15 @@ export const CASSANDRA_SUITES: readonly Suite[] = [
     ...COMMON,
     name: 'cassandra-changes',
     file: 'systems/cassandra/tests/cassandra-changes.test.ts',
-    about: 'Cassandra keeps its rows through a decommission and a patch upgrade, and users keep only their declared permissions. The ring delay is 10 s instead of 30 s',
-    declared: () => [SHRINKING, { ...SHRINKING, replicas: 2, decommissioned: [1] }, UPGRADING, { ...UPGRADING, version: undefined }].flatMap(declare),
+    about:
+      'Cassandra keeps its rows through a decommission and a patch upgrade, and users keep only their declared permissions. The ring delay is 10 s instead of 30 s',
+    declared: () =>
+      [
+        SHRINKING,
+        { ...SHRINKING, replicas: 2, decommissioned: [1] },
+        UPGRADING,
+        { ...UPGRADING, version: undefined },
+      ].flatMap(declare),
     images: [...COMMON.images, FORMER_CASSANDRA],
   },
   {

@@ -23,19 +23,30 @@ export class CassandraWorld {
   private objects: KubeObject[] = [];
 
   public constructor(
-    public readonly cluster: LocalCluster, public declaration: CassandraDeclaration, private readonly defects: readonly Defect[] = [],
+    public readonly cluster: LocalCluster,
+    public declaration: CassandraDeclaration,
+    private readonly defects: readonly Defect[] = [],
   ) {
-    const { api } = cluster, { namespace } = declaration;
+    const { api } = cluster,
+      { namespace } = declaration;
     this.api = api;
     this.namespace = namespace;
-    this.selection = { apiVersion: 'v1', kind: 'Pod', namespace, labels: `app.kubernetes.io/instance=${CLUSTER},app.kubernetes.io/component=${MEMBER}` };
-    this.witness = new PodLogs(api, { namespace, prefix: `${WITNESS}-`, container: CLIENT_CONTAINER }, (line) => this.ledger.take(line));
+    this.selection = {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      namespace,
+      labels: `app.kubernetes.io/instance=${CLUSTER},app.kubernetes.io/component=${MEMBER}`,
+    };
+    this.witness = new PodLogs(api, { namespace, prefix: `${WITNESS}-`, container: CLIENT_CONTAINER }, (line) =>
+      this.ledger.take(line),
+    );
   }
 
   /** `written`: the manifests, if another release of the library synthesized them. */
   public async apply(changes: Partial<CassandraDeclaration> = {}, written?: KubeObject[]): Promise<void> {
     this.declaration = { ...this.declaration, ...changes };
-    this.objects = this.defects.reduce((objects, defect) => defect(objects), written ?? declare(this.declaration))
+    this.objects = this.defects
+      .reduce((objects, defect) => defect(objects), written ?? declare(this.declaration))
       .filter((object) => !forPrometheusOperator(object));
     await this.api.applyAll([namespaceOf(this.namespace), ...this.objects]);
     this.witness.follow();
@@ -47,25 +58,61 @@ export class CassandraWorld {
   }
 
   /** Waits until the pods of the members meet a condition, and returns them in the order of their ordinals. */
-  public async members(what = 'exist', holds: (pods: KubeObject[]) => boolean = () => true, seconds = PATIENCE_SECONDS): Promise<KubeObject[]> {
-    const pods = await this.explained(this.api.until(`${this.namespace}: members ${what}`, this.selection, holds, seconds));
-    return pods.map((pod) => ({ ...pod, apiVersion: 'v1', kind: 'Pod' })).sort((a, b) => a.metadata.name.localeCompare(b.metadata.name));
+  public async members(
+    what = 'exist',
+    holds: (pods: KubeObject[]) => boolean = () => true,
+    seconds = PATIENCE_SECONDS,
+  ): Promise<KubeObject[]> {
+    const pods = await this.explained(
+      this.api.until(`${this.namespace}: members ${what}`, this.selection, holds, seconds),
+    );
+    return pods
+      .map((pod) => ({ ...pod, apiVersion: 'v1', kind: 'Pod' }))
+      .sort((a, b) => a.metadata.name.localeCompare(b.metadata.name));
   }
 
   /** Waits until all members have the newest template and are Ready. None may still run in the containers of the `former` pods. */
   public async settled(former: readonly KubeObject[] = []): Promise<KubeObject[]> {
-    const { api, namespace, declaration: { replicas } } = this, ended = former.map(containerId), seconds = 2 * PATIENCE_SECONDS;
-    await this.explained(api.until(`${MEMBERS} is rolled out`, { apiVersion: 'apps/v1', kind: 'StatefulSet', namespace }, (sets) =>
-      sets.some(({ metadata, status }) => status.observedGeneration === metadata.generation && status.updatedReplicas === replicas), seconds));
+    const {
+        api,
+        namespace,
+        declaration: { replicas },
+      } = this,
+      ended = former.map(containerId),
+      seconds = 2 * PATIENCE_SECONDS;
+    await this.explained(
+      api.until(
+        `${MEMBERS} is rolled out`,
+        { apiVersion: 'apps/v1', kind: 'StatefulSet', namespace },
+        (sets) =>
+          sets.some(
+            ({ metadata, status }) =>
+              status.observedGeneration === metadata.generation && status.updatedReplicas === replicas,
+          ),
+        seconds,
+      ),
+    );
     const started = (pod: KubeObject) => !ended.includes(containerId(pod));
-    return this.members('are Ready', (pods) => pods.length === replicas && pods.every((pod) => isReady(pod) && started(pod)), seconds);
+    return this.members(
+      'are Ready',
+      (pods) => pods.length === replicas && pods.every((pod) => isReady(pod) && started(pod)),
+      seconds,
+    );
   }
 
   /** Waits until the Job has created keyspaces and roles. */
   public async setUp(): Promise<void> {
-    const { name } = this.objects.find(({ kind, metadata }) => kind === 'Job' && metadata.name.startsWith(`${CLUSTER}-setup-`))!.metadata;
-    await this.explained(this.api.until(`Job ${name} is complete`, { apiVersion: 'batch/v1', kind: 'Job', namespace: this.namespace },
-      (jobs) => jobs.some((job) => job.metadata.name === name && condition(job, 'Complete')), PATIENCE_SECONDS));
+    const { name } = this.objects.find(
+      ({ kind, metadata }) => kind === 'Job' && metadata.name.startsWith(`${CLUSTER}-setup-`),
+    )!.metadata;
+    await this.explained(
+      this.api.until(
+        `Job ${name} is complete`,
+        { apiVersion: 'batch/v1', kind: 'Job', namespace: this.namespace },
+        (jobs) => jobs.some((job) => job.metadata.name === name && condition(job, 'Complete')),
+        PATIENCE_SECONDS,
+      ),
+    );
   }
 
   /** Runs a statement with the grant of a workload, and returns the outcome even after an error. */
@@ -77,15 +124,25 @@ export class CassandraWorld {
   public query(request: Request, workload = WITNESS): Promise<Row[]> {
     return this.eventually(request.cql, async () => {
       const { rows, error } = await attempt(this.api, this.namespace, workload, request);
-      if (!rows) { throw new Error(error); }
+      if (!rows) {
+        throw new Error(error);
+      }
       return rows;
     });
   }
 
   /** Runs a command in the container of a member as a person would, and returns its output. */
   public async run(pod: KubeObject, ...command: string[]): Promise<string> {
-    const { code, out, err } = await this.api.exec(this.namespace, pod.metadata.name, MEMBER, command, PATIENCE_SECONDS);
-    if (code !== 0) { throw new Error(`${pod.metadata.name}: ${command.join(' ')}: ${out}${err}`); }
+    const { code, out, err } = await this.api.exec(
+      this.namespace,
+      pod.metadata.name,
+      MEMBER,
+      command,
+      PATIENCE_SECONDS,
+    );
+    if (code !== 0) {
+      throw new Error(`${pod.metadata.name}: ${command.join(' ')}: ${out}${err}`);
+    }
     return out;
   }
 
@@ -95,11 +152,15 @@ export class CassandraWorld {
       let reason = 'false';
       try {
         const outcome = await action();
-        if (outcome !== false) { return outcome; }
+        if (outcome !== false) {
+          return outcome;
+        }
       } catch (failed) {
         reason = String(failed);
       }
-      if (Date.now() > end) { throw new Error(`not in ${PATIENCE_SECONDS} s: ${what} (${reason})`); }
+      if (Date.now() > end) {
+        throw new Error(`not in ${PATIENCE_SECONDS} s: ${what} (${reason})`);
+      }
     }
   }
 
@@ -108,15 +169,28 @@ export class CassandraWorld {
     try {
       return await waiting;
     } catch (failed) {
-      const logs = this.api.run('logs', '-n', this.namespace, '--selector', `app.kubernetes.io/instance=${CLUSTER}`, '--prefix', '--tail=25');
-      throw new Error(`${(failed as Error).message}\n${logs.out.replace(/^(.{400}).+/gm, '$1')}${logs.err}`, { cause: failed });
+      const logs = this.api.run(
+        'logs',
+        '-n',
+        this.namespace,
+        '--selector',
+        `app.kubernetes.io/instance=${CLUSTER}`,
+        '--prefix',
+        '--tail=25',
+      );
+      throw new Error(`${(failed as Error).message}\n${logs.out.replace(/^(.{400}).+/gm, '$1')}${logs.err}`, {
+        cause: failed,
+      });
     }
   }
 }
 
 /** Runs experiments in a new world, and removes it afterwards. */
 export async function withWorld(
-  cluster: LocalCluster, declaration: CassandraDeclaration, defects: readonly Defect[], experiments: (world: CassandraWorld) => Promise<void>,
+  cluster: LocalCluster,
+  declaration: CassandraDeclaration,
+  defects: readonly Defect[],
+  experiments: (world: CassandraWorld) => Promise<void>,
 ): Promise<void> {
   const world = new CassandraWorld(cluster, declaration, defects);
   await experiments(world).finally(() => world.remove());

@@ -7,23 +7,38 @@ type Break = (object: KubeObject) => KubeObject;
 function configuration(change: (line: string) => string | undefined): Break {
   return (object) => {
     const file: string | undefined = object.data?.['config.yaml'];
-    if (file === undefined) { return object; }
-    const changed = file.split('\n').map(change).filter((line) => line !== undefined).join('\n');
-    if (changed === file) { throw new Error('config.yaml has changed, so this defect has no effect'); }
+    if (file === undefined) {
+      return object;
+    }
+    const changed = file
+      .split('\n')
+      .map(change)
+      .filter((line) => line !== undefined)
+      .join('\n');
+    if (changed === file) {
+      throw new Error('config.yaml has changed, so this defect has no effect');
+    }
     return { ...object, data: { ...object.data, 'config.yaml': changed } };
   };
 }
 
 /** Checkpoints are written, but only the leader that wrote them can find them. */
 export const withoutHighAvailability: Break = (object) => {
-  const changed = configuration((line) => /^high-availability\./.test(line) ? undefined : line)(object);
-  if (changed.data?.['config.yaml'] === undefined) { return alone(changed); }
-  return { ...changed, data: { ...changed.data, 'config.yaml': `${changed.data['config.yaml']}jobmanager.rpc.address: counting-leader\n` } };
+  const changed = configuration((line) => (/^high-availability\./.test(line) ? undefined : line))(object);
+  if (changed.data?.['config.yaml'] === undefined) {
+    return alone(changed);
+  }
+  return {
+    ...changed,
+    data: { ...changed.data, 'config.yaml': `${changed.data['config.yaml']}jobmanager.rpc.address: counting-leader\n` },
+  };
 };
 
 /** Without leader election, there is one leader with a fixed name. */
 function alone(object: KubeObject): KubeObject {
-  if (object.kind !== 'Job') { return object; }
+  if (object.kind !== 'Job') {
+    return object;
+  }
   const copy = structuredClone(object);
   copy.spec.parallelism = 1;
   variable(copy, 'HIGHLY_AVAILABLE').value = 'false';
@@ -31,21 +46,31 @@ function alone(object: KubeObject): KubeObject {
 }
 
 /** The default of Flink: the results of ended jobs are deleted. */
-export const forgetful: Break = configuration((line) => /-result-store\.delete-on-commit:/.test(line) ? line.replace('false', 'true') : line);
+export const forgetful: Break = configuration((line) =>
+  /-result-store\.delete-on-commit:/.test(line) ? line.replace('false', 'true') : line,
+);
 
 /** Workers start even if the leaders run another program, and the ConfigMaps can be changed. */
 export const unguarded: Break = (object) => {
-  if (object.kind !== 'ConfigMap') { return object; }
+  if (object.kind !== 'ConfigMap') {
+    return object;
+  }
   const { immutable, ...mutable } = object;
   const script: string | undefined = object.data['start-worker.sh'];
-  if (script === undefined) { return mutable as unknown as KubeObject; }
+  if (script === undefined) {
+    return mutable as unknown as KubeObject;
+  }
   const changed = script.replace('if [ "$leaders" != "$IMAGE" ]; then', 'if false; then');
-  if (changed === script) { throw new Error('start-worker.sh has changed, so this defect has no effect'); }
+  if (changed === script) {
+    throw new Error('start-worker.sh has changed, so this defect has no effect');
+  }
   return { ...object, data: { ...object.data, 'start-worker.sh': changed } };
 };
 
 function variable(object: KubeObject, name: string): { value: string } {
   const found = object.spec.template.spec.containers[0].env.find((one: { name: string }) => one.name === name);
-  if (!found) { throw new Error(`${object.kind} ${object.metadata.name} has no variable ${name}, so this defect has no effect`); }
+  if (!found) {
+    throw new Error(`${object.kind} ${object.metadata.name} has no variable ${name}, so this defect has no effect`);
+  }
   return found;
 }

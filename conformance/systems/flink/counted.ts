@@ -20,14 +20,22 @@ export interface Counted {
  * @param splits the number of ranges into which the source split the numbers. This is its parallelism when the job started without state.
  */
 export function counted(lines: readonly string[], splits: number): Counted {
-  const numbers: bigint[] = [], byKey = new Map<string, number[]>();
-  const graphs: Record<string, number> = {}, codes: Record<string, number> = {};
+  const numbers: bigint[] = [],
+    byKey = new Map<string, number[]>();
+  const graphs: Record<string, number> = {},
+    codes: Record<string, number> = {};
   for (const line of lines) {
     const [number, key, count, graph, code, ...more] = line.split(' ');
-    if (code === undefined || more.length > 0) { throw new Error(`got the line '${line}', expected number key count graph code`); }
+    if (code === undefined || more.length > 0) {
+      throw new Error(`got the line '${line}', expected number key count graph code`);
+    }
     numbers.push(BigInt(number));
     const counts = byKey.get(key);
-    if (counts) { counts.push(Number(count)); } else { byKey.set(key, [Number(count)]); }
+    if (counts) {
+      counts.push(Number(count));
+    } else {
+      byKey.set(key, [Number(count)]);
+    }
     graphs[graph] = (graphs[graph] ?? 0) + 1;
     codes[code] = (codes[code] ?? 0) + 1;
   }
@@ -35,15 +43,19 @@ export function counted(lines: readonly string[], splits: number): Counted {
 }
 
 function judged(numbers: bigint[], splits: number): Pick<Counted, 'twice' | 'missing'> {
-  const sorted = [...numbers].sort((a, b) => a < b ? -1 : a > b ? 1 : 0);
+  const sorted = [...numbers].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
   let twice = 0;
   const gaps: bigint[] = [];
   for (let i = 1; i < sorted.length; i++) {
     const step = sorted[i] - sorted[i - 1];
-    if (step === 0n) { twice++; } else if (step > 1n) { gaps.push(step - 1n); }
+    if (step === 0n) {
+      twice++;
+    } else if (step > 1n) {
+      gaps.push(step - 1n);
+    }
   }
   // The gaps between the ranges of the source are not missing numbers. They are the widest gaps.
-  const within = gaps.sort((a, b) => a < b ? 1 : -1).slice(splits - 1);
+  const within = gaps.sort((a, b) => (a < b ? 1 : -1)).slice(splits - 1);
   return { twice, missing: Number(within.reduce((sum, gap) => sum + gap, 0n)) };
 }
 
@@ -54,6 +66,7 @@ export function miscounted(byKey: ReadonlyMap<string, readonly number[]>): numbe
 
 /** Returns how many of the counts 1, 2, 3 ... are missing or repeated. */
 function wrong(counts: readonly number[]): number {
-  const seen = new Set(counts), highest = counts.reduce((most, count) => Math.max(most, count), 0);
+  const seen = new Set(counts),
+    highest = counts.reduce((most, count) => Math.max(most, count), 0);
   return counts.length - seen.size + highest - seen.size;
 }

@@ -5,13 +5,27 @@ import { countingImageName, JOB_CLASS } from './job';
 import { ZONES } from '../../harness/cluster/zones';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { BUCKET, storeIn } from '../../harness/object-store';
-import { Delivery, Failure, FlinkApplication, FlinkVersion, Metrics, Platform, Risk, Savepoint, SharedVolume, Sink, Source, StreamProcessor } from 'cdk8s-data';
+import {
+  Delivery,
+  Failure,
+  FlinkApplication,
+  FlinkVersion,
+  Metrics,
+  Platform,
+  Risk,
+  Savepoint,
+  SharedVolume,
+  Sink,
+  Source,
+  StreamProcessor,
+} from 'cdk8s-data';
 
 export const VERSION = FlinkVersion.V2_3_0;
 /** The name of all processors. Each one has its own namespace. */
 export const PROCESSOR = 'counting';
 /** Folders that the library uses in the containers: the mount path of a `SharedVolume`, and the working directory of Flink. */
-const VOLUME = '/var/lib/flink/state', WORK = '/var/lib/flink/work';
+const VOLUME = '/var/lib/flink/state',
+  WORK = '/var/lib/flink/work';
 /** The folder for the output of the job, inside one of these folders or in the bucket. */
 export const OUT = 'out';
 
@@ -61,29 +75,39 @@ export function declare(d: FlinkDeclaration): KubeObject[] {
       jar: 'local:///opt/flink/usrlib/counting.jar',
       entryClass: JOB_CLASS,
       arguments: [
-        '--out', `${place}/${OUT}`, '--graph', d.graph, ...d.needs ? ['--needs', `${place}/${d.needs}`] : [], ...d.extra ? ['--extra', 'true'] : [],
+        '--out',
+        `${place}/${OUT}`,
+        '--graph',
+        d.graph,
+        ...(d.needs ? ['--needs', `${place}/${d.needs}`] : []),
+        ...(d.extra ? ['--extra', 'true'] : []),
       ],
       ignoreUnclaimedState: d.ignoreUnclaimedState,
       leaderResources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.gibibytes(1) } },
       workerResources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(1280) } },
       // Without Java's second compiler (C2), because it uses more CPU time than it saves in processes that run for minutes on two cores
       environment: { JVM_ARGS: '-XX:TieredStopAtLevel=1' },
-      ...d.localRecovery ? { localRecovery: { size: Size.gibibytes(1) } } : {},
+      ...(d.localRecovery ? { localRecovery: { size: Size.gibibytes(1) } } : {}),
       // Versitygw can't delete the marker of a folder that contains objects, and Hadoop would repeat that request for minutes.
-      ...d.inBucket ? { config: { 's3.directory.marker.retention': 'keep' } } : {},
+      ...(d.inBucket ? { config: { 's3.directory.marker.retention': 'keep' } } : {}),
     }),
     parallelism: d.parallelism,
-    ...d.stateless ? {} : { state: d.inBucket ? storeIn(d.namespace) : SharedVolume.create(Size.gibibytes(2)), checkpointEvery: Duration.seconds(5) },
+    ...(d.stateless
+      ? {}
+      : {
+          state: d.inBucket ? storeIn(d.namespace) : SharedVolume.create(Size.gibibytes(2)),
+          checkpointEvery: Duration.seconds(5),
+        }),
     reads: [Source.external('numbers')],
     writes: [Sink.transactional(Sink.external('files'), { timeout: Duration.hours(1) })],
     guarantees: {
       survives: d.survives ?? Failure.NODE,
-      ...d.stateless ? {} : { delivery: Delivery.EXACTLY_ONCE, recoveryPoint: Duration.seconds(5) },
+      ...(d.stateless ? {} : { delivery: Delivery.EXACTLY_ONCE, recoveryPoint: Duration.seconds(5) }),
     },
     metrics: Metrics.ofSystem(),
-    ...d.upgrade ? { upgrade: Savepoint.to(d.upgrade) } : {},
-    ...d.restoreFrom ? { restoreFrom: Savepoint.named(d.restoreFrom, d.run) } : {},
-    ...d.emptyRun ? { restoreFrom: Savepoint.none(d.emptyRun) } : {},
+    ...(d.upgrade ? { upgrade: Savepoint.to(d.upgrade) } : {}),
+    ...(d.restoreFrom ? { restoreFrom: Savepoint.named(d.restoreFrom, d.run) } : {}),
+    ...(d.emptyRun ? { restoreFrom: Savepoint.none(d.emptyRun) } : {}),
     suspended: d.suspended,
     acceptedRisks: d.acceptedRisks,
   });

@@ -24,17 +24,25 @@ export async function install(world: FlinkWorld, leaders = 2): Promise<Figures> 
 /** Kills the process of a worker with SIGKILL. */
 export async function killWorker(world: Processor): Promise<Figures> {
   const [worker] = await world.members('worker');
-  return recovers(world, async () => world.cluster.killContainer(worker, 'worker'), () => lessThanWhole(world));
+  return recovers(
+    world,
+    async () => world.cluster.killContainer(worker, 'worker'),
+    () => lessThanWhole(world),
+  );
 }
 
 /** Kills the process of the leader with SIGKILL. The standby becomes the leader. */
 export async function killLeader(world: Processor): Promise<Figures> {
   const leader = await leads(world);
   let takeover = 0;
-  const figures = await recovers(world, async () => world.cluster.killContainer(leader, 'leader'), async (began) => {
-    await standbyTakesOver(world, leader);
-    takeover = secondsSince(began);
-  });
+  const figures = await recovers(
+    world,
+    async () => world.cluster.killContainer(leader, 'leader'),
+    async (began) => {
+      await standbyTakesOver(world, leader);
+      takeover = secondsSince(began);
+    },
+  );
   await world.ready('leader', 2);
   return { takeover, ...figures };
 }
@@ -42,7 +50,11 @@ export async function killLeader(world: Processor): Promise<Figures> {
 /** Kills the process of the only leader with SIGKILL. It restarts in its pod. */
 export async function killOnlyLeader(world: FlinkWorld): Promise<Figures> {
   const [leader] = await world.members('leader');
-  return recovers(world, async () => world.cluster.killContainer(leader, 'leader'), () => silence(world));
+  return recovers(
+    world,
+    async () => world.cluster.killContainer(leader, 'leader'),
+    () => silence(world),
+  );
 }
 
 /** Kills the process of a worker with SIGKILL. Fails if the job does not store its state, because it then can't start from a checkpoint. */
@@ -63,10 +75,14 @@ export async function loseLeadersNode(world: FlinkWorld): Promise<Figures> {
   const leader = await leads(world);
   const zone = world.cluster.zoneOfNode(leader.spec.nodeName);
   let takeover = 0;
-  const figures = await recovers(world, () => world.cluster.loseZone(zone), async (began) => {
-    await world.leadsAnother(leader);
-    takeover = secondsSince(began);
-  });
+  const figures = await recovers(
+    world,
+    () => world.cluster.loseZone(zone),
+    async (began) => {
+      await world.leadsAnother(leader);
+      takeover = secondsSince(began);
+    },
+  );
   await world.cluster.regainZone(zone);
   await world.ready('leader', 2);
   return { takeover, ...figures };
@@ -81,12 +97,18 @@ export async function evictLeaders(world: FlinkWorld): Promise<Figures> {
   const other = (await world.members('leader')).find((pod) => pod.metadata.name !== leader.metadata.name)!;
   const answers: number[] = [];
   let takeover = 0;
-  const figures = await recovers(world, async () => {
-    for (const pod of [leader, other]) { answers.push((await world.api.evict(pod)).status); }
-  }, async (began) => {
-    await world.leadsAnother(leader);
-    takeover = secondsSince(began);
-  });
+  const figures = await recovers(
+    world,
+    async () => {
+      for (const pod of [leader, other]) {
+        answers.push((await world.api.evict(pod)).status);
+      }
+    },
+    async (began) => {
+      await world.leadsAnother(leader);
+      takeover = secondsSince(began);
+    },
+  );
   expected(answers.join() === '201,429', `evictions of both leaders: got ${answers}, expected 201,429`);
   await world.ready('leader', 2);
   return { takeover, ...figures };
@@ -98,23 +120,44 @@ export async function evictLeaders(world: FlinkWorld): Promise<Figures> {
  */
 export async function editInPlace(world: FlinkWorld): Promise<Figures> {
   const before = world.declaration;
-  const refused = await world.apply({ ...before, code: 2, graph: 'b' }).then(() => 'accepted', (failed: Error) => failed.message);
-  expected(/^ConfigMap counting-leader: .*immutable/.test(refused), `another image without a savepoint: got ${refused}, expected an error because the ConfigMap of the leaders is immutable`);
+  const refused = await world.apply({ ...before, code: 2, graph: 'b' }).then(
+    () => 'accepted',
+    (failed: Error) => failed.message,
+  );
+  expected(
+    /^ConfigMap counting-leader: .*immutable/.test(refused),
+    `another image without a savepoint: got ${refused}, expected an error because the ConfigMap of the leaders is immutable`,
+  );
   // A tool that continues after an error also applies the Deployment of the workers.
   const worker = world.objects.find((o) => o.kind === 'Deployment')!;
   await world.api.apply(worker);
   const said = await world.until('a worker refuses to start', async () => {
-    for (const { metadata: { name } } of await world.api.list(world.pods('worker'))) {
+    for (const {
+      metadata: { name },
+    } of await world.api.list(world.pods('worker'))) {
       const log = await world.api.logs(world.namespace, name, 'worker').catch(() => '');
       const line = log.split('\n').find((one) => /^refused: /.test(one));
-      if (line) { return line; }
+      if (line) {
+        return line;
+      }
     }
     return undefined;
   });
-  expected(/this worker has the image registry.example.com\/counting:2, but the leaders have registry.example.com\/counting:1/.test(said), `the log of the worker: got '${said}', expected the images of the worker and the leaders`);
+  expected(
+    /this worker has the image registry.example.com\/counting:2, but the leaders have registry.example.com\/counting:1/.test(
+      said,
+    ),
+    `the log of the worker: got '${said}', expected the images of the worker and the leaders`,
+  );
   const job = world.objects.find((o) => o.kind === 'Job')!;
-  const template = await world.api.apply(job).then(() => 'accepted', (failed: Error) => failed.message);
-  expected(/spec\.template: Invalid value: .*field is immutable/.test(template), `other arguments in the Job of the leaders: got ${template.slice(0, 300)}, expected an error because its template is immutable`);
+  const template = await world.api.apply(job).then(
+    () => 'accepted',
+    (failed: Error) => failed.message,
+  );
+  expected(
+    /spec\.template: Invalid value: .*field is immutable/.test(template),
+    `other arguments in the Job of the leaders: got ${template.slice(0, 300)}, expected an error because its template is immutable`,
+  );
   const began = Date.now();
   await world.apply(before);
   await world.goesOn();
@@ -129,8 +172,12 @@ export async function editInPlace(world: FlinkWorld): Promise<Figures> {
  */
 export async function failedStart(world: FlinkWorld): Promise<Figures> {
   await world.apply();
-  await world.api.until('both leaders failed', world.pods('leader'),
-    (pods) => pods.length === 2 && pods.every((pod) => restarts(pod) > 0), PATIENCE_SECONDS);
+  await world.api.until(
+    'both leaders failed',
+    world.pods('leader'),
+    (pods) => pods.length === 2 && pods.every((pod) => restarts(pod) > 0),
+    PATIENCE_SECONDS,
+  );
   await world.give(world.declaration.needs!);
   const began = Date.now();
   await world.running(LONGEST_BACK_OFF_SECONDS);
@@ -148,26 +195,37 @@ export async function release(world: FlinkWorld): Promise<Figures> {
   await world.apply({ ...world.declaration, ...RELEASE, upgrade: undefined });
   await world.running();
   const running = secondsSince(began);
-  expected(await world.beganWith() !== 'nothing', 'the new run started without state, expected the last checkpoint');
+  expected((await world.beganWith()) !== 'nothing', 'the new run started without state, expected the last checkpoint');
   await world.goesOn();
   const { records, codes, graphs } = await world.exactlyOnce();
-  expected(codes[2] > 0 && graphs.b > 0, `lines with the new jar and with the new arguments: got ${codes[2]} and ${graphs.b}, expected more than 0 of both`);
+  expected(
+    codes[2] > 0 && graphs.b > 0,
+    `lines with the new jar and with the new arguments: got ${codes[2]} and ${graphs.b}, expected more than 0 of both`,
+  );
   return { running, records };
 }
 
 /** Applies the second commit of a release as soon as the Job of the first one has started, without waiting for its savepoint. */
 export async function bothCommits(world: FlinkWorld): Promise<Figures> {
   await world.apply({ ...world.declaration, upgrade: RELEASE.restoreFrom });
-  await world.api.until('the Job that makes the savepoint has started', world.pods('savepoint'),
-    (pods) => pods.some(({ status }) => status.phase !== 'Pending'), PATIENCE_SECONDS);
+  await world.api.until(
+    'the Job that makes the savepoint has started',
+    world.pods('savepoint'),
+    (pods) => pods.some(({ status }) => status.phase !== 'Pending'),
+    PATIENCE_SECONDS,
+  );
   return release(world);
 }
 
 /** Releases a program whose main() always fails, and deletes its namespace. Nothing may block the deletion. */
 export async function deleteBroken(world: FlinkWorld): Promise<Figures> {
   await world.apply({ ...world.declaration, ...BROKEN });
-  await world.api.until('a leader failed', { ...world.pods('leader'), labels: `job-name=${world.name}-leader-${BROKEN.restoreFrom}` },
-    (pods) => pods.some((pod) => restarts(pod) > 0), PATIENCE_SECONDS);
+  await world.api.until(
+    'a leader failed',
+    { ...world.pods('leader'), labels: `job-name=${world.name}-leader-${BROKEN.restoreFrom}` },
+    (pods) => pods.some((pod) => restarts(pod) > 0),
+    PATIENCE_SECONDS,
+  );
   const began = Date.now();
   await removeNamespace(world.api, world.namespace, PATIENCE_SECONDS);
   return { gone: secondsSince(began) };
@@ -175,14 +233,22 @@ export async function deleteBroken(world: FlinkWorld): Promise<Figures> {
 
 /** Restores the previous program and the state from which the last run started. The records of the last run are written again. */
 export async function rollBack(world: FlinkWorld): Promise<Figures> {
-  const { graphs: { b: again } } = await world.counted();
+  const {
+    graphs: { b: again },
+  } = await world.counted();
   const began = Date.now();
   await world.apply({ ...world.declaration, ...ROLL_BACK });
   await world.running();
   const running = secondsSince(began);
-  await world.until('the records of the last run are written again', async () => (await world.counted()).twice >= again || undefined);
+  await world.until(
+    'the records of the last run are written again',
+    async () => (await world.counted()).twice >= again || undefined,
+  );
   const { records, missing, graphs } = await world.counted();
-  expected(missing === 0 && graphs.c > 0, `after the rollback: got ${missing} missing records and ${graphs.c} lines of the new run, expected 0 and more than 0`);
+  expected(
+    missing === 0 && graphs.c > 0,
+    `after the rollback: got ${missing} missing records and ${graphs.c} lines of the new run, expected 0 and more than 0`,
+  );
   return { running, records };
 }
 
@@ -194,12 +260,21 @@ export async function takeOver(world: FlinkWorld, released: KubeObject[]): Promi
   await world.apply(world.declaration, released);
   await world.goesOn();
   await world.ready('leader', 2);
-  const leaders = async () => (await world.members('leader')).map(({ metadata: { uid } }) => uid).sort().join();
+  const leaders = async () =>
+    (await world.members('leader'))
+      .map(({ metadata: { uid } }) => uid)
+      .sort()
+      .join();
   const before = await leaders();
   const workers = (await world.members('worker')).map(({ metadata: { uid } }) => uid);
   const began = Date.now();
   await world.apply();
-  await world.api.until('the workers are replaced', world.pods('worker'), (pods) => pods.every(({ metadata: { uid } }) => !workers.includes(uid)), PATIENCE_SECONDS);
+  await world.api.until(
+    'the workers are replaced',
+    world.pods('worker'),
+    (pods) => pods.every(({ metadata: { uid } }) => !workers.includes(uid)),
+    PATIENCE_SECONDS,
+  );
   await world.ready('worker', world.declaration.parallelism);
   await world.running();
   const running = secondsSince(began);
@@ -213,9 +288,9 @@ export async function takeOver(world: FlinkWorld, released: KubeObject[]): Promi
 export async function stop(world: FlinkWorld): Promise<Figures> {
   const began = Date.now();
   await world.apply(STOPPED);
-  expected(await world.through('counting-savepoint') === 'Complete', 'the Job that makes the savepoint has failed');
+  expected((await world.through('counting-savepoint')) === 'Complete', 'the Job that makes the savepoint has failed');
   const saved = secondsSince(began);
-  expected(await world.through('counting-leader') === 'Complete', 'the Job of the leaders has failed');
+  expected((await world.through('counting-leader')) === 'Complete', 'the Job of the leaders has failed');
   const leadersEnded = secondsSince(began);
   const kept = await world.kept();
   expected(kept.length === 0, `ConfigMaps of Flink after the end of the job: got ${kept}, expected none`);
@@ -229,7 +304,10 @@ export async function stoppedStays(world: FlinkWorld): Promise<Figures> {
   await world.api.delete(job);
   await world.api.until('the leaders are gone', world.pods('leader'), (pods) => pods.length === 0, 120);
   await world.apply();
-  expected(await world.through('counting-leader') === 'Complete', 'the Job of the leaders was applied again after the stop, and has failed');
+  expected(
+    (await world.through('counting-leader')) === 'Complete',
+    'the Job of the leaders was applied again after the stop, and has failed',
+  );
   const { records } = await world.exactlyOnce();
   expected(records === before, `records after the stopped job was applied again: got ${records}, expected ${before}`);
   return { records };
@@ -241,12 +319,18 @@ export async function restore(world: FlinkWorld): Promise<Figures> {
   await world.apply(CHANGED);
   await world.running();
   const running = secondsSince(began);
-  expected(await world.beganWith() === 'savepoint', 'the new run did not start from the savepoint');
+  expected((await world.beganWith()) === 'savepoint', 'the new run did not start from the savepoint');
   await world.goesOn();
   const { records, codes, graphs } = await world.exactlyOnce();
-  expected(codes[2] > 0 && graphs.b > 0, `lines with the new jar and with the new arguments: got ${codes[2]} and ${graphs.b}, expected more than 0 of both`);
+  expected(
+    codes[2] > 0 && graphs.b > 0,
+    `lines with the new jar and with the new arguments: got ${codes[2]} and ${graphs.b}, expected more than 0 of both`,
+  );
   const tasks = (await world.rest('GET', `/jobs/${(await world.job())!.id}`)).vertices as { parallelism: number }[];
-  expected(tasks.some(({ parallelism }) => parallelism === CHANGED.parallelism), `parallelism: got ${tasks.map((t) => t.parallelism)}, expected ${CHANGED.parallelism}`);
+  expected(
+    tasks.some(({ parallelism }) => parallelism === CHANGED.parallelism),
+    `parallelism: got ${tasks.map((t) => t.parallelism)}, expected ${CHANGED.parallelism}`,
+  );
   await world.ready('leader', 2);
   return { running, records };
 }
@@ -254,7 +338,7 @@ export async function restore(world: FlinkWorld): Promise<Figures> {
 /** Kills the leader after the change. The job continues from a checkpoint of the new run, and does not start from the savepoint again. */
 export async function killLeaderAfterChange(world: FlinkWorld): Promise<Figures> {
   const figures = await killLeader(world);
-  expected(await world.beganWith() === 'checkpoint', 'the changed job did not continue from a checkpoint');
+  expected((await world.beganWith()) === 'checkpoint', 'the changed job did not continue from a checkpoint');
   return figures;
 }
 
@@ -267,8 +351,13 @@ export async function changeOverOldId(world: FlinkWorld): Promise<Figures> {
   await world.apply({ ...OVERWRITTEN, namespace: world.namespace });
   await world.goesOn();
   const { records, graphs, codes } = await world.exactlyOnce();
-  if (records <= before) { throw new Error(`a changed program with a used HA ID: got ${records} records, expected more than ${before}`); }
-  expected(codes[2] > 0 && graphs.b > 0, `a changed program with a used HA ID: got ${codes[2] ?? 0} lines of the new jar and ${graphs.b ?? 0} of the new arguments, expected both`);
+  if (records <= before) {
+    throw new Error(`a changed program with a used HA ID: got ${records} records, expected more than ${before}`);
+  }
+  expected(
+    codes[2] > 0 && graphs.b > 0,
+    `a changed program with a used HA ID: got ${codes[2] ?? 0} lines of the new jar and ${graphs.b ?? 0} of the new arguments, expected both`,
+  );
   return {};
 }
 
@@ -276,12 +365,24 @@ export async function changeOverOldId(world: FlinkWorld): Promise<Figures> {
 export async function stopByHand(world: FlinkWorld): Promise<Figures> {
   const job = await world.running();
   const { 'request-id': request } = await world.rest('POST', `/jobs/${job}/stop`, { drain: false });
-  await world.until('the savepoint is complete', async () => (await world.rest('GET', `/jobs/${job}/savepoints/${request}`))?.status?.id === 'COMPLETED' || undefined);
+  await world.until(
+    'the savepoint is complete',
+    async () =>
+      (await world.rest('GET', `/jobs/${job}/savepoints/${request}`))?.status?.id === 'COMPLETED' || undefined,
+  );
   const before = (await world.counted()).records;
-  await world.until('the standby ends, or runs the job again', async () => await ended(world) || await beganAnew(world) || undefined);
-  if (await beganAnew(world)) { await world.goesOn(); }
+  await world.until(
+    'the standby ends, or runs the job again',
+    async () => (await ended(world)) || (await beganAnew(world)) || undefined,
+  );
+  if (await beganAnew(world)) {
+    await world.goesOn();
+  }
   const { records, twice } = await world.counted();
-  expected(twice === 0 && records === before, `stopped: got ${twice} records twice and ${records} records in total, expected 0 and ${before}`);
+  expected(
+    twice === 0 && records === before,
+    `stopped: got ${twice} records twice and ${records} records in total, expected 0 and ${before}`,
+  );
   return { records };
 }
 
@@ -297,29 +398,38 @@ const beganAnew = async (world: FlinkWorld) => (await world.job())?.whole ?? fal
  * Causes a failure with `done`, and waits with `noticed` until it has an effect. Then all tasks must run again from a checkpoint, and each record
  * must be counted once.
  */
-async function recovers(world: Processor, done: () => Promise<void>, noticed: (began: number) => Promise<unknown>): Promise<Figures> {
+async function recovers(
+  world: Processor,
+  done: () => Promise<void>,
+  noticed: (began: number) => Promise<unknown>,
+): Promise<Figures> {
   await world.goesOn();
   const began = Date.now();
   await done();
   await noticed(began);
   await world.running();
   const running = secondsSince(began);
-  expected(await world.beganWith() === 'checkpoint', 'after the failure, the job did not continue from a checkpoint');
+  expected((await world.beganWith()) === 'checkpoint', 'after the failure, the job did not continue from a checkpoint');
   await world.goesOn();
   return { running, records: (await world.exactlyOnce()).records };
 }
 
-const lessThanWhole = (world: Processor) => world.until('a task stops', async () => (await world.job())?.whole ? undefined : true, 120);
-const silence = (world: Processor) => world.until('the REST API stops responding', async () => await world.job() ? undefined : true, 60);
+const lessThanWhole = (world: Processor) =>
+  world.until('a task stops', async () => ((await world.job())?.whole ? undefined : true), 120);
+const silence = (world: Processor) =>
+  world.until('the REST API stops responding', async () => ((await world.job()) ? undefined : true), 60);
 
 /** Waits until the standby leads. The killed leader restarts in its pod, and may get the lease first, so each of its new processes is killed too. */
 async function standbyTakesOver(world: Processor, killed: KubeObject): Promise<void> {
   const isKilled = (pod: KubeObject) => pod.metadata.name === killed.metadata.name;
-  const containerOf = (pod: KubeObject) => pod.status.containerStatuses.find(({ name }: { name: string }) => name === 'leader');
+  const containerOf = (pod: KubeObject) =>
+    pod.status.containerStatuses.find(({ name }: { name: string }) => name === 'leader');
   let lastKilled = containerOf(killed).containerID;
   await world.until(`the standby of ${killed.metadata.name} is the leader`, async () => {
     const leader = await world.leader();
-    if (leader && !isKilled(leader)) { return true; }
+    if (leader && !isKilled(leader)) {
+      return true;
+    }
     for (const pod of (await world.members('leader')).filter(isKilled)) {
       const { containerID, state } = containerOf(pod);
       if (state.running && containerID !== lastKilled) {

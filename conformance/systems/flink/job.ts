@@ -21,20 +21,46 @@ export async function countingImage(version: string, code: number): Promise<stri
 
 export async function countingJar(version: string, code: number): Promise<string> {
   const flink = await flinkDistribution(version);
-  return join(await artifact({
-    name: `counting-${code}`,
-    title: `the counting job ${code}`,
-    inputs: [{ path: __filename }, { path: join(__dirname, 'job') }, version, String(code)],
-    make: async (folder) => {
-      const classes = join(folder, 'classes');
-      mkdirSync(classes);
-      writeFileSync(join(classes, 'Code.java'), `class Code { static final String VERSION = "${code}"; }\n`);
-      await command('javac', ['--release', '17', '-cp', join(flink, 'lib', '*'), '-d', classes, join(classes, 'Code.java'), join(__dirname, 'job', 'Counting.java')],
-        { seconds: SECONDS });
-      rmSync(join(classes, 'Code.java'));
-      await command('jar', ['--create', `--file=${join(folder, 'counting.jar')}`, '--date=1980-01-02T00:00:00Z', `--main-class=${JOB_CLASS}`, '-C', classes, '.'],
-        { seconds: SECONDS });
-      rmSync(classes, { recursive: true });
-    },
-  }), 'counting.jar');
+  return join(
+    await artifact({
+      name: `counting-${code}`,
+      title: `the counting job ${code}`,
+      inputs: [{ path: __filename }, { path: join(__dirname, 'job') }, version, String(code)],
+      make: async (folder) => {
+        const classes = join(folder, 'classes');
+        mkdirSync(classes);
+        writeFileSync(join(classes, 'Code.java'), `class Code { static final String VERSION = "${code}"; }\n`);
+        await command(
+          'javac',
+          [
+            '--release',
+            '17',
+            '-cp',
+            join(flink, 'lib', '*'),
+            '-d',
+            classes,
+            join(classes, 'Code.java'),
+            join(__dirname, 'job', 'Counting.java'),
+          ],
+          { seconds: SECONDS },
+        );
+        rmSync(join(classes, 'Code.java'));
+        await command(
+          'jar',
+          [
+            '--create',
+            `--file=${join(folder, 'counting.jar')}`,
+            '--date=1980-01-02T00:00:00Z',
+            `--main-class=${JOB_CLASS}`,
+            '-C',
+            classes,
+            '.',
+          ],
+          { seconds: SECONDS },
+        );
+        rmSync(classes, { recursive: true });
+      },
+    }),
+    'counting.jar',
+  );
 }

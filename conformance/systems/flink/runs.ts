@@ -23,7 +23,10 @@ export class History {
   /** The path from which the faulty run started. */
   private good?: string;
 
-  public constructor(private readonly world: FlinkWorld, private readonly first: FlinkDeclaration) {}
+  public constructor(
+    private readonly world: FlinkWorld,
+    private readonly first: FlinkDeclaration,
+  ) {}
 
   /** The first run fails in main(), so the store has no checkpoint. A release with a new name runs. */
   public async fixFirstRun(): Promise<Figures> {
@@ -57,7 +60,12 @@ export class History {
     const stopped = await seconds(async () => {
       await world.apply({ ...this.first, ...COMMITS.suspended });
       for (const component of ['leader', 'worker'] as const) {
-        await world.api.until(`no ${component} is left`, world.pods(component), (pods) => pods.length === 0, PATIENCE_SECONDS);
+        await world.api.until(
+          `no ${component} is left`,
+          world.pods(component),
+          (pods) => pods.length === 0,
+          PATIENCE_SECONDS,
+        );
       }
     });
     const running = await this.runs(COMMITS.secondRollback);
@@ -68,7 +76,7 @@ export class History {
 
   public async startWithoutState(): Promise<Figures> {
     const running = await this.runs(COMMITS.withoutState);
-    expected(await this.world.beganWith() === 'nothing', 'the run started with state, expected none');
+    expected((await this.world.beganWith()) === 'nothing', 'the run started with state, expected none');
     return { running };
   }
 
@@ -81,7 +89,9 @@ export class History {
 
   /** Applies a commit, waits for checkpoints, and returns the seconds until its job ran. */
   private async runs(commit: Partial<FlinkDeclaration>): Promise<number> {
-    const running = await seconds(() => this.world.apply({ ...this.first, ...commit }).then(() => this.world.running()));
+    const running = await seconds(() =>
+      this.world.apply({ ...this.first, ...commit }).then(() => this.world.running()),
+    );
     await this.world.goesOn();
     return running;
   }
@@ -90,8 +100,16 @@ export class History {
   private async fails(commit: Partial<FlinkDeclaration>): Promise<void> {
     const { world } = this;
     await world.apply({ ...this.first, ...commit });
-    const leaders = { ...world.pods('leader'), labels: `job-name=${world.name}-leader${commit.run ? `-${commit.run}` : ''}` };
-    await world.api.until('the leader has failed', leaders, (pods) => pods.some(({ status }) => status?.containerStatuses?.[0]?.restartCount > 0), PATIENCE_SECONDS);
+    const leaders = {
+      ...world.pods('leader'),
+      labels: `job-name=${world.name}-leader${commit.run ? `-${commit.run}` : ''}`,
+    };
+    await world.api.until(
+      'the leader has failed',
+      leaders,
+      (pods) => pods.some(({ status }) => status?.containerStatuses?.[0]?.restartCount > 0),
+      PATIENCE_SECONDS,
+    );
     await world.ready('worker', 1);
   }
 }

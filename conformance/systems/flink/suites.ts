@@ -12,10 +12,19 @@ export const FLINK_SUITES: readonly Suite[] = [
   {
     name: 'flink',
     file: 'systems/flink/tests/flink.test.ts',
-    about: 'Flink counts each record exactly once during failures, and its program can be changed and rolled back with one commit',
+    about:
+      'Flink counts each record exactly once during failures, and its program can be changed and rolled back with one commit',
     worlds: [],
     declared: () => [
-      ...[flink.PAIR, flink.STOPPED, flink.CHANGED, flink.DAILY, flink.IN_BUCKET, flink.TAKEN_OVER, flink.SINGLE].flatMap(declareStream),
+      ...[
+        flink.PAIR,
+        flink.STOPPED,
+        flink.CHANGED,
+        flink.DAILY,
+        flink.IN_BUCKET,
+        flink.TAKEN_OVER,
+        flink.SINGLE,
+      ].flatMap(declareStream),
       ...[flink.RELEASE, flink.ROLL_BACK].flatMap((change) => declareStream({ ...flink.IN_BUCKET, ...change })),
       ...releasedProcessor(),
     ],
@@ -29,7 +38,8 @@ export const FLINK_SUITES: readonly Suite[] = [
   {
     name: 'flink-runs',
     file: 'systems/flink/tests/flink-runs.test.ts',
-    about: 'a Flink job runs from the right state after failed starts, rollbacks, a pause and the loss of the Kubernetes cluster',
+    about:
+      'a Flink job runs from the right state after failed starts, rollbacks, a pause and the loss of the Kubernetes cluster',
     worlds: [],
     declared: () => Object.values(COMMITS).flatMap((commit) => declareStream({ ...flink.HISTORY, ...commit })),
     jobs: ['counting:1'],

@@ -28,27 +28,38 @@ export class FlinkWorld extends Processor {
 
   /** `broken` changes the manifests, for negative controls. */
   public constructor(
-    cluster: LocalCluster, public declaration: FlinkDeclaration, private readonly broken: (object: KubeObject) => KubeObject = (o) => o,
+    cluster: LocalCluster,
+    public declaration: FlinkDeclaration,
+    private readonly broken: (object: KubeObject) => KubeObject = (o) => o,
   ) {
     super(cluster, PROCESSOR, declaration.namespace);
     this.splits = declaration.parallelism;
   }
 
-  protected get run(): string | undefined { return this.declaration.emptyRun ?? this.declaration.run ?? this.declaration.restoreFrom; }
+  protected get run(): string | undefined {
+    return this.declaration.emptyRun ?? this.declaration.run ?? this.declaration.restoreFrom;
+  }
 
   /**
    * Applies the namespace and the manifests, and deletes objects that are no longer declared, like a GitOps tool that prunes.
    * `written`: the manifests, if another release of the library synthesized them.
    */
-  public async apply(declaration: FlinkDeclaration = this.declaration, written: KubeObject[] = declare(declaration)): Promise<void> {
+  public async apply(
+    declaration: FlinkDeclaration = this.declaration,
+    written: KubeObject[] = declare(declaration),
+  ): Promise<void> {
     this.declaration = declaration;
     await this.api.apply(namespaceOf(this.namespace));
-    if (declaration.inBucket) { this.bucket ??= await installObjectStore(this.cluster, this.namespace); }
+    if (declaration.inBucket) {
+      this.bucket ??= await installObjectStore(this.cluster, this.namespace);
+    }
     const before = this.objects;
     this.objects = written.filter((object) => !forPrometheusOperator(object)).map(this.broken);
     await this.api.applyAll(this.objects);
     const declared = this.objects.map(nameOf);
-    for (const object of before.filter((one) => !declared.includes(nameOf(one)))) { await this.api.delete(object); }
+    for (const object of before.filter((one) => !declared.includes(nameOf(one)))) {
+      await this.api.delete(object);
+    }
   }
 
   public async remove(): Promise<void> {
@@ -61,8 +72,15 @@ export class FlinkWorld extends Processor {
    * of Flink remain.
    */
   public async withoutProcesses(): Promise<void> {
-    for (const object of this.objects.filter(({ kind }) => ['Job', 'Deployment', 'StatefulSet'].includes(kind))) { await this.api.delete(object); }
-    const all: Selection = { apiVersion: 'v1', kind: 'Pod', namespace: this.namespace, labels: `app.kubernetes.io/instance=${this.name}` };
+    for (const object of this.objects.filter(({ kind }) => ['Job', 'Deployment', 'StatefulSet'].includes(kind))) {
+      await this.api.delete(object);
+    }
+    const all: Selection = {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      namespace: this.namespace,
+      labels: `app.kubernetes.io/instance=${this.name}`,
+    };
     await this.api.until('no pod is left', all, (pods) => pods.length === 0, PATIENCE_SECONDS);
     this.objects = this.objects.filter(({ kind }) => !['Job', 'Deployment', 'StatefulSet'].includes(kind));
   }
@@ -75,18 +93,30 @@ export class FlinkWorld extends Processor {
 
   /** Waits until a Job has ended. `task` is its name, or the beginning of its name. */
   public async through(task: string, seconds = PATIENCE_SECONDS): Promise<'Complete' | 'Failed'> {
-    const { metadata: { name } } = this.objects.find((o) => o.kind === 'Job' && (o.metadata.name === task || o.metadata.name.startsWith(`${task}-`)))!;
-    return this.until(`Job ${name} has ended`, async () => {
-      const job = await this.api.get('batch/v1', 'Job', name, this.namespace);
-      return job && condition(job, 'Complete') ? 'Complete' : job && condition(job, 'Failed') ? 'Failed' : undefined;
-    }, seconds);
+    const {
+      metadata: { name },
+    } = this.objects.find(
+      (o) => o.kind === 'Job' && (o.metadata.name === task || o.metadata.name.startsWith(`${task}-`)),
+    )!;
+    return this.until(
+      `Job ${name} has ended`,
+      async () => {
+        const job = await this.api.get('batch/v1', 'Job', name, this.namespace);
+        return job && condition(job, 'Complete') ? 'Complete' : job && condition(job, 'Failed') ? 'Failed' : undefined;
+      },
+      seconds,
+    );
   }
 
   public async exactlyOnce(): Promise<Counted> {
     const found = await this.counted();
-    if (found.records === 0) { throw new Broken('the job wrote no records'); }
+    if (found.records === 0) {
+      throw new Broken('the job wrote no records');
+    }
     if (found.twice + found.missing + found.miscounted > 0) {
-      throw new Broken(`counted: got ${found.twice} records twice, ${found.missing} missing records and ${found.miscounted} wrong counts among ${found.records}, expected none`);
+      throw new Broken(
+        `counted: got ${found.twice} records twice, ${found.missing} missing records and ${found.miscounted} wrong counts among ${found.records}, expected none`,
+      );
     }
     return found;
   }
@@ -107,7 +137,9 @@ export class FlinkWorld extends Processor {
 
   /** Returns the folder with the files of the volume, or with the objects of the bucket. */
   private async volume(): Promise<string> {
-    if (this.bucket) { return this.bucket; }
+    if (this.bucket) {
+      return this.bucket;
+    }
     const claim = await this.api.get('v1', 'PersistentVolumeClaim', `${PROCESSOR}-state`, this.namespace);
     return volumeFolder(this.cluster.parts.folder, claim!);
   }
@@ -115,7 +147,14 @@ export class FlinkWorld extends Processor {
   /** Returns the lines of all committed files. */
   private async lines(): Promise<string[]> {
     const folder = path.join(await this.volume(), OUT);
-    const files = (fs.existsSync(folder) ? fs.readdirSync(folder, { recursive: true, encoding: 'utf8' }) : []).filter((file) => /^part-/.test(path.basename(file)));
-    return files.flatMap((file) => fs.readFileSync(path.join(folder, file), 'utf8').split('\n').filter((line) => line !== ''));
+    const files = (fs.existsSync(folder) ? fs.readdirSync(folder, { recursive: true, encoding: 'utf8' }) : []).filter(
+      (file) => /^part-/.test(path.basename(file)),
+    );
+    return files.flatMap((file) =>
+      fs
+        .readFileSync(path.join(folder, file), 'utf8')
+        .split('\n')
+        .filter((line) => line !== ''),
+    );
   }
 }

@@ -8,11 +8,18 @@ import { loseClaim, loseObjects } from '../../harness/lost-cluster';
 import { expected } from '../../harness/promises/broken';
 import { Figures, secondsSince } from '../../harness/record';
 
-const BUDGET = { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: `${PROCESSOR}-${WORKER}`, namespace: NAMESPACE } };
+const BUDGET = {
+  apiVersion: 'policy/v1',
+  kind: 'PodDisruptionBudget',
+  metadata: { name: `${PROCESSOR}-${WORKER}`, namespace: NAMESPACE },
+};
 
 async function claimIds({ api }: StreamsWorld): Promise<string[]> {
   const claims = await api.list({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace: NAMESPACE });
-  return claims.filter(({ metadata }) => metadata.name.startsWith('state-') && !metadata.deletionTimestamp).map(({ metadata }) => metadata.uid!).sort();
+  return claims
+    .filter(({ metadata }) => metadata.name.startsWith('state-') && !metadata.deletionTimestamp)
+    .map(({ metadata }) => metadata.uid!)
+    .sort();
 }
 
 /** Suspends the processor while orders arrive, and resumes it. It must keep its claims, and use their stores again. */
@@ -23,7 +30,8 @@ export async function suspendAndResume(world: StreamsWorld): Promise<Figures> {
   await world.writer.goesOn(PATIENCE_SECONDS, 200);
   const began = Date.now();
   await world.apply(ROLLED);
-  const restored = restoredBy(await world.settled(1)), resumed = secondsSince(began);
+  const restored = restoredBy(await world.settled(1)),
+    resumed = secondsSince(began);
   expected(claims.length === 2 && (await claimIds(world)).join() === claims.join(), 'the claims were deleted');
   const { records } = await world.exactlyOnce();
   expected(restored < records / 10, `the pods restored ${restored} records after ${records} orders`);
@@ -34,16 +42,23 @@ export async function suspendAndResume(world: StreamsWorld): Promise<Figures> {
 export async function loseClusterAndOneVolume(world: StreamsWorld): Promise<void> {
   await loseObjects(world.api, NAMESPACE, world.objects);
   await loseClaim(world.api, NAMESPACE, `state-${PROCESSOR}-${WORKER}-1`);
-  const ofKafka = ({ kind, metadata }: KubeObject) => ['StatefulSet', 'Job'].includes(kind) && metadata.name.startsWith(`${CLUSTER}-`);
+  const ofKafka = ({ kind, metadata }: KubeObject) =>
+    ['StatefulSet', 'Job'].includes(kind) && metadata.name.startsWith(`${CLUSTER}-`);
   await world.api.applyAll(world.objects.filter((object) => !ofKafka(object) && object.kind !== 'Deployment'));
 }
 
 /** Without Kafka the pods can't finish their rebalance, so all are unready. A drain may evict them only if the budget has `AlwaysAllow`. */
 export async function evictUnready({ api }: StreamsWorld): Promise<Figures> {
   const isUnready = (pod: KubeObject) => pod.status.phase === 'Running' && !isReady(pod);
-  await api.until('both pods run and are unready', PODS, (pods) => pods.filter(isUnready).length === 2, PATIENCE_SECONDS);
+  await api.until(
+    'both pods run and are unready',
+    PODS,
+    (pods) => pods.filter(isUnready).length === 2,
+    PATIENCE_SECONDS,
+  );
   const pods = await api.list(PODS);
-  const evictable = async () => (await Promise.all(pods.map((pod) => api.evict(pod, true)))).filter(({ status }) => status === 201).length;
+  const evictable = async () =>
+    (await Promise.all(pods.map((pod) => api.evict(pod, true)))).filter(({ status }) => status === 201).length;
   const evicted = await evictable();
   expected(evicted === 0, `drains may evict ${evicted} of the two unready pods`);
   await api.patch(BUDGET, { spec: { unhealthyPodEvictionPolicy: 'AlwaysAllow' } });
@@ -55,8 +70,9 @@ export async function evictUnready({ api }: StreamsWorld): Promise<Figures> {
 
 /** Applies all manifests. Each order from before and after the loss must be counted once. */
 export async function continueFromKafka(world: StreamsWorld): Promise<Figures> {
-  const ordersBefore = world.writer.acknowledged.length, began = Date.now();
+  const ordersBefore = world.writer.acknowledged.length,
+    began = Date.now();
   await world.apply(ROLLED);
   await world.readFromBeginning();
-  return { ordersBefore, ...await world.exactlyOnce(), caughtUp: secondsSince(began) };
+  return { ordersBefore, ...(await world.exactlyOnce()), caughtUp: secondsSince(began) };
 }

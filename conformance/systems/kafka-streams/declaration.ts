@@ -8,11 +8,24 @@ import { COUNTS_IMAGE, STREAMS_VERSION } from '../../images/kafka-streams/recipe
 import { IMAGE, VERSION } from '../kafka/declaration';
 import { addWitness } from '../kafka/witness';
 import {
-  DataStorage, Delivery, Failure, KafkaCluster, KafkaStreamsApplication, KafkaStreamsVersion, Platform, Risk, Rule, StreamProcessor,
+  DataStorage,
+  Delivery,
+  Failure,
+  KafkaCluster,
+  KafkaStreamsApplication,
+  KafkaStreamsVersion,
+  Platform,
+  Risk,
+  Rule,
+  StreamProcessor,
 } from 'cdk8s-data';
 
-export const NAMESPACE = 'streams', CLUSTER = 'events', PROCESSOR = 'counts', TOTALS = 'totals';
-export const PARTITIONS = 4, PORT = 8080;
+export const NAMESPACE = 'streams',
+  CLUSTER = 'events',
+  PROCESSOR = 'counts',
+  TOTALS = 'totals';
+export const PARTITIONS = 4,
+  PORT = 8080;
 export const SAFE_ZONE = ZONES[0];
 
 export interface StreamsDeclaration {
@@ -51,7 +64,8 @@ export function declare(d: StreamsDeclaration): KubeObject[] {
     pods: { environment: { KAFKA_OPTS: '-XX:TieredStopAtLevel=1' }, nodeSelector: safe },
     config: { 'offsets.topic.num.partitions': '2', 'transaction.state.log.num.partitions': '2' },
   });
-  const orders = events.addTopic('orders', { partitions: PARTITIONS }), totals = events.addTopic(TOTALS, { partitions: 1 });
+  const orders = events.addTopic('orders', { partitions: PARTITIONS }),
+    totals = events.addTopic(TOTALS, { partitions: 1 });
   new StreamProcessor(chart, PROCESSOR, {
     application: KafkaStreamsApplication.image({
       version: KafkaStreamsVersion.of(STREAMS_VERSION),
@@ -64,15 +78,17 @@ export function declare(d: StreamsDeclaration): KubeObject[] {
       resources: small,
       heap: Size.mebibytes(160),
       javaOptions: [
-        '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn',
+        '-XX:TieredStopAtLevel=1',
+        '-XX:+UseSerialGC',
+        '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn',
         '-Dorg.slf4j.simpleLogger.log.org.apache.kafka.clients.consumer.internals.ConsumerCoordinator=info', // the generations of the group
       ],
       config: {
         'probing.rebalance.interval.ms': '60000',
         // fewer transactions, for a busy machine
-        ...d.delivery === Delivery.EXACTLY_ONCE ? { 'commit.interval.ms': '1000' } : {},
+        ...(d.delivery === Delivery.EXACTLY_ONCE ? { 'commit.interval.ms': '1000' } : {}),
         // the files of former standby replicas would stay for ten minutes
-        ...d.standbyReplicas === 0 ? { 'state.cleanup.delay.ms': '1000' } : {},
+        ...(d.standbyReplicas === 0 ? { 'state.cleanup.delay.ms': '1000' } : {}),
       },
     }),
     parallelism: d.parallelism,
@@ -82,6 +98,11 @@ export function declare(d: StreamsDeclaration): KubeObject[] {
     guarantees: { survives: Failure.ZONE, delivery: d.delivery },
     acceptedRisks: [Risk.accept(Rule.GUARANTEES_CONTRADICTION, 'no experiment stops the zone of the only broker')],
   });
-  addWitness(chart, events, { image: IMAGE, writesTo: orders, reads: totals, patches: [JsonPatch.add('/spec/template/spec/nodeSelector', safe)] });
+  addWitness(chart, events, {
+    image: IMAGE,
+    writesTo: orders,
+    reads: totals,
+    patches: [JsonPatch.add('/spec/template/spec/nodeSelector', safe)],
+  });
   return chart.toJson();
 }

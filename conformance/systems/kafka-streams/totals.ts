@@ -26,14 +26,22 @@ export class Totals {
     const command = `exec timeout ${SECONDS} /opt/kafka/bin/kafka-console-consumer.sh --bootstrap-server ${CLUSTER}.${NAMESPACE}.svc:9092 --topic ${TOTALS} \
 --group witness --from-beginning --command-config /etc/kafka/${CLUSTER}/config/client.properties --command-property isolation.level=read_committed \
 --command-property enable.auto.commit=false`;
-    void this.api.execLines(NAMESPACE, witness, 'reader', ['bash', '-c', command], (line) => {
-      const [, order, key, count] = /^(\S+) (k\d+) (\d+)$/.exec(line) ?? [];
-      if (order !== undefined) { this.all.push({ order, key, count: Number(count), at: Date.now() }); }
-      return this.closed;
-    }).then((said) => { this.ended = said; });
+    void this.api
+      .execLines(NAMESPACE, witness, 'reader', ['bash', '-c', command], (line) => {
+        const [, order, key, count] = /^(\S+) (k\d+) (\d+)$/.exec(line) ?? [];
+        if (order !== undefined) {
+          this.all.push({ order, key, count: Number(count), at: Date.now() });
+        }
+        return this.closed;
+      })
+      .then((said) => {
+        this.ended = said;
+      });
   }
 
-  public close(): void { this.closed = true; }
+  public close(): void {
+    this.closed = true;
+  }
 
   /** Returns the longest time since then in which one key got no record, in seconds. */
   public longestPause(since: number): number {
@@ -48,12 +56,21 @@ export class Totals {
 }
 
 /** Counts the records from an index on that repeat an order, and those whose count does not follow the previous count of their key. */
-export function faultsOf(totals: readonly Omit<Total, 'at'>[], from = 0): { readonly twice: number; readonly wrong: number } {
-  const orders = new Set<string>(), counts = new Map<string, number>();
-  let twice = 0, wrong = 0;
+export function faultsOf(
+  totals: readonly Omit<Total, 'at'>[],
+  from = 0,
+): { readonly twice: number; readonly wrong: number } {
+  const orders = new Set<string>(),
+    counts = new Map<string, number>();
+  let twice = 0,
+    wrong = 0;
   for (const [index, { order, key, count }] of totals.entries()) {
-    if (index >= from && orders.has(order)) { twice++; }
-    if (index >= from && count !== (counts.get(key) ?? 0) + 1) { wrong++; }
+    if (index >= from && orders.has(order)) {
+      twice++;
+    }
+    if (index >= from && count !== (counts.get(key) ?? 0) + 1) {
+      wrong++;
+    }
     orders.add(order);
     counts.set(key, count);
   }

@@ -11,7 +11,12 @@ import { Writer } from '../kafka/writer';
 export const PATIENCE_SECONDS = 600;
 export const WORKER = 'worker';
 const STATEFUL_SET = `${PROCESSOR}-${WORKER}`;
-export const PODS = { apiVersion: 'v1', kind: 'Pod', namespace: NAMESPACE, labels: `app.kubernetes.io/instance=${PROCESSOR}` };
+export const PODS = {
+  apiVersion: 'v1',
+  kind: 'Pod',
+  namespace: NAMESPACE,
+  labels: `app.kubernetes.io/instance=${PROCESSOR}`,
+};
 
 /** A pod with the partitions of its tasks that have the store. */
 export interface Member {
@@ -41,9 +46,17 @@ export class StreamsWorld {
   public async installKafka(declaration: StreamsDeclaration): Promise<void> {
     this.objects = declare(declaration);
     await this.api.apply(namespaceOf(NAMESPACE));
-    await this.api.applyAll(this.objects.filter(({ kind, metadata: { name } }) => kind !== 'Deployment' && !(kind === 'StatefulSet' && name === STATEFUL_SET)));
-    await this.api.until('topics and rights are set', { apiVersion: 'batch/v1', kind: 'Job', namespace: NAMESPACE },
-      (jobs) => jobs.some((job) => condition(job, 'Complete')), 2 * PATIENCE_SECONDS);
+    await this.api.applyAll(
+      this.objects.filter(
+        ({ kind, metadata: { name } }) => kind !== 'Deployment' && !(kind === 'StatefulSet' && name === STATEFUL_SET),
+      ),
+    );
+    await this.api.until(
+      'topics and rights are set',
+      { apiVersion: 'batch/v1', kind: 'Job', namespace: NAMESPACE },
+      (jobs) => jobs.some((job) => condition(job, 'Complete')),
+      2 * PATIENCE_SECONDS,
+    );
   }
 
   /** Applies all objects at once, like a GitOps tool. */
@@ -76,19 +89,36 @@ export class StreamsWorld {
 
   /** Waits until all pods have the current template and are Ready. */
   public async rolledOut(): Promise<void> {
-    await this.api.until(`${STATEFUL_SET} is rolled out`, { apiVersion: 'apps/v1', kind: 'StatefulSet', namespace: NAMESPACE }, (all) => {
-      const { metadata, status = {} } = all.find((one) => one.metadata.name === STATEFUL_SET)!;
-      return status.observedGeneration === metadata.generation && status.currentRevision === status.updateRevision
-        && [status.replicas, status.updatedReplicas, status.readyReplicas].every((pods) => pods === this.pods);
-    }, PATIENCE_SECONDS);
+    await this.api.until(
+      `${STATEFUL_SET} is rolled out`,
+      { apiVersion: 'apps/v1', kind: 'StatefulSet', namespace: NAMESPACE },
+      (all) => {
+        const { metadata, status = {} } = all.find((one) => one.metadata.name === STATEFUL_SET)!;
+        return (
+          status.observedGeneration === metadata.generation &&
+          status.currentRevision === status.updateRevision &&
+          [status.replicas, status.updatedReplicas, status.readyReplicas].every((pods) => pods === this.pods)
+        );
+      },
+      PATIENCE_SECONDS,
+    );
   }
 
   /** Waits until a pod's container was restarted and is Ready. */
   public async restarted({ metadata: { name, uid }, status }: KubeObject): Promise<void> {
     const restarts = status.containerStatuses[0].restartCount;
-    await this.api.until(`${name} is Ready again`, PODS, (pods) => pods.some((pod) =>
-      pod.metadata.name === name && isReady(pod)
-        && (pod.metadata.uid !== uid || pod.status.containerStatuses[0].restartCount > restarts)), PATIENCE_SECONDS);
+    await this.api.until(
+      `${name} is Ready again`,
+      PODS,
+      (pods) =>
+        pods.some(
+          (pod) =>
+            pod.metadata.name === name &&
+            isReady(pod) &&
+            (pod.metadata.uid !== uid || pod.status.containerStatuses[0].restartCount > restarts),
+        ),
+      PATIENCE_SECONDS,
+    );
   }
 
   /** Waits until so many pods are Ready and share all tasks, each with so many standby replicas. */
@@ -98,27 +128,53 @@ export class StreamsWorld {
     for (const end = Date.now() + PATIENCE_SECONDS * 1000; ; await new Promise((go) => setTimeout(go, 2000))) {
       members = await this.members();
       const busy = members.every(({ active }) => active.length > 0);
-      if (members.length === pods && busy && count('active') === PARTITIONS && count('standby') === standbys * PARTITIONS) { return members; }
-      if (Date.now() > end) { throw new Error(`the tasks did not settle on ${pods} pods: ${JSON.stringify(members.map((one) => ({ ...one, pod: one.pod.metadata.name })))}`); }
+      if (
+        members.length === pods &&
+        busy &&
+        count('active') === PARTITIONS &&
+        count('standby') === standbys * PARTITIONS
+      ) {
+        return members;
+      }
+      if (Date.now() > end) {
+        throw new Error(
+          `the tasks did not settle on ${pods} pods: ${JSON.stringify(members.map((one) => ({ ...one, pod: one.pod.metadata.name })))}`,
+        );
+      }
     }
   }
 
   /** Returns the newest generation of the consumer group that a pod has joined. Each rebalance begins a new one. */
   public async generation(): Promise<number> {
-    const logs = await Promise.all((await this.api.list(PODS)).map((pod) => this.api.logs(NAMESPACE, pod.metadata.name, WORKER)));
-    const joined = [...logs.join().matchAll(/Successfully joined group with generation Generation\{generationId=(\d+)/g)];
-    if (joined.length === 0) { throw new Error('no pod has logged a generation'); }
+    const logs = await Promise.all(
+      (await this.api.list(PODS)).map((pod) => this.api.logs(NAMESPACE, pod.metadata.name, WORKER)),
+    );
+    const joined = [
+      ...logs.join().matchAll(/Successfully joined group with generation Generation\{generationId=(\d+)/g),
+    ];
+    if (joined.length === 0) {
+      throw new Error('no pod has logged a generation');
+    }
     return Math.max(...joined.map(([, generation]) => Number(generation)));
   }
 
   /** Waits until each order that was acknowledged before this call is in the output. */
   public async caughtUp(): Promise<number> {
     await this.writer.goesOn(PATIENCE_SECONDS);
-    const missing = new Set(this.writer.acknowledged.map(({ value }) => value)), records = missing.size;
-    for (let read = 0, end = Date.now() + PATIENCE_SECONDS * 1000; missing.size > 0; await new Promise((go) => setTimeout(go, 200))) {
-      if (this.totals.ended !== undefined) { throw new Error(`the reader has ended: ${this.totals.ended.slice(-600)}`); }
+    const missing = new Set(this.writer.acknowledged.map(({ value }) => value)),
+      records = missing.size;
+    for (
+      let read = 0, end = Date.now() + PATIENCE_SECONDS * 1000;
+      missing.size > 0;
+      await new Promise((go) => setTimeout(go, 200))
+    ) {
+      if (this.totals.ended !== undefined) {
+        throw new Error(`the reader has ended: ${this.totals.ended.slice(-600)}`);
+      }
       expected(Date.now() < end, `counted: ${missing.size} of ${records} orders are lost`);
-      for (; read < this.totals.all.length; read++) { missing.delete(this.totals.all[read].order); }
+      for (; read < this.totals.all.length; read++) {
+        missing.delete(this.totals.all[read].order);
+      }
     }
     return records;
   }
@@ -127,16 +183,29 @@ export class StreamsWorld {
   public async exactlyOnce(from = 0): Promise<{ readonly records: number }> {
     const records = await this.caughtUp();
     const { twice, wrong } = faultsOf(this.totals.all, from);
-    expected(twice + wrong === 0, `counted: got ${twice} orders twice and ${wrong} wrong counts among ${records}, expected none`);
+    expected(
+      twice + wrong === 0,
+      `counted: got ${twice} orders twice and ${wrong} wrong counts among ${records}, expected none`,
+    );
     return { records };
   }
 
   private async members(): Promise<Member[]> {
     const members: Member[] = [];
     for (const pod of (await this.api.list(PODS)).filter(isReady)) {
-      const status = await fetch(`http://${pod.status.podIP}:${PORT}/status`, { signal: AbortSignal.timeout(10_000) })
-        .then((response) => response.text(), () => undefined); // the pod has just stopped
-      if (status) { members.push({ pod: { ...pod, apiVersion: 'v1', kind: 'Pod' }, zone: this.cluster.zoneOfNode(pod.spec.nodeName), ...JSON.parse(status) }); }
+      const status = await fetch(`http://${pod.status.podIP}:${PORT}/status`, {
+        signal: AbortSignal.timeout(10_000),
+      }).then(
+        (response) => response.text(),
+        () => undefined,
+      ); // the pod has just stopped
+      if (status) {
+        members.push({
+          pod: { ...pod, apiVersion: 'v1', kind: 'Pod' },
+          zone: this.cluster.zoneOfNode(pod.spec.nodeName),
+          ...JSON.parse(status),
+        });
+      }
     }
     return members;
   }

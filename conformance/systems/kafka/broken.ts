@@ -3,12 +3,16 @@ import { KubeObject } from '../../harness/kubernetes/api';
 
 type Break = (object: KubeObject) => KubeObject | undefined;
 
-const workload = (change: (spec: KubeObject['spec']) => void): Break => (object) => {
-  if (object.kind !== 'StatefulSet') { return object; }
-  const copy = structuredClone(object);
-  change(copy.spec);
-  return copy;
-};
+const workload =
+  (change: (spec: KubeObject['spec']) => void): Break =>
+  (object) => {
+    if (object.kind !== 'StatefulSet') {
+      return object;
+    }
+    const copy = structuredClone(object);
+    change(copy.spec);
+    return copy;
+  };
 
 /** Members are Ready as soon as they start, and stop without waiting. */
 export const withoutGate: Break = workload((spec) => {
@@ -18,17 +22,22 @@ export const withoutGate: Break = workload((spec) => {
   delete spec.minReadySeconds;
 });
 
-export const withoutBudget: Break = (object) => object.kind === 'PodDisruptionBudget' ? undefined : object;
+export const withoutBudget: Break = (object) => (object.kind === 'PodDisruptionBudget' ? undefined : object);
 
 /** Pods are started one after the other, although the first needs the others to start. */
-export const oneAfterTheOther: Break = workload((spec) => { spec.podManagementPolicy = 'OrderedReady'; });
+export const oneAfterTheOther: Break = workload((spec) => {
+  spec.podManagementPolicy = 'OrderedReady';
+});
 
 /** Placement is only a preference. */
 export const softPlacement: Break = workload((spec) => {
   const pod = spec.template.spec;
   const terms = pod.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution;
   pod.affinity.podAntiAffinity = {
-    preferredDuringSchedulingIgnoredDuringExecution: terms.map((podAffinityTerm: unknown) => ({ weight: 100, podAffinityTerm })),
+    preferredDuringSchedulingIgnoredDuringExecution: terms.map((podAffinityTerm: unknown) => ({
+      weight: 100,
+      podAffinityTerm,
+    })),
   };
   for (const constraint of pod.topologySpreadConstraints) {
     constraint.whenUnsatisfiable = 'ScheduleAnyway';
@@ -39,9 +48,15 @@ export const softPlacement: Break = workload((spec) => {
 /** The rebalance task never checks whether its throttles were removed. */
 export const withoutLifting: Break = (object) => {
   const script = object.data?.['rebalance.sh'];
-  if (!script) { return object; }
-  const kept = script.replace('reassign --verify ', 'reassign --verify --preserve-throttles ').replace('lift_throttles && unregister', 'unregister');
-  if (kept.includes('lift_throttles &&') || !kept.includes('--preserve-throttles')) { throw new Error('rebalance.sh has changed: this defect has no effect'); }
+  if (!script) {
+    return object;
+  }
+  const kept = script
+    .replace('reassign --verify ', 'reassign --verify --preserve-throttles ')
+    .replace('lift_throttles && unregister', 'unregister');
+  if (kept.includes('lift_throttles &&') || !kept.includes('--preserve-throttles')) {
+    throw new Error('rebalance.sh has changed: this defect has no effect');
+  }
   return { ...object, data: { ...object.data, 'rebalance.sh': kept } };
 };
 

@@ -7,7 +7,17 @@ import { ZONE_LABEL } from '../../harness/cluster/zones';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { EXPORTER_IMAGE } from '../../harness/watching/exporter';
 import {
-  Certificates, KafkaAuthentication, KafkaCluster, KafkaExternalAccess, KafkaVersion, DataStorage, Failure, Metrics, Platform, PlatformOptions, Risk,
+  Certificates,
+  KafkaAuthentication,
+  KafkaCluster,
+  KafkaExternalAccess,
+  KafkaVersion,
+  DataStorage,
+  Failure,
+  Metrics,
+  Platform,
+  PlatformOptions,
+  Risk,
 } from 'cdk8s-data';
 
 export const VERSION = KafkaVersion.V4_3_1;
@@ -23,7 +33,8 @@ export const OTHER_TOPIC = 'notes';
 export const SINGLE_TOPIC = 'single';
 
 /** The external address of the brokers. Their ports follow the common port. */
-export const OUTSIDE_HOST = 'kafka.example.com', OUTSIDE_PORT = 30010;
+export const OUTSIDE_HOST = 'kafka.example.com',
+  OUTSIDE_PORT = 30010;
 
 export interface KafkaDeclaration {
   readonly namespace: string;
@@ -79,7 +90,10 @@ export function declare(d: KafkaDeclaration): KubeObject[] {
     guarantees: { survives: d.survives ?? Failure.ZONE },
     // In processes that run only for minutes, Java's optimizing compiler (C2) costs more CPU time than it saves.
     pods: {
-      environment: { KAFKA_OPTS: '-XX:TieredStopAtLevel=1', ...d.renewal?.roundSeconds ? { RENEW_ROUND_SECONDS: String(d.renewal.roundSeconds) } : {} },
+      environment: {
+        KAFKA_OPTS: '-XX:TieredStopAtLevel=1',
+        ...(d.renewal?.roundSeconds ? { RENEW_ROUND_SECONDS: String(d.renewal.roundSeconds) } : {}),
+      },
     },
     certificates: d.renewal ? Certificates.selfSigned({ validFor: d.renewal.validFor }) : undefined,
     // By default a consumer group waits 3 s for more members (group.initial.rebalance.delay.ms). Here each group has only one.
@@ -89,10 +103,12 @@ export function declare(d: KafkaDeclaration): KubeObject[] {
     guards: { scaleIn: d.guarded, rollout: d.guardedRollout },
     rebalance: { bytesPerSecond: d.bytesPerSecond },
     acceptedRisks: d.acceptedRisks,
-    ...d.metrics ? { metrics: Metrics.jmxExporter({ image: EXPORTER_IMAGE, dashboard: true }) } : {},
+    ...(d.metrics ? { metrics: Metrics.jmxExporter({ image: EXPORTER_IMAGE, dashboard: true }) } : {}),
   });
   const facts = events.addTopic(d.single ? SINGLE_TOPIC : TOPIC, {
-    partitions: 6, config: d.topicConfig, ...d.single ? { replicationFactor: 1 } : {},
+    partitions: 6,
+    config: d.topicConfig,
+    ...(d.single ? { replicationFactor: 1 } : {}),
   });
   events.addTopic(OTHER_TOPIC, d.otherTopic ?? { partitions: 2 });
   const report = events.addUser('report', { authentication: KafkaAuthentication.scram() });
@@ -106,7 +122,9 @@ export function declare(d: KafkaDeclaration): KubeObject[] {
     patches: [
       JsonPatch.add('/spec/template/spec/nodeSelector', { [ZONE_LABEL]: d.zones[0] }),
       // Like DNS for external clients: the host name resolves to the address of a node.
-      ...d.externalAccess ? [JsonPatch.add('/spec/template/spec/hostAliases', [{ ip: HOST, hostnames: [OUTSIDE_HOST] }])] : [],
+      ...(d.externalAccess
+        ? [JsonPatch.add('/spec/template/spec/hostAliases', [{ ip: HOST, hostnames: [OUTSIDE_HOST] }])]
+        : []),
     ],
   });
   return chart.toJson();

@@ -11,9 +11,24 @@ const SECONDS = 600;
 export async function exported(folder: string, rules: string, beans: readonly MBean[]): Promise<string[]> {
   const [rulesFile, beansFile] = ['exporter.yaml', 'beans.txt'].map((name) => join(folder, name));
   writeFileSync(rulesFile, rules);
-  writeFileSync(beansFile, beans.map(({ name, attributes }) => [name, ...Object.entries(attributes).map(([key, value]) => `${key}=${value}`)].join('|')).join('\n'));
-  const out = await command('java', ['-XX:TieredStopAtLevel=1', '-cp', await exporterJar(), join(__dirname, 'Exporter.java'), rulesFile, beansFile], { seconds: SECONDS });
-  return out.split('\n').filter((line) => line && !line.startsWith('#') && !line.startsWith('jmx_')).map(plain).sort();
+  writeFileSync(
+    beansFile,
+    beans
+      .map(({ name, attributes }) =>
+        [name, ...Object.entries(attributes).map(([key, value]) => `${key}=${value}`)].join('|'),
+      )
+      .join('\n'),
+  );
+  const out = await command(
+    'java',
+    ['-XX:TieredStopAtLevel=1', '-cp', await exporterJar(), join(__dirname, 'Exporter.java'), rulesFile, beansFile],
+    { seconds: SECONDS },
+  );
+  return out
+    .split('\n')
+    .filter((line) => line && !line.startsWith('#') && !line.startsWith('jmx_'))
+    .map(plain)
+    .sort();
 }
 
 function plain(line: string): string {

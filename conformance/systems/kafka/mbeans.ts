@@ -10,10 +10,25 @@ export interface MBean {
 }
 
 const gauge = (value: number) => ({ Value: value });
-const meter = (count: number, unit: string) =>
-  ({ Count: count, EventType: unit, RateUnit: 'SECONDS', MeanRate: 0.25, OneMinuteRate: 0.75, FiveMinuteRate: 0.5, FifteenMinuteRate: 0.5 });
+const meter = (count: number, unit: string) => ({
+  Count: count,
+  EventType: unit,
+  RateUnit: 'SECONDS',
+  MeanRate: 0.25,
+  OneMinuteRate: 0.75,
+  FiveMinuteRate: 0.5,
+  FifteenMinuteRate: 0.5,
+});
 /** Attributes of a histogram that rules could confuse. */
-const histogram = (count: number) => ({ 'Count': count, 'Max': 80, 'Mean': 4, '50thPercentile': 3, '95thPercentile': 9, '99thPercentile': 20, '999thPercentile': 70 });
+const histogram = (count: number) => ({
+  'Count': count,
+  'Max': 80,
+  'Mean': 4,
+  '50thPercentile': 3,
+  '95thPercentile': 9,
+  '99thPercentile': 20,
+  '999thPercentile': 70,
+});
 
 const CONTROLLER = 'org.apache.kafka.controller.metrics.QuorumControllerMetrics';
 const METADATA = 'org.apache.kafka.controller.metrics.ControllerMetadataMetrics';
@@ -36,7 +51,11 @@ export const MBEANS: readonly MBean[] = [
   bean('kafka.controller:type=KafkaController,name=MetadataErrorCount', gauge(0), METADATA),
   bean('kafka.controller:type=KafkaController,name=OfflinePartitionsCount', gauge(0), METADATA),
   bean('kafka.controller:type=ControllerStats,name=UncleanLeaderElectionsPerSec', meter(0, 'elections'), METADATA),
-  bean('kafka.controller:type=ControllerStats,name=ElectionFromEligibleLeaderReplicasPerSec', meter(0, 'elections'), METADATA),
+  bean(
+    'kafka.controller:type=ControllerStats,name=ElectionFromEligibleLeaderReplicasPerSec',
+    meter(0, 'elections'),
+    METADATA,
+  ),
 
   bean('kafka.server:type=ReplicaManager,name=UnderReplicatedPartitions', gauge(2), REPLICAS),
   bean('kafka.server:type=ReplicaManager,name=UnderMinIsrPartitionCount', gauge(1), REPLICAS),
@@ -60,27 +79,51 @@ export const MBEANS: readonly MBean[] = [
   bean('kafka.network:type=RequestMetrics,name=TotalTimeMs,request=FetchFollower', histogram(100), REQUESTS),
   bean('kafka.network:type=RequestMetrics,name=TotalTimeMs,request=Metadata', histogram(100), REQUESTS),
   bean('kafka.network:type=RequestMetrics,name=LocalTimeMs,request=Produce', histogram(100), REQUESTS),
-  bean('kafka.network:type=SocketServer,name=NetworkProcessorAvgIdlePercent', gauge(0.98), 'kafka.network.SocketServer'),
-  bean('kafka.server:type=KafkaRequestHandlerPool,name=RequestHandlerAvgIdlePercent', meter(7_000_000_000, 'percent'), 'kafka.server.KafkaRequestHandlerPoolFactory'),
-  bean('kafka.server:type=KafkaRequestHandlerPool,name=BrokerRequestHandlerAvgIdlePercent', meter(7_000_000_000, 'percent'), 'kafka.server.KafkaRequestHandlerPool'),
+  bean(
+    'kafka.network:type=SocketServer,name=NetworkProcessorAvgIdlePercent',
+    gauge(0.98),
+    'kafka.network.SocketServer',
+  ),
+  bean(
+    'kafka.server:type=KafkaRequestHandlerPool,name=RequestHandlerAvgIdlePercent',
+    meter(7_000_000_000, 'percent'),
+    'kafka.server.KafkaRequestHandlerPoolFactory',
+  ),
+  bean(
+    'kafka.server:type=KafkaRequestHandlerPool,name=BrokerRequestHandlerAvgIdlePercent',
+    meter(7_000_000_000, 'percent'),
+    'kafka.server.KafkaRequestHandlerPool',
+  ),
 
-  bean('kafka.server:type=raft-metrics', {
-    'current-state': 'leader',
-    'current-leader': 1001,
-    'current-vote': -1,
-    'current-epoch': 7,
-    'high-watermark': 4711,
-    'log-end-offset': 4712,
-    'commit-latency-avg': 3.5,
-  }, 'org.apache.kafka.raft.internals.KafkaRaftMetrics'),
-  bean('kafka.server:type=broker-metadata-metrics', {
-    'last-applied-record-offset': 4710,
-    'last-applied-record-timestamp': 1_700_000_000_000,
-    'last-applied-record-lag-ms': 120,
-    'metadata-load-error-count': 0,
-    'metadata-apply-error-count': 0,
-  }, 'org.apache.kafka.server.metrics.BrokerServerMetrics'),
-  bean('kafka.server:type=MetadataLoader,name=CurrentMetadataVersion', gauge(29), 'org.apache.kafka.image.loader.metrics.MetadataLoaderMetrics'),
+  bean(
+    'kafka.server:type=raft-metrics',
+    {
+      'current-state': 'leader',
+      'current-leader': 1001,
+      'current-vote': -1,
+      'current-epoch': 7,
+      'high-watermark': 4711,
+      'log-end-offset': 4712,
+      'commit-latency-avg': 3.5,
+    },
+    'org.apache.kafka.raft.internals.KafkaRaftMetrics',
+  ),
+  bean(
+    'kafka.server:type=broker-metadata-metrics',
+    {
+      'last-applied-record-offset': 4710,
+      'last-applied-record-timestamp': 1_700_000_000_000,
+      'last-applied-record-lag-ms': 120,
+      'metadata-load-error-count': 0,
+      'metadata-apply-error-count': 0,
+    },
+    'org.apache.kafka.server.metrics.BrokerServerMetrics',
+  ),
+  bean(
+    'kafka.server:type=MetadataLoader,name=CurrentMetadataVersion',
+    gauge(29),
+    'org.apache.kafka.image.loader.metrics.MetadataLoaderMetrics',
+  ),
 ];
 
 /**
@@ -96,8 +139,12 @@ export const SERIES: readonly string[] = [
   'kafka_log_log_size{partition="0",topic="orders.v1"} 4096',
   'kafka_log_log_size{partition="49",topic="__consumer_offsets"} 8192',
   'kafka_log_logmanager_offlinelogdirectorycount 0',
-  ...['0.5', '0.99'].flatMap((quantile) => ['FetchConsumer', 'FetchFollower', 'Produce'].map((request) =>
-    `kafka_network_requestmetrics_totaltimems{quantile="${quantile}",request="${request}"} ${quantile === '0.5' ? 3 : 20}`)),
+  ...['0.5', '0.99'].flatMap((quantile) =>
+    ['FetchConsumer', 'FetchFollower', 'Produce'].map(
+      (request) =>
+        `kafka_network_requestmetrics_totaltimems{quantile="${quantile}",request="${request}"} ${quantile === '0.5' ? 3 : 20}`,
+    ),
+  ),
   'kafka_network_socketserver_networkprocessoravgidle_percent 0.98',
   'kafka_server_brokermetadatametrics_last_applied_record_lag_ms 120',
   'kafka_server_brokermetadatametrics_metadata_apply_error_count 0',

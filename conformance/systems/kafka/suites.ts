@@ -1,5 +1,17 @@
 // The suites of Kafka.
-import { AGED, GROWING, GUARDED, RENEWED, RESTRICTED_NETWORK, SINGLE, SIX, THIRTY, THREE, UNCLEAN, WATCHED } from './worlds';
+import {
+  AGED,
+  GROWING,
+  GUARDED,
+  RENEWED,
+  RESTRICTED_NETWORK,
+  SINGLE,
+  SIX,
+  THIRTY,
+  THREE,
+  UNCLEAN,
+  WATCHED,
+} from './worlds';
 import { Suite } from '../../harness/suite';
 import { MUSL_LOOKUP } from '../../images/musl/recipe';
 
@@ -61,7 +73,8 @@ export const KAFKA_SUITES: readonly Suite[] = [
   {
     name: 'kafka-watched',
     file: 'systems/kafka/tests/kafka-watched.test.ts',
-    about: 'no alert fires with the metrics of a healthy Kafka cluster, and the right alerts fire when brokers are missing',
+    about:
+      'no alert fires with the metrics of a healthy Kafka cluster, and the right alerts fire when brokers are missing',
     worlds: [WATCHED],
     powerOverNodes: true, // no registry has the exporter's image
     nodes: true,

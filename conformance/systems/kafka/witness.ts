@@ -13,14 +13,21 @@ export interface Witness {
   readonly patches?: readonly JsonPatch[];
 }
 
-export function addWitness(chart: Chart, events: KafkaCluster, { image, writesTo, reads, options = '', patches = [] }: Witness): void {
+export function addWitness(
+  chart: Chart,
+  events: KafkaCluster,
+  { image, writesTo, reads, options = '', patches = [] }: Witness,
+): void {
   const witness = new Deployment(chart, 'witness', { replicas: 1, metadata: { name: 'witness' } });
   const files = `/etc/kafka/${events.node.id}`;
   for (const [name, command] of [
     // Without retries, so that every rejected message is seen. Each start uses another prefix, so that values are unique.
-    ['writer', `until [ -s ${files}/user/tls.key ]; do sleep 1; done
+    [
+      'writer',
+      `until [ -s ${files}/user/tls.key ]; do sleep 1; done
 exec /opt/kafka/bin/kafka-verifiable-producer.sh --bootstrap-server ${events.bootstrapServers()} --topic ${writesTo.topicName} --throughput 20${options} \
---value-prefix $(date +%s) --producer.config ${files}/config/client.properties`],
+--value-prefix $(date +%s) --producer.config ${files}/config/client.properties`,
+    ],
     ['reader', 'sleep infinity & trap "exit 0" TERM; wait'],
   ]) {
     witness.addContainer({
@@ -31,10 +38,15 @@ exec /opt/kafka/bin/kafka-verifiable-producer.sh --bootstrap-server ${events.boo
       envVariables: {
         KAFKA_HEAP_OPTS: { value: '-Xmx96m' },
         // Java tools need half the CPU time with the class archive of the image and without the optimizing compiler (C2).
-        KAFKA_JVM_PERFORMANCE_OPTS: { value: '-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:SharedArchiveFile=/opt/kafka/kafka.jsa' },
+        KAFKA_JVM_PERFORMANCE_OPTS: {
+          value: '-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:SharedArchiveFile=/opt/kafka/kafka.jsa',
+        },
         LOG_DIR: { value: '/tmp' },
       },
-      resources: { cpu: { request: Cpu.millis(50) }, memory: { request: Size.mebibytes(256), limit: Size.gibibytes(1) } }, // two tools at once
+      resources: {
+        cpu: { request: Cpu.millis(50) },
+        memory: { request: Size.mebibytes(256), limit: Size.gibibytes(1) },
+      }, // two tools at once
       securityContext: { user: 1000, group: 1000, ensureNonRoot: true, readOnlyRootFilesystem: false },
     });
   }
@@ -44,6 +56,8 @@ exec /opt/kafka/bin/kafka-verifiable-producer.sh --bootstrap-server ${events.boo
   ApiObject.of(witness).addJsonPatch(
     JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
     ...patches,
-    ...[0, 1].map((i) => JsonPatch.add(`/spec/template/spec/containers/${i}/securityContext/capabilities`, { drop: ['ALL'] })),
+    ...[0, 1].map((i) =>
+      JsonPatch.add(`/spec/template/spec/containers/${i}/securityContext/capabilities`, { drop: ['ALL'] }),
+    ),
   );
 }

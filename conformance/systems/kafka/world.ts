@@ -32,12 +32,17 @@ export class KafkaWorld {
     this.objects = this.synthesized();
   }
 
-  public get bootstrap(): string { return `${CLUSTER}.${this.namespace}.svc:9092`; }
+  public get bootstrap(): string {
+    return `${CLUSTER}.${this.namespace}.svc:9092`;
+  }
 
-  public get topic(): string { return this.declaration.single ? SINGLE_TOPIC : TOPIC; }
+  public get topic(): string {
+    return this.declaration.single ? SINGLE_TOPIC : TOPIC;
+  }
 
   public count(component: Component): number {
-    return this.objects.find((o) => o.kind === 'StatefulSet' && o.metadata.name === `${CLUSTER}-${component}`)!.spec.replicas;
+    return this.objects.find((o) => o.kind === 'StatefulSet' && o.metadata.name === `${CLUSTER}-${component}`)!.spec
+      .replicas;
   }
 
   /**
@@ -50,7 +55,9 @@ export class KafkaWorld {
     await this.applyUnwatched();
     const declared = this.objects.filter((o) => o.kind === 'Job').map((o) => o.metadata.name);
     for (const job of await this.api.list({ apiVersion: 'batch/v1', kind: 'Job', namespace: this.namespace })) {
-      if (!declared.includes(job.metadata.name)) { await this.api.delete({ ...job, apiVersion: 'batch/v1', kind: 'Job' }); }
+      if (!declared.includes(job.metadata.name)) {
+        await this.api.delete({ ...job, apiVersion: 'batch/v1', kind: 'Job' });
+      }
     }
     this.writer.follow();
   }
@@ -84,13 +91,17 @@ export class KafkaWorld {
 
   public async members(component?: Component): Promise<KubeObject[]> {
     const pods = await this.api.list(this.pods(component));
-    return pods.map((p): KubeObject => ({ ...p, apiVersion: 'v1', kind: 'Pod' })).sort((a, b) => a.metadata.name < b.metadata.name ? -1 : 1);
+    return pods
+      .map((p): KubeObject => ({ ...p, apiVersion: 'v1', kind: 'Pod' }))
+      .sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
   }
 
   public async member(component: Component, ordinal: number): Promise<KubeObject> {
     const name = `${CLUSTER}-${component}-${ordinal}`;
     const pod = (await this.members(component)).find((p) => p.metadata.name === name);
-    if (!pod) { throw new Error(`${this.namespace}: there is no pod ${name}`); }
+    if (!pod) {
+      throw new Error(`${this.namespace}: there is no pod ${name}`);
+    }
     return pod;
   }
 
@@ -98,46 +109,80 @@ export class KafkaWorld {
   public async allReady(seconds = PATIENCE_SECONDS, not: readonly KubeObject[] = []): Promise<KubeObject[]> {
     const count = this.count('broker') + this.count('controller');
     const gone = new Set(not.map(containerId));
-    return this.api.until(`${this.namespace}: all ${count} members Ready`, this.pods(),
-      (pods) => pods.filter((p) => isReady(p) && !gone.has(containerId(p))).length === count && pods.length === count, seconds);
+    return this.api.until(
+      `${this.namespace}: all ${count} members Ready`,
+      this.pods(),
+      (pods) => pods.filter((p) => isReady(p) && !gone.has(containerId(p))).length === count && pods.length === count,
+      seconds,
+    );
   }
 
   /** Waits until the members in `before` are Ready in new pods. The pod of this ordinal may be missing. */
   public async othersReady(ordinal: number, before: readonly KubeObject[]): Promise<KubeObject[]> {
     const gone = new Set(before.map(containerId));
     const others = before.map((p) => p.metadata.name).filter((name) => !name.endsWith(`-${ordinal}`));
-    return this.api.until(`${this.namespace}: ${others} Ready`, this.pods(),
-      (pods) => others.every((name) => pods.some((p) => p.metadata.name === name && isReady(p) && !gone.has(containerId(p)))), PATIENCE_SECONDS);
+    return this.api.until(
+      `${this.namespace}: ${others} Ready`,
+      this.pods(),
+      (pods) =>
+        others.every((name) => pods.some((p) => p.metadata.name === name && isReady(p) && !gone.has(containerId(p)))),
+      PATIENCE_SECONDS,
+    );
   }
 
   public async readyOf(component: Component, count: number, seconds = PATIENCE_SECONDS): Promise<void> {
-    await this.api.until(`${this.namespace}: ${count} ${component}s Ready`, this.pods(component), (pods) => pods.filter(isReady).length === count, seconds);
+    await this.api.until(
+      `${this.namespace}: ${count} ${component}s Ready`,
+      this.pods(component),
+      (pods) => pods.filter(isReady).length === count,
+      seconds,
+    );
   }
 
   /** Waits until all members have the newest template and are Ready. */
   public async rolled(seconds = PATIENCE_SECONDS + 60 * this.count('broker')): Promise<void> {
-    await this.api.until(`${this.namespace}: all members are updated`, { apiVersion: 'apps/v1', kind: 'StatefulSet', namespace: this.namespace },
-      (sets) => sets.every(({ metadata, spec, status }) => status?.observedGeneration === metadata.generation
-        && status.currentRevision === status.updateRevision && status.readyReplicas === spec.replicas), seconds);
+    await this.api.until(
+      `${this.namespace}: all members are updated`,
+      { apiVersion: 'apps/v1', kind: 'StatefulSet', namespace: this.namespace },
+      (sets) =>
+        sets.every(
+          ({ metadata, spec, status }) =>
+            status?.observedGeneration === metadata.generation &&
+            status.currentRevision === status.updateRevision &&
+            status.readyReplicas === spec.replicas,
+        ),
+      seconds,
+    );
   }
 
   /** Returns the Job that creates topics and users, applies settings, upgrades the metadata version and moves partitions. The first release had a Job for each `task`. */
   public jobName(task = 'sync'): string {
-    return this.objects.find((o) => o.kind === 'Job' && o.metadata.name.startsWith(`${CLUSTER}-${task}-`))!.metadata.name;
+    return this.objects.find((o) => o.kind === 'Job' && o.metadata.name.startsWith(`${CLUSTER}-${task}-`))!.metadata
+      .name;
   }
 
   /** Waits until that Job has succeeded or failed, and returns it. */
   public async jobDone(seconds = PATIENCE_SECONDS, task?: string): Promise<KubeObject> {
     const name = this.jobName(task);
-    const [job] = (await this.api.until(`${this.namespace}: Job ${name} has ended`, { apiVersion: 'batch/v1', kind: 'Job', namespace: this.namespace },
-      (jobs) => jobs.some((j) => j.metadata.name === name && (j.status?.succeeded > 0 || condition(j, 'Failed'))), seconds)).filter((j) => j.metadata.name === name);
+    const [job] = (
+      await this.api.until(
+        `${this.namespace}: Job ${name} has ended`,
+        { apiVersion: 'batch/v1', kind: 'Job', namespace: this.namespace },
+        (jobs) => jobs.some((j) => j.metadata.name === name && (j.status?.succeeded > 0 || condition(j, 'Failed'))),
+        seconds,
+      )
+    ).filter((j) => j.metadata.name === name);
     return job;
   }
 
   /** Returns the witness's pod. */
   public async witness(): Promise<string> {
-    const pods = await this.api.until(`${this.namespace}: the witness runs`, { apiVersion: 'v1', kind: 'Pod', namespace: this.namespace },
-      (all) => all.some(isWitness), PATIENCE_SECONDS);
+    const pods = await this.api.until(
+      `${this.namespace}: the witness runs`,
+      { apiVersion: 'v1', kind: 'Pod', namespace: this.namespace },
+      (all) => all.some(isWitness),
+      PATIENCE_SECONDS,
+    );
     return pods.find(isWitness)!.metadata.name;
   }
 
@@ -148,21 +193,35 @@ export class KafkaWorld {
 
   /** Runs a command in a broker, with administrator permissions. */
   public async admin(script: string, ordinal = 0): Promise<{ code: number; out: string; err: string }> {
-    return this.api.exec(this.namespace, `${CLUSTER}-broker-${ordinal}`, 'broker', ['bash', '-c', `. /run/member/files/kafka-member.sh; ${script}`], 120);
+    return this.api.exec(
+      this.namespace,
+      `${CLUSTER}-broker-${ordinal}`,
+      'broker',
+      ['bash', '-c', `. /run/member/files/kafka-member.sh; ${script}`],
+      120,
+    );
   }
 
   /** Repeats such a command until it succeeds, because the broker may be stopping. Returns its output. */
   public async insist(script: string): Promise<string> {
     for (const end = Date.now() + PATIENCE_SECONDS * 1000; ;) {
       const done = await this.admin(script);
-      if (done.code === 0) { return done.out; }
-      if (Date.now() > end) { throw new Error(`${this.namespace}: not in ${PATIENCE_SECONDS} s: ${script}: ${done.out.slice(-300)}${done.err.slice(-300)}`); }
+      if (done.code === 0) {
+        return done.out;
+      }
+      if (Date.now() > end) {
+        throw new Error(
+          `${this.namespace}: not in ${PATIENCE_SECONDS} s: ${script}: ${done.out.slice(-300)}${done.err.slice(-300)}`,
+        );
+      }
     }
   }
 
   /** Checks that every acknowledged message still exists. */
   public async read(): Promise<Reading> {
-    return readAll(this.api, this.namespace, await this.witness(), CLUSTER, this.bootstrap, this.topic, [...this.writer.acknowledged]);
+    return readAll(this.api, this.namespace, await this.witness(), CLUSTER, this.bootstrap, this.topic, [
+      ...this.writer.acknowledged,
+    ]);
   }
 
   /** Sets the partition of a StatefulSet in the next apply, so that members with lower ordinals keep their template. */
@@ -171,9 +230,13 @@ export class KafkaWorld {
   }
 
   private synthesized(): KubeObject[] {
-    const objects = declare(this.declaration).map(this.broken).filter((o): o is KubeObject => o !== undefined);
+    const objects = declare(this.declaration)
+      .map(this.broken)
+      .filter((o): o is KubeObject => o !== undefined);
     if (this.partition > 0) {
-      for (const { spec } of objects.filter((o) => o.kind === 'StatefulSet')) { spec.updateStrategy.rollingUpdate = { ...spec.updateStrategy.rollingUpdate, partition: this.partition }; }
+      for (const { spec } of objects.filter((o) => o.kind === 'StatefulSet')) {
+        spec.updateStrategy.rollingUpdate = { ...spec.updateStrategy.rollingUpdate, partition: this.partition };
+      }
     }
     return objects;
   }

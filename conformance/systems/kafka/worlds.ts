@@ -14,7 +14,10 @@ export const GUARDED: KafkaDeclaration = { ...THREE, guardedRollout: true };
 /** The same, with full DNS names and the narrowest egress rules. */
 export const RESTRICTED_NETWORK: KafkaDeclaration = {
   ...THREE,
-  network: { fullDnsNames: true, egress: { dnsAddresses: [`${HOST}/32`], apiServerAddresses: [`${API_SERVICE}/32`, `${HOST}/32`] } },
+  network: {
+    fullDnsNames: true,
+    egress: { dnsAddresses: [`${HOST}/32`], apiServerAddresses: [`${API_SERVICE}/32`, `${HOST}/32`] },
+  },
 };
 
 /** Six brokers on six nodes. The zone is read from the pod's label. */
@@ -40,7 +43,12 @@ export const UNCLEAN: KafkaDeclaration = {
 };
 
 /** Three brokers, to which one is added and then two more. Partitions move slowly enough for interruptions. */
-export const GROWING: KafkaDeclaration = { ...THREE, namespace: 'growing', survives: Failure.NODE, bytesPerSecond: 400_000 };
+export const GROWING: KafkaDeclaration = {
+  ...THREE,
+  namespace: 'growing',
+  survives: Failure.NODE,
+  bytesPerSecond: 400_000,
+};
 
 /** With metrics. */
 export const WATCHED: KafkaDeclaration = { ...THREE, namespace: 'watched', metrics: true };

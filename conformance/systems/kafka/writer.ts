@@ -11,7 +11,10 @@ export interface Acknowledged {
   readonly at: number;
 }
 
-export interface Refused { readonly reason: string; readonly at: number }
+export interface Refused {
+  readonly reason: string;
+  readonly at: number;
+}
 
 export class Writer {
   public readonly acknowledged: Acknowledged[] = [];
@@ -23,16 +26,22 @@ export class Writer {
   }
 
   /** Follows the logs of all current and future witness pods until it is closed. */
-  public follow(): void { this.logs.follow(); }
+  public follow(): void {
+    this.logs.follow();
+  }
 
-  public close(): void { this.logs.close(); }
+  public close(): void {
+    this.logs.close();
+  }
 
   /** Waits until so many more messages are acknowledged, which shows that writes continue. */
   public async goesOn(seconds: number, more = 20): Promise<void> {
     const from = this.acknowledged.length;
     for (const end = Date.now() + seconds * 1000; this.acknowledged.length < from + more;) {
       if (Date.now() > end) {
-        throw new Error(`writes did not continue: ${this.acknowledged.length - from} messages acknowledged in ${seconds} s, expected ${more}; rejected: ${this.reasons(Date.now() - seconds * 1000)}`);
+        throw new Error(
+          `writes did not continue: ${this.acknowledged.length - from} messages acknowledged in ${seconds} s, expected ${more}; rejected: ${this.reasons(Date.now() - seconds * 1000)}`,
+        );
       }
       await new Promise((go) => setTimeout(go, 100));
     }
@@ -47,20 +56,37 @@ export class Writer {
   /** Returns the number of rejected messages since then, by error name. */
   public refusals(since: number): Record<string, number> {
     const count: Record<string, number> = {};
-    for (const r of this.refused.filter((x) => x.at >= since)) { count[r.reason] = (count[r.reason] ?? 0) + 1; }
+    for (const r of this.refused.filter((x) => x.at >= since)) {
+      count[r.reason] = (count[r.reason] ?? 0) + 1;
+    }
     return count;
   }
 
   private reasons(since: number): string {
-    return Object.entries(this.refusals(since)).map(([reason, n]) => `${n} ${reason}`).join(', ') || 'none';
+    return (
+      Object.entries(this.refusals(since))
+        .map(([reason, n]) => `${n} ${reason}`)
+        .join(', ') || 'none'
+    );
   }
 
   private take(text: string): void {
-    if (!text.startsWith('{')) { return; }
+    if (!text.startsWith('{')) {
+      return;
+    }
     let event;
-    try { event = JSON.parse(text); } catch { return; } // a line of the JVM
+    try {
+      event = JSON.parse(text);
+    } catch {
+      return;
+    } // a line of the JVM
     if (event.name === 'producer_send_success') {
-      this.acknowledged.push({ partition: event.partition, offset: event.offset, value: event.value, at: event.timestamp });
+      this.acknowledged.push({
+        partition: event.partition,
+        offset: event.offset,
+        value: event.value,
+        at: event.timestamp,
+      });
     } else if (event.name === 'producer_send_error') {
       this.refused.push({ reason: String(event.exception).replace(/^class .*\./, ''), at: event.timestamp });
     }

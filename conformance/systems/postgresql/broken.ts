@@ -14,13 +14,17 @@ function replaced(text: string, by: string, within = ''): Defect {
 }
 
 /** Commits are acknowledged before they are written. The short grace period only shortens the experiment with a slow shutdown. */
-const asynchronous: Defect = (objects) => objects.map((object) => {
-  if (object.kind !== 'StatefulSet') { return object; }
-  const changed = JSON.parse(JSON.stringify(object)), pod = changed.spec.template.spec;
-  pod.containers[0].command.push('--synchronous_commit=off', '--wal_writer_delay=10s');
-  pod.terminationGracePeriodSeconds = 5;
-  return changed;
-});
+const asynchronous: Defect = (objects) =>
+  objects.map((object) => {
+    if (object.kind !== 'StatefulSet') {
+      return object;
+    }
+    const changed = JSON.parse(JSON.stringify(object)),
+      pod = changed.spec.template.spec;
+    pod.containers[0].command.push('--synchronous_commit=off', '--wal_writer_delay=10s');
+    pod.terminationGracePeriodSeconds = 5;
+    return changed;
+  });
 
 export const DEFECTS: readonly Defect[] = [
   asynchronous,

@@ -6,12 +6,21 @@ import { ZONES } from '../../harness/cluster/zones';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { storeIn, StoreOptions } from '../../harness/object-store';
 import { PGVECTOR_IMAGE } from '../../images/postgresql/recipe';
-import { DataStorage, Failure, IClusterOperator, Platform, PostgresCluster, PostgresDatabaseOptions, PostgresVersion } from 'cdk8s-data';
+import {
+  DataStorage,
+  Failure,
+  IClusterOperator,
+  Platform,
+  PostgresCluster,
+  PostgresDatabaseOptions,
+  PostgresVersion,
+} from 'cdk8s-data';
 
 export const DATABASE = 'orders';
 
 /** The user whose password is in a Secret that the program does not create. */
-export const OWN_USER = 'app', OWN_SECRET = 'app-password';
+export const OWN_USER = 'app',
+  OWN_SECRET = 'app-password';
 
 export interface PostgresDeclaration {
   readonly namespace: string;
@@ -55,16 +64,30 @@ export function declare(d: PostgresDeclaration): KubeObject[] {
     initializeAgain: d.initializeAgain,
     operator: d.operator,
   });
-  if (d.earlierDatabase) { cluster.addDatabase('archive', d.earlierDatabase); }
+  if (d.earlierDatabase) {
+    cluster.addDatabase('archive', d.earlierDatabase);
+  }
   const orders = cluster.addDatabase(DATABASE, d.database);
-  if (d.witness) { addWitness(chart, orders); }
-  for (const name of d.writers ?? []) { orders.grantReadWrite(addClient(chart, name)); }
-  for (const name of d.readers ?? []) { orders.grantRead(addClient(chart, name)); }
-  if (d.ownUser) { orders.allowReadWrite(cluster.addUser(OWN_USER, { passwordSecret: Secret.fromSecretName(chart, 'password', OWN_SECRET) })); }
+  if (d.witness) {
+    addWitness(chart, orders);
+  }
+  for (const name of d.writers ?? []) {
+    orders.grantReadWrite(addClient(chart, name));
+  }
+  for (const name of d.readers ?? []) {
+    orders.grantRead(addClient(chart, name));
+  }
+  if (d.ownUser) {
+    orders.allowReadWrite(
+      cluster.addUser(OWN_USER, { passwordSecret: Secret.fromSecretName(chart, 'password', OWN_SECRET) }),
+    );
+  }
   for (const [name, access] of Object.entries(d.users ?? {})) {
     const user = cluster.addUser(name, { createsDatabases: access === 'creator' });
     orders[access === 'reader' ? 'allowRead' : access === 'data' ? 'allowReadWriteData' : 'allowReadWrite'](user);
   }
-  if (d.publishesAuthority) { new ConfigMap(chart, 'authority', { data: { secretName: cluster.caSecretName } }); }
+  if (d.publishesAuthority) {
+    new ConfigMap(chart, 'authority', { data: { secretName: cluster.caSecretName } });
+  }
   return chart.toJson();
 }

@@ -18,11 +18,15 @@ export const POSTGRESQL_SUITES: readonly Suite[] = [
     ...COMMON,
     name: 'postgresql',
     file: 'systems/postgresql/tests/postgresql.test.ts',
-    about: 'one instance of PostgreSQL keeps its rows during failures, enforces its grants, and is restored from its backups',
+    about:
+      'one instance of PostgreSQL keeps its rows during failures, enforces its grants, and is restored from its backups',
     declared: () => [
-      ...[SHOP, recovered({ ...SHOP, backup: YEARLY }), copyOf(SHOP, '2026-01-01T00:00:00Z'), VECTORS, MOVED].flatMap(declare),
+      ...[SHOP, recovered({ ...SHOP, backup: YEARLY }), copyOf(SHOP, '2026-01-01T00:00:00Z'), VECTORS, MOVED].flatMap(
+        declare,
+      ),
       ...declare({ ...SHOP, users: { clerk: 'data', tests: 'creator' } }),
-      ...bitnamiRelease(MOVED.namespace), page(),
+      ...bitnamiRelease(MOVED.namespace),
+      page(),
     ],
     images: [POSTGRESQL, PGVECTOR, RCLONE],
   },

@@ -28,7 +28,9 @@ export class PostgresWorld {
   private following?: Writer;
 
   public constructor(
-    public readonly cluster: LocalCluster, public declaration: PostgresDeclaration, private readonly defects: readonly Defect[] = [],
+    public readonly cluster: LocalCluster,
+    public declaration: PostgresDeclaration,
+    private readonly defects: readonly Defect[] = [],
   ) {
     this.api = cluster.api;
     this.namespace = declaration.namespace;
@@ -36,16 +38,22 @@ export class PostgresWorld {
     this.claimName = `data-${this.podName}`;
   }
 
-  public get writer(): Writer { return this.following ??= new Writer(this.api, this.namespace); }
+  public get writer(): Writer {
+    return (this.following ??= new Writer(this.api, this.namespace));
+  }
 
-  public client(name: string): Client { return new Client(this.api, this.namespace, name); }
+  public client(name: string): Client {
+    return new Client(this.api, this.namespace, name);
+  }
 
   /** Applies the manifests, and deletes objects that are no longer declared, like a GitOps tool that prunes. */
   public async apply(declaration = this.declaration): Promise<void> {
     const before = this.objects;
     await this.applyWithoutPruning(declaration);
     const declared = this.objects.map(nameOf);
-    for (const object of before.filter((one) => !declared.includes(nameOf(one)))) { await this.api.delete(object); }
+    for (const object of before.filter((one) => !declared.includes(nameOf(one)))) {
+      await this.api.delete(object);
+    }
   }
 
   /** Applies the manifests like `kubectl apply`. */
@@ -61,7 +69,9 @@ export class PostgresWorld {
     await this.completed(this.setupJob.metadata.name);
   }
 
-  public get setupJob(): KubeObject { return this.objects.find(({ kind, metadata }) => kind === 'Job' && metadata.name.includes('-setup-'))!; }
+  public get setupJob(): KubeObject {
+    return this.objects.find(({ kind, metadata }) => kind === 'Job' && metadata.name.includes('-setup-'))!;
+  }
 
   /** Deletes the setup Job, and applies the manifests again. */
   public async repeatSetup(): Promise<void> {
@@ -69,27 +79,52 @@ export class PostgresWorld {
     await this.settle();
   }
 
-  public get jobs(): Selection { return { apiVersion: 'batch/v1', kind: 'Job', namespace: this.namespace }; }
+  public get jobs(): Selection {
+    return { apiVersion: 'batch/v1', kind: 'Job', namespace: this.namespace };
+  }
 
   /** Waits until a Job has ended. Throws an error with the logs unless it is complete. */
   public async completed(name: string): Promise<void> {
     const ended = (type: string) => (job: KubeObject) => job.metadata.name === name && condition(job, type);
-    const jobs = await this.api.until(`Job ${name} has ended`, this.jobs, (all) => all.some(ended('Complete')) || all.some(ended('Failed')), PATIENCE_SECONDS).catch(() => []);
+    const jobs = await this.api
+      .until(
+        `Job ${name} has ended`,
+        this.jobs,
+        (all) => all.some(ended('Complete')) || all.some(ended('Failed')),
+        PATIENCE_SECONDS,
+      )
+      .catch(() => []);
     if (!jobs.some(ended('Complete'))) {
       const logs = this.api.run('logs', '-n', this.namespace, '--selector', `job-name=${name}`, '--all-containers');
-      throw new Error(`Job ${name} is not complete: ${logs.out}${logs.err}\n${this.api.run('get', 'pods', '-n', this.namespace).out}${await this.log().catch(String)}`);
+      throw new Error(
+        `Job ${name} is not complete: ${logs.out}${logs.err}\n${this.api.run('get', 'pods', '-n', this.namespace).out}${await this.log().catch(String)}`,
+      );
     }
   }
 
   /** Makes a backup at once, in a Job with this name. */
   public async backUp(name: string): Promise<void> {
-    const { code, err } = this.api.run('create', 'job', '-n', this.namespace, name, `--from=cronjob/${this.declaration.name}-backup`);
-    if (code !== 0) { throw new Error(`the backup ${name} did not start: ${err}`); }
+    const { code, err } = this.api.run(
+      'create',
+      'job',
+      '-n',
+      this.namespace,
+      name,
+      `--from=cronjob/${this.declaration.name}-backup`,
+    );
+    if (code !== 0) {
+      throw new Error(`the backup ${name} did not start: ${err}`);
+    }
     await this.completed(name);
   }
 
   public async setOwnPassword(password: string): Promise<void> {
-    const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: OWN_SECRET, namespace: this.namespace }, stringData: { password } };
+    const secret = {
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: OWN_SECRET, namespace: this.namespace },
+      stringData: { password },
+    };
     await this.api.applyAll([namespaceOf(this.namespace), secret]);
   }
 
@@ -100,8 +135,18 @@ export class PostgresWorld {
 
   /** Waits until the pod of the instance meets a condition, and returns it. */
   public async server(what = 'is Ready', holds: (pod: KubeObject) => boolean = isReady): Promise<KubeObject> {
-    const selection = { apiVersion: 'v1', kind: 'Pod', namespace: this.namespace, labels: `statefulset.kubernetes.io/pod-name=${this.podName}` };
-    const [pod] = await this.api.until(`${this.podName} ${what}`, selection, (pods) => pods.some(holds), PATIENCE_SECONDS);
+    const selection = {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      namespace: this.namespace,
+      labels: `statefulset.kubernetes.io/pod-name=${this.podName}`,
+    };
+    const [pod] = await this.api.until(
+      `${this.podName} ${what}`,
+      selection,
+      (pods) => pods.some(holds),
+      PATIENCE_SECONDS,
+    );
     return { ...pod, apiVersion: 'v1', kind: 'Pod' };
   }
 
@@ -117,24 +162,43 @@ export class PostgresWorld {
     return pod;
   }
 
-  public log(): Promise<string> { return this.api.logs(this.namespace, this.podName, SERVER); }
+  public log(): Promise<string> {
+    return this.api.logs(this.namespace, this.podName, SERVER);
+  }
 
   /** Runs SQL as the superuser in the pod of the instance, and returns the rows. */
   public async asSuperuser(sql: string): Promise<string[]> {
-    const { code, out, err } = await this.api.exec(this.namespace, this.podName, SERVER, [PSQL, '--no-align', '--tuples-only', '--command', sql, DATABASE]);
-    if (code !== 0) { throw new Error(`${this.podName}: ${sql}: ${err.trim()}`); }
+    const { code, out, err } = await this.api.exec(this.namespace, this.podName, SERVER, [
+      PSQL,
+      '--no-align',
+      '--tuples-only',
+      '--command',
+      sql,
+      DATABASE,
+    ]);
+    if (code !== 0) {
+      throw new Error(`${this.podName}: ${sql}: ${err.trim()}`);
+    }
     return out.split('\n').filter(Boolean);
   }
 
   /** Returns the data folder as a path of this machine. */
   public async dataFolder(): Promise<string> {
-    return path.join(volumeFolder(this.cluster.parts.folder, (await this.api.get('v1', 'PersistentVolumeClaim', this.claimName, this.namespace))!), 'pgdata');
+    return path.join(
+      volumeFolder(
+        this.cluster.parts.folder,
+        (await this.api.get('v1', 'PersistentVolumeClaim', this.claimName, this.namespace))!,
+      ),
+      'pgdata',
+    );
   }
 
   /** Waits for a condition that needs a command in a pod, and therefore checks it only once a second. */
   public async eventually(holds: () => Promise<boolean>, seconds = PATIENCE_SECONDS): Promise<boolean> {
     for (const end = Date.now() + seconds * 1000; Date.now() < end; await new Promise((go) => setTimeout(go, 1000))) {
-      if (await holds()) { return true; }
+      if (await holds()) {
+        return true;
+      }
     }
     return false;
   }

@@ -4,7 +4,8 @@ import { PostgresDeclaration } from './declaration';
 import { CLOUDNATIVE_PG_VERSION } from '../../harness/artifacts';
 import { CloudNativePg } from 'cdk8s-data';
 
-export const READER = 'report', SECOND_WRITER = 'billing';
+export const READER = 'report',
+  SECOND_WRITER = 'billing';
 
 export const SHOP: PostgresDeclaration = {
   namespace: 'postgresql',
@@ -37,21 +38,37 @@ export const VECTORS: PostgresDeclaration = {
 
 /** The program of docs/postgresql/from-bitnami.md, with a reader. */
 export const MOVED: PostgresDeclaration = {
-  namespace: 'from-bitnami', name: 'shop', ownUser: true, readers: [READER], database: { extensions: ['pg_trgm'], locale: 'en_US.utf8' },
+  namespace: 'from-bitnami',
+  name: 'shop',
+  ownUser: true,
+  readers: [READER],
+  database: { extensions: ['pg_trgm'], locale: 'en_US.utf8' },
 };
 
 export const MOVED_TO_OPERATOR: PostgresDeclaration = {
   ...MOVED,
   namespace: 'from-bitnami-operated',
-  operator: CloudNativePg.existing({ version: CLOUDNATIVE_PG_VERSION, namespaceName: OPERATOR_NAMESPACE, watches: ['from-bitnami-operated'] }),
+  operator: CloudNativePg.existing({
+    version: CLOUDNATIVE_PG_VERSION,
+    namespaceName: OPERATOR_NAMESPACE,
+    watches: ['from-bitnami-operated'],
+  }),
 };
 
-export const EVERY_MINUTE = '* * * * *', YEARLY = '0 3 1 1 *';
+export const EVERY_MINUTE = '* * * * *',
+  YEARLY = '0 3 1 1 *';
 
 /** The cluster that loses all its objects, and its successor after the steps of a major upgrade. */
-export const LOST: PostgresDeclaration = { namespace: 'postgresql-lost', name: 'shop', writers: [SECOND_WRITER], backup: YEARLY };
+export const LOST: PostgresDeclaration = {
+  namespace: 'postgresql-lost',
+  name: 'shop',
+  writers: [SECOND_WRITER],
+  backup: YEARLY,
+};
 export const UPGRADED: PostgresDeclaration = {
-  ...LOST, name: 'upgraded', restore: { clusterName: LOST.name, before: '2999-01-01T00:00:00Z' },
+  ...LOST,
+  name: 'upgraded',
+  restore: { clusterName: LOST.name, before: '2999-01-01T00:00:00Z' },
 };
 
 /** The declaration of test/fixtures/released/622ad5b/clusters/postgresql.k8s.yaml.gz. */

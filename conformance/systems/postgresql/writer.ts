@@ -15,11 +15,15 @@ export class Writer extends Ledger {
   public constructor(api: Api, namespace: string) {
     super();
     this.client = new Client(api, namespace, WITNESS);
-    this.logs = new PodLogs(api, { namespace, prefix: `${WITNESS}-`, container: CLIENT_CONTAINER }, (line) => this.take(line));
+    this.logs = new PodLogs(api, { namespace, prefix: `${WITNESS}-`, container: CLIENT_CONTAINER }, (line) =>
+      this.take(line),
+    );
     this.logs.follow();
   }
 
-  public close(): void { this.logs.close(); }
+  public close(): void {
+    this.logs.close();
+  }
 
   /** Waits until so many rows are acknowledged from now on. Throws a Broken error if that takes longer. */
   public async goesOn(seconds = PATIENCE_SECONDS, rows = 20): Promise<void> {
@@ -27,7 +31,9 @@ export class Writer extends Ledger {
     const count = () => this.acknowledged.filter(({ at }) => at > since).length;
     while (count() < rows) {
       if (Date.now() > since + seconds * 1000) {
-        throw new Broken(`writes did not continue: ${count()} rows acknowledged in ${seconds} s, expected ${rows}; last error: ${this.errors.at(-1)?.message ?? 'none'}`);
+        throw new Broken(
+          `writes did not continue: ${count()} rows acknowledged in ${seconds} s, expected ${rows}; last error: ${this.errors.at(-1)?.message ?? 'none'}`,
+        );
       }
       await new Promise((go) => setTimeout(go, 200));
     }
@@ -39,7 +45,10 @@ export class Writer extends Ledger {
   }
 
   /** Waits until writes continue, and returns the measurements of an event that began at `since`. Throws a Broken error if a row is lost. */
-  public async judge(since: number, seconds = PATIENCE_SECONDS): Promise<{ acknowledged: number; lost: number; longestGap: number }> {
+  public async judge(
+    since: number,
+    seconds = PATIENCE_SECONDS,
+  ): Promise<{ acknowledged: number; lost: number; longestGap: number }> {
     await this.goesOn(seconds);
     const now = Date.now();
     return { ...this.keptIn(await this.stored(), now), longestGap: this.longestGap(since, now) };

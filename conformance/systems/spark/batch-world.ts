@@ -12,13 +12,15 @@ import { Broken, expected } from '../../harness/promises/broken';
 export type Defect = (objects: KubeObject[]) => KubeObject[];
 
 /** The constants of the program. */
-const ROWS = 200_000, KEYS = 101;
+const ROWS = 200_000,
+  KEYS = 101;
 
 /** Returns the lines that the program must write, computed without Spark. */
 function knownResult(): string[] {
   const totals = new Map<number, { count: number; sum: number }>();
   for (let n = 0; n < ROWS; n++) {
-    const key = n * n % KEYS, { count, sum } = totals.get(key) ?? { count: 0, sum: 0 };
+    const key = (n * n) % KEYS,
+      { count, sum } = totals.get(key) ?? { count: 0, sum: 0 };
     totals.set(key, { count: count + 1, sum: sum + n });
   }
   return [...totals].map(([key, { count, sum }]) => `${key} ${count} ${sum}`).sort();
@@ -27,18 +29,26 @@ function knownResult(): string[] {
 /** Compares the text files in a folder with the known result. */
 export function expectKnownResult(folder: string): void {
   const parts = fs.readdirSync(folder).filter((file) => file.startsWith('part-'));
-  const lines = parts.flatMap((file) => fs.readFileSync(path.join(folder, file), 'utf8').split('\n').filter(Boolean)).sort();
+  const lines = parts
+    .flatMap((file) => fs.readFileSync(path.join(folder, file), 'utf8').split('\n').filter(Boolean))
+    .sort();
   expected(lines.join() === knownResult().join(), `the result differs from the known one: ${lines.join(', ')}`);
 }
 
 export class BatchWorld extends SparkWorld {
   private run?: string;
 
-  public constructor(cluster: LocalCluster, namespace: string, private readonly defects: readonly Defect[] = []) {
+  public constructor(
+    cluster: LocalCluster,
+    namespace: string,
+    private readonly defects: readonly Defect[] = [],
+  ) {
     super(cluster, namespace);
   }
 
-  protected get instance(): string { return this.run ? `${JOB}-${this.run}` : JOB; }
+  protected get instance(): string {
+    return this.run ? `${JOB}-${this.run}` : JOB;
+  }
 
   public apply(declaration: BatchDeclaration): Promise<void> {
     return this.applyRun(declaration.job.run, declareBatch({ ...declaration, namespace: this.namespace }));
@@ -53,7 +63,9 @@ export class BatchWorld extends SparkWorld {
 
   /** Deletes the applied objects, and waits until Kubernetes has deleted the pods. */
   public async delete(): Promise<void> {
-    for (const object of this.objects) { await this.api.delete(object); }
+    for (const object of this.objects) {
+      await this.api.delete(object);
+    }
     await this.until('all pods are deleted with the Job', async () => (await this.pods()).length === 0);
   }
 
@@ -65,8 +77,12 @@ export class BatchWorld extends SparkWorld {
   public shuffled(earlier?: KubeObject): Promise<KubeObject> {
     return this.until('a driver has shuffled', async () => {
       await this.notFailed();
-      for (const driver of (await this.running('driver')).filter(({ metadata }) => metadata.uid !== earlier?.metadata.uid)) {
-        if ((await this.events(driver, 'shuffled')).length > 0) { return driver; }
+      for (const driver of (await this.running('driver')).filter(
+        ({ metadata }) => metadata.uid !== earlier?.metadata.uid,
+      )) {
+        if ((await this.events(driver, 'shuffled')).length > 0) {
+          return driver;
+        }
       }
       return undefined;
     });
@@ -88,7 +104,9 @@ export class BatchWorld extends SparkWorld {
       return (await this.jobs()).some((job) => job.metadata.name === name && condition(job, 'Complete'));
     });
     const [written] = await this.events<{ repeated: number }>(driver, 'written');
-    if (!written) { throw new Broken(`the driver ${driver.metadata.name} did not write the result\n${await this.describe()}`); }
+    if (!written) {
+      throw new Broken(`the driver ${driver.metadata.name} did not write the result\n${await this.describe()}`);
+    }
     expectKnownResult(this.output(driver));
     return written.repeated;
   }
@@ -99,6 +117,8 @@ export class BatchWorld extends SparkWorld {
 
   private async notFailed(): Promise<void> {
     const failed = (await this.jobs()).find((job) => condition(job, 'Failed'));
-    if (failed) { throw new Broken(`the Job ${failed.metadata.name} failed\n${await this.describe()}`); }
+    if (failed) {
+      throw new Broken(`the Job ${failed.metadata.name} failed\n${await this.describe()}`);
+    }
   }
 }

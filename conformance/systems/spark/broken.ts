@@ -4,7 +4,9 @@ import { Defect } from './batch-world';
 function replaced(text: string, replacement: string): Defect {
   return (objects) => {
     const json = JSON.stringify(objects);
-    if (!json.includes(text)) { throw new Error(`the manifests don't contain ${text}`); }
+    if (!json.includes(text)) {
+      throw new Error(`the manifests don't contain ${text}`);
+    }
     return JSON.parse(json.replaceAll(text, replacement));
   };
 }

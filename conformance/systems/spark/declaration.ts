@@ -8,11 +8,25 @@ import { SPARK_IMAGE } from '../../images/spark/recipe';
 import { IMAGE as KAFKA_IMAGE, VERSION as KAFKA } from '../kafka/declaration';
 import { addWitness } from '../kafka/witness';
 import {
-  BatchJob, BatchJobProps, DataStorage, Delivery, Failure, KafkaCluster, Platform, Sink, SparkApplication, SparkPythonOptions, SparkVersion,
+  BatchJob,
+  BatchJobProps,
+  DataStorage,
+  Delivery,
+  Failure,
+  KafkaCluster,
+  Platform,
+  Sink,
+  SparkApplication,
+  SparkPythonOptions,
+  SparkVersion,
   StreamProcessor,
 } from 'cdk8s-data';
 
-export const JOB = 'report', PROCESSOR = 'blocks', CLUSTER = 'events', SOURCE = 'orders', SINK = 'blocks';
+export const JOB = 'report',
+  PROCESSOR = 'blocks',
+  CLUSTER = 'events',
+  SOURCE = 'orders',
+  SINK = 'blocks';
 export const SPOT_LABEL = 'example.com/spot';
 
 export interface BatchDeclaration {
@@ -22,8 +36,11 @@ export interface BatchDeclaration {
 }
 
 const ONCE: BatchDeclaration = { namespace: 'batch', job: { executors: 2 }, application: { spot: true } };
-const run = (name: string, job: Partial<BatchDeclaration['job']> = {}, application = ONCE.application): BatchDeclaration =>
-  ({ ...ONCE, job: { ...ONCE.job, run: name, ...job }, application });
+const run = (
+  name: string,
+  job: Partial<BatchDeclaration['job']> = {},
+  application = ONCE.application,
+): BatchDeclaration => ({ ...ONCE, job: { ...ONCE.job, run: name, ...job }, application });
 
 /** The runs of one job. */
 export const RUNS = {
@@ -34,9 +51,13 @@ export const RUNS = {
   failing: run('failing', { executors: 1, attempts: 1 }),
   lostNode: run('node'),
   lostDriverNode: run('driver-node', { executors: 1 }, {}),
-  dynamic: run('dynamic', { executors: 1, maxExecutors: 2 }, {
-    config: { 'spark.dynamicAllocation.executorIdleTimeout': '5s' },
-  }),
+  dynamic: run(
+    'dynamic',
+    { executors: 1, maxExecutors: 2 },
+    {
+      config: { 'spark.dynamicAllocation.executorIdleTimeout': '5s' },
+    },
+  ),
 };
 
 const EVERY_MINUTE = { schedule: '* * * * *', timeZone: 'Europe/Berlin', executors: 1 };
@@ -45,7 +66,12 @@ export const CONCURRENT: BatchDeclaration = { namespace: 'concurrent', job: { ..
 
 export function chartIn(namespace: string): Chart {
   const app = new App();
-  Platform.onPrem({ zones: ZONES, kubernetesVersion: '1.34', spotLabels: { [SPOT_LABEL]: 'true' }, spotNotice: Duration.minutes(2) }).applyTo(app);
+  Platform.onPrem({
+    zones: ZONES,
+    kubernetesVersion: '1.34',
+    spotLabels: { [SPOT_LABEL]: 'true' },
+    spotNotice: Duration.minutes(2),
+  }).applyTo(app);
   return new Chart(app, 'spark', { namespace });
 }
 
@@ -54,7 +80,13 @@ export const SMALL = { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.
 
 function program(file: string, props: Partial<SparkPythonOptions>): SparkApplication {
   return SparkApplication.python({
-    version: SparkVersion.V4_3_0, image: SPARK_IMAGE, file: `local:///app/${file}`, coresPerExecutor: 1, driverResources: SMALL, executorResources: SMALL, ...props,
+    version: SparkVersion.V4_3_0,
+    image: SPARK_IMAGE,
+    file: `local:///app/${file}`,
+    coresPerExecutor: 1,
+    driverResources: SMALL,
+    executorResources: SMALL,
+    ...props,
   });
 }
 
@@ -77,7 +109,15 @@ export function declareBackfill(): KubeObject[] {
   let after: BatchJob | undefined;
   for (const day of DAYS) {
     const application = program('shuffle.py', { arguments: [`s3a://${BUCKET}/${JOB}`] });
-    after = new BatchJob(chart, day, { jobName: JOB, run: day, after, application, executors: 1, attempts: 0, writes: [storeIn(ONCE.namespace)] });
+    after = new BatchJob(chart, day, {
+      jobName: JOB,
+      run: day,
+      after,
+      application,
+      executors: 1,
+      attempts: 0,
+      writes: [storeIn(ONCE.namespace)],
+    });
   }
   return chart.toJson();
 }
@@ -109,7 +149,8 @@ export function declareStream({ namespace, environment, suspended }: StreamDecla
     pods: { environment: { KAFKA_OPTS: '-XX:TieredStopAtLevel=1' } },
     config: { 'group.initial.rebalance.delay.ms': '0' },
   });
-  const source = events.addTopic(SOURCE, { partitions: 2 }), sink = events.addTopic(SINK, { partitions: 1 });
+  const source = events.addTopic(SOURCE, { partitions: 2 }),
+    sink = events.addTopic(SINK, { partitions: 1 });
   new StreamProcessor(chart, PROCESSOR, {
     application: program('blocks.py', { arguments: [CLUSTER, SOURCE, SINK], environment, config: STREAM_CONFIG }),
     parallelism: 2,

@@ -14,11 +14,15 @@ function patch(api: Api, name: string, change: object): Promise<unknown> {
 
 /** Cordons all other nodes. */
 export async function scheduleOn(api: Api, open: readonly string[]): Promise<void> {
-  for (const name of [STABLE, ...SPOT]) { await patch(api, name, { spec: { unschedulable: !open.includes(name) } }); }
+  for (const name of [STABLE, ...SPOT]) {
+    await patch(api, name, { spec: { unschedulable: !open.includes(name) } });
+  }
 }
 
 export async function labelSpotNodes(api: Api, labelled: boolean): Promise<void> {
-  for (const name of SPOT) { await patch(api, name, { metadata: { labels: { [SPOT_LABEL]: labelled ? 'true' : null } } }); }
+  for (const name of SPOT) {
+    await patch(api, name, { metadata: { labels: { [SPOT_LABEL]: labelled ? 'true' : null } } });
+  }
 }
 
 /** Kills all processes of a node. The node returns after `meanwhile`. */
@@ -38,5 +42,7 @@ const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 /** Confirms that a lost node is shut down, as an administrator does. Kubernetes then deletes its pods. */
 export function markOutOfService(api: Api, name: string): void {
   const { code, err } = api.run('taint', 'node', name, `${OUT_OF_SERVICE}=nodeshutdown:NoExecute`);
-  if (code !== 0) { throw new Error(`taint ${name}: ${err}`); }
+  if (code !== 0) {
+    throw new Error(`taint ${name}: ${err}`);
+  }
 }

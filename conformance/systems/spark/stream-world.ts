@@ -47,7 +47,9 @@ export class StreamWorld extends SparkWorld {
     await this.create();
     await labelSpotNodes(this.api, false);
     await scheduleOn(this.api, [STABLE]);
-    await this.api.applyAll(declareStream(declaration).filter(({ metadata }) => metadata.labels?.['app.kubernetes.io/name'] !== 'spark'));
+    await this.api.applyAll(
+      declareStream(declaration).filter(({ metadata }) => metadata.labels?.['app.kubernetes.io/name'] !== 'spark'),
+    );
     this.writer.follow();
     await this.writer.goesOn(PATIENCE_SECONDS);
     await scheduleOn(this.api, SPOT);
@@ -66,15 +68,25 @@ export class StreamWorld extends SparkWorld {
 
   public async deleteCheckpoint(): Promise<void> {
     await new Promise((go) => setTimeout(go, 2000)); // the store completes the requests that it has received
-    for (const entry of fs.readdirSync(this.bucket)) { fs.rmSync(path.join(this.bucket, entry), { recursive: true }); }
+    for (const entry of fs.readdirSync(this.bucket)) {
+      fs.rmSync(path.join(this.bucket, entry), { recursive: true });
+    }
   }
 
   /** Waits until a micro-batch has written state and is not committed yet. A driver that is killed then leaves work that the next one must repeat. */
   public async midBatch(): Promise<void> {
-    const newest = (pattern: RegExp) => Math.max(...(fs.readdirSync(this.bucket, { recursive: true }) as string[])
-      .map((file) => Number(pattern.exec(file)?.[1] ?? -1)));
+    const newest = (pattern: RegExp) =>
+      Math.max(
+        ...(fs.readdirSync(this.bucket, { recursive: true }) as string[]).map((file) =>
+          Number(pattern.exec(file)?.[1] ?? -1),
+        ),
+      );
     // Micro-batch n writes version n + 1 of the state.
-    await this.cluster.until('a micro-batch has written state', async () => newest(/state\/0\/\d+\/(\d+)\.(delta|changelog|zip)$/) > newest(/commits\/(\d+)$/) + 1, PATIENCE_SECONDS);
+    await this.cluster.until(
+      'a micro-batch has written state',
+      async () => newest(/state\/0\/\d+\/(\d+)\.(delta|changelog|zip)$/) > newest(/commits\/(\d+)$/) + 1,
+      PATIENCE_SECONDS,
+    );
   }
 
   /** Waits until a driver has committed all records that were acknowledged before this call. */
@@ -96,16 +108,30 @@ export class StreamWorld extends SparkWorld {
    * Checks the sink up to the commit `now`. Each result must count each offset of its block once, and no block may lack its last result.
    * A driver that started after the commit `before` must not process the records of that commit again. Results may be repeated.
    */
-  public async countedOnce(now: Commit, before: Commit = now): Promise<{ readonly records: number; readonly repeatedResults: number }> {
+  public async countedOnce(
+    now: Commit,
+    before: Commit = now,
+  ): Promise<{ readonly records: number; readonly repeatedResults: number }> {
     const results = await this.read();
-    const wrong = results.filter(({ block, count, last, sum }) => count !== last - block * BLOCK + 1 || sum !== count * (block * BLOCK + last) / 2);
+    const wrong = results.filter(
+      ({ block, count, last, sum }) =>
+        count !== last - block * BLOCK + 1 || sum !== (count * (block * BLOCK + last)) / 2,
+    );
     expected(wrong.length === 0, `${wrong.length} results are miscounted, such as ${JSON.stringify(wrong[0])}`);
-    const again = results.filter(({ partition, last, started }) => started > before.started && last < before.ends[partition]);
-    expected(again.length === 0, `the new driver did not continue from the checkpoint: it wrote ${again.length} results for committed records`);
+    const again = results.filter(
+      ({ partition, last, started }) => started > before.started && last < before.ends[partition],
+    );
+    expected(
+      again.length === 0,
+      `the new driver did not continue from the checkpoint: it wrote ${again.length} results for committed records`,
+    );
     const written = new Set(results.map(({ partition, last }) => `${partition} ${last}`));
     for (const [partition, end] of Object.entries(now.ends)) {
       for (let first = 0; first < end; first += BLOCK) {
-        expected(written.has(`${partition} ${Math.min(first + BLOCK, end) - 1}`), `the last result for offset ${first} of partition ${partition} is missing`);
+        expected(
+          written.has(`${partition} ${Math.min(first + BLOCK, end) - 1}`),
+          `the last result for offset ${first} of partition ${partition} is missing`,
+        );
       }
     }
     return { records: Object.values(now.ends).reduce((a, b) => a + b), repeatedResults: results.length - written.size };
@@ -116,7 +142,13 @@ export class StreamWorld extends SparkWorld {
     const pods = await this.api.list({ apiVersion: 'v1', kind: 'Pod', namespace: this.namespace });
     const pod = pods.find((each) => each.metadata.name.startsWith('witness-') && isReady(each))!.metadata.name;
     const client = `--bootstrap-server ${CLUSTER}.${this.namespace}.svc:9092 --topic ${SINK} --command-config /etc/kafka/${CLUSTER}/config/client.properties`;
-    const offsets = await this.api.exec(this.namespace, pod, 'reader', ['bash', '-c', `/opt/kafka/bin/kafka-get-offsets.sh ${client}`], PATIENCE_SECONDS);
+    const offsets = await this.api.exec(
+      this.namespace,
+      pod,
+      'reader',
+      ['bash', '-c', `/opt/kafka/bin/kafka-get-offsets.sh ${client}`],
+      PATIENCE_SECONDS,
+    );
     const end = Number(/^[^:]+:0:(\d+)$/m.exec(offsets.out)?.[1]);
     const results: Result[] = [];
     const reader = { namespace: this.namespace, pod, client, patience: 60_000, seconds: PATIENCE_SECONDS };
@@ -124,7 +156,9 @@ export class StreamWorld extends SparkWorld {
       const [partition, block, count, last, sum, started] = value.split(' ').map(Number);
       return results.push({ partition, block, count, last, sum, started }) >= end;
     });
-    if (!(results.length >= end)) { throw new Error(`read ${results.length} of ${end} results: ${offsets.err.slice(-400)} ${output.slice(-400)}`); }
+    if (!(results.length >= end)) {
+      throw new Error(`read ${results.length} of ${end} results: ${offsets.err.slice(-400)} ${output.slice(-400)}`);
+    }
     return results;
   }
 }

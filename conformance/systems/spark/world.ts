@@ -26,9 +26,14 @@ export abstract class SparkWorld {
   /** The applied objects. */
   public objects: KubeObject[] = [];
 
-  public constructor(public readonly cluster: LocalCluster, public readonly namespace: string) {}
+  public constructor(
+    public readonly cluster: LocalCluster,
+    public readonly namespace: string,
+  ) {}
 
-  public get api(): Api { return this.cluster.api; }
+  public get api(): Api {
+    return this.cluster.api;
+  }
 
   /** The value of the label app.kubernetes.io/instance on Spark's pods. */
   protected abstract get instance(): string;
@@ -71,32 +76,58 @@ export abstract class SparkWorld {
 
   /** Returns the events with this name that the program has printed in a pod. */
   public async events<T>(pod: KubeObject, event: string): Promise<T[]> {
-    return (await this.log(pod)).split('\n').filter((line) => line.startsWith(`{"event": "${event}"`)).map((line) => JSON.parse(line));
+    return (await this.log(pod))
+      .split('\n')
+      .filter((line) => line.startsWith(`{"event": "${event}"`))
+      .map((line) => JSON.parse(line));
   }
 
   /** Waits until none of these pods exists in any phase. */
   public async gone(what: string, pods: readonly KubeObject[], seconds = PATIENCE_SECONDS): Promise<void> {
     const ids = pods.map(({ metadata }) => metadata.uid);
-    await this.until(`${what} are deleted`, async () => !(await this.pods()).some(({ metadata }) => ids.includes(metadata.uid)), seconds);
+    await this.until(
+      `${what} are deleted`,
+      async () => !(await this.pods()).some(({ metadata }) => ids.includes(metadata.uid)),
+      seconds,
+    );
   }
 
   /** Waits until `find` returns a value. The error describes the pods. */
-  public async until<T>(what: string, find: () => Promise<T | undefined | false>, seconds = PATIENCE_SECONDS): Promise<T> {
+  public async until<T>(
+    what: string,
+    find: () => Promise<T | undefined | false>,
+    seconds = PATIENCE_SECONDS,
+  ): Promise<T> {
     for (const end = Date.now() + seconds * 1000; ;) {
       const found = await find();
-      if (found !== undefined && found !== false) { return found; }
-      if (Date.now() > end) { throw new Broken(`not in ${seconds} s: ${what}\n${await this.describe()}`); }
+      if (found !== undefined && found !== false) {
+        return found;
+      }
+      if (Date.now() > end) {
+        throw new Broken(`not in ${seconds} s: ${what}\n${await this.describe()}`);
+      }
       await new Promise((go) => setTimeout(go, POLL_MS));
     }
   }
 
   /** Describes each pod with the last lines of its log, and the warnings in the namespace. */
   public async describe(): Promise<string> {
-    const pods = await Promise.all((await this.pods()).map(async (pod) => {
-      const lines = (await this.log(pod)).split('\n').filter((line) => !/^\s|^$| INFO /.test(line)).slice(-8);
-      return [`${pod.metadata.name} ${pod.status.phase} on ${pod.spec.nodeName}`, ...lines.map((line) => line.slice(0, 400))].join('\n    ');
-    }));
+    const pods = await Promise.all(
+      (await this.pods()).map(async (pod) => {
+        const lines = (await this.log(pod))
+          .split('\n')
+          .filter((line) => !/^\s|^$| INFO /.test(line))
+          .slice(-8);
+        return [
+          `${pod.metadata.name} ${pod.status.phase} on ${pod.spec.nodeName}`,
+          ...lines.map((line) => line.slice(0, 400)),
+        ].join('\n    ');
+      }),
+    );
     const events = await this.api.list({ apiVersion: 'v1', kind: 'Event', namespace: this.namespace });
-    return [...pods, ...new Set(events.filter(({ type }) => type === 'Warning').map(({ message }) => message as string))].join('\n');
+    return [
+      ...pods,
+      ...new Set(events.filter(({ type }) => type === 'Warning').map(({ message }) => message as string)),
+    ].join('\n');
   }
 }

@@ -12,7 +12,10 @@ import { Jax } from 'cdk8s-data';
 const RUN = 'r1';
 
 export const ON_CLAIM: TrainingDeclaration = {
-  namespace: 'training-claim', framework: Jax.distributed({ nodes: 2 }), image: JAX_IMAGE, command: ['python3', `${AT}/train.py`],
+  namespace: 'training-claim',
+  framework: Jax.distributed({ nodes: 2 }),
+  image: JAX_IMAGE,
+  command: ['python3', `${AT}/train.py`],
 };
 export const IN_BUCKET: TrainingDeclaration = { ...ON_CLAIM, namespace: 'training-bucket', inBucket: true };
 
@@ -24,7 +27,10 @@ function lose({ api, namespace, declaration }: TrainingWorld): Promise<void> {
 export function loseWhileTraining(world: TrainingWorld): Promise<Figures> {
   return interrupt(world, RUN, async () => {
     await lose(world);
-    expected(world.checkpoints().at(-1)! < STEPS, 'the run had ended before the loss, so the experiment proves nothing');
+    expected(
+      world.checkpoints().at(-1)! < STEPS,
+      'the run had ended before the loss, so the experiment proves nothing',
+    );
     await world.apply(RUN);
   });
 }

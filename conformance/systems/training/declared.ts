@@ -8,14 +8,27 @@ import { PYTORCH_IMAGE } from '../../images/pytorch/recipe';
 import { TENSORFLOW_IMAGE } from '../../images/tensorflow/recipe';
 import { AT } from '../../images/trainers';
 import {
-  Accelerator, Checkpoints, ITrainingController, ITrainingFramework, JobSetController, Network, Platform, PyTorch, Risk, Rule, TensorFlow,
-  TrainingJob, TrainingJobProps, TrainingOperator,
+  Accelerator,
+  Checkpoints,
+  ITrainingController,
+  ITrainingFramework,
+  JobSetController,
+  Network,
+  Platform,
+  PyTorch,
+  Risk,
+  Rule,
+  TensorFlow,
+  TrainingJob,
+  TrainingJobProps,
+  TrainingOperator,
 } from 'cdk8s-data';
 
 /** The name of all jobs. Each one has its own namespace. */
 export const JOB = 'digits';
 /** The number of steps of a run, and its final loss; see trainers/problem.py. */
-export const STEPS = 100, LOSS = 0.2573836995546933;
+export const STEPS = 100,
+  LOSS = 0.2573836995546933;
 /** The additional duration of each step. It gives an experiment the time to interrupt a run. */
 const STEP_SECONDS = 0.2;
 /** The time between two checkpoints, which is about 15 steps. */
@@ -42,7 +55,11 @@ export interface TrainingDeclaration {
 }
 
 /** Returns the synthesized manifests of a run. */
-export function declare(declaration: TrainingDeclaration, run = 'r1', changes: Partial<TrainingJobProps> = {}): KubeObject[] {
+export function declare(
+  declaration: TrainingDeclaration,
+  run = 'r1',
+  changes: Partial<TrainingJobProps> = {},
+): KubeObject[] {
   const chart = new Chart(new App(), 'training', { namespace: declaration.namespace });
   new TrainingJob(chart, JOB, { ...propsOf(declaration, run), ...changes });
   return chart.toJson() as KubeObject[];
@@ -56,8 +73,8 @@ export function propsOf(declaration: TrainingDeclaration, run = 'r1'): TrainingJ
     framework,
     image,
     command,
-    ...controller ? { controller } : {},
-    ...devices ? { accelerators: Accelerator.nvidia({ perWorker: 1 }), network: Network.tcp() } : {},
+    ...(controller ? { controller } : {}),
+    ...(devices ? { accelerators: Accelerator.nvidia({ perWorker: 1 }), network: Network.tcp() } : {}),
     resources: { memory: { limit: Size.gibibytes(1) } },
     checkpoints: inBucket ? Checkpoints.store(storeIn(namespace), often) : Checkpoints.create(Size.gibibytes(1), often),
     environment: { STEPS: String(STEPS), STEP_SECONDS: String(STEP_SECONDS), ...environment },
@@ -80,29 +97,74 @@ const servers = TensorFlow.parameterServer({ workers: 2, parameterServers: 1 });
 export const DISTRIBUTED: TrainingDeclaration = { namespace: 'distributed', framework: threeNodes, ...byTorchrun };
 export const DIRECT: TrainingDeclaration = { namespace: 'direct', framework: threeNodes, ...directly };
 /** Its trainer exits with code 0 after SIGTERM, as Lightning does. */
-export const ENDS_WITH_ZERO: TrainingDeclaration = { ...DIRECT, namespace: 'ends-with-zero', environment: { SIGNALLED_EXIT_CODE: '0' } };
+export const ENDS_WITH_ZERO: TrainingDeclaration = {
+  ...DIRECT,
+  namespace: 'ends-with-zero',
+  environment: { SIGNALLED_EXIT_CODE: '0' },
+};
 /** Its checkpoints are in an object store. */
 export const IN_BUCKET: TrainingDeclaration = { ...DISTRIBUTED, namespace: 'bucket', inBucket: true };
 export const ELASTIC: TrainingDeclaration = {
-  namespace: 'elastic', framework: PyTorch.distributed({ nodes: 3, elastic: { minNodes: 2 } }), elastic: true, ...byTorchrun,
+  namespace: 'elastic',
+  framework: PyTorch.distributed({ nodes: 3, elastic: { minNodes: 2 } }),
+  elastic: true,
+  ...byTorchrun,
 };
 export const MULTI_WORKER: TrainingDeclaration = { namespace: 'multi-worker', framework: threeWorkers, ...inStep };
-export const PARAMETER_SERVER: TrainingDeclaration = { namespace: 'parameter-server', framework: servers, ...byServers };
+export const PARAMETER_SERVER: TrainingDeclaration = {
+  namespace: 'parameter-server',
+  framework: servers,
+  ...byServers,
+};
 export const CROWDED: TrainingDeclaration = { namespace: 'crowded', framework: threeNodes, devices: true, ...directly };
-export const BUILT_IN = [DISTRIBUTED, DIRECT, ENDS_WITH_ZERO, IN_BUCKET, ELASTIC, MULTI_WORKER, PARAMETER_SERVER, CROWDED];
+export const BUILT_IN = [
+  DISTRIBUTED,
+  DIRECT,
+  ENDS_WITH_ZERO,
+  IN_BUCKET,
+  ELASTIC,
+  MULTI_WORKER,
+  PARAMETER_SERVER,
+  CROWDED,
+];
 
 /** The controllers, in the versions that the suite installs. */
 const operator = TrainingOperator.existing({ version: TRAINING_OPERATOR_VERSION });
 const jobsets = JobSetController.existing({ version: JOBSET_VERSION });
 
 // Jobs that run as custom resources of an operator:
-export const TF_JOB_SERVERS: TrainingDeclaration = { namespace: 'tfjob-servers', controller: operator, framework: servers, ...byServers };
-export const TF_JOB_WORKERS: TrainingDeclaration = { namespace: 'tfjob-workers', controller: operator, framework: threeWorkers, ...inStep };
+export const TF_JOB_SERVERS: TrainingDeclaration = {
+  namespace: 'tfjob-servers',
+  controller: operator,
+  framework: servers,
+  ...byServers,
+};
+export const TF_JOB_WORKERS: TrainingDeclaration = {
+  namespace: 'tfjob-workers',
+  controller: operator,
+  framework: threeWorkers,
+  ...inStep,
+};
 /** The operator restarts each node separately, and the nodes can then wait for each other until their timeout: see docs/training/controllers.md. */
 export const PYTORCH_JOB: TrainingDeclaration = {
-  namespace: 'pytorchjob', controller: operator, framework: threeNodes, unrestricted: true, ...directly, environment: { COLLECTIVE_TIMEOUT: '90' },
+  namespace: 'pytorchjob',
+  controller: operator,
+  framework: threeNodes,
+  unrestricted: true,
+  ...directly,
+  environment: { COLLECTIVE_TIMEOUT: '90' },
 };
-export const JOB_SET: TrainingDeclaration = { namespace: 'jobset', controller: jobsets, framework: threeNodes, ...byTorchrun };
-export const JOB_SET_SERVERS: TrainingDeclaration = { namespace: 'jobset-servers', controller: jobsets, framework: servers, ...byServers };
+export const JOB_SET: TrainingDeclaration = {
+  namespace: 'jobset',
+  controller: jobsets,
+  framework: threeNodes,
+  ...byTorchrun,
+};
+export const JOB_SET_SERVERS: TrainingDeclaration = {
+  namespace: 'jobset-servers',
+  controller: jobsets,
+  framework: servers,
+  ...byServers,
+};
 export const JOB_SET_CROWDED: TrainingDeclaration = { ...CROWDED, namespace: 'jobset-crowded', controller: jobsets };
 export const BY_OPERATORS = [TF_JOB_SERVERS, TF_JOB_WORKERS, PYTORCH_JOB, JOB_SET, JOB_SET_SERVERS, JOB_SET_CROWDED];

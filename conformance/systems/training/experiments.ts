@@ -18,7 +18,7 @@ export async function train(world: TrainingWorld, run: string): Promise<Figures>
   const done = await seconds(async () => {
     trains = await seconds(async () => {
       await world.apply(run);
-      expected(await world.trains(0) === 0, 'a new run did not start at step 0');
+      expected((await world.trains(0)) === 0, 'a new run did not start at step 0');
     });
     const { begun } = await world.done();
     expected(begun === 0, `a run without a failure: got a restart at step ${begun}, expected none`);
@@ -43,9 +43,15 @@ export async function interrupt(world: TrainingWorld, run: string, happens: () =
   await happens();
   const resumed = await world.trains(since);
   const after = (Date.now() - since) / 1000;
-  expected(resumed >= checkpoint, `the job continued from step ${resumed}, although there was a checkpoint of step ${checkpoint}`);
+  expected(
+    resumed >= checkpoint,
+    `the job continued from step ${resumed}, although there was a checkpoint of step ${checkpoint}`,
+  );
   const { begun } = await world.done();
-  expected(begun >= resumed, `the result is from a start at step ${begun}, although the job had continued from step ${resumed}`);
+  expected(
+    begun >= resumed,
+    `the result is from a start at step ${begun}, although the job had continued from step ${resumed}`,
+  );
   return { resumed: after, begun, ...failedPods(await world.jobNow()) };
 }
 
@@ -77,7 +83,8 @@ export async function loseNode(world: TrainingWorld, run: string, name: string):
   };
   try {
     const figures = await interrupt(world, run, async () => {
-      const node = (await world.running(name)).spec.nodeName, zone = local.zoneOfNode(node);
+      const node = (await world.running(name)).spec.nodeName,
+        zone = local.zoneOfNode(node);
       left.push(() => local.regainZone(zone));
       takenForLost = await seconds(() => local.loseZone(zone));
       taint(node, '=nodeshutdown:NoExecute');
@@ -85,13 +92,16 @@ export async function loseNode(world: TrainingWorld, run: string, name: string):
     });
     return { takenForLost, ...figures };
   } finally {
-    for (const undo of left.reverse()) { await undo(); }
+    for (const undo of left.reverse()) {
+      await undo();
+    }
   }
 }
 
 /** Suspends a job, and resumes it. The job must write a checkpoint before its pods end, and continue from it. */
 export async function suspend(world: TrainingWorld, run: string): Promise<Figures> {
-  let gone = 0, last = 0;
+  let gone = 0,
+    last = 0;
   const figures = await interrupt(world, run, async () => {
     const before = await world.checkpoint();
     gone = await seconds(async () => {
@@ -103,8 +113,14 @@ export async function suspend(world: TrainingWorld, run: string): Promise<Figure
     expected(last > before, `the job was suspended after the checkpoint of step ${before}, and wrote no newer one`);
     await world.apply(run);
   });
-  expected(figures.begun! >= last, `the job continued from step ${figures.begun}, although its last checkpoint was of step ${last}`);
-  expected((figures.failedPods ?? 0) === 0, `after the suspension: got ${figures.failedPods} failed pods, expected none`);
+  expected(
+    figures.begun! >= last,
+    `the job continued from step ${figures.begun}, although its last checkpoint was of step ${last}`,
+  );
+  expected(
+    (figures.failedPods ?? 0) === 0,
+    `after the suspension: got ${figures.failedPods} failed pods, expected none`,
+  );
   return { gone, ...figures };
 }
 
@@ -121,10 +137,19 @@ export async function evict(world: TrainingWorld, run: string, name: string): Pr
 /** Applies the same run with another image. The API server rejects it, and the existing job stays unchanged. */
 export async function change(world: TrainingWorld, run: string): Promise<Figures> {
   const before = await world.jobNow();
-  const refused: unknown = await world.apply(run, { image: 'registry.example.com/other:1' }).then(() => undefined, (error) => error);
-  expected(refused instanceof Error && /immutable/.test(refused.message), `the same run with another image: got ${refused ?? 'no error'}, expected an error because the field is immutable`);
+  const refused: unknown = await world.apply(run, { image: 'registry.example.com/other:1' }).then(
+    () => undefined,
+    (error) => error,
+  );
+  expected(
+    refused instanceof Error && /immutable/.test(refused.message),
+    `the same run with another image: got ${refused ?? 'no error'}, expected an error because the field is immutable`,
+  );
   const after = await world.jobNow();
-  expected(JSON.stringify(after.spec) === JSON.stringify(before.spec), 'the job has changed, although its other image was rejected');
+  expected(
+    JSON.stringify(after.spec) === JSON.stringify(before.spec),
+    'the job has changed, although its other image was rejected',
+  );
   return { refused: 1 };
 }
 
@@ -137,24 +162,48 @@ export async function accept(world: TrainingWorld, run: string): Promise<Figures
   await world.done();
   const after = (await world.pods()).map(({ metadata }) => metadata.uid).sort();
   // The operator deletes pods that still run when the first one is done.
-  expected(after.length > 0 && after.every((uid) => before.includes(uid)), 'the pods were replaced after the image of the run was changed, expected the same pods');
+  expected(
+    after.length > 0 && after.every((uid) => before.includes(uid)),
+    'the pods were replaced after the image of the run was changed, expected the same pods',
+  );
   return { accepted: 1 };
 }
 
 /** Adds a GPU to the capacity of a node, as a device plugin would. */
 async function addDevice({ api }: TrainingWorld, node: string): Promise<void> {
-  const { status } = await api.request('PATCH', `/api/v1/nodes/${node}/status`,
-    { status: { capacity: { 'nvidia.com/gpu': '1' }, allocatable: { 'nvidia.com/gpu': '1' } } }, 'application/merge-patch+json');
-  if (status !== 200) { throw new Error(`adding a GPU to ${node}: got status ${status}, expected 200`); }
+  const { status } = await api.request(
+    'PATCH',
+    `/api/v1/nodes/${node}/status`,
+    { status: { capacity: { 'nvidia.com/gpu': '1' }, allocatable: { 'nvidia.com/gpu': '1' } } },
+    'application/merge-patch+json',
+  );
+  if (status !== 200) {
+    throw new Error(`adding a GPU to ${node}: got status ${status}, expected 200`);
+  }
 }
 
 /** Starts a job that must fail for a reason, and must not keep pods that run or are pending. */
-async function fail(world: TrainingWorld, run: string, changes: Partial<TrainingJobProps>, reason: RegExp): Promise<Figures> {
+async function fail(
+  world: TrainingWorld,
+  run: string,
+  changes: Partial<TrainingJobProps>,
+  reason: RegExp,
+): Promise<Figures> {
   const secondsToFail = await seconds(async () => {
     await world.apply(run, changes);
     const { apiVersion, kind } = world.job;
-    await world.api.until('the job fails', { apiVersion, kind, namespace: world.namespace }, (all) => all.some((job) => condition(job, 'Failed')), PATIENCE_SECONDS);
-    await world.api.until('no pod runs', world.selection, (all) => all.every(({ status }) => status.phase === 'Failed'), PATIENCE_SECONDS);
+    await world.api.until(
+      'the job fails',
+      { apiVersion, kind, namespace: world.namespace },
+      (all) => all.some((job) => condition(job, 'Failed')),
+      PATIENCE_SECONDS,
+    );
+    await world.api.until(
+      'no pod runs',
+      world.selection,
+      (all) => all.every(({ status }) => status.phase === 'Failed'),
+      PATIENCE_SECONDS,
+    );
   });
   const conditions = JSON.stringify((await world.jobNow()).status.conditions);
   expected(reason.test(conditions), `the job failed with ${conditions}, expected ${reason}`);
@@ -181,18 +230,37 @@ export function hang(world: TrainingWorld, run: string): Promise<Figures> {
 export async function giveUp(world: TrainingWorld, run: string, reason: RegExp): Promise<Figures> {
   const nodes = await world.api.list({ apiVersion: 'v1', kind: 'Node' });
   await addDevice(world, nodes[1].metadata.name);
-  return fail(world, run, { framework: PyTorch.distributed({ nodes: nodes.length + 1 }), startDeadline: Duration.seconds(5) }, reason);
+  return fail(
+    world,
+    run,
+    { framework: PyTorch.distributed({ nodes: nodes.length + 1 }), startDeadline: Duration.seconds(5) },
+    reason,
+  );
 }
 
 /** Gives a GPU to all nodes except one. The running pods must wait for the pending one, and train when the last node has a GPU, too. */
 export async function waitForRoom(world: TrainingWorld, run: string, patience: number): Promise<Figures> {
   const nodes = (await world.api.list({ apiVersion: 'v1', kind: 'Node' })).map((node) => node.metadata.name);
-  for (const node of nodes.slice(1)) { await addDevice(world, node); }
+  for (const node of nodes.slice(1)) {
+    await addDevice(world, node);
+  }
   await world.apply(run);
-  await world.api.until('one pod is pending, and the others run', world.selection,
-    (all) => all.filter(({ status }) => status.phase === 'Running').length === nodes.length - 1 && all.some(({ status }) => status.phase === 'Pending'), PATIENCE_SECONDS);
-  const waited: unknown = await world.trains(0, patience).then((step) => step, (error) => error);
-  expected(waited instanceof Broken && /Insufficient nvidia.com\/gpu/.test(waited.message), `a job with a pending pod: got ${waited}, expected a timeout with the reason from the scheduler`);
+  await world.api.until(
+    'one pod is pending, and the others run',
+    world.selection,
+    (all) =>
+      all.filter(({ status }) => status.phase === 'Running').length === nodes.length - 1 &&
+      all.some(({ status }) => status.phase === 'Pending'),
+    PATIENCE_SECONDS,
+  );
+  const waited: unknown = await world.trains(0, patience).then(
+    (step) => step,
+    (error) => error,
+  );
+  expected(
+    waited instanceof Broken && /Insufficient nvidia.com\/gpu/.test(waited.message),
+    `a job with a pending pod: got ${waited}, expected a timeout with the reason from the scheduler`,
+  );
   await addDevice(world, nodes[0]);
   const trains = await seconds(() => world.trains(0));
   await world.done();

@@ -34,7 +34,10 @@ function managerImage(name: string, image: string, program: string): Promise<str
       const root = mkdtempSync(join(folder, 'root-'));
       mkdirSync(join(root, 'layer'));
       cpSync(program, join(root, 'layer', 'manager'));
-      await writeImage({ name: image, layers: [join(root, 'layer')], entrypoint: ['/manager'], user: '65532:65532' }, join(folder, 'image.tar'));
+      await writeImage(
+        { name: image, layers: [join(root, 'layer')], entrypoint: ['/manager'], user: '65532:65532' },
+        join(folder, 'image.tar'),
+      );
       rmSync(root, { recursive: true });
     },
   }).then((folder) => join(folder, 'image.tar'));
@@ -54,14 +57,21 @@ export async function installableTrainingOperator(): Promise<Installable> {
     name: 'image-alpine',
     inputs: [keyOf(base), { path: join(__dirname, '../../images/image.ts') }, WAITING_IMAGE, NSLOOKUP],
     make: async (folder) => {
-      const root = mkdtempSync(join(folder, 'root-')), bin = join(root, 'layer/usr/local/bin');
+      const root = mkdtempSync(join(folder, 'root-')),
+        bin = join(root, 'layer/usr/local/bin');
       mkdirSync(bin, { recursive: true });
       writeFileSync(join(bin, 'nslookup'), NSLOOKUP, { mode: 0o755 });
-      await writeImage({ name: WAITING_IMAGE, layers: [base, join(root, 'layer')], cmd: ['sh'], env: baseEnv }, join(folder, 'image.tar'));
+      await writeImage(
+        { name: WAITING_IMAGE, layers: [base, join(root, 'layer')], cmd: ['sh'], env: baseEnv },
+        join(folder, 'image.tar'),
+      );
       rmSync(root, { recursive: true });
     },
   });
-  return { images: [await managerImage('training-operator', OPERATOR_IMAGE, program), join(waiting, 'image.tar')], manifests };
+  return {
+    images: [await managerImage('training-operator', OPERATOR_IMAGE, program), join(waiting, 'image.tar')],
+    manifests,
+  };
 }
 
 export async function installableJobset(): Promise<Installable> {
@@ -87,7 +97,13 @@ const RELEASES: Readonly<Record<string, Release>> = {
     image: OPERATOR_IMAGE,
     named: OPERATOR_IMAGE.split(':')[0],
   },
-  'jobset': { overlay: 'default', namespace: 'jobset-system', deployment: 'jobset-controller-manager', image: JOBSET_IMAGE, named: STAGING },
+  'jobset': {
+    overlay: 'default',
+    namespace: 'jobset-system',
+    deployment: 'jobset-controller-manager',
+    image: JOBSET_IMAGE,
+    named: STAGING,
+  },
 };
 
 /** An operator that is installed in the cluster with the manifests of its release. */
@@ -95,14 +111,20 @@ export class InstalledRelease {
   private readonly folder: string;
   private readonly release: Release;
 
-  constructor(private readonly cluster: LocalCluster, name: string) {
+  constructor(
+    private readonly cluster: LocalCluster,
+    name: string,
+  ) {
     const manifests = cluster.parts.training[name];
-    if (!manifests) { throw new Error(`this run has no ${name}: its suites asked for none`); }
+    if (!manifests) {
+      throw new Error(`this run has no ${name}: its suites asked for none`);
+    }
     this.release = RELEASES[name];
     const all = join(cluster.parts.folder, name);
     cpSync(manifests, all, { recursive: true });
     this.folder = join(all, this.release.overlay);
-    const file = join(this.folder, 'kustomization.yaml'), kustomization = parse(readFileSync(file, 'utf8'));
+    const file = join(this.folder, 'kustomization.yaml'),
+      kustomization = parse(readFileSync(file, 'utf8'));
     const [newName, newTag] = this.release.image.split(':');
     writeFileSync(file, stringify({ ...kustomization, images: [{ name: this.release.named, newName, newTag }] }));
   }
@@ -117,8 +139,12 @@ export class InstalledRelease {
    */
   public async ready(): Promise<void> {
     const { namespace, deployment } = this.release;
-    await this.cluster.api.until(`${deployment} has made a certificate`, { apiVersion: 'v1', kind: 'Secret', namespace },
-      (all) => all.some(({ data }) => data?.['ca.crt']), SECONDS);
+    await this.cluster.api.until(
+      `${deployment} has made a certificate`,
+      { apiVersion: 'v1', kind: 'Secret', namespace },
+      (all) => all.some(({ data }) => data?.['ca.crt']),
+      SECONDS,
+    );
     this.run('rollout', 'restart', 'deployment', deployment, `--namespace=${namespace}`);
     this.run('rollout', 'status', 'deployment', deployment, `--namespace=${namespace}`, `--timeout=${SECONDS}s`);
   }
@@ -129,6 +155,8 @@ export class InstalledRelease {
 
   private run(...args: string[]): void {
     const { code, err } = this.cluster.api.run(...args);
-    if (code !== 0) { throw new Error(`kubectl ${args[0]} of ${this.folder}: ${err}`); }
+    if (code !== 0) {
+      throw new Error(`kubectl ${args[0]} of ${this.folder}: ${err}`);
+    }
   }
 }

@@ -19,7 +19,8 @@ export const TRAINING_SUITES: readonly Suite[] = [
   {
     name: 'training-operators',
     file: 'systems/training/tests/training-operators.test.ts',
-    about: 'the training operator and JobSet run the custom resources of this library, and the jobs continue after failures',
+    about:
+      'the training operator and JobSet run the custom resources of this library, and the jobs continue after failures',
     worlds: [],
     declared: () => BY_OPERATORS.flatMap((each) => declareTraining(each)),
     powerOverNodes: true,

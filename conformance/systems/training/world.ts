@@ -16,14 +16,30 @@ export const PATIENCE_SECONDS = 600;
 const WEBHOOK_TRIES = 30;
 
 /** The conditions of finished and failed jobs, by kind. */
-const DONE: Record<string, string> = { Job: 'Complete', TFJob: 'Succeeded', PyTorchJob: 'Succeeded', JobSet: 'Completed' };
+const DONE: Record<string, string> = {
+  Job: 'Complete',
+  TFJob: 'Succeeded',
+  PyTorchJob: 'Succeeded',
+  JobSet: 'Completed',
+};
 const FAILED = 'Failed';
 
 /** A line in the log of a trainer; see trainers/checkpoints.py. */
-export interface Said { readonly pod: string; readonly event: string; readonly at: number; readonly start?: number; readonly step?: number }
+export interface Said {
+  readonly pod: string;
+  readonly event: string;
+  readonly at: number;
+  readonly start?: number;
+  readonly step?: number;
+}
 
 /** The result file of a finished run. */
-export interface Result { readonly loss: number; readonly steps: number; readonly begun: number; readonly world: number }
+export interface Result {
+  readonly loss: number;
+  readonly steps: number;
+  readonly begun: number;
+  readonly world: number;
+}
 
 export class TrainingWorld {
   private run = 'r1';
@@ -35,23 +51,37 @@ export class TrainingWorld {
 
   /** `broken` changes the manifests, for negative controls. */
   constructor(
-    public readonly api: Api, public readonly local: LocalCluster, public readonly declaration: TrainingDeclaration,
+    public readonly api: Api,
+    public readonly local: LocalCluster,
+    public readonly declaration: TrainingDeclaration,
     private readonly broken: (objects: KubeObject[]) => KubeObject[] = (objects) => objects,
   ) {}
 
-  public get namespace(): string { return this.declaration.namespace; }
+  public get namespace(): string {
+    return this.declaration.namespace;
+  }
 
   /** Applies the manifests of a run. */
   public async apply(run: string, changes: Partial<TrainingJobProps> = {}): Promise<void> {
     const { name, ...place } = namespaceOf(this.namespace).metadata;
-    await this.api.apply({ apiVersion: 'v1', kind: 'Namespace', metadata: this.declaration.unrestricted ? { name } : { name, ...place } });
-    if (this.declaration.inBucket) { this.bucket ??= await installObjectStore(this.local, this.namespace); }
+    await this.api.apply({
+      apiVersion: 'v1',
+      kind: 'Namespace',
+      metadata: this.declaration.unrestricted ? { name } : { name, ...place },
+    });
+    if (this.declaration.inBucket) {
+      this.bucket ??= await installObjectStore(this.local, this.namespace);
+    }
     this.run = run;
     this.applied = this.broken(declare(this.declaration, run, changes));
     // For some seconds after an operator has restarted, the Service of its webhook may still lead to the old pod.
     for (let tries = 1; ; tries++) {
-      try { return await this.api.applyAll(this.applied); } catch (failed) {
-        if (tries === WEBHOOK_TRIES || !/failed calling webhook/.test(String(failed))) { throw failed; }
+      try {
+        return await this.api.applyAll(this.applied);
+      } catch (failed) {
+        if (tries === WEBHOOK_TRIES || !/failed calling webhook/.test(String(failed))) {
+          throw failed;
+        }
         await new Promise((go) => setTimeout(go, 1000));
       }
     }
@@ -62,16 +92,27 @@ export class TrainingWorld {
   }
 
   /** The Job, or the custom resource of an operator. */
-  public get job(): KubeObject { return this.applied.find(({ kind }) => DONE[kind])!; }
+  public get job(): KubeObject {
+    return this.applied.find(({ kind }) => DONE[kind])!;
+  }
 
   public async jobNow(): Promise<KubeObject> {
-    const { apiVersion, kind, metadata: { name } } = this.job;
+    const {
+      apiVersion,
+      kind,
+      metadata: { name },
+    } = this.job;
     return (await this.api.get(apiVersion, kind, name, this.namespace))!;
   }
 
   /** The pods of this run. */
   public get selection(): Selection {
-    return { apiVersion: 'v1', kind: 'Pod', namespace: this.namespace, labels: `app.kubernetes.io/instance=${JOB}-${this.run}` };
+    return {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      namespace: this.namespace,
+      labels: `app.kubernetes.io/instance=${JOB}-${this.run}`,
+    };
   }
 
   public async pods(): Promise<KubeObject[]> {
@@ -80,8 +121,17 @@ export class TrainingWorld {
 
   /** Returns the running pod with this name. Kubernetes adds a suffix to the names of pods. */
   public async running(name: string): Promise<KubeObject> {
-    const found = (await this.pods()).find((pod) => pod.metadata.name.startsWith(`${JOB}-${this.run}-${name}`) && pod.status.phase === 'Running' && !pod.metadata.deletionTimestamp);
-    if (!found) { throw new Error(`no pod ${name} runs: ${(await this.pods()).map((pod) => `${pod.metadata.name} ${pod.status.phase}`)}`); }
+    const found = (await this.pods()).find(
+      (pod) =>
+        pod.metadata.name.startsWith(`${JOB}-${this.run}-${name}`) &&
+        pod.status.phase === 'Running' &&
+        !pod.metadata.deletionTimestamp,
+    );
+    if (!found) {
+      throw new Error(
+        `no pod ${name} runs: ${(await this.pods()).map((pod) => `${pod.metadata.name} ${pod.status.phase}`)}`,
+      );
+    }
     return found;
   }
 
@@ -93,8 +143,15 @@ export class TrainingWorld {
 
   /** Returns the events of all trainers whose logs still exist. */
   public async said(): Promise<Said[]> {
-    const logs = await Promise.all((await this.pods()).map(async (pod) => ({ pod: pod.metadata.name, log: await this.log(pod) })));
-    return logs.flatMap(({ pod, log }) => log.split('\n').filter(isSaid).map((line) => ({ pod, ...JSON.parse(line) })));
+    const logs = await Promise.all(
+      (await this.pods()).map(async (pod) => ({ pod: pod.metadata.name, log: await this.log(pod) })),
+    );
+    return logs.flatMap(({ pod, log }) =>
+      log
+        .split('\n')
+        .filter(isSaid)
+        .map((line) => ({ pod, ...JSON.parse(line) })),
+    );
   }
 
   private log(pod: KubeObject): Promise<string> {
@@ -103,7 +160,11 @@ export class TrainingWorld {
 
   /** Waits until the job trains, and returns its first step. Events before `since` (in milliseconds) don't count. */
   public async trains(since: number, seconds = PATIENCE_SECONDS): Promise<number> {
-    return this.until('the job trains', async () => (await this.said()).find(({ event, at }) => event === 'training' && at * 1000 >= since)?.start, seconds);
+    return this.until(
+      'the job trains',
+      async () => (await this.said()).find(({ event, at }) => event === 'training' && at * 1000 >= since)?.start,
+      seconds,
+    );
   }
 
   /** Waits until the last lines of a pod or a warning match. */
@@ -128,8 +189,12 @@ export class TrainingWorld {
 
   /** Returns the steps of all checkpoints in ascending order. */
   public checkpoints(): number[] {
-    if (!this.place || !fs.existsSync(this.place)) { return []; }
-    const complete = fs.readdirSync(this.place).filter((name) => /^step-\d+$/.test(name) && fs.readdirSync(path.join(this.place!, name)).length > 0);
+    if (!this.place || !fs.existsSync(this.place)) {
+      return [];
+    }
+    const complete = fs
+      .readdirSync(this.place)
+      .filter((name) => /^step-\d+$/.test(name) && fs.readdirSync(path.join(this.place!, name)).length > 0);
     return complete.map((name) => Number(name.slice('step-'.length))).sort((a, b) => a - b);
   }
 
@@ -145,17 +210,33 @@ export class TrainingWorld {
 
   /** Waits until the job is done, and returns its result. The loss must be the same as without failures. */
   public async done(): Promise<Result> {
-    const { apiVersion, kind, metadata: { name } } = this.job;
-    await this.api.until(`${kind} ${name} is done`, { apiVersion, kind, namespace: this.namespace }, (all) => {
-      const job = all.find((each) => each.metadata.name === name);
-      if (job && condition(job, FAILED)) { throw new Broken(`failed: ${JSON.stringify(job.status.conditions)}`); }
-      return job !== undefined && condition(job, DONE[kind]);
-    }, PATIENCE_SECONDS, (all) => JSON.stringify(all.map((job) => job.status)));
+    const {
+      apiVersion,
+      kind,
+      metadata: { name },
+    } = this.job;
+    await this.api.until(
+      `${kind} ${name} is done`,
+      { apiVersion, kind, namespace: this.namespace },
+      (all) => {
+        const job = all.find((each) => each.metadata.name === name);
+        if (job && condition(job, FAILED)) {
+          throw new Broken(`failed: ${JSON.stringify(job.status.conditions)}`);
+        }
+        return job !== undefined && condition(job, DONE[kind]);
+      },
+      PATIENCE_SECONDS,
+      (all) => JSON.stringify(all.map((job) => job.status)),
+    );
     await this.found();
     const file = path.join(this.place!, 'result.json');
-    if (!fs.existsSync(file)) { throw new Broken(`the job is done, but <claim>/${JOB}/${this.run} contains no result`); }
+    if (!fs.existsSync(file)) {
+      throw new Broken(`the job is done, but <claim>/${JOB}/${this.run} contains no result`);
+    }
     const result = JSON.parse(fs.readFileSync(file, 'utf8')) as Result;
-    if (result.steps !== STEPS || !(Math.abs(result.loss - LOSS) < 1e-12)) { throw new Broken(`got loss ${result.loss} after ${result.steps} steps, expected ${LOSS} after ${STEPS}`); }
+    if (result.steps !== STEPS || !(Math.abs(result.loss - LOSS) < 1e-12)) {
+      throw new Broken(`got loss ${result.loss} after ${result.steps} steps, expected ${LOSS} after ${STEPS}`);
+    }
     return result;
   }
 
@@ -164,23 +245,45 @@ export class TrainingWorld {
     for (const end = Date.now() + seconds * 1000; ;) {
       await this.found();
       const held = await holds();
-      if (held !== undefined) { return held; }
-      if (Date.now() > end) { throw new Broken(`not in ${seconds} s: ${what}; ${await this.doing()}`); }
+      if (held !== undefined) {
+        return held;
+      }
+      if (Date.now() > end) {
+        throw new Broken(`not in ${seconds} s: ${what}; ${await this.doing()}`);
+      }
       await new Promise((go) => setTimeout(go, 1000));
     }
   }
 
   /** Describes each pod, with the last event and the last other line of its trainer, and the warnings in the namespace. */
   private async doing(): Promise<string> {
-    const pods = await Promise.all((await this.pods()).map(async (pod) => {
-      const lines = (await this.log(pod)).split('\n').filter((line) => line.trim() !== '');
-      return [`${pod.metadata.name} ${pod.status.phase}`, lines.filter(isSaid).at(-1), lines.filter((line) => !isSaid(line)).at(-1)?.slice(-300)].filter(Boolean).join(': ');
-    }));
+    const pods = await Promise.all(
+      (await this.pods()).map(async (pod) => {
+        const lines = (await this.log(pod)).split('\n').filter((line) => line.trim() !== '');
+        return [
+          `${pod.metadata.name} ${pod.status.phase}`,
+          lines.filter(isSaid).at(-1),
+          lines
+            .filter((line) => !isSaid(line))
+            .at(-1)
+            ?.slice(-300),
+        ]
+          .filter(Boolean)
+          .join(': ');
+      }),
+    );
     const events = await this.api.list({ apiVersion: 'v1', kind: 'Event', namespace: this.namespace });
-    return [...pods.sort(), ...new Set(events.filter(({ type }) => type === 'Warning').map(({ message }) => message as string))].join('; ');
+    return [
+      ...pods.sort(),
+      ...new Set(events.filter(({ type }) => type === 'Warning').map(({ message }) => message as string)),
+    ].join('; ');
   }
 }
 
-function isSaid(line: string): boolean { return line.startsWith('{"event"'); }
+function isSaid(line: string): boolean {
+  return line.startsWith('{"event"');
+}
 
-function containerOf(pod: KubeObject): string { return pod.spec.containers[0].name; }
+function containerOf(pod: KubeObject): string {
+  return pod.spec.containers[0].name;
+}

@@ -3,11 +3,16 @@ import { SERVERS } from './declaration';
 import { Defect } from './world';
 
 function edited(file: string, pattern: RegExp, replacement: string): Defect {
-  return (objects) => objects.map((object) => {
-    if (object.kind !== 'ConfigMap' || object.metadata.name !== SERVERS) { return object; }
-    if (!pattern.test(object.data[file])) { throw new Error(`${file} does not contain ${pattern}`); }
-    return { ...object, data: { ...object.data, [file]: object.data[file].replace(pattern, replacement) } };
-  });
+  return (objects) =>
+    objects.map((object) => {
+      if (object.kind !== 'ConfigMap' || object.metadata.name !== SERVERS) {
+        return object;
+      }
+      if (!pattern.test(object.data[file])) {
+        throw new Error(`${file} does not contain ${pattern}`);
+      }
+      return { ...object, data: { ...object.data, [file]: object.data[file].replace(pattern, replacement) } };
+    });
 }
 
 /** A server starts as the primary whenever the Sentinels name it. */

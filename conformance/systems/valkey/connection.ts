@@ -22,7 +22,11 @@ export class Connection {
    * @param seconds the time after which the connection is closed if the server is silent, or Infinity
    * @param signal closes the connection
    */
-  public static async open({ address, port, host, ca, user, password }: Login, seconds = 20, signal?: AbortSignal): Promise<Connection> {
+  public static async open(
+    { address, port, host, ca, user, password }: Login,
+    seconds = 20,
+    signal?: AbortSignal,
+  ): Promise<Connection> {
     const connection = new Connection(connect({ host: address, port, servername: host, ca }), seconds);
     const close = () => connection.close();
     signal?.addEventListener('abort', close);
@@ -39,32 +43,51 @@ export class Connection {
   private received = '';
   private failure?: Error;
 
-  private constructor(private readonly socket: TLSSocket, private readonly seconds: number) {
+  private constructor(
+    private readonly socket: TLSSocket,
+    private readonly seconds: number,
+  ) {
     socket.setEncoding('latin1');
-    socket.on('data', (chunk: string) => { this.received += chunk; socket.emit('changed'); });
-    socket.on('error', (failed) => this.failure = failed);
-    socket.on('close', () => { this.failure ??= new Error('the connection was closed'); socket.emit('changed'); });
+    socket.on('data', (chunk: string) => {
+      this.received += chunk;
+      socket.emit('changed');
+    });
+    socket.on('error', (failed) => (this.failure = failed));
+    socket.on('close', () => {
+      this.failure ??= new Error('the connection was closed');
+      socket.emit('changed');
+    });
   }
 
   /** The serial number of the server's certificate. */
-  public get certificate(): string { return this.socket.getPeerCertificate().serialNumber; }
+  public get certificate(): string {
+    return this.socket.getPeerCertificate().serialNumber;
+  }
 
-  public close(): void { this.socket.destroy(); }
+  public close(): void {
+    this.socket.destroy();
+  }
 
   public async send(...words: string[]): Promise<Reply> {
     const giveUp = () => this.socket.destroy(new Error(`no answer to ${words[0]} in ${this.seconds} s`));
     const timer = this.seconds === Infinity ? undefined : setTimeout(giveUp, this.seconds * 1000);
     try {
-      if (!this.failure) { this.socket.write(`*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`); }
+      if (!this.failure) {
+        this.socket.write(`*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`);
+      }
       for (;;) {
         const read = parse(this.received, 0);
         if (read) {
           const first = this.received[0];
           this.received = this.received.slice(read.end);
-          if (first === '-') { throw new Refused(String(read.reply)); }
+          if (first === '-') {
+            throw new Refused(String(read.reply));
+          }
           return read.reply;
         }
-        if (this.failure) { throw this.failure; }
+        if (this.failure) {
+          throw this.failure;
+        }
         await once(this.socket, 'changed');
       }
     } finally {
@@ -76,16 +99,27 @@ export class Connection {
 /** Reads one reply (https://valkey.io/topics/protocol/). Returns undefined if it is incomplete. */
 function parse(text: string, start: number): { reply: Reply; end: number } | undefined {
   const lineEnd = text.indexOf('\r\n', start);
-  if (lineEnd < 0) { return undefined; }
-  const line = text.slice(start + 1, lineEnd), count = Number(line);
+  if (lineEnd < 0) {
+    return undefined;
+  }
+  const line = text.slice(start + 1, lineEnd),
+    count = Number(line);
   let end = lineEnd + 2;
-  if (!'$*'.includes(text[start])) { return { reply: line, end }; }
-  if (count < 0) { return { reply: null, end }; }
-  if (text[start] === '$') { return text.length < end + count + 2 ? undefined : { reply: text.slice(end, end + count), end: end + count + 2 }; }
+  if (!'$*'.includes(text[start])) {
+    return { reply: line, end };
+  }
+  if (count < 0) {
+    return { reply: null, end };
+  }
+  if (text[start] === '$') {
+    return text.length < end + count + 2 ? undefined : { reply: text.slice(end, end + count), end: end + count + 2 };
+  }
   const reply: Reply[] = [];
   while (reply.length < count) {
     const item = parse(text, end);
-    if (!item) { return undefined; }
+    if (!item) {
+      return undefined;
+    }
     reply.push(item.reply);
     end = item.end;
   }

@@ -6,8 +6,11 @@ import { RESTRICTED } from '../../harness/kubernetes/client-patches';
 import { REDIS_IMAGE, VALKEY_IMAGE } from '../../images/valkey/recipe';
 import { DataStorage, Failure, Platform, ValkeyCluster, ValkeyVersion } from 'cdk8s-data';
 
-export const CLUSTER = 'sessions', SERVERS = `${CLUSTER}-server`, CLIENT = 'shop';
-export const OUTSIDER = 'outsider', OUTSIDER_SECRET = 'from-the-vault';
+export const CLUSTER = 'sessions',
+  SERVERS = `${CLUSTER}-server`,
+  CLIENT = 'shop';
+export const OUTSIDER = 'outsider',
+  OUTSIDER_SECRET = 'from-the-vault';
 
 export interface ValkeyDeclaration {
   readonly namespace: string;
@@ -28,7 +31,13 @@ export interface ValkeyDeclaration {
 export const CACHE: ValkeyDeclaration = { namespace: 'cache', replicas: 3 };
 export const STORE: ValkeyDeclaration = { namespace: 'store', replicas: 3, volumes: true };
 /** Its volumes have little more than twice the 134 MiB of `maxmemory`. */
-export const TUNED: ValkeyDeclaration = { ...STORE, namespace: 'tuned', volumeMebibytes: 272, failoverSeconds: 50, outsider: true };
+export const TUNED: ValkeyDeclaration = {
+  ...STORE,
+  namespace: 'tuned',
+  volumeMebibytes: 272,
+  failoverSeconds: 50,
+  outsider: true,
+};
 export const REDIS: ValkeyDeclaration = { namespace: 'redis', replicas: 3, image: REDIS_IMAGE };
 /** Their namespace is the one in the commands of docs/valkey/README.md. */
 export const SINGLE: ValkeyDeclaration = { namespace: 'shop', replicas: 1, crowded: true };
@@ -36,7 +45,17 @@ export const SINGLE_STORE: ValkeyDeclaration = { ...SINGLE, volumes: true };
 
 /** Returns the synthesized manifests in the order of the file. */
 export function declare(declaration: ValkeyDeclaration): KubeObject[] {
-  const { namespace, replicas, volumes, volumeMebibytes = 1024, failoverSeconds, outsider, image, readers = [], crowded } = declaration;
+  const {
+    namespace,
+    replicas,
+    volumes,
+    volumeMebibytes = 1024,
+    failoverSeconds,
+    outsider,
+    image,
+    readers = [],
+    crowded,
+  } = declaration;
   const app = new App();
   Platform.onPrem({ zones: ['zone-a', 'zone-b', 'zone-c'], kubernetesVersion: '1.34' }).applyTo(app);
   const chart = new Chart(app, 'valkey', { namespace });
@@ -49,13 +68,24 @@ export function declare(declaration: ValkeyDeclaration): KubeObject[] {
     resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(256) } },
     guarantees: { survives: crowded ? Failure.NONE : Failure.ZONE },
   });
-  for (const name of readers) { cluster.addUser(name).allowRead('*'); }
+  for (const name of readers) {
+    cluster.addUser(name).allowRead('*');
+  }
   if (outsider) {
-    cluster.addUser(OUTSIDER, { passwordSecret: Secret.fromSecretName(chart, OUTSIDER, OUTSIDER_SECRET) }).allowRead('*');
-    new ConfigMap(chart, 'for-outsider', { metadata: { name: OUTSIDER }, data: { caSecretName: cluster.caSecretName } });
+    cluster
+      .addUser(OUTSIDER, { passwordSecret: Secret.fromSecretName(chart, OUTSIDER, OUTSIDER_SECRET) })
+      .allowRead('*');
+    new ConfigMap(chart, 'for-outsider', {
+      metadata: { name: OUTSIDER },
+      data: { caSecretName: cluster.caSecretName },
+    });
   }
 
-  const client = new Deployment(chart, CLIENT, { replicas: 1, metadata: { name: CLIENT }, terminationGracePeriod: Duration.seconds(1) });
+  const client = new Deployment(chart, CLIENT, {
+    replicas: 1,
+    metadata: { name: CLIENT },
+    terminationGracePeriod: Duration.seconds(1),
+  });
   client.addContainer({
     name: CLIENT,
     image: VALKEY_IMAGE,

@@ -31,7 +31,12 @@ export async function restore(world: ValkeyWorld): Promise<Figures> {
   } finally {
     rmSync(folder, { recursive: true });
   }
-  const found = await world.eventually('the server has restarted', () => world.send(CLIENT, 'MGET', 'session:old', 'session:later'));
-  expected(JSON.stringify(found) === '["kept",null]', `got ${JSON.stringify(found)}, expected only the key of the backup`);
+  const found = await world.eventually('the server has restarted', () =>
+    world.send(CLIENT, 'MGET', 'session:old', 'session:later'),
+  );
+  expected(
+    JSON.stringify(found) === '["kept",null]',
+    `got ${JSON.stringify(found)}, expected only the key of the backup`,
+  );
   return { keys: Number(await world.send(CLIENT, 'DBSIZE')) };
 }

@@ -11,7 +11,12 @@ import { Figures, secondsSince } from '../../harness/record';
 /** Waits until none of these pods has its former containers. */
 async function restarted(world: ValkeyWorld, former: KubeObject[]): Promise<void> {
   const ids = former.map(containerId);
-  await world.api.until('the containers have restarted', world.servers, (pods) => !pods.some((pod) => ids.includes(containerId(pod))), PATIENCE_SECONDS);
+  await world.api.until(
+    'the containers have restarted',
+    world.servers,
+    (pods) => !pods.some((pod) => ids.includes(containerId(pod))),
+    PATIENCE_SECONDS,
+  );
 }
 
 /** Kills all containers of the pods, empties the volume of one, and deletes the pods. The kubelet would restart crashed containers with a growing delay. */
@@ -19,10 +24,19 @@ async function crash(world: ValkeyWorld, pods: KubeObject[], emptied?: KubeObjec
   const { cluster, api, namespace } = world;
   const reopen = await cluster.closeNodes();
   try {
-    for (const name of ['server', 'sentinel', 'proxy']) { pods.forEach((pod) => cluster.killContainer(pod, name)); }
+    for (const name of ['server', 'sentinel', 'proxy']) {
+      pods.forEach((pod) => cluster.killContainer(pod, name));
+    }
     await Promise.all(pods.map((pod) => api.delete(pod, { gracePeriodSeconds: 1 })));
-    await api.until('the pods are gone', world.servers, (all) => !all.some(({ metadata }) => pods.some((pod) => pod.metadata.uid === metadata.uid)), PATIENCE_SECONDS);
-    if (emptied) { await cluster.emptyVolume(namespace, `data-${emptied.metadata.name}`); }
+    await api.until(
+      'the pods are gone',
+      world.servers,
+      (all) => !all.some(({ metadata }) => pods.some((pod) => pod.metadata.uid === metadata.uid)),
+      PATIENCE_SECONDS,
+    );
+    if (emptied) {
+      await cluster.emptyVolume(namespace, `data-${emptied.metadata.name}`);
+    }
   } finally {
     reopen();
   }
@@ -31,7 +45,8 @@ async function crash(world: ValkeyWorld, pods: KubeObject[], emptied?: KubeObjec
 /** Kills the primary's process. In a cache it restarts without data, usually before the Sentinels miss it. */
 export function killPrimary(world: ValkeyWorld): Promise<Figures> {
   return unplanned(world, async () => {
-    const primary = await world.primary(), began = Date.now();
+    const primary = await world.primary(),
+      began = Date.now();
     world.cluster.killContainer(primary, 'server');
     await restarted(world, [primary]);
     return { restartedAfter: secondsSince(began) };
@@ -57,7 +72,9 @@ export function stopAll(world: ValkeyWorld, emptied: boolean): Promise<Figures> 
 /** The primary's node, which is the only one of its zone, is lost. Writes must continue before it returns. */
 export function loseZone(world: ValkeyWorld, seconds = PATIENCE_SECONDS): Promise<Figures> {
   return unplanned(world, async (writer) => {
-    const { cluster } = world, primary = await world.primary(), zone = cluster.zoneOfNode(primary.spec.nodeName);
+    const { cluster } = world,
+      primary = await world.primary(),
+      zone = cluster.zoneOfNode(primary.spec.nodeName);
     await cluster.loseZone(zone);
     try {
       await writer.goesOn(seconds);
@@ -71,9 +88,29 @@ export function loseZone(world: ValkeyWorld, seconds = PATIENCE_SECONDS): Promis
 function cutOff(world: ValkeyWorld, pod: KubeObject, others: KubeObject[]): () => void {
   const ip = (...args: string[]) => execFileSync('ip', args, { env: world.cluster.processEnv(), encoding: 'utf8' });
   const addresses = ip('-all', 'netns', 'exec', 'ip', '-oneline', 'address').split('netns: ');
-  const namespaceOf = ({ status }: KubeObject) => addresses.find((text) => text.includes(` ${status.podIP}/`))!.split('\n')[0];
-  const change = (verb: string) => others.flatMap((other) => [[pod, other], [other, pod]]).forEach(([from, to]) =>
-    ip('netns', 'exec', namespaceOf(to), 'iptables', '--wait', verb, 'INPUT', '--source', from.status.podIP, '--jump', 'DROP'));
+  const namespaceOf = ({ status }: KubeObject) =>
+    addresses.find((text) => text.includes(` ${status.podIP}/`))!.split('\n')[0];
+  const change = (verb: string) =>
+    others
+      .flatMap((other) => [
+        [pod, other],
+        [other, pod],
+      ])
+      .forEach(([from, to]) =>
+        ip(
+          'netns',
+          'exec',
+          namespaceOf(to),
+          'iptables',
+          '--wait',
+          verb,
+          'INPUT',
+          '--source',
+          from.status.podIP,
+          '--jump',
+          'DROP',
+        ),
+      );
   change('--insert');
   return () => change('--delete');
 }
@@ -83,10 +120,16 @@ function cutOff(world: ValkeyWorld, pod: KubeObject, others: KubeObject[]): () =
  * Clients without a timeout use that proxy too, and may wait for `seconds` afterwards.
  */
 export async function partition(world: ValkeyWorld, seconds = PATIENCE_SECONDS): Promise<Figures> {
-  const primary = await world.primary(), others = (await world.pods()).filter((pod) => pod.metadata.uid !== primary.metadata.uid);
-  const [inside, outside] = [await world.writer({ pod: primary, port: SERVER_PORT }), await world.writer({ pod: others[0], port: PROXY_PORT })];
+  const primary = await world.primary(),
+    others = (await world.pods()).filter((pod) => pod.metadata.uid !== primary.metadata.uid);
+  const [inside, outside] = [
+    await world.writer({ pod: primary, port: SERVER_PORT }),
+    await world.writer({ pod: others[0], port: PROXY_PORT }),
+  ];
   const untimed = await world.untimedClients({ pod: others[0], port: PROXY_PORT });
-  const began = Date.now(), heal = cutOff(world, primary, others), complete = Date.now();
+  const began = Date.now(),
+    heal = cutOff(world, primary, others),
+    complete = Date.now();
   try {
     await sleep((LOSS_SECONDS + 5) * 1000);
     await outside.goesOn(PATIENCE_SECONDS);
@@ -95,11 +138,28 @@ export async function partition(world: ValkeyWorld, seconds = PATIENCE_SECONDS):
     heal();
   }
   const deposedFor = (inside.last - complete) / 1000;
-  expected(deposedFor <= LOSS_SECONDS, `the deposed primary accepted writes for ${deposedFor} s, expected at most ${LOSS_SECONDS} s`);
+  expected(
+    deposedFor <= LOSS_SECONDS,
+    `the deposed primary accepted writes for ${deposedFor} s, expected at most ${LOSS_SECONDS} s`,
+  );
   await world.settled();
-  expected((await world.primary()).metadata.uid !== primary.metadata.uid, 'the primary was not replaced, so the network was not cut');
+  expected(
+    (await world.primary()).metadata.uid !== primary.metadata.uid,
+    'the primary was not replaced, so the network was not cut',
+  );
   const [lostInside, lostOutside] = [await lostWrites(world, inside), await lostWrites(world, outside)];
-  expected([...lostInside, ...lostOutside].every((at) => at > began - 1000), 'writes from before the cut are lost');
-  expected(lostOutside.every((at) => at < complete + 1000), 'writes of the new primary are lost');
-  return { deposedFor, lostInFailure: lostInside.length + lostOutside.length, longestGap: outside.longestGap, ...await untimed.finish(seconds) };
+  expected(
+    [...lostInside, ...lostOutside].every((at) => at > began - 1000),
+    'writes from before the cut are lost',
+  );
+  expected(
+    lostOutside.every((at) => at < complete + 1000),
+    'writes of the new primary are lost',
+  );
+  return {
+    deposedFor,
+    lostInFailure: lostInside.length + lostOutside.length,
+    longestGap: outside.longestGap,
+    ...(await untimed.finish(seconds)),
+  };
 }

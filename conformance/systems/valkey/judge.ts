@@ -14,7 +14,10 @@ const OLD_KEY = 'session:old';
 export async function writeOldKey(world: ValkeyWorld): Promise<void> {
   await world.eventually('a first write', () => world.send(CLIENT, 'SET', OLD_KEY, 'kept'));
   for (const pod of await world.pods()) {
-    await world.eventually(`${pod.metadata.name} has the first write`, async () => await world.send(await world.login(CLIENT, { pod, port: 6379 }), 'GET', OLD_KEY) === 'kept');
+    await world.eventually(
+      `${pod.metadata.name} has the first write`,
+      async () => (await world.send(await world.login(CLIENT, { pod, port: 6379 }), 'GET', OLD_KEY)) === 'kept',
+    );
   }
 }
 
@@ -22,15 +25,19 @@ export async function writeOldKey(world: ValkeyWorld): Promise<void> {
 export async function lostWrites(world: ValkeyWorld, writer: Writer): Promise<number[]> {
   await writer.stop();
   const read = (...command: string[]) => world.eventually(command[0], () => world.send(CLIENT, ...command));
-  expected(await read('GET', OLD_KEY) === 'kept', 'the data is wiped: a key that all servers had is gone');
-  const stored = new Set(await read('SMEMBERS', writer.key) as string[]);
+  expected((await read('GET', OLD_KEY)) === 'kept', 'the data is wiped: a key that all servers had is gone');
+  const stored = new Set((await read('SMEMBERS', writer.key)) as string[]);
   return [...writer.acknowledged].filter(([member]) => !stored.has(member)).map(([, at]) => at);
 }
 
 /** Runs a planned event while clients are connected. No acknowledged write may be lost, and no client without a timeout may wait for longer than `seconds` afterwards. */
-export async function planned(world: ValkeyWorld, event: () => Promise<Figures | void>, seconds = PATIENCE_SECONDS): Promise<Figures> {
+export async function planned(
+  world: ValkeyWorld,
+  event: () => Promise<Figures | void>,
+  seconds = PATIENCE_SECONDS,
+): Promise<Figures> {
   const untimed = await world.untimedClients();
-  return { ...await withoutLoss(world, event), ...await untimed.finish(seconds) };
+  return { ...(await withoutLoss(world, event)), ...(await untimed.finish(seconds)) };
 }
 
 /** Runs an event while a client writes. No acknowledged write may be lost. */
@@ -45,7 +52,10 @@ export async function withoutLoss(world: ValkeyWorld, event: () => Promise<Figur
 }
 
 /** Runs a failure while a client writes. The lost writes must be within the documented limit. */
-export async function unplanned(world: ValkeyWorld, failure: (writer: Writer) => Promise<Figures | void>): Promise<Figures> {
+export async function unplanned(
+  world: ValkeyWorld,
+  failure: (writer: Writer) => Promise<Figures | void>,
+): Promise<Figures> {
   const writer = await world.writer();
   const figures = await failure(writer);
   await writer.goesOn(PATIENCE_SECONDS);
@@ -53,5 +63,10 @@ export async function unplanned(world: ValkeyWorld, failure: (writer: Writer) =>
   const lost = await lostWrites(world, writer);
   const seconds = lost.length === 0 ? 0 : (lost.at(-1)! - lost[0]) / 1000;
   expected(seconds <= LOSS_SECONDS, `the writes of ${seconds} s are lost, expected at most ${LOSS_SECONDS} s`);
-  return { acknowledged: writer.acknowledged.size, lostInFailure: lost.length, longestGap: writer.longestGap, ...figures };
+  return {
+    acknowledged: writer.acknowledged.size,
+    lostInFailure: lost.length,
+    longestGap: writer.longestGap,
+    ...figures,
+  };
 }

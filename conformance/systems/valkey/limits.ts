@@ -18,10 +18,18 @@ const BUSY_LOOP = "local stop = os.clock() + ARGV[1] while os.clock() < stop do 
 
 /** Runs a script for 12 s, or longer on a busy machine. It must get its answer, another client must keep its connection, and the primary must stay. */
 export async function longScript(world: ValkeyWorld): Promise<Figures> {
-  const primary = await world.primary(), login = await world.login(CLIENT);
-  const [caller, bystander] = [await Connection.open(login, PATIENCE_SECONDS), await Connection.open(login, PATIENCE_SECONDS)];
+  const primary = await world.primary(),
+    login = await world.login(CLIENT);
+  const [caller, bystander] = [
+    await Connection.open(login, PATIENCE_SECONDS),
+    await Connection.open(login, PATIENCE_SECONDS),
+  ];
   const began = Date.now();
-  const answers = await Promise.all([caller.send('EVAL', BUSY_LOOP, '0', '12'), sleep(1000).then(() => bystander.send('PING'))].map((sent) => sent.catch(String)));
+  const answers = await Promise.all(
+    [caller.send('EVAL', BUSY_LOOP, '0', '12'), sleep(1000).then(() => bystander.send('PING'))].map((sent) =>
+      sent.catch(String),
+    ),
+  );
   const scriptSeconds = secondsSince(began);
   [caller, bystander].forEach((connection) => connection.close());
   expected(answers.join() === 'done,PONG', `the script and another client got ${answers.join(' and ')}`);
@@ -38,10 +46,19 @@ function usedBytes(folder: string): number {
 
 /** Overwrites 90 MiB of keys that can't be compressed, four times. The volumes of the test cluster have no limit, so their use is measured. */
 export async function overwrite(world: ValkeyWorld): Promise<Figures> {
-  const { api, cluster, namespace, declaration: { volumeMebibytes = 1024 } } = world;
-  const keys = 900, value = () => randomBytes(75 * 1024).toString('base64');
-  const folders = (await api.list({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace })).map((claim) => volumeFolder(cluster.parts.folder, claim));
-  const containers = async () => (await world.pods()).map(containerId).join(), before = await containers();
+  const {
+    api,
+    cluster,
+    namespace,
+    declaration: { volumeMebibytes = 1024 },
+  } = world;
+  const keys = 900,
+    value = () => randomBytes(75 * 1024).toString('base64');
+  const folders = (await api.list({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace })).map((claim) =>
+    volumeFolder(cluster.parts.folder, claim),
+  );
+  const containers = async () => (await world.pods()).map(containerId).join(),
+    before = await containers();
   const connection = await Connection.open(await world.login(CLIENT));
   let peak = 0;
   for (let i = 0; i < 5 * keys; i++) {
@@ -52,6 +69,6 @@ export async function overwrite(world: ValkeyWorld): Promise<Figures> {
   connection.close();
   const peakMebibytes = Math.ceil(peak / MIB);
   expected(peakMebibytes <= volumeMebibytes, `a volume of ${volumeMebibytes} MiB had to hold ${peakMebibytes} MiB`);
-  expected(await containers() === before, 'a server has restarted');
+  expected((await containers()) === before, 'a server has restarted');
   return { volumeMebibytes, peakMebibytes };
 }

@@ -17,7 +17,12 @@ export const VALKEY_SUITES: readonly Suite[] = [
     declared: () => [
       ...[CACHE, STORE, TUNED, REDIS, SINGLE, SINGLE_STORE].flatMap(declare),
       ...bitnamiRelease(),
-      { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'documented' }, data: { commands: Object.values(SECTIONS).map(documentedCommands).join('') } },
+      {
+        apiVersion: 'v1',
+        kind: 'ConfigMap',
+        metadata: { name: 'documented' },
+        data: { commands: Object.values(SECTIONS).map(documentedCommands).join('') },
+      },
     ],
     images: [VALKEY, REDIS_SERVER, HAPROXY, BASH],
   },

@@ -23,7 +23,8 @@ export function releasedCluster({ namespace }: ValkeyDeclaration): KubeObject[] 
 
 /** Installs the release, and applies the current manifests while a client writes. Keys, passwords and the certificate authority must stay. */
 export async function takeOver(cluster: LocalCluster, declaration: ValkeyDeclaration): Promise<Figures> {
-  const world = new ValkeyWorld(cluster, declaration), { api, namespace } = world;
+  const world = new ValkeyWorld(cluster, declaration),
+    { api, namespace } = world;
   try {
     await install(new ValkeyWorld(cluster, declaration, [() => releasedCluster(declaration)]));
     const logins = await Promise.all(['default', CLIENT, READER].map((user) => world.login(user)));
@@ -31,14 +32,24 @@ export async function takeOver(cluster: LocalCluster, declaration: ValkeyDeclara
 
     // without the clients that have no timeout, because the proxies of the release still run during the first restarts
     const figures = await withoutLoss(world, () => world.apply());
-    await api.until('the Jobs of both releases have succeeded', { apiVersion: 'batch/v1', kind: 'Job', namespace },
-      (jobs) => jobs.length === 2 && jobs.every(({ status }) => status.succeeded === 1), PATIENCE_SECONDS);
-    expected((await world.pods()).every(({ metadata }) => !former.includes(metadata.uid)), 'a pod of the release still runs');
+    await api.until(
+      'the Jobs of both releases have succeeded',
+      { apiVersion: 'batch/v1', kind: 'Job', namespace },
+      (jobs) => jobs.length === 2 && jobs.every(({ status }) => status.succeeded === 1),
+      PATIENCE_SECONDS,
+    );
+    expected(
+      (await world.pods()).every(({ metadata }) => !former.includes(metadata.uid)),
+      'a pod of the release still runs',
+    );
     for (const login of logins) {
-      expected(await world.send(login, 'GET', 'session:old') === 'kept', `${login.user} reads no data with its former password`);
+      expected(
+        (await world.send(login, 'GET', 'session:old')) === 'kept',
+        `${login.user} reads no data with its former password`,
+      );
       expected((await world.login(login.user)).password === login.password, `the Secret of ${login.user} has changed`);
     }
-    return { ...figures, ...await useGrant(world) };
+    return { ...figures, ...(await useGrant(world)) };
   } finally {
     await world.remove();
   }

@@ -19,14 +19,18 @@ export class UntimedClients {
 
   public constructor(private readonly login: Login) {
     setMaxListeners(0, this.abandoned.signal);
-    for (let i = 0; i < WORKERS; i++) { void this.work(); }
+    for (let i = 0; i < WORKERS; i++) {
+      void this.work();
+    }
     void this.visit();
   }
 
   /** Stops the clients. Throws a Broken error if some get neither an answer nor an error in that time. */
   public async finish(seconds: number): Promise<{ untimedConnections: number; hung: number }> {
     this.stopped = true;
-    for (const end = Date.now() + seconds * 1000; this.open > 0 && Date.now() < end;) { await sleep(100); }
+    for (const end = Date.now() + seconds * 1000; this.open > 0 && Date.now() < end;) {
+      await sleep(100);
+    }
     const hung = this.open;
     this.abandon();
     expected(hung === 0, `${hung} of ${this.connections} connections without a timeout hang`);
@@ -38,12 +42,16 @@ export class UntimedClients {
     this.abandoned.abort();
   }
 
-  private get running(): boolean { return !this.stopped && Date.now() < this.end; }
+  private get running(): boolean {
+    return !this.stopped && Date.now() < this.end;
+  }
 
   private async work(): Promise<void> {
     while (this.running) {
       await this.connected(async (connection) => {
-        while (this.running) { await connection.send('PING').then(() => sleep(50)); }
+        while (this.running) {
+          await connection.send('PING').then(() => sleep(50));
+        }
       });
       await sleep(100);
     }

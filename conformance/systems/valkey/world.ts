@@ -12,7 +12,9 @@ import { isReady } from '../../harness/kubernetes/status';
 /** A time limit that also holds on a busy machine. */
 export const PATIENCE_SECONDS = 240;
 
-export const SERVER_PORT = 6379, PROXY_PORT = 6380, SENTINEL_PORT = 26379;
+export const SERVER_PORT = 6379,
+  PROXY_PORT = 6380,
+  SENTINEL_PORT = 26379;
 
 /** An intentional defect of the manifests. */
 export type Defect = (objects: KubeObject[]) => KubeObject[];
@@ -24,15 +26,27 @@ export class ValkeyWorld {
   private readonly writers: Writer[] = [];
   private readonly untimed: UntimedClients[] = [];
 
-  public constructor(public readonly cluster: LocalCluster, public declaration: ValkeyDeclaration, private readonly defects: Defect[] = []) {
+  public constructor(
+    public readonly cluster: LocalCluster,
+    public declaration: ValkeyDeclaration,
+    private readonly defects: Defect[] = [],
+  ) {
     this.api = cluster.api;
     this.namespace = declaration.namespace;
-    this.servers = { apiVersion: 'v1', kind: 'Pod', namespace: this.namespace, labels: `app.kubernetes.io/instance=${CLUSTER},app.kubernetes.io/component=server` };
+    this.servers = {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      namespace: this.namespace,
+      labels: `app.kubernetes.io/instance=${CLUSTER},app.kubernetes.io/component=server`,
+    };
   }
 
   public async apply(changes: Partial<ValkeyDeclaration> = {}): Promise<void> {
     this.declaration = { ...this.declaration, ...changes };
-    await this.api.applyAll([namespaceOf(this.namespace), ...this.defects.reduce((objects, defect) => defect(objects), declare(this.declaration))]);
+    await this.api.applyAll([
+      namespaceOf(this.namespace),
+      ...this.defects.reduce((objects, defect) => defect(objects), declare(this.declaration)),
+    ]);
   }
 
   public async remove(): Promise<void> {
@@ -43,13 +57,36 @@ export class ValkeyWorld {
 
   /** Waits until all pods have the newest template and are Ready, and the primary has all replicas. Returns the pods. */
   public async settled(): Promise<KubeObject[]> {
-    const { api, namespace, declaration: { replicas } } = this;
+    const {
+      api,
+      namespace,
+      declaration: { replicas },
+    } = this;
     try {
-      await api.until(`${SERVERS} is rolled out`, { apiVersion: 'apps/v1', kind: 'StatefulSet', namespace }, (sets) => sets.some(({ metadata, status }) =>
-        metadata.name === SERVERS && status.observedGeneration === metadata.generation && status.replicas === replicas
-        && status.updatedReplicas === replicas && status.readyReplicas === replicas), PATIENCE_SECONDS);
-      await this.eventually('the primary has all replicas', async () => (await this.info()).match(/state=online/g)?.length === replicas - 1 || replicas === 1);
-      return await api.until('all servers are Ready', this.servers, (pods) => pods.length === replicas && pods.every(isReady), PATIENCE_SECONDS);
+      await api.until(
+        `${SERVERS} is rolled out`,
+        { apiVersion: 'apps/v1', kind: 'StatefulSet', namespace },
+        (sets) =>
+          sets.some(
+            ({ metadata, status }) =>
+              metadata.name === SERVERS &&
+              status.observedGeneration === metadata.generation &&
+              status.replicas === replicas &&
+              status.updatedReplicas === replicas &&
+              status.readyReplicas === replicas,
+          ),
+        PATIENCE_SECONDS,
+      );
+      await this.eventually(
+        'the primary has all replicas',
+        async () => (await this.info()).match(/state=online/g)?.length === replicas - 1 || replicas === 1,
+      );
+      return await api.until(
+        'all servers are Ready',
+        this.servers,
+        (pods) => pods.length === replicas && pods.every(isReady),
+        PATIENCE_SECONDS,
+      );
     } catch (failed) {
       throw new Error(`${(failed as Error).message}\n${await this.logs()}`, { cause: failed });
     }
@@ -61,18 +98,30 @@ export class ValkeyWorld {
 
   /** Returns the pod to which the cluster's address leads. */
   public async primary(): Promise<KubeObject> {
-    const [, name] = await this.eventually('the address leads to a server', () => this.send('default', 'CONFIG', 'GET', 'replica-announce-ip')) as string[];
+    const [, name] = (await this.eventually('the address leads to a server', () =>
+      this.send('default', 'CONFIG', 'GET', 'replica-announce-ip'),
+    )) as string[];
     return (await this.pods()).find((pod) => name.startsWith(`${pod.metadata.name}.`))!;
   }
 
   /** Returns the login of a user at the Service, or at a port of a pod. */
   public async login(user: string, at?: { pod: KubeObject; port: number }): Promise<Login> {
     const { api, namespace } = this;
-    const read = async (secret: string, key: string) => Buffer.from((await api.get('v1', 'Secret', secret, namespace))!.data[key], 'base64').toString();
+    const read = async (secret: string, key: string) =>
+      Buffer.from((await api.get('v1', 'Secret', secret, namespace))!.data[key], 'base64').toString();
     const place = at
       ? { address: at.pod.status.podIP, port: at.port, host: `${at.pod.metadata.name}.${SERVERS}.${namespace}.svc` }
-      : { address: (await api.get('v1', 'Service', CLUSTER, namespace))!.spec.clusterIP, port: SERVER_PORT, host: `${CLUSTER}.${namespace}.svc` };
-    return { ...place, user, ca: await read(`${SERVERS}-tls`, 'ca.crt'), password: await read(`${CLUSTER}-${user === 'default' ? 'admin' : user}-password`, 'password') };
+      : {
+          address: (await api.get('v1', 'Service', CLUSTER, namespace))!.spec.clusterIP,
+          port: SERVER_PORT,
+          host: `${CLUSTER}.${namespace}.svc`,
+        };
+    return {
+      ...place,
+      user,
+      ca: await read(`${SERVERS}-tls`, 'ca.crt'),
+      password: await read(`${CLUSTER}-${user === 'default' ? 'admin' : user}-password`, 'password'),
+    };
   }
 
   /** Sends one command to the Service as a user, or with a login. */
@@ -82,7 +131,9 @@ export class ValkeyWorld {
   }
 
   /** Returns INFO of the primary. */
-  public async info(): Promise<string> { return String(await this.send('default', 'INFO')); }
+  public async info(): Promise<string> {
+    return String(await this.send('default', 'INFO'));
+  }
 
   /** Starts a writer with the user of the grant, and waits for its first writes. */
   public async writer(at?: { pod: KubeObject; port: number }): Promise<Writer> {
@@ -105,23 +156,32 @@ export class ValkeyWorld {
       let reason = 'false';
       try {
         const outcome = await attempt();
-        if (outcome !== false) { return outcome; }
+        if (outcome !== false) {
+          return outcome;
+        }
       } catch (failed) {
         reason = String(failed);
       }
-      if (Date.now() > end) { throw new Error(`not in ${PATIENCE_SECONDS} s: ${what} (${reason})`); }
+      if (Date.now() > end) {
+        throw new Error(`not in ${PATIENCE_SECONDS} s: ${what} (${reason})`);
+      }
     }
   }
 
   /** Makes the kubelets update the mounted files now. They would do it within about a minute. */
   public async refreshMounts(): Promise<void> {
-    for (const pod of await this.pods()) { await this.api.patch(pod, { metadata: { annotations: { 'conformance/refreshed': String(Date.now()) } } }); }
+    for (const pod of await this.pods()) {
+      await this.api.patch(pod, { metadata: { annotations: { 'conformance/refreshed': String(Date.now()) } } });
+    }
   }
 
   /** The last lines of all containers, for errors. */
   public async logs(): Promise<string> {
-    const containers = (await this.pods()).flatMap((pod) => (pod.spec.containers as { name: string }[]).map(({ name }) => [pod.metadata.name, name]));
-    const tail = async ([pod, name]: string[]) => `${pod} ${name}:\n${(await this.api.logs(this.namespace, pod, name).catch(String)).split('\n').slice(-15).join('\n')}`;
+    const containers = (await this.pods()).flatMap((pod) =>
+      (pod.spec.containers as { name: string }[]).map(({ name }) => [pod.metadata.name, name]),
+    );
+    const tail = async ([pod, name]: string[]) =>
+      `${pod} ${name}:\n${(await this.api.logs(this.namespace, pod, name).catch(String)).split('\n').slice(-15).join('\n')}`;
     return (await Promise.all(containers.map(tail))).join('\n');
   }
 }

@@ -14,7 +14,10 @@ export class Writer {
   private lastError = 'none';
   private stopped = false;
 
-  public constructor(private readonly login: Login, public readonly key: string) {
+  public constructor(
+    private readonly login: Login,
+    public readonly key: string,
+  ) {
     this.ended = this.write();
   }
 
@@ -25,13 +28,17 @@ export class Writer {
   }
 
   /** The time of the last acknowledgement. */
-  public get last(): number { return [...this.acknowledged.values()].at(-1) ?? this.began; }
+  public get last(): number {
+    return [...this.acknowledged.values()].at(-1) ?? this.began;
+  }
 
   /** Waits for further acknowledgements. Throws a Broken error if they take longer. */
   public async goesOn(seconds: number): Promise<void> {
     const wanted = this.acknowledged.size + 100;
     for (const end = Date.now() + seconds * 1000; this.acknowledged.size < wanted; await sleep(100)) {
-      if (Date.now() > end) { throw new Broken(`writes did not continue in ${seconds} s; last error: ${this.lastError}`); }
+      if (Date.now() > end) {
+        throw new Broken(`writes did not continue in ${seconds} s; last error: ${this.lastError}`);
+      }
     }
   }
 

@@ -15,7 +15,9 @@ import * as valkey from '../../systems/valkey/taking-over';
 const record = recorder('taken-over', false);
 let cluster: LocalCluster;
 
-beforeAll(async () => { cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!); });
+beforeAll(async () => {
+  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
+});
 afterAll(() => cluster?.api.close());
 
 describe('an installation of 622ad5b keeps its data and passwords:', () => {
@@ -33,5 +35,6 @@ describe('an installation of 622ad5b keeps its data and passwords:', () => {
 
   test('Valkey with volumes', () => record('valkey-volumes', () => valkey.takeOver(cluster, valkey.RELEASED_STORE)));
 
-  test('Cassandra', () => withWorld(cluster, cassandra.TAKEN_OVER, [], (world) => record('cassandra', () => cassandra.takeOver(world))));
+  test('Cassandra', () =>
+    withWorld(cluster, cassandra.TAKEN_OVER, [], (world) => record('cassandra', () => cassandra.takeOver(world))));
 });

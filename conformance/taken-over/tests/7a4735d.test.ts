@@ -1,7 +1,13 @@
 // Updates clusters of the library's first release with the current manifests.
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { recorder } from '../../harness/record';
-import { installReleased, interrupt, takeOver, takeOverAndPrune, topicsAsDeclared } from '../../systems/kafka/experiments/taking-over';
+import {
+  installReleased,
+  interrupt,
+  takeOver,
+  takeOverAndPrune,
+  topicsAsDeclared,
+} from '../../systems/kafka/experiments/taking-over';
 import { TAKEN_OVER } from '../../systems/kafka/released';
 import { KafkaWorld } from '../../systems/kafka/world';
 
@@ -18,7 +24,9 @@ afterAll(() => {
 describe('a cluster of the first release, updated without pruning,', () => {
   const record = recorder('taken-over', true);
   let world: KafkaWorld;
-  beforeAll(() => { world = new KafkaWorld(cluster.api, TAKEN_OVER); });
+  beforeAll(() => {
+    world = new KafkaWorld(cluster.api, TAKEN_OVER);
+  });
   afterAll(() => world?.remove());
 
   test('is installed', async () => {
@@ -38,7 +46,9 @@ describe('a cluster of the first release, updated without pruning,', () => {
 describe('a cluster of the first release, updated with pruning,', () => {
   const record = recorder('taken-over', true);
   let world: KafkaWorld;
-  beforeAll(() => { world = new KafkaWorld(cluster.api, TAKEN_OVER); });
+  beforeAll(() => {
+    world = new KafkaWorld(cluster.api, TAKEN_OVER);
+  });
   afterAll(() => world?.remove());
 
   test('is installed', async () => {

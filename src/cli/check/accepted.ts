@@ -39,24 +39,50 @@ export function acceptedFor(folder: string, named?: string): Acceptance[] {
 }
 
 function checked(entry: unknown, place: string): Acceptance {
-  if (!isMap(entry)) return wrong(place, 'accepted finding', jsonText(entry), `a map with ${NEEDED.join(', ')}`, 'write "object: " before the object');
-  const unknown = Object.keys(entry).find((key) => !KEYS.includes(key));
-  if (unknown !== undefined) wrong(place, 'accepted finding', `the key ${unknown}`, KEYS.join(', '), 'correct or remove it');
-  for (const key of [...NEEDED, ...['field', 'folder'].filter((optional) => Object.hasOwn(entry, optional))]) {
-    if (typeof entry[key] !== 'string' || entry[key].trim() === '') wrong(place, key, entry[key] === undefined ? 'nothing' : jsonText(entry[key]), 'a text', `write ${key}: ${EXAMPLES[key]}`);
+  if (!isMap(entry)) {
+    return wrong(
+      place,
+      'accepted finding',
+      jsonText(entry),
+      `a map with ${NEEDED.join(', ')}`,
+      'write "object: " before the object',
+    );
   }
-  if (!RULES.some(({ id }) => id === entry.rule)) wrong(place, 'rule', `'${entry.rule}'`, 'the id of a rule', 'copy the id from the finding');
+  const unknown = Object.keys(entry).find((key) => !KEYS.includes(key));
+  if (unknown !== undefined) {
+    wrong(place, 'accepted finding', `the key ${unknown}`, KEYS.join(', '), 'correct or remove it');
+  }
+  for (const key of [...NEEDED, ...['field', 'folder'].filter((optional) => Object.hasOwn(entry, optional))]) {
+    if (typeof entry[key] !== 'string' || entry[key].trim() === '') {
+      wrong(
+        place,
+        key,
+        entry[key] === undefined ? 'nothing' : jsonText(entry[key]),
+        'a text',
+        `write ${key}: ${EXAMPLES[key]}`,
+      );
+    }
+  }
+  if (!RULES.some(({ id }) => id === entry.rule)) {
+    wrong(place, 'rule', `'${entry.rule}'`, 'the id of a rule', 'copy the id from the finding');
+  }
   return entry as unknown as Acceptance;
 }
 
 const EXAMPLES: Record<string, string> = {
-  object: 'StatefulSet shop/store', rule: 'change/claim-templates', reason: 'the claims were enlarged by hand', field: 'spec.replicas', folder: 'dist/prod',
+  object: 'StatefulSet shop/store',
+  rule: 'change/claim-templates',
+  reason: 'the claims were enlarged by hand',
+  field: 'spec.replicas',
+  folder: 'dist/prod',
 };
 
 export function accepts(entry: Acceptance, { object, rule, path, is, environments = [] }: Finding): boolean {
-  return entry.object === nameText(object)
-    && (entry.folder === undefined || environments.some((name) => `${name}${sep}`.startsWith(`${entry.folder}${sep}`)))
-    && entry.rule === rule
-    && (entry.field === undefined || entry.field === path)
-    && (!Object.hasOwn(entry, 'value') || same(entry.value, is));
+  return (
+    entry.object === nameText(object) &&
+    (entry.folder === undefined || environments.some((name) => `${name}${sep}`.startsWith(`${entry.folder}${sep}`))) &&
+    entry.rule === rule &&
+    (entry.field === undefined || entry.field === path) &&
+    (!Object.hasOwn(entry, 'value') || same(entry.value, is))
+  );
 }

@@ -37,12 +37,18 @@ const byTag: Derived = ({ image, reference }) => {
   return tag === 'latest' ? 'Always' : 'IfNotPresent';
 };
 
-const onHostNetwork: Derived = ({ containerPort }, object) => at(templateOf(object), 'spec', 'hostNetwork') === true ? containerPort : 0;
+const onHostNetwork: Derived = ({ containerPort }, object) =>
+  at(templateOf(object), 'spec', 'hostNetwork') === true ? containerPort : 0;
 
 const HTTP_GET: Defaults = { path: '/', scheme: 'HTTP' };
 const FIELD_REF: Defaults = { 'fieldRef.apiVersion': 'v1', 'resourceFieldRef.divisor': '0' };
 const PROBE: Defaults = {
-  failureThreshold: 3, initialDelaySeconds: 0, periodSeconds: 10, successThreshold: 1, timeoutSeconds: 1, ...under('httpGet', HTTP_GET),
+  failureThreshold: 3,
+  initialDelaySeconds: 0,
+  periodSeconds: 10,
+  successThreshold: 1,
+  timeoutSeconds: 1,
+  ...under('httpGet', HTTP_GET),
 };
 
 const CONTAINER: Defaults = {
@@ -104,7 +110,7 @@ const POD_TEMPLATE: Defaults = {
 const RBAC = 'rbac.authorization.k8s.io';
 const BINDING: Defaults = {
   'roleRef.apiGroup': RBAC,
-  'subjects.*.apiGroup': (({ kind }) => kind === 'ServiceAccount' ? '' : RBAC) as Derived,
+  'subjects.*.apiGroup': (({ kind }) => (kind === 'ServiceAccount' ? '' : RBAC)) as Derived,
 };
 
 const WEBHOOK: Defaults = {
@@ -119,10 +125,15 @@ const WEBHOOK: Defaults = {
 };
 
 const MATCH_RESOURCES: Defaults = {
-  'excludeResourceRules.*.scope': '*', 'matchPolicy': 'Equivalent', 'namespaceSelector': {}, 'objectSelector': {}, 'resourceRules.*.scope': '*',
+  'excludeResourceRules.*.scope': '*',
+  'matchPolicy': 'Equivalent',
+  'namespaceSelector': {},
+  'objectSelector': {},
+  'resourceRules.*.scope': '*',
 };
 
-const isOutside = ({ type, externalIPs = [] }: Fields) => type === 'NodePort' || type === 'LoadBalancer' || externalIPs.length > 0;
+const isOutside = ({ type, externalIPs = [] }: Fields) =>
+  type === 'NodePort' || type === 'LoadBalancer' || externalIPs.length > 0;
 
 /** An object without labels gets the labels of its pods. */
 const ofTemplate: Derived = (_, object, key) => {
@@ -130,7 +141,7 @@ const ofTemplate: Derived = (_, object, key) => {
   return hasNone ? at(object, 'spec', 'template', 'metadata', 'labels', key) : undefined;
 };
 
-const base64 = (text: unknown) => typeof text === 'string' ? Buffer.from(text).toString('base64') : undefined;
+const base64 = (text: unknown) => (typeof text === 'string' ? Buffer.from(text).toString('base64') : undefined);
 
 /** Fields of every kind. Tools that apply manifests write the fields in the last rows. */
 export const EVERYWHERE: Defaults = {
@@ -149,7 +160,10 @@ export const EVERYWHERE: Defaults = {
 export const DEFAULTS: Record<string, Defaults> = {
   'ConfigMap': { data: {} },
   'Endpoints': { 'subsets.*.ports.*.protocol': 'TCP' },
-  'Namespace': { 'metadata.labels[kubernetes.io/metadata.name]': ((_, { metadata }) => metadata.name) as Derived, 'spec': ASSIGNED },
+  'Namespace': {
+    'metadata.labels[kubernetes.io/metadata.name]': ((_, { metadata }) => metadata.name) as Derived,
+    'spec': ASSIGNED,
+  },
   'PersistentVolume': {
     'metadata.annotations[pv.kubernetes.io/bound-by-controller]': ASSIGNED,
     'spec.claimRef': ASSIGNED,
@@ -157,10 +171,16 @@ export const DEFAULTS: Record<string, Defaults> = {
     'spec.volumeMode': 'Filesystem',
   },
   'PersistentVolumeClaim': {
-    ...Object.fromEntries([
-      'pv.kubernetes.io/bind-completed', 'pv.kubernetes.io/bound-by-controller', 'volume.beta.kubernetes.io/storage-provisioner',
-      'volume.kubernetes.io/selected-node', 'volume.kubernetes.io/storage-provisioner', 'volume.kubernetes.io/storage-resizer',
-    ].map((name) => [`metadata.annotations[${name}]`, ASSIGNED])),
+    ...Object.fromEntries(
+      [
+        'pv.kubernetes.io/bind-completed',
+        'pv.kubernetes.io/bound-by-controller',
+        'volume.beta.kubernetes.io/storage-provisioner',
+        'volume.kubernetes.io/selected-node',
+        'volume.kubernetes.io/storage-provisioner',
+        'volume.kubernetes.io/storage-resizer',
+      ].map((name) => [`metadata.annotations[${name}]`, ASSIGNED]),
+    ),
     ...under('spec', CLAIM_SPEC),
     'spec.storageClassName': ASSIGNED,
     'spec.volumeName': ASSIGNED,
@@ -184,17 +204,18 @@ export const DEFAULTS: Record<string, Defaults> = {
     'data': {},
     'data.*': ((_, { stringData }, key) => base64(at(stringData, key))) as Derived,
     'stringData': {},
-    'stringData.*': ((_, { data }, key) => at(data, key) === undefined ? undefined : Buffer.from(String(at(data, key)), 'base64').toString()) as Derived,
+    'stringData.*': ((_, { data }, key) =>
+      at(data, key) === undefined ? undefined : Buffer.from(String(at(data, key)), 'base64').toString()) as Derived,
     'type': 'Opaque',
   },
   'Service': {
-    'spec.allocateLoadBalancerNodePorts': (({ type }) => type === 'LoadBalancer' ? true : undefined) as Derived,
+    'spec.allocateLoadBalancerNodePorts': (({ type }) => (type === 'LoadBalancer' ? true : undefined)) as Derived,
     // a Service never becomes headless by default
     'spec.clusterIP': new Assigned('None'),
     'spec.clusterIPs': ASSIGNED,
-    'spec.externalTrafficPolicy': ((spec) => isOutside(spec) ? 'Cluster' : undefined) as Derived,
+    'spec.externalTrafficPolicy': ((spec) => (isOutside(spec) ? 'Cluster' : undefined)) as Derived,
     'spec.healthCheckNodePort': ASSIGNED,
-    'spec.internalTrafficPolicy': (({ type }) => type === 'ExternalName' ? undefined : 'Cluster') as Derived,
+    'spec.internalTrafficPolicy': (({ type }) => (type === 'ExternalName' ? undefined : 'Cluster')) as Derived,
     'spec.ipFamilies': ASSIGNED,
     'spec.ipFamilyPolicy': ASSIGNED,
     'spec.ports.*.nodePort': ASSIGNED,
@@ -202,12 +223,16 @@ export const DEFAULTS: Record<string, Defaults> = {
     'spec.ports.*.targetPort': (({ port }) => port) as Derived,
     'spec.publishNotReadyAddresses': false,
     'spec.sessionAffinity': 'None',
-    'spec.sessionAffinityConfig': (({ sessionAffinity }) => sessionAffinity === 'ClientIP' ? { clientIP: { timeoutSeconds: 10_800 } } : undefined) as Derived,
+    'spec.sessionAffinityConfig': (({ sessionAffinity }) =>
+      sessionAffinity === 'ClientIP' ? { clientIP: { timeoutSeconds: 10_800 } } : undefined) as Derived,
     'spec.type': 'ClusterIP',
   },
   'ServiceAccount': { secrets: ASSIGNED },
   'admissionregistration.k8s.io/MutatingWebhookConfiguration': under('webhooks.*', WEBHOOK),
-  'admissionregistration.k8s.io/ValidatingAdmissionPolicy': { 'spec.failurePolicy': 'Fail', ...under('spec.matchConstraints', MATCH_RESOURCES) },
+  'admissionregistration.k8s.io/ValidatingAdmissionPolicy': {
+    'spec.failurePolicy': 'Fail',
+    ...under('spec.matchConstraints', MATCH_RESOURCES),
+  },
   'admissionregistration.k8s.io/ValidatingAdmissionPolicyBinding': under('spec.matchResources', MATCH_RESOURCES),
   'admissionregistration.k8s.io/ValidatingWebhookConfiguration': under('webhooks.*', WEBHOOK),
   'apiextensions.k8s.io/CustomResourceDefinition': {
@@ -236,7 +261,7 @@ export const DEFAULTS: Record<string, Defaults> = {
     'spec.replicas': 1,
     'spec.revisionHistoryLimit': 10,
     'spec.strategy': {},
-    'spec.strategy.rollingUpdate': (({ type }) => type === 'Recreate' ? undefined : {}) as Derived,
+    'spec.strategy.rollingUpdate': (({ type }) => (type === 'Recreate' ? undefined : {})) as Derived,
     'spec.strategy.rollingUpdate.maxSurge': '25%',
     'spec.strategy.rollingUpdate.maxUnavailable': '25%',
     'spec.strategy.type': 'RollingUpdate',
@@ -267,10 +292,15 @@ export const DEFAULTS: Record<string, Defaults> = {
     'spec.behavior.scaleDown.policies': [{ type: 'Percent', value: 100, periodSeconds: 15 }],
     'spec.behavior.scaleDown.selectPolicy': 'Max',
     'spec.behavior.scaleUp': {},
-    'spec.behavior.scaleUp.policies': [{ type: 'Pods', value: 4, periodSeconds: 15 }, { type: 'Percent', value: 100, periodSeconds: 15 }],
+    'spec.behavior.scaleUp.policies': [
+      { type: 'Pods', value: 4, periodSeconds: 15 },
+      { type: 'Percent', value: 100, periodSeconds: 15 },
+    ],
     'spec.behavior.scaleUp.selectPolicy': 'Max',
     'spec.behavior.scaleUp.stabilizationWindowSeconds': 0,
-    'spec.metrics': [{ type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 80 } } }],
+    'spec.metrics': [
+      { type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 80 } } },
+    ],
     'spec.minReplicas': 1,
   },
   'batch/CronJob': {
@@ -282,18 +312,25 @@ export const DEFAULTS: Record<string, Defaults> = {
     ...under('spec.jobTemplate.spec.template', POD_TEMPLATE),
   },
   'batch/Job': {
-    'spec.backoffLimit': (({ backoffLimitPerIndex }) => backoffLimitPerIndex === undefined ? 6 : 2 ** 31 - 1) as Derived,
+    'spec.backoffLimit': (({ backoffLimitPerIndex }) =>
+      backoffLimitPerIndex === undefined ? 6 : 2 ** 31 - 1) as Derived,
     'spec.completionMode': 'NonIndexed',
-    'spec.completions': (({ parallelism }) => parallelism === undefined ? 1 : undefined) as Derived,
+    'spec.completions': (({ parallelism }) => (parallelism === undefined ? 1 : undefined)) as Derived,
     'spec.manualSelector': false,
     'spec.parallelism': 1,
     'spec.podFailurePolicy.rules.*.name': ASSIGNED,
     'spec.podFailurePolicy.rules.*.onPodConditions.*.status': 'True',
-    'spec.podReplacementPolicy': (({ podFailurePolicy }) => podFailurePolicy === undefined ? 'TerminatingOrFailed' : 'Failed') as Derived,
+    'spec.podReplacementPolicy': (({ podFailurePolicy }) =>
+      podFailurePolicy === undefined ? 'TerminatingOrFailed' : 'Failed') as Derived,
     'spec.selector': ASSIGNED,
     'spec.suspend': false,
-    ...Object.fromEntries(['metadata', 'spec.template.metadata'].flatMap((metadata) => (
-      ['batch.kubernetes.io/controller-uid', 'batch.kubernetes.io/job-name', 'controller-uid', 'job-name'].map((label) => [`${metadata}.labels[${label}]`, ASSIGNED])))),
+    ...Object.fromEntries(
+      ['metadata', 'spec.template.metadata'].flatMap((metadata) =>
+        ['batch.kubernetes.io/controller-uid', 'batch.kubernetes.io/job-name', 'controller-uid', 'job-name'].map(
+          (label) => [`${metadata}.labels[${label}]`, ASSIGNED],
+        ),
+      ),
+    ),
     'metadata.labels.*': ofTemplate,
     ...under('spec.template', POD_TEMPLATE),
   },
@@ -301,7 +338,7 @@ export const DEFAULTS: Record<string, Defaults> = {
   'networking.k8s.io/NetworkPolicy': {
     'spec.egress.*.ports.*.protocol': 'TCP',
     'spec.ingress.*.ports.*.protocol': 'TCP',
-    'spec.policyTypes': (({ egress = [] }) => egress.length > 0 ? ['Ingress', 'Egress'] : ['Ingress']) as Derived,
+    'spec.policyTypes': (({ egress = [] }) => (egress.length > 0 ? ['Ingress', 'Egress'] : ['Ingress'])) as Derived,
   },
   'rbac.authorization.k8s.io/ClusterRoleBinding': BINDING,
   'rbac.authorization.k8s.io/RoleBinding': BINDING,
@@ -314,5 +351,9 @@ export const DEFAULTS: Record<string, Defaults> = {
     'spec.storageCapacity': false,
     'spec.volumeLifecycleModes': ['Persistent'],
   },
-  'storage.k8s.io/StorageClass': { allowVolumeExpansion: false, reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate' },
+  'storage.k8s.io/StorageClass': {
+    allowVolumeExpansion: false,
+    reclaimPolicy: 'Delete',
+    volumeBindingMode: 'Immediate',
+  },
 };

@@ -53,9 +53,17 @@ const OPTIONS = {
 export function parseArguments(words: string[]): Arguments {
   const { options, positionals: folders } = parseCommandLine('check', OPTIONS, words);
   const [previous, isCommit] = [(options.previous ?? options.base)?.[0], options.base !== undefined];
-  if (previous === undefined) return refuse('no --previous', 'the folder with the previous manifests', 'write cdk8s-data check --previous <folder>, or --base <commit>');
+  if (previous === undefined) {
+    return refuse(
+      'no --previous',
+      'the folder with the previous manifests',
+      'write cdk8s-data check --previous <folder>, or --base <commit>',
+    );
+  }
   if (options.previous && isCommit) refuse('--previous and --base', 'one of them', 'remove the other');
-  if (folders.length > 1) refuse(`${folders.length} folders with new manifests: ${folders.join(', ')}`, 'one', 'remove the others');
+  if (folders.length > 1) {
+    refuse(`${folders.length} folders with new manifests: ${folders.join(', ')}`, 'one', 'remove the others');
+  }
   const next = folders[0] ?? (isCommit && !existsSync(SYNTHESIZED) ? '.' : SYNTHESIZED);
   const [strict, allowed, accepted] = [options.strict !== undefined, options.allow ?? [], options.accepted?.[0]];
   return { format: formatOf(options), strict, previous, isCommit, next, allowed, accepted };

@@ -15,9 +15,10 @@ export const PRESENT = 'present';
 function change(before: KubeObject | undefined, after: KubeObject | undefined): Change {
   const object = (after ?? before)!;
   const kind = kindOf(object);
-  const fields = before && after
-    ? differences(before, after).filter((field) => !isStoredAlike(before, after, field))
-    : [{ path: [], was: before && PRESENT, is: after && PRESENT }];
+  const fields =
+    before && after
+      ? differences(before, after).filter((field) => !isStoredAlike(before, after, field))
+      : [{ path: [], was: before && PRESENT, is: after && PRESENT }];
   return { name: nameOf(object), kind, before, after, differences: fields };
 }
 
@@ -25,9 +26,15 @@ function change(before: KubeObject | undefined, after: KubeObject | undefined): 
 export function worldOf(written: KubeObject[], rewritten: KubeObject[]): World {
   const [previous, next] = [namespaceAdded(written, rewritten), namespaceAdded(rewritten, written)];
   const [was, is] = [previous, next].map((objects) => new Map(objects.map((object) => [keyOf(object), object])));
-  const removed = [...was].filter(([key]) => !is.has(key)).sort(byKey).map(([, object]) => object)
+  const removed = [...was]
+    .filter(([key]) => !is.has(key))
+    .sort(byKey)
+    .map(([, object]) => object)
     .filter((object) => !isMadeByController(object, previous));
-  const added = [...is].filter(([key]) => !was.has(key)).sort(byKey).map(([, object]) => object);
+  const added = [...is]
+    .filter(([key]) => !was.has(key))
+    .sort(byKey)
+    .map(([, object]) => object);
   const tasks = indexed(added, (object) => [taskKey(object) ?? []].flat());
   const replaced = removed.flatMap((before) => {
     const [after] = tasks.get(taskKey(before) ?? '') ?? [];
@@ -35,7 +42,10 @@ export function worldOf(written: KubeObject[], rewritten: KubeObject[]): World {
   });
   const paired = new Set(replaced.flatMap(({ before, after }) => [before, after]));
   const changes = [
-    ...[...was].filter(([key]) => is.has(key)).sort(byKey).map(([key, before]) => change(before, is.get(key))),
+    ...[...was]
+      .filter(([key]) => is.has(key))
+      .sort(byKey)
+      .map(([key, before]) => change(before, is.get(key))),
     ...replaced,
     ...removed.filter((object) => !paired.has(object)).map((object) => change(object, undefined)),
     ...added.filter((object) => !paired.has(object)).map((object) => change(undefined, object)),

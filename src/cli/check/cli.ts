@@ -37,9 +37,25 @@ export function check(asked: Arguments): { exitCode: number; output(format: Form
     return [...new Map(notes.map((note) => [jsonText(note), note])).values()];
   };
   const formats = {
-    text: () => text(verdict, notesOf(remarksOf), is.skipped.map(({ file }) => file)),
-    json: () => json(verdict, previous, next, notesOf(({ notes }) => notes)),
-    markdown: () => markdown(verdict, next, notesOf(({ notes }) => notes)),
+    text: () =>
+      text(
+        verdict,
+        notesOf(remarksOf),
+        is.skipped.map(({ file }) => file),
+      ),
+    json: () =>
+      json(
+        verdict,
+        previous,
+        next,
+        notesOf(({ notes }) => notes),
+      ),
+    markdown: () =>
+      markdown(
+        verdict,
+        next,
+        notesOf(({ notes }) => notes),
+      ),
     github: () => github(verdict, strict),
   };
   return { exitCode: verdict.exitCode, output: (format) => formats[format]() };
@@ -47,7 +63,18 @@ export function check(asked: Arguments): { exitCode: number; output(format: Form
 
 /** A repository may have only charts or kustomizations that are not rendered. */
 export function refuseEmpty({ environments, skipped, notes, isRepository }: Side, folder: string): void {
-  if (environments.some(({ objects }) => objects.length > 0) || (isRepository && skipped.some(({ next }) => next !== undefined))) return;
+  if (
+    environments.some(({ objects }) => objects.length > 0) ||
+    (isRepository && skipped.some(({ next }) => next !== undefined))
+  ) {
+    return;
+  }
   const [passed] = notes.map((note) => `, but ${note.file}: ${note.text}`);
-  wrong(folder, 'new manifests', `no Kubernetes object${passed ?? ''}`, 'the synthesized manifests', 'run cdk8s synth first, or name the folder that it writes to');
+  wrong(
+    folder,
+    'new manifests',
+    `no Kubernetes object${passed ?? ''}`,
+    'the synthesized manifests',
+    'run cdk8s synth first, or name the folder that it writes to',
+  );
 }

@@ -32,10 +32,12 @@ export interface Finding {
 /** Compares two sets of manifests. The worst object comes first, and within each object the worst finding. */
 export function compare(previous: KubeObject[], next: KubeObject[]): Finding[] {
   const world = worldOf(previous, next);
-  return sorted(world.changes.flatMap((change, i) => {
-    progress('judging change', i, world.changes.length);
-    return judge(change, world);
-  }));
+  return sorted(
+    world.changes.flatMap((change, i) => {
+      progress('judging change', i, world.changes.length);
+      return judge(change, world);
+    }),
+  );
 }
 
 /** Judges the differences of an object. The first rule that recognizes a difference judges it. */
@@ -45,7 +47,13 @@ export function judge(change: Change, world: World, rules: RuleDefinition[] = RU
     const { used, left } = assign(rule.judge(change, open, world), open);
     open = left;
     return used.map(({ path, was, is, todo, judged = true }): Finding => ({
-      object: change.name, path: pathText(path), class: rule.class, rule: rule.id, ...shown(change, path, { was, is }), todo, judged,
+      object: change.name,
+      path: pathText(path),
+      class: rule.class,
+      rule: rule.id,
+      ...shown(change, path, { was, is }),
+      todo,
+      judged,
     }));
   });
 }
@@ -53,20 +61,30 @@ export function judge(change: Change, world: World, rules: RuleDefinition[] = RU
 const HIDDEN = '(hidden)';
 
 /** Hides the values of Secrets. */
-function shown({ kind }: Change, path: Path, { was, is }: { was?: unknown; is?: unknown }): Pick<Difference, 'is' | 'was'> {
-  const hide = (value: unknown) => kind === 'Secret' && ['data', 'stringData'].includes(path[0]) && value !== undefined ? HIDDEN : value;
+function shown(
+  { kind }: Change,
+  path: Path,
+  { was, is }: { was?: unknown; is?: unknown },
+): Pick<Difference, 'is' | 'was'> {
+  const hide = (value: unknown) =>
+    kind === 'Secret' && ['data', 'stringData'].includes(path[0]) && value !== undefined ? HIDDEN : value;
   return { was: hide(was), is: hide(is) };
 }
 
 export function sorted(findings: Finding[]): Finding[] {
   const worst = new Map<string, number>();
-  for (const { object, class: of } of findings) worst.set(id(object), Math.max(badness(of), worst.get(id(object)) ?? 0));
+  for (const { object, class: of } of findings) {
+    worst.set(id(object), Math.max(badness(of), worst.get(id(object)) ?? 0));
+  }
   const order = RULES.map(({ id: rule }) => rule);
-  return findings.sort((a, b) => worst.get(id(b.object))! - worst.get(id(a.object))!
-    || compareText(id(a.object), id(b.object))
-    || badness(b.class) - badness(a.class)
-    || order.indexOf(a.rule) - order.indexOf(b.rule)
-    || compareText(a.path, b.path));
+  return findings.sort(
+    (a, b) =>
+      worst.get(id(b.object))! - worst.get(id(a.object))! ||
+      compareText(id(a.object), id(b.object)) ||
+      badness(b.class) - badness(a.class) ||
+      order.indexOf(a.rule) - order.indexOf(b.rule) ||
+      compareText(a.path, b.path),
+  );
 }
 
 function id(name: ObjectName): string {

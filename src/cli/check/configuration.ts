@@ -13,10 +13,17 @@ const RUNS = ['batch/CronJob', 'batch/Job'];
 
 /** Returns the changed data of a ConfigMap or a Secret. */
 export function contentFields({ kind, before, after }: Change, open: Difference[]): Difference[] {
-  return ['ConfigMap', 'Secret'].includes(kind) && before && after ? CONTENT.flatMap((field) => under(open, [field])) : [];
+  return ['ConfigMap', 'Secret'].includes(kind) && before && after
+    ? CONTENT.flatMap((field) => under(open, [field]))
+    : [];
 }
 
-const changesByName = once((world) => indexed(world.changes.filter(({ after }) => after), ({ after }) => [keyOf(after!)]));
+const changesByName = once((world) =>
+  indexed(
+    world.changes.filter(({ after }) => after),
+    ({ after }) => [keyOf(after!)],
+  ),
+);
 
 /**
  * Returns the existing workloads that read the object, separated by whether the same change restarts their pods. Jobs are omitted, because

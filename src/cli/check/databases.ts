@@ -32,14 +32,17 @@ export function refusedSteps(before: KubeObject, after: KubeObject): RefusedStep
   return databasesIn(after).flatMap((is) => {
     const was = former.find(({ path, system }) => path.join('\n') === is.path.join('\n') && system === is.system);
     const objections = was && Object.hasOwn(TRANSITIONS, is.system) ? TRANSITIONS[is.system](was, is) : [];
-    return was && objections.length > 0 ? [{ path: is.path, objections: objections.map((one) => byOperator(one, was, is)) }] : [];
+    return was && objections.length > 0
+      ? [{ path: is.path, objections: objections.map((one) => byOperator(one, was, is)) }]
+      : [];
   });
 }
 
 /** Returns the images of a custom resource that get another C library, if their database depends on it. */
 export function otherLibraries({ before, after }: Change): { path: Path; todo?: string }[] {
   if (!before || !after || isOurs(after)) return [];
-  return databasesIn(after).filter(({ system }) => SYSTEMS.some(({ engine, data }) => engine === system && data.sortsByLibrary))
+  return databasesIn(after)
+    .filter(({ system }) => SYSTEMS.some(({ engine, data }) => engine === system && data.sortsByLibrary))
     .filter(({ path }) => at(before, ...path) !== undefined)
     .map(({ path }) => ({ path, todo: libraryProblem(imageOf(at(before, ...path)), imageOf(at(after, ...path))) }));
 }
@@ -47,14 +50,17 @@ export function otherLibraries({ before, after }: Change): { path: Path; todo?: 
 /** Replaces the general advice by that of the operator if the operator upgrades the data. No operator downgrades it. */
 function byOperator(objection: Objection, was: Database, is: Database): Objection {
   const isUpgrade = Number.parseFloat(is.version) > Number.parseFloat(was.version);
-  return isUpgrade && is.upgrade !== undefined ? { ...objection, expected: 'a planned upgrade to another major version', change: is.upgrade } : objection;
+  return isUpgrade && is.upgrade !== undefined
+    ? { ...objection, expected: 'a planned upgrade to another major version', change: is.upgrade }
+    : objection;
 }
 
 function databasesIn(object: KubeObject): Database[] {
   const fields = Object.hasOwn(DATABASE_FIELDS, kindOf(object)) ? DATABASE_FIELDS[kindOf(object)] : [];
   return fields.flatMap(({ path, system, upgrade }): Database[] => {
     const value = at(object, ...pathOf(path));
-    const found = system === undefined ? databaseOf(value) : value === undefined ? undefined : { system, version: String(value) };
+    const found =
+      system === undefined ? databaseOf(value) : value === undefined ? undefined : { system, version: String(value) };
     return found ? [{ ...found, path: pathOf(path), upgrade }] : [];
   });
 }

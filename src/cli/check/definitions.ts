@@ -19,11 +19,13 @@ export function versionPath({ name }: Fields): Path {
 /** Returns the places where a version that is in use before and after the change has a narrower schema than before. */
 export function narrowerIn(before: KubeObject, after: KubeObject): NarrowerSchema[] {
   const isUsed = (version: Fields) => version.served !== false || version.storage === true;
-  return versionsOf(after).filter(isUsed).flatMap((version) => {
-    const former = versionsOf(before).find((other) => other.name === version.name && isUsed(other));
-    const path = [...versionPath(version), ...SCHEMA];
-    return former ? narrowerThan(former, version).map((one) => ({ ...one, path: [...path, ...one.path] })) : [];
-  });
+  return versionsOf(after)
+    .filter(isUsed)
+    .flatMap((version) => {
+      const former = versionsOf(before).find((other) => other.name === version.name && isUsed(other));
+      const path = [...versionPath(version), ...SCHEMA];
+      return former ? narrowerThan(former, version).map((one) => ({ ...one, path: [...path, ...one.path] })) : [];
+    });
 }
 
 /** Returns the places where the schema of one version is narrower than that of the other. */

@@ -11,8 +11,15 @@ export interface Difference {
 /** Fields that the API server or a tool writes. Objects that were read from a cluster have them. */
 const NOT_OURS: Path[] = [
   ['status'],
-  ...['creationTimestamp', 'generation', 'managedFields', 'resourceVersion', 'selfLink', 'uid'].map((field) => ['metadata', field]),
-  ...['kubectl.kubernetes.io/last-applied-configuration', 'deployment.kubernetes.io/revision'].map((key) => ['metadata', 'annotations', key]),
+  ...['creationTimestamp', 'generation', 'managedFields', 'resourceVersion', 'selfLink', 'uid'].map((field) => [
+    'metadata',
+    field,
+  ]),
+  ...['kubectl.kubernetes.io/last-applied-configuration', 'deployment.kubernetes.io/revision'].map((key) => [
+    'metadata',
+    'annotations',
+    key,
+  ]),
 ];
 
 /** Maps for which empty and absent are equal, so each of their keys is compared as a separate field. */
@@ -51,7 +58,8 @@ function byName(list: unknown[]): Map<string, Fields> | undefined {
 }
 
 function inNamed(before: Map<string, Fields>, after: Map<string, Fields>, path: Path): Difference[] {
-  const inBoth = (names: Iterable<string>, others: Map<string, Fields>) => [...names].filter((name) => others.has(name));
+  const inBoth = (names: Iterable<string>, others: Map<string, Fields>) =>
+    [...names].filter((name) => others.has(name));
   const [was, is] = [inBoth(before.keys(), after), inBoth(after.keys(), before)];
   const names = [...new Set([...before.keys(), ...after.keys()])].sort();
   const within = names.flatMap((name) => differences(before.get(name), after.get(name), [...path, `[${name}]`]));

@@ -22,9 +22,13 @@ export function compareSides(sides: Sides): Finding[] {
   const changedFiles = changedFilesOf(sides);
   const findings = names.flatMap((name, i) => {
     progress('comparing environment', i, names.length);
-    const [previous, next] = [before, after].map((environments) => [...environments.get(name)?.values() ?? []]);
+    const [previous, next] = [before, after].map((environments) => [...(environments.get(name)?.values() ?? [])]);
     const place = locator(previous, next, sides, changedFiles);
-    return compare(previous, next).map((finding) => ({ ...finding, place: place(finding), ...names.length > 1 && { environments: [name || '.'] } }));
+    return compare(previous, next).map((finding) => ({
+      ...finding,
+      place: place(finding),
+      ...(names.length > 1 && { environments: [name || '.'] }),
+    }));
   });
   return sorted([...findings, ...compareSkipped(sides)]);
 }
@@ -32,12 +36,21 @@ export function compareSides(sides: Sides): Finding[] {
 /** The objects of a file that the other side can't read have not been added or removed. */
 function environmentsOf(side: Side, other: Side): Environments {
   const read = new Set(other.environments.flatMap(({ objects }) => objects.map((object) => fileOf(object, other))));
-  const unread = new Set(other.skipped.filter(({ next }) => next !== undefined)
-    .map(({ file }) => other.relative(file)).filter((file) => !read.has(file)));
-  return new Map(side.environments.map(({ name, objects, renderedFrom }) => {
-    const compared = renderedFrom === undefined && unread.size > 0 ? objects.filter((object) => !unread.has(fileOf(object, side))) : objects;
-    return [side.relative(name), new Map(compared.map((object) => [keyOf(object), object]))];
-  }));
+  const unread = new Set(
+    other.skipped
+      .filter(({ next }) => next !== undefined)
+      .map(({ file }) => other.relative(file))
+      .filter((file) => !read.has(file)),
+  );
+  return new Map(
+    side.environments.map(({ name, objects, renderedFrom }) => {
+      const compared =
+        renderedFrom === undefined && unread.size > 0
+          ? objects.filter((object) => !unread.has(fileOf(object, side)))
+          : objects;
+      return [side.relative(name), new Map(compared.map((object) => [keyOf(object), object]))];
+    }),
+  );
 }
 
 function fileOf(object: KubeObject, side: Side): string {
@@ -46,8 +59,10 @@ function fileOf(object: KubeObject, side: Side): string {
 
 /** An object that leaves one environment and enters another, as when a folder is renamed, is the same object. */
 function followMoves(before: Environments, after: Environments, { was, is }: Sides): void {
-  const onlyIn = (some: Environments, others: Environments) => [...some].flatMap(([name, objects]) =>
-    [...objects].filter(([key]) => !others.get(name)?.has(key)).map(([key, object]) => ({ name, key, object })));
+  const onlyIn = (some: Environments, others: Environments) =>
+    [...some].flatMap(([name, objects]) =>
+      [...objects].filter(([key]) => !others.get(name)?.has(key)).map(([key, object]) => ({ name, key, object })),
+    );
   const left = indexed(onlyIn(before, after), ({ key }) => [key]);
   for (const [key, entered] of indexed(onlyIn(after, before), (one) => [one.key])) {
     const sources = new Set(left.get(key));
@@ -72,19 +87,31 @@ function followMoves(before: Environments, after: Environments, { was, is }: Sid
 
 /** Returns the files of the new objects that differ from the previous files. */
 function changedFilesOf({ was, is }: Sides): Set<string> {
-  const textsOf = (side: Side) => new Map(side.environments.filter(({ renderedFrom }) => renderedFrom !== undefined)
-    .flatMap(({ objects }) => objects.flatMap(originsOf)).map(({ file }) => [side.relative(file.name), file.text]));
+  const textsOf = (side: Side) =>
+    new Map(
+      side.environments
+        .filter(({ renderedFrom }) => renderedFrom !== undefined)
+        .flatMap(({ objects }) => objects.flatMap(originsOf))
+        .map(({ file }) => [side.relative(file.name), file.text]),
+    );
   const previous = textsOf(was);
   return new Set([...textsOf(is)].filter(([file, text]) => previous.get(file) !== text).map(([file]) => file));
 }
 
 /** Returns the function that finds the place of a finding. Of the files of a rendered object, a changed one is preferred. */
 function locator(
-  previous: KubeObject[], next: KubeObject[], { was, is }: Sides, changedFiles: ReadonlySet<string>,
+  previous: KubeObject[],
+  next: KubeObject[],
+  { was, is }: Sides,
+  changedFiles: ReadonlySet<string>,
 ): (finding: Finding) => Place | undefined {
   const keysOf = ({ kind, namespace, name }: ObjectName) => [`${kind} ${namespace} ${name}`, `${kind} ${name}`];
   const [before, after] = [previous, next].map((objects) =>
-    indexed(objects, (object) => [...keysOf(nameOf(object)), `${nameOf(object).namespace} ${labelOf(object, INSTANCE_LABEL)}`]));
+    indexed(objects, (object) => [
+      ...keysOf(nameOf(object)),
+      `${nameOf(object).namespace} ${labelOf(object, INSTANCE_LABEL)}`,
+    ]),
+  );
   return ({ object: name, path }) => {
     // topics and users are named after their system: events/orders
     for (const key of [...keysOf(name), `${name.namespace} ${name.name.split('/')[0]}`]) {
@@ -100,15 +127,21 @@ function locator(
 }
 
 function compareSkipped({ was, is }: Sides): Finding[] {
-  const [before, after] = [was, is]
-    .map((side) => new Map(side.skipped.map((skipped) => [side.relative(skipped.file), { ...skipped, file: side.shown(skipped.file) }])));
+  const [before, after] = [was, is].map(
+    (side) =>
+      new Map(
+        side.skipped.map((skipped) => [side.relative(skipped.file), { ...skipped, file: side.shown(skipped.file) }]),
+      ),
+  );
   const readBefore = new Set(was.environments.flatMap(({ objects }) => objects.map((object) => fileOf(object, was))));
-  const [broken] = [...after].filter(([file, { error }]) => error && readBefore.has(file)).map(([, { error }]) => error);
+  const [broken] = [...after]
+    .filter(([file, { error }]) => error && readBefore.has(file))
+    .map(([, { error }]) => error);
   if (broken) throw broken;
   return [...new Set([...after.keys(), ...before.keys()])].flatMap((name) => {
     const [previous, next] = [before.get(name), after.get(name)];
     const { file, line } = (next ?? previous)!;
-    const [old, now] = [previous, next].map((skipped) => skipped ? [skippedFile(file, skipped)] : []);
+    const [old, now] = [previous, next].map((skipped) => (skipped ? [skippedFile(file, skipped)] : []));
     return compare(old, now).map((finding) => ({ ...finding, place: { file, line } }));
   });
 }

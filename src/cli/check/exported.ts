@@ -13,7 +13,14 @@ export function isExported(object: KubeObject): boolean {
   return at(object, 'metadata', 'uid') !== undefined || Boolean(at(object, 'metadata', 'resourceVersion'));
 }
 
-const MADE_KINDS = ['Endpoints', 'Event', 'apps/ControllerRevision', 'coordination.k8s.io/Lease', 'discovery.k8s.io/EndpointSlice', 'events.k8s.io/Event'];
+const MADE_KINDS = [
+  'Endpoints',
+  'Event',
+  'apps/ControllerRevision',
+  'coordination.k8s.io/Lease',
+  'discovery.k8s.io/EndpointSlice',
+  'events.k8s.io/Event',
+];
 /** Objects that exist in every namespace or cluster. */
 const MADE = ['ConfigMap kube-root-ca.crt', 'Namespace default', 'Service kubernetes', 'ServiceAccount default'];
 const MADE_SECRETS = ['helm.sh/release.v1', 'kubernetes.io/service-account-token'];
@@ -22,18 +29,25 @@ const MADE_SECRETS = ['helm.sh/release.v1', 'kubernetes.io/service-account-token
 export function isMadeByController(object: KubeObject, beside: readonly KubeObject[]): boolean {
   if (!isExported(object)) return false;
   const kind = kindOf(object);
-  return mapsOf(at(object, 'metadata', 'ownerReferences')).some(({ controller }) => controller === true)
-    || MADE_KINDS.includes(kind)
-    || MADE.includes(`${kind} ${nameOf(object).name}`)
-    || kind === 'Secret' && MADE_SECRETS.includes(at(object, 'type'))
-    || kind === 'PersistentVolume' && annotationOf(object, 'pv.kubernetes.io/provisioned-by') !== undefined
-    || kind === 'PersistentVolumeClaim' && isClaimOfSet(object, beside);
+  return (
+    mapsOf(at(object, 'metadata', 'ownerReferences')).some(({ controller }) => controller === true) ||
+    MADE_KINDS.includes(kind) ||
+    MADE.includes(`${kind} ${nameOf(object).name}`) ||
+    (kind === 'Secret' && MADE_SECRETS.includes(at(object, 'type'))) ||
+    (kind === 'PersistentVolume' && annotationOf(object, 'pv.kubernetes.io/provisioned-by') !== undefined) ||
+    (kind === 'PersistentVolumeClaim' && isClaimOfSet(object, beside))
+  );
 }
 
-const claimPrefixes = once((objects: readonly KubeObject[]) => new Set(objects.flatMap((set) => {
-  const { name, namespace } = nameOf(set);
-  return claimTemplatesOf(set).map((template) => `${namespace}/${at(template, 'metadata', 'name')}-${name}`);
-})));
+const claimPrefixes = once(
+  (objects: readonly KubeObject[]) =>
+    new Set(
+      objects.flatMap((set) => {
+        const { name, namespace } = nameOf(set);
+        return claimTemplatesOf(set).map((template) => `${namespace}/${at(template, 'metadata', 'name')}-${name}`);
+      }),
+    ),
+);
 
 /** The claims of a StatefulSet are named `<template>-<set>-<ordinal>`. */
 function isClaimOfSet(claim: KubeObject, beside: readonly KubeObject[]): boolean {
@@ -48,6 +62,12 @@ function isClaimOfSet(claim: KubeObject, beside: readonly KubeObject[]): boolean
 export function namespaceAdded(objects: KubeObject[], others: KubeObject[]): KubeObject[] {
   const namespaces = new Set(others.map((object) => nameOf(object).namespace).filter((name) => name !== undefined));
   const [namespace] = namespaces;
-  if (namespaces.size !== 1 || !others.every(isExported) || objects.some((object) => nameOf(object).namespace !== undefined)) return objects;
+  if (
+    namespaces.size !== 1 ||
+    !others.every(isExported) ||
+    objects.some((object) => nameOf(object).namespace !== undefined)
+  ) {
+    return objects;
+  }
   return objects.map((object) => ({ ...object, metadata: { ...object.metadata, namespace } }));
 }

@@ -11,22 +11,28 @@ import { someOf } from '../command/lines';
 
 /** Formats the verdict as annotations of GitHub Actions. Changes in place have none. */
 export function github(verdict: Verdict, strict: boolean): string {
-  const parts = partsOf(verdict.findings).flat().filter(([{ class: of, judged }]) => of !== ChangeClass.IN_PLACE || !judged);
-  const result = verdict.findings.length === 0 ? 'nothing changes' : `${countsText(verdict.findings)}\n${conclusionText(verdict)}`;
+  const parts = partsOf(verdict.findings)
+    .flat()
+    .filter(([{ class: of, judged }]) => of !== ChangeClass.IN_PLACE || !judged);
+  const result =
+    verdict.findings.length === 0 ? 'nothing changes' : `${countsText(verdict.findings)}\n${conclusionText(verdict)}`;
   return `${annotationsText(parts.map((part) => annotationOf(part, strict)))}${result}\n`;
 }
 
 function annotationOf(part: Part, strict: boolean): Annotation {
   const [finding] = part;
   const { object, environments, place, rule, todo } = finding;
-  const fields = isSkippedFile(object) ? ['a skipped file changed']
-    : part.map(({ path, was, is }) => path === '' ? is === PRESENT ? 'added' : 'removed' : `${path}: ${step(was, is)}`);
+  const fields = isSkippedFile(object)
+    ? ['a skipped file changed']
+    : part.map(({ path, was, is }) =>
+        path === '' ? (is === PRESENT ? 'added' : 'removed') : `${path}: ${step(was, is)}`,
+      );
   const name = `${nameText(object)}${environments ? ` in ${someOf(environments)}` : ''}`;
   return {
     level: levelOf(finding, strict),
     place,
     title: `${classText(finding)}${howLetThrough(finding)} (${rule})`,
-    text: [`${name}: ${someOf(fields)}`, ...todo === undefined ? [] : [todo]].join('\n'),
+    text: [`${name}: ${someOf(fields)}`, ...(todo === undefined ? [] : [todo])].join('\n'),
   };
 }
 

@@ -13,10 +13,22 @@ import { at } from '../../core/manifests/value';
 const FIELDS: Record<string, readonly string[]> = {
   // "A Deployment's rollout is triggered if and only if the Deployment's Pod template is changed":
   // https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#updating-a-deployment
-  'apps/Deployment': ['spec.minReadySeconds', 'spec.paused', 'spec.progressDeadlineSeconds', 'spec.replicas', 'spec.revisionHistoryLimit', 'spec.strategy'],
+  'apps/Deployment': [
+    'spec.minReadySeconds',
+    'spec.paused',
+    'spec.progressDeadlineSeconds',
+    'spec.replicas',
+    'spec.revisionHistoryLimit',
+    'spec.strategy',
+  ],
   'apps/ReplicaSet': ['spec.minReadySeconds'],
   // https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#update-strategies
-  'apps/StatefulSet': ['spec.minReadySeconds', 'spec.persistentVolumeClaimRetentionPolicy', 'spec.revisionHistoryLimit', 'spec.updateStrategy'],
+  'apps/StatefulSet': [
+    'spec.minReadySeconds',
+    'spec.persistentVolumeClaimRetentionPolicy',
+    'spec.revisionHistoryLimit',
+    'spec.updateStrategy',
+  ],
   // https://kubernetes.io/docs/tasks/manage-daemon/update-daemon-set/
   'apps/DaemonSet': ['spec.minReadySeconds', 'spec.revisionHistoryLimit', 'spec.updateStrategy'],
   // "the changes you make will apply to new Jobs": https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#modifying-a-cronjob
@@ -53,10 +65,24 @@ const ADDED: Record<string, readonly string[]> = {
  * Kinds whose labels and annotations no controller of Kubernetes acts on: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/.
  * Annotations of Services and Ingresses configure load balancers, those of ServiceAccounts cloud identities; labels of namespaces set pod security.
  */
-const LABELLED = ['Ingress', 'NetworkPolicy'].map((kind) => `networking.k8s.io/${kind}`).concat('PersistentVolumeClaim', 'Service', 'ServiceAccount');
+const LABELLED = ['Ingress', 'NetworkPolicy']
+  .map((kind) => `networking.k8s.io/${kind}`)
+  .concat('PersistentVolumeClaim', 'Service', 'ServiceAccount');
 const ANNOTATED = [
-  'ConfigMap', 'Secret', 'apps/DaemonSet', 'apps/Deployment', 'apps/ReplicaSet', 'apps/StatefulSet', 'autoscaling/HorizontalPodAutoscaler', 'batch/CronJob', 'batch/Job',
-  'policy/PodDisruptionBudget', 'rbac.authorization.k8s.io/ClusterRoleBinding', 'rbac.authorization.k8s.io/Role', 'rbac.authorization.k8s.io/RoleBinding', 'scheduling.k8s.io/PriorityClass',
+  'ConfigMap',
+  'Secret',
+  'apps/DaemonSet',
+  'apps/Deployment',
+  'apps/ReplicaSet',
+  'apps/StatefulSet',
+  'autoscaling/HorizontalPodAutoscaler',
+  'batch/CronJob',
+  'batch/Job',
+  'policy/PodDisruptionBudget',
+  'rbac.authorization.k8s.io/ClusterRoleBinding',
+  'rbac.authorization.k8s.io/Role',
+  'rbac.authorization.k8s.io/RoleBinding',
+  'scheduling.k8s.io/PriorityClass',
 ];
 
 /** Labels and annotations that are only informative, in all kinds. */
@@ -80,16 +106,24 @@ export function isHarmless({ kind, after }: Pick<Change, 'after' | 'kind'>, { pa
   if (top === 'apiVersion') return true;
   if (top === 'metadata' && key !== undefined && kind !== 'Pod') {
     if (map === 'labels') return [...LABELLED, ...ANNOTATED].includes(kind) || INFORMING.some((name) => name.test(key));
-    if (map === 'annotations') return ANNOTATED.includes(kind) && !isReplacing(key, is) || INFORMING.some((name) => name.test(key));
+    if (map === 'annotations') {
+      return (ANNOTATED.includes(kind) && !isReplacing(key, is)) || INFORMING.some((name) => name.test(key));
+    }
   }
-  const listed = (table: Record<string, readonly string[]>) => (Object.hasOwn(table, kind) ? table[kind] : []).some((field) => isUnder(path, field === '' ? [] : pathOf(field)));
-  return listed(FIELDS)
-    || was === undefined && listed(ADDED)
+  const listed = (table: Record<string, readonly string[]>) =>
+    (Object.hasOwn(table, kind) ? table[kind] : []).some((field) => isUnder(path, field === '' ? [] : pathOf(field)));
+  return (
+    listed(FIELDS) ||
+    (was === undefined && listed(ADDED)) ||
     // this library derives the rules from the pods of the system, so they change with each run of a stream processor
-    || kind === 'rbac.authorization.k8s.io/Role' && top === 'rules' && isOfSystem(after)
-    || kind === 'apiextensions.k8s.io/CustomResourceDefinition' && (isDescription(path) || was === undefined && isProperty(path))
+    (kind === 'rbac.authorization.k8s.io/Role' && top === 'rules' && isOfSystem(after)) ||
+    (kind === 'apiextensions.k8s.io/CustomResourceDefinition' &&
+      (isDescription(path) || (was === undefined && isProperty(path)))) ||
     // https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/: it changes the number of pods, and those of a Deployment hold no data
-    || kind === 'autoscaling/HorizontalPodAutoscaler' && top === 'spec' && at(after, 'spec', 'scaleTargetRef', 'kind') === 'Deployment';
+    (kind === 'autoscaling/HorizontalPodAutoscaler' &&
+      top === 'spec' &&
+      at(after, 'spec', 'scaleTargetRef', 'kind') === 'Deployment')
+  );
 }
 
 function isReplacing(key: string, value: unknown): boolean {

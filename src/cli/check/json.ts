@@ -7,27 +7,30 @@ const FORMAT = 1;
 
 /** Formats the verdict as JSON for programs. docs/commands/check.md describes the format. */
 export function json(verdict: Verdict, previous: string, next: string, notes: Note[]): string {
-  return `${jsonText({
-    format: FORMAT,
-    previous,
-    next,
-    exitCode: verdict.exitCode,
-    worst: verdict.worst ?? null,
-    findings: verdict.findings.map((finding) => ({
-      object: finding.object,
-      path: finding.path,
-      class: finding.class,
-      rule: finding.rule,
-      was: finding.was,
-      is: finding.is,
-      todo: finding.todo,
-      allowed: finding.allowed,
-      reason: finding.reason,
-      judged: finding.judged,
-      ...finding.place,
-      environments: finding.environments,
-    })),
-    notes,
-    warnings: verdict.needless,
-  }, 2)}\n`;
+  return `${jsonText(
+    {
+      format: FORMAT,
+      previous,
+      next,
+      exitCode: verdict.exitCode,
+      worst: verdict.worst ?? null,
+      findings: verdict.findings.map((finding) => ({
+        object: finding.object,
+        path: finding.path,
+        class: finding.class,
+        rule: finding.rule,
+        was: finding.was,
+        is: finding.is,
+        todo: finding.todo,
+        allowed: finding.allowed,
+        reason: finding.reason,
+        judged: finding.judged,
+        ...finding.place,
+        environments: finding.environments,
+      })),
+      notes,
+      warnings: verdict.needless,
+    },
+    2,
+  )}\n`;
 }

@@ -12,14 +12,20 @@ export function knownKind(object: KubeObject): KnownKind | undefined {
   return Object.hasOwn(KNOWN_KINDS, kind) ? KNOWN_KINDS[kind] : undefined;
 }
 
-const consequencesIn = once(({ previous, next }) => once(({ before, after, consequences }: Change) =>
-  after && (consequences ?? knownKind(after)?.consequences?.(before, after, { previous, next }))));
+const consequencesIn = once(({ previous, next }) =>
+  once(
+    ({ before, after, consequences }: Change) =>
+      after && (consequences ?? knownKind(after)?.consequences?.(before, after, { previous, next })),
+  ),
+);
 
 /** Returns the differences with the given effect, according to the operator of the object or to the system. */
 export function having(effect: Effect, change: Change, open: Change['differences'], world: World): Judgement[] {
   const told = (consequencesIn(world)(change) ?? []).filter((one) => one.effect === effect);
   return open.flatMap((field) => {
-    const todos = told.filter(({ path }) => isUnder(path, field.path) || isUnder(field.path, path)).map(({ todo }) => todo);
+    const todos = told
+      .filter(({ path }) => isUnder(path, field.path) || isUnder(field.path, path))
+      .map(({ todo }) => todo);
     return todos.length > 0 ? [{ ...field, todo: [...new Set(todos)].join('. ') }] : [];
   });
 }

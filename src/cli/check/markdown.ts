@@ -24,13 +24,21 @@ export function markdown(verdict: Verdict, folder: string, notes: Note[]): strin
   const parts = partsOf(findings).flat();
   const stopping = parts.filter(([finding]) => stops(finding.class) && !finding.allowed);
   const others = parts.filter((part) => !stopping.includes(part));
-  return [
-    `### ${code(folder)}: ${conclusionText(verdict)}`,
-    ...stopping.length > 0 ? [table(stopping)] : [],
-    ...others.length > 0 ? [`<details><summary>${countsText(others.flat())}</summary>`, table(others), '</details>'] : [],
-    ...needless.map(prose),
-    ...notes.length > 0 ? [`${count(notes.length, 'document')} not compared, or not as written: run the command without \`--markdown\` for the list.`] : [],
-  ].join('\n\n') + '\n';
+  return (
+    [
+      `### ${code(folder)}: ${conclusionText(verdict)}`,
+      ...(stopping.length > 0 ? [table(stopping)] : []),
+      ...(others.length > 0
+        ? [`<details><summary>${countsText(others.flat())}</summary>`, table(others), '</details>']
+        : []),
+      ...needless.map(prose),
+      ...(notes.length > 0
+        ? [
+            `${count(notes.length, 'document')} not compared, or not as written: run the command without \`--markdown\` for the list.`,
+          ]
+        : []),
+    ].join('\n\n') + '\n'
+  );
 }
 
 function table(parts: Part[]): string {
@@ -38,8 +46,12 @@ function table(parts: Part[]): string {
   return [
     '| class | object | change |',
     '| --- | --- | --- |',
-    ...parts.slice(0, MOST_ROWS).map((part) => `| ${classText(part[0])}${howLetThrough(part[0])} | ${objectText(part[0])} | ${changeText(part)} |`),
-    ...more > 0 ? [`| | | and ${more} more |`] : [],
+    ...parts
+      .slice(0, MOST_ROWS)
+      .map(
+        (part) => `| ${classText(part[0])}${howLetThrough(part[0])} | ${objectText(part[0])} | ${changeText(part)} |`,
+      ),
+    ...(more > 0 ? [`| | | and ${more} more |`] : []),
   ].join('\n');
 }
 
@@ -53,14 +65,14 @@ function changeText(part: Part): string {
   const more = part.length - MOST_FIELDS;
   return [
     ...part.slice(0, MOST_FIELDS).map(fieldText),
-    ...more > 0 ? [`and ${count(more, 'more field')}`] : [],
-    ...todo === undefined ? [] : [prose(todo)],
-    ...reason === undefined ? [] : [`accepted: ${prose(reason.trim())}`],
+    ...(more > 0 ? [`and ${count(more, 'more field')}`] : []),
+    ...(todo === undefined ? [] : [prose(todo)]),
+    ...(reason === undefined ? [] : [`accepted: ${prose(reason.trim())}`]),
     code(rule),
   ].join('<br>');
 }
 
 function fieldText({ object, path, was, is }: Judged): string {
   if (path !== '' && isSkippedFile(object)) return 'changed';
-  return path === '' ? is === PRESENT ? 'added' : 'removed' : code(`${path}: ${step(was, is)}`);
+  return path === '' ? (is === PRESENT ? 'added' : 'removed') : code(`${path}: ${step(was, is)}`);
 }

@@ -14,21 +14,30 @@ const ARGO_CD = 'argocd.argoproj.io/';
 const FLUX = 'kustomize.toolkit.fluxcd.io/';
 
 function listOf(object: KubeObject, annotation: string): string[] {
-  return (annotationOf(object, annotation) ?? '').split(',').map((word) => word.trim()).filter((word) => word !== '');
+  return (annotationOf(object, annotation) ?? '')
+    .split(',')
+    .map((word) => word.trim())
+    .filter((word) => word !== '');
 }
 
 /** Returns which tool deletes the object and creates it again, and when. Returns undefined if no tool does. */
 export function replacementOf(object: KubeObject): string | undefined {
   const sync = listOf(object, `${ARGO_CD}sync-options`);
-  if (sync.includes('Force=true') && sync.includes('Replace=true')) return 'Argo CD deletes it and creates it again at each sync';
-  if (isMarked(object, 'force', 'enabled')) return 'Flux deletes it and creates it again when an immutable field changes';
+  if (sync.includes('Force=true') && sync.includes('Replace=true')) {
+    return 'Argo CD deletes it and creates it again at each sync';
+  }
+  if (isMarked(object, 'force', 'enabled')) {
+    return 'Flux deletes it and creates it again when an immutable field changes';
+  }
   return hookReplacementOf(object);
 }
 
 /** Returns the same for objects that Helm or Argo CD runs as hooks, such as the Pods of `helm test`. */
 export function hookReplacementOf(object: KubeObject): string | undefined {
-  return hookOf(object, 'Argo CD', `${ARGO_CD}hook`, 'BeforeHookCreation', 'HookSucceeded')
-    ?? hookOf(object, 'Helm', 'helm.sh/hook', 'before-hook-creation', 'hook-succeeded');
+  return (
+    hookOf(object, 'Argo CD', `${ARGO_CD}hook`, 'BeforeHookCreation', 'HookSucceeded') ??
+    hookOf(object, 'Helm', 'helm.sh/hook', 'before-hook-creation', 'hook-succeeded')
+  );
 }
 
 /** Both tools delete a hook before they create it again, unless it has another policy. */
@@ -36,7 +45,9 @@ function hookOf(object: KubeObject, tool: string, mark: string, before: string, 
   if (listOf(object, mark).length === 0) return undefined;
   const policies = listOf(object, `${mark}-delete-policy`);
   if (policies.length === 0 || policies.includes(before)) return `${tool} deletes it before it runs the hook again`;
-  return policies.includes(succeeded) ? `${tool} deletes it when it has succeeded. Delete one that failed before the next release` : undefined;
+  return policies.includes(succeeded)
+    ? `${tool} deletes it when it has succeeded. Delete one that failed before the next release`
+    : undefined;
 }
 
 /** Flux reads labels as well as annotations. */
@@ -55,5 +66,8 @@ export function keeperOf(object: KubeObject, world: World): string | undefined {
 const usesArgoCd = once(({ previous, next }) => [...previous, ...next].some(isForArgoCd));
 
 function isForArgoCd(object: KubeObject): boolean {
-  return kindOf(object).startsWith('argoproj.io/Application') || Object.keys(mapOf(mapOf(object.metadata).annotations)).some((name) => name.startsWith(ARGO_CD));
+  return (
+    kindOf(object).startsWith('argoproj.io/Application') ||
+    Object.keys(mapOf(mapOf(object.metadata).annotations)).some((name) => name.startsWith(ARGO_CD))
+  );
 }

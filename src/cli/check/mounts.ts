@@ -17,18 +17,22 @@ export interface ClaimMount {
 /** Returns the mounts of claims in the containers of a workload. */
 export function claimMountsOf(workload: KubeObject): ClaimMount[] {
   const pod = at(templateOf(workload), 'spec');
-  const claims = new Map(mapsOf(at(pod, 'volumes')).map((volume) => [volume.name, at(volume, 'persistentVolumeClaim', 'claimName')]));
+  const claims = new Map(
+    mapsOf(at(pod, 'volumes')).map((volume) => [volume.name, at(volume, 'persistentVolumeClaim', 'claimName')]),
+  );
   for (const name of claimTemplatesOf(workload).map((claim) => at(claim, 'metadata', 'name'))) claims.set(name, name);
-  return mapsOf(at(pod, 'containers')).flatMap((container) => mapsOf(container.volumeMounts)
-    .filter(({ name }) => typeof claims.get(name) === 'string')
-    .map(({ name, mountPath, subPath, subPathExpr, readOnly }) => ({
-      container: String(container.name),
-      volume: String(name),
-      claim: claims.get(name),
-      mountPath: folderOf(mountPath),
-      subPath: folderOf(subPath || subPathExpr),
-      readOnly: readOnly === true,
-    })));
+  return mapsOf(at(pod, 'containers')).flatMap((container) =>
+    mapsOf(container.volumeMounts)
+      .filter(({ name }) => typeof claims.get(name) === 'string')
+      .map(({ name, mountPath, subPath, subPathExpr, readOnly }) => ({
+        container: String(container.name),
+        volume: String(name),
+        claim: claims.get(name),
+        mountPath: folderOf(mountPath),
+        subPath: folderOf(subPath || subPathExpr),
+        readOnly: readOnly === true,
+      })),
+  );
 }
 
 function folderOf(path: unknown): string {

@@ -9,8 +9,14 @@ export type Part = readonly [Judged, ...Judged[]];
 
 /** Groups the findings by object, and within an object by rule and instruction. The order is kept. */
 export function partsOf(findings: Judged[]): Part[][] {
-  return together(findings, ({ object, environments }) => `${object.apiVersion} ${nameText(object)} ${environments}`)
-    .map((ofObject) => together(ofObject, ({ rule, todo, path, judged, allowed, reason }) => jsonText([rule, todo, path === '', judged, allowed, reason])));
+  return together(
+    findings,
+    ({ object, environments }) => `${object.apiVersion} ${nameText(object)} ${environments}`,
+  ).map((ofObject) =>
+    together(ofObject, ({ rule, todo, path, judged, allowed, reason }) =>
+      jsonText([rule, todo, path === '', judged, allowed, reason]),
+    ),
+  );
 }
 
 function together(findings: readonly Judged[], kind: (finding: Judged) => string): Part[] {
@@ -19,5 +25,8 @@ function together(findings: readonly Judged[], kind: (finding: Judged) => string
 
 /** `dist/db.yaml:12, in dev, prod`. Empty if neither is known. */
 export function whereText({ place, environments }: Judged): string {
-  return [...place ? [`${place.file}:${place.line}`] : [], ...environments ? [`in ${someOf(environments)}`] : []].join(', ');
+  return [
+    ...(place ? [`${place.file}:${place.line}`] : []),
+    ...(environments ? [`in ${someOf(environments)}`] : []),
+  ].join(', ');
 }

@@ -5,11 +5,13 @@ export type Path = readonly string[];
 
 /** `spec.template.spec.containers[broker].image`, `metadata.annotations[cdk8s-data/files]`. */
 export function pathText(path: Path): string {
-  return path.map((step, i) => {
-    if (step.startsWith('[')) return step;
-    if (!/^[A-Za-z0-9_$-]+$/.test(step)) return `[${step}]`;
-    return i === 0 ? step : `.${step}`;
-  }).join('');
+  return path
+    .map((step, i) => {
+      if (step.startsWith('[')) return step;
+      if (!/^[A-Za-z0-9_$-]+$/.test(step)) return `[${step}]`;
+      return i === 0 ? step : `.${step}`;
+    })
+    .join('');
 }
 
 /** Parses a path in the form of the rules' tables: `spec.template`. */

@@ -8,10 +8,14 @@ import { at } from '../../core/manifests/value';
 export function rollsByItself(object: KubeObject): boolean {
   const spec = object.spec;
   switch (kindOf(object)) {
-    case 'apps/StatefulSet': return at(spec, 'updateStrategy', 'type') !== 'OnDelete' && partitionOf(object) < end(object);
-    case 'apps/DaemonSet': return at(spec, 'updateStrategy', 'type') !== 'OnDelete';
-    case 'apps/Deployment': return at(spec, 'paused') !== true;
-    default: return false;
+    case 'apps/StatefulSet':
+      return at(spec, 'updateStrategy', 'type') !== 'OnDelete' && partitionOf(object) < end(object);
+    case 'apps/DaemonSet':
+      return at(spec, 'updateStrategy', 'type') !== 'OnDelete';
+    case 'apps/Deployment':
+      return at(spec, 'paused') !== true;
+    default:
+      return false;
   }
 }
 

@@ -5,7 +5,11 @@ import { membersOf } from './suspension';
 import { Ordinals } from './workload';
 import { Change } from './world';
 import { annotationOf, KubeObject } from '../../core/manifests/kube-object';
-import { DRAINING_ANNOTATION, FULL_COPIES_ANNOTATION, RESTORES_STATE_ANNOTATION } from '../../render/builtin/remembered';
+import {
+  DRAINING_ANNOTATION,
+  FULL_COPIES_ANNOTATION,
+  RESTORES_STATE_ANNOTATION,
+} from '../../render/builtin/remembered';
 
 /** How the members of a StatefulSet change. */
 export interface Scaling {
@@ -28,13 +32,20 @@ export function scalingOf({ kind, before, after }: Change, open: Difference[]): 
   if (kind !== 'apps/StatefulSet' || !before || !after || fields.length === 0) return undefined;
   const [was, is] = [membersOf(before), membersOf(after)];
   const removed = without(was, is);
-  const draining = restoresState(before) || (hasFullCopies(before) && removed.length < was.count) ? removed : drainingOf(before);
-  return { fields, added: without(is, was), removed, undrained: removed.filter((ordinal) => !draining.includes(ordinal)) };
+  const draining =
+    restoresState(before) || (hasFullCopies(before) && removed.length < was.count) ? removed : drainingOf(before);
+  return {
+    fields,
+    added: without(is, was),
+    removed,
+    undrained: removed.filter((ordinal) => !draining.includes(ordinal)),
+  };
 }
 
 function without(these: Ordinals, those: Ordinals): number[] {
-  return Array.from({ length: Math.min(these.count, MOST_MEMBERS) }, (_, i) => these.first + i)
-    .filter((ordinal) => ordinal < those.first || ordinal >= those.first + those.count);
+  return Array.from({ length: Math.min(these.count, MOST_MEMBERS) }, (_, i) => these.first + i).filter(
+    (ordinal) => ordinal < those.first || ordinal >= those.first + those.count,
+  );
 }
 
 /** Whether each member holds all data, so that one remaining member is enough. */
@@ -50,7 +61,11 @@ export function restoresState(object: KubeObject | undefined): boolean {
 /** Returns the members that a manifest declares as draining. */
 export function drainingOf(object: KubeObject | undefined): number[] {
   const text = annotationOf(object, DRAINING_ANNOTATION) ?? '';
-  return text.split(',').map((ordinal) => ordinal.trim()).filter((ordinal) => /^\d+$/.test(ordinal)).map(Number);
+  return text
+    .split(',')
+    .map((ordinal) => ordinal.trim())
+    .filter((ordinal) => /^\d+$/.test(ordinal))
+    .map(Number);
 }
 
 /** `member 3`, `members 3, 4`, `members 3, 4, ... 9`. */

@@ -13,28 +13,40 @@ import { referenceTo } from '../survives/words';
 
 /** `/pgdata of claim orders`. */
 function placeText({ path, mount }: DataFolder): string {
-  return mount ? `${posix.join('/', mount.subPath, path.slice(mount.path.length)).replace(/(?<=.)\/$/, '')} of ${mount.identity}` : path;
+  return mount
+    ? `${posix.join('/', mount.subPath, path.slice(mount.path.length)).replace(/(?<=.)\/$/, '')} of ${mount.identity}`
+    : path;
 }
 
 /** Returns why the server starts without its data, and what to do. */
 export function lostFolder({ was, is }: ServerChange): string | undefined {
   const empty = `so the server of ${workloadText(is)} starts empty`;
   if (is.inMemory) return undefined;
-  if (is.pool.storage.value === 'pod') return `${is.pool.misplaced?.reason ?? 'no persistent volume holds the data'}, ${empty}: keep the folder and its mount`;
+  if (is.pool.storage.value === 'pod') {
+    return `${is.pool.misplaced?.reason ?? 'no persistent volume holds the data'}, ${empty}: keep the folder and its mount`;
+  }
   const [first] = was.data.folders;
   if (first && is.data.folders.length === 0) {
-    const isLeft = is.data.presumed === first.path && is.data.mount !== undefined && !`${is.data.mount.path}/`.startsWith(`${first.path}/`);
+    const isLeft =
+      is.data.presumed === first.path &&
+      is.data.mount !== undefined &&
+      !`${is.data.mount.path}/`.startsWith(`${first.path}/`);
     return isLeft ? `no volume is mounted at ${first.path} any more, ${empty}: keep the mount` : undefined;
   }
   const places = is.data.folders.filter(isKept).map(placeText);
   const left = was.data.folders.map(placeText).find((place) => !places.includes(place));
-  return left && `the data is in ${left}, but the server looks in ${places.join(' and ')}, ${empty}: keep the folder and its mount, or stop the server and move the data first`;
+  return (
+    left &&
+    `the data is in ${left}, but the server looks in ${places.join(' and ')}, ${empty}: keep the folder and its mount, or stop the server and move the data first`
+  );
 }
 
 /** Returns why it is not known whether the server finds its data. */
 export function folderDoubt({ was, is }: ServerChange): string | undefined {
   const placeOf = ({ data: { presumed, mount } }: Server) => [presumed, mount?.path, mount?.identity].join('\n');
-  if (is.inMemory || (was.data.folders.length > 0 && is.data.folders.length > 0) || placeOf(was) === placeOf(is)) return undefined;
+  if (is.inMemory || (was.data.folders.length > 0 && is.data.folders.length > 0) || placeOf(was) === placeOf(is)) {
+    return undefined;
+  }
   return `the manifests don't show in which folder the server of ${workloadText(is)} keeps its data: check that it still finds the data on ${was.data.mount?.identity}`;
 }
 
@@ -42,11 +54,17 @@ export function folderDoubt({ was, is }: ServerChange): string | undefined {
 export function folderFields(servers: ServerChange, change: Change, open: Difference[]): Difference[] {
   const { was, is } = servers;
   if (change.after !== is.pool.source) {
-    const settings = [was, is].flatMap(({ data }) => data.folders)
-      .map(({ field }) => field).filter(({ object }) => object === referenceTo(change.after!));
-    return contentFields(change, open).filter(({ path }) => path.length === 1 || settings.some((field) => field.path === path[1]));
+    const settings = [was, is]
+      .flatMap(({ data }) => data.folders)
+      .map(({ field }) => field)
+      .filter(({ object }) => object === referenceTo(change.after!));
+    return contentFields(change, open).filter(
+      ({ path }) => path.length === 1 || settings.some((field) => field.path === path[1]),
+    );
   }
-  const variables = is.system.data.folders.flatMap((folder) => folder.variables ?? []).map((name) => ['env', `[${name}]`]);
+  const variables = is.system.data.folders
+    .flatMap((folder) => folder.variables ?? [])
+    .map((name) => ['env', `[${name}]`]);
   const isWhole = ({ path }: Difference) => path[path.length - 1] === 'env';
   const direct = containerFields(servers, open, ...variables, ['volumeMounts'], ['command'], ['args']);
   const indirect = [

@@ -31,7 +31,10 @@ export function changedVariables({ was, is }: ServerChange, { previous, next }: 
 }
 
 /** A variable that ends in `_FILE` counts as the one without that ending. */
-function variablesOf({ system, container, pool: { source } }: Server, objects: readonly KubeObject[]): Map<string, Value> {
+function variablesOf(
+  { system, container, pool: { source } }: Server,
+  objects: readonly KubeObject[],
+): Map<string, Value> {
   const named = (kind: string, name: unknown) => inventoryOf(objects).named(kind, name, source);
   const entry = (kind: string, name: unknown, key: string): Value => {
     const holder = named(kind, name);
@@ -45,21 +48,48 @@ function variablesOf({ system, container, pool: { source } }: Server, objects: r
   for (const { name, value, valueFrom } of mapsOf(container.env)) {
     const reference = at(valueFrom, 'secretKeyRef') ?? at(valueFrom, 'configMapKeyRef');
     const kind = at(valueFrom, 'secretKeyRef') ? 'Secret' : 'ConfigMap';
-    values.set(textOf(name) ?? '', reference ? entry(kind, at(reference, 'name'), textOf(at(reference, 'key')) ?? '') : { text: textOf(value) ?? '' });
+    values.set(
+      textOf(name) ?? '',
+      reference
+        ? entry(kind, at(reference, 'name'), textOf(at(reference, 'key')) ?? '')
+        : { text: textOf(value) ?? '' },
+    );
   }
-  return new Map([...values].filter(([name]) => system.data.firstStart?.test(name)).map(([name, value]) => {
-    const secret = name.endsWith('_FILE') ? secretAt(value.text, container, source) : undefined;
-    return [name.replace(/_FILE$/, ''), secret === undefined ? value : entry('Secret', secret, posix.basename(value.text))];
-  }));
+  return new Map(
+    [...values]
+      .filter(([name]) => system.data.firstStart?.test(name))
+      .map(([name, value]) => {
+        const secret = name.endsWith('_FILE') ? secretAt(value.text, container, source) : undefined;
+        return [
+          name.replace(/_FILE$/, ''),
+          secret === undefined ? value : entry('Secret', secret, posix.basename(value.text)),
+        ];
+      }),
+  );
 }
 
 function secretAt(file: string, container: Fields, workload: KubeObject): string | undefined {
-  const mount = mapsOf(container.volumeMounts).find(({ mountPath }) => [file, posix.dirname(file)].includes((textOf(mountPath) ?? '').replace(/\/$/, '')));
-  return mount && textOf(at(mapsOf(podSpecOf(workload).volumes).find(({ name }) => name === mount.name), 'secret', 'secretName'));
+  const mount = mapsOf(container.volumeMounts).find(({ mountPath }) =>
+    [file, posix.dirname(file)].includes((textOf(mountPath) ?? '').replace(/\/$/, '')),
+  );
+  return (
+    mount &&
+    textOf(
+      at(
+        mapsOf(podSpecOf(workload).volumes).find(({ name }) => name === mount.name),
+        'secret',
+        'secretName',
+      ),
+    )
+  );
 }
 
 function entriesOf(holder: KubeObject | undefined): Map<string, string> {
-  const texts = (field: string) => Object.entries(mapOf(holder?.[field])).map(([key, value]): [string, string] => [key, textOf(value) ?? '']);
-  const decoded = ([key, text]: [string, string]): [string, string] => [key, holder?.kind === 'Secret' ? Buffer.from(text, 'base64').toString() : text];
+  const texts = (field: string) =>
+    Object.entries(mapOf(holder?.[field])).map(([key, value]): [string, string] => [key, textOf(value) ?? '']);
+  const decoded = ([key, text]: [string, string]): [string, string] => [
+    key,
+    holder?.kind === 'Secret' ? Buffer.from(text, 'base64').toString() : text,
+  ];
   return new Map([...texts('data').map(decoded), ...texts('stringData')]);
 }

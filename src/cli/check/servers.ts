@@ -31,12 +31,16 @@ export interface ServerChange {
 
 export const inventoryOf = once((objects: readonly KubeObject[]) => new Inventory(objects));
 
-const serversByWorkload = once((objects: readonly KubeObject[]) => once((workload: KubeObject): Server[] => {
-  const kind = kindOf(workload);
-  if (kind.startsWith('batch/') || (kind !== 'Pod' && !templatePath(kind))) return [];
-  const inventory = inventoryOf(objects);
-  return serversIn(templateOf(workload, inventory), inventory).filter((server): server is Server => server.data !== undefined);
-}));
+const serversByWorkload = once((objects: readonly KubeObject[]) =>
+  once((workload: KubeObject): Server[] => {
+    const kind = kindOf(workload);
+    if (kind.startsWith('batch/') || (kind !== 'Pod' && !templatePath(kind))) return [];
+    const inventory = inventoryOf(objects);
+    return serversIn(templateOf(workload, inventory), inventory).filter(
+      (server): server is Server => server.data !== undefined,
+    );
+  }),
+);
 
 /** Returns the servers of a workload among the objects. */
 export function serversOf(workload: KubeObject, objects: readonly KubeObject[]): Server[] {
@@ -44,7 +48,11 @@ export function serversOf(workload: KubeObject, objects: readonly KubeObject[]):
 }
 
 /** Returns the servers that a workload runs before and after the change. A container may get another name. */
-export function serverChanges(before: KubeObject | undefined, after: KubeObject | undefined, world: World): ServerChange[] {
+export function serverChanges(
+  before: KubeObject | undefined,
+  after: KubeObject | undefined,
+  world: World,
+): ServerChange[] {
   if (!before || !after) return [];
   const next = indexed(serversOf(after, world.next), ({ system }) => [system.engine]);
   return serversOf(before, world.previous).flatMap((was) => {
@@ -61,20 +69,25 @@ export function serverChanges(before: KubeObject | undefined, after: KubeObject 
 export function storingServers({ kind, before, after }: Change, world: World): ServerChange[] {
   if (!before || !after) return [];
   const workloads = ['ConfigMap', 'Secret'].includes(kind) ? usersOf(world, after) : [after];
-  return workloads.filter((workload) => !isOurs(workload))
-    .flatMap((workload) => serverChanges(workload === after ? before : counterpartOf(workload, world.previous), workload, world))
+  return workloads
+    .filter((workload) => !isOurs(workload))
+    .flatMap((workload) =>
+      serverChanges(workload === after ? before : counterpartOf(workload, world.previous), workload, world),
+    )
     .filter(({ was }) => was.pool.storage.value !== 'pod');
 }
 
 /** Returns the path of the pod's spec in a workload. */
 export function podPathOf(workload: KubeObject): Path {
-  return [...templatePath(kindOf(workload)) ?? [], 'spec'];
+  return [...(templatePath(kindOf(workload)) ?? []), 'spec'];
 }
 
 /** Returns the differences of some fields of a server's container, or of the whole container if it has another name. */
 export function containerFields({ was, is }: ServerChange, open: Difference[], ...fields: Path[]): Difference[] {
   const pathOf = ({ container }: Server) => [...podPathOf(is.pool.source), 'containers', `[${textOf(container.name)}]`];
-  return was.container.name === is.container.name ? fields.flatMap((field) => under(open, [...pathOf(is), ...field])) : under(open, pathOf(is));
+  return was.container.name === is.container.name
+    ? fields.flatMap((field) => under(open, [...pathOf(is), ...field]))
+    : under(open, pathOf(is));
 }
 
 /** `StatefulSet db`. */

@@ -27,39 +27,64 @@ export interface Sides {
 export function readSides({ previous, next, isCommit }: Pick<Arguments, 'previous' | 'next' | 'isCommit'>): Sides {
   if (!isCommit) {
     if (isSameInput(previous, next)) {
-      wrong(next, 'new manifests', 'the previous manifests', 'two sets of manifests', 'use a copy of the previous manifests for --previous, such as a git worktree of the deployed commit');
+      wrong(
+        next,
+        'new manifests',
+        'the previous manifests',
+        'two sets of manifests',
+        'use a copy of the previous manifests for --previous, such as a git worktree of the deployed commit',
+      );
     }
     return readBoth(previous, next, {}, (file) => file);
   }
   return inTemporaryFolder((folder) => {
     const { path, untracked } = copyBase(previous, next, folder);
     try {
-      return readBoth(path, next, { isRepository: true, excluded: untracked }, (file) => join(next, relative(path, file)));
+      return readBoth(path, next, { isRepository: true, excluded: untracked }, (file) =>
+        join(next, relative(path, file)),
+      );
     } catch (error) {
-      throw error instanceof UsageError ? new UsageError(error.message.replaceAll(`${folder}/`, `${previous}:`)) : error;
+      throw error instanceof UsageError
+        ? new UsageError(error.message.replaceAll(`${folder}/`, `${previous}:`))
+        : error;
     }
   });
 }
 
-function readBoth(previous: string, next: string, ofNext: Pick<ReadOptions, 'isRepository' | 'excluded'>, shown: (file: string) => string): Sides {
+function readBoth(
+  previous: string,
+  next: string,
+  ofNext: Pick<ReadOptions, 'isRepository' | 'excluded'>,
+  shown: (file: string) => string,
+): Sides {
   const shared = { outputs: new Outputs(), withoutRandom: true, isRepository: ofNext.isRepository };
   const read = (input: string, options: ReadOptions, wanted: string[] = [], unwanted: string[] = []): Side => {
-    const [included, omitted] = [wanted, unwanted].map((names) => new Set(names.map((name) => dirname(join(input, name, '*')))));
+    const [included, omitted] = [wanted, unwanted].map(
+      (names) => new Set(names.map((name) => dirname(join(input, name, '*')))),
+    );
     const repository = readRepository([input], { ...shared, ...options, wanted: included, unwanted: omitted });
     const isFolder = input !== '-' && statusOf(input)?.isDirectory();
-    return { ...repository, relative: (path) => isFolder ? relative(input, path) : '*', shown: input === previous ? shown : (file) => file };
+    return {
+      ...repository,
+      relative: (path) => (isFolder ? relative(input, path) : '*'),
+      shown: input === previous ? shown : (file) => file,
+    };
   };
   const options = [{ use: '--previous' }, { use: 'new manifests', ...ofNext }];
   let sides = [previous, next].map((input, i) => read(input, options[i]));
   // a kustomization may have become a base of another one, and one that is not rendered gives way to its bases
   const [wanted, unwanted] = [new Set<string>(), new Set<string>()];
   for (;;) {
-    const [was, is] = sides.map((side) => new Map([...side.rendered].map(([name, isRendered]) => [side.relative(name), isRendered])));
+    const [was, is] = sides.map(
+      (side) => new Map([...side.rendered].map(([name, isRendered]) => [side.relative(name), isRendered])),
+    );
     const known = wanted.size + unwanted.size;
     for (const name of new Set([...was.keys(), ...is.keys()])) {
       if (was.get(name) !== is.get(name)) (was.has(name) && is.has(name) ? unwanted : wanted).add(name);
     }
     if (wanted.size + unwanted.size === known) return { was: sides[0], is: sides[1] };
-    sides = [previous, next].map((input, i) => sides[i].rendered.size === 0 ? sides[i] : read(input, options[i], [...wanted], [...unwanted]));
+    sides = [previous, next].map((input, i) =>
+      sides[i].rendered.size === 0 ? sides[i] : read(input, options[i], [...wanted], [...unwanted]),
+    );
   }
 }

@@ -13,8 +13,10 @@ const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** The bytes of all values of a ConfigMap or a Secret. */
 export function dataBytes(object: KubeObject): number {
-  const encoded = (field: string) => Object.values(mapOf(at(object, field))).reduce((sum, value) => sum + Buffer.byteLength(String(value), 'base64'), 0);
-  const plain = (field: string) => Object.values(mapOf(at(object, field))).reduce((sum, value) => sum + Buffer.byteLength(String(value)), 0);
+  const encoded = (field: string) =>
+    Object.values(mapOf(at(object, field))).reduce((sum, value) => sum + Buffer.byteLength(String(value), 'base64'), 0);
+  const plain = (field: string) =>
+    Object.values(mapOf(at(object, field))).reduce((sum, value) => sum + Buffer.byteLength(String(value)), 0);
   return object.kind === 'Secret' ? encoded('data') + plain('stringData') : plain('data') + encoded('binaryData');
 }
 

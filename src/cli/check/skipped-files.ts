@@ -5,7 +5,10 @@ import { Skipped } from '../repository/model';
 const FILE = { apiVersion: 'cdk8s-data', kind: 'File' };
 
 /** Returns an object that stands for a skipped file, so that its changes are findings. `status` is not compared. */
-export function skippedFile(name: string, { content, reason, next }: Pick<Skipped, 'content' | 'reason' | 'next'>): KubeObject {
+export function skippedFile(
+  name: string,
+  { content, reason, next }: Pick<Skipped, 'content' | 'reason' | 'next'>,
+): KubeObject {
   const todo = next === undefined ? undefined : sentences({ problem: reason, change: next });
   return { ...FILE, metadata: { name }, content, status: { todo } };
 }

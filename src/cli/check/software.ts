@@ -18,10 +18,15 @@ export interface SystemSoftware extends Software {
  */
 export function softwareOf(object: KubeObject | undefined): SystemSoftware | undefined {
   if (!object) return undefined;
-  const said = knownKind(object)?.software?.(object)
-    ?? { system: labelOf(object, NAME_LABEL) ?? '', version: annotationOf(object, VERSION_ANNOTATION), stateVersion: annotationOf(object, STATE_VERSION_ANNOTATION) };
+  const said = knownKind(object)?.software?.(object) ?? {
+    system: labelOf(object, NAME_LABEL) ?? '',
+    version: annotationOf(object, VERSION_ANNOTATION),
+    stateVersion: annotationOf(object, STATE_VERSION_ANNOTATION),
+  };
   const { system, version, stateVersion } = said;
-  return version === undefined ? undefined : { system, version, ...stateVersion === undefined ? {} : { stateVersion } };
+  return version === undefined
+    ? undefined
+    : { system, version, ...(stateVersion === undefined ? {} : { stateVersion }) };
 }
 
 /** Returns the differences of the version of the binaries. */
@@ -36,5 +41,10 @@ export function stateVersionFields(object: KubeObject, open: Difference[]): Diff
 
 function pathsOf(object: KubeObject): { version: Path; stateVersion: Path } {
   const annotation = (name: string) => ['metadata', 'annotations', name];
-  return knownKind(object)?.versionPaths ?? { version: annotation(VERSION_ANNOTATION), stateVersion: annotation(STATE_VERSION_ANNOTATION) };
+  return (
+    knownKind(object)?.versionPaths ?? {
+      version: annotation(VERSION_ANNOTATION),
+      stateVersion: annotation(STATE_VERSION_ANNOTATION),
+    }
+  );
 }

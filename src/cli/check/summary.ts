@@ -28,6 +28,10 @@ export function countsText(findings: Judged[]): string {
 /** Whether the changes can be applied, as far as that is known. */
 export function conclusionText({ worst, notJudged, exitCode }: Verdict): string {
   const changes = count(notJudged, 'change');
-  if (exitCode === 0) return notJudged === 0 ? 'can be applied' : `no problem found, but ${changes} ${notJudged === 1 ? 'was' : 'were'} not judged: review ${notJudged === 1 ? 'it' : 'them'}`;
+  if (exitCode === 0) {
+    return notJudged === 0
+      ? 'can be applied'
+      : `no problem found, but ${changes} ${notJudged === 1 ? 'was' : 'were'} not judged: review ${notJudged === 1 ? 'it' : 'them'}`;
+  }
   return `must not be applied unchanged: ${worst !== undefined && stops(worst) ? worst : `${changes} not judged`}`;
 }

@@ -21,14 +21,18 @@ const DECLARED = 'cdk8s-data';
 /** Returns the changes inside of systems, such as those of topics and users. Each changed resource has one entry. */
 export function systemChanges(previous: KubeObject[], next: KubeObject[]): Change[] {
   const [was, is] = [systemsOf(previous), systemsOf(next)];
-  const changes = Object.keys(SYSTEM_CHANGES).flatMap((system) => SYSTEM_CHANGES[system](was.get(system) ?? [], is.get(system) ?? []));
+  const changes = Object.keys(SYSTEM_CHANGES).flatMap((system) =>
+    SYSTEM_CHANGES[system](was.get(system) ?? [], is.get(system) ?? []),
+  );
   changes.push(...trainingChanges(previous, next));
-  return [...indexed(changes, ({ kind, namespace, name }) => [jsonText([kind, namespace, name])]).values()].map(changeOf);
+  return [...indexed(changes, ({ kind, namespace, name }) => [jsonText([kind, namespace, name])]).values()].map(
+    changeOf,
+  );
 }
 
 function changeOf(changes: SystemChange[]): Change {
   const [{ kind, namespace, name }] = changes;
-  const object = { apiVersion: DECLARED, kind, metadata: { name, ...namespace === undefined ? {} : { namespace } } };
+  const object = { apiVersion: DECLARED, kind, metadata: { name, ...(namespace === undefined ? {} : { namespace }) } };
   return {
     name: nameOf(object),
     kind: kindOf(object),
@@ -46,14 +50,15 @@ export function isOfSystem(object: KubeObject | undefined): boolean {
 
 /** Returns the systems that this library rendered, by the name of the software, ordered by object name. */
 function systemsOf(objects: KubeObject[]): Map<string, DeclaredSystem[]> {
-  const members = indexed(objects.filter(isOfSystem),
-    (object) => [jsonText([labelOf(object, NAME_LABEL), labelOf(object, INSTANCE_LABEL) ?? '', nameOf(object).namespace])]);
+  const members = indexed(objects.filter(isOfSystem), (object) => [
+    jsonText([labelOf(object, NAME_LABEL), labelOf(object, INSTANCE_LABEL) ?? '', nameOf(object).namespace]),
+  ]);
   const systems = new Map<string, DeclaredSystem[]>();
   const mounted = mountedFiles(objects);
   for (const key of [...members.keys()].sort()) {
-    const group = members.get(key)!.sort((a, b) => nameOf(a).name < nameOf(b).name ? -1 : 1);
+    const group = members.get(key)!.sort((a, b) => (nameOf(a).name < nameOf(b).name ? -1 : 1));
     const system = labelOf(group[0], NAME_LABEL)!;
-    systems.set(system, [...systems.get(system) ?? [], { ...systemOf(group), mounted: mounted(group) }]);
+    systems.set(system, [...(systems.get(system) ?? []), { ...systemOf(group), mounted: mounted(group) }]);
   }
   return systems;
 }
@@ -62,18 +67,23 @@ function systemOf(objects: KubeObject[]): DeclaredSystem {
   const { namespace } = nameOf(objects[0]);
   const configMaps = objects.filter((object) => kindOf(object) === 'ConfigMap');
   return {
-    ...namespace === undefined ? {} : { namespace },
+    ...(namespace === undefined ? {} : { namespace }),
     name: labelOf(objects[0], INSTANCE_LABEL) ?? '',
     workloads: objects.filter((object) => templateOf(object) !== undefined).map(workloadOf),
     files: Object.fromEntries(configMaps.map((object) => [nameOf(object).name, textsOf(mapOf(object.data))])),
-    resources: Object.fromEntries(objects.filter((object) => !isKnown(kindOf(object)) && isMap(object.spec)).map(({ kind, spec }) => [kind, spec])),
+    resources: Object.fromEntries(
+      objects.filter((object) => !isKnown(kindOf(object)) && isMap(object.spec)).map(({ kind, spec }) => [kind, spec]),
+    ),
     issuer: issuerOf(objects),
   };
 }
 
 function issuerOf(objects: KubeObject[]): string | undefined {
   const certificate = objects.find((object) => object.kind === 'Certificate' && at(object, 'spec', 'isCA') !== true);
-  return certificate && `${at(certificate, 'spec', 'issuerRef', 'kind') ?? 'Issuer'} ${at(certificate, 'spec', 'issuerRef', 'name')}`;
+  return (
+    certificate &&
+    `${at(certificate, 'spec', 'issuerRef', 'kind') ?? 'Issuer'} ${at(certificate, 'spec', 'issuerRef', 'name')}`
+  );
 }
 
 function workloadOf(object: KubeObject): SystemWorkload {
@@ -85,16 +95,24 @@ function workloadOf(object: KubeObject): SystemWorkload {
     component,
     name: nameOf(object).name,
     command: Array.isArray(command) ? command.map(String) : [],
-    configMaps: mapsOf(at(templateOf(object), 'spec', 'volumes')).map((volume) => at(volume, 'configMap', 'name')).filter((name) => typeof name === 'string'),
-    ...object.kind === 'CronJob' ? { schedule: `${at(object, 'spec', 'schedule')} in ${at(object, 'spec', 'timeZone')}` } : {},
-    ...object.kind === 'StatefulSet' ? { members: membersOf(object).count } : {},
-    ...isSuspended(object) || at(object, 'spec', 'suspend') === true ? { suspended: true } : {},
+    configMaps: mapsOf(at(templateOf(object), 'spec', 'volumes'))
+      .map((volume) => at(volume, 'configMap', 'name'))
+      .filter((name) => typeof name === 'string'),
+    ...(object.kind === 'CronJob'
+      ? { schedule: `${at(object, 'spec', 'schedule')} in ${at(object, 'spec', 'timeZone')}` }
+      : {}),
+    ...(object.kind === 'StatefulSet' ? { members: membersOf(object).count } : {}),
+    ...(isSuspended(object) || at(object, 'spec', 'suspend') === true ? { suspended: true } : {}),
     version: annotationOf(object, VERSION_ANNOTATION),
     template: sortedJson(templateOf(object)),
-    environment: textsOf(Object.fromEntries(mapsOf(at(container, 'env')).map(({ name, value }) => [String(name), value]))),
+    environment: textsOf(
+      Object.fromEntries(mapsOf(at(container, 'env')).map(({ name, value }) => [String(name), value])),
+    ),
   };
 }
 
 function textsOf(values: Fields): Record<string, string> {
-  return Object.fromEntries(Object.entries(values).filter((entry): entry is [string, string] => typeof entry[1] === 'string'));
+  return Object.fromEntries(
+    Object.entries(values).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
+  );
 }

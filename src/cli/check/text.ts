@@ -16,16 +16,23 @@ const MOST_NOTES = 10;
 
 /** Formats the verdict as text, grouped by object. The worst object comes first, and objects with equal findings share them. */
 export function text(verdict: Verdict, notes: Note[], skipped: readonly string[] = []): string {
-  const [files, others] = [true, false]
-    .map((wanted) => verdict.findings.filter(({ object, todo }) => (isSkippedFile(object) && todo === undefined) === wanted));
-  const blocks = [...indexed(partsOf(others), (parts) => [parts.map(partText).join('')])].map(([body, objects]) => objects.map(heading).join('') + body);
+  const [files, others] = [true, false].map((wanted) =>
+    verdict.findings.filter(({ object, todo }) => (isSkippedFile(object) && todo === undefined) === wanted),
+  );
+  const blocks = [...indexed(partsOf(others), (parts) => [parts.map(partText).join('')])].map(
+    ([body, objects]) => objects.map(heading).join('') + body,
+  );
   return [
     ...blocks,
-    ...files.length > 0 ? [filesText(files)] : [],
-    ...skipped.length > 0 ? [`skipped ${count(skipped.length, 'file')} without rendered manifests: ${someOf(skipped)}\n`] : [],
-    ...notes.length > 0 ? [noteText(notes)] : [],
+    ...(files.length > 0 ? [filesText(files)] : []),
+    ...(skipped.length > 0
+      ? [`skipped ${count(skipped.length, 'file')} without rendered manifests: ${someOf(skipped)}\n`]
+      : []),
+    ...(notes.length > 0 ? [noteText(notes)] : []),
     ...verdict.needless.map((line) => `${line}\n`),
-    verdict.findings.length === 0 ? 'nothing changes\n' : `${countsText(verdict.findings)}\n${conclusionText(verdict)}\n`,
+    verdict.findings.length === 0
+      ? 'nothing changes\n'
+      : `${countsText(verdict.findings)}\n${conclusionText(verdict)}\n`,
   ].join(verdict.findings.length > 0 ? '\n' : '');
 }
 
@@ -42,13 +49,16 @@ function filesText(files: Judged[]): string {
 function partText(findings: Part): string {
   const [{ rule, reason, todo, path }] = findings;
   const whole = path === '' ? `: ${findings[0].is === PRESENT ? 'added' : 'removed'}` : '';
-  const fields = path === '' || isSkippedFile(findings[0].object) ? [] : findings.slice(0, MOST_FIELDS).map((finding) => `    ${finding.path}: ${step(finding.was, finding.is)}\n`);
+  const fields =
+    path === '' || isSkippedFile(findings[0].object)
+      ? []
+      : findings.slice(0, MOST_FIELDS).map((finding) => `    ${finding.path}: ${step(finding.was, finding.is)}\n`);
   return [
     `  ${classText(findings[0])}${howLetThrough(findings[0])}${whole} (${rule})\n`,
     ...fields,
-    ...findings.length > MOST_FIELDS ? [`    and ${count(findings.length - MOST_FIELDS, 'more field')}\n`] : [],
-    ...todo === undefined ? [] : [`    -> ${todo}\n`],
-    ...reason === undefined ? [] : [`    accepted: ${reason.trim()}\n`],
+    ...(findings.length > MOST_FIELDS ? [`    and ${count(findings.length - MOST_FIELDS, 'more field')}\n`] : []),
+    ...(todo === undefined ? [] : [`    -> ${todo}\n`]),
+    ...(reason === undefined ? [] : [`    accepted: ${reason.trim()}\n`]),
   ].join('');
 }
 

@@ -14,7 +14,9 @@ export function step(was: unknown, is: unknown): string {
   const shown = [...sample(gone, 'without'), ...sample(come, 'with')];
   if (shown.length > 0) return shown.join(', ');
   if (before.join('\n') === after.join('\n')) return 'only the line break at its end';
-  return before.sort().join('\n') === after.sort().join('\n') ? 'its lines in another order' : 'its lines, repeated more or less often';
+  return before.sort().join('\n') === after.sort().join('\n')
+    ? 'its lines in another order'
+    : 'its lines, repeated more or less often';
 }
 
 function linesOf(value: unknown): string[] {

@@ -43,7 +43,10 @@ export interface Ordinals {
 
 /** Returns the ordinals. The default is one pod with the ordinal 0. */
 export function ordinalsOf(object: KubeObject | undefined): Ordinals {
-  return { first: wholeNumber(at(object, 'spec', 'ordinals', 'start'), 0), count: wholeNumber(at(object, 'spec', 'replicas'), 1) };
+  return {
+    first: wholeNumber(at(object, 'spec', 'ordinals', 'start'), 0),
+    count: wholeNumber(at(object, 'spec', 'replicas'), 1),
+  };
 }
 
 function wholeNumber(value: unknown, otherwise: number): number {
@@ -60,11 +63,15 @@ export function retentionOf(object: KubeObject | undefined, when: 'whenScaled' |
   return String(at(object, 'spec', 'persistentVolumeClaimRetentionPolicy', when) ?? 'Retain');
 }
 
-const readers = once(({ workloads }) => indexed(workloads, (object) => {
-  const { namespace } = nameOf(object);
-  const pod = mapOf(at(templateOf(object), 'spec'));
-  return ['ConfigMap', 'Secret'].flatMap((kind) => namesRead(pod, kind).map((name) => readKey(kind, namespace, name)));
-}));
+const readers = once(({ workloads }) =>
+  indexed(workloads, (object) => {
+    const { namespace } = nameOf(object);
+    const pod = mapOf(at(templateOf(object), 'spec'));
+    return ['ConfigMap', 'Secret'].flatMap((kind) =>
+      namesRead(pod, kind).map((name) => readKey(kind, namespace, name)),
+    );
+  }),
+);
 
 function readKey(kind: string, namespace: string | undefined, name: unknown): string {
   return `${kind} ${namespace ?? ''}/${name}`;
@@ -77,9 +84,10 @@ export function usersOf(world: World, read: KubeObject): KubeObject[] {
 }
 
 function namesRead(pod: Fields, kind: string): unknown[] {
-  const [volume, nameField, env, from] = kind === 'Secret'
-    ? ['secret', 'secretName', 'secretKeyRef', 'secretRef']
-    : ['configMap', 'name', 'configMapKeyRef', 'configMapRef'];
+  const [volume, nameField, env, from] =
+    kind === 'Secret'
+      ? ['secret', 'secretName', 'secretKeyRef', 'secretRef']
+      : ['configMap', 'name', 'configMapKeyRef', 'configMapRef'];
   const volumes = mapsOf(pod.volumes);
   const containers = [...mapsOf(pod.containers), ...mapsOf(pod.initContainers)];
   return [

@@ -4,11 +4,23 @@ import { wrong } from '../../core/manifests/read/usage-error';
 import { readYaml } from '../../core/manifests/read/yaml';
 
 /** Reads a file with a list of accepted findings. `check` validates an entry, which needs the keys `needed`. */
-export function readAccepted<Entry>(file: string, needed: string[], check: (entry: unknown, place: string) => Entry): Entry[] {
+export function readAccepted<Entry>(
+  file: string,
+  needed: string[],
+  check: (entry: unknown, place: string) => Entry,
+): Entry[] {
   const [{ value = null, error, line = 1 } = {}, ...others] = readYaml(manifestFile(file, bytesOf(file)).text);
   if (error) wrong(`${file}:${error.line}`, 'accepted findings', error.text, 'YAML', 'correct it');
   if (value === null && others.length === 0) return [];
-  if (!Array.isArray(value) || others.length > 0) wrong(`${file}:${line}`, 'accepted findings', 'something else', 'one list', `begin each entry with "- ${needed[0]}: ", then write ${needed.slice(1).join(' and ')}`);
+  if (!Array.isArray(value) || others.length > 0) {
+    wrong(
+      `${file}:${line}`,
+      'accepted findings',
+      'something else',
+      'one list',
+      `begin each entry with "- ${needed[0]}: ", then write ${needed.slice(1).join(' and ')}`,
+    );
+  }
   return value.map((entry, i) => check(entry, `${file}: entry ${i + 1}`));
 }
 

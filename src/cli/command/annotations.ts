@@ -21,7 +21,7 @@ export function annotationsText(annotations: readonly Annotation[]): string {
 
 function command({ level, place, title, text }: Annotation): string {
   const file = place && relative(process.env.GITHUB_WORKSPACE ?? '.', place.file).replaceAll(sep, '/');
-  const properties = Object.entries({ ...place && { file, line: place.line }, title });
+  const properties = Object.entries({ ...(place && { file, line: place.line }), title });
   const escaped = (value: unknown, special: RegExp) => String(value).replace(special, encodeURIComponent);
   return `::${level} ${properties.map(([key, value]) => `${key}=${escaped(value, /[%\r\n:,]/g)}`).join(',')}::${escaped(text, /[%\r\n]/g)}\n`;
 }

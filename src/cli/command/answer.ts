@@ -9,6 +9,9 @@ export interface Answer {
 
 /** Returns exit code 2 for an error. Node's default would be 1, which is the exit code of a verdict. */
 export function failed(error: unknown): Answer {
-  const said = error instanceof UsageError ? error.message : `an error in cdk8s-data itself, please report it: ${(error as Error).stack}`;
+  const said =
+    error instanceof UsageError
+      ? error.message
+      : `an error in cdk8s-data itself, please report it: ${(error as Error).stack}`;
   return { exitCode: 2, out: '', err: `${said}\n` };
 }

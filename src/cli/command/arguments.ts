@@ -17,22 +17,36 @@ export interface CommandLine<Name extends string> {
 }
 
 /** Parses the arguments of a command. The strict mode of `parseArgs` is off, because it accepts empty and repeated values, and its errors name no fix. */
-export function parseCommandLine<Name extends string>(command: string, known: Record<Name, Option>, args: string[]): CommandLine<Name> {
-  const types = Object.entries<Option>(known).map(([name, { value }]) => [name, { type: value === undefined ? 'boolean' : 'string' }] as const);
+export function parseCommandLine<Name extends string>(
+  command: string,
+  known: Record<Name, Option>,
+  args: string[],
+): CommandLine<Name> {
+  const types = Object.entries<Option>(known).map(
+    ([name, { value }]) => [name, { type: value === undefined ? 'boolean' : 'string' }] as const,
+  );
   const { tokens, positionals } = parseArgs({ args, options: Object.fromEntries(types), strict: false, tokens: true });
   const options: Partial<Record<Name, string[]>> = {};
   for (const token of tokens) {
     if (token.kind !== 'option') continue;
     const { rawName, value, index } = token;
     const name = token.name as Name;
-    if (!Object.hasOwn(known, name)) refuse(args[index], `${types.map(([one]) => `--${one}`).join(', ')} or --help`, `see cdk8s-data ${command} --help`);
+    if (!Object.hasOwn(known, name)) {
+      refuse(
+        args[index],
+        `${types.map(([one]) => `--${one}`).join(', ')} or --help`,
+        `see cdk8s-data ${command} --help`,
+      );
+    }
     if (known[name].value === undefined) {
       if (value !== undefined) refuse(args[index], `${rawName} without a value`, 'remove the value');
       options[name] = [];
     } else {
-      if (!value || value.startsWith('--')) refuse(`${rawName} without a value`, 'one', `write ${rawName} <${known[name].value}>`);
+      if (!value || value.startsWith('--')) {
+        refuse(`${rawName} without a value`, 'one', `write ${rawName} <${known[name].value}>`);
+      }
       if (options[name] && !known[name].multiple) refuse(`${rawName} twice`, 'one', 'remove one of them');
-      options[name] = [...options[name] ?? [], value];
+      options[name] = [...(options[name] ?? []), value];
     }
   }
   return { options, positionals };
@@ -46,7 +60,9 @@ export function refuse(got: string, expected: string, change: string): never {
 /** Returns the format of the output. The options that choose it exclude each other. */
 export function formatOf(options: Partial<Record<Exclude<Format, 'text'>, unknown>>): Format {
   const chosen = (['json', 'markdown', 'github'] as const).filter((format) => options[format] !== undefined);
-  if (chosen.length > 1) refuse(chosen.map((format) => `--${format}`).join(' and '), 'one of them', 'run the command once for each');
+  if (chosen.length > 1) {
+    refuse(chosen.map((format) => `--${format}`).join(' and '), 'one of them', 'run the command once for each');
+  }
   return chosen[0] ?? 'text';
 }
 

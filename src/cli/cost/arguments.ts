@@ -37,15 +37,32 @@ managed service. It uses dated list prices, and needs no network and no account.
 Exit code: 0; 2 if the command is wrong, a file cannot be read, or the manifests contain nothing that costs money.
 `;
 
-const OPTIONS = { ...COST_OPTIONS, previous: { value: 'folder' }, base: { value: 'commit' }, today: { value: 'date' }, json: {}, markdown: {} };
+const OPTIONS = {
+  ...COST_OPTIONS,
+  previous: { value: 'folder' },
+  base: { value: 'commit' },
+  today: { value: 'date' },
+  json: {},
+  markdown: {},
+};
 
 export function parseArguments(words: string[]): Arguments {
   const { options, positionals } = parseCommandLine('cost', OPTIONS, words);
   const stray = positionals.find((word) => word.includes('=') && !existsSync(word));
-  if (stray !== undefined) refuse(stray, 'an option before each fact', `write --writes ${stray}, or join the facts with commas`);
+  if (stray !== undefined) {
+    refuse(stray, 'an option before each fact', `write --writes ${stray}, or join the facts with commas`);
+  }
   const [previous, isCommit] = [(options.previous ?? options.base)?.[0], options.base !== undefined];
   if (options.previous && isCommit) refuse('--previous and --base', 'one of them', 'remove the other');
-  if (previous !== undefined && positionals.length > 1) refuse(`${positionals.length} folders with new manifests: ${positionals.join(', ')}`, 'one', 'remove the others');
+  if (previous !== undefined && positionals.length > 1) {
+    refuse(`${positionals.length} folders with new manifests: ${positionals.join(', ')}`, 'one', 'remove the others');
+  }
   const inputs = positionals.length > 0 ? positionals : [isCommit && !existsSync(SYNTHESIZED) ? '.' : SYNTHESIZED];
-  return { ...costOptionsOf(options, todayOf(options.today?.[0])), inputs, previous, isCommit, format: formatOf(options) };
+  return {
+    ...costOptionsOf(options, todayOf(options.today?.[0])),
+    inputs,
+    previous,
+    isCommit,
+    format: formatOf(options),
+  };
 }

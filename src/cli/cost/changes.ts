@@ -35,9 +35,13 @@ export function changesOf(previous: Report, next: Report): Change[] {
 
 function changeOf(was: Estimate | undefined, is: Estimate | undefined): Change[] {
   const estimate = (is ?? was) as Estimate;
-  const isSame = was && is && was.item.summary === is.item.summary && same(was.gaps, is.gaps)
-    && KINDS.every((kind) => !differs(was.quantities[kind], is.quantities[kind]))
-    && is.bills.every(({ total }, cloud) => !differs(was.bills[cloud].total, total));
+  const isSame =
+    was &&
+    is &&
+    was.item.summary === is.item.summary &&
+    same(was.gaps, is.gaps) &&
+    KINDS.every((kind) => !differs(was.quantities[kind], is.quantities[kind])) &&
+    is.bills.every(({ total }, cloud) => !differs(was.bills[cloud].total, total));
   const differences = estimate.bills.map((_, cloud) => differenceOf(was?.bills[cloud].total, is?.bills[cloud].total));
   return isSame ? [] : [{ was, is, estimate, differences }];
 }

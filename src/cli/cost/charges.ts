@@ -30,12 +30,20 @@ export function charge(kind: Kind, quantity: number | undefined, ...rates: strin
 }
 
 export function chargesOfPods({ replicas, cores, memory, accelerators, model, isArm, volumes }: Pods): Charge[] {
-  const ofMachine = (kind: Kind, each: number | undefined, rate: string) => charge(kind, each && each * replicas, ...isArm ? [`${rate}/arm`] : [], rate);
+  const ofMachine = (kind: Kind, each: number | undefined, rate: string) =>
+    charge(kind, each && each * replicas, ...(isArm ? [`${rate}/arm`] : []), rate);
   return [
     ...ofMachine('cores', cores, 'core'),
     ...ofMachine('memory', memory, 'memory'),
-    ...charge('accelerators', accelerators * replicas || undefined, ...model ? [`accelerator/${model}`] : []),
-    ...volumes.flatMap(({ size, storageClass, isShared }) => charge('volumes', size, ...storageClass ? [`volume/${storageClass}`] : [], isShared ? 'shared-volume' : 'volume')),
+    ...charge('accelerators', accelerators * replicas || undefined, ...(model ? [`accelerator/${model}`] : [])),
+    ...volumes.flatMap(({ size, storageClass, isShared }) =>
+      charge(
+        'volumes',
+        size,
+        ...(storageClass ? [`volume/${storageClass}`] : []),
+        isShared ? 'shared-volume' : 'volume',
+      ),
+    ),
   ];
 }
 

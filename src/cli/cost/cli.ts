@@ -26,30 +26,58 @@ export function run(words: string[]): Answer {
 function estimate(asked: Arguments): string {
   const used = usageOf(readInputs(asked.inputs, 'cost'), below(asked.inputs));
   if (used.items.length + used.unknown.length === 0) {
-    wrong(nameOfInput(asked.inputs), 'manifests', 'no object with pods or volumes', 'workloads, claims or custom resources', 'name the manifests that have them');
+    wrong(
+      nameOfInput(asked.inputs),
+      'manifests',
+      'no object with pods or volumes',
+      'workloads, claims or custom resources',
+      'name the manifests that have them',
+    );
   }
   const [report] = reportsOf([used], asked);
-  return asked.format === 'json' ? json(report) : (asked.format === 'markdown' ? markdown : text)(costTables(report), remarksOf(report));
+  return asked.format === 'json'
+    ? json(report)
+    : (asked.format === 'markdown' ? markdown : text)(costTables(report), remarksOf(report));
 }
 
 function compare(asked: Arguments, previous: string): string {
   const [next] = asked.inputs;
   const sides = readSides({ previous, next, isCommit: asked.isCommit });
   refuseEmpty(sides.is, next);
-  const [was, is] = reportsOf([sides.was, sides.is].map((side) => usageOf(side, side.relative)), asked);
+  const [was, is] = reportsOf(
+    [sides.was, sides.is].map((side) => usageOf(side, side.relative)),
+    asked,
+  );
   const changes = changesOf(was, is);
   if (asked.format === 'json') return json(is, { previous: was, changes });
   const format = asked.format === 'markdown' ? markdown : text;
   if (changes.length === 0) {
     const isQuiet = asked.format === 'markdown' && is.unknown.length === was.unknown.length;
-    return isQuiet ? '' : format([], [{ title: 'Nothing that is counted changes', lines: [] }, ...sectionsOf(is, gapsSection)]);
+    return isQuiet
+      ? ''
+      : format([], [{ title: 'Nothing that is counted changes', lines: [] }, ...sectionsOf(is, gapsSection)]);
   }
-  const changed = reportWith(changes.map((change) => change.estimate), is.unknown, asked);
+  const changed = reportWith(
+    changes.map((change) => change.estimate),
+    is.unknown,
+    asked,
+  );
   const sections = [...keptVolumes(changes), ...sectionsOf(changed, gapsSection, assumptionsSection, pricesSection)];
   return format(changeTables(changes, was, is), sections);
 }
 
 function keptVolumes(changes: readonly Change[]): Section[] {
-  const names = changes.filter(({ was, is }) => was?.item.period === 'month' && (is?.quantities.volumes ?? 0) < (was.quantities.volumes ?? 0)).map((change) => change.estimate.name);
-  return names.length > 0 ? [{ title: 'Volumes', lines: [`${names.join(', ')}: a claim that is no longer used costs money until it is deleted`] }] : [];
+  const names = changes
+    .filter(
+      ({ was, is }) => was?.item.period === 'month' && (is?.quantities.volumes ?? 0) < (was.quantities.volumes ?? 0),
+    )
+    .map((change) => change.estimate.name);
+  return names.length > 0
+    ? [
+        {
+          title: 'Volumes',
+          lines: [`${names.join(', ')}: a claim that is no longer used costs money until it is deleted`],
+        },
+      ]
+    : [];
 }

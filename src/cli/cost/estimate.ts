@@ -42,8 +42,16 @@ export function reportsOf(states: readonly Usage[], options: CostOptions): Repor
   return states.map(({ items, unknown }) => reportWith(items.map(estimated), unknown, options));
 }
 
-export function reportWith(estimates: readonly Estimate[], unknown: readonly Unknown[], { prices, today }: CostOptions): Report {
-  const rates = [...new Set(estimates.flatMap(({ bills }) => bills).flatMap((bill) => [...bill.rates, ...bill.managed?.rates ?? []]))];
+export function reportWith(
+  estimates: readonly Estimate[],
+  unknown: readonly Unknown[],
+  { prices, today }: CostOptions,
+): Report {
+  const rates = [
+    ...new Set(
+      estimates.flatMap(({ bills }) => bills).flatMap((bill) => [...bill.rates, ...(bill.managed?.rates ?? [])]),
+    ),
+  ];
   return { prices, estimates, unknown, rates, old: olderThanAYear(rates, today) };
 }
 
@@ -51,16 +59,24 @@ function estimateOf(item: Item, name: string, facts: Facts, { prices, zones }: C
   const pods = item.pods.map((one) => ({ ...one, model: facts.accelerator ?? one.model }));
   const traffic = item.data && trafficOf(item.data, facts, zones);
   const backups = charge('backups', facts.backups, 'bucket');
-  const charges = [...pods.flatMap(chargesOfPods), ...backups, ...charge('traffic', sumOfKnown([traffic?.writers, traffic?.copies, traffic?.readers]), 'traffic')];
+  const charges = [
+    ...pods.flatMap(chargesOfPods),
+    ...backups,
+    ...charge('traffic', sumOfKnown([traffic?.writers, traffic?.copies, traffic?.readers]), 'traffic'),
+  ];
   const billOf = (cloud: Cloud): Bill => {
     const own = priced(charges, cloud.rates, item.period);
-    return { ...own, managed: managedOf({ item, priced: own, traffic, backups, zones }, cloud), savings: savingsOf(item, traffic, zones, cloud) };
+    return {
+      ...own,
+      managed: managedOf({ item, priced: own, traffic, backups, zones }, cloud),
+      savings: savingsOf(item, traffic, zones, cloud),
+    };
   };
   const gaps = [
     ...pods.flatMap((one) => one.gaps),
-    ...pods.some(({ accelerators, model }) => accelerators > 0 && !model) ? [UNKNOWN_MODEL] : [],
-    ...item.data?.hasBackups && facts.backups === undefined ? [UNKNOWN_BACKUPS] : [],
-    ...traffic?.gaps ?? [],
+    ...(pods.some(({ accelerators, model }) => accelerators > 0 && !model) ? [UNKNOWN_MODEL] : []),
+    ...(item.data?.hasBackups && facts.backups === undefined ? [UNKNOWN_BACKUPS] : []),
+    ...(traffic?.gaps ?? []),
   ];
   return {
     item,
@@ -72,15 +88,29 @@ function estimateOf(item: Item, name: string, facts: Facts, { prices, zones }: C
   };
 }
 
-const UNKNOWN_MODEL: Gap = { kind: 'accelerators', what: 'accelerators of an unknown model', next: 'add --accelerator <name>=h100, with your own model' };
-const UNKNOWN_BACKUPS: Gap = { kind: 'backups', what: 'stored backups', next: 'add --backups <name>=500GiB, with the size of all that are kept' };
+const UNKNOWN_MODEL: Gap = {
+  kind: 'accelerators',
+  what: 'accelerators of an unknown model',
+  next: 'add --accelerator <name>=h100, with your own model',
+};
+const UNKNOWN_BACKUPS: Gap = {
+  kind: 'backups',
+  what: 'stored backups',
+  next: 'add --backups <name>=500GiB, with the size of all that are kept',
+};
 
 function assumptionsOf({ data, pods }: Item, { writes, reads }: Facts, zones: number): string[] {
   const hasTraffic = data !== undefined && writes !== undefined && zones > 1;
   return [
-    ...hasTraffic ? [`each write is stored ${data.copies === 1 ? 'once' : `${data.copies} times`}, and clients are spread over ${zones} zones (--zones)`] : [],
-    ...hasTraffic && isLog(data) && reads === undefined ? ['one group of consumers reads each write from the leader (--reads)'] : [],
-    ...pods.some(({ isSpot }) => isSpot) ? ['spot nodes have the price of other nodes, although they cost less'] : [],
+    ...(hasTraffic
+      ? [
+          `each write is stored ${data.copies === 1 ? 'once' : `${data.copies} times`}, and clients are spread over ${zones} zones (--zones)`,
+        ]
+      : []),
+    ...(hasTraffic && isLog(data) && reads === undefined
+      ? ['one group of consumers reads each write from the leader (--reads)']
+      : []),
+    ...(pods.some(({ isSpot }) => isSpot) ? ['spot nodes have the price of other nodes, although they cost less'] : []),
   ];
 }
 
@@ -100,5 +130,8 @@ export function isComplete({ gaps, bills }: Estimate, cloud: number): boolean {
 }
 
 export function isMonthComplete({ estimates, unknown }: Report, cloud: number): boolean {
-  return unknown.length === 0 && estimates.every((estimate) => estimate.item.period === 'hour' || isComplete(estimate, cloud));
+  return (
+    unknown.length === 0 &&
+    estimates.every((estimate) => estimate.item.period === 'hour' || isComplete(estimate, cloud))
+  );
 }

@@ -30,24 +30,36 @@ export interface Own {
 const WITH_STANDBY = ['postgresql', 'mysql', 'mariadb'];
 
 /** Returns undefined if the cloud has no price for such a service, or if one side of the comparison would lack its machines. */
-export function managedOf({ item: { data, pods }, priced: own, traffic, backups, zones }: Own, cloud: Cloud): Managed | undefined {
+export function managedOf(
+  { item: { data, pods }, priced: own, traffic, backups, zones }: Own,
+  cloud: Cloud,
+): Managed | undefined {
   const service = cloud.services.find(({ engines }) => engines.includes(data?.engine ?? ''));
-  if (!data || !traffic || !service || own.total === undefined || own.unpriced.length > 0 || !isSized(data)) return undefined;
+  if (!data || !traffic || !service || own.total === undefined || own.unpriced.length > 0 || !isSized(data)) {
+    return undefined;
+  }
   const members = sum(data.members.map(({ replicas }) => replicas));
   const instances = WITH_STANDBY.includes(data.engine) && members > 2 ? members - 1 : members;
   const ofService = priced(chargesOfService(data, service, instances / members), service.rates, 'month');
 
   const distant = distantCopies(data, zones);
-  const paidCopies = service.freeReplication ? 0 : distantCopies({ ...data, copies: Math.min(data.copies, instances) }, zones);
-  const copies = traffic.copies && traffic.copies * paidCopies / distant;
-  const remaining = priced([
-    ...pods.filter(({ role }) => role === 'proxy').flatMap(chargesOfPods),
-    ...backups,
-    ...charge('traffic', sumOfKnown([traffic.writers, copies, traffic.readers]), 'traffic'),
-  ], cloud.rates, 'month');
+  const paidCopies = service.freeReplication
+    ? 0
+    : distantCopies({ ...data, copies: Math.min(data.copies, instances) }, zones);
+  const copies = traffic.copies && (traffic.copies * paidCopies) / distant;
+  const remaining = priced(
+    [
+      ...pods.filter(({ role }) => role === 'proxy').flatMap(chargesOfPods),
+      ...backups,
+      ...charge('traffic', sumOfKnown([traffic.writers, copies, traffic.readers]), 'traffic'),
+    ],
+    cloud.rates,
+    'month',
+  );
 
   const total = (ofService.total ?? 0) + (remaining.total ?? 0);
-  const savedPerMegabyte = (distant - paidCopies) * SECONDS_PER_MONTH / 1000 * (cloud.rates.get('traffic')?.price ?? 0);
+  const savedPerMegabyte =
+    (((distant - paidCopies) * SECONDS_PER_MONTH) / 1000) * (cloud.rates.get('traffic')?.price ?? 0);
   const canTurn = traffic.copies === undefined && savedPerMegabyte > 0 && total > own.total;
   const cheaperAbove = canTurn ? (total - own.total) / savedPerMegabyte : undefined;
   return { service: service.name, instances, total, cheaperAbove, rates: ofService.rates };

@@ -9,7 +9,7 @@ export const HOURS_PER_MONTH = 730;
 
 /** The kinds of cost, in the order of the output. */
 export const KINDS = ['cores', 'memory', 'accelerators', 'volumes', 'backups', 'traffic'] as const;
-export type Kind = typeof KINDS[number];
+export type Kind = (typeof KINDS)[number];
 
 /** A kind without a value is not used, or not counted. */
 export type ByKind = Partial<Record<Kind, number>>;

@@ -15,7 +15,12 @@ export interface Saving {
 }
 
 /** Returns the changes that help a data system. */
-export function savingsOf({ data, pods }: Item, traffic: Traffic | undefined, zones: number, { rates }: Cloud): Saving[] {
+export function savingsOf(
+  { data, pods }: Item,
+  traffic: Traffic | undefined,
+  zones: number,
+  { rates }: Cloud,
+): Saving[] {
   if (!data) return [];
   const totalOf = (some: readonly Pods[]) => priced(some.flatMap(chargesOfPods), rates, 'month');
   const savedWith = (changed: (one: Pods) => Pods) => {
@@ -24,10 +29,11 @@ export function savingsOf({ data, pods }: Item, traffic: Traffic | undefined, zo
   };
   // a reader can only stay in its zone if that zone has a copy
   const zonesWithCopy = Math.min(data.copies, data.zones ?? zones, zones);
-  const savedReads = isLog(data) && traffic?.readers ? traffic.readers * (zonesWithCopy - 1) / (zones - 1) : 0;
+  const savedReads = isLog(data) && traffic?.readers ? (traffic.readers * (zonesWithCopy - 1)) / (zones - 1) : 0;
   return [
     {
-      change: 'let consumers read from the nearest replica: set client.rack to their zone, with broker.rack and replica.selector.class on the brokers',
+      change:
+        'let consumers read from the nearest replica: set client.rack to their zone, with broker.rack and replica.selector.class on the brokers',
       amount: priced(charge('traffic', savedReads, 'traffic'), rates, 'month').total ?? 0,
     },
     {
@@ -36,7 +42,10 @@ export function savingsOf({ data, pods }: Item, traffic: Traffic | undefined, zo
     },
     {
       change: 'use the standard class of disks for new volumes, if it is fast enough and has the same redundancy',
-      amount: savedWith((one) => ({ ...one, volumes: one.volumes.map((volume) => ({ ...volume, storageClass: undefined })) })),
+      amount: savedWith((one) => ({
+        ...one,
+        volumes: one.volumes.map((volume) => ({ ...volume, storageClass: undefined })),
+      })),
     },
   ].filter(({ amount }) => amount > 0);
 }

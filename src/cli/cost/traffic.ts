@@ -22,14 +22,25 @@ export function distantCopies({ copies, zones: pinned = Infinity }: DataFacts, z
   return copies - Math.ceil(copies / Math.min(zones, pinned));
 }
 
-export function trafficOf(data: DataFacts, { writes, reads = isLog(data) ? writes : undefined }: Facts, zones: number): Traffic {
+export function trafficOf(
+  data: DataFacts,
+  { writes, reads = isLog(data) ? writes : undefined }: Facts,
+  zones: number,
+): Traffic {
   if (zones === 1) return { writers: 0, copies: 0, readers: 0, gaps: [] };
-  const ofClients = (gigabytes?: number) => gigabytes === undefined ? undefined : gigabytes * (zones - 1) / zones;
-  const gap = (what: string, option: string): Gap[] => [{ kind: 'traffic', what, next: `add --${option} <name>=10MB/s, with your own figure` }];
+  const ofClients = (gigabytes?: number) => (gigabytes === undefined ? undefined : (gigabytes * (zones - 1)) / zones);
+  const gap = (what: string, option: string): Gap[] => [
+    { kind: 'traffic', what, next: `add --${option} <name>=10MB/s, with your own figure` },
+  ];
   return {
     writers: ofClients(writes),
     copies: writes === undefined ? undefined : writes * distantCopies(data, zones),
     readers: ofClients(reads),
-    gaps: writes === undefined ? gap('traffic between zones', 'writes') : reads === undefined ? gap('reads from other zones', 'reads') : [],
+    gaps:
+      writes === undefined
+        ? gap('traffic between zones', 'writes')
+        : reads === undefined
+          ? gap('reads from other zones', 'reads')
+          : [],
   };
 }

@@ -24,12 +24,15 @@ export function withDefaults(system: System, given: Given): Answers {
   return {
     data,
     onCall: OnCall.OFFICE,
-    knows: [Skill.KUBERNETES, Skill.OPERATORS, ...kind === 'cluster' ? [Skill.RESTORES] : [], system.skill].map(({ id }) => id).sort(),
+    knows: [Skill.KUBERNETES, Skill.OPERATORS, ...(kind === 'cluster' ? [Skill.RESTORES] : []), system.skill]
+      .map(({ id }) => id)
+      .sort(),
     mayInstallOperators: false,
     mayBeManaged: true,
     grows: false,
     survives,
-    keepsAcknowledgedWrites: kind === 'cluster' && (data === DataRole.RECORD || data === DataRole.REBUILDABLE && !system.asynchronous),
+    keepsAcknowledgedWrites:
+      kind === 'cluster' && (data === DataRole.RECORD || (data === DataRole.REBUILDABLE && !system.asynchronous)),
     servesDuringMaintenance,
     recoveryPoint: Infinity,
     recoveryTime: Infinity,
@@ -42,10 +45,17 @@ export function withDefaults(system: System, given: Given): Answers {
 }
 
 /** Parses one answer. `where`: its origin, for errors. */
-export function parseAnswer<Name extends QuestionName>(where: string, system: System, name: Name, text: string): Answers[Name] {
+export function parseAnswer<Name extends QuestionName>(
+  where: string,
+  system: System,
+  name: Name,
+  text: string,
+): Answers[Name] {
   const { parse, expected, print } = QUESTIONS[name];
   const value = parse(text.trim().toLowerCase());
-  if (value === undefined) wrong(where, name, `'${text}'`, expected, `write ${name}=${print(withDefaults(system, {})[name])}`);
+  if (value === undefined) {
+    wrong(where, name, `'${text}'`, expected, `write ${name}=${print(withDefaults(system, {})[name])}`);
+  }
   if (isList(name)) checkItems(where, system, name, value as readonly string[]);
   return value;
 }
@@ -71,14 +81,30 @@ function checkItems(where: string, system: System, name: ListName, items: readon
 
 /** Returns the given answers that can't both be true, with the reason. */
 export function contradiction(given: Given): { names: [QuestionName, QuestionName]; because: string } | undefined {
-  const { data, survives = Failure.NONE, servesDuringMaintenance, recoveryPoint = Infinity, recoveryTime = Infinity, replicas, zones } = given;
+  const {
+    data,
+    survives = Failure.NONE,
+    servesDuringMaintenance,
+    recoveryPoint = Infinity,
+    recoveryTime = Infinity,
+    replicas,
+    zones,
+  } = given;
   const recovery = recoveryPoint < Infinity ? 'recoveryPoint' : recoveryTime < Infinity ? 'recoveryTime' : undefined;
-  if (data === DataRole.CACHE && recovery) return { names: ['data', recovery], because: 'a cache fills again, and is not restored' };
+  if (data === DataRole.CACHE && recovery) {
+    return { names: ['data', recovery], because: 'a cache fills again, and is not restored' };
+  }
   // Synthesis permits the others with an accepted risk.
   if (given.accept?.some((id) => /^(availability|placement|quorum|replication)\//.test(id))) return undefined;
-  if (zones === 1 && survives === Failure.ZONE) return { names: ['zones', 'survives'], because: 'no zone is left when the only one is lost' };
-  if (replicas === 1 && survives !== Failure.NONE) return { names: ['replicas', 'survives'], because: 'no member is left when the only one is lost' };
-  if (replicas === 1 && servesDuringMaintenance) return { names: ['replicas', 'servesDuringMaintenance'], because: 'no member serves while the only one restarts' };
+  if (zones === 1 && survives === Failure.ZONE) {
+    return { names: ['zones', 'survives'], because: 'no zone is left when the only one is lost' };
+  }
+  if (replicas === 1 && survives !== Failure.NONE) {
+    return { names: ['replicas', 'survives'], because: 'no member is left when the only one is lost' };
+  }
+  if (replicas === 1 && servesDuringMaintenance) {
+    return { names: ['replicas', 'servesDuringMaintenance'], because: 'no member serves while the only one restarts' };
+  }
   return undefined;
 }
 
@@ -86,6 +112,15 @@ export function contradiction(given: Given): { names: [QuestionName, QuestionNam
 export function checkConsistent(where: string, given: Given): void {
   const found = contradiction(given);
   if (found === undefined) return;
-  const [one, other] = found.names.map(<Name extends QuestionName>(name: Name) => `${name}=${QUESTIONS[name].print(given[name]!)}`);
-  throw new UsageError(message({ path: where, what: 'answers', problem: `${one} contradicts ${other}, because ${found.because}`, change: 'change one of them' }));
+  const [one, other] = found.names.map(
+    <Name extends QuestionName>(name: Name) => `${name}=${QUESTIONS[name].print(given[name]!)}`,
+  );
+  throw new UsageError(
+    message({
+      path: where,
+      what: 'answers',
+      problem: `${one} contradicts ${other}, because ${found.because}`,
+      change: 'change one of them',
+    }),
+  );
 }

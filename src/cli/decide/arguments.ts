@@ -35,8 +35,12 @@ export const USAGE = `cdk8s-data decide [<system> | <folder>]
 Answers whether a system should run on Kubernetes and who should operate it, with the reasons, the risks
 that remain, and the changes that would lead to another answer.
 
-  <system>             ${SYSTEMS.filter(isService).map(({ id }) => id).join(', ')};
-                       jobs: ${SYSTEMS.filter((system) => !isService(system)).map(({ id }) => id).join(', ')}
+  <system>             ${SYSTEMS.filter(isService)
+    .map(({ id }) => id)
+    .join(', ')};
+                       jobs: ${SYSTEMS.filter((system) => !isService(system))
+                         .map(({ id }) => id)
+                         .join(', ')}
   <folder>             the manifests of a program with the prop decision: a folder, a file, or - for standard input
                        (default: ${SYNTHESIZED}, and all records that were written for a <system>)
   --set <name=value>   change an answer; can be repeated. Lists also take += and -=; name=default resets it
@@ -76,10 +80,16 @@ export function parseArguments(words: string[]): Arguments {
   const { options, positionals } = parseCommandLine('decide', OPTIONS, words);
   const stray = positionals.find((word) => /^\w+[-+]?=/.test(word));
   if (stray !== undefined) refuse(stray, '--set before each answer', `write --set ${stray}`);
-  if (positionals.length > 1) refuse(positionals.join(', '), 'one system or one folder', 'run the command once for each');
-  if (options.write && options.check) refuse('--write with --check', 'one of them', 'use --write at your desk, and --check in CI');
+  if (positionals.length > 1) {
+    refuse(positionals.join(', '), 'one system or one folder', 'run the command once for each');
+  }
+  if (options.write && options.check) {
+    refuse('--write with --check', 'one of them', 'use --write at your desk, and --check in CI');
+  }
   const [name] = options.name ?? [];
-  if (name !== undefined && !RECORD_NAME.test(name)) refuse(`--name '${name}'`, 'at most 100 letters, digits, hyphens and dots', 'write --name orders-db');
+  if (name !== undefined && !RECORD_NAME.test(name)) {
+    refuse(`--name '${name}'`, 'at most 100 letters, digits, hyphens and dots', 'write --name orders-db');
+  }
   return {
     subject: positionals[0],
     settings: settingsOf(options.set ?? []),
@@ -98,13 +108,21 @@ function settingsOf(words: readonly string[]): Setting[] {
   const assigned = settings.filter(({ operator }) => operator === '=');
   for (const { name, text } of assigned) {
     const other = assigned.find((one) => one.name === name && one.text.toLowerCase() !== text.toLowerCase());
-    if (other) refuse(`--set ${name}=${text} and --set ${name}=${other.text}`, 'one answer to each question', 'remove one of them');
+    if (other) {
+      refuse(
+        `--set ${name}=${text} and --set ${name}=${other.text}`,
+        'one answer to each question',
+        'remove one of them',
+      );
+    }
   }
   return settings;
 }
 
 function settingOf(word: string): Setting {
-  const [, written, operator, text] = /^([\w-]*?)\s*([-+]?=)\s*(.+)$/s.exec(word) ?? refuse(`--set ${word}`, 'a name and a value', 'write --set onCall=always');
+  const [, written, operator, text] =
+    /^([\w-]*?)\s*([-+]?=)\s*(.+)$/s.exec(word) ??
+    refuse(`--set ${word}`, 'a name and a value', 'write --set onCall=always');
   const key = written.replace(/[-_]/g, '').toLowerCase();
   const keys = QUESTION_NAMES.map((name) => name.toLowerCase());
   const name = QUESTION_NAMES[keys.indexOf(nearest(key, keys).word)];

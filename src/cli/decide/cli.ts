@@ -19,13 +19,20 @@ export function run(words: string[]): Answer {
   const { subjects, warnings: orphans } = subjectsOf(asked);
   const costs = costsOf(subjects, asked);
   const reports = subjects.map((subject, i) => ({ ...reportOf(subject, asked.today), cost: costs[i] }));
-  const states = asked.mode === 'write' ? writeRecords(reports, asked.today) : asked.mode === 'check' ? checkRecords(reports) : undefined;
-  const warnings = [...orphans, ...asked.mode === 'check' ? editedWarnings(reports) : []];
+  const states =
+    asked.mode === 'write'
+      ? writeRecords(reports, asked.today)
+      : asked.mode === 'check'
+        ? checkRecords(reports)
+        : undefined;
+  const warnings = [...orphans, ...(asked.mode === 'check' ? editedWarnings(reports) : [])];
   const fails = states?.some(({ state }) => state === 'differs' || state === 'missing');
-  const out = asked.json ? json(reports, states, warnings) : joined([
-    ...asked.mode === 'check' ? [] : [...reports.map(reportText), TERMS_TEXT],
-    ...states ? [states.flatMap(stateText)] : [],
-    ...warnings.length > 0 ? [warnings.map((warning) => `warning: ${warning}`)] : [],
-  ]);
+  const out = asked.json
+    ? json(reports, states, warnings)
+    : joined([
+        ...(asked.mode === 'check' ? [] : [...reports.map(reportText), TERMS_TEXT]),
+        ...(states ? [states.flatMap(stateText)] : []),
+        ...(warnings.length > 0 ? [warnings.map((warning) => `warning: ${warning}`)] : []),
+      ]);
   return { exitCode: fails ? 1 : 0, out, err: '' };
 }

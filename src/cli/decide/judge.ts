@@ -29,14 +29,17 @@ export interface Judged {
 /** Compares one mechanism with the answers. The floor of maturity comes first. */
 export function judge(system: System, mechanism: Mechanism, answers: Answers, declaration?: Declaration): Judged {
   const { projects, operations } = mechanism;
-  const needed = needsOf(system, answers)
-    .flatMap((need) => operations.filter(({ name }) => need.operations.includes(name)).map((operation) => ({ need, operation })));
+  const needed = needsOf(system, answers).flatMap((need) =>
+    operations.filter(({ name }) => need.operations.includes(name)).map((operation) => ({ need, operation })),
+  );
   const open = needed.filter(({ operation }) => !isAutomated(operation));
   const unmet = open.filter(({ need, operation }) => !isTolerable(need, operation));
   const technical = [
-    ...unmet.filter(({ need }) => !unmet.some((other) => other.need.id === need.follows)).map(({ need, operation }) => operationGap(need, operation)),
+    ...unmet
+      .filter(({ need }) => !unmet.some((other) => other.need.id === need.follows))
+      .map(({ need, operation }) => operationGap(need, operation)),
     ...lossGaps(system, mechanism, answers),
-    ...mechanism.gaps ?? [],
+    ...(mechanism.gaps ?? []),
   ];
   const tolerated = open.filter((one) => !unmet.includes(one));
   const knowsSystem = answers.knows.includes(system.skill.id);
@@ -51,7 +54,7 @@ export function judge(system: System, mechanism: Mechanism, answers: Answers, de
       ...operatorGaps(projects, answers, declaration),
     ],
     risks: [
-      ...mechanism.risks ?? [],
+      ...(mechanism.risks ?? []),
       ...tolerated.map(({ need, operation }) => operationRisk(need, operation)),
       ...projects.flatMap(maturityRisks),
       ...when(answers.keepsAcknowledgedWrites && answers.replicas > 1, ...projects.flatMap(unconfirmedLosses)),
@@ -60,7 +63,8 @@ export function judge(system: System, mechanism: Mechanism, answers: Answers, de
     expiries: projects.filter((project) => !declaresNewer(project, declaration)).map(expiry),
     automated: needed.map(({ operation }) => operation).filter(isAutomated),
     manual: tolerated.map(({ operation }) => operation).filter(({ automation }) => automation === Automation.MANUAL),
-    handled: needed.filter(({ need, operation }) => need.purpose === Purpose.SERVICE && isAutomated(operation))
+    handled: needed
+      .filter(({ need, operation }) => need.purpose === Purpose.SERVICE && isAutomated(operation))
       .map(({ operation }) => operation.name),
     chores: tolerated.filter(({ need }) => need.purpose !== Purpose.UPKEEP).length,
   };
@@ -72,7 +76,7 @@ function isAutomated({ automation }: OperationPlan): boolean {
 
 /** A person may bring redundancy or room back, but not the service. */
 function isTolerable({ purpose }: Need, { automation }: OperationPlan): boolean {
-  return purpose === Purpose.COMFORT || purpose !== Purpose.SERVICE && automation === Automation.MANUAL;
+  return purpose === Purpose.COMFORT || (purpose !== Purpose.SERVICE && automation === Automation.MANUAL);
 }
 
 /** The operator of a service performs the routine operations of its system. The controller of a job only starts pods. */
@@ -81,29 +85,57 @@ function operatesSystem(system: System, { projects }: Mechanism): boolean {
 }
 
 function operationGap({ id, otherwise, acceptedBy }: Need, { automation, how, source }: OperationPlan): Gap {
-  return { id, text: `${otherwise} (${automation === Automation.MANUAL ? 'by hand: ' : ''}${how})`, source, acceptedBy };
+  return {
+    id,
+    text: `${otherwise} (${automation === Automation.MANUAL ? 'by hand: ' : ''}${how})`,
+    source,
+    acceptedBy,
+  };
 }
 
 function operationRisk({ id }: Need, { name, automation, how, source }: OperationPlan): Finding {
-  return { id, text: `${operationInWords(name)} ${automation === Automation.MANUAL ? 'takes a person' : 'is not supported'} (${how})`, source };
+  return {
+    id,
+    text: `${operationInWords(name)} ${automation === Automation.MANUAL ? 'takes a person' : 'is not supported'} (${how})`,
+    source,
+  };
 }
 
 function lossGaps(system: System, { leastLossSeconds = 0, operations }: Mechanism, { recoveryPoint }: Answers): Gap[] {
   const source = operations.find(({ name }) => name === 'backup')?.source;
   const odd = leastLossSeconds % 60;
-  const loss = odd === 0 ? `${timeInWords(leastLossSeconds)} or more` : `more than ${timeInWords(leastLossSeconds - odd)}`;
+  const loss =
+    odd === 0 ? `${timeInWords(leastLossSeconds)} or more` : `more than ${timeInWords(leastLossSeconds - odd)}`;
   const text = `${statement(system, 'recoveryPoint', recoveryPoint)}, but its backups can lose ${loss}`;
-  return when(recoveryPoint < leastLossSeconds, { id: 'recovery/provided', text, source, acceptedBy: ['recovery/provided'] });
+  return when(recoveryPoint < leastLossSeconds, {
+    id: 'recovery/provided',
+    text,
+    source,
+    acceptedBy: ['recovery/provided'],
+  });
 }
 
 /** A program that declares a commercial operator has settled the licence; synthesis warns if it declares none. */
-function operatorGaps(projects: readonly Project[], { mayInstallOperators, knows }: Answers, declaration?: Declaration): Gap[] {
+function operatorGaps(
+  projects: readonly Project[],
+  { mayInstallOperators, knows }: Answers,
+  declaration?: Declaration,
+): Gap[] {
   if (projects.length === 0) return [];
   return [
-    ...projects.filter(({ id, licence }) => licence !== undefined && id !== declaration?.operator?.name)
-      .map(({ title, licence, source }) => ({ id: 'operator/licence', text: `${title} needs ${licence}`, source, acceptedBy: ['operator/licence'] })),
+    ...projects
+      .filter(({ id, licence }) => licence !== undefined && id !== declaration?.operator?.name)
+      .map(({ title, licence, source }) => ({
+        id: 'operator/licence',
+        text: `${title} needs ${licence}`,
+        source,
+        acceptedBy: ['operator/licence'],
+      })),
     ...when(!mayInstallOperators, { id: 'operator/not-allowed', text: 'operators may not be installed here' }),
-    ...when(!knows.includes(Skill.OPERATORS.id), { id: 'skill/operators', text: 'the team does not know how to install and upgrade operators' }),
+    ...when(!knows.includes(Skill.OPERATORS.id), {
+      id: 'skill/operators',
+      text: 'the team does not know how to install and upgrade operators',
+    }),
   ];
 }
 

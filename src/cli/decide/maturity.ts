@@ -15,33 +15,72 @@ export function belowFloor(project: Project): Gap[] {
   const { title, api, deprecationPolicy, topTwoPercent = 0, released, lossReports = [], source } = project;
   const gap = (id: string, text: string, where = source): Gap => ({ id, text, source: where, acceptedBy: [id] });
   return [
-    ...when(api.includes('alpha') && !deprecationPolicy, gap('operator/alpha-api', `${title} may change without notice (its API is ${api})`)),
-    ...when(topTwoPercent >= MOST_TOP_TWO_PERCENT, gap('operator/single-maintainer', `${title} depends on two people (they wrote ${topTwoPercent} % of its commits)`)),
-    ...when(overdueFrom(project) <= CHECKED_ON, gap('operator/no-recent-release', `${title} has had no release since ${released}`)),
-    ...lossReports.filter(({ confirmed }) => confirmed).map((report) => gap('operator/lost-data', `${title} has a known bug that loses data (${report.text})`, report.source)),
+    ...when(
+      api.includes('alpha') && !deprecationPolicy,
+      gap('operator/alpha-api', `${title} may change without notice (its API is ${api})`),
+    ),
+    ...when(
+      topTwoPercent >= MOST_TOP_TWO_PERCENT,
+      gap(
+        'operator/single-maintainer',
+        `${title} depends on two people (they wrote ${topTwoPercent} % of its commits)`,
+      ),
+    ),
+    ...when(
+      overdueFrom(project) <= CHECKED_ON,
+      gap('operator/no-recent-release', `${title} has had no release since ${released}`),
+    ),
+    ...lossReports
+      .filter(({ confirmed }) => confirmed)
+      .map((report) =>
+        gap('operator/lost-data', `${title} has a known bug that loses data (${report.text})`, report.source),
+      ),
   ];
 }
 
 /** Returns the risks of a project that is above the floor. */
 export function maturityRisks({ title, api, deprecationPolicy, notRun = false, source }: Project): Finding[] {
   return [
-    ...when(api.includes('alpha') && deprecationPolicy === true, { id: 'operator/alpha-api', text: `a later release of ${title} may require changes to the program (its API is ${api})`, source }),
-    ...when(notRun, { id: 'operator/not-run', text: `no test of this library ran ${title}`, source: 'docs/reference/versions.md' }),
+    ...when(api.includes('alpha') && deprecationPolicy === true, {
+      id: 'operator/alpha-api',
+      text: `a later release of ${title} may require changes to the program (its API is ${api})`,
+      source,
+    }),
+    ...when(notRun, {
+      id: 'operator/not-run',
+      text: `no test of this library ran ${title}`,
+      source: 'docs/reference/versions.md',
+    }),
   ];
 }
 
 /** Returns the open reports of lost data that the maintainers have not confirmed. They are risks, but don't put a project below the floor. */
 export function unconfirmedLosses({ title, lossReports = [] }: Project): Finding[] {
-  return lossReports.filter(({ confirmed }) => !confirmed)
-    .map(({ text, source }) => ({ id: 'operator/lost-data', text: `a user reports that ${title} can lose data, which its maintainers have not confirmed (${text})`, source }));
+  return lossReports
+    .filter(({ confirmed }) => !confirmed)
+    .map(({ text, source }) => ({
+      id: 'operator/lost-data',
+      text: `a user reports that ${title} can lose data, which its maintainers have not confirmed (${text})`,
+      source,
+    }));
 }
 
 /** Returns the day on which the facts about a project expire. They can't change the answer, because a newer release may exist. */
 export function expiry(project: Project): DatedRisk {
   const { title, version, supportEnds, released, source } = project;
   return supportEnds === undefined
-    ? { id: 'operator/old-facts', from: overdueFrom(project), text: `the latest known release of ${title} is from ${released}: check that it is still maintained`, source }
-    : { id: 'operator/support-ends', from: `${supportEnds}-01`, text: `the support of ${title} ${version} is expected to end in ${supportEnds}: upgrade it`, source };
+    ? {
+        id: 'operator/old-facts',
+        from: overdueFrom(project),
+        text: `the latest known release of ${title} is from ${released}: check that it is still maintained`,
+        source,
+      }
+    : {
+        id: 'operator/support-ends',
+        from: `${supportEnds}-01`,
+        text: `the support of ${title} ${version} is expected to end in ${supportEnds}: upgrade it`,
+        source,
+      };
 }
 
 function overdueFrom({ released }: Project): string {

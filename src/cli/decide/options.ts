@@ -17,10 +17,22 @@ const NOT_JUDGED = 'this library does not judge it';
 
 /** The choice of a NO. `nowhere` has none. */
 const OUTSIDE: Readonly<Record<Instead, { readonly title: string; readonly text: string } | undefined>> = {
-  'managed-service': { title: 'a managed service', text: `${NOT_JUDGED}: ask the provider whether its service closes the gaps below` },
-  'other-system': { title: 'another system, or a managed service', text: 'a gap below comes from the system itself, so most managed services have it too' },
-  'virtual-machines': { title: 'virtual machines', text: `${NOT_JUDGED}: the team does all the work, and must close the gaps below` },
-  'elsewhere': { title: 'the place where your other applications run', text: 'it is part of an application, so no provider manages it' },
+  'managed-service': {
+    title: 'a managed service',
+    text: `${NOT_JUDGED}: ask the provider whether its service closes the gaps below`,
+  },
+  'other-system': {
+    title: 'another system, or a managed service',
+    text: 'a gap below comes from the system itself, so most managed services have it too',
+  },
+  'virtual-machines': {
+    title: 'virtual machines',
+    text: `${NOT_JUDGED}: the team does all the work, and must close the gaps below`,
+  },
+  'elsewhere': {
+    title: 'the place where your other applications run',
+    text: 'it is part of an application, so no provider manages it',
+  },
   'nowhere': undefined,
 };
 
@@ -40,21 +52,34 @@ export function adviceOf({ chosen, instead }: Decision): string {
 export function optionsOf(decision: Decision): Option[] {
   const { candidates, chosen, gaps, instead } = decision;
   const outside = instead && OUTSIDE[instead];
-  const rank = (candidate: Judged) => candidate === chosen ? 0 : candidate.gaps.length === 0 ? 1 : 2;
+  const rank = (candidate: Judged) => (candidate === chosen ? 0 : candidate.gaps.length === 0 ? 1 : 2);
   return [
-    ...outside ? [{ title: outside.title, chosen: true, standing: 'chosen', reasons: [{ text: outside.text }] }] : [],
+    ...(outside ? [{ title: outside.title, chosen: true, standing: 'chosen', reasons: [{ text: outside.text }] }] : []),
     ...when(gaps.length > 0, { title: 'every way on Kubernetes', chosen: false, standing: 'ruled out', reasons: gaps }),
     ...[...candidates].sort((a, b) => rank(a) - rank(b)).map((candidate) => optionOf(candidate, chosen)),
   ];
 }
 
 function optionOf(candidate: Judged, chosen?: Judged): Option {
-  const { mechanism: { title }, capable, gaps, handled } = candidate;
-  const option = (standing: string, reasons: Option['reasons']): Option => ({ title, chosen: candidate === chosen, standing, reasons });
+  const {
+    mechanism: { title },
+    capable,
+    gaps,
+    handled,
+  } = candidate;
+  const option = (standing: string, reasons: Option['reasons']): Option => ({
+    title,
+    chosen: candidate === chosen,
+    standing,
+    reasons,
+  });
   if (gaps.length > 0) return option(capable ? 'ruled out, although it has the needed features' : 'ruled out', gaps);
   if (chosen === undefined) return option('ruled out', [{ text: 'it has no gap apart from those above' }]);
   if (candidate !== chosen) return option('possible', [{ text: drawback(candidate, chosen) }]);
-  const text = handled.length === 0 ? 'it has no open gap' : `no person is needed for ${either(handled.map(operationInWords), 'and')}`;
+  const text =
+    handled.length === 0
+      ? 'it has no open gap'
+      : `no person is needed for ${either(handled.map(operationInWords), 'and')}`;
   return option('chosen', [{ text }]);
 }
 

@@ -45,7 +45,13 @@ export interface Project {
 const GITHUB = 'https://github.com';
 
 export const STRIMZI: Project = {
-  id: 'strimzi', title: 'Strimzi', version: '1.2', api: 'v1', topTwoPercent: 48, released: '2026-08-18', source: `${GITHUB}/strimzi/strimzi-kafka-operator/tree/1.2.0`,
+  id: 'strimzi',
+  title: 'Strimzi',
+  version: '1.2',
+  api: 'v1',
+  topTwoPercent: 48,
+  released: '2026-08-18',
+  source: `${GITHUB}/strimzi/strimzi-kafka-operator/tree/1.2.0`,
 };
 
 export const CONFLUENT: Project = {
@@ -68,33 +74,77 @@ export const CLOUD_NATIVE_PG: Project = {
   released: '2026-11-17',
   supportEnds: '2027-03',
   // 11114 is about restarts, and 11293 about node drains. Both have the label triage and an open pull request.
-  lossReports: [{ text: 'the switchover in a restart or a node drain can lose the last commits', source: `${GITHUB}/cloudnative-pg/cloudnative-pg/issues/11293`, confirmed: false }],
+  lossReports: [
+    {
+      text: 'the switchover in a restart or a node drain can lose the last commits',
+      source: `${GITHUB}/cloudnative-pg/cloudnative-pg/issues/11293`,
+      confirmed: false,
+    },
+  ],
   source: `${GITHUB}/cloudnative-pg/cloudnative-pg/blob/v1.30.2/docs/src/supported_releases.md`,
 };
 
 export const K8SSANDRA: Project = {
-  id: 'k8ssandra-operator', title: 'k8ssandra-operator', version: '1.32', api: 'v1alpha1', topTwoPercent: 71, released: '2026-07-08', source: `${GITHUB}/k8ssandra/k8ssandra-operator/tree/v1.32.5`,
+  id: 'k8ssandra-operator',
+  title: 'k8ssandra-operator',
+  version: '1.32',
+  api: 'v1alpha1',
+  topTwoPercent: 71,
+  released: '2026-07-08',
+  source: `${GITHUB}/k8ssandra/k8ssandra-operator/tree/v1.32.5`,
 };
 
 export const CASS_OPERATOR: Project = {
-  id: 'cass-operator', partOf: K8SSANDRA.id, title: 'cass-operator', version: '1.30', api: 'v1beta1', topTwoPercent: 99, released: '2026-08-21', source: `${GITHUB}/k8ssandra/cass-operator/tree/v1.30.3`,
+  id: 'cass-operator',
+  partOf: K8SSANDRA.id,
+  title: 'cass-operator',
+  version: '1.30',
+  api: 'v1beta1',
+  topTwoPercent: 99,
+  released: '2026-08-21',
+  source: `${GITHUB}/k8ssandra/cass-operator/tree/v1.30.3`,
 };
 
 export const FLINK_OPERATOR: Project = {
-  id: 'flink-operator', title: 'Flink operator', version: '1.15', api: 'v1beta1', topTwoPercent: 41, released: '2026-05-26', source: `${GITHUB}/apache/flink-kubernetes-operator/tree/release-1.15.0`,
+  id: 'flink-operator',
+  title: 'Flink operator',
+  version: '1.15',
+  api: 'v1beta1',
+  topTwoPercent: 41,
+  released: '2026-05-26',
+  source: `${GITHUB}/apache/flink-kubernetes-operator/tree/release-1.15.0`,
 };
 
 export const SPARK_OPERATOR: Project = {
-  id: 'spark-operator', title: 'spark-operator', version: '2.5', api: 'v1beta2', topTwoPercent: 30, released: '2026-07-31', source: `${GITHUB}/kubeflow/spark-operator/blob/v2.5.2/README.md`,
+  id: 'spark-operator',
+  title: 'spark-operator',
+  version: '2.5',
+  api: 'v1beta2',
+  topTwoPercent: 30,
+  released: '2026-07-31',
+  source: `${GITHUB}/kubeflow/spark-operator/blob/v2.5.2/README.md`,
 };
 
 /** The share is that of the branch release-1.9, which had six commits. */
 export const TRAINING_OPERATOR: Project = {
-  id: 'training-operator', title: 'training-operator', version: '1.9', api: 'v1', topTwoPercent: 50, released: '2026-08-18', source: `${GITHUB}/kubeflow/trainer/tree/v1.9.4`,
+  id: 'training-operator',
+  title: 'training-operator',
+  version: '1.9',
+  api: 'v1',
+  topTwoPercent: 50,
+  released: '2026-08-18',
+  source: `${GITHUB}/kubeflow/trainer/tree/v1.9.4`,
 };
 
 export const TRAINER: Project = {
-  id: 'trainer', title: 'Kubeflow Trainer', version: '2.3', api: 'v1alpha1', topTwoPercent: 35, released: '2026-08-06', notRun: true, source: `${GITHUB}/kubeflow/trainer/blob/v2.3.0/README.md`,
+  id: 'trainer',
+  title: 'Kubeflow Trainer',
+  version: '2.3',
+  api: 'v1alpha1',
+  topTwoPercent: 35,
+  released: '2026-08-06',
+  notRun: true,
+  source: `${GITHUB}/kubeflow/trainer/blob/v2.3.0/README.md`,
 };
 
 export const JOBSET: Project = {
@@ -109,11 +159,25 @@ export const JOBSET: Project = {
 };
 
 export const KUEUE: Project = {
-  id: 'kueue', title: 'Kueue', version: '0.19', api: 'v1beta2', topTwoPercent: 23, released: '2026-08-20', notRun: true, source: `${GITHUB}/kubernetes-sigs/kueue/blob/v0.19.2/README.md`,
+  id: 'kueue',
+  title: 'Kueue',
+  version: '0.19',
+  api: 'v1beta2',
+  topTwoPercent: 23,
+  released: '2026-08-20',
+  notRun: true,
+  source: `${GITHUB}/kubernetes-sigs/kueue/blob/v0.19.2/README.md`,
 };
 
 export const VOLCANO: Project = {
-  id: 'volcano', title: 'Volcano', version: '1.15', api: 'v1alpha1', topTwoPercent: 18, released: '2026-07-30', notRun: true, source: `${GITHUB}/volcano-sh/volcano/tree/v1.15.1`,
+  id: 'volcano',
+  title: 'Volcano',
+  version: '1.15',
+  api: 'v1alpha1',
+  topTwoPercent: 18,
+  released: '2026-07-30',
+  notRun: true,
+  source: `${GITHUB}/volcano-sh/volcano/tree/v1.15.1`,
 };
 
 /** As a scheduler for other controllers, Volcano only needs PodGroups, and not its own kind of job. */

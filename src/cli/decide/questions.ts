@@ -40,11 +40,24 @@ export interface Question<T> extends Format<T> {
 }
 
 const UNITS: Readonly<Record<string, number>> = { d: 86400, h: 3600, m: 60, s: 1 };
-const BOOLEANS = new Map([['yes', true], ['true', true], ['no', false], ['false', false]]);
+const BOOLEANS = new Map([
+  ['yes', true],
+  ['true', true],
+  ['no', false],
+  ['false', false],
+]);
 
-const YES_OR_NO: Format<boolean> = { expected: 'yes or no', parse: (text) => BOOLEANS.get(text), print: (value) => value ? 'yes' : 'no' };
+const YES_OR_NO: Format<boolean> = {
+  expected: 'yes or no',
+  parse: (text) => BOOLEANS.get(text),
+  print: (value) => (value ? 'yes' : 'no'),
+};
 
-const COUNT: Format<number> = { expected: 'a whole number of 1 or more', parse: (text) => /^[1-9]\d{0,8}$/.test(text) ? Number(text) : undefined, print: String };
+const COUNT: Format<number> = {
+  expected: 'a whole number of 1 or more',
+  parse: (text) => (/^[1-9]\d{0,8}$/.test(text) ? Number(text) : undefined),
+  print: String,
+};
 
 const DURATION: Format<number> = {
   expected: 'a duration such as 90s, 15m, 4h or 3d, or unlimited',
@@ -62,7 +75,17 @@ const DURATION: Format<number> = {
 /** The items depend on the system, so `checkItems` checks them. */
 const LIST: Format<readonly string[]> = {
   expected: 'a list with commas, or none',
-  parse: (text) => text === 'none' ? [] : [...new Set(text.split(',').map((item) => item.trim()).filter((item) => item !== ''))].sort(),
+  parse: (text) =>
+    text === 'none'
+      ? []
+      : [
+          ...new Set(
+            text
+              .split(',')
+              .map((item) => item.trim())
+              .filter((item) => item !== ''),
+          ),
+        ].sort(),
   print: (items) => items.join(',') || 'none',
 };
 
@@ -100,14 +123,29 @@ export const QUESTIONS: { readonly [Name in QuestionName]: Question<Answers[Name
 
 export const QUESTION_NAMES = Object.keys(QUESTIONS) as QuestionName[];
 
-export const SKILLS: readonly string[] = Object.values(Skill).filter((skill) => skill instanceof Skill).map(({ id }) => id);
+export const SKILLS: readonly string[] = Object.values(Skill)
+  .filter((skill) => skill instanceof Skill)
+  .map(({ id }) => id);
 
 /** The ids that programs can accept. */
-export const RISK_IDS: readonly string[] = [...DECISION_RISKS, ...Object.values(Rule).filter((rule) => rule instanceof Rule).map(({ id }) => id)];
+export const RISK_IDS: readonly string[] = [
+  ...DECISION_RISKS,
+  ...Object.values(Rule)
+    .filter((rule) => rule instanceof Rule)
+    .map(({ id }) => id),
+];
 
 /** Returns the questions that affect a system. `needs` also affects a cluster that has optional features. */
-export function questionsOf({ kind, features }: { readonly kind: WorkloadKind; readonly features?: object }): QuestionName[] {
-  return QUESTION_NAMES.filter((name) => QUESTIONS[name].kinds.includes(kind) || (name === 'needs' && features !== undefined));
+export function questionsOf({
+  kind,
+  features,
+}: {
+  readonly kind: WorkloadKind;
+  readonly features?: object;
+}): QuestionName[] {
+  return QUESTION_NAMES.filter(
+    (name) => QUESTIONS[name].kinds.includes(kind) || (name === 'needs' && features !== undefined),
+  );
 }
 
 export function isList(name: QuestionName): name is ListName {

@@ -9,16 +9,26 @@ import { DataRole, OnCall, Skill } from '../../core/props/decision';
 import { Declaration } from '../../core/props/decision-object';
 
 /** The longest time until a person starts to work. Office hours have a gap from Friday at 17:00 to Monday at 9:00. */
-export const REACTION_SECONDS: Readonly<Record<OnCall, number>> = { [OnCall.ALWAYS]: 30 * 60, [OnCall.OFFICE]: 64 * 3600, [OnCall.NONE]: Infinity };
+export const REACTION_SECONDS: Readonly<Record<OnCall, number>> = {
+  [OnCall.ALWAYS]: 30 * 60,
+  [OnCall.OFFICE]: 64 * 3600,
+  [OnCall.NONE]: Infinity,
+};
 
 /** The rules that synthesis reports for too few members or zones. */
-const SIZE_RULES = ['availability/single-point', 'placement/domains', 'quorum/majority', 'replication/copies', 'replication/acknowledged-copies'];
+const SIZE_RULES = [
+  'availability/single-point',
+  'placement/domains',
+  'quorum/majority',
+  'replication/copies',
+  'replication/acknowledged-copies',
+];
 const SIZE_ANSWERS = ['replicas', 'zones', 'survives', 'servesDuringMaintenance', 'keepsAcknowledgedWrites'] as const;
 
 /** Returns the gaps that no mechanism closes: those of the system, the site and the team. */
 export function commonGaps(system: System, answers: Answers, declaration?: Declaration): Gap[] {
   return [
-    ...system.gaps?.(answers) ?? [],
+    ...(system.gaps?.(answers) ?? []),
     ...sizeGaps(system, answers, declaration),
     ...teamGaps(system, answers, declaration),
     ...timeGaps(system, answers, declaration),
@@ -31,12 +41,25 @@ export function commonRisks(system: System, answers: Answers, declaration?: Decl
   const isRecord = system.kind === 'cluster' && data === DataRole.RECORD;
   return [
     ...when(onCall === OnCall.NONE, { id: 'people/no-owner', text: 'no team responds when it fails' }),
-    ...when(isService(system) && survives === Failure.NONE, { id: 'availability/single-point', text: 'a failed machine can stop it until a person acts' }),
-    ...when(system.kind === 'cluster' && data !== DataRole.CACHE && replicas === 1,
-      { id: 'storage/single-copy', text: 'there is one copy: a lost disk loses all changes since the last backup, or all data without one' }),
-    ...when(isRecord && !keepsAcknowledgedWrites, { id: 'replication/acknowledged-copies', text: 'a failure can lose the latest changes, and they exist nowhere else' }),
-    ...when(isRecord && declaration !== undefined && declaration.restoreSeconds === undefined && !answers.accept.includes('backup/none'),
-      { id: 'program/no-backup', text: 'the program declares no backup' }),
+    ...when(isService(system) && survives === Failure.NONE, {
+      id: 'availability/single-point',
+      text: 'a failed machine can stop it until a person acts',
+    }),
+    ...when(system.kind === 'cluster' && data !== DataRole.CACHE && replicas === 1, {
+      id: 'storage/single-copy',
+      text: 'there is one copy: a lost disk loses all changes since the last backup, or all data without one',
+    }),
+    ...when(isRecord && !keepsAcknowledgedWrites, {
+      id: 'replication/acknowledged-copies',
+      text: 'a failure can lose the latest changes, and they exist nowhere else',
+    }),
+    ...when(
+      isRecord &&
+        declaration !== undefined &&
+        declaration.restoreSeconds === undefined &&
+        !answers.accept.includes('backup/none'),
+      { id: 'program/no-backup', text: 'the program declares no backup' },
+    ),
   ];
 }
 
@@ -45,31 +68,68 @@ function sizeGaps(system: System, answers: Answers, declaration?: Declaration): 
   const { survives, servesDuringMaintenance, replicas, zones } = answers;
   const { replicas: leastReplicas = 1, zones: leastZones = 1 } = system.least?.(answers) ?? {};
   const declared: Given = declaration ? parseAnswers(declaration.name, system, declaration.answers) : {};
-  const checked = declaration !== undefined && SIZE_ANSWERS.every((name) => declared[name] === undefined || declared[name] === answers[name]);
-  const gap = (id: string, text: string): Gap => ({ id, text, source: 'docs/reference/rules.md#the-arithmetic', acceptedBy: checked ? SIZE_RULES : [], anywhere: true });
+  const checked =
+    declaration !== undefined &&
+    SIZE_ANSWERS.every((name) => declared[name] === undefined || declared[name] === answers[name]);
+  const gap = (id: string, text: string): Gap => ({
+    id,
+    text,
+    source: 'docs/reference/rules.md#the-arithmetic',
+    acceptedBy: checked ? SIZE_RULES : [],
+    anywhere: true,
+  });
   return [
-    ...when((survives !== Failure.NONE || servesDuringMaintenance) && replicas < leastReplicas,
-      gap('size/replicas', `the required availability takes ${leastReplicas} servers, not ${replicas}`)),
-    ...when(survives === Failure.ZONE && zones < leastZones, gap('size/zones', `surviving the loss of a zone needs ${count(leastZones, 'zone')}, not ${zones}`)),
+    ...when(
+      (survives !== Failure.NONE || servesDuringMaintenance) && replicas < leastReplicas,
+      gap('size/replicas', `the required availability takes ${leastReplicas} servers, not ${replicas}`),
+    ),
+    ...when(
+      survives === Failure.ZONE && zones < leastZones,
+      gap('size/zones', `surviving the loss of a zone needs ${count(leastZones, 'zone')}, not ${zones}`),
+    ),
   ];
 }
 
 function teamGaps(system: System, answers: Answers, declaration?: Declaration): Gap[] {
   const { data, onCall, knows } = answers;
-  const needsOwner = system.kind === 'stream' || system.kind === 'cluster' && data !== DataRole.CACHE;
+  const needsOwner = system.kind === 'stream' || (system.kind === 'cluster' && data !== DataRole.CACHE);
   return [
-    ...when(needsOwner && onCall === OnCall.NONE, { id: 'people/no-owner', text: 'no team responds when it fails', anywhere: true }),
-    ...when(!knows.includes(Skill.KUBERNETES.id), { id: 'skill/kubernetes', text: 'the team does not know Kubernetes' }),
-    ...when(needsBackups(system, answers) && !knows.includes(Skill.RESTORES.id) && !declaration?.drills,
-      { id: 'backup/untested', text: 'the team does not rehearse restores', acceptedBy: ['backup/untested'], anywhere: true }),
+    ...when(needsOwner && onCall === OnCall.NONE, {
+      id: 'people/no-owner',
+      text: 'no team responds when it fails',
+      anywhere: true,
+    }),
+    ...when(!knows.includes(Skill.KUBERNETES.id), {
+      id: 'skill/kubernetes',
+      text: 'the team does not know Kubernetes',
+    }),
+    ...when(needsBackups(system, answers) && !knows.includes(Skill.RESTORES.id) && !declaration?.drills, {
+      id: 'backup/untested',
+      text: 'the team does not rehearse restores',
+      acceptedBy: ['backup/untested'],
+      anywhere: true,
+    }),
   ];
 }
 
 /** A person starts each restore, so the reaction counts towards `recoveryTime`. Synthesis only counts the restore itself. */
 function timeGaps(system: System, { onCall, recoveryTime }: Answers, declaration?: Declaration): Gap[] {
-  const [reaction, restore] = [REACTION_SECONDS[onCall], declaration?.restoreSeconds ?? system.leastRestoreSeconds ?? 0];
+  const [reaction, restore] = [
+    REACTION_SECONDS[onCall],
+    declaration?.restoreSeconds ?? system.leastRestoreSeconds ?? 0,
+  ];
   if (reaction + restore <= recoveryTime) return [];
-  const waits = onCall === OnCall.NONE ? 'a restore needs a person' : `a restore waits up to ${timeInWords(reaction)} for a person`;
-  const takes = restore === 0 ? '' : `, and takes ${declaration?.restoreSeconds === undefined ? 'at least ' : ''}${timeInWords(60 * Math.ceil(restore / 60))}`;
-  return [{ id: 'people/reaction', text: `${statement(system, 'recoveryTime', recoveryTime)}, but ${waits}${takes}`, anywhere: true }];
+  const waits =
+    onCall === OnCall.NONE ? 'a restore needs a person' : `a restore waits up to ${timeInWords(reaction)} for a person`;
+  const takes =
+    restore === 0
+      ? ''
+      : `, and takes ${declaration?.restoreSeconds === undefined ? 'at least ' : ''}${timeInWords(60 * Math.ceil(restore / 60))}`;
+  return [
+    {
+      id: 'people/reaction',
+      text: `${statement(system, 'recoveryTime', recoveryTime)}, but ${waits}${takes}`,
+      anywhere: true,
+    },
+  ];
 }

@@ -48,8 +48,13 @@ function ofSystem(system: System, { name = system.id, records, mode }: Arguments
   const { result } = record;
   if (result.system === system.id && result.from === 'answers') return ofRecord(record);
   if (mode === 'print') return { system, given: {}, name, file, set: [] };
-  return wrong(file, 'record', `the decision of ${result.from === 'program' ? 'a program' : 'a team'} about ${result.system}`, `one for the command decide ${system.id}`,
-    `choose another name with --name${result.from === 'program' ? `, or remove ${system.id} from the command` : ''}`);
+  return wrong(
+    file,
+    'record',
+    `the decision of ${result.from === 'program' ? 'a program' : 'a team'} about ${result.system}`,
+    `one for the command decide ${system.id}`,
+    `choose another name with --name${result.from === 'program' ? `, or remove ${system.id} from the command` : ''}`,
+  );
 }
 
 function ofRecord(record: StoredRecord): Subject {
@@ -59,35 +64,81 @@ function ofRecord(record: StoredRecord): Subject {
 }
 
 function ofProgram(declared: Declared, { records, mode }: Arguments): Subject {
-  const { system, declaration: { name } } = declared;
+  const {
+    system,
+    declaration: { name },
+  } = declared;
   const file = fileOf(records, name);
   const record = mode === 'print' ? undefined : readRecord(file);
   if (record && record.result.system !== system.id) {
-    wrong(file, 'record', `a decision about ${record.result.system}`, `one about ${system.id}`, `rename the file, or write decision: { name: '${name}-${system.id}' }`);
+    wrong(
+      file,
+      'record',
+      `a decision about ${record.result.system}`,
+      `one about ${system.id}`,
+      `rename the file, or write decision: { name: '${name}-${system.id}' }`,
+    );
   }
   return { ...declared, name, file, record, set: [] };
 }
 
 function ofFolder(asked: Arguments): Subjects {
   const { subject, mode, records: folder } = asked;
-  if (subject !== undefined && subject !== '-' && !/[./\\]/.test(subject) && subject !== SYNTHESIZED && !existsSync(subject)) refuseSystem('cdk8s-data', subject);
-  if (asked.name !== undefined) refuse('--name without a system', 'a system, because a program names its own records', "write decision: { name: '...' } in the program");
+  if (
+    subject !== undefined &&
+    subject !== '-' &&
+    !/[./\\]/.test(subject) &&
+    subject !== SYNTHESIZED &&
+    !existsSync(subject)
+  ) {
+    refuseSystem('cdk8s-data', subject);
+  }
+  if (asked.name !== undefined) {
+    refuse(
+      '--name without a system',
+      'a system, because a program names its own records',
+      "write decision: { name: '...' } in the program",
+    );
+  }
   if (asked.settings.length > 0 && mode !== 'print') {
-    refuse(`--set with --${mode}, but without a system`, 'a system, because the record of a program follows the program', 'change decision in the program, or name a system');
+    refuse(
+      `--set with --${mode}, but without a system`,
+      'a system, because the record of a program follows the program',
+      'change decision in the program, or name a system',
+    );
   }
   const input = subject ?? SYNTHESIZED;
-  const programs = (subject !== undefined || existsSync(input) ? readDeclarations(input) : []).map((declared) => ofProgram(declared, asked));
-  const others = subject === undefined ? readRecords(folder).filter(({ name }) => !programs.some((one) => one.name === name)) : [];
+  const programs = (subject !== undefined || existsSync(input) ? readDeclarations(input) : []).map((declared) =>
+    ofProgram(declared, asked),
+  );
+  const others =
+    subject === undefined ? readRecords(folder).filter(({ name }) => !programs.some((one) => one.name === name)) : [];
   const orphans = others.filter(({ result }) => result.from === 'program');
   if (orphans.length > 0 && programs.length === 0 && mode === 'check') {
-    wrong(orphans[0].file, 'record', `no declaration in ${input}`, 'the manifests of its program', 'run cdk8s synth first, or delete the record if the system is gone');
+    wrong(
+      orphans[0].file,
+      'record',
+      `no declaration in ${input}`,
+      'the manifests of its program',
+      'run cdk8s synth first, or delete the record if the system is gone',
+    );
   }
   const subjects = [...programs, ...others.filter((record) => !orphans.includes(record)).map(ofRecord)];
   if (subjects.length === 0) {
-    wrong(input, 'decisions', existsSync(input) || input === '-' ? 'no workload with the prop decision' : 'no such folder', 'manifests with one, or a system',
-      `add decision: {} to a workload and run cdk8s synth, or name a system: ${SYSTEMS.map(({ id }) => id).join(', ')}`);
+    wrong(
+      input,
+      'decisions',
+      existsSync(input) || input === '-' ? 'no workload with the prop decision' : 'no such folder',
+      'manifests with one, or a system',
+      `add decision: {} to a workload and run cdk8s synth, or name a system: ${SYSTEMS.map(({ id }) => id).join(', ')}`,
+    );
   }
-  return { subjects, warnings: orphans.map(({ file }) => `${file}: no workload in ${input} has this decision. Delete the record if the system is gone`) };
+  return {
+    subjects,
+    warnings: orphans.map(
+      ({ file }) => `${file}: no workload in ${input} has this decision. Delete the record if the system is gone`,
+    ),
+  };
 }
 
 function withSettings(subject: Subject, settings: readonly Setting[]): Subject {
@@ -103,8 +154,14 @@ function withSetting(system: System, given: Given, { name, operator, text }: Set
     const { [name]: _, ...others } = given;
     return text.toLowerCase() === 'default' ? others : { ...others, [name]: parseAnswer('--set', system, name, text) };
   }
-  if (!isList(name)) return refuse(`--set ${name}${operator}${text}`, `${operator} only for knows, needs and accept`, `write --set ${name}=${text}`);
+  if (!isList(name)) {
+    return refuse(
+      `--set ${name}${operator}${text}`,
+      `${operator} only for knows, needs and accept`,
+      `write --set ${name}=${text}`,
+    );
+  }
   const items = parseAnswer('--set', system, name, text);
   const kept = withDefaults(system, given)[name].filter((item) => !items.includes(item));
-  return { ...given, [name]: [...kept, ...operator === '+=' ? items : []].sort() };
+  return { ...given, [name]: [...kept, ...(operator === '+=' ? items : [])].sort() };
 }

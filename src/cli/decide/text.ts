@@ -25,8 +25,11 @@ export function reportText(report: Report): string[] {
   return [
     `${titleOf(report)}: ${headline(decision)}`,
     adviceOf(decision),
-    ...section('Options', optionsOf(decision).flatMap(({ title, standing, reasons }) => group(`${title}: ${standing}`, reasons))),
-    ...decision.chosen ? [...risks(report), ...flips(report)] : [...flips(report), ...risks(report)],
+    ...section(
+      'Options',
+      optionsOf(decision).flatMap(({ title, standing, reasons }) => group(`${title}: ${standing}`, reasons)),
+    ),
+    ...(decision.chosen ? [...risks(report), ...flips(report)] : [...flips(report), ...risks(report)]),
     ...costs(report),
     ...ORIGINS.flatMap((origin) => facts(report, origin)),
   ];
@@ -45,25 +48,32 @@ export function shortVerdict(decision: Decision): string {
 function flips({ flips: all }: Report): string[] {
   if (all.length === 0) return ['', 'No single change of a fact changes the answer.'];
   const verdicts = [...new Set(all.map(({ decision }) => shortVerdict(decision)))];
-  return section(beside('The answer would change', 'try it with --set'), verdicts.flatMap((one) => {
-    const leading = all.filter(({ decision }) => shortVerdict(decision) === one);
-    return group(`to ${one}`, leading.map((flip) => ({ text: `if ${flipCondition(flip)}`, setting: flip.set })));
-  }));
+  return section(
+    beside('The answer would change', 'try it with --set'),
+    verdicts.flatMap((one) => {
+      const leading = all.filter(({ decision }) => shortVerdict(decision) === one);
+      return group(
+        `to ${one}`,
+        leading.map((flip) => ({ text: `if ${flipCondition(flip)}`, setting: flip.set })),
+      );
+    }),
+  );
 }
 
 /** A NO leaves no risks on Kubernetes, so those of the first flip are shown. */
 function risks({ decision, flips: [first] }: Report): string[] {
-  const listed = ({ risks: found }: Decision) => list(found.length > 0 ? found : [{ text: 'none that this library knows' }]);
+  const listed = ({ risks: found }: Decision) =>
+    list(found.length > 0 ? found : [{ text: 'none that this library knows' }]);
   if (decision.chosen) return section('Risks that the team still carries', listed(decision));
   return [
     ...section('Risks today', list(decision.risks)),
-    ...first ? section(`Risks that the team would carry if ${first.condition}`, listed(first.decision)) : [],
+    ...(first ? section(`Risks that the team would carry if ${first.condition}`, listed(first.decision)) : []),
   ];
 }
 
 function costs({ cost }: Report): string[] {
   const { heading, lines } = costInWords(cost);
-  return section(heading, list([...lines, ...cost ? ageOf(cost.report) : []].map((text) => ({ text }))));
+  return section(heading, list([...lines, ...(cost ? ageOf(cost.report) : [])].map((text) => ({ text }))));
 }
 
 function facts({ subject, answers }: Report, origin: Origin): string[] {
@@ -73,7 +83,9 @@ function facts({ subject, answers }: Report, origin: Origin): string[] {
     set: 'Facts from the command line',
     assumed: beside('Assumed facts: check them before you rely on the answer', 'correct them with --set'),
   }[origin];
-  const items = answers.filter((answer) => answer.origin === origin).map(({ name, value, words }) => ({ text: words, setting: `${name}=${value}` }));
+  const items = answers
+    .filter((answer) => answer.origin === origin)
+    .map(({ name, value, words }) => ({ text: words, setting: `${name}=${value}` }));
   return section(heading, list(items));
 }
 

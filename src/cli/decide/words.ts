@@ -17,7 +17,12 @@ export const TERMS: readonly string[] = [
   'A zone is a data center, or a part of one, that can fail as a whole.',
 ];
 
-const UNITS = [['day', 86400], ['hour', 3600], ['minute', 60], ['second', 1]] as const;
+const UNITS = [
+  ['day', 86400],
+  ['hour', 3600],
+  ['minute', 60],
+  ['second', 1],
+] as const;
 
 /** The operations that a decision can need, by their names in the tables. */
 const OPERATIONS: Readonly<Record<string, string>> = {
@@ -82,21 +87,49 @@ const SKILLS: Readonly<Record<string, readonly [has: string, lacks: string]>> = 
 };
 
 const STATEMENTS: { readonly [Name in QuestionName]: (value: Answers[Name], system: System) => string } = {
-  data: (role) => ({ cache: 'the data is only a cache', rebuildable: 'the data can be rebuilt from another system', record: 'the data exists nowhere else' })[role],
-  onCall: (hours) => ({ none: 'no team responds to alerts', office: 'a team responds in office hours', always: 'a team is on call at all times' })[hours],
+  data: (role) =>
+    ({
+      cache: 'the data is only a cache',
+      rebuildable: 'the data can be rebuilt from another system',
+      record: 'the data exists nowhere else',
+    })[role],
+  onCall: (hours) =>
+    ({
+      none: 'no team responds to alerts',
+      office: 'a team responds in office hours',
+      always: 'a team is on call at all times',
+    })[hours],
   knows: skillsInWords,
-  mayInstallOperators: (may) => may ? 'operators may be installed' : 'operators may not be installed',
-  mayBeManaged: (may) => may ? 'a managed service is permitted' : 'a managed service is not permitted',
-  grows: (grows) => grows ? 'its size changes about monthly' : 'its size rarely changes',
-  survives: (failure) => failure === Failure.NONE ? 'it may stop when a machine fails' : `it must survive the loss of ${lossInWords(failure)}`,
-  keepsAcknowledgedWrites: (keeps) => keeps ? 'a failure must not lose confirmed changes' : 'a failure may lose the latest changes',
-  servesDuringMaintenance: (serves) => serves ? 'it must stay available during maintenance' : 'it may pause during maintenance',
-  recoveryPoint: (seconds) => seconds === Infinity ? 'data loss in a disaster has no agreed limit' : `a disaster may lose at most ${timeInWords(seconds)} of changes`,
-  recoveryTime: (seconds) => seconds === Infinity ? 'downtime after a disaster has no agreed limit' : `it must be back within ${timeInWords(seconds)} of a disaster`,
+  mayInstallOperators: (may) => (may ? 'operators may be installed' : 'operators may not be installed'),
+  mayBeManaged: (may) => (may ? 'a managed service is permitted' : 'a managed service is not permitted'),
+  grows: (grows) => (grows ? 'its size changes about monthly' : 'its size rarely changes'),
+  survives: (failure) =>
+    failure === Failure.NONE
+      ? 'it may stop when a machine fails'
+      : `it must survive the loss of ${lossInWords(failure)}`,
+  keepsAcknowledgedWrites: (keeps) =>
+    keeps ? 'a failure must not lose confirmed changes' : 'a failure may lose the latest changes',
+  servesDuringMaintenance: (serves) =>
+    serves ? 'it must stay available during maintenance' : 'it may pause during maintenance',
+  recoveryPoint: (seconds) =>
+    seconds === Infinity
+      ? 'data loss in a disaster has no agreed limit'
+      : `a disaster may lose at most ${timeInWords(seconds)} of changes`,
+  recoveryTime: (seconds) =>
+    seconds === Infinity
+      ? 'downtime after a disaster has no agreed limit'
+      : `it must be back within ${timeInWords(seconds)} of a disaster`,
   replicas: (replicas, { kind }) => `it has ${count(replicas, kind === 'training' ? 'worker' : 'server')}`,
   zones: (zones) => `Kubernetes runs in ${count(zones, 'zone')}`,
-  needs: (features, system) => `it needs ${either(features.map((feature) => featureInWords(system, feature)), 'and') || 'no optional feature'}`,
-  accept: (ids) => ids.length === 0 ? 'no risk is accepted' : `the team accepts ${either(ids.map(riskInWords), 'and')}`,
+  needs: (features, system) =>
+    `it needs ${
+      either(
+        features.map((feature) => featureInWords(system, feature)),
+        'and',
+      ) || 'no optional feature'
+    }`,
+  accept: (ids) =>
+    ids.length === 0 ? 'no risk is accepted' : `the team accepts ${either(ids.map(riskInWords), 'and')}`,
 };
 
 /** Returns an answer as a sentence, such as `the data exists nowhere else`. */
@@ -107,9 +140,12 @@ export function statement<Name extends QuestionName>(system: System, name: Name,
 /** Returns the sentence that says whether a list has an item. */
 export function itemStatement(system: System, name: ListName, item: string, has: boolean): string {
   switch (name) {
-    case 'knows': return `the team ${(SKILLS[item] ?? [`knows ${system.title}`, `does not know ${system.title}`])[has ? 0 : 1]}`;
-    case 'needs': return `it ${has ? 'needs' : 'does not need'} ${featureInWords(system, item)}`;
-    case 'accept': return `the team ${has ? 'accepts' : 'does not accept'} ${riskInWords(item)}`;
+    case 'knows':
+      return `the team ${(SKILLS[item] ?? [`knows ${system.title}`, `does not know ${system.title}`])[has ? 0 : 1]}`;
+    case 'needs':
+      return `it ${has ? 'needs' : 'does not need'} ${featureInWords(system, item)}`;
+    case 'accept':
+      return `the team ${has ? 'accepts' : 'does not accept'} ${riskInWords(item)}`;
   }
 }
 
@@ -146,7 +182,16 @@ function riskInWords(id: string): string {
 
 /** Skills in other systems don't matter for this one. */
 function skillsInWords(skills: readonly string[], { skill, title }: System): string {
-  const names = { [Skill.KUBERNETES.id]: 'Kubernetes', [skill.id]: title, [Skill.OPERATORS.id]: 'operators', [Skill.RESTORES.id]: 'restores' };
-  const known = Object.keys(names).filter((id) => skills.includes(id)).map((id) => names[id]);
-  return known.length === 0 ? `the team knows neither Kubernetes nor ${title}` : `the team knows ${either(known, 'and')}`;
+  const names = {
+    [Skill.KUBERNETES.id]: 'Kubernetes',
+    [skill.id]: title,
+    [Skill.OPERATORS.id]: 'operators',
+    [Skill.RESTORES.id]: 'restores',
+  };
+  const known = Object.keys(names)
+    .filter((id) => skills.includes(id))
+    .map((id) => names[id]);
+  return known.length === 0
+    ? `the team knows neither Kubernetes nor ${title}`
+    : `the team knows ${either(known, 'and')}`;
 }

@@ -27,8 +27,16 @@ export function run(words: string[]): Answer {
   // file by file, because several environments may have different objects with the same name
   const read = inputs.flatMap((input) => readInput(input, 'manifests')).map((file) => readManifests([file]));
   const objects = read.flatMap((manifests) => manifests.objects);
-  const skipped = read.flatMap(({ notes }) => notes).map(({ file, line, text }) => ({ object: `${file}:${line}`, reason: text }));
-  if (objects.length === 0) refuse(`no Kubernetes object in ${inputs.join(', ')}`, 'rendered manifests', 'run cdk8s synth or helm template first');
+  const skipped = read
+    .flatMap(({ notes }) => notes)
+    .map(({ file, line, text }) => ({ object: `${file}:${line}`, reason: text }));
+  if (objects.length === 0) {
+    refuse(
+      `no Kubernetes object in ${inputs.join(', ')}`,
+      'rendered manifests',
+      'run cdk8s synth or helm template first',
+    );
+  }
   const images = foundImages(objects);
   const unlisted = [...unlistedImages(objects), ...skipped];
   if (options.json) return { exitCode: 0, out: `${JSON.stringify({ images, unlisted }, undefined, 2)}\n`, err: '' };

@@ -25,13 +25,17 @@ const WITHOUT_IMAGES = ['ConfigMap', 'Secret', 'apiextensions.k8s.io/CustomResou
 /** Kinds that contain the values of a chart, which are only parts of images. */
 const INSTALLERS = ['argoproj.io/Application', 'helm.toolkit.fluxcd.io/HelmRelease'];
 /** All operators' conventions for images in variables and flags. */
-const OPERATORS = [...CATALOGUE, unlisted('any', '')].filter(({ imageVariables, imageArguments }) => imageVariables ?? imageArguments);
+const OPERATORS = [...CATALOGUE, unlisted('any', '')].filter(
+  ({ imageVariables, imageArguments }) => imageVariables ?? imageArguments,
+);
 
 /** Returns the images of the objects, sorted. */
 export function foundImages(objects: KubeObject[]): FoundImage[] {
   const users = new Map<string, Set<string>>();
   for (const object of objects) {
-    for (const image of imagesIn(object)) users.set(image, (users.get(image) ?? new Set<string>()).add(nameText(nameOf(object))));
+    for (const image of imagesIn(object)) {
+      users.set(image, (users.get(image) ?? new Set<string>()).add(nameText(nameOf(object))));
+    }
   }
   return [...users.keys()].sort().map((image) => ({ image, objects: [...users.get(image)!] }));
 }
@@ -48,7 +52,8 @@ function imagesIn(object: KubeObject): string[] {
 
 /** Returns the manifests of pods in variables, from which Spark's driver creates its executors. */
 function launchedPods(object: KubeObject): unknown[] {
-  return containersOf(object).flatMap(({ env }) => mapsOf(env))
+  return containersOf(object)
+    .flatMap(({ env }) => mapsOf(env))
     .filter(({ value }) => typeof value === 'string' && /^kind: Pod$/m.test(value))
     .flatMap(({ value }) => readYaml(value).map((document) => document.value));
 }
@@ -63,22 +68,36 @@ export function unlistedImages(objects: KubeObject[]): Unlisted[] {
 }
 
 function isInstalled({ controllers }: CatalogueEntry, objects: KubeObject[]): boolean {
-  return objects.some((object) => object.kind === 'Deployment' && controllers.some(({ name }) => name === nameOf(object).name));
+  return objects.some(
+    (object) => object.kind === 'Deployment' && controllers.some(({ name }) => name === nameOf(object).name),
+  );
 }
 
 function installedElsewhere(object: KubeObject): string | undefined {
   const kind = kindOf(object);
-  const sources = kind === 'argoproj.io/Application' ? mapsOf([at(object, 'spec', 'source'), ...mapsOf(at(object, 'spec', 'sources'))]) : [];
+  const sources =
+    kind === 'argoproj.io/Application'
+      ? mapsOf([at(object, 'spec', 'source'), ...mapsOf(at(object, 'spec', 'sources'))])
+      : [];
   if (kind === 'helm.toolkit.fluxcd.io/HelmRelease' || sources.some(({ chart, helm }) => chart ?? helm)) {
     return 'its chart defines the images. Render it with helm template, and pass the result too';
   }
-  const urls = kind === 'source.toolkit.fluxcd.io/GitRepository' ? [at(object, 'spec', 'url')] : sources.map(({ repoURL }) => repoURL);
+  const urls =
+    kind === 'source.toolkit.fluxcd.io/GitRepository'
+      ? [at(object, 'spec', 'url')]
+      : sources.map(({ repoURL }) => repoURL);
   const built = CATALOGUE.find(({ kustomization }) => kustomization && urls.includes(kustomization.repository));
-  return built && `the folder ${built.kustomization!.folder} of its repository defines the images. Render it with kustomize build, and pass the result too`;
+  return (
+    built &&
+    `the folder ${built.kustomization!.folder} of its repository defines the images. Render it with kustomize build, and pass the result too`
+  );
 }
 
 function chosenByOperator(object: KubeObject, absent: CatalogueEntry[]): string | undefined {
   const kind = kindOf(object);
   const operator = absent.find(({ choosesImages }) => choosesImages?.[kind] !== undefined);
-  return operator && `${operator.name} chooses the images of ${operator.choosesImages![kind]}, and its Deployment is not in these manifests`;
+  return (
+    operator &&
+    `${operator.name} chooses the images of ${operator.choosesImages![kind]}, and its Deployment is not in these manifests`
+  );
 }

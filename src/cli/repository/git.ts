@@ -31,22 +31,65 @@ const BATCH_BYTES = 50e6;
 
 /** Copies the state that an input has in a commit into an empty folder. */
 export function copyBase(revision: string, input: string, target: string): Base {
-  const status = statusOf(input) ?? wrong(input, 'new manifests', 'no file or folder with that name', 'a folder with manifests', 'use an existing folder');
-  const top = git(status.isDirectory() ? input : dirname(input), ['rev-parse', '--show-toplevel'])?.toString().trim()
-    ?? wrong(input, '--base', 'a path outside of a git repository, or no git', 'a path in a repository', 'use --previous <folder> instead');
-  const commit = git(top, ['rev-parse', '--verify', '--quiet', '--end-of-options', `${revision}^{commit}`])?.toString().trim()
-    ?? wrong('--base', 'commit', `'${revision}'`, 'a branch, tag or commit of this repository', 'correct the name, or get it with git fetch; a shallow clone has only one commit');
+  const status =
+    statusOf(input) ??
+    wrong(
+      input,
+      'new manifests',
+      'no file or folder with that name',
+      'a folder with manifests',
+      'use an existing folder',
+    );
+  const top =
+    git(status.isDirectory() ? input : dirname(input), ['rev-parse', '--show-toplevel'])
+      ?.toString()
+      .trim() ??
+    wrong(
+      input,
+      '--base',
+      'a path outside of a git repository, or no git',
+      'a path in a repository',
+      'use --previous <folder> instead',
+    );
+  const commit =
+    git(top, ['rev-parse', '--verify', '--quiet', '--end-of-options', `${revision}^{commit}`])
+      ?.toString()
+      .trim() ??
+    wrong(
+      '--base',
+      'commit',
+      `'${revision}'`,
+      'a branch, tag or commit of this repository',
+      'correct the name, or get it with git fetch; a shallow clone has only one commit',
+    );
   const inRepository = (path: string) => relative(top, realpathSync(path)).replaceAll(sep, '/');
   const prefix = inRepository(input);
   const entries = entriesOf(top, commit);
-  const ignored = new Set(git(top, ['ls-files', '-z', '--others', '--ignored', '--exclude-standard', '--directory'])?.toString().split('\0').map((path) => path.replace(/\/$/, '')));
+  const ignored = new Set(
+    git(top, ['ls-files', '-z', '--others', '--ignored', '--exclude-standard', '--directory'])
+      ?.toString()
+      .split('\0')
+      .map((path) => path.replace(/\/$/, '')),
+  );
   const submodules = new Set(entries.filter(({ mode }) => mode === SUBMODULE).map(({ path }) => path));
   const reasonFor = (path: string) => {
     const folders = ancestorsOf(path).slice(0, -1);
-    return folders.some((one) => ignored.has(one)) ? 'git ignores it' : folders.some((one) => submodules.has(one)) ? 'it is in a submodule' : undefined;
+    return folders.some((one) => ignored.has(one))
+      ? 'git ignores it'
+      : folders.some((one) => submodules.has(one))
+        ? 'it is in a submodule'
+        : undefined;
   };
   const reason = reasonFor(prefix);
-  if (reason) wrong(input, '--base', `a path without a previous state, because ${reason}`, 'committed manifests', `render ${revision} in a git worktree, and name its manifests with --previous`);
+  if (reason) {
+    wrong(
+      input,
+      '--base',
+      `a path without a previous state, because ${reason}`,
+      'committed manifests',
+      `render ${revision} in a git worktree, and name its manifests with --previous`,
+    );
+  }
   copy(top, needed(entries, prefix), target, revision);
   const path = join(target, prefix);
   if (!statusOf(path)) {
@@ -58,18 +101,29 @@ export function copyBase(revision: string, input: string, target: string): Base 
 
 function git(folder: string, args: readonly string[], input?: string): Buffer | undefined {
   const env = { ...process.env, GIT_NO_LAZY_FETCH: '1' };
-  const { status, stdout } = spawnSync('git', ['-C', folder, '-c', 'core.fsmonitor=false', ...args], { input, env, maxBuffer: 4 * MOST_MEGABYTES * 1e6 });
+  const { status, stdout } = spawnSync('git', ['-C', folder, '-c', 'core.fsmonitor=false', ...args], {
+    input,
+    env,
+    maxBuffer: 4 * MOST_MEGABYTES * 1e6,
+  });
   return status === 0 ? stdout : undefined;
 }
 
 function entriesOf(top: string, commit: string): Entry[] {
   const listing = git(top, ['ls-tree', '-r', '-l', '-z', commit]) ?? lacksFiles(commit);
-  return [...listing.toString().matchAll(/(\d+) \w+ (\w+) +(\S+)\t([^\0]*)\0/g)].map(([, mode, id, size, path]) => ({ mode, id, size: Number(size), path }))
+  return [...listing.toString().matchAll(/(\d+) \w+ (\w+) +(\S+)\t([^\0]*)\0/g)]
+    .map(([, mode, id, size, path]) => ({ mode, id, size: Number(size), path }))
     .filter(({ path }) => !path.split(/[\\/]/).some((step) => ['..', '.git'].includes(step.toLowerCase())));
 }
 
 function lacksFiles(revision: string): never {
-  return wrong('--base', 'commit', `${revision} without its files`, 'a complete commit', 'clone the repository without --filter');
+  return wrong(
+    '--base',
+    'commit',
+    `${revision} without its files`,
+    'a complete commit',
+    'clone the repository without --filter',
+  );
 }
 
 /** Returns a path and the folders above it. The last one is the top, `.`. */
@@ -83,9 +137,15 @@ function needed(entries: readonly Entry[], prefix: string): Entry[] {
   const isMarker = ({ path }: Entry) => [CHART_NAME, ...KUSTOMIZATION_NAMES].includes(basename(path));
   const units = new Set(entries.filter(isMarker).map(({ path }) => posix.dirname(path)));
   const leadsOut = entries.some((entry) => isInside(entry) && (isMarker(entry) || entry.mode === LINK));
-  return entries.filter((entry) => entry.mode !== SUBMODULE && (leadsOut || isInside(entry)))
-    .filter(({ path, mode }) => path === prefix || mode === LINK || RELEVANT.test(basename(path))
-      || ancestorsOf(path).some((folder) => units.has(folder)));
+  return entries
+    .filter((entry) => entry.mode !== SUBMODULE && (leadsOut || isInside(entry)))
+    .filter(
+      ({ path, mode }) =>
+        path === prefix ||
+        mode === LINK ||
+        RELEVANT.test(basename(path)) ||
+        ancestorsOf(path).some((folder) => units.has(folder)),
+    );
 }
 
 /** Links are created last, so that nothing is written through one. */

@@ -26,19 +26,26 @@ const MORE_VALUES = /^values[-._][^/]+\.ya?ml$/;
 const FLAGS = ['--include-crds', '--skip-tests', '--skip-schema-validation'];
 
 const KNOWN_ERRORS = [
-  { pattern: /missing in charts/, reason: 'its dependencies are not in its folder charts/', next: 'run helm dependency build for it' },
+  {
+    pattern: /missing in charts/,
+    reason: 'its dependencies are not in its folder charts/',
+    next: 'run helm dependency build for it',
+  },
   { pattern: /unknown flag/, reason: 'this version of Helm may download schemas', next: 'install Helm 3.16 or later' },
 ];
 
 /** `inputs`: the folders out of which no link of a chart may lead. */
 export function renderCharts(files: readonly string[], inputs: readonly string[], rendering: Rendering): void {
   const folders = new Set(files.map((file) => dirname(file)));
-  const isDependency = (folder: string) => basename(dirname(folder)) === 'charts' && folders.has(dirname(dirname(folder)));
+  const isDependency = (folder: string) =>
+    basename(dirname(folder)) === 'charts' && folders.has(dirname(dirname(folder)));
   const bounds = inputs.map((input) => `${realpathSync(input)}${sep}`);
-  [...folders].filter((folder) => !isDependency(folder)).forEach((folder, i, all) => {
-    progress('rendering chart', i, all.length);
-    renderChart(folder, bounds, rendering);
-  });
+  [...folders]
+    .filter((folder) => !isDependency(folder))
+    .forEach((folder, i, all) => {
+      progress('rendering chart', i, all.length);
+      renderChart(folder, bounds, rendering);
+    });
 }
 
 function renderChart(folder: string, bounds: readonly string[], rendering: Rendering): void {
@@ -48,29 +55,55 @@ function renderChart(folder: string, bounds: readonly string[], rendering: Rende
   const obstacle = obstacleOf(folder, names, bounds);
   const content = obstacle ?? hashOf(...names.flatMap((name) => [name, readFileSync(join(folder, name), 'latin1')]));
   const helm = installed('helm');
-  const release = /^[a-z0-9]([a-z0-9-]{0,50}[a-z0-9])?$/.exec(jsonText(at(description, 'name') ?? '').slice(1, -1))?.[0] ?? 'release';
+  const release =
+    /^[a-z0-9]([a-z0-9-]{0,50}[a-z0-9])?$/.exec(jsonText(at(description, 'name') ?? '').slice(1, -1))?.[0] ?? 'release';
   const results = [undefined, ...names.filter((name) => MORE_VALUES.test(name))].map((values) => {
-    const unit: Unit = { name: values ? join(folder, values) : folder, file: join(folder, values ?? CHART_NAME), content };
+    const unit: Unit = {
+      name: values ? join(folder, values) : folder,
+      file: join(folder, values ?? CHART_NAME),
+      content,
+    };
     if (at(description, 'type') === 'library') return rendering.skip(unit, 'a library chart');
-    if (obstacle) return rendering.skip(unit, `the chart is not rendered: ${obstacle}`, 'run helm template yourself, and name the output instead');
+    if (obstacle) {
+      return rendering.skip(
+        unit,
+        `the chart is not rendered: ${obstacle}`,
+        'run helm template yourself, and name the output instead',
+      );
+    }
     if (helm === undefined) return rendering.skip(unit, 'the chart is not rendered', 'install helm');
     const render = () => template(helm, release, folder, names, values);
-    const output = rendering.outputs.of(`${content} ${values}`, () => rendering.options.withoutRandom ? withoutRandom(render(), render) : render());
+    const output = rendering.outputs.of(`${content} ${values}`, () =>
+      rendering.options.withoutRandom ? withoutRandom(render(), render) : render(),
+    );
     const known = 'error' in output ? KNOWN_ERRORS.find(({ pattern }) => pattern.test(output.error)) : undefined;
     if (known) return rendering.skip(unit, `the chart is not rendered: ${known.reason}`, known.next);
-    const objects = rendering.add(unit, output, 'helm', 'run helm template with your values, and name the output instead');
+    const objects = rendering.add(
+      unit,
+      output,
+      'helm',
+      'run helm template with your values, and name the output instead',
+    );
     if (objects && 'text' in output) addOrigins(objects, output.text, folder, unit);
     return objects !== false;
   });
   // without Helm, the files that have no actions are still manifests
-  rendering.claim(results.includes(true) ? own : own.filter((file) => !/templates|crds/.test(relative(folder, file)) || textOf(file).includes('{{')));
+  rendering.claim(
+    results.includes(true)
+      ? own
+      : own.filter((file) => !/templates|crds/.test(relative(folder, file)) || textOf(file).includes('{{')),
+  );
 }
 
 function obstacleOf(folder: string, names: readonly string[], bounds: readonly string[]): string | undefined {
   const paths = names.map((name) => realpathSync(join(folder, name)));
-  const outside = paths.findIndex((path) => path.split(sep).includes('.git') || !bounds.some((bound) => path.startsWith(bound)));
+  const outside = paths.findIndex(
+    (path) => path.split(sep).includes('.git') || !bounds.some((bound) => path.startsWith(bound)),
+  );
   if (outside >= 0) return `${names[outside]} is a link to a file outside of the input`;
-  return paths.reduce((sum, path) => sum + (statusOf(path)?.size ?? 0), 0) > MOST_MEGABYTES * 1e6 ? `it has more than ${MOST_MEGABYTES} MB` : undefined;
+  return paths.reduce((sum, path) => sum + (statusOf(path)?.size ?? 0), 0) > MOST_MEGABYTES * 1e6
+    ? `it has more than ${MOST_MEGABYTES} MB`
+    : undefined;
 }
 
 /** Helm gets a copy without hidden files, because a template can print any file of its chart. */
@@ -78,11 +111,17 @@ function template(helm: string, release: string, folder: string, names: readonly
   return inTemporaryFolder((copy) => {
     const ignore = join(folder, '.helmignore');
     const hasIgnore = statusOf(ignore)?.isFile() && dirname(realpathSync(ignore)) === realpathSync(folder);
-    for (const name of [...names, ...hasIgnore ? ['.helmignore'] : []]) {
+    for (const name of [...names, ...(hasIgnore ? ['.helmignore'] : [])]) {
       mkdirSync(dirname(join(copy, name)), { recursive: true });
       writeFileSync(join(copy, name), readFileSync(join(folder, name)));
     }
-    const output = runTool(helm, ['template', release, copy, ...FLAGS, ...values ? ['--values', join(copy, values)] : []]);
+    const output = runTool(helm, [
+      'template',
+      release,
+      copy,
+      ...FLAGS,
+      ...(values ? ['--values', join(copy, values)] : []),
+    ]);
     return 'error' in output ? { error: output.error.replaceAll(copy, '.') } : output;
   });
 }
@@ -98,28 +137,42 @@ function withoutRandom(first: Output, render: () => Output): Output {
   const sources = sourcesIn(first.text);
   // an object without a counterpart has a random name
   const stable = ours.filter(({ object }) => others.has(keyOf(object)));
-  return { text: stable.map(({ object, line }) => `---\n# Source: chart/${sources[line - 1]}\n${jsonText(common(object, others.get(keyOf(object))))}\n`).join('') };
+  return {
+    text: stable
+      .map(
+        ({ object, line }) =>
+          `---\n# Source: chart/${sources[line - 1]}\n${jsonText(common(object, others.get(keyOf(object))))}\n`,
+      )
+      .join(''),
+  };
 }
 
 function common(one: unknown, other: unknown): unknown {
   if (same(one, other)) return one;
   if (Array.isArray(one) && Array.isArray(other)) return one.map((item, i) => common(item, other[i]));
-  return isMap(one) && isMap(other) ? Object.fromEntries(Object.entries(one).map(([key, value]) => [key, common(value, other[key])])) : RANDOM;
+  return isMap(one) && isMap(other)
+    ? Object.fromEntries(Object.entries(one).map(([key, value]) => [key, common(value, other[key])]))
+    : RANDOM;
 }
 
 /** Returns the template of each line of the output, from Helm's comments. */
 function sourcesIn(text: string): string[] {
   let source = '';
-  return text.split(/\r\n?|\n/).map((line) => source = /^# Source: [^/]+\/(.+)/.exec(line)?.[1] ?? source);
+  return text.split(/\r\n?|\n/).map((line) => (source = /^# Source: [^/]+\/(.+)/.exec(line)?.[1] ?? source));
 }
 
 function addOrigins(objects: readonly Written[], text: string, folder: string, unit: Unit): void {
   const sources = sourcesIn(text);
-  const fileOf = (name: string): ManifestFile[] => statusOf(name)?.isFile() ? [{ name, text: textOf(name) }] : [];
-  const templates = new Map([...new Set(sources)].map((source) => [source, source.includes('..') ? [] : fileOf(join(folder, source))]));
+  const fileOf = (name: string): ManifestFile[] => (statusOf(name)?.isFile() ? [{ name, text: textOf(name) }] : []);
+  const templates = new Map(
+    [...new Set(sources)].map((source) => [source, source.includes('..') ? [] : fileOf(join(folder, source))]),
+  );
   const values = [unit.file, join(folder, 'values.yaml')].flatMap(fileOf);
   for (const { object, line } of objects) {
-    const sourceFiles = [...templates.get(sources[line - 1]) ?? [], ...values];
-    setOrigins(object, sourceFiles.map((file, i) => ({ file, line: 1, isWhole: i > 0 })));
+    const sourceFiles = [...(templates.get(sources[line - 1]) ?? []), ...values];
+    setOrigins(
+      object,
+      sourceFiles.map((file, i) => ({ file, line: 1, isWhole: i > 0 })),
+    );
   }
 }

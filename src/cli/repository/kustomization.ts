@@ -32,7 +32,18 @@ const RESOURCES = ['resources', 'bases', 'components'];
 const PLUGINS = ['generators', 'transformers', 'validators'];
 const CHARTS = ['helmcharts', 'helmchartinflationgenerator'];
 /** The keys with files, at any depth of a kustomization or of the configuration of a built-in plugin. */
-const FILES = ['path', 'paths', 'files', 'env', 'envs', 'crds', 'configurations', 'patches', 'patchesstrategicmerge', 'targetfilepath'];
+const FILES = [
+  'path',
+  'paths',
+  'files',
+  'env',
+  'envs',
+  'crds',
+  'configurations',
+  'patches',
+  'patchesstrategicmerge',
+  'targetfilepath',
+];
 /** Maps with the user's own keys. */
 const FREE = ['annotations', 'commonannotations', 'labels', 'commonlabels'];
 
@@ -57,13 +68,26 @@ class References {
     const documents = this.documentsIn(textOf(file));
     for (const [key, value] of documents.flatMap(entriesOf)) {
       const names = [value].flat().filter((name) => typeof name === 'string');
-      if (RESOURCES.includes(key)) names.forEach((name) => this.addResource(name));
-      else if (PLUGINS.includes(key)) names.forEach((name) => this.addPlugin(name));
-      else if (CHARTS.includes(key) && [value ?? []].flat().length > 0) this.refuse('it inflates a Helm chart, which kustomize may download');
-      else this.addFiles(key, value);
+      if (RESOURCES.includes(key)) {
+        names.forEach((name) => this.addResource(name));
+      } else if (PLUGINS.includes(key)) {
+        names.forEach((name) => this.addPlugin(name));
+      } else if (CHARTS.includes(key) && [value ?? []].flat().length > 0) {
+        this.refuse('it inflates a Helm chart, which kustomize may download');
+      } else {
+        this.addFiles(key, value);
+      }
     }
     const { folder, folders, resources, others, obstacle } = this;
-    return { folder, file, isComponent: at(documents[0], 'kind') === 'Component', folders, resources, others, obstacle };
+    return {
+      folder,
+      file,
+      isComponent: at(documents[0], 'kind') === 'Component',
+      folders,
+      resources,
+      others,
+      obstacle,
+    };
   }
 
   private refuse(reason: string, next: string = BY_HAND): void {
@@ -115,7 +139,9 @@ class References {
     if (path !== undefined) this.others.push(path);
     for (const plugin of this.documentsIn(path === undefined ? name : textOf(path))) {
       const kind = at(plugin, 'kind');
-      if (at(plugin, 'apiVersion') !== 'builtin' || typeof kind !== 'string' || /helm/i.test(kind)) this.refuse(`it runs the plugin ${typeof kind === 'string' ? kind : name}`);
+      if (at(plugin, 'apiVersion') !== 'builtin' || typeof kind !== 'string' || /helm/i.test(kind)) {
+        this.refuse(`it runs the plugin ${typeof kind === 'string' ? kind : name}`);
+      }
       this.addFiles('', plugin);
     }
   }

@@ -49,11 +49,17 @@ function render(name: string, parts: readonly Kustomization[], tree: Tree, rende
   const blocked = parts.find(({ obstacle }) => obstacle);
   if (blocked) {
     const { reason, next } = blocked.obstacle as Obstacle;
-    return rendering.skip(unit, `the kustomization is not rendered: ${blocked === parts[0] ? '' : `in ${relative(folder, blocked.folder)}, `}${reason}`, next);
+    return rendering.skip(
+      unit,
+      `the kustomization is not rendered: ${blocked === parts[0] ? '' : `in ${relative(folder, blocked.folder)}, `}${reason}`,
+      next,
+    );
   }
   const [kustomize, kubectl] = ['kustomize', 'kubectl'].map(installed);
   const program = kustomize ?? kubectl;
-  if (program === undefined) return rendering.skip(unit, 'the kustomization is not rendered', 'install kustomize or kubectl');
+  if (program === undefined) {
+    return rendering.skip(unit, 'the kustomization is not rendered', 'install kustomize or kubectl');
+  }
   const output = rendering.outputs.of(content, () => {
     const result = runTool(program, [kustomize ? 'build' : 'kustomize', folder]);
     return 'error' in result ? { error: result.error.replaceAll(`${folder}/`, '') } : result;
@@ -61,11 +67,16 @@ function render(name: string, parts: readonly Kustomization[], tree: Tree, rende
   const objects = rendering.add(unit, output, 'kustomize', 'correct it, so that kustomize build succeeds');
   if (!objects) return false;
   // bases come first, so that patches follow their resources
-  const sources = [...parts].reverse().flatMap((part) => [...part.resources, ...part.others]).flatMap((path) => tree.documentsOf(path, shown(path)));
+  const sources = [...parts]
+    .reverse()
+    .flatMap((part) => [...part.resources, ...part.others])
+    .flatMap((path) => tree.documentsOf(path, shown(path)));
   const byKind = indexed(sources, ({ kind }) => [kind]);
   const byName = indexed(sources, ({ kind, name: written }) => [`${kind} ${written}`]);
   const root = { file: { name: unit.file, text: textOf(file) }, line: 1, isWhole: true };
-  for (const { object } of objects) setOrigins(object, [...byName.get(`${object.kind} ${nameOf(object).name}`) ?? renamed(object, byKind), root]);
+  for (const { object } of objects) {
+    setOrigins(object, [...(byName.get(`${object.kind} ${nameOf(object).name}`) ?? renamed(object, byKind)), root]);
+  }
   return true;
 }
 
@@ -108,7 +119,8 @@ class Tree {
   public documentsOf(path: string, name: string): Document[] {
     return cached(this.documents, path, () => {
       const file = { name, text: /\.(ya?ml|json)$/.test(path) ? textOf(path) : '' };
-      return readYaml(file.text).map(({ value, line }) => ({ file, line, kind: at(value, 'kind'), name: at(value, 'metadata', 'name') }))
+      return readYaml(file.text)
+        .map(({ value, line }) => ({ file, line, kind: at(value, 'kind'), name: at(value, 'metadata', 'name') }))
         .filter((document) => typeof document.kind === 'string' && typeof document.name === 'string');
     });
   }

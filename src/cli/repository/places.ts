@@ -31,7 +31,11 @@ export function originsOf(object: KubeObject): readonly Origin[] {
 }
 
 /** Returns the place of a field such as `spec.containers[db].image`, or of the nearest field above it that is written. */
-export function placeOf(object: KubeObject, path: string = '', origins: readonly Origin[] = originsOf(object)): Place | undefined {
+export function placeOf(
+  object: KubeObject,
+  path: string = '',
+  origins: readonly Origin[] = originsOf(object),
+): Place | undefined {
   const steps = [...path.matchAll(/\[([^\]]*)\]|([^.[\s]+)/g)].map(([, item, key]) => item ?? key);
   const found = origins.map((origin) => ({ file: origin.file.name, ...follow(origin, steps) }));
   // of two files that have the field, the later one is the patch
@@ -55,7 +59,8 @@ function follow({ file, line, isWhole }: Origin, steps: readonly string[]): { li
   let block = isWhole || steps.length === 0 ? [] : documentAt(linesOf(file), line);
   let found = { line, steps: 0 };
   for (const step of steps) {
-    const isList = block.length > 0 && found.steps > 0 && block[0].column > block[0].indent && block[0].number > found.line;
+    const isList =
+      block.length > 0 && found.steps > 0 && block[0].column > block[0].indent && block[0].number > found.line;
     const part = isList ? itemIn(block, step) : entryIn(block, step);
     if (!part) break;
     found = { line: part[0].number, steps: found.steps + 1 };
@@ -69,7 +74,9 @@ function documentAt(lines: readonly string[], first: number): Line[] {
   for (let i = first - 1; i < lines.length && (i < first || !/^(---|\}\s*$)/.test(lines[i])); i++) {
     const [start, spaces] = /^( *)(?:- +)*/.exec(lines[i]) as RegExpExecArray;
     const text = lines[i].slice(start.length);
-    if (!/^(#|\{\{|---|[{}[\],\s]*$)/.test(text)) found.push({ number: i + 1, indent: spaces.length, column: start.length, text });
+    if (!/^(#|\{\{|---|[{}[\],\s]*$)/.test(text)) {
+      found.push({ number: i + 1, indent: spaces.length, column: start.length, text });
+    }
   }
   return found;
 }
@@ -77,7 +84,10 @@ function documentAt(lines: readonly string[], first: number): Line[] {
 /** Returns the line of a key and those of its value. */
 function entryIn(block: readonly Line[], key: string): Line[] | undefined {
   const level = block[0]?.column;
-  const start = block.findIndex(({ column, text }) => column === level && ['', '"', '\''].some((quote) => text.startsWith(`${quote}${key}${quote}:`)));
+  const start = block.findIndex(
+    ({ column, text }) =>
+      column === level && ['', '"', "'"].some((quote) => text.startsWith(`${quote}${key}${quote}:`)),
+  );
   if (start < 0) return undefined;
   const end = block.findIndex(({ column }, i) => i > start && column <= level);
   return block.slice(start, end < 0 ? undefined : end);
@@ -85,8 +95,11 @@ function entryIn(block: readonly Line[], key: string): Line[] | undefined {
 
 /** Returns the lines of an item with a name or an index. */
 function itemIn(block: readonly Line[], name: string): Line[] | undefined {
-  const starts = block.flatMap(({ indent, column }, i) => indent === block[0].indent && column > indent ? [i] : []);
+  const starts = block.flatMap(({ indent, column }, i) => (indent === block[0].indent && column > indent ? [i] : []));
   const items = starts.map((start, i) => block.slice(start, starts[i + 1]));
-  const nameIn = (lines: readonly Line[] = []) => entryIn(lines, 'name')?.[0].text.replace(/^\S+:\s*|["']|\s+#.*|\s+$/g, '');
-  return items.find((item) => (nameIn(item) ?? nameIn(entryIn(item, 'metadata')?.slice(1))) === name) ?? items[Number(name)];
+  const nameIn = (lines: readonly Line[] = []) =>
+    entryIn(lines, 'name')?.[0].text.replace(/^\S+:\s*|["']|\s+#.*|\s+$/g, '');
+  return (
+    items.find((item) => (nameIn(item) ?? nameIn(entryIn(item, 'metadata')?.slice(1))) === name) ?? items[Number(name)]
+  );
 }

@@ -31,12 +31,20 @@ export class PlainManifests {
   public readonly environments: Environment[];
 
   /** In a repository, a file that can't be parsed is skipped. Otherwise it is an error. */
-  public constructor(files: readonly ManifestFile[], root: string, private readonly isRepository: boolean) {
+  public constructor(
+    files: readonly ManifestFile[],
+    root: string,
+    private readonly isRepository: boolean,
+  ) {
     const parsed = files.map((file, i): Parsed => {
       progress('reading file', i, files.length);
       return { name: file.name, steps: relative(root, file.name).split(sep), objects: this.objectsIn(file) };
     });
-    this.environments = this.separate(parsed.filter(({ objects }) => objects.size > 0), root, 0);
+    this.environments = this.separate(
+      parsed.filter(({ objects }) => objects.size > 0),
+      root,
+      0,
+    );
   }
 
   private objectsIn(file: ManifestFile): Map<string, KubeObject> {
@@ -45,12 +53,24 @@ export class PlainManifests {
     if (skipped.length > 0) {
       const { note } = skipped.find((one) => one.note.text === TEMPLATE) ?? skipped[0];
       const next = note.text === TEMPLATE && /\bkind\b/.test(file.text) ? RENDER : undefined;
-      this.skipped.push({ file: file.name, line: note.line, reason: next ? 'a template' : note.text, next, content: hashOf(jsonText(skipped.map(({ value }) => value))) });
+      this.skipped.push({
+        file: file.name,
+        line: note.line,
+        reason: next ? 'a template' : note.text,
+        next,
+        content: hashOf(jsonText(skipped.map(({ value }) => value))),
+      });
     }
     const found = new Map<string, KubeObject>();
     for (const { object, line, isItem } of objects) {
       const twin = found.get(keyOf(object));
-      if (twin && !same(twin, object)) this.notes.push({ file: file.name, line, text: `the file already has ${nameText(nameOf(object))}: kubectl apply leaves the last one` });
+      if (twin && !same(twin, object)) {
+        this.notes.push({
+          file: file.name,
+          line,
+          text: `the file already has ${nameText(nameOf(object))}: kubectl apply leaves the last one`,
+        });
+      }
       setOrigins(object, [{ file, line, isWhole: isItem }]);
       found.set(keyOf(object), object);
     }
@@ -64,14 +84,18 @@ export class PlainManifests {
       return undefined;
     };
     if (this.isRepository && VALUES.test(basename(file.name)) && !/^kind:/m.test(file.text)) {
-      return skip('the values of a chart that is not in the input', 'run helm template with them, and name the output instead');
+      return skip(
+        'the values of a chart that is not in the input',
+        'run helm template with them, and name the output instead',
+      );
     }
     if (this.isRepository && !file.text.includes('apiVersion')) return skip(NO_OBJECT);
     try {
       return readObjects(file);
     } catch (error) {
       if (!this.isRepository || !(error instanceof UsageError)) throw error;
-      const [, line, problem] = /^:(\d+): manifest: got (.*), expected YAML/.exec(error.message.slice(file.name.length)) ?? [];
+      const [, line, problem] =
+        /^:(\d+): manifest: got (.*), expected YAML/.exec(error.message.slice(file.name.length)) ?? [];
       return skip(`neither YAML nor JSON: ${problem}`, `correct it, or ${RENDER}`, error, Number(line));
     }
   }
@@ -79,14 +103,23 @@ export class PlainManifests {
   /** A folder is one environment, unless it has two manifests for one object, or folders for several stages. */
   private separate(files: readonly Parsed[], folder: string, depth: number): Environment[] {
     if (files.length === 0) return [];
-    const stages = new Set(files.map(({ steps }) => steps.slice(depth, -1).find((step) => STAGE.test(step))).filter(Boolean));
+    const stages = new Set(
+      files.map(({ steps }) => steps.slice(depth, -1).find((step) => STAGE.test(step))).filter(Boolean),
+    );
     if (stages.size < 2 && conflicting(files).size === 0) return [environment(join(folder, '*'), files)];
     const own = files.filter(({ steps }) => steps.length === depth + 1);
-    const below = indexed(files.filter(({ steps }) => steps.length > depth + 1), ({ steps }) => [steps[depth]]);
+    const below = indexed(
+      files.filter(({ steps }) => steps.length > depth + 1),
+      ({ steps }) => [steps[depth]],
+    );
     const alone = conflicting(own);
     for (const [{ name }, text] of alone) this.notes.push({ file: name, line: 1, text });
     return [
-      ...this.separate(own.filter((file) => !alone.has(file)), folder, depth),
+      ...this.separate(
+        own.filter((file) => !alone.has(file)),
+        folder,
+        depth,
+      ),
       ...[...alone.keys()].map((file) => environment(file.name, [file])),
       ...[...below].flatMap(([step, some]) => this.separate(some, join(folder, step), depth + 1)),
     ];
@@ -103,8 +136,19 @@ function conflicting(files: readonly Parsed[]): Map<Parsed, string> {
       else if (!same(first.get(key), object)) keys.add(key);
     }
   }
-  return new Map(keys.size === 0 ? [] : files.flatMap((file) => [...file.objects].filter(([key]) => keys.has(key)).slice(0, 1)
-    .map(([, object]): [Parsed, string] => [file, `another file in this folder has another manifest of ${nameText(nameOf(object))}, so this file is judged apart`])));
+  return new Map(
+    keys.size === 0
+      ? []
+      : files.flatMap((file) =>
+          [...file.objects]
+            .filter(([key]) => keys.has(key))
+            .slice(0, 1)
+            .map(([, object]): [Parsed, string] => [
+              file,
+              `another file in this folder has another manifest of ${nameText(nameOf(object))}, so this file is judged apart`,
+            ]),
+        ),
+  );
 }
 
 function environment(name: string, files: readonly Parsed[]): Environment {

@@ -54,10 +54,20 @@ export class Rendering {
   /** Adds the output of a tool as an environment, and returns its objects. `next` is the step after an error. */
   public add(unit: Unit, output: Output, tool: string, next: string): Written[] | false {
     if ('error' in output) return this.skip(unit, `${tool} fails: ${output.error}`, next);
-    if (this.options.unwanted?.has(unit.name)) return this.skip(unit, 'only one of the two versions can be rendered', 'review the change');
+    if (this.options.unwanted?.has(unit.name)) {
+      return this.skip(unit, 'only one of the two versions can be rendered', 'review the change');
+    }
     try {
-      const written = [...new Map(readObjects({ name: 'output', text: output.text }).objects.map((one) => [keyOf(one.object), one])).values()];
-      this.environments.push({ name: unit.name, objects: written.map(({ object }) => object), renderedFrom: unit.file });
+      const written = [
+        ...new Map(
+          readObjects({ name: 'output', text: output.text }).objects.map((one) => [keyOf(one.object), one]),
+        ).values(),
+      ];
+      this.environments.push({
+        name: unit.name,
+        objects: written.map(({ object }) => object),
+        renderedFrom: unit.file,
+      });
       this.rendered.set(unit.name, true);
       return written;
     } catch (error) {

@@ -8,7 +8,17 @@ import { PlainManifests } from './plain';
 import { Rendering, RenderOptions } from './rendering';
 import { hashOf } from './tools';
 import { decode } from '../../core/manifests/read/encoding';
-import { bytesOf, filesIn, MANIFEST, manifestFile, MOST_MEGABYTES, readInput, STANDARD_INPUT, statusOf, tooLarge } from '../../core/manifests/read/folder';
+import {
+  bytesOf,
+  filesIn,
+  MANIFEST,
+  manifestFile,
+  MOST_MEGABYTES,
+  readInput,
+  STANDARD_INPUT,
+  statusOf,
+  tooLarge,
+} from '../../core/manifests/read/folder';
 import { ManifestFile } from '../../core/manifests/read/manifests';
 
 export interface ReadOptions extends RenderOptions {
@@ -21,7 +31,8 @@ export interface ReadOptions extends RenderOptions {
 }
 
 /** The files of other tools that generate manifests. */
-const GENERATORS = /(\.(jsonnet|libsonnet|cue|gotmpl|ya?ml\.(j2|jinja2?|erb|in|tm?pl|template))|(^|[\\/])(helmfile|fleet)\.ya?ml)$/i;
+const GENERATORS =
+  /(\.(jsonnet|libsonnet|cue|gotmpl|ya?ml\.(j2|jinja2?|erb|in|tm?pl|template))|(^|[\\/])(helmfile|fleet)\.ya?ml)$/i;
 
 /** The files that such inputs import. */
 const LIBRARIES = /\.libsonnet$|(^|[\\/])(cue\.mod|vendor)[\\/]/;
@@ -35,11 +46,16 @@ const METADATA = 'construct-metadata.json';
 /** Reads folders, files and standard input. Kustomizations and charts in folders are rendered. */
 export function readRepository(inputs: readonly string[], options: ReadOptions): Repository {
   const folders = inputs.filter((input) => input !== STANDARD_INPUT && statusOf(input)?.isDirectory());
-  const all = [...new Set(folders.flatMap((folder) => limited(folder, options.use)))].filter((file) => basename(file) !== METADATA);
+  const all = [...new Set(folders.flatMap((folder) => limited(folder, options.use)))].filter(
+    (file) => basename(file) !== METADATA,
+  );
   const found = all.filter((file) => options.excluded?.(file) === undefined);
   const kustomizations = found.filter((file) => KUSTOMIZATION_NAMES.includes(basename(file)));
   const charts = found.filter((file) => basename(file) === CHART_NAME);
-  const isRepository = options.isRepository || kustomizations.length + charts.length > 0 || folders.some((folder) => existsSync(join(folder, '.git')));
+  const isRepository =
+    options.isRepository ||
+    kustomizations.length + charts.length > 0 ||
+    folders.some((folder) => existsSync(join(folder, '.git')));
 
   const rendering = new Rendering(options);
   renderKustomizations(kustomizations, rendering);
@@ -54,7 +70,12 @@ export function readRepository(inputs: readonly string[], options: ReadOptions):
     };
     const [excluded, { refused }] = [options.excluded?.(file), isRepository ? decode(bytes) : { refused: undefined }];
     if (excluded !== undefined) return bytes.includes('apiVersion') ? skip(excluded) : [];
-    if (GENERATORS.test(file)) return skip('the input of a tool that generates manifests', LIBRARIES.test(file) ? undefined : 'render it, and name the output instead');
+    if (GENERATORS.test(file)) {
+      return skip(
+        'the input of a tool that generates manifests',
+        LIBRARIES.test(file) ? undefined : 'render it, and name the output instead',
+      );
+    }
     return refused === undefined ? [manifestFile(file, bytes)] : skip(`its encoding is ${refused}`, 'save it as UTF-8');
   };
   const files = [
@@ -75,7 +96,9 @@ export function readRepository(inputs: readonly string[], options: ReadOptions):
 
 function limited(folder: string, use: string): string[] {
   const files = filesIn(folder, use, RELEVANT);
-  return files.reduce((sum, file) => sum + statSync(file).size, 0) > MOST_MEGABYTES * 1e6 ? tooLarge(folder, use) : files;
+  return files.reduce((sum, file) => sum + statSync(file).size, 0) > MOST_MEGABYTES * 1e6
+    ? tooLarge(folder, use)
+    : files;
 }
 
 /** Returns the notes of files that were read, but not as their authors probably intended. */

@@ -49,24 +49,41 @@ export function runTool(program: string, args: readonly string[]): Output {
   return inTemporaryFolder((empty) => {
     const env = {
       ...Object.fromEntries(INHERITED.map((name) => [name, process.env[name]])),
-      ...Object.fromEntries(['HELM_PLUGINS', 'HELM_CACHE_HOME', 'HELM_CONFIG_HOME', 'HELM_DATA_HOME', 'KUSTOMIZE_PLUGIN_HOME'].map((name) => [name, empty])),
+      ...Object.fromEntries(
+        ['HELM_PLUGINS', 'HELM_CACHE_HOME', 'HELM_CONFIG_HOME', 'HELM_DATA_HOME', 'KUSTOMIZE_PLUGIN_HOME'].map(
+          (name) => [name, empty],
+        ),
+      ),
       KUBECONFIG: join(empty, 'none'),
       HTTP_PROXY: NO_NETWORK,
       HTTPS_PROXY: NO_NETWORK,
       GIT_ALLOW_PROTOCOL: 'none',
     };
     const limits = { timeout: MOST_SECONDS * 1000, killSignal: 'SIGKILL', maxBuffer: MOST_MEGABYTES * 1e6 } as const;
-    const { status, stdout, stderr, error } = spawnSync(program, args, { cwd: empty, env, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'], ...limits });
+    const { status, stdout, stderr, error } = spawnSync(program, args, {
+      cwd: empty,
+      env,
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'pipe'],
+      ...limits,
+    });
     if (error) return { error: LIMITS[(error as { code?: string }).code ?? ''] ?? error.message };
     return status === 0 ? { text: stdout } : { error: errorIn(stderr) };
   });
 }
 
-const LIMITS: Record<string, string> = { ETIMEDOUT: `it took more than ${MOST_SECONDS} s`, ENOBUFS: `it wrote more than ${MOST_MEGABYTES} MB` };
+const LIMITS: Record<string, string> = {
+  ETIMEDOUT: `it took more than ${MOST_SECONDS} s`,
+  ENOBUFS: `it wrote more than ${MOST_MEGABYTES} MB`,
+};
 
 /** The cause is at the end of a long message. */
 function errorIn(text: string): string {
-  const message = text.slice(Math.max(0, text.search(/^error:/im))).replace(/^error: |Use --debug flag.*/gim, '').replace(/\s+/g, ' ').trim();
+  const message = text
+    .slice(Math.max(0, text.search(/^error:/im)))
+    .replace(/^error: |Use --debug flag.*/gim, '')
+    .replace(/\s+/g, ' ')
+    .trim();
   return message.length > 300 ? `... ${message.slice(-300)}` : message;
 }
 

@@ -42,16 +42,37 @@ export function acceptedFindings(named?: string): Entry[] {
 }
 
 function checked(entry: unknown, place: string): Entry {
-  if (!isMap(entry)) return wrong(place, 'accepted finding', jsonText(entry), `a map with ${KEYS.join(', ')}`, 'write "system: " before the system');
-  const keys = [...Object.hasOwn(entry, 'notJudged') ? ['notJudged', 'reason'] : KEYS, 'environment'];
+  if (!isMap(entry)) {
+    return wrong(
+      place,
+      'accepted finding',
+      jsonText(entry),
+      `a map with ${KEYS.join(', ')}`,
+      'write "system: " before the system',
+    );
+  }
+  const keys = [...(Object.hasOwn(entry, 'notJudged') ? ['notJudged', 'reason'] : KEYS), 'environment'];
   const unknown = Object.keys(entry).find((key) => !keys.includes(key));
-  if (unknown !== undefined) wrong(place, 'accepted finding', `the key ${unknown}`, keys.join(', '), 'correct or remove it');
-  const got = (key: string) => entry[key] === undefined || entry[key] === null ? 'nothing' : jsonText(entry[key]);
-  const text = (key: string, change: string): string => typeof entry[key] === 'string' && entry[key].trim() !== '' ? entry[key].trim() : wrong(place, key, got(key), 'a text', change);
+  if (unknown !== undefined) {
+    wrong(place, 'accepted finding', `the key ${unknown}`, keys.join(', '), 'correct or remove it');
+  }
+  const got = (key: string) => (entry[key] === undefined || entry[key] === null ? 'nothing' : jsonText(entry[key]));
+  const text = (key: string, change: string): string =>
+    typeof entry[key] === 'string' && entry[key].trim() !== ''
+      ? entry[key].trim()
+      : wrong(place, key, got(key), 'a text', change);
   const oneOf = <Value>(key: string, values: readonly Value[]) =>
-    values.find((value) => value === entry[key]) ?? wrong(place, key, got(key), `one of ${values.join(', ')}`, 'copy the entry from the output of --require');
-  const environment = entry.environment === undefined ? undefined : text('environment', 'copy the name from the output');
-  if (keys.includes('notJudged')) return { environment, notJudged: text('notJudged', 'copy the name from the output'), reason: text('reason', 'write why it needs no verdict') };
+    values.find((value) => value === entry[key]) ??
+    wrong(place, key, got(key), `one of ${values.join(', ')}`, 'copy the entry from the output of --require');
+  const environment =
+    entry.environment === undefined ? undefined : text('environment', 'copy the name from the output');
+  if (keys.includes('notJudged')) {
+    return {
+      environment,
+      notJudged: text('notJudged', 'copy the name from the output'),
+      reason: text('reason', 'write why it needs no verdict'),
+    };
+  }
   return {
     environment,
     system: text('system', 'copy the name from the output'),
@@ -64,15 +85,19 @@ function checked(entry: unknown, place: string): Entry {
 /** An entry accepts its verdict and better ones. `unknown` may be any verdict, so only an entry for `unknown` or for lost data accepts it. */
 function accepts({ system, event, verdict }: Acceptance, found: SystemReport): boolean {
   const is = found.events[event].verdict;
-  return system === fullNameOf(found) && is !== 'serves' && (is === verdict || (is === 'unknown' ? verdict === 'loses-data' : verdict !== 'unknown' && !isWorse(is, verdict)));
+  return (
+    system === fullNameOf(found) &&
+    is !== 'serves' &&
+    (is === verdict || (is === 'unknown' ? verdict === 'loses-data' : verdict !== 'unknown' && !isWorse(is, verdict)))
+  );
 }
 
 /** Returns the report with the reasons of accepted findings, and a warning for each entry that accepts nothing. */
 export function withAccepted(report: Report, entries: readonly Entry[]): { report: Report; warnings: string[] } {
   const used = new Set<Entry>();
   const byName = indexed(entries, (entry) => ['system' in entry ? entry.system : entry.notJudged]);
-  const entriesFor = (name: string, environment?: string) => (byName.get(name) ?? [])
-    .filter((entry) => (entry.environment ?? environment) === environment);
+  const entriesFor = (name: string, environment?: string) =>
+    (byName.get(name) ?? []).filter((entry) => (entry.environment ?? environment) === environment);
   const systems = report.systems.map((system) => {
     const events = { ...system.events };
     for (const entry of entriesFor(fullNameOf(system), system.environment)) {
@@ -87,7 +112,11 @@ export function withAccepted(report: Report, entries: readonly Entry[]): { repor
     if (entry) used.add(entry);
     return { ...one, accepted: entry?.reason };
   });
-  const warnings = entries.filter((entry) => !used.has(entry))
-    .map((entry) => `the accepted finding ${'system' in entry ? `${entry.system}, ${entry.event}, ${entry.verdict}` : entry.notJudged} matches no finding`);
+  const warnings = entries
+    .filter((entry) => !used.has(entry))
+    .map(
+      (entry) =>
+        `the accepted finding ${'system' in entry ? `${entry.system}, ${entry.event}, ${entry.verdict}` : entry.notJudged} matches no finding`,
+    );
   return { report: { ...report, systems, notJudged }, warnings };
 }

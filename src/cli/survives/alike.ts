@@ -15,8 +15,10 @@ export interface Row {
 }
 
 export function rowsOf(systems: readonly SystemReport[]): Row[] {
-  return groups(systems, (system) => [fullNameOf(system), system.summary, findingsOf(system)])
-    .map((equal) => ({ system: equal[0], environments: equal.flatMap(({ environment }) => environment ?? []) }));
+  return groups(systems, (system) => [fullNameOf(system), system.summary, findingsOf(system)]).map((equal) => ({
+    system: equal[0],
+    environments: equal.flatMap(({ environment }) => environment ?? []),
+  }));
 }
 
 /** Returns the rows with equal findings together. */
@@ -25,18 +27,33 @@ export function withEqualFindings(rows: readonly Row[]): Row[][] {
 }
 
 function findingsOf({ events, risks, siteLoss }: SystemReport): unknown {
-  return [risks, siteLoss?.reason, EVENTS.map((event) => events[event])
-    .map(({ verdict, reason, change, accepted }) => [verdict, reason, change, accepted])];
+  return [
+    risks,
+    siteLoss?.reason,
+    EVENTS.map((event) => events[event]).map(({ verdict, reason, change, accepted }) => [
+      verdict,
+      reason,
+      change,
+      accepted,
+    ]),
+  ];
 }
 
 /** Returns each change once, with the events that it helps in. */
 export function changesOf({ events }: SystemReport): [change: string, events: EventName[]][] {
-  return [...indexed(EVENTS.filter((event) => events[event].accepted === undefined), (event) => [events[event].change ?? []].flat())];
+  return [
+    ...indexed(
+      EVENTS.filter((event) => events[event].accepted === undefined),
+      (event) => [events[event].change ?? []].flat(),
+    ),
+  ];
 }
 
 /** Returns the objects and files with the same reason together, each once. */
 export function byReason(notJudged: readonly NotJudged[]): NotJudged[][] {
-  const distinct = groups(notJudged, ({ name, reason, place, accepted }) => [name, reason, place, accepted]).map(([first]) => first);
+  const distinct = groups(notJudged, ({ name, reason, place, accepted }) => [name, reason, place, accepted]).map(
+    ([first]) => first,
+  );
   return groups(distinct, ({ reason, next, accepted }) => [reason, next, accepted]);
 }
 

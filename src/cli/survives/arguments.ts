@@ -61,13 +61,24 @@ const TOLERABLE: readonly Verdict[] = ['serves', 'pauses', 'stops-until-repaired
 export function parseArguments(words: string[], costOptions: Record<string, Option> = {}): Arguments {
   const { options, positionals } = parseCommandLine('survives', { ...OPTIONS, ...costOptions }, words);
   const ofCost = Object.fromEntries(Object.entries(options).filter(([name]) => name in costOptions));
-  for (const name of options.html ? [] : Object.keys(ofCost)) refuse(`--${name} without --html`, 'both, because only the page shows costs', 'add --html report.html, or run cdk8s-data cost');
+  for (const name of options.html ? [] : Object.keys(ofCost)) {
+    refuse(
+      `--${name} without --html`,
+      'both, because only the page shows costs',
+      'add --html report.html, or run cdk8s-data cost',
+    );
+  }
   const required = new Map((options.require ?? []).flatMap((list) => list.split(',')).flatMap(requirement));
-  const incident = options.without || options.draining ? incidentOf(options.without ?? [], options.draining?.[0]) : undefined;
-  if (incident && required.size > 0) refuse('--require with --without or --draining', 'one of them', 'run the command once for each');
+  const incident =
+    options.without || options.draining ? incidentOf(options.without ?? [], options.draining?.[0]) : undefined;
+  if (incident && required.size > 0) {
+    refuse('--require with --without or --draining', 'one of them', 'run the command once for each');
+  }
   const inputs = positionals.length > 0 ? [...new Set(positionals)] : [SYNTHESIZED];
   const format = formatOf(options);
-  if (incident && ['markdown', 'github'].includes(format)) refuse(`--${format} with --without or --draining`, 'text or --json', `remove --${format}`);
+  if (incident && ['markdown', 'github'].includes(format)) {
+    refuse(`--${format} with --without or --draining`, 'text or --json', `remove --${format}`);
+  }
   const [accepted, html] = [options.accepted?.[0], options.html?.[0]];
   return { inputs, required, incident, format, strict: options.strict !== undefined, accepted, html, ofCost };
 }
@@ -75,14 +86,25 @@ export function parseArguments(words: string[], costOptions: Record<string, Opti
 function requirement(word: string): [EventName, Verdict][] {
   const [, name, level = 'serves'] = /^([^=]*)(?:=(.*))?$/s.exec(word.trim()) ?? [];
   const events = EVENTS.filter((event) => [event, SHORT_NAMES[event], 'all'].includes(name));
-  if (events.length === 0) refuse(`--require '${name}'`, `${Object.values(SHORT_NAMES).join(', ')} or all`, 'write --require node,zone');
-  const verdict = TOLERABLE.find((one) => one === level) ?? refuse(`--require ${word}`, `one of ${TOLERABLE.join(', ')} after =`, `write --require ${name}=pauses`);
+  if (events.length === 0) {
+    refuse(`--require '${name}'`, `${Object.values(SHORT_NAMES).join(', ')} or all`, 'write --require node,zone');
+  }
+  const verdict =
+    TOLERABLE.find((one) => one === level) ??
+    refuse(`--require ${word}`, `one of ${TOLERABLE.join(', ')} after =`, `write --require ${name}=pauses`);
   return events.map((event) => [event, verdict]);
 }
 
 function incidentOf(without: readonly string[], drainedNode?: string): Incident {
-  const lost = without.flatMap((list) => list.split(',')).map((word) =>
-    /^(zone|node)=(.+)$/.exec(word) ?? refuse(`--without ${word}`, 'zone=<name or number> or node=<name>', 'write --without zone=2'));
-  const [lostZones, lostNodes] = ['zone', 'node'].map((domain) => [...new Set(lost.filter((found) => found[1] === domain).map((found) => found[2]))]);
+  const lost = without
+    .flatMap((list) => list.split(','))
+    .map(
+      (word) =>
+        /^(zone|node)=(.+)$/.exec(word) ??
+        refuse(`--without ${word}`, 'zone=<name or number> or node=<name>', 'write --without zone=2'),
+    );
+  const [lostZones, lostNodes] = ['zone', 'node'].map((domain) => [
+    ...new Set(lost.filter((found) => found[1] === domain).map((found) => found[2])),
+  ]);
   return { lostZones, lostNodes, drainedNode };
 }

@@ -22,7 +22,10 @@ export function run(words: string[], cost?: CostSection): Answer {
   const result = resultOf(asked);
   const incidents = asked.incident && whatIfs(result.report, asked.incident);
   if (asked.html !== undefined) {
-    write(asked.html, htmlPage(result.report, nameOfInput(asked.inputs), cost?.of(result.repository, asked.inputs, asked.ofCost)));
+    write(
+      asked.html,
+      htmlPage(result.report, nameOfInput(asked.inputs), cost?.of(result.repository, asked.inputs, asked.ofCost)),
+    );
   }
   const formats = {
     text: () => text(result, incidents, asked.accepted),
@@ -34,7 +37,9 @@ export function run(words: string[], cost?: CostSection): Answer {
 }
 
 function write(file: string, page: string): void {
-  if (/\.(ya?ml|json)$/i.test(file)) wrong(file, '--html', 'the name of a manifest', 'the name of the page to write', 'write --html report.html');
+  if (/\.(ya?ml|json)$/i.test(file)) {
+    wrong(file, '--html', 'the name of a manifest', 'the name of the page to write', 'write --html report.html');
+  }
   try {
     writeFileSync(file, page);
   } catch (error) {

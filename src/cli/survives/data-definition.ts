@@ -48,7 +48,7 @@ export interface DataDefinition {
 }
 
 export const OFFICIAL = 'the official image';
-export const BITNAMI = 'Bitnami\'s image';
+export const BITNAMI = "Bitnami's image";
 
 /** An image of the project, with one folder that is also its `VOLUME`. */
 export function official(repositories: readonly string[], folder: string, software?: string): ImageFamily {
@@ -62,10 +62,18 @@ export function family(name: string, repositories: readonly string[], folder?: s
 
 /** Source: the README of each image in https://github.com/bitnami/containers */
 export function bitnami(images: readonly string[], folder: string, software?: string): ImageFamily {
-  return family(BITNAMI, images.map((image) => `bitnami/${image}`), folder, software);
+  return family(
+    BITNAMI,
+    images.map((image) => `bitnami/${image}`),
+    folder,
+    software,
+  );
 }
 
 /** Matches `--name=value`, `-Ename=value`, `name = value`, `"name": "value"` and `name value`. The names are a regular expression. */
 export function setting(names: string): RegExp {
-  return new RegExp(`(?:^[ \\t]*["']?|(?<![^\\s"'])(?:--?|-E|-c |--override ))(?:${names})["']?(?:[ \\t]*[=:][ \\t]*|[ \\t]+)["']?([^\\s"';]+)`, 'm');
+  return new RegExp(
+    `(?:^[ \\t]*["']?|(?<![^\\s"'])(?:--?|-E|-c |--override ))(?:${names})["']?(?:[ \\t]*[=:][ \\t]*|[ \\t]+)["']?([^\\s"';]+)`,
+    'm',
+  );
 }

@@ -34,7 +34,12 @@ export interface SystemDefinition {
   /** The names of its usual images. */
   readonly images: RegExp;
   /** Signs of a server in any other image, which needs two of them: a word in its name, a port, a command, a variable that no client has. */
-  readonly signs: { readonly name: RegExp; readonly ports: readonly number[]; readonly command: RegExp; readonly variable?: RegExp };
+  readonly signs: {
+    readonly name: RegExp;
+    readonly ports: readonly number[];
+    readonly command: RegExp;
+    readonly variable?: RegExp;
+  };
   /** The images of proxies that clients pass through. Their pools get the role `proxy`, and are not passed to `design`. */
   readonly proxies?: RegExp;
   readonly data: DataDefinition;
@@ -88,5 +93,7 @@ export function isNamedReplica({ names }: Pick<Server, 'names'>): boolean {
 /** Returns each primary with its replicas. With several primaries the replicas are omitted, because their primary is unknown. */
 export function primariesIn(servers: readonly Servers[]): Servers[][] {
   const primaries = servers.filter(({ role }) => role !== 'replica');
-  return primaries.length === 1 ? [[...primaries, ...withRole(servers, 'replica')]] : primaries.map((primary) => [primary]);
+  return primaries.length === 1
+    ? [[...primaries, ...withRole(servers, 'replica')]]
+    : primaries.map((primary) => [primary]);
 }

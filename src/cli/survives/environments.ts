@@ -22,11 +22,14 @@ export function surveyRepository(repository: Repository): Report {
     const followed = new Set(objects.filter((object) => isRead(object)).map(referenceTo));
     return {
       systems: systems.map((system) => ({ ...system, environment })),
-      notJudged: notJudged.filter(({ object }) => !followed.has(object as string)).map((one) => ({ ...one, environment })),
+      notJudged: notJudged
+        .filter(({ object }) => !followed.has(object as string))
+        .map((one) => ({ ...one, environment })),
     };
   });
-  const files = skipped.flatMap(({ file, line, reason, next }): NotJudged[] => next === undefined
-    ? [] : [{ name: file, reason, next, place: { file, line } }]);
+  const files = skipped.flatMap(({ file, line, reason, next }): NotJudged[] =>
+    next === undefined ? [] : [{ name: file, reason, next, place: { file, line } }],
+  );
   return {
     systems: reports.flatMap(({ systems }) => systems),
     notJudged: [...files, ...reports.flatMap(({ notJudged }) => notJudged)],
@@ -37,25 +40,48 @@ export function surveyRepository(repository: Repository): Report {
 
 /** Returns the plain manifests and storage classes that have only one definition. A server in another folder may name them. */
 function sharedObjects({ environments }: Repository): KubeObject[] {
-  const candidates = environments.flatMap(({ objects, renderedFrom }) => renderedFrom === undefined ? objects : objects.filter(({ kind }) => kind === 'StorageClass'));
+  const candidates = environments.flatMap(({ objects, renderedFrom }) =>
+    renderedFrom === undefined ? objects : objects.filter(({ kind }) => kind === 'StorageClass'),
+  );
   return [...indexed(candidates, (object) => [keyOf(object)]).values()]
-    .filter(([first, ...others]) => others.every((other) => same(first, other))).map(([first]) => first);
+    .filter(([first, ...others]) => others.every((other) => same(first, other)))
+    .map(([first]) => first);
 }
 
 /** The fields with which Flux and Argo CD change the manifests of a path. */
-const OVERRIDES = ['patches', 'patchesStrategicMerge', 'patchesJson6902', 'components', 'images', 'postBuild', 'helm', 'kustomize', 'plugin'];
+const OVERRIDES = [
+  'patches',
+  'patchesStrategicMerge',
+  'patchesJson6902',
+  'components',
+  'images',
+  'postBuild',
+  'helm',
+  'kustomize',
+  'plugin',
+];
 
 /** Returns a test for releases that only name a folder of the input, which is judged or listed itself. */
 function readPaths({ environments, skipped }: Repository): (release: KubeObject) => boolean {
-  const names = [...environments.map(({ name }) => name), ...skipped.filter(({ next }) => next !== undefined).map(({ file }) => file)];
+  const names = [
+    ...environments.map(({ name }) => name),
+    ...skipped.filter(({ next }) => next !== undefined).map(({ file }) => file),
+  ];
   const files = environments.flatMap(({ objects }) => objects.flatMap(originsOf)).map(({ file }) => file.name);
   const read = new Set([...new Set([...names, ...files])].flatMap((name) => ancestorsOf(resolve(name))));
   return (release) => {
     const kind = kindOf(release);
-    const source = kind === 'argoproj.io/Application' ? at(release, 'spec', 'source') : kind === 'kustomize.toolkit.fluxcd.io/Kustomization' ? release.spec : undefined;
+    const source =
+      kind === 'argoproj.io/Application'
+        ? at(release, 'spec', 'source')
+        : kind === 'kustomize.toolkit.fluxcd.io/Kustomization'
+          ? release.spec
+          : undefined;
     const path = textOf(at(source, 'path'));
     if (path === undefined || OVERRIDES.some((key) => at(source, key) !== undefined)) return false;
-    const top = ancestorsOf(resolve(originsOf(release)[0].file.name)).find((folder) => existsSync(join(folder, '.git')));
+    const top = ancestorsOf(resolve(originsOf(release)[0].file.name)).find((folder) =>
+      existsSync(join(folder, '.git')),
+    );
     // every repository has a top, so that path does not show which repository is meant
     return top !== undefined && !/^(\.\.|$)/.test(relative(top, join(top, path))) && read.has(resolve(join(top, path)));
   };

@@ -10,9 +10,20 @@ import { Annotation, annotationsText } from '../command/annotations';
 export function github(result: Result): string {
   const keyOf = (system: SystemReport) => `${system.environment} ${fullNameOf(system)} ${system.objects}`;
   const failures = indexed(result.failures, ({ system }) => [keyOf(system)]);
-  const systems = rowsOf(result.report.systems).flatMap((row) => ofSystem(row, (failures.get(keyOf(row.system)) ?? []).map(({ event }) => event)));
-  const others = byReason(result.open).flat().map(({ name, reason, next, place }): Annotation =>
-    ({ level: result.strict ? 'error' : 'warning', place, title: `not judged: ${name}`, text: sentences({ problem: reason, change: next }) }));
+  const systems = rowsOf(result.report.systems).flatMap((row) =>
+    ofSystem(
+      row,
+      (failures.get(keyOf(row.system)) ?? []).map(({ event }) => event),
+    ),
+  );
+  const others = byReason(result.open)
+    .flat()
+    .map(({ name, reason, next, place }): Annotation => ({
+      level: result.strict ? 'error' : 'warning',
+      place,
+      title: `not judged: ${name}`,
+      text: sentences({ problem: reason, change: next }),
+    }));
   return `${annotationsText([...systems, ...others])}${conclusionOf(result)}\n`;
 }
 
@@ -20,8 +31,18 @@ function ofSystem({ system, environments }: Row, failing: readonly EventName[]):
   return changesOf(system).flatMap(([change, events]): Annotation[] => {
     const fails = events.some((event) => failing.includes(event));
     if (!fails && !events.some((event) => system.events[event].verdict === 'loses-data')) return [];
-    const lines = events.map((event) => `${EVENT_WORDS[event]}: ${VERDICT_WORDS[system.events[event].verdict]}, because ${system.events[event].reason}`);
+    const lines = events.map(
+      (event) =>
+        `${EVENT_WORDS[event]}: ${VERDICT_WORDS[system.events[event].verdict]}, because ${system.events[event].reason}`,
+    );
     const title = `${fullNameOf(system)} (${system.summary})${inEnvironments(environments)}`;
-    return [{ level: fails ? 'error' : 'warning', place: system.events[events[0]].place, title, text: [...lines, `Change: ${change}`].join('\n') }];
+    return [
+      {
+        level: fails ? 'error' : 'warning',
+        place: system.events[events[0]].place,
+        title,
+        text: [...lines, `Change: ${change}`].join('\n'),
+      },
+    ];
   });
 }

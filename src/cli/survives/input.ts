@@ -14,8 +14,9 @@ import { readRepository } from '../repository/repository';
 
 const RENDER = 'render the chart first: helm template <release> <chart> -f values.yaml | cdk8s-data survives -';
 
-const EXPORT = 'export the objects with the custom resources of your operators, such as clusters.postgresql.cnpg.io: '
-  + 'kubectl get statefulsets,deployments,pdb,configmaps,pvc,<custom resources> -o yaml | cdk8s-data survives -';
+const EXPORT =
+  'export the objects with the custom resources of your operators, such as clusters.postgresql.cnpg.io: ' +
+  'kubectl get statefulsets,deployments,pdb,configmaps,pvc,<custom resources> -o yaml | cdk8s-data survives -';
 
 /** Reads the manifests. If there are none, the error names the kind of input. */
 export function readInputs(inputs: readonly string[], command: string = 'survives'): Repository {
@@ -31,20 +32,39 @@ function objectsOf({ environments }: Repository): KubeObject[] {
 }
 
 function mistakeIn({ files, notes }: Repository): [string, string] {
-  if (files.length === 0) return ['the folder has no .yaml, .yml or .json file', 'run cdk8s synth first, or name the folder with the rendered manifests'];
+  if (files.length === 0) {
+    return [
+      'the folder has no .yaml, .yml or .json file',
+      'run cdk8s synth first, or name the folder with the rendered manifests',
+    ];
+  }
   const template = templateIn(notes);
   if (template) return [`${template.file} is a template with {{ }}, not a manifest`, RENDER];
-  const documents = files.flatMap(({ name, text }) => readYaml(text).map(({ value }) => ({ name, value })))
+  const documents = files
+    .flatMap(({ name, text }) => readYaml(text).map(({ value }) => ({ name, value })))
     .filter(({ value }) => value !== undefined && value !== null);
-  if (documents.length === 0) return ['the input is empty', 'check that the command that renders the manifests succeeds'];
+  if (documents.length === 0) {
+    return ['the input is empty', 'check that the command that renders the manifests succeeds'];
+  }
   const first = (test: (value: unknown) => boolean) => documents.find(({ value }) => test(value))?.name;
-  const kubeconfig = first((value) => at(value, 'kind') === 'Config' || (at(value, 'clusters') !== undefined && at(value, 'contexts') !== undefined));
+  const kubeconfig = first(
+    (value) =>
+      at(value, 'kind') === 'Config' || (at(value, 'clusters') !== undefined && at(value, 'contexts') !== undefined),
+  );
   if (kubeconfig) return [`${kubeconfig} is a kubeconfig, and this command connects to no cluster`, EXPORT];
   const kustomization = first((value) => at(value, 'kind') === 'Kustomization');
-  if (kustomization) return [`${kustomization} is a kustomization, not a manifest`, 'render it first: kustomize build <folder> | cdk8s-data survives -'];
+  if (kustomization) {
+    return [
+      `${kustomization} is a kustomization, not a manifest`,
+      'render it first: kustomize build <folder> | cdk8s-data survives -',
+    ];
+  }
   const values = first((value) => isMap(value) && value.kind === undefined);
   if (values) return [`${values} has no apiVersion and kind, so it looks like the values of a chart`, RENDER];
-  return [`the input has no Kubernetes object${notes.length > 0 ? ` (${notes[0].file}: ${notes[0].text})` : ''}`, 'name rendered manifests, such as the output of cdk8s synth or helm template'];
+  return [
+    `the input has no Kubernetes object${notes.length > 0 ? ` (${notes[0].file}: ${notes[0].text})` : ''}`,
+    'name rendered manifests, such as the output of cdk8s synth or helm template',
+  ];
 }
 
 /** Throws the error for manifests without any data system. */
@@ -52,11 +72,24 @@ export function refuseWithoutSystem(inputs: readonly string[], repository: Repos
   const [objects, { notes }, unrecognized] = [objectsOf(repository), repository, notJudged.map(({ name }) => name)];
   const problem = `found no data system in ${count(objects.length, 'object')}`;
   const release = objects.find((object) => RELEASES.includes(kindOf(object)));
-  if (release) stop(inputs, `${problem}; ${referenceTo(release)} only names other manifests`, 'render them first, with helm template or kustomize build');
+  if (release) {
+    stop(
+      inputs,
+      `${problem}; ${referenceTo(release)} only names other manifests`,
+      'render them first, with helm template or kustomize build',
+    );
+  }
   const template = templateIn(notes);
   if (template) stop(inputs, `${problem}; ${template.file} is a template with {{ }}`, RENDER);
-  const others = unrecognized.length > 0 ? `; ${unrecognized.slice(0, 3).join(', ')} may hold data, but no known system runs there` : '';
-  stop(inputs, problem + others, `name manifests that run one of ${SYSTEMS.map(({ title }) => title).join(', ')}, or a fork of them`);
+  const others =
+    unrecognized.length > 0
+      ? `; ${unrecognized.slice(0, 3).join(', ')} may hold data, but no known system runs there`
+      : '';
+  stop(
+    inputs,
+    problem + others,
+    `name manifests that run one of ${SYSTEMS.map(({ title }) => title).join(', ')}, or a fork of them`,
+  );
 }
 
 /** A template may contain a data system, so a requirement must not pass without it. A repository lists it as not judged instead. */
@@ -74,5 +107,5 @@ function stop(inputs: readonly string[], problem: string, change: string): never
 }
 
 export function nameOfInput(inputs: readonly string[]): string {
-  return inputs.map((input) => input === '-' ? 'standard input' : input).join(', ');
+  return inputs.map((input) => (input === '-' ? 'standard input' : input)).join(', ');
 }

@@ -9,23 +9,48 @@ const FORMAT = 1;
 
 /** Formats the report as JSON for programs. docs/commands/survives.md describes the format. */
 export function json({ report, failures, warnings }: Result, whatIfs?: ReadonlyMap<SystemReport, WhatIf>): string {
-  const finding = ({ verdict, reason, change, fields, accepted, place }: Finding) =>
-    ({ verdict, reason, change: change ?? null, fields, accepted, ...place });
-  return `${jsonText({
-    format: FORMAT,
-    systems: report.systems.map((system) => {
-      const { name, namespace, environment, place, objects, engine, summary, groups, risks, sources } = system;
-      const events = Object.fromEntries(EVENTS.map((event) => [event, finding(system.events[event])]));
-      const siteLoss = system.siteLoss && finding(system.siteLoss);
-      return {
-        name, namespace, environment, ...place, objects, engine, summary, groups, events, siteLoss, whatIf: whatIfs?.get(system), risks, sources,
-      };
-    }),
-    failures: failures.map(({ system, event }) =>
-      ({ system: fullNameOf(system), environment: system.environment, event, verdict: system.events[event].verdict })),
-    notJudged: report.notJudged.map(({ place, ...rest }) => ({ ...rest, ...place })),
-    unrecognized: report.notJudged.flatMap(({ object }) => object ?? []),
-    notes: report.notes,
-    warnings,
-  }, 2)}\n`;
+  const finding = ({ verdict, reason, change, fields, accepted, place }: Finding) => ({
+    verdict,
+    reason,
+    change: change ?? null,
+    fields,
+    accepted,
+    ...place,
+  });
+  return `${jsonText(
+    {
+      format: FORMAT,
+      systems: report.systems.map((system) => {
+        const { name, namespace, environment, place, objects, engine, summary, groups, risks, sources } = system;
+        const events = Object.fromEntries(EVENTS.map((event) => [event, finding(system.events[event])]));
+        const siteLoss = system.siteLoss && finding(system.siteLoss);
+        return {
+          name,
+          namespace,
+          environment,
+          ...place,
+          objects,
+          engine,
+          summary,
+          groups,
+          events,
+          siteLoss,
+          whatIf: whatIfs?.get(system),
+          risks,
+          sources,
+        };
+      }),
+      failures: failures.map(({ system, event }) => ({
+        system: fullNameOf(system),
+        environment: system.environment,
+        event,
+        verdict: system.events[event].verdict,
+      })),
+      notJudged: report.notJudged.map(({ place, ...rest }) => ({ ...rest, ...place })),
+      unrecognized: report.notJudged.flatMap(({ object }) => object ?? []),
+      notes: report.notes,
+      warnings,
+    },
+    2,
+  )}\n`;
 }

@@ -14,17 +14,24 @@ const MOST_DETAILS = 10;
 export function markdown(result: Result, input: string): string {
   const { report, failures, warnings } = result;
   const failing = new Map<SystemReport, EventName[]>();
-  for (const { system, event } of failures) failing.set(system, [...failing.get(system) ?? [], event]);
+  for (const { system, event } of failures) failing.set(system, [...(failing.get(system) ?? []), event]);
   const rows = rowsOf(report.systems).sort((a, b) => Number(failing.has(b.system)) - Number(failing.has(a.system)));
   const advised = withEqualFindings(rows).filter(([{ system }]) => changesOf(system).length > 0);
-  return [
-    `### ${code(input)}: ${conclusionOf(result)}`,
-    ...rows.length > 0 ? [table(rows, failing)] : [],
-    ...advised.slice(0, MOST_DETAILS).map(details),
-    ...advised.length > MOST_DETAILS ? ['Run the command without `--markdown` for the other findings.'] : [],
-    ...report.notJudged.length > 0 ? ['**Not judged**', limited(byReason(report.notJudged).map(notJudgedItem), (more) => `- and ${count(more, 'more reason')}`)] : [],
-    ...warnings.slice(0, MOST_DETAILS).map(prose),
-  ].join('\n\n') + '\n';
+  return (
+    [
+      `### ${code(input)}: ${conclusionOf(result)}`,
+      ...(rows.length > 0 ? [table(rows, failing)] : []),
+      ...advised.slice(0, MOST_DETAILS).map(details),
+      ...(advised.length > MOST_DETAILS ? ['Run the command without `--markdown` for the other findings.'] : []),
+      ...(report.notJudged.length > 0
+        ? [
+            '**Not judged**',
+            limited(byReason(report.notJudged).map(notJudgedItem), (more) => `- and ${count(more, 'more reason')}`),
+          ]
+        : []),
+      ...warnings.slice(0, MOST_DETAILS).map(prose),
+    ].join('\n\n') + '\n'
+  );
 }
 
 function table(rows: readonly Row[], failing: ReadonlyMap<SystemReport, EventName[]>): string {
@@ -33,8 +40,14 @@ function table(rows: readonly Row[], failing: ReadonlyMap<SystemReport, EventNam
     const word = verdict === 'loses-data' ? `**${VERDICT_WORDS[verdict]}**` : VERDICT_WORDS[verdict];
     return `${word}${accepted !== undefined ? ' (accepted)' : failing.get(system)?.includes(event) ? ' (fails)' : ''}`;
   };
-  const lines = rows.map((row) => `| ${nameOf(row)}<br>${prose(row.system.summary)} | ${EVENTS.map((event) => cell(row.system, event)).join(' | ')} |`);
-  const head = [`| system | ${EVENTS.map((event) => EVENT_WORDS[event]).join(' | ')} |`, `|${' --- |'.repeat(EVENTS.length + 1)}`];
+  const lines = rows.map(
+    (row) =>
+      `| ${nameOf(row)}<br>${prose(row.system.summary)} | ${EVENTS.map((event) => cell(row.system, event)).join(' | ')} |`,
+  );
+  const head = [
+    `| system | ${EVENTS.map((event) => EVENT_WORDS[event]).join(' | ')} |`,
+    `|${' --- |'.repeat(EVENTS.length + 1)}`,
+  ];
   return [...head, limited(lines, (more) => `| and ${more} more |`)].join('\n');
 }
 
@@ -50,14 +63,21 @@ function details(rows: readonly Row[]): string {
     return `- **${events.map((event) => EVENT_WORDS[event]).join(', ')}:** ${prose(reason)}${where}<br>Change: ${prose(change)}`;
   });
   const title = rows.length > 1 ? `${rows.length} systems with equal findings` : prose(system.summary);
-  return [`<details><summary>${title}</summary>`, someOf(rows.map(nameOf)), items.join('\n'), '</details>'].join('\n\n');
+  return [`<details><summary>${title}</summary>`, someOf(rows.map(nameOf)), items.join('\n'), '</details>'].join(
+    '\n\n',
+  );
 }
 
 function notJudgedItem(equal: readonly NotJudged[]): string {
   const [{ reason, next, accepted }] = equal;
-  return `- ${someOf(equal.map(({ name }) => code(name)), MOST_DETAILS)}: ${prose(reason)}<br>${accepted === undefined ? `Next: ${prose(next)}` : `Accepted: ${prose(accepted)}`}`;
+  return `- ${someOf(
+    equal.map(({ name }) => code(name)),
+    MOST_DETAILS,
+  )}: ${prose(reason)}<br>${accepted === undefined ? `Next: ${prose(next)}` : `Accepted: ${prose(accepted)}`}`;
 }
 
 function limited(lines: readonly string[], more: (number: number) => string): string {
-  return [...lines.slice(0, MOST_ROWS), ...lines.length > MOST_ROWS ? [more(lines.length - MOST_ROWS)] : []].join('\n');
+  return [...lines.slice(0, MOST_ROWS), ...(lines.length > MOST_ROWS ? [more(lines.length - MOST_ROWS)] : [])].join(
+    '\n',
+  );
 }

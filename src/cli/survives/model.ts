@@ -165,5 +165,5 @@ export function withRole<P extends Pool>(pools: readonly P[], ...roles: string[]
 
 /** Returns the fields of the facts that are set. */
 export function fieldsOf(...facts: (Fact<unknown> | undefined)[]): DecidingField[] {
-  return facts.flatMap((fact) => fact ? [fact.field] : []);
+  return facts.flatMap((fact) => (fact ? [fact.field] : []));
 }

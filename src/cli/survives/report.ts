@@ -6,11 +6,11 @@ import { Note } from '../../core/manifests/read/manifests';
 import { Place } from '../repository/places';
 
 export const EVENTS = ['node-loss', 'zone-loss', 'drain', 'rolling-restart', 'volume-loss'] as const;
-export type EventName = typeof EVENTS[number];
+export type EventName = (typeof EVENTS)[number];
 
 /** The verdicts, from the best to the worst. */
 export const VERDICTS = ['serves', 'unknown', 'pauses', 'drain-blocked', 'stops-until-repaired', 'loses-data'] as const;
-export type Verdict = typeof VERDICTS[number];
+export type Verdict = (typeof VERDICTS)[number];
 
 export const EVENT_WORDS: Readonly<Record<EventName, string>> = {
   'node-loss': 'node lost',
@@ -23,7 +23,13 @@ export const EVENT_WORDS: Readonly<Record<EventName, string>> = {
 export const SITE_LOSS_WORDS = 'site lost';
 
 /** The names on the command line and in overviews. */
-export const SHORT_NAMES: Readonly<Record<EventName, string>> = { 'node-loss': 'node', 'zone-loss': 'zone', 'drain': 'drain', 'rolling-restart': 'restart', 'volume-loss': 'volume' };
+export const SHORT_NAMES: Readonly<Record<EventName, string>> = {
+  'node-loss': 'node',
+  'zone-loss': 'zone',
+  'drain': 'drain',
+  'rolling-restart': 'restart',
+  'volume-loss': 'volume',
+};
 
 export const VERDICT_WORDS: Readonly<Record<Verdict, string>> = {
   'serves': 'serves',

@@ -26,7 +26,12 @@ export interface Result {
   readonly warnings: readonly string[];
 }
 
-export function resultOf({ inputs, required, strict, accepted }: Pick<Arguments, 'inputs' | 'required' | 'strict' | 'accepted'>): Result {
+export function resultOf({
+  inputs,
+  required,
+  strict,
+  accepted,
+}: Pick<Arguments, 'inputs' | 'required' | 'strict' | 'accepted'>): Result {
   const repository = readInputs(inputs);
   const { report, warnings } = withAccepted(surveyRepository(repository), acceptedFindings(accepted));
   // the list of what was not judged is a report, but it meets no requirement
@@ -45,6 +50,10 @@ export function conclusionOf({ report, failures, open, isGate, strict, passed }:
   const names = new Set(open.map(({ name }) => name)).size;
   const doubt = `${names === 1 ? '1 object or file' : `${names} objects or files`} that may hold data ${names === 1 ? 'was' : 'were'} not judged`;
   if (!isGate) return `${count(report.systems.length, 'data system')}${names > 0 ? `; ${doubt}` : ''}`;
-  if (passed) return names === 0 ? 'passed: no finding is worse than required' : `passed for the judged systems, but ${doubt}; --strict fails on that`;
-  return `failed: ${[...failures.length > 0 ? [`${count(failures.length, 'finding')} worse than required`] : [], ...strict && names > 0 ? [doubt] : []].join(', and ')}`;
+  if (passed) {
+    return names === 0
+      ? 'passed: no finding is worse than required'
+      : `passed for the judged systems, but ${doubt}; --strict fails on that`;
+  }
+  return `failed: ${[...(failures.length > 0 ? [`${count(failures.length, 'finding')} worse than required`] : []), ...(strict && names > 0 ? [doubt] : [])].join(', and ')}`;
 }

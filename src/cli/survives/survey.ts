@@ -46,10 +46,19 @@ export function prepare(inventory: Inventory): Found & { judge(system: System): 
   const found = findSystems(inventory);
   const select = selectorIndex(found.templates);
   const budgets = declaredBudgets(inventory, select);
-  return { ...found, judge: (system) => reportOf(system, (selector) => select(nameOf(system.objects[0]).namespace, selector), budgets, inventory) };
+  return {
+    ...found,
+    judge: (system) =>
+      reportOf(system, (selector) => select(nameOf(system.objects[0]).namespace, selector), budgets, inventory),
+  };
 }
 
-function reportOf(system: System, select: Select, budgets: ReadonlyMap<Template, Budget[]>, inventory: Inventory): SystemReport {
+function reportOf(
+  system: System,
+  select: Select,
+  budgets: ReadonlyMap<Template, Budget[]>,
+  inventory: Inventory,
+): SystemReport {
   const { name, engine, pools, objects, sources } = system;
   const described = {
     name,
@@ -58,31 +67,52 @@ function reportOf(system: System, select: Select, budgets: ReadonlyMap<Template,
     objects: objects.map(referenceTo),
     engine,
     summary: summaryOf(system),
-    groups: pools.map(({ name: group, source, role, replicas, storage }) =>
-      ({ name: group, object: referenceTo(source), role, replicas: replicas || 0, storage: storage.value })),
+    groups: pools.map(({ name: group, source, role, replicas, storage }) => ({
+      name: group,
+      object: referenceTo(source),
+      role,
+      replicas: replicas || 0,
+      storage: storage.value,
+    })),
     risks: risksOf([...objects, ...pools.map(({ source }) => source)]),
     sources,
-    ...system.siteLoss && { siteLoss: system.siteLoss },
+    ...(system.siteLoss && { siteLoss: system.siteLoss }),
   };
   const unknown = obstacleOf(system);
   if (unknown) {
     const placement = { zones: [] };
-    return { ...described, placement, events: forEvents(() => placed(unknown, objects)), whatIf: () => ({ ...unknown, placement, members: {} }) };
+    return {
+      ...described,
+      placement,
+      events: forEvents(() => placed(unknown, objects)),
+      whatIf: () => ({ ...unknown, placement, members: {} }),
+    };
   }
-  const pods = pools.flatMap((pool) => Array.from({ length: pool.replicas }, (_, ordinal) => ({ name: `${podPrefix(pool, pools)}-${ordinal}`, pool, ordinal })));
-  const covering = new Map(pools.map((pool) => [pool, [...pool.budgets, ...budgets.get(pool) ?? []]]));
+  const pods = pools.flatMap((pool) =>
+    Array.from({ length: pool.replicas }, (_, ordinal) => ({
+      name: `${podPrefix(pool, pools)}-${ordinal}`,
+      pool,
+      ordinal,
+    })),
+  );
+  const covering = new Map(pools.map((pool) => [pool, [...pool.budgets, ...(budgets.get(pool) ?? [])]]));
   const subject: Subject = { pods, rules: rulesOf(pools, select), budgets: covering };
   // pods that the system doesn't need can still block a drain
   const needed = new Set(allParts(system).flatMap((part) => part.pools));
-  const parts = [...system.parts, ...pools.filter((pool) => !needed.has(pool) && pool.replicas > 0).map((pool) => anyOf([pool], 0))];
+  const parts = [
+    ...system.parts,
+    ...pools.filter((pool) => !needed.has(pool) && pool.replicas > 0).map((pool) => anyOf([pool], 0)),
+  ];
   const running = runningPositions(pods, inventory);
   return {
     ...described,
     placement: placementOf(crowded(subject), subject.rules.zones),
-    ...running && { running: placementOf(running, []) },
+    ...(running && { running: placementOf(running, []) }),
     events: judgeEvents(subject, parts, objects),
     whatIf(incident, placement) {
-      if (!placement) return judgeIncident({ ...subject, rules: rulesOf(pools, select, incident.lostZones) }, parts, incident);
+      if (!placement) {
+        return judgeIncident({ ...subject, rules: rulesOf(pools, select, incident.lostZones) }, parts, incident);
+      }
       return { ...judgeIncident(subject, parts, incident, positionsOf(placement, pods)), placement };
     },
   };
@@ -95,7 +125,11 @@ function podPrefix(pool: Pool, pools: readonly Pool[]): string {
 }
 
 /** The copy of the subject lets the placements that the search remembers for it be freed. */
-function judgeEvents({ ...subject }: Subject, parts: System['parts'], objects: readonly KubeObject[]): Record<EventName, Finding> {
+function judgeEvents(
+  { ...subject }: Subject,
+  parts: System['parts'],
+  objects: readonly KubeObject[],
+): Record<EventName, Finding> {
   return forEvents((event) => placed(judgeEvent(subject, parts, event), objects));
 }
 
@@ -111,18 +145,32 @@ function forEvents(judge: (event: EventName) => Finding): Record<EventName, Find
 }
 
 function allParts({ parts }: System): Part[] {
-  return parts.flatMap((part) => 'cases' in part ? part.cases.map((one) => one.part) : [part]);
+  return parts.flatMap((part) => ('cases' in part ? part.cases.map((one) => one.part) : [part]));
 }
 
 /** Returns the reason why a system can't be judged at all. */
 function obstacleOf(system: System): Judgement | undefined {
   const { pools } = system;
   const fields = pools.map(({ replicasField }) => replicasField);
-  if (pools.some(({ replicas }) => Number.isNaN(replicas))) return { verdict: 'unknown', reason: 'the number of pods is not a whole number', change: 'write a number', fields };
-  if (sizeOf(pools) > MOST_PODS) return { verdict: 'unknown', reason: `the system has more than ${MOST_PODS} pods`, change: 'judge it with fewer replicas', fields };
+  if (pools.some(({ replicas }) => Number.isNaN(replicas))) {
+    return { verdict: 'unknown', reason: 'the number of pods is not a whole number', change: 'write a number', fields };
+  }
+  if (sizeOf(pools) > MOST_PODS) {
+    return {
+      verdict: 'unknown',
+      reason: `the system has more than ${MOST_PODS} pods`,
+      change: 'judge it with fewer replicas',
+      fields,
+    };
+  }
   const needed = allParts(system);
   if (needed.length > 0 && needed.every((part) => sizeOf(part.pools) > 0)) return undefined;
-  return { verdict: 'unknown', reason: 'the input defines no pods that hold its data', change: 'add the manifests of all its members to the input', fields };
+  return {
+    verdict: 'unknown',
+    reason: 'the input defines no pods that hold its data',
+    change: 'add the manifests of all its members to the input',
+    fields,
+  };
 }
 
 export function summaryOf({ title, version, form, pools }: System): string {

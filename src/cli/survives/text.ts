@@ -1,7 +1,18 @@
 import { ACCEPTED_FILE, fullNameOf } from './accepted';
 import { byReason, changesOf, inEnvironments, Row, rowsOf, withEqualFindings } from './alike';
 import {
-  DecidingField, EVENT_WORDS, EVENTS, Finding, Incident, MemberState, NotJudged, SHORT_NAMES, SITE_LOSS_WORDS, SystemReport, Verdict, VERDICT_WORDS,
+  DecidingField,
+  EVENT_WORDS,
+  EVENTS,
+  Finding,
+  Incident,
+  MemberState,
+  NotJudged,
+  SHORT_NAMES,
+  SITE_LOSS_WORDS,
+  SystemReport,
+  Verdict,
+  VERDICT_WORDS,
 } from './report';
 import { conclusionOf, Result } from './result';
 import { WhatIf } from './what-if';
@@ -25,12 +36,14 @@ const INDENT = ' '.repeat(6);
 /** `acceptedFile`: the file of accepted findings, if it is not the default one. */
 export function text(result: Result, whatIfs?: ReadonlyMap<SystemReport, WhatIf>, acceptedFile?: string): string {
   const rows = rowsOf(result.report.systems);
-  return joined([
-    ...whatIfs ? whatIfText(whatIfs) : [overview(rows), ...withEqualFindings(rows).map(details)],
-    ...byReason(result.report.notJudged).map(notJudgedText),
-    ...remarksText(result),
-    result.isGate ? conclusionText(result, acceptedFile) : [],
-  ].filter((lines) => lines.length > 0));
+  return joined(
+    [
+      ...(whatIfs ? whatIfText(whatIfs) : [overview(rows), ...withEqualFindings(rows).map(details)]),
+      ...byReason(result.report.notJudged).map(notJudgedText),
+      ...remarksText(result),
+      result.isGate ? conclusionText(result, acceptedFile) : [],
+    ].filter((lines) => lines.length > 0),
+  );
 }
 
 /** One line for each system. */
@@ -41,7 +54,9 @@ function overview(rows: readonly Row[]): string[] {
     ...EVENTS.map((event) => `${SHORT_NAMES[event]}: ${verdictWord(system.events[event].verdict)}`),
     inEnvironments(environments).trim(),
   ]);
-  const widths = (cells[0] ?? []).map((_, column) => cells.reduce((most, row) => Math.max(most, row[column].length), 0));
+  const widths = (cells[0] ?? []).map((_, column) =>
+    cells.reduce((most, row) => Math.max(most, row[column].length), 0),
+  );
   return cells.map((row) => row.map((cell, column) => cell.padEnd(widths[column])).join('  '));
 }
 
@@ -50,7 +65,7 @@ function details(rows: readonly Row[]): string[] {
   return [
     ...rows.map(heading),
     ...EVENTS.flatMap((event) => verdictLines(EVENT_WORDS[event].padEnd(18), system.events[event])),
-    ...system.siteLoss ? verdictLines(SITE_LOSS_WORDS.padEnd(18), system.siteLoss) : [],
+    ...(system.siteLoss ? verdictLines(SITE_LOSS_WORDS.padEnd(18), system.siteLoss) : []),
     ...changesOf(system).flatMap(([change, helped]) => [
       `  -> ${change} (${helped.map((event) => EVENT_WORDS[event]).join(', ')})`,
       ...fieldLines(rows.flatMap((row) => helped.flatMap((event) => row.system.events[event].fields))),
@@ -65,7 +80,7 @@ function whatIfText(results: ReadonlyMap<SystemReport, WhatIf>): string[][] {
     `  ${incidentWords(result.incident)}, in ${system.running ? 'the running placement' : 'the worst permitted placement'}`,
     ...verdictLines('', result),
     ...Object.entries(result.members).map(([name, state]) => `${INDENT}${name} ${STATE_WORDS[state]}`),
-    ...result.change === undefined ? [] : [`  -> ${result.change}`, ...fieldLines(result.fields)],
+    ...(result.change === undefined ? [] : [`  -> ${result.change}`, ...fieldLines(result.fields)]),
   ]);
 }
 
@@ -73,16 +88,24 @@ function notJudgedText(equal: readonly NotJudged[]): string[] {
   const [{ reason, next, accepted }] = equal;
   return [
     `not judged: ${reason}`,
-    ...equal.map(({ name, object, place }) => `  ${name}${object !== undefined && place ? `  ${place.file}:${place.line}` : ''}`),
+    ...equal.map(
+      ({ name, object, place }) => `  ${name}${object !== undefined && place ? `  ${place.file}:${place.line}` : ''}`,
+    ),
     accepted === undefined ? `  -> ${next}` : `  accepted: ${accepted}`,
   ];
 }
 
 function remarksText({ report: { skipped }, remarks, warnings }: Result): string[][] {
-  const list = (title: string, lines: readonly string[]) => lines.length === 0 ? [] : [title, ...listed(lines, MOST_LISTED, '  ')];
+  const list = (title: string, lines: readonly string[]) =>
+    lines.length === 0 ? [] : [title, ...listed(lines, MOST_LISTED, '  ')];
   return [
-    skipped.length > 0 ? [`skipped ${count(skipped.length, 'file')} with other content than manifests: ${someOf(skipped)}`] : [],
-    list('not read as written', remarks.map(({ file, line, text: words }) => `${file}:${line}: ${words}`)),
+    skipped.length > 0
+      ? [`skipped ${count(skipped.length, 'file')} with other content than manifests: ${someOf(skipped)}`]
+      : [],
+    list(
+      'not read as written',
+      remarks.map(({ file, line, text: words }) => `${file}:${line}: ${words}`),
+    ),
     list('remove from the accepted findings', warnings),
   ];
 }
@@ -90,11 +113,13 @@ function remarksText({ report: { skipped }, remarks, warnings }: Result): string
 /** Prints the failures as entries for the file of accepted findings. */
 function conclusionText(result: Result, file: string = ACCEPTED_FILE): string[] {
   if (result.passed) return [conclusionOf(result)];
-  const where = (environment?: string) => environment === undefined ? '' : ` environment: ${jsonText(environment)},`;
+  const where = (environment?: string) => (environment === undefined ? '' : ` environment: ${jsonText(environment)},`);
   return [
     `${conclusionOf(result)}. Fix each, or add it to ${file} with a reason:`,
-    ...result.failures.map(({ system, event }) =>
-      `- { system: ${jsonText(fullNameOf(system))},${where(system.environment)} event: ${event}, verdict: ${system.events[event].verdict}, reason: "" }`),
+    ...result.failures.map(
+      ({ system, event }) =>
+        `- { system: ${jsonText(fullNameOf(system))},${where(system.environment)} event: ${event}, verdict: ${system.events[event].verdict}, reason: "" }`,
+    ),
     ...new Set((result.strict ? result.open : []).map(({ name }) => `- { notJudged: ${jsonText(name)}, reason: "" }`)),
   ];
 }
@@ -108,11 +133,16 @@ function verdictWord(verdict: Verdict): string {
 }
 
 function verdictLines(event: string, { verdict, reason, accepted }: Finding): string[] {
-  return [`  ${event}${verdictWord(verdict).padEnd(23)}${reason}`, ...accepted === undefined ? [] : [`${INDENT}accepted: ${accepted}`]];
+  return [
+    `  ${event}${verdictWord(verdict).padEnd(23)}${reason}`,
+    ...(accepted === undefined ? [] : [`${INDENT}accepted: ${accepted}`]),
+  ];
 }
 
 function fieldLines(fields: readonly DecidingField[]): string[] {
-  const lines = fields.map(({ object, path, value }) => `${object} ${path}: ${value === '' ? '""' : value ?? 'not set'}`);
+  const lines = fields.map(
+    ({ object, path, value }) => `${object} ${path}: ${value === '' ? '""' : (value ?? 'not set')}`,
+  );
   return listed([...new Set(lines)], MOST_FIELDS, INDENT);
 }
 
@@ -123,5 +153,9 @@ function listed(lines: readonly string[], most: number, indent: string): string[
 
 function incidentWords({ lostZones = [], lostNodes = [], drainedNode }: Incident): string {
   const drained = drainedNode === undefined ? [] : [`node ${drainedNode} drained`];
-  return [...lostZones.map((zone) => `zone ${zone} lost`), ...lostNodes.map((node) => `node ${node} lost`), ...drained].join(', ');
+  return [
+    ...lostZones.map((zone) => `zone ${zone} lost`),
+    ...lostNodes.map((node) => `node ${node} lost`),
+    ...drained,
+  ].join(', ');
 }

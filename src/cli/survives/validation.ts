@@ -21,7 +21,11 @@ interface Violation {
   readonly ruleName: string;
   readonly recommendation: string;
   readonly fix: string;
-  readonly violatingResources: { readonly resourceName: string; readonly manifestPath: string; readonly locations: string[] }[];
+  readonly violatingResources: {
+    readonly resourceName: string;
+    readonly manifestPath: string;
+    readonly locations: string[];
+  }[];
 }
 
 /** The parts of the CLI's context that the plugin uses. */
@@ -40,12 +44,28 @@ export class Survives {
 
   public constructor(properties: Properties) {
     const unknown = Object.keys(properties).find((key) => !PROPERTIES.includes(key));
-    if (unknown !== undefined) wrong('cdk8s.yaml', 'properties of Survives', unknown, PROPERTIES.join(', '), 'correct or remove it');
+    if (unknown !== undefined) {
+      wrong('cdk8s.yaml', 'properties of Survives', unknown, PROPERTIES.join(', '), 'correct or remove it');
+    }
     const { require: events = [], strict = false, accepted } = properties;
-    if (typeof strict !== 'boolean') wrong('cdk8s.yaml', 'strict', `'${strict}'`, 'true or false', 'write strict: true');
+    if (typeof strict !== 'boolean') {
+      wrong('cdk8s.yaml', 'strict', `'${strict}'`, 'true or false', 'write strict: true');
+    }
     const required = [events].flat().map((list) => `--require=${list}`);
-    if (required.length === 0) wrong('cdk8s.yaml', 'properties of Survives', 'no require', 'the events that each system must survive', 'write require: node,drain=pauses');
-    this.words = [...required, ...strict ? ['--strict'] : [], ...accepted === undefined ? [] : [`--accepted=${accepted}`]];
+    if (required.length === 0) {
+      wrong(
+        'cdk8s.yaml',
+        'properties of Survives',
+        'no require',
+        'the events that each system must survive',
+        'write require: node,drain=pauses',
+      );
+    }
+    this.words = [
+      ...required,
+      ...(strict ? ['--strict'] : []),
+      ...(accepted === undefined ? [] : [`--accepted=${accepted}`]),
+    ];
     parseArguments(this.words);
   }
 
@@ -57,16 +77,28 @@ export class Survives {
 }
 
 function violationsOf({ failures, open, strict }: Result): Violation[] {
-  const resource = (reference: string, place: Place | undefined, locations: string[]) =>
-    ({ resourceName: reference.replace(/^\w+\//, ''), manifestPath: place?.file ?? '', locations });
+  const resource = (reference: string, place: Place | undefined, locations: string[]) => ({
+    resourceName: reference.replace(/^\w+\//, ''),
+    manifestPath: place?.file ?? '',
+    locations,
+  });
   return [
     ...failures.map(({ system, event }) => {
       const { verdict, reason, change = '', fields, place } = system.events[event];
       const locations = fields.map(({ object, path, value }) => `${object} ${path}: ${value ?? 'not set'}`);
       const ruleName = `${fullNameOf(system)}, ${EVENT_WORDS[event]}: ${VERDICT_WORDS[verdict]}`;
-      return { ruleName, recommendation: reason, fix: change, violatingResources: [resource(system.objects[0], place, locations)] };
+      return {
+        ruleName,
+        recommendation: reason,
+        fix: change,
+        violatingResources: [resource(system.objects[0], place, locations)],
+      };
     }),
-    ...(strict ? open : []).map(({ name, object = name, reason, next, place }) =>
-      ({ ruleName: `${name}: not judged`, recommendation: reason, fix: next, violatingResources: [resource(object, place, [`line ${place?.line}`])] })),
+    ...(strict ? open : []).map(({ name, object = name, reason, next, place }) => ({
+      ruleName: `${name}: not judged`,
+      recommendation: reason,
+      fix: next,
+      violatingResources: [resource(object, place, [`line ${place?.line}`])],
+    })),
   ];
 }

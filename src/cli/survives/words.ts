@@ -13,7 +13,11 @@ export function referenceTo(object: KubeObject): string {
 export function fieldOf(object: KubeObject, path: string, value?: unknown): DecidingField {
   if (value === undefined || value === null) return { object: referenceTo(object), path };
   const text = typeof value === 'string' ? value : jsonText(value);
-  return { object: referenceTo(object), path, value: text.length > LONGEST_VALUE ? `${text.slice(0, LONGEST_VALUE)}...` : text };
+  return {
+    object: referenceTo(object),
+    path,
+    value: text.length > LONGEST_VALUE ? `${text.slice(0, LONGEST_VALUE)}...` : text,
+  };
 }
 
 /** `brokers`, `proxies`. */

@@ -47,8 +47,12 @@ const DEFAULT: Lifetime = {
 export function lifetime(told: CertificateLifetime, path: string): Lifetime {
   // The limits: https://cert-manager.io/docs/reference/api-docs/#cert-manager.io/v1.CertificateSpec
   const valid = told.validFor === undefined ? DEFAULT.valid : minutes('validFor', told.validFor, HOUR, path);
-  const renewBefore = told.renewBefore !== undefined ? minutes('renewBefore', told.renewBefore, 5, path)
-    : told.validFor !== undefined ? Math.floor(valid / 2) : DEFAULT.renewBefore;
+  const renewBefore =
+    told.renewBefore !== undefined
+      ? minutes('renewBefore', told.renewBefore, 5, path)
+      : told.validFor !== undefined
+        ? Math.floor(valid / 2)
+        : DEFAULT.renewBefore;
   if (renewBefore >= valid) {
     refuse({
       path,

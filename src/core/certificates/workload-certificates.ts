@@ -40,7 +40,11 @@ export class WorkloadCertificates extends Construct {
   private readonly known: Array<Pick<CertificatePlan, 'name' | 'secretName'>> = [];
   private issuer?: { readonly group: string; readonly kind: string; readonly name: string };
 
-  constructor(scope: Construct, id: string, private readonly props: WorkloadCertificatesProps) {
+  constructor(
+    scope: Construct,
+    id: string,
+    private readonly props: WorkloadCertificatesProps,
+  ) {
     super(scope, id);
     props.plans.forEach((plan) => this.add(plan));
     this.node.addValidation({ validate: () => [...this.missingSecrets(), ...this.unusedSecrets()] });
@@ -60,7 +64,9 @@ export class WorkloadCertificates extends Construct {
         ...(plan.dnsNames.length > 0 && { dnsNames: plan.dnsNames }),
         duration: written(this.props.certificates._lifetime.valid),
         issuerRef: this.issuer,
-        ...(plan.keystorePassword !== undefined && { keystores: { jks: { create: true, password: plan.keystorePassword } } }),
+        ...(plan.keystorePassword !== undefined && {
+          keystores: { jks: { create: true, password: plan.keystorePassword } },
+        }),
         privateKey: { ...PRIVATE_KEY, rotationPolicy: 'Always' }, // explicit, because the default was Never before 1.18
         renewBefore: written(this.props.certificates._lifetime.renewBefore),
         secretName: plan.secretName,
@@ -70,7 +76,7 @@ export class WorkloadCertificates extends Construct {
           ...(plan.unit !== undefined && { organizationalUnits: [plan.unit] }),
         },
         // `key encipherment` is only used with RSA (https://www.rfc-editor.org/rfc/rfc5480#section-3).
-        usages: ['digital signature', ...forTls ? tlsUsages(plan) : [NO_USE]],
+        usages: ['digital signature', ...(forTls ? tlsUsages(plan) : [NO_USE])],
       });
     }
   }
@@ -153,25 +159,31 @@ export class WorkloadCertificates extends Construct {
     const missing = given ? this.known.filter(({ name }) => !Object.hasOwn(given, name)) : [];
     if (missing.length === 0) return [];
     const entries = missing.map(({ name, secretName }) => `'${name}': '${secretName}'`);
-    return [message({
-      path: this.node.scope!.node.path,
-      what: 'certificates',
-      got: `Secrets for ${Object.keys(given!).join(', ') || 'nothing'}`,
-      expected: `also ${missing.length === 1 ? 'a Secret' : 'Secrets'} for ${missing.map(({ name }) => `'${name}'`).join(', ')}`,
-      change: `add { ${entries.join(', ')} } to Certificates.secrets(), with the names of your Secrets`,
-    })];
+    return [
+      message({
+        path: this.node.scope!.node.path,
+        what: 'certificates',
+        got: `Secrets for ${Object.keys(given!).join(', ') || 'nothing'}`,
+        expected: `also ${missing.length === 1 ? 'a Secret' : 'Secrets'} for ${missing.map(({ name }) => `'${name}'`).join(', ')}`,
+        change: `add { ${entries.join(', ')} } to Certificates.secrets(), with the names of your Secrets`,
+      }),
+    ];
   }
 
   private unusedSecrets(): string[] {
     const given = Object.keys(this.props.certificates._secrets ?? {});
     const needed = this.known.map((plan) => plan.name);
-    return given.filter((name) => !needed.includes(name)).map((name) => message({
-      path: this.node.scope!.node.path,
-      what: 'certificates',
-      got: `a Secret for '${name}'`,
-      expected: `Secrets for ${needed.join(', ') || 'nothing'}`,
-      change: `remove '${name}' from Certificates.secrets()`,
-    }));
+    return given
+      .filter((name) => !needed.includes(name))
+      .map((name) =>
+        message({
+          path: this.node.scope!.node.path,
+          what: 'certificates',
+          got: `a Secret for '${name}'`,
+          expected: `Secrets for ${needed.join(', ') || 'nothing'}`,
+          change: `remove '${name}' from Certificates.secrets()`,
+        }),
+      );
   }
 }
 
@@ -194,5 +206,5 @@ function requireSubject(what: string, value: string, path: string) {
 
 /** Members connect to each other, so they are both servers and clients. */
 function tlsUsages({ dnsNames }: CertificatePlan): string[] {
-  return [...dnsNames.length > 0 ? ['server auth'] : [], 'client auth'];
+  return [...(dnsNames.length > 0 ? ['server auth'] : []), 'client auth'];
 }

@@ -61,6 +61,8 @@ export type CompareSystems = (previous: DeclaredSystem[], next: DeclaredSystem[]
 /** Finds the same system in other manifests. A system without a namespace matches any namespace. */
 export function sameSystem(of: DeclaredSystem, systems: DeclaredSystem[]): DeclaredSystem | undefined {
   const named = systems.filter(({ name }) => name === of.name);
-  return named.find(({ namespace }) => namespace === of.namespace)
-    ?? named.find(({ namespace }) => namespace === undefined || of.namespace === undefined);
+  return (
+    named.find(({ namespace }) => namespace === of.namespace) ??
+    named.find(({ namespace }) => namespace === undefined || of.namespace === undefined)
+  );
 }

@@ -9,9 +9,21 @@ import type { StoreUse } from '../store/store';
 export function connect(client: FlowClient, reads: ISource[] = [], writes: ISink[] = []): FlowConnection[] {
   const { path } = client;
   const source = (given: ISource, at: number) =>
-    required(path, `reads[${at}]`, given, '_connectSource', forAddress(client, given, 'Source') ?? "cluster.addTopic('orders', { partitions: 12 })");
+    required(
+      path,
+      `reads[${at}]`,
+      given,
+      '_connectSource',
+      forAddress(client, given, 'Source') ?? "cluster.addTopic('orders', { partitions: 12 })",
+    );
   const sink = (given: ISink, at: number) =>
-    required(path, `writes[${at}]`, given, '_connectSink', forAddress(client, given, 'Sink') ?? "cluster.addTopic('alerts', { partitions: 12 })");
+    required(
+      path,
+      `writes[${at}]`,
+      given,
+      '_connectSink',
+      forAddress(client, given, 'Sink') ?? "cluster.addTopic('alerts', { partitions: 12 })",
+    );
   return [
     ...list(path, 'reads', reads).map((given, at) => source(given, at)._connectSource(client)),
     ...list(path, 'writes', writes).map((given, at) => sink(given, at)._connectSink(client)),
@@ -20,23 +32,33 @@ export function connect(client: FlowClient, reads: ISource[] = [], writes: ISink
 
 /** Returns the code for a source or sink that is written as an address, such as `s3://shop-lake/clicks`. */
 function forAddress({ stores }: FlowClient, given: unknown, type: 'Source' | 'Sink'): string | undefined {
-  const [, scheme, bucket, account, folder] = /^(\w+):\/\/([\w.-]+)(?:@(\w+))?[^/]*\/*(.*?)\/*$/.exec(typeof given === 'string' ? given : '') ?? [];
+  const [, scheme, bucket, account, folder] =
+    /^(\w+):\/\/([\w.-]+)(?:@(\w+))?[^/]*\/*(.*?)\/*$/.exec(typeof given === 'string' ? given : '') ?? [];
   if (scheme === undefined) return undefined;
   const path = folder === '' ? '' : `, path: '${folder}'`;
   if (stores && /^s3[an]?$/.test(scheme)) return `ObjectStore.s3({ bucket: '${bucket}'${path} })`;
   if (stores && scheme === 'gs') return `ObjectStore.gcs({ bucket: '${bucket}'${path} })`;
-  if (stores && /^abfss?$/.test(scheme)) return `ObjectStore.abfs({ account: '${account ?? '<account>'}', container: '${bucket}'${path}, clientId: '<client id>' })`;
+  if (stores && /^abfss?$/.test(scheme)) {
+    return `ObjectStore.abfs({ account: '${account ?? '<account>'}', container: '${bucket}'${path}, clientId: '<client id>' })`;
+  }
   return `${type}.external('${bucket}')`;
 }
 
 /** Returns the flows, and what the pods need for them. Topics of the same cluster return the same files, which are mounted once. */
-export function joined(all: FlowConnection[]): { flows: FlowPlan[]; secrets: SecretMountPlan[]; configs: ConfigMountPlan[]; stores?: StoreUse[] } {
-  const stores = all.flatMap(({ store, flow }) => store ? [{ store, written: flow.direction === FlowDirection.OUT }] : []);
+export function joined(all: FlowConnection[]): {
+  flows: FlowPlan[];
+  secrets: SecretMountPlan[];
+  configs: ConfigMountPlan[];
+  stores?: StoreUse[];
+} {
+  const stores = all.flatMap(({ store, flow }) =>
+    store ? [{ store, written: flow.direction === FlowDirection.OUT }] : [],
+  );
   return {
     flows: all.map(({ flow }) => flow),
     secrets: once(all.flatMap(({ secrets }) => secrets)),
     configs: once(all.flatMap(({ configs }) => configs)),
-    ...stores.length > 0 ? { stores } : {},
+    ...(stores.length > 0 ? { stores } : {}),
   };
 }
 

@@ -4,5 +4,11 @@ import { shown } from '../props/values';
 /** Checks the name of an external source or sink. It appears in messages and in the plan. */
 export function externalName(path: string, name: string): string {
   if (typeof name === 'string' && /^\S(.{0,251}\S)?$/.test(name)) return name;
-  return refuse({ path, what: 'name', got: shown(name), expected: 'a name of one line, with 1 to 253 characters', change: "write 'ledger'" });
+  return refuse({
+    path,
+    what: 'name',
+    got: shown(name),
+    expected: 'a name of one line, with 1 to 253 characters',
+    change: "write 'ledger'",
+  });
 }

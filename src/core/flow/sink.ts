@@ -71,13 +71,23 @@ export class Sink implements ISink {
 
   public readonly flowName: string;
 
-  private constructor(name: string, private readonly use: SinkUse, private readonly inner?: ISink) {
+  private constructor(
+    name: string,
+    private readonly use: SinkUse,
+    private readonly inner?: ISink,
+  ) {
     this.flowName = name;
   }
 
   /** The outermost declaration of a sink is used. @internal */
   public _connectSink(client: FlowClient, use: SinkUse = this.use): FlowConnection {
-    return this.inner?._connectSink(client, use) ?? { flow: { name: this.flowName, direction: FlowDirection.OUT, ...use }, secrets: [], configs: [] };
+    return (
+      this.inner?._connectSink(client, use) ?? {
+        flow: { name: this.flowName, direction: FlowDirection.OUT, ...use },
+        secrets: [],
+        configs: [],
+      }
+    );
   }
 }
 
@@ -85,7 +95,13 @@ function seconds(path: string, what: string, duration?: Duration): number | unde
   if (duration === undefined) return undefined;
   const got = required(path, what, duration, 'toSeconds', 'Duration.minutes(15)').toSeconds({ integral: false });
   if (!Number.isInteger(got) || got < 1) {
-    refuse({ path, what, got: `${got} s`, expected: 'a whole number of seconds, at least 1', change: `write ${what}: Duration.minutes(15)` });
+    refuse({
+      path,
+      what,
+      got: `${got} s`,
+      expected: 'a whole number of seconds, at least 1',
+      change: `write ${what}: Duration.minutes(15)`,
+    });
   }
   return got;
 }

@@ -29,7 +29,10 @@ export class Source implements ISource {
 
   public readonly flowName: string;
 
-  private constructor(name: string, private readonly replayable: boolean) {
+  private constructor(
+    name: string,
+    private readonly replayable: boolean,
+  ) {
     this.flowName = name;
   }
 

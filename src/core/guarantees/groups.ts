@@ -1,4 +1,13 @@
-import { Audience, ComponentPlan, EndpointPlan, GroupPlan, LossEffect, ProgressPlan, Takeover, WorkloadPlan } from '../plan';
+import {
+  Audience,
+  ComponentPlan,
+  EndpointPlan,
+  GroupPlan,
+  LossEffect,
+  ProgressPlan,
+  Takeover,
+  WorkloadPlan,
+} from '../plan';
 
 /** Returns the components of a group. Their pods are its members. */
 export function componentsOf(plan: WorkloadPlan, group: GroupPlan): ComponentPlan[] {
@@ -33,12 +42,21 @@ export function onlyPauses(group: GroupPlan): boolean {
 
 /** Whether the group is a gang: several members, all of which are needed for the work. */
 export function isGang(plan: WorkloadPlan, group: GroupPlan): boolean {
-  return group.lossOfOne === LossEffect.START_OVER && group.servesWith >= membersOf(plan, group) && membersOf(plan, group) > 1;
+  return (
+    group.lossOfOne === LossEffect.START_OVER &&
+    group.servesWith >= membersOf(plan, group) &&
+    membersOf(plan, group) > 1
+  );
 }
 
 /** Whether the members make a last checkpoint when they stop, from which the work restarts. */
 export function makesLastCheckpoint({ lossOfOne, progress }: GroupPlan): boolean {
-  return lossOfOne === LossEffect.START_OVER && progress !== undefined && progress.keptOutside && progress.everySeconds !== undefined;
+  return (
+    lossOfOne === LossEffect.START_OVER &&
+    progress !== undefined &&
+    progress.keptOutside &&
+    progress.everySeconds !== undefined
+  );
 }
 
 /** Returns the groups with several members. Groups that only pause when a member is lost are omitted. */
@@ -48,8 +66,11 @@ export function groupsOfSeveral(plan: WorkloadPlan): GroupPlan[] {
 
 /** Returns the endpoints for clients. Endpoints whose ports only accept the workload's own pods are omitted. */
 export function clientEndpoints(plan: WorkloadPlan): EndpointPlan[] {
-  return plan.endpoints.filter(({ component, port }) =>
-    plan.components.find(({ name }) => name === component)?.ports.find(({ name }) => name === port)?.audience !== Audience.PEERS);
+  return plan.endpoints.filter(
+    ({ component, port }) =>
+      plan.components.find(({ name }) => name === component)?.ports.find(({ name }) => name === port)?.audience !==
+      Audience.PEERS,
+  );
 }
 
 /** Returns the regular checkpoints of all groups that store them outside of the pods. */

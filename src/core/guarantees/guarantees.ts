@@ -58,26 +58,48 @@ export interface Guarantees {
 export function resolveGuarantees(guarantees: Guarantees = {}, path = 'guarantees'): PromisePlan {
   const { survives = Failure.NODE, keepsAcknowledgedWrites = true, servesDuringMaintenance = true } = guarantees;
   if (!Object.values(Failure).includes(survives)) {
-    refuse({ path, what: 'guarantees.survives', got: `'${survives}'`, expected: 'Failure.NONE, Failure.NODE or Failure.ZONE', change: 'write one of them' });
+    refuse({
+      path,
+      what: 'guarantees.survives',
+      got: `'${survives}'`,
+      expected: 'Failure.NONE, Failure.NODE or Failure.ZONE',
+      change: 'write one of them',
+    });
   }
   for (const [what, value] of Object.entries({ keepsAcknowledgedWrites, servesDuringMaintenance })) {
     if (typeof value !== 'boolean') {
-      refuse({ path, what: `guarantees.${what}`, got: `'${value}'`, expected: 'true or false', change: `write ${what}: true` });
+      refuse({
+        path,
+        what: `guarantees.${what}`,
+        got: `'${value}'`,
+        expected: 'true or false',
+        change: `write ${what}: true`,
+      });
     }
   }
   return {
     survives,
     keepsAcknowledgedWrites,
     servesDuringMaintenance,
-    ...(guarantees.recoveryPoint && { recoveryPointSeconds: wholeSeconds(path, 'recoveryPoint', guarantees.recoveryPoint) }),
-    ...(guarantees.recoveryTime && { recoveryTimeSeconds: wholeSeconds(path, 'recoveryTime', guarantees.recoveryTime) }),
+    ...(guarantees.recoveryPoint && {
+      recoveryPointSeconds: wholeSeconds(path, 'recoveryPoint', guarantees.recoveryPoint),
+    }),
+    ...(guarantees.recoveryTime && {
+      recoveryTimeSeconds: wholeSeconds(path, 'recoveryTime', guarantees.recoveryTime),
+    }),
   };
 }
 
 /** Rounds down, so that the guarantee never becomes weaker. */
 function wholeSeconds(path: string, what: string, duration: Duration): number {
   if (typeof duration.toSeconds !== 'function') {
-    refuse({ path, what: `guarantees.${what}`, got: JSON.stringify(duration), expected: 'a value such as Duration.minutes(1)', change: `write ${what}: Duration.minutes(1)` });
+    refuse({
+      path,
+      what: `guarantees.${what}`,
+      got: JSON.stringify(duration),
+      expected: 'a value such as Duration.minutes(1)',
+      change: `write ${what}: Duration.minutes(1)`,
+    });
   }
   return Math.floor(duration.toSeconds({ integral: false }));
 }

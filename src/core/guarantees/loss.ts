@@ -23,9 +23,12 @@ function mostInOne(plan: WorkloadPlan, group: GroupPlan, over: Domain): number {
 /** Returns the failure domain that is lost. */
 export function domainOf(failure: Failure): Domain | undefined {
   switch (failure) {
-    case Failure.NODE: return Domain.HOST;
-    case Failure.ZONE: return Domain.ZONE;
-    case Failure.NONE: return undefined;
+    case Failure.NODE:
+      return Domain.HOST;
+    case Failure.ZONE:
+      return Domain.ZONE;
+    case Failure.NONE:
+      return undefined;
   }
 }
 
@@ -39,10 +42,14 @@ export function domainOf(failure: Failure): Domain | undefined {
  */
 export function copiesLost(plan: WorkloadPlan, group: GroupPlan, failure: Failure): number {
   const domain = domainOf(failure);
-  if (domain === undefined) { return 0; }
+  if (domain === undefined) {
+    return 0;
+  }
   const held = mostInOne(plan, group, domain);
   const worst = Math.min(group.copies, held);
-  if (group.spreadOver !== domain || held < 1) { return worst; }
+  if (group.spreadOver !== domain || held < 1) {
+    return worst;
+  }
   const domainsInUse = Math.ceil(membersOf(plan, group) / held);
   return Math.min(worst, mostCopiesIn(group.copies, domainsInUse));
 }

@@ -1,7 +1,8 @@
 /** Returns the known word with the smallest edit distance, for suggestions in error messages. */
 export function nearest(word: string, known: readonly string[]): { word: string; distance: number } {
-  return known.map((candidate) => ({ word: candidate, distance: distance(word, candidate) }))
-    .reduce((best, each) => each.distance < best.distance ? each : best);
+  return known
+    .map((candidate) => ({ word: candidate, distance: distance(word, candidate) }))
+    .reduce((best, each) => (each.distance < best.distance ? each : best));
 }
 
 /** The edit distance between two words: the number of letters to add, remove, change, or swap with the next one. */
@@ -12,7 +13,9 @@ function distance(a: string, b: string): number {
     const next = [i];
     for (let j = 1; j <= b.length; j++) {
       next[j] = Math.min(row[j] + 1, next[j - 1] + 1, row[j - 1] + (a[i - 1] === b[j - 1] ? 0 : 1));
-      if (i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1]) next[j] = Math.min(next[j], before[j - 2] + 1);
+      if (i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1]) {
+        next[j] = Math.min(next[j], before[j - 2] + 1);
+      }
     }
     [before, row] = [row, next];
   }

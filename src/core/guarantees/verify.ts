@@ -25,27 +25,40 @@ export interface Verdict {
 export function verify(plan: WorkloadPlan, path: string, rules: RuleDefinition[] = RULES): Verdict {
   const dangling = danglingNames(plan, path);
   // The rules count the pods of the components that groups and budgets name, so these names must be correct.
-  if (dangling.length > 0) { return { errors: dangling, warnings: [] }; }
+  if (dangling.length > 0) {
+    return { errors: dangling, warnings: [] };
+  }
 
   const accepted = new Set(plan.acceptedRisks.map((risk) => risk.rule));
-  const broken = rules.map((rule) => ({ rule, findings: rule.check(planFor(rule, plan, accepted)) })).filter(({ findings }) => findings.length > 0);
+  const broken = rules
+    .map((rule) => ({ rule, findings: rule.check(planFor(rule, plan, accepted)) }))
+    .filter(({ findings }) => findings.length > 0);
   const brokenIds = new Set(broken.map(({ rule }) => rule.id));
   const known = new Set(rules.map((rule) => rule.id));
   const acceptable: string[] = [...known, ...DECISION_RISKS];
 
   return {
     // Groups that share their pods can have the same finding.
-    errors: [...new Set([
-      ...[...accepted].filter((id) => !acceptable.includes(id)).map((id) => unknownRisk(path, id, acceptable)),
-      ...broken.filter(({ rule }) => !accepted.has(rule.id))
-        .flatMap(({ rule, findings }) => findings.map((finding) => violation(path, rule.id, finding, plan.changes?.[rule.id] ?? finding.change))),
-    ])],
-    warnings: [...accepted].filter((id) => known.has(id) && !brokenIds.has(id)).map((id) => message({
-      path,
-      what: 'acceptedRisks',
-      problem: `the rule '${id}' is not violated here`,
-      change: 'remove it, unless the same program needs it for another configuration',
-    })),
+    errors: [
+      ...new Set([
+        ...[...accepted].filter((id) => !acceptable.includes(id)).map((id) => unknownRisk(path, id, acceptable)),
+        ...broken
+          .filter(({ rule }) => !accepted.has(rule.id))
+          .flatMap(({ rule, findings }) =>
+            findings.map((finding) => violation(path, rule.id, finding, plan.changes?.[rule.id] ?? finding.change)),
+          ),
+      ]),
+    ],
+    warnings: [...accepted]
+      .filter((id) => known.has(id) && !brokenIds.has(id))
+      .map((id) =>
+        message({
+          path,
+          what: 'acceptedRisks',
+          problem: `the rule '${id}' is not violated here`,
+          change: 'remove it, unless the same program needs it for another configuration',
+        }),
+      ),
   };
 }
 
@@ -54,12 +67,20 @@ export function verify(plan: WorkloadPlan, path: string, rules: RuleDefinition[]
  * an error, and the other rules check the loss of a node instead.
  */
 function planFor(rule: RuleDefinition, plan: WorkloadPlan, accepted: ReadonlySet<string>): WorkloadPlan {
-  const calculable = plan.promise.survives !== Failure.ZONE || plan.site.zones.length > 1 || accepted.has(PLACEMENT_DOMAINS.id);
-  return calculable || rule === PLACEMENT_DOMAINS ? plan : { ...plan, promise: { ...plan.promise, survives: Failure.NODE } };
+  const calculable =
+    plan.promise.survives !== Failure.ZONE || plan.site.zones.length > 1 || accepted.has(PLACEMENT_DOMAINS.id);
+  return calculable || rule === PLACEMENT_DOMAINS
+    ? plan
+    : { ...plan, promise: { ...plan.promise, survives: Failure.NODE } };
 }
 
 function violation(path: string, id: string, { problem }: Finding, change: string): string {
-  return message({ path, what: id, problem, change: `${change}, or accept the risk: acceptedRisks: [Risk.accept(${constantOf(id)}, 'why')]` });
+  return message({
+    path,
+    what: id,
+    problem,
+    change: `${change}, or accept the risk: acceptedRisks: [Risk.accept(${constantOf(id)}, 'why')]`,
+  });
 }
 
 /** Returns how a rule is written in a program: `Rule.STORAGE_DURABLE`. */
@@ -75,13 +96,19 @@ function danglingNames(plan: WorkloadPlan, path: string): string[] {
     ...plan.budgets.map((budget, i) => ({ what: `budget ${i + 1}`, components: budget.components })),
     ...plan.endpoints.map((endpoint) => ({ what: `endpoint ${endpoint.name}`, components: [endpoint.component] })),
   ];
-  return users.flatMap(({ what, components }) => components.filter((name) => !names.includes(name)).map((name) => message({
-    path,
-    what,
-    got: `component '${name}'`,
-    expected: `one of ${names.join(', ')}`,
-    change: `correct the name, or add the component '${name}' to the plan`,
-  })));
+  return users.flatMap(({ what, components }) =>
+    components
+      .filter((name) => !names.includes(name))
+      .map((name) =>
+        message({
+          path,
+          what,
+          got: `component '${name}'`,
+          expected: `one of ${names.join(', ')}`,
+          change: `correct the name, or add the component '${name}' to the plan`,
+        }),
+      ),
+  );
 }
 
 function unknownRisk(path: string, id: string, known: string[]): string {

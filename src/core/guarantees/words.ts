@@ -1,7 +1,8 @@
 import { Failure, GroupPlan, PromisePlan, WorkloadPlan } from '../plan';
 
 /** The hint for work without checkpoints. */
-export const DECLARE_CHECKPOINTS = 'declare a store for checkpoints (in a StreamProcessor, state: ObjectStore.s3({ ... }) or another store)';
+export const DECLARE_CHECKPOINTS =
+  'declare a store for checkpoints (in a StreamProcessor, state: ObjectStore.s3({ ... }) or another store)';
 
 /** Names the pods of a group: `broker pods`, or `pods` if the workload has only one kind. */
 export function podsOf(plan: WorkloadPlan, group: GroupPlan, noun = 'pods'): string {
@@ -26,9 +27,12 @@ export function count(n: number, one: string, many: string = `${one}s`): string 
 /** The failure in words, such as `a node`. */
 export function failureInWords(failure: Failure): string {
   switch (failure) {
-    case Failure.NONE: return 'nothing';
-    case Failure.NODE: return 'a node';
-    case Failure.ZONE: return 'a zone';
+    case Failure.NONE:
+      return 'nothing';
+    case Failure.NODE:
+      return 'a node';
+    case Failure.ZONE:
+      return 'a zone';
   }
 }
 

@@ -22,10 +22,16 @@ export function nameZones({ platform }: SitePlan): string {
 
 /** Returns a hint for a loss that the zones cause: too few zones, or an uneven number of members. */
 export function mendZones(plan: WorkloadPlan, group: GroupPlan): string | undefined {
-  if (plan.promise.survives !== Failure.ZONE) { return undefined; }
+  if (plan.promise.survives !== Failure.ZONE) {
+    return undefined;
+  }
   const zones = plan.site.zones.length;
-  if (zones < ENOUGH_ZONES) { return `declare at least ${ENOUGH_ZONES} zones in the platform instead of ${zones}`; }
+  if (zones < ENOUGH_ZONES) {
+    return `declare at least ${ENOUGH_ZONES} zones in the platform instead of ${zones}`;
+  }
   const members = membersOf(plan, group);
-  if (group.spreadOver !== Domain.ZONE || members % zones === 0) { return undefined; }
+  if (group.spreadOver !== Domain.ZONE || members % zones === 0) {
+    return undefined;
+  }
   return `set replicas to ${Math.ceil(members / zones) * zones}, so that all zones hold the same number`;
 }

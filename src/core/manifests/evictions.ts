@@ -11,5 +11,5 @@ export function evictionsAllowed(spec: unknown, pods: number): number | undefine
 function scaled(value: unknown, pods: number): number | undefined {
   if (typeof value === 'number') return value;
   const percent = typeof value === 'string' ? /^(\d+)%$/.exec(value)?.[1] : undefined;
-  return percent === undefined ? undefined : Math.ceil(Number(percent) * pods / 100);
+  return percent === undefined ? undefined : Math.ceil((Number(percent) * pods) / 100);
 }

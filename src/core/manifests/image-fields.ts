@@ -19,7 +19,9 @@ export function mapImages<T>(value: T, change: (image: string) => string, field 
   }
   if (Array.isArray(value)) return value.map((item) => mapImages(item, change)) as T;
   if (!isMap(value) || value.constructor !== Object || FREE.includes(field)) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, mapImages(part, change, key, field)])) as T;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, part]) => [key, mapImages(part, change, key, field)]),
+  ) as T;
 }
 
 /** Returns a part of a manifest with the replacements of a platform. */

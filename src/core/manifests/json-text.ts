@@ -5,10 +5,14 @@ const LONG_NUMBER = new RegExp(`"${BEGIN}(-?\\d+)${END}"`, 'g');
 /** Formats values that were read from manifests as JSON. JSON.stringify can't write their largest whole numbers, which are bigints. */
 export function jsonText(value: unknown, indent?: number): string {
   let long = false;
-  const text = JSON.stringify(value, (_, part) => {
-    if (typeof part !== 'bigint') return part;
-    long = true;
-    return `${BEGIN}${part}${END}`;
-  }, indent);
+  const text = JSON.stringify(
+    value,
+    (_, part) => {
+      if (typeof part !== 'bigint') return part;
+      long = true;
+      return `${BEGIN}${part}${END}`;
+    },
+    indent,
+  );
   return long ? text.replace(LONG_NUMBER, '$1') : text;
 }

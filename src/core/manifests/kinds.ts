@@ -25,8 +25,9 @@ const NAMESPACED: Record<string, string> = {
 
 const CLUSTER_SCOPED: Record<string, string> = {
   '': 'ComponentStatus Namespace Node PersistentVolume',
-  'admissionregistration.k8s.io': 'MutatingAdmissionPolicy MutatingAdmissionPolicyBinding MutatingWebhookConfiguration '
-    + 'ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding ValidatingWebhookConfiguration',
+  'admissionregistration.k8s.io':
+    'MutatingAdmissionPolicy MutatingAdmissionPolicyBinding MutatingWebhookConfiguration ' +
+    'ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding ValidatingWebhookConfiguration',
   'apiextensions.k8s.io': 'CustomResourceDefinition',
   'apiregistration.k8s.io': 'APIService',
   'cert-manager.io': 'ClusterIssuer',
@@ -45,12 +46,21 @@ const CLUSTER_SCOPED: Record<string, string> = {
 /** The current groups of kinds that have left their former group. */
 const FORMER_GROUPS: Record<string, Record<string, string>> = {
   extensions: {
-    DaemonSet: 'apps', Deployment: 'apps', ReplicaSet: 'apps', Ingress: 'networking.k8s.io', NetworkPolicy: 'networking.k8s.io', PodSecurityPolicy: 'policy',
+    DaemonSet: 'apps',
+    Deployment: 'apps',
+    ReplicaSet: 'apps',
+    Ingress: 'networking.k8s.io',
+    NetworkPolicy: 'networking.k8s.io',
+    PodSecurityPolicy: 'policy',
   },
 };
 
 function kinds(groups: Record<string, string>): Set<string> {
-  return new Set(Object.entries(groups).flatMap(([group, names]) => names.split(' ').map((name) => group === '' ? name : `${group}/${name}`)));
+  return new Set(
+    Object.entries(groups).flatMap(([group, names]) =>
+      names.split(' ').map((name) => (group === '' ? name : `${group}/${name}`)),
+    ),
+  );
 }
 
 const NAMESPACED_KINDS = kinds(NAMESPACED);

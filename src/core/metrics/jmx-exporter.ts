@@ -24,11 +24,21 @@ export interface ExportedMetric {
   readonly labels?: Record<string, string>;
 }
 
-export const gauge = (name: string, bean: string, help: string, attribute = 'Value'): ExportedMetric =>
-  ({ name, type: 'GAUGE', bean, attribute, help });
+export const gauge = (name: string, bean: string, help: string, attribute = 'Value'): ExportedMetric => ({
+  name,
+  type: 'GAUGE',
+  bean,
+  attribute,
+  help,
+});
 /** The attribute Count of a meter only grows. Prometheus calculates rates from it. */
-export const counter = (name: string, bean: string, help: string): ExportedMetric =>
-  ({ name, type: 'COUNTER', bean, attribute: 'Count', help });
+export const counter = (name: string, bean: string, help: string): ExportedMetric => ({
+  name,
+  type: 'COUNTER',
+  bean,
+  attribute: 'Count',
+  help,
+});
 
 /** A rule of the JMX exporter. */
 export interface ExporterRule {
@@ -63,11 +73,16 @@ export interface AgentSetup {
 }
 
 /** Adds the JMX exporter's agent to a component. The probes don't change. */
-export function watchedComponent(component: ComponentPlan, workload: Workload, metrics: MetricsRequest, setup: AgentSetup): ComponentPlan {
+export function watchedComponent(
+  component: ComponentPlan,
+  workload: Workload,
+  metrics: MetricsRequest,
+  setup: AgentSetup,
+): ComponentPlan {
   const { ports, environment, files = [] } = component;
   return {
     ...component,
-    ...setup.command && { command: setup.command },
+    ...(setup.command && { command: setup.command }),
     ports: [...ports, METRICS_PORT],
     environment: { ...environment, ...setup.environment },
     files: [...files, ...setup.files],
@@ -93,13 +108,19 @@ function jmxExporterAgent({ path, imageRegistry }: Workload, metrics: MetricsReq
  * @param only the exported values of properties for which a metric has `*`; without an entry, all values are exported
  */
 export function jmxExporterSettings(
-  metrics: readonly ExportedMetric[], labels: Record<string, string>, only: Record<string, string[]> = {},
+  metrics: readonly ExportedMetric[],
+  labels: Record<string, string>,
+  only: Record<string, string[]> = {},
 ): ExporterSettings {
   const rules = metrics.map(({ name, type, help, bean, attribute, labels: own }) => {
     const [domain, list] = bean.split(':');
     const properties = list.split(',').map((property) => property.split('='));
-    const matched = properties.map(([key, value]) => `${key}=${value === '*' ? `(${only[key]?.join('|') ?? '.+'})` : value}`);
-    const ofBean = properties.filter(([, value]) => value === '*').map(([key], i) => [key.replaceAll('-', '_'), `$${i + 1}`]);
+    const matched = properties.map(
+      ([key, value]) => `${key}=${value === '*' ? `(${only[key]?.join('|') ?? '.+'})` : value}`,
+    );
+    const ofBean = properties
+      .filter(([, value]) => value === '*')
+      .map(([key], i) => [key.replaceAll('-', '_'), `$${i + 1}`]);
     // such as `kafka.log<type=Log, name=Size, topic=(.+), partition=(.+)><>Value:`
     const pattern = `^${domain.replaceAll('.', '\\.')}<${matched.join(', ')}><>${attribute}:`;
     return { pattern, name, type, help, labels: { ...labels, ...Object.fromEntries(ofBean), ...own } };

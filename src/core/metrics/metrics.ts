@@ -103,7 +103,13 @@ export class Metrics {
       });
     }
     if (!/^(\/[\w.+-]+)+$/.test(jarPath)) {
-      refuse({ path, what: 'jarPath', got: `'${jarPath}'`, expected: 'an absolute path of letters, digits, dots and hyphens', change: "write jarPath: '/jmx_prometheus_javaagent.jar'" });
+      refuse({
+        path,
+        what: 'jarPath',
+        got: `'${jarPath}'`,
+        expected: 'an absolute path of letters, digits, dots and hyphens',
+        change: "write jarPath: '/jmx_prometheus_javaagent.jar'",
+      });
     }
     return new Metrics({ image, jarPath, ...common(path, options) });
   }
@@ -132,10 +138,22 @@ export class Metrics {
 function common(path: string, options: MetricsOptions): MetricsRequest {
   const { scrape = Scrape.podMonitor(), collectorNamespace = 'monitoring', dashboard = false, runbooks } = options;
   if (!isNamespaceName(collectorNamespace)) {
-    refuse({ path, what: 'collectorNamespace', got: `'${collectorNamespace}'`, expected: 'the name of a namespace', change: "write collectorNamespace: 'monitoring'" });
+    refuse({
+      path,
+      what: 'collectorNamespace',
+      got: `'${collectorNamespace}'`,
+      expected: 'the name of a namespace',
+      change: "write collectorNamespace: 'monitoring'",
+    });
   }
   if (runbooks !== undefined && !/^https?:\/\/[^\s#]+$/.test(runbooks)) {
-    refuse({ path, what: 'runbooks', got: `'${runbooks}'`, expected: 'a URL without a fragment', change: "write runbooks: 'https://wiki.example.com/kafka'" });
+    refuse({
+      path,
+      what: 'runbooks',
+      got: `'${runbooks}'`,
+      expected: 'a URL without a fragment',
+      change: "write runbooks: 'https://wiki.example.com/kafka'",
+    });
   }
   return { scrape: scrape.toPlan(), collectorNamespace, dashboard, ...(runbooks === undefined ? {} : { runbooks }) };
 }

@@ -5,12 +5,24 @@ import { PanelKind, PanelPlan, PanelQueryPlan } from '../plan';
 type Limits = Pick<PanelPlan, 'goodFrom' | 'badFrom'>;
 
 /** Returns a panel with the current value of a number. */
-export function stat(title: string, description: string, expression: string, limits: Limits, unit = 'short'): PanelPlan {
+export function stat(
+  title: string,
+  description: string,
+  expression: string,
+  limits: Limits,
+  unit = 'short',
+): PanelPlan {
   return { title, description, kind: PanelKind.STAT, unit, queries: [{ expression }], ...limits };
 }
 
 /** Returns a panel with values over time. */
-export function lines(title: string, description: string, unit: string, queries: PanelQueryPlan[], limits: Limits = {}): PanelPlan {
+export function lines(
+  title: string,
+  description: string,
+  unit: string,
+  queries: PanelQueryPlan[],
+  limits: Limits = {},
+): PanelPlan {
   return { title, description, kind: PanelKind.TIME_SERIES, unit, queries, ...limits };
 }
 
@@ -22,5 +34,10 @@ export function each(expression: string, label = 'pod'): PanelQueryPlan {
 /** This is no error, because programs pass one value of `metrics` to all constructs. */
 export function warnOfMissingDashboard(path: string, { dashboard }: MetricsRequest, system: string): void {
   if (!dashboard) return;
-  warn({ path, what: 'metrics.dashboard', problem: `there is no dashboard for ${system}, so it only gets scraping and alerts`, change: 'remove dashboard here to silence this warning' });
+  warn({
+    path,
+    what: 'metrics.dashboard',
+    problem: `there is no dashboard for ${system}, so it only gets scraping and alerts`,
+    change: 'remove dashboard here to silence this warning',
+  });
 }

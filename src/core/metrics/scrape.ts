@@ -33,7 +33,10 @@ export class Scrape {
    */
   public static podMonitor(options: PodMonitorOptions = {}): Scrape {
     const everySeconds = options.every?.toSeconds({ integral: false });
-    if (everySeconds !== undefined && (!Number.isInteger(everySeconds) || everySeconds < 1 || everySeconds > LONGEST_INTERVAL)) {
+    if (
+      everySeconds !== undefined &&
+      (!Number.isInteger(everySeconds) || everySeconds < 1 || everySeconds > LONGEST_INTERVAL)
+    ) {
       refuse({
         path: 'Scrape.podMonitor',
         what: 'every',

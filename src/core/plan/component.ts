@@ -13,7 +13,15 @@ import { ResourcePlan } from './resources';
 import { SweepPlan } from './sweep';
 import { UpdatePlan } from './update';
 import {
-  BorrowedFilePlan, CaBundlePlan, ConfigMountPlan, FilePlan, NodeFolderPlan, SecretMountPlan, SecretVariablePlan, SharedVolumePlan, VolumePlan,
+  BorrowedFilePlan,
+  CaBundlePlan,
+  ConfigMountPlan,
+  FilePlan,
+  NodeFolderPlan,
+  SecretMountPlan,
+  SecretVariablePlan,
+  SharedVolumePlan,
+  VolumePlan,
 } from './volume';
 
 /**

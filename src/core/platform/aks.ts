@@ -74,47 +74,63 @@ export function aks(props: AksProps): SitePlan {
       change: "write region: 'eastus', the name that `az account list-locations` shows",
     });
   }
-  return site({
-    path,
-    platform: 'aks',
-    // The label's value is `<region>-<zone>`. For a node that is in no zone, it is the fault domain, `0`.
-    // https://learn.microsoft.com/azure/aks/reliability-zone-resiliency-recommendations (eastus2-1, eastus2-2, eastus2-3)
-    // https://cloud-provider-azure.sigs.k8s.io/topics/availability-zones/
-    zones: zones.map((zone) => label(zone, region, path)),
-    storageClass: props.storageClass ?? 'managed-csi-premium',
-    // https://learn.microsoft.com/azure/aks/concepts-storage#storage-classes, https://learn.microsoft.com/azure/aks/create-volume-azure-files
-    storage: {
-      oneNode: ['default', 'managed', 'managed-csi', 'managed-csi-premium', 'managed-csi-premium-v2', 'managed-premium'],
-      manyNodes: "'azurefile-csi' or 'azurefile-csi-premium', which every cluster with the Azure Files driver has",
+  return site(
+    {
+      path,
+      platform: 'aks',
+      // The label's value is `<region>-<zone>`. For a node that is in no zone, it is the fault domain, `0`.
+      // https://learn.microsoft.com/azure/aks/reliability-zone-resiliency-recommendations (eastus2-1, eastus2-2, eastus2-3)
+      // https://cloud-provider-azure.sigs.k8s.io/topics/availability-zones/
+      zones: zones.map((zone) => label(zone, region, path)),
+      storageClass: props.storageClass ?? 'managed-csi-premium',
+      // https://learn.microsoft.com/azure/aks/concepts-storage#storage-classes, https://learn.microsoft.com/azure/aks/create-volume-azure-files
+      storage: {
+        oneNode: [
+          'default',
+          'managed',
+          'managed-csi',
+          'managed-csi-premium',
+          'managed-csi-premium-v2',
+          'managed-premium',
+        ],
+        manyNodes: "'azurefile-csi' or 'azurefile-csi-premium', which every cluster with the Azure Files driver has",
+      },
+      // https://learn.microsoft.com/azure/aks/workload-identity-overview#service-account-labels-and-annotations
+      identityAnnotations: ['azure.workload.identity/client-id'],
+      // Cluster autoscaler: 600 s (https://learn.microsoft.com/azure/aks/cluster-autoscaler#use-the-cluster-autoscaler-profile).
+      // An upgrade waits 30 minutes for the whole node, then stops (https://learn.microsoft.com/azure/aks/upgrade-aks-node-pools-rolling#customize-node-drain-timeout).
+      // Node auto-provisioning: the node pool's terminationGracePeriod, if it has one (https://learn.microsoft.com/azure/aks/node-auto-provisioning-disruption).
+      drainSeconds: AUTOSCALER_DRAIN_SECONDS,
+      // Load balancers are public by default. For internal ones, the default rule of the network allows the whole virtual network in addition to the ranges.
+      // https://cloud-provider-azure.sigs.k8s.io/topics/loadbalancer/#loadbalancer-annotations
+      loadBalancers: {
+        internalAnnotations: { 'service.beta.kubernetes.io/azure-load-balancer-internal': 'true' },
+        internalRangeAnnotations: {
+          'service.beta.kubernetes.io/azure-deny-all-except-load-balancer-source-ranges': 'true',
+        },
+      },
+      // Spot nodes also have the label kubernetes.azure.com/scalesetpriority.
+      // It is deprecated, but the taint still uses that key: https://learn.microsoft.com/azure/aks/use-labels
+      // A notice of 30 seconds: https://learn.microsoft.com/azure/virtual-machines/spot-vms. AKS drains as much of the node as it can in that time:
+      // https://learn.microsoft.com/azure/aks/node-auto-drain
+      interruptible: {
+        noticeSeconds: 30,
+        labels: { 'kubernetes.azure.com/priority': 'spot' },
+        taints: [SPOT_TAINT],
+      },
+      // The guides use these taints, but a node pool can be created without them:
+      // https://learn.microsoft.com/azure/aks/use-nvidia-gpu, https://learn.microsoft.com/azure/aks/use-amd-gpus
+      accelerators: ['nvidia.com/gpu', 'amd.com/gpu'].map((resource) => ({
+        resource,
+        taints: [
+          { key: 'sku', value: 'gpu', effect: 'NoSchedule' },
+          { key: resource, effect: 'NoSchedule' },
+        ],
+      })),
+      ...(checkedFlag(path, 'automatic', props.automatic) && AUTOMATIC),
     },
-    // https://learn.microsoft.com/azure/aks/workload-identity-overview#service-account-labels-and-annotations
-    identityAnnotations: ['azure.workload.identity/client-id'],
-    // Cluster autoscaler: 600 s (https://learn.microsoft.com/azure/aks/cluster-autoscaler#use-the-cluster-autoscaler-profile).
-    // An upgrade waits 30 minutes for the whole node, then stops (https://learn.microsoft.com/azure/aks/upgrade-aks-node-pools-rolling#customize-node-drain-timeout).
-    // Node auto-provisioning: the node pool's terminationGracePeriod, if it has one (https://learn.microsoft.com/azure/aks/node-auto-provisioning-disruption).
-    drainSeconds: AUTOSCALER_DRAIN_SECONDS,
-    // Load balancers are public by default. For internal ones, the default rule of the network allows the whole virtual network in addition to the ranges.
-    // https://cloud-provider-azure.sigs.k8s.io/topics/loadbalancer/#loadbalancer-annotations
-    loadBalancers: {
-      internalAnnotations: { 'service.beta.kubernetes.io/azure-load-balancer-internal': 'true' },
-      internalRangeAnnotations: { 'service.beta.kubernetes.io/azure-deny-all-except-load-balancer-source-ranges': 'true' },
-    },
-    // Spot nodes also have the label kubernetes.azure.com/scalesetpriority.
-    // It is deprecated, but the taint still uses that key: https://learn.microsoft.com/azure/aks/use-labels
-    // A notice of 30 seconds: https://learn.microsoft.com/azure/virtual-machines/spot-vms. AKS drains as much of the node as it can in that time:
-    // https://learn.microsoft.com/azure/aks/node-auto-drain
-    interruptible: {
-      noticeSeconds: 30,
-      labels: { 'kubernetes.azure.com/priority': 'spot' },
-      taints: [SPOT_TAINT],
-    },
-    // The guides use these taints, but a node pool can be created without them:
-    // https://learn.microsoft.com/azure/aks/use-nvidia-gpu, https://learn.microsoft.com/azure/aks/use-amd-gpus
-    accelerators: ['nvidia.com/gpu', 'amd.com/gpu'].map((resource) => ({
-      resource, taints: [{ key: 'sku', value: 'gpu', effect: 'NoSchedule' }, { key: resource, effect: 'NoSchedule' }],
-    })),
-    ...checkedFlag(path, 'automatic', props.automatic) && AUTOMATIC,
-  }, props);
+    props,
+  );
 }
 
 function label(zone: string, region: string, path: string): string {

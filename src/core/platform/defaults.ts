@@ -13,14 +13,22 @@ export interface Inherited {
 }
 
 /** Validates the defaults in the options of a platform. */
-export function checkedDefaults(path: string, { pods, imageRegistry, images }: PlatformOptions): Pick<SitePlan, 'pods' | 'imageRegistry' | 'images'> {
+export function checkedDefaults(
+  path: string,
+  { pods, imageRegistry, images }: PlatformOptions,
+): Pick<SitePlan, 'pods' | 'imageRegistry' | 'images'> {
   if (pods?.sidecars?.length) {
-    refuse({ path, what: 'pods.sidecars', problem: 'a sidecar in all pods would keep Jobs from ending', change: 'move it to the pods of each construct that needs it' });
+    refuse({
+      path,
+      what: 'pods.sidecars',
+      problem: 'a sidecar in all pods would keep Jobs from ending',
+      change: 'move it to the pods of each construct that needs it',
+    });
   }
   return {
-    ...pods !== undefined && { pods: checkedPods(path, pods) },
-    ...imageRegistry !== undefined && { imageRegistry: registryOf(path, imageRegistry) },
-    ...images !== undefined && { images: checkedReplacements(path, images) },
+    ...(pods !== undefined && { pods: checkedPods(path, pods) }),
+    ...(imageRegistry !== undefined && { imageRegistry: registryOf(path, imageRegistry) }),
+    ...(images !== undefined && { images: checkedReplacements(path, images) }),
   };
 }
 
@@ -36,11 +44,19 @@ export function withDefaults<Props extends Inherited>(path: string, site: SitePl
 }
 
 /** Returns the additions without those variables of the platform that the library or another prop sets too. `taken`: the names of the latter. */
-export function withoutShadowed({ pods: defaults }: SitePlan, pod: PodPlan | undefined, taken: string[]): PodPlan | undefined {
+export function withoutShadowed(
+  { pods: defaults }: SitePlan,
+  pod: PodPlan | undefined,
+  taken: string[],
+): PodPlan | undefined {
   if (defaults === undefined || pod === undefined) return pod;
-  const plain = Object.entries(pod.environment ?? {}).filter(([name, value]) => !(taken.includes(name) && defaults.environment?.[name] === value));
+  const plain = Object.entries(pod.environment ?? {}).filter(
+    ([name, value]) => !(taken.includes(name) && defaults.environment?.[name] === value),
+  );
   const names = [...taken, ...plain.map(([name]) => name)];
-  const secretVariables = pod.secretVariables?.filter((variable) => !(names.includes(variable.name) && includes(defaults.secretVariables, variable)));
+  const secretVariables = pod.secretVariables?.filter(
+    (variable) => !(names.includes(variable.name) && includes(defaults.secretVariables, variable)),
+  );
   return { ...pod, environment: Object.fromEntries(plain), secretVariables };
 }
 

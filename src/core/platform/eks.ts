@@ -67,29 +67,42 @@ export function eks(props: EksProps): SitePlan {
       change: "write region: 'us-east-1'",
     });
   }
-  return site({
-    path,
-    platform: 'eks',
-    // The label contains the zone's name: the region and a letter. Local zones add a place (us-west-2-lax-1a).
-    // https://docs.aws.amazon.com/eks/latest/userguide/create-node-pool.html (us-west-2a, us-west-2b)
-    zones: zones.map((zone) => label(zone, region, path)),
-    storageClass: props.storageClass,
-    // EBS volumes: https://docs.aws.amazon.com/eks/latest/userguide/ebs-csi.html. Their classes can have any name; these are common ones.
-    storage: { oneNode: ['ebs-sc', 'auto-ebs-sc', 'gp2', 'gp3'], manyNodes: 'the name of a class of the EFS driver: https://docs.aws.amazon.com/eks/latest/userguide/efs-csi.html' },
-    // https://docs.aws.amazon.com/eks/latest/userguide/associate-service-account-role.html
-    identityAnnotations: ['eks.amazonaws.com/role-arn'],
-    // Cluster autoscaler: 600 s by default. Managed node groups: 15 minutes for each node
-    // (https://docs.aws.amazon.com/eks/latest/userguide/managed-node-update-behavior.html, .../managed-node-groups.html).
-    // Karpenter: the terminationGracePeriod of the NodePool, if set (https://karpenter.sh/docs/concepts/disruption/#terminationgraceperiod).
-    drainSeconds: AUTOSCALER_DRAIN_SECONDS,
-    // The label of managed node groups. They have no taint: https://docs.aws.amazon.com/eks/latest/userguide/managed-node-groups.html#managed-node-group-capacity-types
-    // Two minutes: https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/spot-instance-termination-notices.html
-    interruptible: { labels: { 'eks.amazonaws.com/capacityType': 'SPOT' }, noticeSeconds: 120 },
-    // EKS sets no taints. These are common on node pools with accelerators.
-    accelerators: ['nvidia.com/gpu', 'aws.amazon.com/neuron'].map((resource) => ({ resource, taints: [{ key: resource, effect: 'NoSchedule' }] })),
-    loadBalancers: { internalAnnotations: loadBalancer('internal'), internetAnnotations: loadBalancer('internet-facing') },
-    ...checkedFlag(path, 'autoMode', props.autoMode) && AUTO_MODE,
-  }, props);
+  return site(
+    {
+      path,
+      platform: 'eks',
+      // The label contains the zone's name: the region and a letter. Local zones add a place (us-west-2-lax-1a).
+      // https://docs.aws.amazon.com/eks/latest/userguide/create-node-pool.html (us-west-2a, us-west-2b)
+      zones: zones.map((zone) => label(zone, region, path)),
+      storageClass: props.storageClass,
+      // EBS volumes: https://docs.aws.amazon.com/eks/latest/userguide/ebs-csi.html. Their classes can have any name; these are common ones.
+      storage: {
+        oneNode: ['ebs-sc', 'auto-ebs-sc', 'gp2', 'gp3'],
+        manyNodes:
+          'the name of a class of the EFS driver: https://docs.aws.amazon.com/eks/latest/userguide/efs-csi.html',
+      },
+      // https://docs.aws.amazon.com/eks/latest/userguide/associate-service-account-role.html
+      identityAnnotations: ['eks.amazonaws.com/role-arn'],
+      // Cluster autoscaler: 600 s by default. Managed node groups: 15 minutes for each node
+      // (https://docs.aws.amazon.com/eks/latest/userguide/managed-node-update-behavior.html, .../managed-node-groups.html).
+      // Karpenter: the terminationGracePeriod of the NodePool, if set (https://karpenter.sh/docs/concepts/disruption/#terminationgraceperiod).
+      drainSeconds: AUTOSCALER_DRAIN_SECONDS,
+      // The label of managed node groups. They have no taint: https://docs.aws.amazon.com/eks/latest/userguide/managed-node-groups.html#managed-node-group-capacity-types
+      // Two minutes: https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/spot-instance-termination-notices.html
+      interruptible: { labels: { 'eks.amazonaws.com/capacityType': 'SPOT' }, noticeSeconds: 120 },
+      // EKS sets no taints. These are common on node pools with accelerators.
+      accelerators: ['nvidia.com/gpu', 'aws.amazon.com/neuron'].map((resource) => ({
+        resource,
+        taints: [{ key: resource, effect: 'NoSchedule' }],
+      })),
+      loadBalancers: {
+        internalAnnotations: loadBalancer('internal'),
+        internetAnnotations: loadBalancer('internet-facing'),
+      },
+      ...(checkedFlag(path, 'autoMode', props.autoMode) && AUTO_MODE),
+    },
+    props,
+  );
 }
 
 /**

@@ -68,46 +68,54 @@ export function gke(props: GkeProps): SitePlan {
       change: "write region: 'us-central1'",
     });
   }
-  return site({
-    path,
-    platform: 'gke',
-    // https://cloud.google.com/compute/docs/regions-zones: a zone's name is the region, a dash, and a letter
-    zones: zones.map((zone) => label(zone, region, path)),
-    storageClass: props.storageClass ?? 'premium-rwo',
-    // https://cloud.google.com/kubernetes-engine/docs/how-to/persistent-volumes/gce-pd-csi-driver, https://cloud.google.com/filestore/docs/csi-driver
-    storage: {
-      oneNode: ['premium-rwo', 'standard', 'standard-rwo'],
-      manyNodes: "'standard-rwx', which clusters with the Filestore driver have, and make the root of the volume writable once",
-      // https://github.com/kubernetes-sigs/gcp-filestore-csi-driver/issues/786
-      ignoringFsGroup: ['enterprise-rwx', 'premium-rwx', 'standard-rwx', 'zonal-rwx'],
-    },
-    // https://cloud.google.com/kubernetes-engine/docs/how-to/workload-identity
-    identityAnnotations: ['iam.gke.io/gcp-service-account'],
-    // Scale-down: 10 minutes. Node upgrade: one hour.
-    // https://cloud.google.com/kubernetes-engine/docs/how-to/extended-duration-pods (about GKE-initiated eviction)
-    drainSeconds: AUTOSCALER_DRAIN_SECONDS,
-    // Load balancers are public by default. https://cloud.google.com/kubernetes-engine/docs/concepts/service-load-balancer-parameters
-    // All spot nodes have the label. The taint is used by pools that keep other pods away: https://cloud.google.com/kubernetes-engine/docs/how-to/spot-vms
-    // Of the 30 seconds notice, the last 15 are reserved for system pods: https://cloud.google.com/kubernetes-engine/docs/concepts/spot-vms
-    interruptible: {
-      noticeSeconds: 15,
-      ...autopilot && { onRequest: true },
-      labels: { 'cloud.google.com/gke-spot': 'true' },
-      taints: [{ key: 'cloud.google.com/gke-spot', value: 'true', effect: 'NoSchedule' }],
-    },
-    // https://cloud.google.com/kubernetes-engine/docs/how-to/gpus, https://cloud.google.com/kubernetes-engine/docs/concepts/plan-tpus
-    accelerators: [
-      { resource: 'nvidia.com/gpu', taints: [{ key: 'nvidia.com/gpu', effect: 'NoSchedule' }], modelLabel: 'cloud.google.com/gke-accelerator' },
-      {
-        resource: 'google.com/tpu',
-        taints: [{ key: 'google.com/tpu', effect: 'NoSchedule' }],
-        modelLabel: 'cloud.google.com/gke-tpu-accelerator',
-        topologyLabel: 'cloud.google.com/gke-tpu-topology',
+  return site(
+    {
+      path,
+      platform: 'gke',
+      // https://cloud.google.com/compute/docs/regions-zones: a zone's name is the region, a dash, and a letter
+      zones: zones.map((zone) => label(zone, region, path)),
+      storageClass: props.storageClass ?? 'premium-rwo',
+      // https://cloud.google.com/kubernetes-engine/docs/how-to/persistent-volumes/gce-pd-csi-driver, https://cloud.google.com/filestore/docs/csi-driver
+      storage: {
+        oneNode: ['premium-rwo', 'standard', 'standard-rwo'],
+        manyNodes:
+          "'standard-rwx', which clusters with the Filestore driver have, and make the root of the volume writable once",
+        // https://github.com/kubernetes-sigs/gcp-filestore-csi-driver/issues/786
+        ignoringFsGroup: ['enterprise-rwx', 'premium-rwx', 'standard-rwx', 'zonal-rwx'],
       },
-    ],
-    loadBalancers: { internalAnnotations: { 'networking.gke.io/load-balancer-type': 'Internal' } },
-    ...autopilot && AUTOPILOT,
-  }, props);
+      // https://cloud.google.com/kubernetes-engine/docs/how-to/workload-identity
+      identityAnnotations: ['iam.gke.io/gcp-service-account'],
+      // Scale-down: 10 minutes. Node upgrade: one hour.
+      // https://cloud.google.com/kubernetes-engine/docs/how-to/extended-duration-pods (about GKE-initiated eviction)
+      drainSeconds: AUTOSCALER_DRAIN_SECONDS,
+      // Load balancers are public by default. https://cloud.google.com/kubernetes-engine/docs/concepts/service-load-balancer-parameters
+      // All spot nodes have the label. The taint is used by pools that keep other pods away: https://cloud.google.com/kubernetes-engine/docs/how-to/spot-vms
+      // Of the 30 seconds notice, the last 15 are reserved for system pods: https://cloud.google.com/kubernetes-engine/docs/concepts/spot-vms
+      interruptible: {
+        noticeSeconds: 15,
+        ...(autopilot && { onRequest: true }),
+        labels: { 'cloud.google.com/gke-spot': 'true' },
+        taints: [{ key: 'cloud.google.com/gke-spot', value: 'true', effect: 'NoSchedule' }],
+      },
+      // https://cloud.google.com/kubernetes-engine/docs/how-to/gpus, https://cloud.google.com/kubernetes-engine/docs/concepts/plan-tpus
+      accelerators: [
+        {
+          resource: 'nvidia.com/gpu',
+          taints: [{ key: 'nvidia.com/gpu', effect: 'NoSchedule' }],
+          modelLabel: 'cloud.google.com/gke-accelerator',
+        },
+        {
+          resource: 'google.com/tpu',
+          taints: [{ key: 'google.com/tpu', effect: 'NoSchedule' }],
+          modelLabel: 'cloud.google.com/gke-tpu-accelerator',
+          topologyLabel: 'cloud.google.com/gke-tpu-topology',
+        },
+      ],
+      loadBalancers: { internalAnnotations: { 'networking.gke.io/load-balancer-type': 'Internal' } },
+      ...(autopilot && AUTOPILOT),
+    },
+    props,
+  );
 }
 
 function label(zone: string, region: string, path: string): string {

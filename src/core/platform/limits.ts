@@ -36,22 +36,43 @@ const LEAST_DISK_BYTES = 64 * MIB;
 export function checkedLimits(path: string, limits: ContainerLimits): LimitsSitePlan {
   const what = 'containerLimits';
   if (typeof limits !== 'object' || limits === null) {
-    refuse({ path, what, got: shown(limits), expected: 'the limits', change: 'write containerLimits: { cpu: Cpu.units(1) }' });
+    refuse({
+      path,
+      what,
+      got: shown(limits),
+      expected: 'the limits',
+      change: 'write containerLimits: { cpu: Cpu.units(1) }',
+    });
   }
   const { cpuLimitMillis: cpuMillis = 1000 } = resourcesOf(path, { cpu: { limit: limits.cpu } }, what);
   const diskBytes = diskBytesOf(path, { ephemeralStorage: { limit: limits.ephemeralStorage } }, what) ?? GIB;
   if (!(cpuMillis >= LEAST_CPU_MILLIS)) {
-    refuse({ path, what: `${what}.cpu`, got: `${cpuMillis}m`, expected: `${LEAST_CPU_MILLIS}m or more`, change: 'write cpu: Cpu.units(1)' });
+    refuse({
+      path,
+      what: `${what}.cpu`,
+      got: `${cpuMillis}m`,
+      expected: `${LEAST_CPU_MILLIS}m or more`,
+      change: 'write cpu: Cpu.units(1)',
+    });
   }
   if (!(diskBytes >= LEAST_DISK_BYTES)) {
     const expected = `${inWords(LEAST_DISK_BYTES)} or more, because logs count too`;
-    refuse({ path, what: `${what}.ephemeralStorage`, got: inWords(diskBytes), expected, change: 'write ephemeralStorage: Size.gibibytes(1)' });
+    refuse({
+      path,
+      what: `${what}.ephemeralStorage`,
+      got: inWords(diskBytes),
+      expected,
+      change: 'write ephemeralStorage: Size.gibibytes(1)',
+    });
   }
   return { cpuMillis: Math.round(cpuMillis), diskBytes };
 }
 
 /** Returns the declared CPU limit of a container, or else that of the platform, which is never below the request. */
-export function cpuLimitOf({ admission }: SitePlan, { cpuMillis = 0, cpuLimitMillis }: Pick<ResourcePlan, 'cpuMillis' | 'cpuLimitMillis'>): number | undefined {
+export function cpuLimitOf(
+  { admission }: SitePlan,
+  { cpuMillis = 0, cpuLimitMillis }: Pick<ResourcePlan, 'cpuMillis' | 'cpuLimitMillis'>,
+): number | undefined {
   return cpuLimitMillis ?? (admission?.limits && Math.max(admission.limits.cpuMillis, cpuMillis));
 }
 

@@ -17,29 +17,52 @@ export const NO_WAYPOINT = { 'istio.io/use-waypoint': 'none' };
  * https://istio.io/latest/docs/ambient/usage/networkpolicy, https://linkerd.io/2/common-errors/network-policy
  */
 const OUTSIDE_OF: Record<ServiceMesh, PodPlan> = {
-  [ServiceMesh.ISTIO]: { labels: { 'istio.io/dataplane-mode': 'none', 'sidecar.istio.io/inject': 'false', ...NO_WAYPOINT } },
+  [ServiceMesh.ISTIO]: {
+    labels: { 'istio.io/dataplane-mode': 'none', 'sidecar.istio.io/inject': 'false', ...NO_WAYPOINT },
+  },
   [ServiceMesh.LINKERD]: { annotations: { 'linkerd.io/inject': 'disabled' } },
 };
 
 /** Validates the options. With a mesh, the result has the platform's additions to all pods together with those for the mesh. */
-export function checkedNetwork(path: string, options: PlatformOptions): Pick<SitePlan, 'egress' | 'fullDnsNames' | 'serviceMesh' | 'pods'> {
+export function checkedNetwork(
+  path: string,
+  options: PlatformOptions,
+): Pick<SitePlan, 'egress' | 'fullDnsNames' | 'serviceMesh' | 'pods'> {
   const { egress, fullDnsNames, serviceMesh, pods } = options;
   if (fullDnsNames !== undefined && typeof fullDnsNames !== 'boolean') {
-    refuse({ path, what: 'fullDnsNames', got: shown(fullDnsNames), expected: 'true or false', change: 'write fullDnsNames: true' });
+    refuse({
+      path,
+      what: 'fullDnsNames',
+      got: shown(fullDnsNames),
+      expected: 'true or false',
+      change: 'write fullDnsNames: true',
+    });
   }
   if (serviceMesh !== undefined && !Object.values(ServiceMesh).includes(serviceMesh)) {
-    refuse({ path, what: 'serviceMesh', got: shown(serviceMesh), expected: 'a value of ServiceMesh', change: 'write serviceMesh: ServiceMesh.ISTIO' });
+    refuse({
+      path,
+      what: 'serviceMesh',
+      got: shown(serviceMesh),
+      expected: 'a value of ServiceMesh',
+      change: 'write serviceMesh: ServiceMesh.ISTIO',
+    });
   }
   return {
-    ...egress !== undefined && { egress: checkedEgress(path, egress) },
-    ...fullDnsNames && { fullDnsNames },
-    ...serviceMesh !== undefined && { serviceMesh, pods: mergedPods(OUTSIDE_OF[serviceMesh], pods) },
+    ...(egress !== undefined && { egress: checkedEgress(path, egress) }),
+    ...(fullDnsNames && { fullDnsNames }),
+    ...(serviceMesh !== undefined && { serviceMesh, pods: mergedPods(OUTSIDE_OF[serviceMesh], pods) }),
   };
 }
 
 function checkedEgress(path: string, egress: EgressPlan): EgressPlan {
   if (typeof egress !== 'object' || egress === null || Array.isArray(egress)) {
-    refuse({ path, what: 'egress', got: shown(egress), expected: 'options, which may be empty', change: 'write egress: {}' });
+    refuse({
+      path,
+      what: 'egress',
+      got: shown(egress),
+      expected: 'options, which may be empty',
+      change: 'write egress: {}',
+    });
   }
   // A rule with an empty list of addresses allows all. That of DNS always has two namespaces.
   checkRanges(path, 'dnsAddresses', egress.dnsAddresses, 0);
@@ -48,7 +71,13 @@ function checkedEgress(path: string, egress: EgressPlan): EgressPlan {
   const { apiServerPorts: ports } = egress;
   const isPort = (port: number) => Number.isInteger(port) && port >= 1 && port <= 65535;
   if (ports !== undefined && !(Array.isArray(ports) && ports.length > 0 && ports.every(isPort))) {
-    refuse({ path, what: 'egress.apiServerPorts', got: shown(ports), expected: 'one or more ports from 1 to 65535', change: 'write apiServerPorts: [443, 8443]' });
+    refuse({
+      path,
+      what: 'egress.apiServerPorts',
+      got: shown(ports),
+      expected: 'one or more ports from 1 to 65535',
+      change: 'write apiServerPorts: [443, 8443]',
+    });
   }
   return egress;
 }

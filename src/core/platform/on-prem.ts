@@ -56,7 +56,11 @@ export function onPremFacts(path: string, props: OnPremProps): Facts {
     loadBalancers: {},
     // The label is set by GPU feature discovery: https://github.com/NVIDIA/k8s-device-plugin/blob/main/docs/gpu-feature-discovery/README.md
     accelerators: [
-      { resource: 'nvidia.com/gpu', taints: [{ key: 'nvidia.com/gpu', effect: 'NoSchedule' }], modelLabel: 'nvidia.com/gpu.product' },
+      {
+        resource: 'nvidia.com/gpu',
+        taints: [{ key: 'nvidia.com/gpu', effect: 'NoSchedule' }],
+        modelLabel: 'nvidia.com/gpu.product',
+      },
       { resource: 'amd.com/gpu', taints: [{ key: 'amd.com/gpu', effect: 'NoSchedule' }] },
     ],
     // There is no drain limit, because `kubectl drain` waits for the pod's grace period without a timeout (--grace-period=-1, --timeout=0s).
@@ -66,7 +70,10 @@ export function onPremFacts(path: string, props: OnPremProps): Facts {
 
 /** https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set */
 function requireLabelKey(what: string, key: string | undefined, path: string) {
-  if (key !== undefined && !/^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/.test(key)) {
+  if (
+    key !== undefined &&
+    !/^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/.test(key)
+  ) {
     refuse({
       path,
       what,

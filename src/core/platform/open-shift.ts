@@ -19,13 +19,16 @@ const INTERNAL = {
 
 /** The description of OpenShift. */
 export function openShift(props: OpenShiftProps): SitePlan {
-  return site({
-    ...onPremFacts('Platform.openShift', props),
-    platform: 'openshift',
-    loadBalancers: { internalAnnotations: INTERNAL },
-    // The default constraint restricted-v2 takes the user and fsGroup from a range of the namespace:
-    // https://github.com/openshift/cluster-kube-apiserver-operator/tree/main/bindata/bootkube/scc-manifests
-    admission: { assignsUsers: true },
-    defaults: { checkSharedVolumes: true },
-  }, props);
+  return site(
+    {
+      ...onPremFacts('Platform.openShift', props),
+      platform: 'openshift',
+      loadBalancers: { internalAnnotations: INTERNAL },
+      // The default constraint restricted-v2 takes the user and fsGroup from a range of the namespace:
+      // https://github.com/openshift/cluster-kube-apiserver-operator/tree/main/bindata/bootkube/scc-manifests
+      admission: { assignsUsers: true },
+      defaults: { checkSharedVolumes: true },
+    },
+    props,
+  );
 }

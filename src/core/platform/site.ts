@@ -4,7 +4,15 @@ import { checkedLimits } from './limits';
 import { checkedNetwork } from './network';
 import { NodeSize, PlatformOptions } from './options';
 import { refuse } from '../guarantees/message';
-import { AcceleratorSitePlan, AdmissionSitePlan, InterruptibleSitePlan, LoadBalancerSitePlan, NodeSizePlan, SitePlan, StorageSitePlan } from '../plan';
+import {
+  AcceleratorSitePlan,
+  AdmissionSitePlan,
+  InterruptibleSitePlan,
+  LoadBalancerSitePlan,
+  NodeSizePlan,
+  SitePlan,
+  StorageSitePlan,
+} from '../plan';
 import { isObjectName } from '../props/object-name';
 import { acceptsToken, hasToken } from '../props/tokens';
 import { shown } from '../props/values';
@@ -58,12 +66,28 @@ export function site(facts: Facts, options: PlatformOptions): SitePlan {
   const { kubernetesVersion, volumesFollowPods, drainLimit, clusterDomain } = options;
   const { containerLimits = facts.defaults?.containerLimits } = options;
   const steadyNodes = checkedFlag(path, 'steadyNodes', options.steadyNodes) ?? facts.defaults?.steadyNodes;
-  const checkSharedVolumes = checkedFlag(path, 'checkSharedVolumes', options.checkSharedVolumes) ?? facts.defaults?.checkSharedVolumes;
+  const checkSharedVolumes =
+    checkedFlag(path, 'checkSharedVolumes', options.checkSharedVolumes) ?? facts.defaults?.checkSharedVolumes;
   const interruptible = spotNodes(path, facts.interruptible, options);
-  const admission = containerLimits === undefined ? facts.admission : { ...facts.admission, limits: checkedLimits(path, containerLimits) };
+  const admission =
+    containerLimits === undefined
+      ? facts.admission
+      : { ...facts.admission, limits: checkedLimits(path, containerLimits) };
   requireZones(facts.zones, path);
-  requireName('storageClass', facts.storageClass, 'the name of a StorageClass', 'use one that `kubectl get storageclass` shows', path);
-  requireName('clusterDomain', clusterDomain, 'a DNS domain without a dot at its end', "write clusterDomain: 'cluster.local'", path);
+  requireName(
+    'storageClass',
+    facts.storageClass,
+    'the name of a StorageClass',
+    'use one that `kubectl get storageclass` shows',
+    path,
+  );
+  requireName(
+    'clusterDomain',
+    clusterDomain,
+    'a DNS domain without a dot at its end',
+    "write clusterDomain: 'cluster.local'",
+    path,
+  );
   const drainSeconds = drainLimit?.toSeconds({ integral: false }) ?? facts.drainSeconds;
   if (drainSeconds !== undefined && !(Number.isInteger(drainSeconds) && drainSeconds > 0)) {
     refuse({
@@ -105,9 +129,13 @@ export function checkedFlag(path: string, what: string, flag: boolean | undefine
 }
 
 function nodeSizes(path: string, sizes: NodeSize[]): NodeSizePlan[] {
-  const planned = (Array.isArray(sizes) ? sizes : [])
-    .map((size) => ({ cpuMillis: size?.cores * 1000, memoryBytes: size?.memory?.toKibibytes?.() * 1024 }));
-  if (planned.length > 0 && planned.every(({ cpuMillis, memoryBytes }) => cpuMillis > 0 && memoryBytes > 0)) return planned;
+  const planned = (Array.isArray(sizes) ? sizes : []).map((size) => ({
+    cpuMillis: size?.cores * 1000,
+    memoryBytes: size?.memory?.toKibibytes?.() * 1024,
+  }));
+  if (planned.length > 0 && planned.every(({ cpuMillis, memoryBytes }) => cpuMillis > 0 && memoryBytes > 0)) {
+    return planned;
+  }
   return refuse({
     path,
     what: 'nodeSizes',
@@ -119,17 +147,35 @@ function nodeSizes(path: string, sizes: NodeSize[]): NodeSizePlan[] {
 
 /** Returns the interruptible nodes: those of the platform, changed by the user's options. */
 function spotNodes(
-  path: string, own: InterruptibleSitePlan | undefined, { spotLabels, spotNotice }: PlatformOptions,
+  path: string,
+  own: InterruptibleSitePlan | undefined,
+  { spotLabels, spotNotice }: PlatformOptions,
 ): InterruptibleSitePlan | undefined {
   const seconds = spotNotice?.toSeconds({ integral: false });
   if (seconds !== undefined && !(Number.isInteger(seconds) && seconds > 0)) {
-    refuse({ path, what: 'spotNotice', got: `${seconds} seconds`, expected: 'a whole number of seconds, at least 1', change: 'write spotNotice: Duration.seconds(30)' });
+    refuse({
+      path,
+      what: 'spotNotice',
+      got: `${seconds} seconds`,
+      expected: 'a whole number of seconds, at least 1',
+      change: 'write spotNotice: Duration.seconds(30)',
+    });
   }
   if (seconds !== undefined && !own && !spotLabels) {
-    refuse({ path, what: 'spotNotice', got: `${seconds} seconds`, expected: 'spotLabels too, because the platform has no known spot nodes', change: "write spotLabels: { 'example.com/spot': 'true' }" });
+    refuse({
+      path,
+      what: 'spotNotice',
+      got: `${seconds} seconds`,
+      expected: 'spotLabels too, because the platform has no known spot nodes',
+      change: "write spotLabels: { 'example.com/spot': 'true' }",
+    });
   }
   if (!own && !spotLabels) return undefined;
-  return { ...own, ...spotLabels ? { labels: spotLabels } : {}, ...seconds === undefined ? {} : { noticeSeconds: seconds } };
+  return {
+    ...own,
+    ...(spotLabels ? { labels: spotLabels } : {}),
+    ...(seconds === undefined ? {} : { noticeSeconds: seconds }),
+  };
 }
 
 /** Checks that zone labels are valid and unique. */

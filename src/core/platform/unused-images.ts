@@ -9,10 +9,18 @@ export function watchReplacements(root: IConstruct, path: string, images: Record
   const validate = () => {
     if (checked) return [];
     checked = true;
-    const manifests = root.node.findAll().filter(ApiObject.isApiObject).map((object) => JSON.stringify(object.toJson()));
+    const manifests = root.node
+      .findAll()
+      .filter(ApiObject.isApiObject)
+      .map((object) => JSON.stringify(object.toJson()));
     for (const [image, replacement] of Object.entries(images)) {
       if (hasToken(replacement) || manifests.some((text) => text.includes(replacement))) continue;
-      warn({ path, what: `images['${image}']`, problem: 'no construct uses this image', change: 'remove it, or use the name that cdk8s-data images prints' });
+      warn({
+        path,
+        what: `images['${image}']`,
+        problem: 'no construct uses this image',
+        change: 'remove it, or use the name that cdk8s-data images prints',
+      });
     }
     return [];
   };

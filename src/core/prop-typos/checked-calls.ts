@@ -34,10 +34,15 @@ export class CheckedCalls {
   public ofClass(name: string, original: Function): Function {
     if (!Object.hasOwn(this.shapes.types, name)) return original;
     const { constructs = {}, statics } = this.shapes.types[name];
-    const factories = new Map(Object.entries(statics).map(([factory, call]) => {
-      const called: Callable = (original as any)[factory];
-      return [called, this.checked(called, call, () => ({ path: `${name}.${factory}`, callee: `${name}.${factory}`, type: name }))];
-    }));
+    const factories = new Map(
+      Object.entries(statics).map(([factory, call]) => {
+        const called: Callable = (original as any)[factory];
+        return [
+          called,
+          this.checked(called, call, () => ({ path: `${name}.${factory}`, callee: `${name}.${factory}`, type: name })),
+        ];
+      }),
+    );
     const visible: Function = new Proxy(original, {
       construct: (target, args, newTarget) => {
         const bySubclass = newTarget !== visible;
@@ -62,16 +67,21 @@ export class CheckedCalls {
       if (this.checkedMethods.has(owner[method])) continue;
       owner[method] = this.checked(owner[method], call, (object: any) => {
         const path = object.node?.path;
-        return path === undefined ? { path: `${type}.${method}`, callee: method, type } : { path, callee: method, type, method };
+        return path === undefined
+          ? { path: `${type}.${method}`, callee: method, type }
+          : { path, callee: method, type, method };
       });
       this.checkedMethods.add(owner[method]);
     }
   }
 
   private checked(called: Callable, shape: CallShape, callOf: (object: unknown) => Call): Callable {
-    const run = (object: unknown, args: unknown[]) => this.run(shape, args, callOf(object), () => called.apply(object, args));
+    const run = (object: unknown, args: unknown[]) =>
+      this.run(shape, args, callOf(object), () => called.apply(object, args));
     const checkResult = (result: unknown) => {
-      if (shape.gives !== undefined && typeof result === 'object' && result !== null) this.checkMethods(shape.gives, Object.getPrototypeOf(result));
+      if (shape.gives !== undefined && typeof result === 'object' && result !== null) {
+        this.checkMethods(shape.gives, Object.getPrototypeOf(result));
+      }
     };
     const checked: Callable = function (...args) {
       const result = run(this, args);
@@ -84,8 +94,12 @@ export class CheckedCalls {
   /** Runs a call. If it throws a TypeError, values with a wrong type are reported instead. If it succeeds, ignored values cause a warning. */
   private run<T>(shape: CallShape, args: unknown[], call: Call, run: () => T): T {
     this.checkNames(shape, args, call);
-    const complaints = () => wrongValues(this.shapes, shape, args, call.callee).map(({ what, ...wrong }) =>
-      ({ ...wrong, path: call.path, what: call.method === undefined ? what : `${call.method}: ${what}` }));
+    const complaints = () =>
+      wrongValues(this.shapes, shape, args, call.callee).map(({ what, ...wrong }) => ({
+        ...wrong,
+        path: call.path,
+        what: call.method === undefined ? what : `${call.method}: ${what}`,
+      }));
     let result: T;
     try {
       result = run();
@@ -94,7 +108,12 @@ export class CheckedCalls {
       throw wrong.length === 0 ? error : new Error(wrong.map(message).join('\n'));
     }
     for (const { got, expected, ignored, ...wrong } of complaints()) {
-      if (ignored) this.warn({ ...wrong, problem: `${got} has no effect here, because the library reads ${expected}` }, `${call.type}: ${wrong.what}: ${got}`);
+      if (ignored) {
+        this.warn(
+          { ...wrong, problem: `${got} has no effect here, because the library reads ${expected}` },
+          `${call.type}: ${wrong.what}: ${got}`,
+        );
+      }
     }
     return result;
   }
@@ -112,7 +131,10 @@ export class CheckedCalls {
     const ofSubclass = bySubclass && at.length === 1; // may be a prop of the subclass
     if (meant !== undefined && !ofSubclass) refuse({ path, what, ...correction(this.shapes, unknown, meant) });
     if (ofSubclass && meant?.length !== 1) return;
-    this.warn({ path, what, ...meant === undefined ? advice(unknown) : correction(this.shapes, unknown, meant) }, `${struct}: ${what}`);
+    this.warn(
+      { path, what, ...(meant === undefined ? advice(unknown) : correction(this.shapes, unknown, meant)) },
+      `${struct}: ${what}`,
+    );
   }
 
   /** Prints a warning, unless there was one for the same mistake. */
@@ -125,14 +147,14 @@ export class CheckedCalls {
 
 function correction(shapes: Shapes, { at, value, type }: UnknownName, meant: readonly string[]) {
   const [name] = meant.slice(-1);
-  const code = typeof value === 'object' ? brief(value) : codeFrom(shapes, type!, value) ?? brief(value);
+  const code = typeof value === 'object' ? brief(value) : (codeFrom(shapes, type!, value) ?? brief(value));
   const misspelled = meant.length === at.length && at.slice(0, -1).every((level, i) => level === meant[i]);
   return misspelled
     ? { problem: 'there is no such prop', change: `write ${name}: ${code}` }
     : {
-      problem: `this prop belongs ${meant.length === 1 ? `beside ${at[0]}` : `in ${meant.slice(0, -1).join('.')}`}`,
-      change: `write ${written(meant.join('.'), code)}`,
-    };
+        problem: `this prop belongs ${meant.length === 1 ? `beside ${at[0]}` : `in ${meant.slice(0, -1).join('.')}`}`,
+        change: `write ${written(meant.join('.'), code)}`,
+      };
 }
 
 function advice({ struct, perhaps }: UnknownName) {

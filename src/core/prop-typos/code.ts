@@ -25,7 +25,9 @@ export function brief(value: unknown): string {
 
 /** Formats a value with its type: `an instance of Size`, `[1, 2, 3]`. */
 export function described(value: unknown): string {
-  if (Array.isArray(value) && value.every((item) => typeof item !== 'object')) return `[${value.map(brief).join(', ')}]`;
+  if (Array.isArray(value) && value.every((item) => typeof item !== 'object')) {
+    return `[${value.map(brief).join(', ')}]`;
+  }
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return brief(value);
   const { name } = value.constructor ?? Object;
   return isLiteral(value) ? brief(value) : `an instance of ${name}`;
@@ -45,19 +47,26 @@ export function isLiteral(value: unknown): value is object {
 export function codeFrom(shapes: Shapes, type: string, value: unknown, depth = 0): string | undefined {
   if (value === undefined || value === null) return undefined;
   if (type.endsWith('[]')) {
-    const items = (Array.isArray(value) ? value : [value]).map((item) => codeFrom(shapes, type.slice(0, -2), item, depth));
+    const items = (Array.isArray(value) ? value : [value]).map((item) =>
+      codeFrom(shapes, type.slice(0, -2), item, depth),
+    );
     return items.includes(undefined) ? undefined : `[${items.join(', ')}]`;
   }
-  if (Object.hasOwn(shapes.structs, type)) return depth < DEEPEST && !isLiteral(value) ? structFrom(shapes, type, value, depth) : undefined;
+  if (Object.hasOwn(shapes.structs, type)) {
+    return depth < DEEPEST && !isLiteral(value) ? structFrom(shapes, type, value, depth) : undefined;
+  }
   if (Object.hasOwn(shapes.enums, type)) {
     const member = Object.keys(shapes.enums[type]).find((name) => shapes.enums[type][name] === value);
     return member && `${type}.${member}`;
   }
   const text = ['string', 'number', 'boolean'].includes(typeof value) ? String(value) : quantityOf(value, type);
   switch (type) {
-    case 'string': return text && shown(text);
-    case 'number': return text?.trim() && Number.isFinite(Number(text)) ? text.trim() : undefined;
-    case 'boolean': return text === 'true' || text === 'false' ? text : undefined;
+    case 'string':
+      return text && shown(text);
+    case 'number':
+      return text?.trim() && Number.isFinite(Number(text)) ? text.trim() : undefined;
+    case 'boolean':
+      return text === 'true' || text === 'false' ? text : undefined;
   }
   if (Object.hasOwn(FROM_TEXT, type)) return text === undefined ? ofClass(value, type) : FROM_TEXT[type](text);
   return factoryFrom(shapes, type, value);
@@ -65,7 +74,9 @@ export function codeFrom(shapes: Shapes, type: string, value: unknown, depth = 0
 
 /** Returns an example of a struct with its required props. */
 export function exampleOf(shapes: Shapes, type: string): string {
-  const props = (shapes.required[type] ?? []).map((prop) => `${prop}: ${shapes.structs[type][prop] === 'Duration' ? 'Duration.minutes(10)' : '...'}`);
+  const props = (shapes.required[type] ?? []).map(
+    (prop) => `${prop}: ${shapes.structs[type][prop] === 'Duration' ? 'Duration.minutes(10)' : '...'}`,
+  );
   return props.length === 0 ? '...' : `{ ${props.join(', ')} }`;
 }
 
@@ -77,7 +88,9 @@ function structFrom(shapes: Shapes, struct: string, value: unknown, depth: numbe
   });
   const chosen = props.find(({ prop }) => prop === 'request') ?? (props.length === 1 ? props[0] : undefined);
   if (chosen === undefined) return undefined;
-  const missing = (shapes.required[struct] ?? []).filter((prop) => prop !== chosen.prop).map((prop) => `, ${prop}: ...`);
+  const missing = (shapes.required[struct] ?? [])
+    .filter((prop) => prop !== chosen.prop)
+    .map((prop) => `, ${prop}: ...`);
   return `{ ${chosen.prop}: ${chosen.code}${missing.join('')} }`;
 }
 
@@ -91,8 +104,9 @@ function quantityOf(value: any, type: string): string | undefined {
 function factoryFrom(shapes: Shapes, type: string, value: unknown): string | undefined {
   const factories = Object.entries(shapes.types[type]?.statics ?? {}).filter(([, { gives }]) => gives === type);
   const name = typeof value === 'function' ? value.name : value;
-  const [factory, { needs = 0 }] = factories.find(([each]) => each === name)
-    ?? (factories.length === 1 && ofClass(value, type) ? factories[0] : [undefined, {}]);
+  const [factory, { needs = 0 }] =
+    factories.find(([each]) => each === name) ??
+    (factories.length === 1 && ofClass(value, type) ? factories[0] : [undefined, {}]);
   return factory && `${type}.${factory}(${needs > 0 ? '...' : ''})`;
 }
 

@@ -5,8 +5,14 @@ export interface FamiliarName {
 }
 
 const BACKUP = { retention: { prop: 'keep', example: 'Duration.days(90)' } };
-const JOB = { alerts: { prop: 'metrics', example: 'Metrics.ofSystem()' }, timeout: { prop: 'deadline', example: 'Duration.hours(24)' } };
-const SPARK = { args: { prop: 'arguments', example: "['--day', '2026-03-01']" }, sparkConf: { prop: 'config', example: "{ 'spark.sql.shuffle.partitions': '64' }" } };
+const JOB = {
+  alerts: { prop: 'metrics', example: 'Metrics.ofSystem()' },
+  timeout: { prop: 'deadline', example: 'Duration.hours(24)' },
+};
+const SPARK = {
+  args: { prop: 'arguments', example: "['--day', '2026-03-01']" },
+  sparkConf: { prop: 'config', example: "{ 'spark.sql.shuffle.partitions': '64' }" },
+};
 
 /** Names that users know from Kubernetes, Helm charts and other tools, by the struct in which users write them. */
 export const FAMILIAR_NAMES: Readonly<Record<string, Readonly<Record<string, FamiliarName>>>> = {
@@ -31,7 +37,10 @@ export const FAMILIAR_NAMES: Readonly<Record<string, Readonly<Record<string, Fam
     env: { prop: 'pods.environment', example: "{ TZ: 'UTC' }" },
     gpus: { prop: 'accelerators', example: 'Accelerator.nvidia({ perWorker: 1 })' },
     backoffLimit: { prop: 'attempts', example: '3' },
-    secretEnvironment: { prop: 'pods.secretVariables', example: "[{ name: 'TOKEN', secretName: 'login', key: 'token' }]" },
+    secretEnvironment: {
+      prop: 'pods.secretVariables',
+      example: "[{ name: 'TOKEN', secretName: 'login', key: 'token' }]",
+    },
   },
   CassandraBackupOptions: BACKUP,
   PostgresBackupOptions: BACKUP,

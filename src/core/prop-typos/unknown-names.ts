@@ -48,12 +48,19 @@ export function unknownNames(shapes: Shapes, type: string, struct: string, decla
         const familiar = familiarName(level.struct, name, value);
         if (familiar) {
           const at = [...level.at, familiar.prop].join('.');
-          return [written(at, codeFrom(shapes, typeAt(shapes, level.struct, familiar.prop), value) ?? familiar.example)];
+          return [
+            written(at, codeFrom(shapes, typeAt(shapes, level.struct, familiar.prop), value) ?? familiar.example),
+          ];
         }
-        const near = closest(name, elsewhere.filter(({ at }) => !isGiven(declaration, at)));
+        const near = closest(
+          name,
+          elsewhere.filter(({ at }) => !isGiven(declaration, at)),
+        );
         return [
-          ...own.filter(({ prop }) => plain(name).startsWith(plain(prop)) || plain(prop).startsWith(plain(name))).map(({ prop }) => prop),
-          ...near === undefined ? [] : [written(near.at.join('.'), '...')],
+          ...own
+            .filter(({ prop }) => plain(name).startsWith(plain(prop)) || plain(prop).startsWith(plain(name)))
+            .map(({ prop }) => prop),
+          ...(near === undefined ? [] : [written(near.at.join('.'), '...')]),
           ...callsWith(shapes, type, struct, name),
         ];
       },
@@ -79,7 +86,9 @@ function visit(shapes: Shapes, level: Level, given: unknown, report: Visitor): v
     if (many === '') {
       visit(shapes, { struct, at: [...level.at, name] }, value, report);
     } else if (typeof value === 'object' && value !== null) {
-      for (const key of Object.keys(value)) visit(shapes, { struct, at: [...level.at, `${name}[${key}]`] }, valueOf(value, key), report);
+      for (const key of Object.keys(value)) {
+        visit(shapes, { struct, at: [...level.at, `${name}[${key}]`] }, valueOf(value, key), report);
+      }
     }
   }
 }
@@ -99,14 +108,20 @@ interface Prop {
 
 /** Returns the props that accept the value. */
 function propsFor(shapes: Shapes, among: readonly Level[], value: unknown): Prop[] {
-  return among.flatMap(({ struct, at }) => Object.entries(shapes.structs[struct])
-    .filter(([, type]) => fits(shapes, value, type)).map(([prop, type]) => ({ prop, at: [...at, prop], type })));
+  return among.flatMap(({ struct, at }) =>
+    Object.entries(shapes.structs[struct])
+      .filter(([, type]) => fits(shapes, value, type))
+      .map(([prop, type]) => ({ prop, at: [...at, prop], type })),
+  );
 }
 
 /** Returns the prop with the most similar name: one letter may differ, or two in a long name. */
 function closest(name: string, among: readonly Prop[]): Prop | undefined {
   if (among.length === 0) return undefined;
-  const { word, distance } = nearest(plain(name), among.map(({ prop }) => plain(prop)));
+  const { word, distance } = nearest(
+    plain(name),
+    among.map(({ prop }) => plain(prop)),
+  );
   const length = Math.max(word.length, name.length);
   const tolerated = length < 4 ? 0 : length < 10 ? 1 : 2;
   return distance <= tolerated ? among.find(({ prop }) => plain(prop) === word) : undefined;
@@ -126,15 +141,21 @@ function levels(shapes: Shapes, root: string): Level[] {
 
 /** Returns methods of the class, and factories for values of its props, that accept a prop with this name. */
 function callsWith(shapes: Shapes, type: string, struct: string, name: string): string[] {
-  const takesIt = (takes: Record<string, string> = {}) => Object.values(takes).some((taken) => Object.hasOwn(shapes.structs[taken] ?? {}, name));
-  const callOf = (callee: string, takes: Record<string, string>) => `${callee}(${Object.keys(takes).length > 1 ? '..., ' : ''}{ ${name} })`;
-  const methods = Object.entries(shapes.types[type]?.methods ?? {})
-    .flatMap(([method, { takes }]) => takesIt(takes) ? [callOf(method, takes!)] : []);
-  const factories = Object.entries(shapes.structs[struct]).flatMap(([prop, wanted]) => Object.entries(shapes.types).flatMap(([maker, { statics }]) =>
-    Object.entries(statics).flatMap(([factory, { takes, gives = '' }]) => {
-      const suits = gives === wanted || shapes.types[gives]?.is.includes(wanted);
-      return suits && takesIt(takes) ? [`${prop}: ${callOf(`${maker}.${factory}`, takes!)}`] : [];
-    })));
+  const takesIt = (takes: Record<string, string> = {}) =>
+    Object.values(takes).some((taken) => Object.hasOwn(shapes.structs[taken] ?? {}, name));
+  const callOf = (callee: string, takes: Record<string, string>) =>
+    `${callee}(${Object.keys(takes).length > 1 ? '..., ' : ''}{ ${name} })`;
+  const methods = Object.entries(shapes.types[type]?.methods ?? {}).flatMap(([method, { takes }]) =>
+    takesIt(takes) ? [callOf(method, takes!)] : [],
+  );
+  const factories = Object.entries(shapes.structs[struct]).flatMap(([prop, wanted]) =>
+    Object.entries(shapes.types).flatMap(([maker, { statics }]) =>
+      Object.entries(statics).flatMap(([factory, { takes, gives = '' }]) => {
+        const suits = gives === wanted || shapes.types[gives]?.is.includes(wanted);
+        return suits && takesIt(takes) ? [`${prop}: ${callOf(`${maker}.${factory}`, takes!)}`] : [];
+      }),
+    ),
+  );
   return [...methods, ...factories];
 }
 
@@ -151,7 +172,9 @@ export function typeAt(shapes: Shapes, struct: string, path: string): string {
 
 function fits(shapes: Shapes, value: unknown, type: string): boolean {
   if (type === 'any') return true;
-  if (Object.hasOwn(shapes.enums, type)) return Object.values(shapes.enums[type]).some((member) => typeof member === typeof value);
+  if (Object.hasOwn(shapes.enums, type)) {
+    return Object.values(shapes.enums[type]).some((member) => typeof member === typeof value);
+  }
   if (type.endsWith('[]')) return Array.isArray(value);
   return PRIMITIVES.includes(type) ? typeof value === type : typeof value === 'object' && !Array.isArray(value);
 }

@@ -12,19 +12,24 @@ import { AcceptedRiskPlan } from '../plan';
  */
 export function chartNamespace(chart: Chart): string | undefined {
   if (chart.namespace !== undefined) return chart.namespace;
-  return chart.node.path === 'test' && basename(App.of(chart).outdir ?? '').startsWith('cdk8s.outdir.') ? 'default' : undefined;
+  return chart.node.path === 'test' && basename(App.of(chart).outdir ?? '').startsWith('cdk8s.outdir.')
+    ? 'default'
+    : undefined;
 }
 
 /** Returns the namespace of the construct's chart. @throws if it has none */
 export function namespaceOf(construct: Construct): string {
   const chart = Chart.of(construct);
-  return chartNamespace(chart) ?? refuse({
-    path: construct.node.path,
-    what: 'namespace',
-    got: 'none',
-    expected: "the chart's namespace, because names and certificates contain it",
-    change: `write new Chart(app, '${chart.node.id}', { namespace: 'orders' })`,
-  });
+  return (
+    chartNamespace(chart) ??
+    refuse({
+      path: construct.node.path,
+      what: 'namespace',
+      got: 'none',
+      expected: "the chart's namespace, because names and certificates contain it",
+      change: `write new Chart(app, '${chart.node.id}', { namespace: 'orders' })`,
+    })
+  );
 }
 
 /** Returns the accepted risks as plain data. */

@@ -59,19 +59,36 @@ export function declareDecision(scope: Construct, options: DecisionOptions, work
   checkOptions(path, options);
   const installed = operator?.operatorName ?? plan.queue?.keptBy;
   if (installed !== undefined && options.mayInstallOperators === false) {
-    refuse({ path, what: 'decision.mayInstallOperators', problem: `false contradicts the declaration, which uses ${installed}`, change: 'remove one of them' });
+    refuse({
+      path,
+      what: 'decision.mayInstallOperators',
+      problem: `false contradicts the declaration, which uses ${installed}`,
+      change: 'remove one of them',
+    });
   }
   const { recoveryPointSeconds, recoveryTimeSeconds } = plan.promise;
-  if (kind === 'cluster' && options.data === DataRole.CACHE && (recoveryPointSeconds ?? recoveryTimeSeconds) !== undefined) {
+  if (
+    kind === 'cluster' &&
+    options.data === DataRole.CACHE &&
+    (recoveryPointSeconds ?? recoveryTimeSeconds) !== undefined
+  ) {
     const guarantee = recoveryPointSeconds === undefined ? 'recoveryTime' : 'recoveryPoint';
-    refuse({ path, what: 'decision.data', problem: `DataRole.CACHE contradicts guarantees.${guarantee}, because a cache is not restored`, change: 'write DataRole.REBUILDABLE' });
+    refuse({
+      path,
+      what: 'decision.data',
+      problem: `DataRole.CACHE contradicts guarantees.${guarantee}, because a cache is not restored`,
+      change: 'write DataRole.REBUILDABLE',
+    });
   }
   const declaration: Declaration = {
     format: DECLARATION_FORMAT,
     name: options.name ?? plan.workName ?? plan.name,
     kind,
     system: plan.system,
-    answers: answersOf({ ...options, mayInstallOperators: installed === undefined ? options.mayInstallOperators : true }, workload),
+    answers: answersOf(
+      { ...options, mayInstallOperators: installed === undefined ? options.mayInstallOperators : true },
+      workload,
+    ),
     operator: operator && { name: operator.operatorName, version: operator.version },
     queue: plan.queue?.keptBy,
     restoreSeconds: plan.backup?.restoresSeconds,
@@ -82,7 +99,11 @@ export function declareDecision(scope: Construct, options: DecisionOptions, work
   new ApiObject(scope, 'decision', {
     apiVersion: 'v1',
     kind: 'ConfigMap',
-    metadata: { name: `${plan.name}-${plan.system}-decision`, namespace: plan.namespaceName, labels: { [DECISION_LABEL]: 'true' } },
+    metadata: {
+      name: `${plan.name}-${plan.system}-decision`,
+      namespace: plan.namespaceName,
+      labels: { [DECISION_LABEL]: 'true' },
+    },
     data: { [DECLARATION_KEY]: `${JSON.stringify(declaration, undefined, 2)}\n` },
   });
 }
@@ -90,7 +111,7 @@ export function declareDecision(scope: Construct, options: DecisionOptions, work
 function answersOf(options: DecisionOptions, { plan, replicas, needs }: DecidedWorkload): Record<string, string> {
   const { promise, site, acceptedRisks, pair } = plan;
   const { data, onCall, knows, mayInstallOperators, mayBeManaged, grows } = options;
-  const duration = (seconds?: number) => seconds === undefined ? 'unlimited' : `${seconds}s`;
+  const duration = (seconds?: number) => (seconds === undefined ? 'unlimited' : `${seconds}s`);
   const list = (items: string[] = []) => items.join(',') || 'none';
   const all = {
     data,
@@ -109,37 +130,82 @@ function answersOf(options: DecisionOptions, { plan, replicas, needs }: DecidedW
     needs: list(pair ? [SECOND_SITE] : needs),
     accept: list(acceptedRisks.map(({ rule }) => rule)),
   };
-  return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== undefined).map(([name, value]) => [name, String(value)]));
+  return Object.fromEntries(
+    Object.entries(all)
+      .filter(([, value]) => value !== undefined)
+      .map(([name, value]) => [name, String(value)]),
+  );
 }
 
 /** Programs without type checks can pass any value. */
 function checkOptions(path: string, options: DecisionOptions): void {
   const check = (what: string, value: unknown, valid: boolean, expected: string, example: string) => {
-    if (value !== undefined && !valid) refuse({ path, what, got: shown(value), expected, change: `write ${written(what, example)}` });
+    if (value !== undefined && !valid) {
+      refuse({ path, what, got: shown(value), expected, change: `write ${written(what, example)}` });
+    }
   };
-  check('decision', options, typeof options === 'object' && options !== null && !Array.isArray(options), 'an object', '{ onCall: OnCall.OFFICE }');
+  check(
+    'decision',
+    options,
+    typeof options === 'object' && options !== null && !Array.isArray(options),
+    'an object',
+    '{ onCall: OnCall.OFFICE }',
+  );
   const { data, onCall, knows, mayInstallOperators, mayBeManaged, grows, name } = options;
-  check('decision.data', data, Object.values(DataRole).includes(data!), 'DataRole.CACHE, DataRole.REBUILDABLE or DataRole.RECORD', 'DataRole.RECORD');
-  check('decision.onCall', onCall, Object.values(OnCall).includes(onCall!), 'OnCall.NONE, OnCall.OFFICE or OnCall.ALWAYS', 'OnCall.OFFICE');
-  check('decision.knows', knows, Array.isArray(knows) && knows.every((skill) => typeof skill?.id === 'string'), 'a list of skills', '[Skill.KUBERNETES]');
+  check(
+    'decision.data',
+    data,
+    Object.values(DataRole).includes(data!),
+    'DataRole.CACHE, DataRole.REBUILDABLE or DataRole.RECORD',
+    'DataRole.RECORD',
+  );
+  check(
+    'decision.onCall',
+    onCall,
+    Object.values(OnCall).includes(onCall!),
+    'OnCall.NONE, OnCall.OFFICE or OnCall.ALWAYS',
+    'OnCall.OFFICE',
+  );
+  check(
+    'decision.knows',
+    knows,
+    Array.isArray(knows) && knows.every((skill) => typeof skill?.id === 'string'),
+    'a list of skills',
+    '[Skill.KUBERNETES]',
+  );
   for (const [what, value] of Object.entries({ mayInstallOperators, mayBeManaged, grows })) {
     check(`decision.${what}`, value, typeof value === 'boolean', 'true or false', 'true');
   }
-  check('decision.name', name, typeof name === 'string' && RECORD_NAME.test(name), 'at most 100 letters, digits, hyphens and dots', "'orders-production'");
+  check(
+    'decision.name',
+    name,
+    typeof name === 'string' && RECORD_NAME.test(name),
+    'at most 100 letters, digits, hyphens and dots',
+    "'orders-production'",
+  );
 }
 
 /** Returns the parts of a plan that must change when it moves to another provider. */
 function providerTies(plan: WorkloadPlan): string[] {
   const { components, site, endpoints, backup } = plan;
-  const volumes = [...components.flatMap((component) => component.volumes ?? []).filter(({ durable }) => durable), ...plan.claims ?? []];
+  const volumes = [
+    ...components.flatMap((component) => component.volumes ?? []).filter(({ durable }) => durable),
+    ...(plan.claims ?? []),
+  ];
   const identities = [...components.map(({ identity }) => identity), backup?.store.identity];
-  return [...new Set([
-    ...volumes.flatMap(({ storageClass = site.storageClass }) => storageClass === undefined ? [] : [`the storage class ${storageClass}`]),
-    ...identities.flatMap(identityTies),
-    ...endpoints.some(({ exposure }) => exposure?.by === ExposedBy.LOAD_BALANCER) ? ['the annotations of the load balancers'] : [],
-    ...components.some(({ interruptible }) => interruptible) ? ['the labels and taints of spot nodes'] : [],
-    ...backup ? [`the backups in ${storeTie(backup.store)}`] : [],
-  ])];
+  return [
+    ...new Set([
+      ...volumes.flatMap(({ storageClass = site.storageClass }) =>
+        storageClass === undefined ? [] : [`the storage class ${storageClass}`],
+      ),
+      ...identities.flatMap(identityTies),
+      ...(endpoints.some(({ exposure }) => exposure?.by === ExposedBy.LOAD_BALANCER)
+        ? ['the annotations of the load balancers']
+        : []),
+      ...(components.some(({ interruptible }) => interruptible) ? ['the labels and taints of spot nodes'] : []),
+      ...(backup ? [`the backups in ${storeTie(backup.store)}`] : []),
+    ]),
+  ];
 }
 
 function identityTies(identity?: IdentityPlan): string[] {

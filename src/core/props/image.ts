@@ -3,21 +3,32 @@ import { shown, written } from './values';
 import { refuse, warn } from '../guarantees/message';
 
 /** Host, path, tag and digest, as defined in https://github.com/distribution/reference. */
-const IMAGE = /^([A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]+)?\/)?[a-z0-9]+([._-]+[a-z0-9]+)*(\/[a-z0-9]+([._-]+[a-z0-9]+)*)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?(@sha256:[0-9a-f]{64})?$/;
+const IMAGE =
+  /^([A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]+)?\/)?[a-z0-9]+([._-]+[a-z0-9]+)*(\/[a-z0-9]+([._-]+[a-z0-9]+)*)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?(@sha256:[0-9a-f]{64})?$/;
 const REGISTRY = /^[a-z0-9.-]+(:\d+)?(\/[a-z0-9._-]+)*$/;
 
 export function checkedImage(path: string, what: string, image: string): string {
   if (acceptsToken(image) || (typeof image === 'string' && isPending(image))) return image;
   if (typeof image !== 'string' || !IMAGE.test(image) || image.length > 255) {
     const got = typeof image === 'string' ? `the image '${image}'` : shown(image);
-    refuse({ path, what, got, expected: 'a host with an optional path, all in lower case, then name and tag', change: `write ${written(what, "'registry.example.com/shop/fraud:1.0'")}` });
+    refuse({
+      path,
+      what,
+      got,
+      expected: 'a host with an optional path, all in lower case, then name and tag',
+      change: `write ${written(what, "'registry.example.com/shop/fraud:1.0'")}`,
+    });
   }
   return image;
 }
 
 /** Checks a registry with an optional path, which is added in front of image names. */
 export function registryOf(path: string, registry?: string): string | undefined {
-  if (registry !== undefined && !acceptsToken(registry) && !(REGISTRY.test(registry) && IMAGE.test(`${registry}/name`))) {
+  if (
+    registry !== undefined &&
+    !acceptsToken(registry) &&
+    !(REGISTRY.test(registry) && IMAGE.test(`${registry}/name`))
+  ) {
     refuse({
       path,
       what: 'imageRegistry',
@@ -35,7 +46,13 @@ export function checkedReplacements(path: string, images: Record<string, string>
   for (const [image, replacement] of Object.entries(images)) {
     const what = `images['${image}']`;
     if (!acceptsToken(replacement) && !(typeof replacement === 'string' && IMAGE.test(replacement))) {
-      refuse({ path, what, got: shown(replacement), expected: 'an image with its tag, and optionally a digest', change: `write '${image}@sha256:' and the 64 digits of the digest` });
+      refuse({
+        path,
+        what,
+        got: shown(replacement),
+        expected: 'an image with its tag, and optionally a digest',
+        change: `write '${image}@sha256:' and the 64 digits of the digest`,
+      });
     }
     const tag = tagOf(image);
     if (tag === undefined || hasToken(image + replacement) || tagOf(replacement)?.startsWith(tag)) continue;

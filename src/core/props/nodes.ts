@@ -31,7 +31,8 @@ export function staying(pod: PodPlan | undefined): PodPlan {
 
 /** Whether the node selector of pods has the labels of the platform's spot nodes, or of Karpenter's. */
 export function selectsSpotNodes({ interruptible }: SitePlan, pod: PodPlan | undefined): boolean {
-  const selects = (labels: Record<string, string> = {}) => Object.keys(labels).length > 0
-    && Object.entries(labels).every(([key, value]) => pod?.nodeSelector?.[key] === value);
+  const selects = (labels: Record<string, string> = {}) =>
+    Object.keys(labels).length > 0 &&
+    Object.entries(labels).every(([key, value]) => pod?.nodeSelector?.[key] === value);
   return selects(interruptible?.labels) || selects(KARPENTER_SPOT);
 }

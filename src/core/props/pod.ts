@@ -5,7 +5,8 @@ import { refuse } from '../guarantees/message';
 import { PodMountPlan, PodPlan } from '../plan';
 
 /** https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set */
-const KEY = /^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
+const KEY =
+  /^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
 const VALUE = /^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$/;
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
@@ -16,17 +17,58 @@ export function checkedPods(path: string, pods: PodPlan | undefined): PodPlan | 
   const check = (what: string, got: unknown, right: boolean, expected: string) => {
     if (!right) refuse({ path, what, got: `'${got}'`, expected, change: 'use a valid value' });
   };
-  const { labels = {}, annotations = {}, nodeSelector = {}, environment = {}, tolerations = [], imagePullSecrets = [], priorityClass } = pods ?? {};
-  for (const [what, map] of [['pods.labels', labels], ['pods.nodeSelector', nodeSelector], ['pods.annotations', annotations]] as const) {
+  const {
+    labels = {},
+    annotations = {},
+    nodeSelector = {},
+    environment = {},
+    tolerations = [],
+    imagePullSecrets = [],
+    priorityClass,
+  } = pods ?? {};
+  for (const [what, map] of [
+    ['pods.labels', labels],
+    ['pods.nodeSelector', nodeSelector],
+    ['pods.annotations', annotations],
+  ] as const) {
     for (const [key, value] of Object.entries(map)) {
-      check(what, key, KEY.test(key), 'a key: an optional domain and a slash, then up to 63 letters, digits, and -_. between them');
-      if (what !== 'pods.annotations') check(`${what}['${key}']`, value, VALUE.test(String(value)) || hasToken(value), 'up to 63 letters, digits, and -_. between them');
+      check(
+        what,
+        key,
+        KEY.test(key),
+        'a key: an optional domain and a slash, then up to 63 letters, digits, and -_. between them',
+      );
+      if (what !== 'pods.annotations') {
+        check(
+          `${what}['${key}']`,
+          value,
+          VALUE.test(String(value)) || hasToken(value),
+          'up to 63 letters, digits, and -_. between them',
+        );
+      }
     }
   }
-  for (const name of Object.keys(environment)) check('pods.environment', name, name !== '' && !name.includes('='), 'the name of a variable, without =');
-  for (const { effect } of tolerations) check('pods.tolerations', effect, effect === undefined || EFFECTS.includes(effect), `one of ${EFFECTS.join(', ')}, or no effect for all of them`);
-  for (const [what, name] of [...imagePullSecrets.map((secret) => ['pods.imagePullSecrets', secret] as const), ...priorityClass === undefined ? [] : [['pods.priorityClass', priorityClass] as const]]) {
-    check(what, name, typeof name === 'string' && isObjectName(name), 'the name of an object: lower case letters, digits, hyphens and dots');
+  for (const name of Object.keys(environment)) {
+    check('pods.environment', name, name !== '' && !name.includes('='), 'the name of a variable, without =');
+  }
+  for (const { effect } of tolerations) {
+    check(
+      'pods.tolerations',
+      effect,
+      effect === undefined || EFFECTS.includes(effect),
+      `one of ${EFFECTS.join(', ')}, or no effect for all of them`,
+    );
+  }
+  for (const [what, name] of [
+    ...imagePullSecrets.map((secret) => ['pods.imagePullSecrets', secret] as const),
+    ...(priorityClass === undefined ? [] : [['pods.priorityClass', priorityClass] as const]),
+  ]) {
+    check(
+      what,
+      name,
+      typeof name === 'string' && isObjectName(name),
+      'the name of an object: lower case letters, digits, hyphens and dots',
+    );
   }
   checkReferences(path, pods);
   return pods;
@@ -42,27 +84,51 @@ const isKey = (key: unknown) => typeof key === 'string' && /^(?!\.\.|\.$)[-._a-z
 export function checkReferences(path: string, pods: PodPlan | undefined): void {
   const { secretVariables = [], mounts = [] } = pods ?? {};
   for (const variable of Array.isArray(secretVariables) ? secretVariables : [undefined]) {
-    if (typeof variable?.name === 'string' && /^[^=]+$/.test(variable.name) && isName(variable.secretName) && isKey(variable.key)) continue;
+    if (
+      typeof variable?.name === 'string' &&
+      /^[^=]+$/.test(variable.name) &&
+      isName(variable.secretName) &&
+      isKey(variable.key)
+    ) {
+      continue;
+    }
     const expected = 'a list with the names of a variable, of a Secret and of its key';
-    refuse({ path, what: 'pods.secretVariables', got: shown(variable ?? secretVariables), expected, change: `write ${SECRET_VARIABLE}` });
+    refuse({
+      path,
+      what: 'pods.secretVariables',
+      got: shown(variable ?? secretVariables),
+      expected,
+      change: `write ${SECRET_VARIABLE}`,
+    });
   }
   for (const mount of Array.isArray(mounts) ? mounts : [undefined]) {
     const expected = expectedOf(mount);
-    if (expected !== undefined) refuse({ path, what: 'pods.mounts', got: shown(mount ?? mounts), expected, change: `write ${MOUNT}` });
+    if (expected !== undefined) {
+      refuse({ path, what: 'pods.mounts', got: shown(mount ?? mounts), expected, change: `write ${MOUNT}` });
+    }
   }
-  for (const [what, names] of [['pods.secretVariables', variableNames(pods)], ['pods.mounts', mounts.map((mount) => mount.path)]] as const) {
+  for (const [what, names] of [
+    ['pods.secretVariables', variableNames(pods)],
+    ['pods.mounts', mounts.map((mount) => mount.path)],
+  ] as const) {
     const twice = names.find((name, at) => names.indexOf(name) !== at);
-    if (twice !== undefined) refuse({ path, what, problem: `pods declares ${twice} twice`, change: 'remove one of them' });
+    if (twice !== undefined) {
+      refuse({ path, what, problem: `pods declares ${twice} twice`, change: 'remove one of them' });
+    }
   }
 }
 
 /** Returns the requirement that a mount violates, if any. */
 function expectedOf(mount: PodMountPlan | undefined): string | undefined {
-  if (typeof mount?.path !== 'string' || !/^(\/(?!\.\.?(\/|$))[^/:]+)+$/.test(mount.path)) return 'a list of mounts, each with an absolute path without a final slash';
+  if (typeof mount?.path !== 'string' || !/^(\/(?!\.\.?(\/|$))[^/:]+)+$/.test(mount.path)) {
+    return 'a list of mounts, each with an absolute path without a final slash';
+  }
   const sources = [mount.secretName, mount.configMapName].filter((name) => name !== undefined);
   if (sources.length !== 1 || !isName(sources[0])) return 'the name of an object in either secretName or configMapName';
   const { keys } = mount;
-  if (keys !== undefined && !(Array.isArray(keys) && keys.length > 0 && keys.every(isKey))) return 'one or more keys of letters, digits and -_., or no keys for all of them';
+  if (keys !== undefined && !(Array.isArray(keys) && keys.length > 0 && keys.every(isKey))) {
+    return 'one or more keys of letters, digits and -_., or no keys for all of them';
+  }
   return undefined;
 }
 
@@ -81,11 +147,14 @@ export function mergedPods(general: PodPlan, specific: PodPlan = {}): PodPlan {
     annotations: { ...general.annotations, ...specific.annotations },
     nodeSelector: { ...general.nodeSelector, ...specific.nodeSelector },
     environment: { ...Object.fromEntries(inherited), ...specific.environment },
-    secretVariables: [...(general.secretVariables ?? []).filter(({ name }) => !names.includes(name)), ...specific.secretVariables ?? []],
-    mounts: [...(general.mounts ?? []).filter(({ path }) => !paths.includes(path)), ...specific.mounts ?? []],
-    tolerations: [...general.tolerations ?? [], ...specific.tolerations ?? []],
-    imagePullSecrets: [...new Set([...general.imagePullSecrets ?? [], ...specific.imagePullSecrets ?? []])],
-    sidecars: [...general.sidecars ?? [], ...specific.sidecars ?? []],
+    secretVariables: [
+      ...(general.secretVariables ?? []).filter(({ name }) => !names.includes(name)),
+      ...(specific.secretVariables ?? []),
+    ],
+    mounts: [...(general.mounts ?? []).filter(({ path }) => !paths.includes(path)), ...(specific.mounts ?? [])],
+    tolerations: [...(general.tolerations ?? []), ...(specific.tolerations ?? [])],
+    imagePullSecrets: [...new Set([...(general.imagePullSecrets ?? []), ...(specific.imagePullSecrets ?? [])])],
+    sidecars: [...(general.sidecars ?? []), ...(specific.sidecars ?? [])],
     priorityClass: specific.priorityClass ?? general.priorityClass,
   };
 }

@@ -41,7 +41,11 @@ export function requestedCpuMillis({ cpuMillis, cpuLimitMillis }: ResourceReques
 }
 
 /** The disk space to request, which is also the limit. */
-export function diskBytesOf(path: string, { ephemeralStorage }: ContainerResources = {}, what = 'resources'): number | undefined {
+export function diskBytesOf(
+  path: string,
+  { ephemeralStorage }: ContainerResources = {},
+  what = 'resources',
+): number | undefined {
   const request = bytes(path, `${what}.ephemeralStorage.request`, ephemeralStorage?.request);
   const limit = bytes(path, `${what}.ephemeralStorage.limit`, ephemeralStorage?.limit);
   if (request !== undefined && limit !== undefined && request !== limit) {
@@ -60,7 +64,12 @@ export function diskBytesOf(path: string, { ephemeralStorage }: ContainerResourc
  * Converts cdk8s-plus resources for a plan. Memory request and limit must be equal. For messages: `what` is the prop, and `disk` says how to declare disk
  * space instead of `ephemeralStorage`.
  */
-export function resourcesOf(path: string, resources: ContainerResources = {}, what = 'resources', disk = 'declare the storage with `storage`'): ResourceRequest {
+export function resourcesOf(
+  path: string,
+  resources: ContainerResources = {},
+  what = 'resources',
+  disk = 'declare the storage with `storage`',
+): ResourceRequest {
   const request = bytes(path, `${what}.memory.request`, resources.memory?.request);
   const limit = bytes(path, `${what}.memory.limit`, resources.memory?.limit);
   if (request !== undefined && limit !== undefined && request !== limit) {
@@ -78,7 +87,13 @@ export function resourcesOf(path: string, resources: ContainerResources = {}, wh
   const cpuMillis = millis(path, `${what}.cpu.request`, resources.cpu?.request);
   const cpuLimitMillis = millis(path, `${what}.cpu.limit`, resources.cpu?.limit);
   if (cpuMillis !== undefined && cpuLimitMillis !== undefined && cpuLimitMillis < cpuMillis) {
-    refuse({ path, what: `${what}.cpu`, got: `limit ${cpuLimitMillis}m below request ${cpuMillis}m`, expected: 'a limit of at least the request, or none', change: 'remove the limit' });
+    refuse({
+      path,
+      what: `${what}.cpu`,
+      got: `limit ${cpuLimitMillis}m below request ${cpuMillis}m`,
+      expected: 'a limit of at least the request, or none',
+      change: 'remove the limit',
+    });
   }
   return { cpuMillis, cpuLimitMillis, memoryBytes: limit ?? request };
 }

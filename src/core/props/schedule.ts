@@ -3,7 +3,13 @@ import { refuse } from '../guarantees/message';
 import { SchedulePlan } from '../plan';
 
 /** The lowest and highest value of each field: minute, hour, day of the month, month, day of the week. */
-const RANGES = [[0, 59], [0, 23], [1, 31], [1, 12], [0, 6]];
+const RANGES = [
+  [0, 59],
+  [0, 23],
+  [1, 31],
+  [1, 12],
+  [0, 6],
+];
 const DAY = 24 * 3600;
 /** After 28 years, dates have the same days of the week again. */
 const DAYS_OF_CYCLE = 28 * 365 + 7;
@@ -24,12 +30,25 @@ function valuesOf(field: string, [lowest, highest]: number[]): number[] | undefi
 }
 
 /** Returns the seconds after midnight at which a schedule starts, and the numbers of the days of one cycle on which it does. */
-function startsOf(path: string, what: string, schedule: string): { readonly times: number[]; readonly dates: number[] } {
-  const complaint = { path, what, got: shown(schedule), change: `write ${written(what, "'0 3 * * *'")} for 03:00 on each day` };
+function startsOf(
+  path: string,
+  what: string,
+  schedule: string,
+): { readonly times: number[]; readonly dates: number[] } {
+  const complaint = {
+    path,
+    what,
+    got: shown(schedule),
+    change: `write ${written(what, "'0 3 * * *'")} for 03:00 on each day`,
+  };
   const fields = typeof schedule === 'string' ? schedule.split(' ') : [];
-  const [minutes, hours, days, months, weekdays] = fields.length === 5 ? fields.map((field, at) => valuesOf(field, RANGES[at])) : [];
+  const [minutes, hours, days, months, weekdays] =
+    fields.length === 5 ? fields.map((field, at) => valuesOf(field, RANGES[at])) : [];
   if (!minutes || !hours || !days || !months || !weekdays) {
-    return refuse({ ...complaint, expected: 'five fields with numbers: minute, hour, day of the month, month, day of the week (0 is Sunday)' });
+    return refuse({
+      ...complaint,
+      expected: 'five fields with numbers: minute, hour, day of the month, month, day of the week (0 is Sunday)',
+    });
   }
   // If both fields for days are restricted, one of them must match.
   const either = [fields[2], fields[4]].every((field) => !/(^|,)\*(\/1)?(,|$)/.test(field));
@@ -45,7 +64,9 @@ function datesOf(days: number[], months: number[], weekdays: number[], either: b
   for (let day = 0; day < DAYS_OF_CYCLE + 366; day++) {
     const date = new Date(day * DAY * 1000);
     const matches = [days.includes(date.getUTCDate()), weekdays.includes(date.getUTCDay())];
-    if (months.includes(date.getUTCMonth() + 1) && (either ? matches.includes(true) : !matches.includes(false))) dates.push(day);
+    if (months.includes(date.getUTCMonth() + 1) && (either ? matches.includes(true) : !matches.includes(false))) {
+      dates.push(day);
+    }
   }
   return dates;
 }
@@ -85,16 +106,32 @@ interface Scheduled {
 }
 
 /** Returns the schedule of work, if it has one. @throws if it is not valid, or never starts */
-export function checkedSchedule(path: string, { schedule, timeZone, concurrentRuns }: Scheduled): SchedulePlan | undefined {
+export function checkedSchedule(
+  path: string,
+  { schedule, timeZone, concurrentRuns }: Scheduled,
+): SchedulePlan | undefined {
   if (schedule === undefined) {
     const [what] = Object.entries({ timeZone, concurrentRuns }).find(([, value]) => value !== undefined) ?? [];
-    return what === undefined ? undefined : refuse({ path, what, problem: 'it has no effect without a schedule', change: `remove ${what}, or write schedule: '0 3 * * *'` });
+    return what === undefined
+      ? undefined
+      : refuse({
+          path,
+          what,
+          problem: 'it has no effect without a schedule',
+          change: `remove ${what}, or write schedule: '0 3 * * *'`,
+        });
   }
   startsOf(path, 'schedule', schedule);
   if (timeZone !== undefined && !isTimeZone(timeZone)) {
-    refuse({ path, what: 'timeZone', got: shown(timeZone), expected: 'a name from the IANA time zone database', change: "write timeZone: 'Europe/Berlin'" });
+    refuse({
+      path,
+      what: 'timeZone',
+      got: shown(timeZone),
+      expected: 'a name from the IANA time zone database',
+      change: "write timeZone: 'Europe/Berlin'",
+    });
   }
-  return { cron: schedule, timeZone: timeZone ?? 'Etc/UTC', ...concurrentRuns ? { concurrent: true } : {} };
+  return { cron: schedule, timeZone: timeZone ?? 'Etc/UTC', ...(concurrentRuns ? { concurrent: true } : {}) };
 }
 
 /** JavaScript also accepts offsets, abbreviations such as PST, and names in lower case. Kubernetes does not. */

@@ -52,7 +52,9 @@ function resolvedData(scope: Construct, data: any): any {
   if (Array.isArray(data)) return data.map((item) => resolvedData(scope, item));
   if (typeof data?._withData === 'function') return data._withData((inner: unknown) => resolvedData(scope, inner));
   if (data?.constructor !== Object) return data;
-  return Object.fromEntries(Object.entries(data).map(([key, value]) => [resolvedData(scope, key), resolvedData(scope, value)]));
+  return Object.fromEntries(
+    Object.entries(data).map(([key, value]) => [resolvedData(scope, key), resolvedData(scope, value)]),
+  );
 }
 
 /** Tries the declared values in the text, then its single tokens, and then the whole text. */
@@ -81,7 +83,12 @@ function askResolvers(scope: Construct, value: string): string {
   if (!known.has(value)) {
     const result = firstResult(scope, value);
     if (isPending(result) && !hasToken(result)) {
-      warn({ path: scope.node.path, what: 'token', problem: result.split('\n')[0], change: 'deploy the stack, and synthesize again before you apply the manifests' });
+      warn({
+        path: scope.node.path,
+        what: 'token',
+        problem: result.split('\n')[0],
+        change: 'deploy the stack, and synthesize again before you apply the manifests',
+      });
     }
     known.set(value, result);
   }
@@ -113,7 +120,13 @@ function warnOfMissing(scope: Construct, value: string, error: unknown): void {
   const values = reported(scope.node.root);
   if (values.has(value)) return;
   values.add(value);
-  const change = PSEUDO_PARAMETER.test(value) ? 'give the stack an env with account and region, so that this value is no token'
+  const change = PSEUDO_PARAMETER.test(value)
+    ? 'give the stack an env with account and region, so that this value is no token'
     : 'declare a CfnOutput or TerraformOutput with exactly this value before this construct';
-  warn({ path: scope.node.path, what: value, problem: `the app's resolver failed (${(error as Error).message})`, change });
+  warn({
+    path: scope.node.path,
+    what: value,
+    problem: `the app's resolver failed (${(error as Error).message})`,
+    change,
+  });
 }

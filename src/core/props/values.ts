@@ -19,7 +19,13 @@ export function shown(value: unknown): string {
  */
 export function required<T extends object>(path: string, what: string, value: T, member: keyof T, example: string): T {
   if (typeof value !== 'object' || value === null || !(member in value)) {
-    refuse({ path, what, got: shown(value), expected: `a value such as ${example}`, change: `write ${written(what, example)}` });
+    refuse({
+      path,
+      what,
+      got: shown(value),
+      expected: `a value such as ${example}`,
+      change: `write ${written(what, example)}`,
+    });
   }
   return value;
 }
@@ -38,14 +44,25 @@ export function written(what: string, value: string): string {
   if (call !== undefined) return `${call}, ${options === undefined ? value : `{ ${written(options, value)} }`})`;
   const [, list] = /^(\w+)\[\d+\]$/.exec(what) ?? [];
   if (list !== undefined) return `${list}: [${value}]`;
-  return what.split('.').reduceRight((inner, name, at, { length }) => at === length - 1 ? `${name}: ${inner}` : `${name}: { ${inner} }`, value);
+  return what
+    .split('.')
+    .reduceRight(
+      (inner, name, at, { length }) => (at === length - 1 ? `${name}: ${inner}` : `${name}: { ${inner} }`),
+      value,
+    );
 }
 
 /** Checks a whole number, such as a number of pods. `usual`: the number to suggest if the given one is no number. */
 export function wholeNumber(path: string, what: string, got: number, least: number, usual = least): number {
   if (!Number.isSafeInteger(got) || got < least) {
     const nearest = Number.isFinite(Number(got)) && Number(got) >= least ? Math.ceil(Number(got)) : usual;
-    refuse({ path, what, got: shown(got), expected: `a whole number of ${least} or more`, change: `write ${written(what, String(nearest))}` });
+    refuse({
+      path,
+      what,
+      got: shown(got),
+      expected: `a whole number of ${least} or more`,
+      change: `write ${written(what, String(nearest))}`,
+    });
   }
   return got;
 }
@@ -53,7 +70,9 @@ export function wholeNumber(path: string, what: string, got: number, least: numb
 /** Checks a duration, and returns its seconds. */
 export function wholeSeconds(path: string, what: string, duration: Duration, example: string): number {
   const got = required(path, what, duration, 'toSeconds', example).toSeconds({ integral: false });
-  if (!Number.isInteger(got) || got < 1) refuse({ path, what, got: `${got} s`, expected: 'whole seconds, 1 or more', change: `write ${what}: ${example}` });
+  if (!Number.isInteger(got) || got < 1) {
+    refuse({ path, what, got: `${got} s`, expected: 'whole seconds, 1 or more', change: `write ${what}: ${example}` });
+  }
   return got;
 }
 
@@ -67,9 +86,19 @@ export function word(path: string, what: string, got: string, example: string): 
 }
 
 /** Returns the value of a prop that also has a deprecated name. @throws if both are set */
-export function renamed<Props, Name extends keyof Props & string>(path: string, props: Props, name: Name, former: Name): Props[Name] {
+export function renamed<Props, Name extends keyof Props & string>(
+  path: string,
+  props: Props,
+  name: Name,
+  former: Name,
+): Props[Name] {
   if (props[name] !== undefined && props[former] !== undefined) {
-    refuse({ path, what: former, problem: `it is the deprecated name of ${name}, which is set too`, change: `remove ${former}` });
+    refuse({
+      path,
+      what: former,
+      problem: `it is the deprecated name of ${name}, which is set too`,
+      change: `remove ${former}`,
+    });
   }
   return props[name] ?? props[former];
 }

@@ -43,11 +43,22 @@ export function compareMinors(a: string, b: string): number {
  * Reads a version for a class such as `KafkaVersion`.
  * @throws if it is not `major.minor.patch`, or too old
  */
-export function checkedVersion(version: string, { factory: path, suggested, oldest, older }: SupportedVersions): { major: number; minor: number } {
+export function checkedVersion(
+  version: string,
+  { factory: path, suggested, oldest, older }: SupportedVersions,
+): { major: number; minor: number } {
   const got = shown(version);
-  if (!/^\d+\.\d+\.\d+$/.test(version)) refuse({ path, what: 'version', got, expected: 'major.minor.patch', change: `write ${path}('${suggested}')` });
+  if (!/^\d+\.\d+\.\d+$/.test(version)) {
+    refuse({ path, what: 'version', got, expected: 'major.minor.patch', change: `write ${path}('${suggested}')` });
+  }
   if (compareMinors(version, oldest) < 0) {
-    refuse({ path, what: 'version', got, expected: `${oldest} or later, because ${older.because}`, change: older.change });
+    refuse({
+      path,
+      what: 'version',
+      got,
+      expected: `${oldest} or later, because ${older.because}`,
+      change: older.change,
+    });
   }
   const [major, minor] = versionNumbers(version);
   return { major, minor };

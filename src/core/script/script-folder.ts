@@ -42,7 +42,11 @@ export function plainScriptFolder(folder: string): (name: string) => string {
 export function documentedFolder(folder: string): string {
   const source = relative(ROOT, folder).split(sep).join('/');
   const released = RELEASED_FOLDERS[source];
-  if (released === undefined) throw new Error(`cdk8s-data: the scripts of ${source} have no path for manifests. Add the folder to RELEASED_FOLDERS.`);
+  if (released === undefined) {
+    throw new Error(
+      `cdk8s-data: the scripts of ${source} have no path for manifests. Add the folder to RELEASED_FOLDERS.`,
+    );
+  }
   return `cdk8s-data/lib/${released}`;
 }
 

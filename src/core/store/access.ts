@@ -20,7 +20,7 @@ export function accessTo(path: string, site: SitePlan, stores: ObjectStoreReques
     agree(path, 'identity', identity && nameOf(identity), nameOf(store.identity!));
     identity = knownTo(path, site, store.identity!);
   }
-  return { secretVariables: [...secretVariables.values()], ...identity ? { identity } : {} };
+  return { secretVariables: [...secretVariables.values()], ...(identity ? { identity } : {}) };
 }
 
 /** Returns the role, client ID or account that the user wrote. */
@@ -29,14 +29,20 @@ function nameOf({ annotations = {} }: IdentityPlan): string {
 }
 
 function keysOf({ keys }: ObjectStoreRequest): SecretVariablePlan[] {
-  return keys === undefined ? [] : [
-    { name: 'AWS_ACCESS_KEY_ID', secretName: keys.secretName, key: keys.accessKey },
-    { name: 'AWS_SECRET_ACCESS_KEY', secretName: keys.secretName, key: keys.secretKey },
-  ];
+  return keys === undefined
+    ? []
+    : [
+        { name: 'AWS_ACCESS_KEY_ID', secretName: keys.secretName, key: keys.accessKey },
+        { name: 'AWS_SECRET_ACCESS_KEY', secretName: keys.secretName, key: keys.secretKey },
+      ];
 }
 
 /** Checks that the platform supports the cloud identity. Otherwise the pods would have no permissions, and their first checkpoint would fail. */
-function knownTo(path: string, { platform, identityAnnotations: known }: SitePlan, identity: IdentityPlan): IdentityPlan {
+function knownTo(
+  path: string,
+  { platform, identityAnnotations: known }: SitePlan,
+  identity: IdentityPlan,
+): IdentityPlan {
   const strange = Object.keys(identity.annotations ?? {}).find((annotation) => known && !known.includes(annotation));
   if (strange !== undefined) {
     refuse({

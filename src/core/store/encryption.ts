@@ -10,7 +10,7 @@ const NO_KEY = 'no key';
 
 /** Returns a mount for each different CA. It shows no other key of the Secret, which may also contain a private key. */
 export function caMounts(stores: ObjectStoreRequest[]): SecretMountPlan[] {
-  const cas = new Map(stores.flatMap(({ ca }) => ca ? [[`${ca.secretName}/${ca.key}`, ca] as const] : []));
+  const cas = new Map(stores.flatMap(({ ca }) => (ca ? [[`${ca.secretName}/${ca.key}`, ca] as const] : [])));
   return [...cas.values()].map((ca, at) => {
     const name = at === 0 ? CA_VOLUME : `${CA_VOLUME}-${at}`;
     return { name, ...ca, path: `/etc/${name}` };
@@ -40,7 +40,10 @@ export function hadoopKmsSettings(path: string, written: ObjectStoreRequest[]): 
   const settings: Record<string, string> = {};
   for (const { bucket } of written.filter(({ kmsKeyArn }) => kmsKeyArn !== undefined)) {
     settings[`fs.s3a.bucket.${bucket}.encryption.algorithm`] = 'SSE-KMS';
-    settings[`fs.s3a.bucket.${bucket}.encryption.key`] = commonKmsKey(path, written.filter((store) => store.bucket === bucket))!;
+    settings[`fs.s3a.bucket.${bucket}.encryption.key`] = commonKmsKey(
+      path,
+      written.filter((store) => store.bucket === bucket),
+    )!;
   }
   return settings;
 }

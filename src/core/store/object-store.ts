@@ -135,9 +135,29 @@ export class ObjectStore implements IStore, ISource, ISink {
     const path = 'ObjectStore.s3';
     const { bucket, region, roleArn, kmsKeyArn } = options;
     checkBucket(path, 'bucket', bucket);
-    if (region !== undefined) check(path, 'region', region, /^[a-z]{2,}(-[a-z]+)+-[0-9]+$/, 'the name of a region', "'eu-central-1'");
-    if (roleArn !== undefined) check(path, 'roleArn', roleArn, /^arn:aws[a-z-]*:iam::[0-9]{12}:role\/[\w+=,.@/-]+$/, 'the ARN of a role', "'arn:aws:iam::111122223333:role/fraud'");
-    if (kmsKeyArn !== undefined) check(path, 'kmsKeyArn', kmsKeyArn, KMS_KEY, 'the ARN of a KMS key or of its alias', "'arn:aws:kms:eu-central-1:111122223333:key/<key ID>'");
+    if (region !== undefined) {
+      check(path, 'region', region, /^[a-z]{2,}(-[a-z]+)+-[0-9]+$/, 'the name of a region', "'eu-central-1'");
+    }
+    if (roleArn !== undefined) {
+      check(
+        path,
+        'roleArn',
+        roleArn,
+        /^arn:aws[a-z-]*:iam::[0-9]{12}:role\/[\w+=,.@/-]+$/,
+        'the ARN of a role',
+        "'arn:aws:iam::111122223333:role/fraud'",
+      );
+    }
+    if (kmsKeyArn !== undefined) {
+      check(
+        path,
+        'kmsKeyArn',
+        kmsKeyArn,
+        KMS_KEY,
+        'the ARN of a KMS key or of its alias',
+        "'arn:aws:kms:eu-central-1:111122223333:key/<key ID>'",
+      );
+    }
     return new ObjectStore({
       kind: ObjectStoreKind.S3,
       bucket,
@@ -153,16 +173,28 @@ export class ObjectStore implements IStore, ISource, ISink {
     const path = 'ObjectStore.s3Compatible';
     const { bucket, endpoint, region, secretName, accessKey = 'access-key', secretKey = 'secret-key' } = options;
     checkBucket(path, 'bucket', bucket);
-    check(path, 'endpoint', endpoint, /^https?:\/\/[A-Za-z0-9.-]+(:[0-9]+)?$/, 'a URL with http:// or https://, without a path', "'https://minio.storage.svc:9000'");
-    if (region !== undefined) check(path, 'region', region, /^[a-zA-Z0-9][\w-]*$/, 'the name of a region', "'us-east-1'");
+    check(
+      path,
+      'endpoint',
+      endpoint,
+      /^https?:\/\/[A-Za-z0-9.-]+(:[0-9]+)?$/,
+      'a URL with http:// or https://, without a path',
+      "'https://minio.storage.svc:9000'",
+    );
+    if (region !== undefined) {
+      check(path, 'region', region, /^[a-zA-Z0-9][\w-]*$/, 'the name of a region', "'us-east-1'");
+    }
     check(path, 'secretName', secretName, SECRET_NAME, 'the name of a Secret', "'minio-keys'");
-    for (const [what, key] of [['accessKey', accessKey], ['secretKey', secretKey]]) {
+    for (const [what, key] of [
+      ['accessKey', accessKey],
+      ['secretKey', secretKey],
+    ]) {
       check(path, what, key, SECRET_KEY, 'a key of a Secret', "'access-key'");
     }
     const keys = { secretName, accessKey, secretKey };
-    const where = { bucket, path: prefix(path, options.path), endpoint, ...region === undefined ? {} : { region } };
+    const where = { bucket, path: prefix(path, options.path), endpoint, ...(region === undefined ? {} : { region }) };
     const ca = caOf(path, options);
-    return new ObjectStore({ kind: ObjectStoreKind.S3, ...where, keys, ...ca && { ca } });
+    return new ObjectStore({ kind: ObjectStoreKind.S3, ...where, keys, ...(ca && { ca }) });
   }
 
   /** Azure Data Lake Storage Gen2. @throws if an option is not valid */
@@ -170,16 +202,40 @@ export class ObjectStore implements IStore, ISource, ISink {
     const path = 'ObjectStore.abfs';
     const { account, container, clientId, endpointSuffix = 'core.windows.net' } = options;
     check(path, 'account', account, /^[a-z0-9]{3,24}$/, '3 to 24 lower-case letters and digits', "'shopstate'");
-    check(path, 'endpointSuffix', endpointSuffix, /^[a-z0-9-]+(\.[a-z0-9-]+)+$/, 'a domain', "'core.usgovcloudapi.net'");
-    check(path, 'container', container, /^(?!.*--)[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$/, '3 to 63 lower-case letters, digits and single hyphens', "'flink'");
-    check(path, 'clientId', clientId, /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i, 'the client ID of a managed identity', "'00000000-0000-0000-0000-000000000000'");
+    check(
+      path,
+      'endpointSuffix',
+      endpointSuffix,
+      /^[a-z0-9-]+(\.[a-z0-9-]+)+$/,
+      'a domain',
+      "'core.usgovcloudapi.net'",
+    );
+    check(
+      path,
+      'container',
+      container,
+      /^(?!.*--)[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$/,
+      '3 to 63 lower-case letters, digits and single hyphens',
+      "'flink'",
+    );
+    check(
+      path,
+      'clientId',
+      clientId,
+      /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i,
+      'the client ID of a managed identity',
+      "'00000000-0000-0000-0000-000000000000'",
+    );
     return new ObjectStore({
       kind: ObjectStoreKind.ABFS,
       bucket: container,
       account,
       host: `${account}.dfs.${endpointSuffix}`,
       path: prefix(path, options.path),
-      identity: { annotations: { 'azure.workload.identity/client-id': clientId }, podLabels: { 'azure.workload.identity/use': 'true' } },
+      identity: {
+        annotations: { 'azure.workload.identity/client-id': clientId },
+        podLabels: { 'azure.workload.identity/use': 'true' },
+      },
     });
   }
 
@@ -187,13 +243,31 @@ export class ObjectStore implements IStore, ISource, ISink {
   public static gcs(options: GcsOptions): ObjectStore {
     const path = 'ObjectStore.gcs';
     const { bucket, serviceAccount } = options;
-    check(path, 'bucket', bucket, /^[a-z0-9][a-z0-9._-]{1,220}[a-z0-9]$/, 'lower-case letters, digits, dots, hyphens and underscores', "'shop-data'");
-    if (serviceAccount !== undefined) check(path, 'serviceAccount', serviceAccount, /^[a-z0-9-]+@[a-z0-9.-]+\.gserviceaccount\.com$/, 'the address of an IAM service account', "'fraud@project.iam.gserviceaccount.com'");
+    check(
+      path,
+      'bucket',
+      bucket,
+      /^[a-z0-9][a-z0-9._-]{1,220}[a-z0-9]$/,
+      'lower-case letters, digits, dots, hyphens and underscores',
+      "'shop-data'",
+    );
+    if (serviceAccount !== undefined) {
+      check(
+        path,
+        'serviceAccount',
+        serviceAccount,
+        /^[a-z0-9-]+@[a-z0-9.-]+\.gserviceaccount\.com$/,
+        'the address of an IAM service account',
+        "'fraud@project.iam.gserviceaccount.com'",
+      );
+    }
     return new ObjectStore({
       kind: ObjectStoreKind.GCS,
       bucket,
       path: prefix(path, options.path),
-      ...(serviceAccount === undefined ? {} : { identity: { annotations: { 'iam.gke.io/gcp-service-account': serviceAccount } } }),
+      ...(serviceAccount === undefined
+        ? {}
+        : { identity: { annotations: { 'iam.gke.io/gcp-service-account': serviceAccount } } }),
     });
   }
 
@@ -232,25 +306,53 @@ function check(path: string, what: string, got: string, pattern: RegExp, expecte
 
 function caOf(path: string, { endpoint, caSecretName, caKey }: S3CompatibleOptions): StoreCaRequest | undefined {
   if (caSecretName === undefined) {
-    if (caKey !== undefined) refuse({ path, what: 'caKey', problem: 'it is a key of the Secret caSecretName, which is missing', change: "write caSecretName: 'minio-ca', or remove caKey" });
+    if (caKey !== undefined) {
+      refuse({
+        path,
+        what: 'caKey',
+        problem: 'it is a key of the Secret caSecretName, which is missing',
+        change: "write caSecretName: 'minio-ca', or remove caKey",
+      });
+    }
     return undefined;
   }
   const ca = { secretName: caSecretName, key: caKey ?? 'ca.crt' };
   check(path, 'caSecretName', ca.secretName, SECRET_NAME, 'the name of a Secret', "'minio-ca'");
   check(path, 'caKey', ca.key, SECRET_KEY, 'a key of a Secret', "'ca.crt'");
   if (endpoint.startsWith('http://')) {
-    refuse({ path, what: 'caSecretName', problem: `the endpoint ${endpoint} has no TLS, so no certificate would be verified`, change: 'write the endpoint with https://, or remove caSecretName' });
+    refuse({
+      path,
+      what: 'caSecretName',
+      problem: `the endpoint ${endpoint} has no TLS, so no certificate would be verified`,
+      change: 'write the endpoint with https://, or remove caSecretName',
+    });
   }
   return ca;
 }
 
 /** https://docs.aws.amazon.com/AmazonS3/latest/userguide/bucketnamingrules.html */
 function checkBucket(path: string, what: string, got: string): void {
-  check(path, what, got, /^(?!.*\.\.)[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/, '3 to 63 lower-case letters, digits, dots and hyphens', "'shop-data'");
+  check(
+    path,
+    what,
+    got,
+    /^(?!.*\.\.)[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$/,
+    '3 to 63 lower-case letters, digits, dots and hyphens',
+    "'shop-data'",
+  );
 }
 
 /** Checks a name prefix. It has no slashes at its ends. */
 function prefix(path: string, got = ''): string {
-  if (got !== '') check(path, 'path', got, /^[\w.=-]+(\/[\w.=-]+)*$/, 'names separated by single slashes, without a slash at either end', "'teams/shop/fraud'");
+  if (got !== '') {
+    check(
+      path,
+      'path',
+      got,
+      /^[\w.=-]+(\/[\w.=-]+)*$/,
+      'names separated by single slashes, without a slash at either end',
+      "'teams/shop/fraud'",
+    );
+  }
   return got;
 }

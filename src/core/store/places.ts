@@ -18,7 +18,12 @@ export function dataPath(claim: string): string {
 }
 
 /** Returns a place. `madeClaim`: the name of the claim if the library creates it. */
-export function placeOf(store: StoreRequest, madeClaim: string, mount: (claim: string) => string, readOnly = false): Place {
+export function placeOf(
+  store: StoreRequest,
+  madeClaim: string,
+  mount: (claim: string) => string,
+  readOnly = false,
+): Place {
   const claim = store.volume?.claimName ?? madeClaim;
   return { store, claim, mount: mount(claim), readOnly };
 }
@@ -28,7 +33,12 @@ export function mountsOf(places: Place[]): SharedVolumePlan[] {
   const mounted = places.filter(({ store }) => store.volume);
   return [...new Set(mounted.map(({ mount }) => mount))].map((path, at) => {
     const uses = mounted.filter(({ mount }) => mount === path);
-    return { name: `shared-${at}`, claim: uses[0].claim, path, ...uses.every(({ readOnly }) => readOnly) ? { readOnly: true } : {} };
+    return {
+      name: `shared-${at}`,
+      claim: uses[0].claim,
+      path,
+      ...(uses.every(({ readOnly }) => readOnly) ? { readOnly: true } : {}),
+    };
   });
 }
 
@@ -36,11 +46,19 @@ export function mountsOf(places: Place[]): SharedVolumePlan[] {
 export function claimsOf(path: string, places: Place[]): ClaimPlan[] {
   const claims = new Map<string, ClaimPlan>();
   const created = new Map<string, unknown>();
-  for (const { store: { volume }, claim: name } of places) {
+  for (const {
+    store: { volume },
+    claim: name,
+  } of places) {
     if (!volume) continue;
     const { claimName, ...claim } = volume;
     if (claimName === undefined && (created.get(name) ?? volume) !== volume) {
-      refuse({ path, what: 'writes', problem: `two new volumes would both be the claim ${name}`, change: 'create only one of them, or use SharedVolume.existing()' });
+      refuse({
+        path,
+        what: 'writes',
+        problem: `two new volumes would both be the claim ${name}`,
+        change: 'create only one of them, or use SharedVolume.existing()',
+      });
     }
     if (claimName === undefined) created.set(name, volume);
     if (claimName === undefined || !claims.has(name)) claims.set(name, { name, ...claim });

@@ -53,10 +53,20 @@ export class SharedVolume implements IStore, ISource, ISink {
     const { storageClass } = options;
     const bytes = required(path, 'size', size, 'toKibibytes', 'Size.gibibytes(100)').toKibibytes() * 1024;
     if (!(bytes >= 1024 * 1024)) {
-      refuse({ path, what: 'size', got: `${bytes} bytes`, expected: '1 MiB or more', change: 'write Size.gibibytes(100)' });
+      refuse({
+        path,
+        what: 'size',
+        got: `${bytes} bytes`,
+        expected: '1 MiB or more',
+        change: 'write Size.gibibytes(100)',
+      });
     }
     if (storageClass !== undefined) checkName(path, 'storageClass', storageClass, "'azurefile-csi-premium'");
-    return new SharedVolume({ access: accessOf(path, options.access), bytes, ...(storageClass === undefined ? {} : { storageClass }) });
+    return new SharedVolume({
+      access: accessOf(path, options.access),
+      bytes,
+      ...(storageClass === undefined ? {} : { storageClass }),
+    });
   }
 
   private constructor(private readonly volume: SharedVolumeRequest) {}
@@ -84,12 +94,24 @@ export class SharedVolume implements IStore, ISource, ISink {
 
 function checkName(path: string, what: string, name: string, example: string): void {
   if (typeof name === 'string' && /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/.test(name) && name.length <= 253) return;
-  refuse({ path, what, got: shown(name), expected: 'lower-case letters, digits, dots and hyphens', change: `write ${example}` });
+  refuse({
+    path,
+    what,
+    got: shown(name),
+    expected: 'lower-case letters, digits, dots and hyphens',
+    change: `write ${example}`,
+  });
 }
 
 function accessOf(path: string, access: ClaimAccess = ClaimAccess.MANY_NODES): ClaimAccess {
   if (!Object.values(ClaimAccess).includes(access)) {
-    refuse({ path, what: 'access', got: shown(access), expected: 'ClaimAccess.ONE_NODE, MANY_NODES or MANY_READERS', change: 'use one of them' });
+    refuse({
+      path,
+      what: 'access',
+      got: shown(access),
+      expected: 'ClaimAccess.ONE_NODE, MANY_NODES or MANY_READERS',
+      change: 'use one of them',
+    });
   }
   return access;
 }

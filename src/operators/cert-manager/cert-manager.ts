@@ -24,7 +24,9 @@ export class CertManager extends Construct implements IInstalledOperator {
    * @throws if the version is not supported
    */
   public static existing(options: ExistingOperatorOptions): IInstalledOperator {
-    return new ExistingOperator(existing('CertManager.existing', CERT_MANAGER, options.version, options.namespaceName ?? 'cert-manager', 'all'));
+    return new ExistingOperator(
+      existing('CertManager.existing', CERT_MANAGER, options.version, options.namespaceName ?? 'cert-manager', 'all'),
+    );
   }
 
   public readonly operatorName = CERT_MANAGER.name;

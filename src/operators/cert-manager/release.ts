@@ -8,11 +8,13 @@ import { CatalogueEntry } from '../vendor/entry';
 export const CERT_MANAGER: CatalogueEntry = {
   name: 'cert-manager',
   construct: 'CertManager',
-  sources: [{
-    since: '1.20.0',
-    manifests: 'https://github.com/cert-manager/cert-manager/releases/download/v{version}/cert-manager.yaml',
-    leastKubernetesMinor: 22,
-  }],
+  sources: [
+    {
+      since: '1.20.0',
+      manifests: 'https://github.com/cert-manager/cert-manager/releases/download/v{version}/cert-manager.yaml',
+      leastKubernetesMinor: 22,
+    },
+  ],
   chart: {
     repository: 'oci://quay.io/jetstack/charts',
     name: 'cert-manager',
@@ -20,15 +22,21 @@ export const CERT_MANAGER: CatalogueEntry = {
     resources: ['resources', 'webhook.resources', 'cainjector.resources', 'startupapicheck.resources'],
   },
   definitions: [
-    'certificaterequests.cert-manager.io', 'certificates.cert-manager.io', 'challenges.acme.cert-manager.io', 'clusterissuers.cert-manager.io',
-    'issuers.cert-manager.io', 'orders.acme.cert-manager.io',
+    'certificaterequests.cert-manager.io',
+    'certificates.cert-manager.io',
+    'challenges.acme.cert-manager.io',
+    'clusterissuers.cert-manager.io',
+    'issuers.cert-manager.io',
+    'orders.acme.cert-manager.io',
   ],
   writtenAs: { 'certificates.cert-manager.io': 'v1', 'issuers.cert-manager.io': 'v1' },
   // by default the leader is elected in kube-system, to which managed clusters may deny access
   namespaces: ['cert-manager', 'kube-system'],
   namespaceArguments: ['--leader-election-namespace'],
   versionedImages: [
-    'quay.io/jetstack/cert-manager-acmesolver', 'quay.io/jetstack/cert-manager-cainjector', 'quay.io/jetstack/cert-manager-controller',
+    'quay.io/jetstack/cert-manager-acmesolver',
+    'quay.io/jetstack/cert-manager-cainjector',
+    'quay.io/jetstack/cert-manager-controller',
     'quay.io/jetstack/cert-manager-webhook',
   ],
   tagPrefix: 'v',
@@ -41,7 +49,12 @@ export const CERT_MANAGER: CatalogueEntry = {
   // also 9403 and 6080, which the kubelet uses for probes
   ports: [
     { number: 10250, from: 'API server', to: 'cert-manager-webhook', deployments: ['cert-manager-webhook'] },
-    { number: 9402, from: 'monitoring', to: 'all three: metrics', deployments: ['cert-manager', 'cert-manager-cainjector', 'cert-manager-webhook'] },
+    {
+      number: 9402,
+      from: 'monitoring',
+      to: 'all three: metrics',
+      deployments: ['cert-manager', 'cert-manager-cainjector', 'cert-manager-webhook'],
+    },
   ],
   deleting: [
     'a CRD: every Certificate and Issuer is deleted; Secrets stay unless cert-manager runs with --enable-certificate-owner-ref',

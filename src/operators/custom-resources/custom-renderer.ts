@@ -6,7 +6,9 @@ import { Renderer } from '../../render/renderer';
 
 /** Returns the renderer for training jobs on a version of an operator. */
 export function customRenderer(
-  { operatorName, version }: IInstalledOperator, render: (path: string, plan: WorkloadPlan, name: string) => Manifest[], startsTogether = false,
+  { operatorName, version }: IInstalledOperator,
+  render: (path: string, plan: WorkloadPlan, name: string) => Manifest[],
+  startsTogether = false,
 ): Renderer {
   const name = `${operatorName} ${version}`;
   return {

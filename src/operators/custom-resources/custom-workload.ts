@@ -39,13 +39,26 @@ export class CustomWorkload implements Rendering {
   private readonly objects: PlannedObject[];
   private readonly principalsInOrder: (() => PrincipalPlan)[] = [];
 
-  constructor(scope: Construct, private readonly plan: WorkloadPlan, private readonly operating: Operating, manifests: Manifest[]) {
+  constructor(
+    scope: Construct,
+    private readonly plan: WorkloadPlan,
+    private readonly operating: Operating,
+    manifests: Manifest[],
+  ) {
     this.path = scope.node.path;
     this.rendered = new RenderedObjects(scope, plan.namespaceName);
-    const { pods = plan.components.map((component) => componentConnections(plan, component)), egress = (policy) => policy } = operating;
+    const {
+      pods = plan.components.map((component) => componentConnections(plan, component)),
+      egress = (policy) => policy,
+    } = operating;
     for (const policy of pods.flatMap((group) => egressPolicy(plan, () => group))) this.rendered.add(egress(policy));
     // there is no ConfigMap of the members that could contain the scripts of Jobs
-    this.jobs = new TaskJobs(this.path, { ...plan, commonFiles: undefined }, this.rendered, pods.map(({ labels }) => labels));
+    this.jobs = new TaskJobs(
+      this.path,
+      { ...plan, commonFiles: undefined },
+      this.rendered,
+      pods.map(({ labels }) => labels),
+    );
     this.objects = manifests.map((manifest) => this.rendered.add(withImages(plan.site.images, manifest)));
     for (const task of plan.tasks) this.addTask(task.name, () => task);
   }
@@ -111,18 +124,24 @@ export class CustomWorkload implements Rendering {
 
 /** Renders a job or a processor, whose custom resources depend only on its plan. */
 export function customJob(
-  scope: Construct, plan: WorkloadPlan, operatorName: string, objects: (plan: WorkloadPlan) => Manifest[], pods?: Connecting[],
+  scope: Construct,
+  plan: WorkloadPlan,
+  operatorName: string,
+  objects: (plan: WorkloadPlan) => Manifest[],
+  pods?: Connecting[],
 ): CustomWorkload {
   return new CustomWorkload(scope, plan, { name: operatorName, duties: [], objects, pods }, objects(plan));
 }
 
 /** The rules don't read custom resources, so a patch below `spec` that adds more than labels and annotations counts as a contradiction of the guarantees. */
 function withPatches(plan: WorkloadPlan, patched: PlannedObject[]): WorkloadPlan {
-  const changed = patched.filter((object) => !addsOnlyMetadata(object.apiGroup, object.rendered().spec, object.toJson().spec));
+  const changed = patched.filter(
+    (object) => !addsOnlyMetadata(object.apiGroup, object.rendered().spec, object.toJson().spec),
+  );
   const conflicts = changed.map(({ kind, name }) => ({
     setting: `${kind} ${name}`,
     got: 'a patch',
-    expected: 'the rendered value, because the rules can\'t check others',
+    expected: "the rendered value, because the rules can't check others",
     guarantee: 'the guarantees',
   }));
   return { ...plan, conflicts: [...plan.conflicts, ...conflicts] };

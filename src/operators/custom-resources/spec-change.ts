@@ -6,10 +6,13 @@ import { at, same } from '../../core/manifests/value';
 export class SpecChange {
   /** Returns the function `consequences` of a kind whose added objects have no effects to report. */
   public static consequences(of: (change: SpecChange) => Consequence[]): KnownKind['consequences'] {
-    return (before, after) => before ? of(new SpecChange(before, after)) : [];
+    return (before, after) => (before ? of(new SpecChange(before, after)) : []);
   }
 
-  constructor(public readonly before: KubeObject, public readonly after: KubeObject) {}
+  constructor(
+    public readonly before: KubeObject,
+    public readonly after: KubeObject,
+  ) {}
 
   /** Returns the previous and the new value of a field. */
   public values<T>(field: string): [T | undefined, T | undefined] {
@@ -22,7 +25,10 @@ export class SpecChange {
 
   /** Returns the effect for each of the fields that changed. */
   public has(effect: Effect, fields: string | readonly string[], todo: string): Consequence[] {
-    return [fields].flat().filter((field) => this.differs(field)).map((field) => ({ effect, path: pathOf(field), todo }));
+    return [fields]
+      .flat()
+      .filter((field) => this.differs(field))
+      .map((field) => ({ effect, path: pathOf(field), todo }));
   }
 }
 

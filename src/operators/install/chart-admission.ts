@@ -7,10 +7,17 @@ import { ChartSource } from '../vendor/entry';
 /* The values with which the pods of a chart meet the demands of a platform. */
 
 /** Returns the values with the platform's limits for each container of the chart. */
-export function withChartLimits(site: SitePlan, { resources = [], limitedResources = [] }: ChartSource, values: Fields): Fields {
+export function withChartLimits(
+  site: SitePlan,
+  { resources = [], limitedResources = [] }: ChartSource,
+  values: Fields,
+): Fields {
   if (!site.admission?.limits) return values;
   const least = JSON.stringify(values).includes('"podAntiAffinity"') ? site.admission.leastApartCpuMillis : undefined;
-  const withBoth = resources.reduce((all, path) => changedAt(all, path, (own) => limited(site, requestingAtLeast(own, least))), values);
+  const withBoth = resources.reduce(
+    (all, path) => changedAt(all, path, (own) => limited(site, requestingAtLeast(own, least))),
+    values,
+  );
   return limitedResources.reduce((all, path) => changedAt(all, path, (own) => withDiskLimit(site, own)), withBoth);
 }
 
@@ -33,5 +40,8 @@ function requestingAtLeast(resources: Fields | undefined, millis: number | undef
 
 function changedAt(values: Fields, path: string, change: (value: Fields | undefined) => unknown): Fields {
   const [key, ...rest] = path.split('.');
-  return { ...values, [key]: rest.length === 0 ? change(values[key]) : changedAt(mapOf(values[key]), rest.join('.'), change) };
+  return {
+    ...values,
+    [key]: rest.length === 0 ? change(values[key]) : changedAt(mapOf(values[key]), rest.join('.'), change),
+  };
 }

@@ -5,7 +5,13 @@ import { CatalogueEntry } from '../vendor/entry';
 import { Watched } from '../vendor/watched';
 
 /** The validated description of an operator that is installed elsewhere. */
-export function existing(path: string, entry: CatalogueEntry, version: string, namespaceName: string, watched: Watched): InCharge {
+export function existing(
+  path: string,
+  entry: CatalogueEntry,
+  version: string,
+  namespaceName: string,
+  watched: Watched,
+): InCharge {
   const known = checkedVersion(path, entry, version, true);
   unproven(path, entry, known);
   return { entry, version: known, namespaceName: checkedNamespace(path, 'namespaceName', namespaceName), watched };

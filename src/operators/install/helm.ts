@@ -24,10 +24,21 @@ const OCI = 'oci://';
 /** Returns the pod settings as chart values. Empty values are omitted, because they would override the chart's defaults. */
 export function podValues(path: string, pods: PodPlan | undefined): Record<string, any> {
   if (pods?.sidecars?.length) {
-    refuse({ path, what: 'pods.sidecars', got: `${pods.sidecars.length}`, expected: 'none, because the chart does not support additional containers', change: 'remove them, or use OperatorInstall.vendored()' });
+    refuse({
+      path,
+      what: 'pods.sidecars',
+      got: `${pods.sidecars.length}`,
+      expected: 'none, because the chart does not support additional containers',
+      change: 'remove them, or use OperatorInstall.vendored()',
+    });
   }
   if (pods?.mounts?.length) {
-    refuse({ path, what: 'pods.mounts', problem: 'the library has no values for the volumes of the chart', change: 'remove them, or use OperatorInstall.vendored()' });
+    refuse({
+      path,
+      what: 'pods.mounts',
+      problem: 'the library has no values for the volumes of the chart',
+      change: 'remove them, or use OperatorInstall.vendored()',
+    });
   }
   const { imagePullSecrets: _, ...values } = specAdditions(pods);
   return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined));
@@ -40,11 +51,21 @@ export function pullSecrets(pods: PodPlan | undefined): Record<string, any> {
 }
 
 /** Rejects pod settings that the chart does not support. `names`: properties of `PodPlan`; `environment` includes `secretVariables`. */
-export function notInChart(path: string, pods: PodPlan | undefined, ...names: ('annotations' | 'environment' | 'labels' | 'priorityClass')[]): void {
-  const unsupported = [...names, ...names.includes('environment') ? ['secretVariables'] as const : []];
+export function notInChart(
+  path: string,
+  pods: PodPlan | undefined,
+  ...names: ('annotations' | 'environment' | 'labels' | 'priorityClass')[]
+): void {
+  const unsupported = [...names, ...(names.includes('environment') ? (['secretVariables'] as const) : [])];
   const asked = unsupported.find((name) => Object.keys(pods?.[name] ?? {}).length > 0);
   if (asked === undefined) return;
-  refuse({ path, what: `pods.${asked}`, got: JSON.stringify(pods![asked]), expected: 'none, because the chart does not support it', change: 'remove it' });
+  refuse({
+    path,
+    what: `pods.${asked}`,
+    got: JSON.stringify(pods![asked]),
+    expected: 'none, because the chart does not support it',
+    change: 'remove it',
+  });
 }
 
 /** Replaces the registry of a chart's image. The path stays the same. */
@@ -54,14 +75,22 @@ export function moved(imageRegistry: string | undefined, image: string): Record<
 
 /** Returns environment variables, sorted by name, and then those from Secrets. */
 export function variables(pods: PodPlan | undefined): Record<string, any>[] {
-  const plain = Object.entries(pods?.environment ?? {}).sort(([a], [b]) => a < b ? -1 : 1).map(([name, value]) => ({ name, value }));
+  const plain = Object.entries(pods?.environment ?? {})
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([name, value]) => ({ name, value }));
   return [...plain, ...addedSecretVariables(pods)];
 }
 
 /** Returns the same rule as `apart`, for charts that support affinities but no topology spread constraints. */
-export function apartByAffinity(matchLabels: Record<string, string>, { hostLabel, zoneLabel, zones }: SitePlan): Record<string, any> {
-  const domains = [hostLabel, ...zones.length > 1 ? [zoneLabel] : []];
-  const terms = domains.map((topologyKey) => ({ podAffinityTerm: { labelSelector: { matchLabels }, topologyKey }, weight: 100 }));
+export function apartByAffinity(
+  matchLabels: Record<string, string>,
+  { hostLabel, zoneLabel, zones }: SitePlan,
+): Record<string, any> {
+  const domains = [hostLabel, ...(zones.length > 1 ? [zoneLabel] : [])];
+  const terms = domains.map((topologyKey) => ({
+    podAffinityTerm: { labelSelector: { matchLabels }, topologyKey },
+    weight: 100,
+  }));
   return { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: terms } };
 }
 
@@ -76,17 +105,33 @@ export function unlessEmpty(key: string, value: Record<string, any> | any[] | un
  * https://argo-cd.readthedocs.io/en/stable/user-guide/oci/, https://argo-cd.readthedocs.io/en/stable/user-guide/helm/
  */
 export function argoApplication(
-  { chart, version, name, namespaceName, values, removed = [] }: HelmInstallation, argo: { readonly namespaceName: string; readonly project: string },
+  { chart, version, name, namespaceName, values, removed = [] }: HelmInstallation,
+  argo: { readonly namespaceName: string; readonly project: string },
 ): ApiObjectProps {
   const repository = repositoryOf(chart, version);
-  const source = repository.startsWith(OCI) ? { repoURL: `${repository}/${chart.name}`, path: '.' } : { repoURL: repository, chart: chart.name };
-  const helm = { ...unlessEmpty('parameters', removed.map((path) => ({ name: path, value: 'null' }))), releaseName: name, valuesObject: values };
-  return application({ name, namespaceName }, argo, { ...source, targetRevision: `${chart.versionPrefix ?? ''}${version}`, helm });
+  const source = repository.startsWith(OCI)
+    ? { repoURL: `${repository}/${chart.name}`, path: '.' }
+    : { repoURL: repository, chart: chart.name };
+  const helm = {
+    ...unlessEmpty(
+      'parameters',
+      removed.map((path) => ({ name: path, value: 'null' })),
+    ),
+    releaseName: name,
+    valuesObject: values,
+  };
+  return application({ name, namespaceName }, argo, {
+    ...source,
+    targetRevision: `${chart.versionPrefix ?? ''}${version}`,
+    helm,
+  });
 }
 
 /** Returns an Application that never deletes its objects. */
 export function application(
-  { name, namespaceName }: Pick<HelmInstallation, 'name' | 'namespaceName'>, argo: { readonly namespaceName: string; readonly project: string }, source: Record<string, any>,
+  { name, namespaceName }: Pick<HelmInstallation, 'name' | 'namespaceName'>,
+  argo: { readonly namespaceName: string; readonly project: string },
+  source: Record<string, any>,
 ): ApiObjectProps {
   return {
     apiVersion: 'argoproj.io/v1alpha1',
@@ -116,35 +161,60 @@ export function fluxRelease(helm: HelmInstallation, everySeconds: number): ApiOb
   const chartVersion = `${chart.versionPrefix ?? ''}${version}`;
   const repository = repositoryOf(chart, version);
   const oci = repository.startsWith(OCI);
-  const source: ApiObjectProps = oci ? {
-    apiVersion: 'source.toolkit.fluxcd.io/v1',
-    kind: 'OCIRepository',
-    metadata,
-    spec: {
-      interval,
-      layerSelector: { mediaType: 'application/vnd.cncf.helm.chart.content.v1.tar+gzip', operation: 'copy' },
-      ref: { tag: chartVersion },
-      url: `${repository}/${chart.name}`,
+  const source: ApiObjectProps = oci
+    ? {
+        apiVersion: 'source.toolkit.fluxcd.io/v1',
+        kind: 'OCIRepository',
+        metadata,
+        spec: {
+          interval,
+          layerSelector: { mediaType: 'application/vnd.cncf.helm.chart.content.v1.tar+gzip', operation: 'copy' },
+          ref: { tag: chartVersion },
+          url: `${repository}/${chart.name}`,
+        },
+      }
+    : {
+        apiVersion: 'source.toolkit.fluxcd.io/v1',
+        kind: 'HelmRepository',
+        metadata,
+        spec: { interval, url: repository },
+      };
+  const removing =
+    removed.length === 0
+      ? []
+      : [
+          {
+            apiVersion: 'v1',
+            kind: 'ConfigMap',
+            metadata: { name: `${name}-removed-values`, namespace: namespaceName },
+            data: { 'values.yaml': `${JSON.stringify(nullValues(removed), undefined, 2)}\n` },
+          },
+        ];
+  return [
+    source,
+    ...removing,
+    {
+      apiVersion: 'helm.toolkit.fluxcd.io/v2',
+      kind: 'HelmRelease',
+      metadata,
+      spec: {
+        ...(oci
+          ? { chartRef: { kind: 'OCIRepository', name } }
+          : {
+              chart: {
+                spec: { chart: chart.name, version: chartVersion, sourceRef: { kind: 'HelmRepository', name } },
+              },
+            }),
+        install: { crds: 'CreateReplace' },
+        interval,
+        releaseName: name,
+        upgrade: { crds: 'CreateReplace' },
+        values,
+        ...unlessEmpty(
+          'valuesFrom',
+          removing.map((map) => ({ kind: map.kind, name: map.metadata.name })),
+        ),
+      },
     },
-  } : { apiVersion: 'source.toolkit.fluxcd.io/v1', kind: 'HelmRepository', metadata, spec: { interval, url: repository } };
-  const removing = removed.length === 0 ? [] : [{
-    apiVersion: 'v1',
-    kind: 'ConfigMap',
-    metadata: { name: `${name}-removed-values`, namespace: namespaceName },
-    data: { 'values.yaml': `${JSON.stringify(nullValues(removed), undefined, 2)}\n` },
-  }];
-  return [source, ...removing, {
-    apiVersion: 'helm.toolkit.fluxcd.io/v2',
-    kind: 'HelmRelease',
-    metadata,
-    spec: {
-      ...oci ? { chartRef: { kind: 'OCIRepository', name } } : { chart: { spec: { chart: chart.name, version: chartVersion, sourceRef: { kind: 'HelmRepository', name } } } },
-      install: { crds: 'CreateReplace' },
-      interval,
-      releaseName: name,
-      upgrade: { crds: 'CreateReplace' },
-      values,
-      ...unlessEmpty('valuesFrom', removing.map((map) => ({ kind: map.kind, name: map.metadata.name }))),
-    },
-  }];
+  ];
 }

@@ -18,7 +18,9 @@ export interface InCharge {
 export function checkedVersion(path: string, entry: CatalogueEntry, version: string, installed = false): string {
   const problem = versionProblem(entry, String(version));
   if (!problem) return version;
-  const change = installed ? fixForInstalled(entry, String(version)) : problem.change.replace('write ', 'write version: ');
+  const change = installed
+    ? fixForInstalled(entry, String(version))
+    : problem.change.replace('write ', 'write version: ');
   return refuse({ path, what: 'version', got: shown(version), expected: problem.expected, change });
 }
 
@@ -28,18 +30,29 @@ function fixForInstalled(entry: CatalogueEntry, version: string): string {
     : `write the three numbers of the installed version, which must be ${oldestVersion(entry)} or later`;
 }
 
-export function checkWatches(path: string, namespaceName: string, { entry, namespaceName: home, watched }: InCharge): void {
+export function checkWatches(
+  path: string,
+  namespaceName: string,
+  { entry, namespaceName: home, watched }: InCharge,
+): void {
   if (watched === 'all' || watched.includes(namespaceName)) return;
   refuse({
     path,
     what: 'operator',
     got: `${entry.construct} in ${home}, which watches ${watched.join(', ')}`,
     expected: `an operator that watches ${namespaceName}, because it ignores objects in other namespaces`,
-    change: `write watches: [${[...watched, namespaceName].sort().map((name) => `'${name}'`).join(', ')}]`,
+    change: `write watches: [${[...watched, namespaceName]
+      .sort()
+      .map((name) => `'${name}'`)
+      .join(', ')}]`,
   });
 }
 
-export function checkKubernetes(path: string, minor: number, { entry, version }: Pick<InCharge, 'entry' | 'version'>): void {
+export function checkKubernetes(
+  path: string,
+  minor: number,
+  { entry, version }: Pick<InCharge, 'entry' | 'version'>,
+): void {
   const least = sourceOf(entry, version)!.leastKubernetesMinor;
   if (minor >= least) return;
   refuse({
@@ -58,8 +71,12 @@ export function namesOf({ watched }: InCharge): string[] | undefined {
 
 /** Returns the annotation for versions that this library's tests don't cover, and prints a warning. */
 export function unproven(path: string, entry: CatalogueEntry, version: string): Record<string, string> {
-  if (entry.proven.some((proven) => minorOf(proven) === minorOf(version) && compareVersions(proven, version) <= 0)) return {};
+  if (entry.proven.some((proven) => minorOf(proven) === minorOf(version) && compareVersions(proven, version) <= 0)) {
+    return {};
+  }
   const text = `${entry.name} ${version}`;
-  warn(`${path}: version: ${text} is not covered by this library's tests. The manifests follow ${entry.proven.join(', ')}. Test it before you use it in production.`);
+  warn(
+    `${path}: version: ${text} is not covered by this library's tests. The manifests follow ${entry.proven.join(', ')}. Test it before you use it in production.`,
+  );
   return { [UNPROVEN_ANNOTATION]: text };
 }

@@ -6,9 +6,17 @@ import { Inherited, withDefaults } from '../../core/platform/defaults';
  * Returns the props with those defaults of the platform that an installation supports. Charts have no values for some of them, which must not
  * prevent their use for all other pods. `render` throws for unsupported props.
  */
-export function withSupportedDefaults<Props extends Inherited>(path: string, site: SitePlan, props: Props, render: (props: Props) => unknown): Props {
+export function withSupportedDefaults<Props extends Inherited>(
+  path: string,
+  site: SitePlan,
+  props: Props,
+  render: (props: Props) => unknown,
+): Props {
   const { pods = {}, imageRegistry } = site;
-  const candidates: [string, Inherited][] = Object.entries(pods).map(([name, value]) => [`pods.${name}`, { pods: { [name]: value } }]);
+  const candidates: [string, Inherited][] = Object.entries(pods).map(([name, value]) => [
+    `pods.${name}`,
+    { pods: { [name]: value } },
+  ]);
   if (imageRegistry !== undefined) candidates.push(['imageRegistry', { imageRegistry }]);
   if (candidates.length > 0) render(props); // the construct's own props are errors
   let supported = props;
@@ -20,7 +28,12 @@ export function withSupportedDefaults<Props extends Inherited>(path: string, sit
     } catch (error) {
       const reason = (error as Error).message.replace(`${path}: `, '').replace(/\. [A-Z].*/, '');
       const change = 'set it in another way, or give this operator a platform without it';
-      warn({ path, what: `${what} of the platform`, problem: `it is not applied to this operator (${reason})`, change });
+      warn({
+        path,
+        what: `${what} of the platform`,
+        problem: `it is not applied to this operator (${reason})`,
+        change,
+      });
     }
   }
   return supported;

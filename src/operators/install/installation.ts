@@ -74,7 +74,11 @@ export class Installation {
 
   /** `certManager`: an existing cert-manager outside of the app, for operators that need one. */
   constructor(
-    scope: Construct, entry: CatalogueEntry, props: InstalledOperatorProps, choose: (asked: Asked) => Choices, certManager?: IInstalledOperator,
+    scope: Construct,
+    entry: CatalogueEntry,
+    props: InstalledOperatorProps,
+    choose: (asked: Asked) => Choices,
+    certManager?: IInstalledOperator,
   ) {
     const { path } = scope.node;
     const version = checkedVersion(path, entry, props.version);
@@ -86,7 +90,14 @@ export class Installation {
     const replicas = replicasOf(path, entry, props.replicas);
     const { vendored, argoCd } = (props.install ?? OperatorInstall.vendored())._way;
     if (vendored && sourceOf(entry, version)!.manifests === undefined) notVendored(path, entry);
-    const choices = choose({ path, namespaceName, site, replicas, byHelm: !vendored, installer: argoCd?.namespaceName ?? 'flux-system' });
+    const choices = choose({
+      path,
+      namespaceName,
+      site,
+      replicas,
+      byHelm: !vendored,
+      installer: argoCd?.namespaceName ?? 'flux-system',
+    });
     this.inCharge = { entry, version, namespaceName, watched: choices.watched };
     claim(scope, this.inCharge);
     if (choices.needsCertManager ?? entry.needsCertManager) needCertManager(scope, this.inCharge, certManager);
@@ -94,21 +105,29 @@ export class Installation {
     if (vendored) {
       const { pods, imageRegistry } = withDefaults(path, site, props);
       checkEnvironment(path, entry, pods);
-      const rendered = renderRelease(entry, readRelease(path, entry, version, vendored.folder), withResolvedTokens(scope, {
-        path,
-        namespaceName,
-        site,
-        imageRegistry,
-        pods,
-        watched: choices.watched,
-        environment: choices.environment,
-        controllers: choices.controllers,
-        collectorNamespace: collectorOf(path, props),
-      }));
+      const rendered = renderRelease(
+        entry,
+        readRelease(path, entry, version, vendored.folder),
+        withResolvedTokens(scope, {
+          path,
+          namespaceName,
+          site,
+          imageRegistry,
+          pods,
+          watched: choices.watched,
+          environment: choices.environment,
+          controllers: choices.controllers,
+          collectorNamespace: collectorOf(path, props),
+        }),
+      );
       const note = unproven(path, entry, version);
-      const elsewhere = vendored.definitionsIn ? new Construct(vendored.definitionsIn, `${scope.node.id}-definitions`) : scope;
+      const elsewhere = vendored.definitionsIn
+        ? new Construct(vendored.definitionsIn, `${scope.node.id}-definitions`)
+        : scope;
       this.definitions = rendered[Part.DEFINITIONS].map((object) => add(elsewhere, object));
-      this.objects = PARTS.filter((part) => part !== Part.DEFINITIONS).flatMap((part) => rendered[part]).map((object) => add(scope, object.kind === 'Deployment' ? marked(object, note) : object));
+      this.objects = PARTS.filter((part) => part !== Part.DEFINITIONS)
+        .flatMap((part) => rendered[part])
+        .map((object) => add(scope, object.kind === 'Deployment' ? marked(object, note) : object));
       if (vendored.definitionsIn) watchNames(elsewhere);
     } else {
       checkNoPolicies(path, props);
@@ -124,7 +143,11 @@ export class Installation {
 
   /** Returns the objects that make a GitOps tool install the operator. */
   private asks(
-    scope: Construct, { chart, kustomization }: CatalogueEntry, site: SitePlan, props: InstalledOperatorProps, choices: Choices,
+    scope: Construct,
+    { chart, kustomization }: CatalogueEntry,
+    site: SitePlan,
+    props: InstalledOperatorProps,
+    choices: Choices,
   ): ApiObjectProps[] {
     const { path, id: name } = scope.node;
     const { namespaceName, version } = this.inCharge;
@@ -132,12 +155,24 @@ export class Installation {
     const { pods, imageRegistry } = props;
     if (chart) {
       const values = withChartLimits(site, chart, choices.values({ pods, imageRegistry }));
-      const helm = { chart, version: choices.chartVersion ?? version, name, namespaceName, values, removed: removedValues(site, chart) };
+      const helm = {
+        chart,
+        version: choices.chartVersion ?? version,
+        name,
+        namespaceName,
+        values,
+        removed: removedValues(site, chart),
+      };
       checkedReleaseName(path, helm.name);
       return argoCd ? [argoApplication(helm, argoCd)] : fluxRelease(helm, flux!.everySeconds);
     }
     checkedNamespace(path, 'id', name);
-    const folder = { source: kustomization!, version, name, patches: patchesOf(path, site, kustomization!, namespaceName, props, choices) };
+    const folder = {
+      source: kustomization!,
+      version,
+      name,
+      patches: patchesOf(path, site, kustomization!, namespaceName, props, choices),
+    };
     return argoCd ? [argoKustomization(folder, argoCd)] : fluxKustomization(folder, flux!.everySeconds);
   }
 
@@ -148,11 +183,23 @@ export class Installation {
 }
 
 /** Returns an object of several installations, for patches. */
-export function objectOf(path: string, installations: Pick<Installation, 'definitions' | 'objects'>[], kind: string, name: string): ApiObject {
+export function objectOf(
+  path: string,
+  installations: Pick<Installation, 'definitions' | 'objects'>[],
+  kind: string,
+  name: string,
+): ApiObject {
   const all = installations.flatMap(({ definitions, objects }) => [...definitions, ...objects]);
-  return all.find((object) => object.kind === kind && object.name === name) ?? refuse({
-    path, what: 'object', got: `${kind} ${name}`, expected: `one of ${all.map((object) => `${object.kind} ${object.name}`).join(', ')}`, change: 'use an existing object',
-  });
+  return (
+    all.find((object) => object.kind === kind && object.name === name) ??
+    refuse({
+      path,
+      what: 'object',
+      got: `${kind} ${name}`,
+      expected: `one of ${all.map((object) => `${object.kind} ${object.name}`).join(', ')}`,
+      change: 'use an existing object',
+    })
+  );
 }
 
 /**
@@ -179,13 +226,24 @@ export function definitionsOf(scope: Construct, entry: CatalogueEntry, version: 
 
 function add(scope: Construct, object: KubeObject | ApiObjectProps): ApiObject {
   const { name, namespace } = object.metadata!;
-  return new PlannedObject(scope, [object.kind, name, ...namespace === undefined ? [] : [namespace]].join('-'), object as ApiObjectProps);
+  return new PlannedObject(
+    scope,
+    [object.kind, name, ...(namespace === undefined ? [] : [namespace])].join('-'),
+    object as ApiObjectProps,
+  );
 }
 
 function namespaceOf(scope: Construct, told: string | undefined): string {
-  const namespaceName = told ?? chartNamespace(Chart.of(scope)) ?? refuse({
-    path: scope.node.path, what: 'namespace', got: 'none', expected: 'the namespace for the operator', change: `write namespaceName: '${scope.node.id}', or give the chart a namespace`,
-  });
+  const namespaceName =
+    told ??
+    chartNamespace(Chart.of(scope)) ??
+    refuse({
+      path: scope.node.path,
+      what: 'namespace',
+      got: 'none',
+      expected: 'the namespace for the operator',
+      change: `write namespaceName: '${scope.node.id}', or give the chart a namespace`,
+    });
   return checkedNamespace(scope.node.path, 'namespaceName', namespaceName);
 }
 
@@ -194,20 +252,39 @@ function replicasOf(path: string, entry: CatalogueEntry, replicas: number | unde
   wholeNumber(path, 'replicas', replicas, 1);
   const alone = entry.controllers.find(({ mayHaveReplicas }) => !mayHaveReplicas);
   if (replicas > 1 && alone) {
-    refuse({ path, what: 'replicas', got: String(replicas), expected: `1, because the pods of ${alone.name} have no leader election and would interfere with each other`, change: 'write replicas: 1' });
+    refuse({
+      path,
+      what: 'replicas',
+      got: String(replicas),
+      expected: `1, because the pods of ${alone.name} have no leader election and would interfere with each other`,
+      change: 'write replicas: 1',
+    });
   }
   return replicas;
 }
 
-function collectorOf(path: string, { networkPolicies = true, collectorNamespace = 'monitoring' }: InstalledOperatorProps): string | undefined {
+function collectorOf(
+  path: string,
+  { networkPolicies = true, collectorNamespace = 'monitoring' }: InstalledOperatorProps,
+): string | undefined {
   return networkPolicies ? checkedNamespace(path, 'collectorNamespace', collectorNamespace) : undefined;
 }
 
 /** The pods of a chart have other selectors, so the library can't create network policies for them. */
 function checkNoPolicies(path: string, { networkPolicies, collectorNamespace }: InstalledOperatorProps): void {
-  const what = networkPolicies ? 'networkPolicies' : collectorNamespace === undefined ? undefined : 'collectorNamespace';
+  const what = networkPolicies
+    ? 'networkPolicies'
+    : collectorNamespace === undefined
+      ? undefined
+      : 'collectorNamespace';
   if (what !== undefined) {
-    refuse({ path, what, got: `${networkPolicies ?? `'${collectorNamespace}'`} with Helm`, expected: 'no value, because the chart defines the network policies', change: `remove ${what}, or vendor the release` });
+    refuse({
+      path,
+      what,
+      got: `${networkPolicies ?? `'${collectorNamespace}'`} with Helm`,
+      expected: 'no value, because the chart defines the network policies',
+      change: `remove ${what}, or vendor the release`,
+    });
   }
 }
 
@@ -215,7 +292,8 @@ function warnOfEgress(path: string): void {
   warn({
     path,
     what: 'egress of the platform',
-    problem: 'an operator that a GitOps tool installs gets no network policies, and can\'t start in a namespace that denies by default',
+    problem:
+      "an operator that a GitOps tool installs gets no network policies, and can't start in a namespace that denies by default",
     change: 'write the policies for its namespace yourself, and write networkPolicies: false',
   });
 }
@@ -232,26 +310,49 @@ function notVendored(path: string, { construct }: CatalogueEntry): never {
 
 /** Rejects environment variables for which there are other props. */
 function checkEnvironment(path: string, entry: CatalogueEntry, pods: PodPlan | undefined): void {
-  const taken = variableNames(pods).find((name) => name === entry.watch?.variable || entry.namespaceVariables?.includes(name));
+  const taken = variableNames(pods).find(
+    (name) => name === entry.watch?.variable || entry.namespaceVariables?.includes(name),
+  );
   if (taken !== undefined) {
-    refuse({ path, what: `pods.environment.${taken}`, got: `'${pods!.environment?.[taken] ?? 'a Secret'}'`, expected: 'no value, because permissions depend on it', change: taken === entry.watch?.variable ? 'write watches' : 'write namespaceName' });
+    refuse({
+      path,
+      what: `pods.environment.${taken}`,
+      got: `'${pods!.environment?.[taken] ?? 'a Secret'}'`,
+      expected: 'no value, because permissions depend on it',
+      change: taken === entry.watch?.variable ? 'write watches' : 'write namespaceName',
+    });
   }
 }
 
 const CERT_MANAGER = 'cert-manager';
 
 /** Without cert-manager, its objects are rejected or the webhook gets no certificate. It may be declared later, so this is checked at synthesis. */
-function needCertManager(scope: Construct, { entry, version, namespaceName }: InCharge, given: IInstalledOperator | undefined): void {
+function needCertManager(
+  scope: Construct,
+  { entry, version, namespaceName }: InCharge,
+  given: IInstalledOperator | undefined,
+): void {
   const { path, root } = scope.node;
-  const change = 'write new CertManager(...), or certManager: CertManager.existing({ version }) if it is installed already';
+  const change =
+    'write new CertManager(...), or certManager: CertManager.existing({ version }) if it is installed already';
   if (given !== undefined && given?.operatorName !== CERT_MANAGER) {
     refuse({ path, what: 'certManager', got: given?.operatorName ?? String(given), expected: CERT_MANAGER, change });
   }
   given?.checkWatches(path, namespaceName);
   if (given) return;
   scope.node.addValidation({
-    validate: () => (installed.get(root) ?? []).some(({ inCharge }) => inCharge.entry.name === CERT_MANAGER) ? []
-      : [message({ path, what: 'certManager', got: 'none in this app', expected: `cert-manager, which issues the certificates of ${entry.name} ${version}`, change })],
+    validate: () =>
+      (installed.get(root) ?? []).some(({ inCharge }) => inCharge.entry.name === CERT_MANAGER)
+        ? []
+        : [
+            message({
+              path,
+              what: 'certManager',
+              got: 'none in this app',
+              expected: `cert-manager, which issues the certificates of ${entry.name} ${version}`,
+              change,
+            }),
+          ],
   });
 }
 
@@ -265,9 +366,19 @@ function claim(scope: Construct, inCharge: InCharge): void {
   for (const other of others.filter((one) => one.inCharge.entry.name === inCharge.entry.name)) {
     const both = overlap(inCharge.watched, other.inCharge.watched);
     if (both !== undefined) {
-      refuse({ path, what: 'operator', got: `a second ${inCharge.entry.construct} that watches ${both}`, expected: `only one, and ${other.path} exists already`, change: 'remove one of them' });
+      refuse({
+        path,
+        what: 'operator',
+        got: `a second ${inCharge.entry.construct} that watches ${both}`,
+        expected: `only one, and ${other.path} exists already`,
+        change: 'remove one of them',
+      });
     }
-    const watches = [inCharge, other.inCharge].flatMap(({ watched }) => watched).sort().map((name) => `'${name}'`).join(', ');
+    const watches = [inCharge, other.inCharge]
+      .flatMap(({ watched }) => watched)
+      .sort()
+      .map((name) => `'${name}'`)
+      .join(', ');
     refuse({
       path,
       what: 'operator',

@@ -24,55 +24,102 @@ interface Patch {
 
 /** Returns the settings as patches of the Deployments. @throws for settings that the project's folder does not support */
 export function patchesOf(
-  path: string, site: SitePlan, source: KustomizationSource, namespaceName: string, { pods, imageRegistry }: InstalledOperatorProps,
+  path: string,
+  site: SitePlan,
+  source: KustomizationSource,
+  namespaceName: string,
+  { pods, imageRegistry }: InstalledOperatorProps,
   { controllers, flags = [] }: { readonly controllers: Record<string, ControllerChoice>; readonly flags?: string[] },
 ): Patch[] {
   if (namespaceName !== source.namespaceName) {
-    refuse({ path, what: 'namespaceName', got: `'${namespaceName}'`, expected: `'${source.namespaceName}', because the project's folder ${source.folder} uses this namespace`, change: `write namespaceName: '${source.namespaceName}'` });
+    refuse({
+      path,
+      what: 'namespaceName',
+      got: `'${namespaceName}'`,
+      expected: `'${source.namespaceName}', because the project's folder ${source.folder} uses this namespace`,
+      change: `write namespaceName: '${source.namespaceName}'`,
+    });
   }
   if (imageRegistry !== undefined) {
-    refuse({ path, what: 'imageRegistry', got: `'${imageRegistry}'`, expected: "none, because the project's folder defines the images", change: 'remove it, and configure a registry mirror on the nodes' });
+    refuse({
+      path,
+      what: 'imageRegistry',
+      got: `'${imageRegistry}'`,
+      expected: "none, because the project's folder defines the images",
+      change: 'remove it, and configure a registry mirror on the nodes',
+    });
   }
   const { imagePullSecrets } = pods ?? {};
   return Object.entries(controllers).flatMap(([name, { replicas, resources: declared }]) => {
     const resources = limited(site, declared);
     const env = variables(pods);
-    const container = { ...flags.length > 0 ? { args: flags } : {}, ...resources ? { resources } : {}, ...env.length > 0 ? { env } : {} };
+    const container = {
+      ...(flags.length > 0 ? { args: flags } : {}),
+      ...(resources ? { resources } : {}),
+      ...(env.length > 0 ? { env } : {}),
+    };
     const spec = {
       ...podValues(path, pods),
-      ...imagePullSecrets?.length ? { imagePullSecrets: imagePullSecrets.map((secret) => ({ name: secret })) } : {},
-      ...Object.keys(container).length > 0 ? { containers: [{ name, ...container }] } : {},
+      ...(imagePullSecrets?.length ? { imagePullSecrets: imagePullSecrets.map((secret) => ({ name: secret })) } : {}),
+      ...(Object.keys(container).length > 0 ? { containers: [{ name, ...container }] } : {}),
     };
     const metadata = { ...unlessEmpty('annotations', pods?.annotations), ...unlessEmpty('labels', pods?.labels) };
-    const template = { ...Object.keys(metadata).length > 0 ? { metadata } : {}, ...Object.keys(spec).length > 0 ? { spec } : {} };
-    const changed = { ...replicas === undefined ? {} : { replicas }, ...Object.keys(template).length > 0 ? { template } : {} };
+    const template = {
+      ...(Object.keys(metadata).length > 0 ? { metadata } : {}),
+      ...(Object.keys(spec).length > 0 ? { spec } : {}),
+    };
+    const changed = {
+      ...(replicas === undefined ? {} : { replicas }),
+      ...(Object.keys(template).length > 0 ? { template } : {}),
+    };
     if (Object.keys(changed).length === 0) return [];
-    return [{ target: { kind: 'Deployment', name }, patch: JSON.stringify({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec: changed }) }];
+    return [
+      {
+        target: { kind: 'Deployment', name },
+        patch: JSON.stringify({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec: changed }),
+      },
+    ];
   });
 }
 
 /** https://argo-cd.readthedocs.io/en/stable/user-guide/kustomize/#patches */
 export function argoKustomization(
-  { source, version, name, patches }: KustomizedInstallation, argo: { readonly namespaceName: string; readonly project: string },
+  { source, version, name, patches }: KustomizedInstallation,
+  argo: { readonly namespaceName: string; readonly project: string },
 ): ApiObjectProps {
   return application({ name, namespaceName: source.namespaceName }, argo, {
-    repoURL: source.repository, path: source.folder, targetRevision: `${source.tagPrefix}${version}`, ...patches.length > 0 ? { kustomize: { patches } } : {},
+    repoURL: source.repository,
+    path: source.folder,
+    targetRevision: `${source.tagPrefix}${version}`,
+    ...(patches.length > 0 ? { kustomize: { patches } } : {}),
   });
 }
 
 /** https://fluxcd.io/flux/components/kustomize/kustomizations/ */
-export function fluxKustomization({ source, version, name, patches }: KustomizedInstallation, everySeconds: number): ApiObjectProps[] {
+export function fluxKustomization(
+  { source, version, name, patches }: KustomizedInstallation,
+  everySeconds: number,
+): ApiObjectProps[] {
   const metadata = { name, namespace: source.namespaceName };
   const interval = `${everySeconds}s`;
-  return [{
-    apiVersion: 'source.toolkit.fluxcd.io/v1',
-    kind: 'GitRepository',
-    metadata,
-    spec: { interval, ref: { tag: `${source.tagPrefix}${version}` }, url: source.repository },
-  }, {
-    apiVersion: 'kustomize.toolkit.fluxcd.io/v1',
-    kind: 'Kustomization',
-    metadata,
-    spec: { interval, path: `./${source.folder}`, prune: false, sourceRef: { kind: 'GitRepository', name }, ...patches.length > 0 ? { patches } : {} },
-  }];
+  return [
+    {
+      apiVersion: 'source.toolkit.fluxcd.io/v1',
+      kind: 'GitRepository',
+      metadata,
+      spec: { interval, ref: { tag: `${source.tagPrefix}${version}` }, url: source.repository },
+    },
+    {
+      apiVersion: 'kustomize.toolkit.fluxcd.io/v1',
+      kind: 'Kustomization',
+      metadata,
+      spec: {
+        interval,
+        path: `./${source.folder}`,
+        prune: false,
+        sourceRef: { kind: 'GitRepository', name },
+        ...(patches.length > 0 ? { patches } : {}),
+      },
+    },
+  ];
 }

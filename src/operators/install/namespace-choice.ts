@@ -15,7 +15,8 @@ export function chosenNamespaces(path: string, { watches, watchesAll }: Namespac
       path,
       what: 'watches',
       got: 'none',
-      expected: 'the namespaces with jobs, because no objects can be created in these namespaces while the webhooks are down',
+      expected:
+        'the namespaces with jobs, because no objects can be created in these namespaces while the webhooks are down',
       change: "write watches: ['research'], or watchesAll: true",
     });
   }
@@ -24,7 +25,9 @@ export function chosenNamespaces(path: string, { watches, watchesAll }: Namespac
 
 /** Returns the terms of a namespace selector. The operator's own namespace and those of the control plane are always excluded. */
 export function namespaceTerms(watched: Watched, ...never: string[]): Record<string, any>[] {
-  return [watched === 'all'
-    ? { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: ['kube-system', ...never].sort() }
-    : { key: 'kubernetes.io/metadata.name', operator: 'In', values: watched }];
+  return [
+    watched === 'all'
+      ? { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: ['kube-system', ...never].sort() }
+      : { key: 'kubernetes.io/metadata.name', operator: 'In', values: watched },
+  ];
 }

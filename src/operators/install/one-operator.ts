@@ -27,30 +27,39 @@ export function isRunBy(scope: Construct, operator: IInstalledOperator, namespac
   add(scope, { path, operator, namespaceName });
   scope.node.addValidation({
     validate: () => {
-      const other = charges.get(root)!.find((one) => one.path !== path && sees(one, namespaceName) && isAnother(one.operator, operator));
-      return other ? [message({
-        path,
-        what: 'operator',
-        got: `${shown(operator)}, and ${other.path} has ${shown(other.operator)}, which also watches ${namespaceName}`,
-        expected: 'only one for each namespace, because two would revert each other\'s changes',
-        change: 'give both the same operator, or change the namespaces that one of them watches',
-      }).replace(`${path}: `, '')] : [];
+      const other = charges
+        .get(root)!
+        .find((one) => one.path !== path && sees(one, namespaceName) && isAnother(one.operator, operator));
+      return other
+        ? [
+            message({
+              path,
+              what: 'operator',
+              got: `${shown(operator)}, and ${other.path} has ${shown(other.operator)}, which also watches ${namespaceName}`,
+              expected: "only one for each namespace, because two would revert each other's changes",
+              change: 'give both the same operator, or change the namespaces that one of them watches',
+            }).replace(`${path}: `, ''),
+          ]
+        : [];
     },
   });
 }
 
 function add(scope: Construct, charge: Charge): void {
   const { root } = scope.node;
-  charges.set(root, [...charges.get(root) ?? [], charge]);
+  charges.set(root, [...(charges.get(root) ?? []), charge]);
 }
 
 function sees({ operator, namespaceName }: Charge, where: string): boolean {
-  return namespaceName === undefined ? operator.watchedNamespaces?.includes(where) ?? true : namespaceName === where;
+  return namespaceName === undefined ? (operator.watchedNamespaces?.includes(where) ?? true) : namespaceName === where;
 }
 
 /** An operator that is declared as existing may be the one that the app installs. */
 function isAnother(one: IInstalledOperator, other: IInstalledOperator): boolean {
-  return one.operatorName === other.operatorName && (one.version !== other.version || one.namespaceName !== other.namespaceName);
+  return (
+    one.operatorName === other.operatorName &&
+    (one.version !== other.version || one.namespaceName !== other.namespaceName)
+  );
 }
 
 function shown({ operatorName, version, namespaceName }: IInstalledOperator): string {

@@ -63,7 +63,15 @@ export class OperatorInstall {
    */
   public static vendored(options: VendoredInstallOptions = {}): OperatorInstall {
     const { folder = VENDOR_FOLDER, definitionsIn } = options;
-    if (folder === '') refuse({ path: 'OperatorInstall.vendored', what: 'folder', got: 'an empty string', expected: 'a folder of the repository', change: "write folder: 'vendor'" });
+    if (folder === '') {
+      refuse({
+        path: 'OperatorInstall.vendored',
+        what: 'folder',
+        got: 'an empty string',
+        expected: 'a folder of the repository',
+        change: "write folder: 'vendor'",
+      });
+    }
     return new OperatorInstall({ vendored: { folder, definitionsIn } });
   }
 
@@ -78,7 +86,13 @@ export class OperatorInstall {
     const { namespaceName = 'argocd', project = 'default' } = options;
     checkedNamespace(path, 'namespaceName', namespaceName);
     if (typeof project !== 'string' || !/^\S+$/.test(project)) {
-      refuse({ path, what: 'project', got: `'${project}'`, expected: 'the name of an Argo CD project', change: "write project: 'default', or remove it" });
+      refuse({
+        path,
+        what: 'project',
+        got: `'${project}'`,
+        expected: 'the name of an Argo CD project',
+        change: "write project: 'default', or remove it",
+      });
     }
     return new OperatorInstall({ argoCd: { namespaceName, project } });
   }
@@ -92,7 +106,13 @@ export class OperatorInstall {
   public static flux(options: FluxInstallOptions = {}): OperatorInstall {
     const everySeconds = (options.every ?? Duration.minutes(10)).toSeconds({ integral: false });
     if (!Number.isInteger(everySeconds) || everySeconds < 60) {
-      refuse({ path: 'OperatorInstall.flux', what: 'every', got: `${everySeconds} seconds`, expected: 'a whole number of seconds, at least 60', change: 'write every: Duration.minutes(10)' });
+      refuse({
+        path: 'OperatorInstall.flux',
+        what: 'every',
+        got: `${everySeconds} seconds`,
+        expected: 'a whole number of seconds, at least 60',
+        change: 'write every: Duration.minutes(10)',
+      });
     }
     return new OperatorInstall({ flux: { everySeconds } });
   }

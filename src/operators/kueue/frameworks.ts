@@ -14,7 +14,8 @@ export interface Integration {
   readonly note?: string;
 }
 
-const LEAVING = 'deprecated since 0.19, and to be removed, tentatively in 0.20: https://github.com/kubernetes-sigs/kueue/blob/v0.19.2/site/content/en/docs/tasks/run/kubeflow/_index.md';
+const LEAVING =
+  'deprecated since 0.19, and to be removed, tentatively in 0.20: https://github.com/kubernetes-sigs/kueue/blob/v0.19.2/site/content/en/docs/tasks/run/kubeflow/_index.md';
 
 /**
  * The kinds of work that this library renders. By default Kueue enables all that have no gate, but those of the training-operator only before 0.19.
@@ -31,20 +32,39 @@ export const INTEGRATIONS: Integration[] = [
 
 /** Returns the kinds that a version of Kueue enables by default. */
 export function onByItself(version: string): string[] {
-  return INTEGRATIONS.filter(({ gate, onUntil }) => gate === undefined && (onUntil === undefined || compareVersions(version, onUntil) < 0))
-    .map(({ name }) => name);
+  return INTEGRATIONS.filter(
+    ({ gate, onUntil }) => gate === undefined && (onUntil === undefined || compareVersions(version, onUntil) < 0),
+  ).map(({ name }) => name);
 }
 
 /** Returns the feature gates that these kinds need, as the chart expects them. */
 export function gatesOf(frameworks: string[]): { name: string; enabled: boolean }[] {
-  return INTEGRATIONS.flatMap(({ name, gate }) => gate !== undefined && frameworks.includes(name) ? [{ name: gate, enabled: true }] : []);
+  return INTEGRATIONS.flatMap(({ name, gate }) =>
+    gate !== undefined && frameworks.includes(name) ? [{ name: gate, enabled: true }] : [],
+  );
 }
 
 /** Checks the kinds to enable. @throws for an unknown kind */
 export function chosenFrameworks(path: string, frameworks: string[] | undefined, otherwise: string[]): string[] {
   const known = INTEGRATIONS.map(({ name }) => name);
   const strange = frameworks?.find((name) => !known.includes(name));
-  if (strange !== undefined) refuse({ path, what: 'frameworks', got: `'${strange}'`, expected: `some of ${known.join(', ')}`, change: 'remove it, because this library does not render work of that kind' });
-  if (frameworks?.length === 0) refuse({ path, what: 'frameworks', got: 'none', expected: `at least one of ${known.join(', ')}`, change: "write frameworks: ['batch/job']" });
+  if (strange !== undefined) {
+    refuse({
+      path,
+      what: 'frameworks',
+      got: `'${strange}'`,
+      expected: `some of ${known.join(', ')}`,
+      change: 'remove it, because this library does not render work of that kind',
+    });
+  }
+  if (frameworks?.length === 0) {
+    refuse({
+      path,
+      what: 'frameworks',
+      got: 'none',
+      expected: `at least one of ${known.join(', ')}`,
+      change: "write frameworks: ['batch/job']",
+    });
+  }
   return known.filter((name) => (frameworks ?? otherwise).includes(name));
 }

@@ -41,7 +41,13 @@ export class Kueue extends InstalledOperator implements IKueue {
    */
   public static existing(options: ExistingKueueOptions): IKueue {
     const path = 'Kueue.existing';
-    const { version, namespaceName = 'kueue-system', watches, watchesAll = watches === undefined, frameworks } = options;
+    const {
+      version,
+      namespaceName = 'kueue-system',
+      watches,
+      watchesAll = watches === undefined,
+      frameworks,
+    } = options;
     const inCharge = existing(path, KUEUE, version, namespaceName, watchedOf(path, watches, watchesAll, namespaceName));
     return new ExistingKueue(inCharge, chosenFrameworks(path, frameworks, onByItself(version)));
   }
@@ -55,13 +61,23 @@ export class Kueue extends InstalledOperator implements IKueue {
   constructor(scope: Construct, id: string, props: KueueProps) {
     super(scope, id);
     const resources = quantities(this.node.path, props.resources);
-    const frameworks = chosenFrameworks(this.node.path, props.frameworks, ['batch/job', 'jobset.x-k8s.io/jobset', 'trainer.kubeflow.org/trainjob']);
+    const frameworks = chosenFrameworks(this.node.path, props.frameworks, [
+      'batch/job',
+      'jobset.x-k8s.io/jobset',
+      'trainer.kubeflow.org/trainjob',
+    ]);
     this.frameworks = frameworks;
     this._install(KUEUE, props, (asked) => {
       const { path } = asked;
       const watched = chosenNamespaces(path, props, asked.namespaceName);
       if (props.excludes !== undefined && watched !== 'all') {
-        refuse({ path, what: 'excludes', got: `${props.excludes.join(', ')}, together with watches`, expected: 'only one of them, because namespaces that are not listed in watches are excluded anyway', change: 'remove excludes' });
+        refuse({
+          path,
+          what: 'excludes',
+          got: `${props.excludes.join(', ')}, together with watches`,
+          expected: 'only one of them, because namespaces that are not listed in watches are excluded anyway',
+          change: 'remove excludes',
+        });
       }
       const excluded = props.excludes?.map((name) => checkedNamespace(path, 'excludes', name));
       return {
@@ -69,7 +85,11 @@ export class Kueue extends InstalledOperator implements IKueue {
         environment: {},
         controllers: {},
         values: (inherited) =>
-          kueueValues(asked, { ...props, ...inherited }, id, resources, { watched, never: excluded ?? [asked.installer], frameworks }),
+          kueueValues(asked, { ...props, ...inherited }, id, resources, {
+            watched,
+            never: excluded ?? [asked.installer],
+            frameworks,
+          }),
       };
     });
   }
@@ -79,7 +99,10 @@ export class Kueue extends InstalledOperator implements IKueue {
 }
 
 class ExistingKueue extends ExistingOperator implements IKueue {
-  constructor(inCharge: InCharge, public readonly frameworks: string[]) {
+  constructor(
+    inCharge: InCharge,
+    public readonly frameworks: string[],
+  ) {
     super(inCharge);
   }
 

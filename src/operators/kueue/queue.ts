@@ -12,8 +12,10 @@ const PRIORITY = 'kueue.x-k8s.io/priority-class';
 /** A LocalQueue. A label of the work selects it, and Kueue suspends the work until there is quota for all of its pods. */
 export class KueueQueue implements IWorkQueue {
   constructor(
-    private readonly kueue: IInstalledOperator, private readonly frameworks: string[],
-    private readonly name: string, private readonly priorityClass?: string,
+    private readonly kueue: IInstalledOperator,
+    private readonly frameworks: string[],
+    private readonly name: string,
+    private readonly priorityClass?: string,
   ) {
     checkedQueue('Kueue.queue', name);
     if (priorityClass !== undefined) checkedQueue('Kueue.queue', priorityClass);
@@ -30,7 +32,7 @@ export class KueueQueue implements IWorkQueue {
       // webhooks of Kueue suspend the work, and Kueue resumes it: https://kueue.sigs.k8s.io/docs/tasks/run/jobs/; the queue can be stopped, and the
       // work deactivated: https://kueue.sigs.k8s.io/docs/reference/kueue.v1beta1/ (LocalQueueSpec.stopPolicy, WorkloadSpec.active)
       heldBackBy: `stopPolicy: Hold in the LocalQueue ${this.name}, or active: false in the Workload that Kueue creates`,
-      labels: { [QUEUE]: this.name, ...this.priorityClass === undefined ? {} : { [PRIORITY]: this.priorityClass } },
+      labels: { [QUEUE]: this.name, ...(this.priorityClass === undefined ? {} : { [PRIORITY]: this.priorityClass }) },
     };
   }
 
@@ -40,5 +42,7 @@ export class KueueQueue implements IWorkQueue {
 /** Returns how to declare the current frameworks plus one more. */
 function toldOf(frameworks: string[]): Record<string, string> {
   const others = INTEGRATIONS.map(({ name }) => name).filter((name) => !frameworks.includes(name));
-  return Object.fromEntries(others.map((name) => [name, `frameworks: [${[...frameworks, name].map((each) => `'${each}'`).join(', ')}]`]));
+  return Object.fromEntries(
+    others.map((name) => [name, `frameworks: [${[...frameworks, name].map((each) => `'${each}'`).join(', ')}]`]),
+  );
 }

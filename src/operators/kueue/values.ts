@@ -9,27 +9,39 @@ import { Watched } from '../vendor/watched';
 
 /** Returns the values for the chart: charts/kueue/values.yaml at the tag v0.19.2. */
 export function kueueValues(
-  asked: Asked, { pods, imageRegistry }: KueueProps, release: string, resources: Quantities | undefined,
-  { watched, never, frameworks }: { readonly watched: Watched; readonly never: string[]; readonly frameworks: string[] },
+  asked: Asked,
+  { pods, imageRegistry }: KueueProps,
+  release: string,
+  resources: Quantities | undefined,
+  {
+    watched,
+    never,
+    frameworks,
+  }: { readonly watched: Watched; readonly never: string[]; readonly frameworks: string[] },
 ): Record<string, any> {
   notInChart(asked.path, pods, 'labels', 'environment');
   const { priorityClassName, ...placement } = podValues(asked.path, pods);
   const several = asked.replicas !== undefined && asked.replicas > 1;
   return {
     controllerManager: {
-      ...asked.replicas === undefined ? {} : { replicas: asked.replicas },
-      ...several ? {
-        podDisruptionBudget: { enabled: true },
-        topologySpreadConstraints: apart({ 'app.kubernetes.io/instance': release, 'control-plane': 'controller-manager' }, asked.site),
-      } : {},
+      ...(asked.replicas === undefined ? {} : { replicas: asked.replicas }),
+      ...(several
+        ? {
+            podDisruptionBudget: { enabled: true },
+            topologySpreadConstraints: apart(
+              { 'app.kubernetes.io/instance': release, 'control-plane': 'controller-manager' },
+              asked.site,
+            ),
+          }
+        : {}),
       ...unlessEmpty('featureGates', gatesOf(frameworks)),
       ...pullSecrets(pods),
       ...placement,
       ...unlessEmpty('manager', {
         ...unlessEmpty('image', moved(imageRegistry, 'kueue/kueue')),
         ...unlessEmpty('podAnnotations', pods?.annotations),
-        ...priorityClassName === undefined ? {} : { priorityClassName },
-        ...resources ? { resources } : {},
+        ...(priorityClassName === undefined ? {} : { priorityClassName }),
+        ...(resources ? { resources } : {}),
       }),
     },
     managerConfig: { controllerManagerConfigYaml: configuration(asked.namespaceName, never, frameworks, watched) },
@@ -47,7 +59,12 @@ function configuration(own: string, never: string[], frameworks: string[], watch
     clientConnection: { burst: 500, qps: 300 },
     controller: {
       groupKindConcurrency: {
-        'ClusterQueue.kueue.x-k8s.io': 5, 'Job.batch': 5, 'LocalQueue.kueue.x-k8s.io': 5, 'Pod': 5, 'ResourceFlavor.kueue.x-k8s.io': 1, 'Workload.kueue.x-k8s.io': 10,
+        'ClusterQueue.kueue.x-k8s.io': 5,
+        'Job.batch': 5,
+        'LocalQueue.kueue.x-k8s.io': 5,
+        'Pod': 5,
+        'ResourceFlavor.kueue.x-k8s.io': 1,
+        'Workload.kueue.x-k8s.io': 10,
       },
     },
     health: { healthProbeBindAddress: ':8081' },

@@ -48,7 +48,12 @@ export interface AdmissionRequest {
 
 /** Returns one configuration with all mutating webhooks, and one with all validating webhooks. A configuration without webhooks is omitted. */
 export function admissionManifests(request: AdmissionRequest): Manifest[] {
-  const { webhook: { validating = [], mutating = [] }, name, labels, annotations } = request;
+  const {
+    webhook: { validating = [], mutating = [] },
+    name,
+    labels,
+    annotations,
+  } = request;
   const all = [
     ...mutating.map((declared) => asked(request, 'mutate', declared)),
     ...validating.map((declared) => asked(request, 'validate', declared)),
@@ -56,32 +61,56 @@ export function admissionManifests(request: AdmissionRequest): Manifest[] {
   checkPaths(request, all);
   return (['mutate', 'validate'] as const).flatMap((word) => {
     const webhooks = all.filter((each) => each.word === word);
-    return webhooks.length === 0 ? [] : [{
-      apiVersion: 'admissionregistration.k8s.io/v1',
-      kind: word === 'mutate' ? 'MutatingWebhookConfiguration' : 'ValidatingWebhookConfiguration',
-      metadata: { name, labels, annotations },
-      webhooks: webhooks.map((each) => webhookOf(request, each)),
-    }];
+    return webhooks.length === 0
+      ? []
+      : [
+          {
+            apiVersion: 'admissionregistration.k8s.io/v1',
+            kind: word === 'mutate' ? 'MutatingWebhookConfiguration' : 'ValidatingWebhookConfiguration',
+            metadata: { name, labels, annotations },
+            webhooks: webhooks.map((each) => webhookOf(request, each)),
+          },
+        ];
   });
 }
 
 function asked({ path, resources }: AdmissionRequest, word: Word, declared: AdmissionWebhook): Asked {
   const what = `controller.webhook: ${word === 'mutate' ? 'mutating' : 'validating'} of ${declared.kind}`;
   const kinds = resources.map(({ kind }) => kind);
-  const resource = resources.find(({ kind }) => kind === declared.kind) ?? refuse({
-    path, what, got: `the kind '${declared.kind}'`, expected: `one of ${kinds.join(', ')}`, change: `did you mean ${nearest(declared.kind, kinds).word}?`,
-  });
+  const resource =
+    resources.find(({ kind }) => kind === declared.kind) ??
+    refuse({
+      path,
+      what,
+      got: `the kind '${declared.kind}'`,
+      expected: `one of ${kinds.join(', ')}`,
+      change: `did you mean ${nearest(declared.kind, kinds).word}?`,
+    });
   const served = resource.versions.filter((each) => each.served).map((each) => each.name);
   const named = resource.versions.find((each) => each.served && each.name === declared.version);
-  const version = declared.version === undefined ? newestServed(resource) : named ?? refuse({
-    path, what, got: `version '${declared.version}'`, expected: `one that is served: ${served.join(', ')}`, change: `did you mean ${nearest(declared.version, served).word}?`,
-  });
+  const version =
+    declared.version === undefined
+      ? newestServed(resource)
+      : (named ??
+        refuse({
+          path,
+          what,
+          got: `version '${declared.version}'`,
+          expected: `one that is served: ${served.join(', ')}`,
+          change: `did you mean ${nearest(declared.version, served).word}?`,
+        }));
   checkTimes(path, what, declared);
   checkOperations(path, what, word, declared);
   const group = resource.group.replace(/\./g, '-');
   const answers = declared.path ?? `/${word}-${group}-${version.name}-${resource.kind.toLowerCase()}`;
   if (!PATH.test(answers)) {
-    refuse({ path, what: `${what}: path`, got: `'${answers}'`, expected: 'segments of lower case letters, digits and hyphens, each after a slash', change: "write it like '/validate-cache'" });
+    refuse({
+      path,
+      what: `${what}: path`,
+      got: `'${answers}'`,
+      expected: 'segments of lower case letters, digits and hyphens, each after a slash',
+      change: "write it like '/validate-cache'",
+    });
   }
   return { word, declared, resource, version, path: answers };
 }
@@ -89,25 +118,45 @@ function asked({ path, resources }: AdmissionRequest, word: Word, declared: Admi
 function checkTimes(path: string, what: string, { timeoutSeconds: seconds }: AdmissionWebhook): void {
   if (seconds === undefined || (Number.isInteger(seconds) && seconds >= 1 && seconds <= LONGEST_SECONDS)) return;
   refuse({
-    path, what: `${what}: timeoutSeconds`, got: String(seconds), expected: `a whole number from 1 to ${LONGEST_SECONDS}`, change: `write timeoutSeconds: ${seconds > LONGEST_SECONDS ? LONGEST_SECONDS : 1}`,
+    path,
+    what: `${what}: timeoutSeconds`,
+    got: String(seconds),
+    expected: `a whole number from 1 to ${LONGEST_SECONDS}`,
+    change: `write timeoutSeconds: ${seconds > LONGEST_SECONDS ? LONGEST_SECONDS : 1}`,
   });
 }
 
 function checkOperations(path: string, what: string, word: Word, { operations }: AdmissionWebhook): void {
   if (operations === undefined) return;
   if (operations.length === 0) {
-    refuse({ path, what: `${what}: operations`, got: 'none', expected: 'one or more', change: 'remove it to use CREATE and UPDATE' });
+    refuse({
+      path,
+      what: `${what}: operations`,
+      got: 'none',
+      expected: 'one or more',
+      change: 'remove it to use CREATE and UPDATE',
+    });
   }
   const twice = operations.find((each, at) => operations.indexOf(each) !== at);
-  if (twice !== undefined) refuse({ path, what: `${what}: operations`, got: `${twice} twice`, expected: 'each once', change: 'remove one' });
+  if (twice !== undefined) {
+    refuse({ path, what: `${what}: operations`, got: `${twice} twice`, expected: 'each once', change: 'remove one' });
+  }
   if (word === 'mutate' && operations.includes(AdmissionOperation.DELETE)) {
-    refuse({ path, what: `${what}: operations`, got: 'DELETE', expected: 'CREATE or UPDATE, because a webhook cannot change a deleted object', change: 'use a validating webhook' });
+    refuse({
+      path,
+      what: `${what}: operations`,
+      got: 'DELETE',
+      expected: 'CREATE or UPDATE, because a webhook cannot change a deleted object',
+      change: 'use a validating webhook',
+    });
   }
 }
 
 /** Refuses two mutating or two validating webhooks for the same version of a kind, and two webhooks with the same path. */
 function checkPaths({ path, resources }: AdmissionRequest, all: Asked[]): void {
-  const owners = new Map<string, string>(resources.some(({ converts }) => converts) ? [[CONVERSION_PATH, 'the conversion between versions']] : []);
+  const owners = new Map<string, string>(
+    resources.some(({ converts }) => converts) ? [[CONVERSION_PATH, 'the conversion between versions']] : [],
+  );
   const names = new Set<string>();
   for (const each of all) {
     const sort = each.word === 'mutate' ? 'mutating' : 'validating';
@@ -115,12 +164,24 @@ function checkPaths({ path, resources }: AdmissionRequest, all: Asked[]): void {
     const what = `controller.webhook: ${owner}`;
     const name = `${each.word} ${webhookName(each)}`;
     if (names.has(name)) {
-      refuse({ path, what, got: `two for ${each.version.name}`, expected: 'one for all operations', change: 'combine them' });
+      refuse({
+        path,
+        what,
+        got: `two for ${each.version.name}`,
+        expected: 'one for all operations',
+        change: 'combine them',
+      });
     }
     names.add(name);
     const first = owners.get(each.path);
     if (first !== undefined) {
-      refuse({ path, what: `${what}: path`, got: `'${each.path}', which ${first} also uses`, expected: 'a unique path, because each webhook answers differently', change: 'choose another path for one of them' });
+      refuse({
+        path,
+        what: `${what}: path`,
+        got: `'${each.path}', which ${first} also uses`,
+        expected: 'a unique path, because each webhook answers differently',
+        change: 'choose another path for one of them',
+      });
     }
     owners.set(each.path, owner);
   }
@@ -132,7 +193,12 @@ function webhookName({ resource: { plural, group }, version }: Asked): string {
 }
 
 function webhookOf(request: AdmissionRequest, webhook: Asked): any {
-  const { declared, resource: { group, plural, scope }, version, path } = webhook;
+  const {
+    declared,
+    resource: { group, plural, scope },
+    version,
+    path,
+  } = webhook;
   const { service, namespaceName, port, caBundle } = request.target;
   const {
     operations = [AdmissionOperation.CREATE, AdmissionOperation.UPDATE],
@@ -147,7 +213,7 @@ function webhookOf(request: AdmissionRequest, webhook: Asked): any {
     // the API server also calls the webhook for objects that are written in another version
     matchPolicy: 'Equivalent',
     namespaceSelector: scope === ResourceScope.CLUSTER ? undefined : namespaces(request),
-    reinvocationPolicy: webhook.word === 'mutate' ? declared.reinvoked ? 'IfNeeded' : 'Never' : undefined,
+    reinvocationPolicy: webhook.word === 'mutate' ? (declared.reinvoked ? 'IfNeeded' : 'Never') : undefined,
     rules: [{ apiGroups: [group], apiVersions: [version.name], operations, resources: [plural], scope }],
     sideEffects: 'None',
     timeoutSeconds,
@@ -156,6 +222,8 @@ function webhookOf(request: AdmissionRequest, webhook: Asked): any {
 
 /** By default, excludes the namespaces of the system and of the controller, so that a broken webhook can't block their repair. */
 function namespaces({ watched, target: { namespaceName } }: AdmissionRequest): any {
-  const matching = watched ? { operator: 'In', values: [...watched].sort() } : { operator: 'NotIn', values: [SYSTEM, namespaceName].sort() };
+  const matching = watched
+    ? { operator: 'In', values: [...watched].sort() }
+    : { operator: 'NotIn', values: [SYSTEM, namespaceName].sort() };
   return { matchExpressions: [{ key: NAMESPACE_NAME, ...matching }] };
 }

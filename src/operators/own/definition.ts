@@ -1,4 +1,10 @@
-import { CustomResource, CustomResourceVersion, PrinterColumn, PrinterColumnType, ResourceScope } from './custom-resource';
+import {
+  CustomResource,
+  CustomResourceVersion,
+  PrinterColumn,
+  PrinterColumnType,
+  ResourceScope,
+} from './custom-resource';
 import { openApi } from './open-api';
 import { Schema } from './schema';
 import { statusOf } from './status';
@@ -71,9 +77,16 @@ export function newestServed({ versions }: Resource): ResourceVersion {
 /** Returns the schema of an object as rules see it. They can read only two fields of `metadata`. */
 export function seenByRules({ declared, spec, status }: ResourceVersion): Schema {
   const text = Schema.string({ optional: true });
-  return Schema.object({
-    apiVersion: text, kind: text, metadata: Schema.object({ name: text, generateName: text }, { optional: true }), spec, status,
-  }, { rules: declared.rules });
+  return Schema.object(
+    {
+      apiVersion: text,
+      kind: text,
+      metadata: Schema.object({ name: text, generateName: text }, { optional: true }),
+      spec,
+      status,
+    },
+    { rules: declared.rules },
+  );
 }
 
 /** The path at which the webhook converts objects between versions, as in controller-runtime. */
@@ -90,9 +103,13 @@ export interface WebhookTarget {
 
 /** Returns the CustomResourceDefinition. */
 export function definition(
-  resource: Resource, labels: Record<string, string>, annotations: Record<string, string>, target: WebhookTarget | undefined,
+  resource: Resource,
+  labels: Record<string, string>,
+  annotations: Record<string, string>,
+  target: WebhookTarget | undefined,
 ): Manifest {
-  const { group, kind, listKind, plural, singular, shortNames, categories, scope, versions, converts, given } = resource;
+  const { group, kind, listKind, plural, singular, shortNames, categories, scope, versions, converts, given } =
+    resource;
   const conversion = converts && target ? conversionBy(target) : undefined;
   if (given) {
     const { metadata, spec } = given;
@@ -104,7 +121,7 @@ export function definition(
         labels: { ...metadata.labels, ...labels },
         annotations: { ...metadata.annotations, ...KEPT, ...annotations },
       },
-      spec: { ...spec, ...conversion ? { conversion } : {} },
+      spec: { ...spec, ...(conversion ? { conversion } : {}) },
     };
   }
   return {
@@ -139,13 +156,25 @@ function versionManifest({ declared, name, served, storage, spec, status, column
     name,
     served,
     storage,
-    ...deprecationWarning === undefined ? {} : { deprecated: true, deprecationWarning },
-    schema: { openAPIV3Schema: { ...schema, properties: { ...properties, apiVersion: { type: 'string' }, kind: { type: 'string' }, metadata: { type: 'object' } } } },
+    ...(deprecationWarning === undefined ? {} : { deprecated: true, deprecationWarning }),
+    schema: {
+      openAPIV3Schema: {
+        ...schema,
+        properties: {
+          ...properties,
+          apiVersion: { type: 'string' },
+          kind: { type: 'string' },
+          metadata: { type: 'object' },
+        },
+      },
+    },
     subresources: {
       status: {},
       scale: scale && { ...scale },
     },
-    additionalPrinterColumns: list(columns.map(({ wide, description, ...column }) => ({ ...column, description, priority: wide ? 1 : undefined }))),
+    additionalPrinterColumns: list(
+      columns.map(({ wide, description, ...column }) => ({ ...column, description, priority: wide ? 1 : undefined })),
+    ),
     selectableFields: list(selectableFields.map((jsonPath) => ({ jsonPath }))),
   };
 }

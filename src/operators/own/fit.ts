@@ -30,7 +30,7 @@ function fitted(schema: Schema, given: any, path: string, misfits: Misfit[]): an
   const { options, kind } = schema._shape;
   // null counts as a missing value if the field is not nullable:
   // https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#defaulting-and-nullable
-  const value = given === undefined || (given === null && !options.nullable) ? options.default ?? given : given;
+  const value = given === undefined || (given === null && !options.nullable) ? (options.default ?? given) : given;
   if (value === null && options.nullable) return null;
   const wrong = (expected: string, change: string) => {
     misfits.push({ path, got: shown(value), expected, change });
@@ -44,18 +44,32 @@ function fitted(schema: Schema, given: any, path: string, misfits: Misfit[]): an
     case 'list':
     case 'set':
     case 'mapList':
-      return Array.isArray(value) ? list(schema, value, path, misfits) : wrong('a list', `write ${last(path)}: [ ... ]`);
+      return Array.isArray(value)
+        ? list(schema, value, path, misfits)
+        : wrong('a list', `write ${last(path)}: [ ... ]`);
     case 'boolean':
       return typeof value === 'boolean' ? value : wrong('true or false', `write ${last(path)}: true`);
     case 'integer':
     case 'number':
-      if (typeof value !== 'number' || !Number.isFinite(value) || (kind === 'integer' && !Number.isSafeInteger(value))) {
-        return wrong(kind === 'integer' ? 'a whole number' : 'a number', `write a number${typeof value === 'string' ? ' without quotes' : ''}`);
+      if (
+        typeof value !== 'number' ||
+        !Number.isFinite(value) ||
+        (kind === 'integer' && !Number.isSafeInteger(value))
+      ) {
+        return wrong(
+          kind === 'integer' ? 'a whole number' : 'a number',
+          `write a number${typeof value === 'string' ? ' without quotes' : ''}`,
+        );
       }
       ranges(schema._shape, value, path, misfits);
       return value;
     case 'string':
-      if (typeof value !== 'string') return wrong('text', typeof value === 'number' || typeof value === 'boolean' ? `write '${value}'` : 'write text');
+      if (typeof value !== 'string') {
+        return wrong(
+          'text',
+          typeof value === 'number' || typeof value === 'boolean' ? `write '${value}'` : 'write text',
+        );
+      }
       text(schema._shape, value, path, misfits);
       return value;
     case 'intOrString':
@@ -64,7 +78,8 @@ function fitted(schema: Schema, given: any, path: string, misfits: Misfit[]): an
       text(schema._shape, value, path, misfits);
       return value;
     case 'quantity': {
-      const canonical = typeof value === 'string' || Number.isSafeInteger(value) ? canonicalQuantity(String(value)) : undefined;
+      const canonical =
+        typeof value === 'string' || Number.isSafeInteger(value) ? canonicalQuantity(String(value)) : undefined;
       return canonical ?? wrong('a quantity', "write it like '500m', '4Gi' or 2");
     }
     case 'anything':
@@ -85,11 +100,14 @@ function object(schema: Schema, value: Record<string, any>, path: string, misfit
       change: meant ? `did you mean ${meant}?` : 'remove it, because the API server would drop it',
     });
   }
-  const present = (name: string) => value[name] !== undefined && (value[name] !== null || !!properties![name]._shape.options.nullable);
+  const present = (name: string) =>
+    value[name] !== undefined && (value[name] !== null || !!properties![name]._shape.options.nullable);
   const result: Record<string, any> = {};
   for (const name of names) {
     const field = properties![name];
-    const { options: { default: standard } } = field._shape;
+    const {
+      options: { default: standard },
+    } = field._shape;
     if (present(name) || standard !== undefined) {
       result[name] = fitted(field, value[name], inside(path, name), misfits);
     } else if (isRequired(field)) {
@@ -113,11 +131,18 @@ function map(schema: Schema, value: Record<string, any>, path: string, misfits: 
   const entries = Object.entries(value).filter(([, each]) => each !== undefined && (each !== null || nullable));
   const { minProperties, maxProperties } = schema._shape.limits;
   counts(path, entries.length, 'entries', minProperties, maxProperties, misfits);
-  return Object.fromEntries(entries.map(([name, each]) => [name, fitted(schema._shape.items!, each, `${path}['${name}']`, misfits)]));
+  return Object.fromEntries(
+    entries.map(([name, each]) => [name, fitted(schema._shape.items!, each, `${path}['${name}']`, misfits)]),
+  );
 }
 
 function list(schema: Schema, value: any[], path: string, misfits: Misfit[]): any {
-  const { kind, items, keys, limits: { minItems, maxItems } } = schema._shape;
+  const {
+    kind,
+    items,
+    keys,
+    limits: { minItems, maxItems },
+  } = schema._shape;
   counts(path, value.length, 'items', minItems, maxItems, misfits);
   const result = value.map((item, at) => fitted(items!, item, `${path}[${at}]`, misfits));
   if (kind !== 'list') {
@@ -139,14 +164,29 @@ function list(schema: Schema, value: any[], path: string, misfits: Misfit[]): an
   return result;
 }
 
-function counts(path: string, count: number, what: string, least: number | undefined, most: number | undefined, misfits: Misfit[]): void {
-  if (least !== undefined && count < least) misfits.push({ path, got: `${count} ${what}`, expected: `${least} or more`, change: `add ${least - count}` });
-  if (most !== undefined && count > most) misfits.push({ path, got: `${count} ${what}`, expected: `at most ${most}`, change: `remove ${count - most}` });
+function counts(
+  path: string,
+  count: number,
+  what: string,
+  least: number | undefined,
+  most: number | undefined,
+  misfits: Misfit[],
+): void {
+  if (least !== undefined && count < least) {
+    misfits.push({ path, got: `${count} ${what}`, expected: `${least} or more`, change: `add ${least - count}` });
+  }
+  if (most !== undefined && count > most) {
+    misfits.push({ path, got: `${count} ${what}`, expected: `at most ${most}`, change: `remove ${count - most}` });
+  }
 }
 
 function ranges({ limits: { minimum, maximum } }: SchemaShape, value: number, path: string, misfits: Misfit[]): void {
-  if (minimum !== undefined && value < minimum) misfits.push({ path, got: String(value), expected: `${minimum} or more`, change: `write ${minimum}` });
-  if (maximum !== undefined && value > maximum) misfits.push({ path, got: String(value), expected: `at most ${maximum}`, change: `write ${maximum}` });
+  if (minimum !== undefined && value < minimum) {
+    misfits.push({ path, got: String(value), expected: `${minimum} or more`, change: `write ${minimum}` });
+  }
+  if (maximum !== undefined && value > maximum) {
+    misfits.push({ path, got: String(value), expected: `at most ${maximum}`, change: `write ${maximum}` });
+  }
 }
 
 function text({ limits }: SchemaShape, value: string, path: string, misfits: Misfit[]): void {
@@ -156,13 +196,28 @@ function text({ limits }: SchemaShape, value: string, path: string, misfits: Mis
   counts(path, length, 'characters', minLength, maxLength, misfits);
   if (values && !values.includes(value)) {
     const { word } = nearest(value, values);
-    misfits.push({ path, got: shown(value), expected: `one of ${values.join(', ')}`, change: `did you mean '${word}'?` });
+    misfits.push({
+      path,
+      got: shown(value),
+      expected: `one of ${values.join(', ')}`,
+      change: `did you mean '${word}'?`,
+    });
   }
   if (pattern !== undefined && regularExpression(pattern)?.test(value) === false) {
-    misfits.push({ path, got: shown(value), expected: `text that matches ${pattern}`, change: 'write text that matches' });
+    misfits.push({
+      path,
+      got: shown(value),
+      expected: `text that matches ${pattern}`,
+      change: 'write text that matches',
+    });
   }
   if (format !== undefined && FORMATS[format as SchemaFormat]?.(value) === false) {
-    misfits.push({ path, got: shown(value), expected: `text in the format ${format}`, change: 'write text in this format' });
+    misfits.push({
+      path,
+      got: shown(value),
+      expected: `text in the format ${format}`,
+      change: 'write text in this format',
+    });
   }
 }
 
@@ -192,7 +247,11 @@ function json(value: any, path: string, misfits: Misfit[]): any {
     const entries = Object.entries(value).filter(([, each]) => each !== undefined);
     return Object.fromEntries(entries.map(([name, each]) => [name, json(each, inside(path, name), misfits)]));
   }
-  const plain = value === null || typeof value === 'string' || typeof value === 'boolean' || (typeof value === 'number' && Number.isFinite(value));
+  const plain =
+    value === null ||
+    typeof value === 'string' ||
+    typeof value === 'boolean' ||
+    (typeof value === 'number' && Number.isFinite(value));
   if (!plain) misfits.push({ path, got: shown(value), expected: 'JSON', change: 'write plain values, lists and maps' });
   return value;
 }
@@ -222,17 +281,27 @@ export function shown(value: unknown): string {
 /** Describes the expected value of a field. */
 function inWords({ _shape: { kind, limits } }: Schema): string {
   switch (kind) {
-    case 'object': return 'an object';
-    case 'map': return 'a map';
+    case 'object':
+      return 'an object';
+    case 'map':
+      return 'a map';
     case 'list':
     case 'set':
-    case 'mapList': return 'a list';
-    case 'boolean': return 'true or false';
-    case 'integer': return 'a whole number';
-    case 'number': return 'a number';
-    case 'string': return limits.enum ? `one of ${limits.enum.join(', ')}` : 'text';
-    case 'intOrString': return 'a whole number or text';
-    case 'quantity': return 'a quantity';
-    case 'anything': return 'a value';
+    case 'mapList':
+      return 'a list';
+    case 'boolean':
+      return 'true or false';
+    case 'integer':
+      return 'a whole number';
+    case 'number':
+      return 'a number';
+    case 'string':
+      return limits.enum ? `one of ${limits.enum.join(', ')}` : 'text';
+    case 'intOrString':
+      return 'a whole number or text';
+    case 'quantity':
+      return 'a quantity';
+    case 'anything':
+      return 'a value';
   }
 }

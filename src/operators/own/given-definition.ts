@@ -13,16 +13,30 @@ import { normalized } from '../vendor/normalize';
  * @param use the prop or argument that contains the paths, for error messages
  */
 export function readDefinitions(places: string[], use: string): Resource[] {
-  const found = readManifests(places.flatMap((place) => readFolder(place, use))).objects
-    .filter(({ apiVersion, kind }) => kind === 'CustomResourceDefinition' && apiVersion === 'apiextensions.k8s.io/v1');
-  return found.length > 0 ? found.map(resourceFrom) : wrong(
-    places.join(', ') || 'cdk8s-data', use, 'no CustomResourceDefinition', 'one or more of apiextensions.k8s.io/v1', 'name the files that cdk8s synth or controller-gen wrote',
+  const found = readManifests(places.flatMap((place) => readFolder(place, use))).objects.filter(
+    ({ apiVersion, kind }) => kind === 'CustomResourceDefinition' && apiVersion === 'apiextensions.k8s.io/v1',
   );
+  return found.length > 0
+    ? found.map(resourceFrom)
+    : wrong(
+        places.join(', ') || 'cdk8s-data',
+        use,
+        'no CustomResourceDefinition',
+        'one or more of apiextensions.k8s.io/v1',
+        'name the files that cdk8s synth or controller-gen wrote',
+      );
 }
 
 function resourceFrom(definition: KubeObject): Resource {
   const { group, names, scope, versions } = mapOf(definition.spec);
-  const { kind, listKind = `${kind}List`, plural, singular = String(kind).toLowerCase(), shortNames = [], categories = [] } = mapOf(names);
+  const {
+    kind,
+    listKind = `${kind}List`,
+    plural,
+    singular = String(kind).toLowerCase(),
+    shortNames = [],
+    categories = [],
+  } = mapOf(names);
   return {
     group,
     kind,

@@ -21,20 +21,28 @@ export function grantWarnings(path: string, controller: OperatorController): str
   const { owns = [], permissions = [], grants = [], watchedNamespaces: namespaces } = controller;
   if (grants.length > 0) return [];
   const owned = new Set(owns.filter(({ apiGroup }) => apiGroup === RBAC).map(({ resourceType }) => resourceType));
-  return [...owned].filter((type) => type in LIFTED_BY).flatMap((type) => {
-    const { verb, on } = LIFTED_BY[type];
-    if (permissions.some((permission) => lifts(permission, verb, on))) return [];
-    const where = namespaces ? `namespaces: [${namespaces.map((name) => `'${name}'`).join(', ')}]` : 'clusterWide: true';
-    return [message({
-      path,
-      what: `controller.owns ${type}`,
-      got: `neither grants nor a permission to ${verb}`,
-      expected: 'one of them, because the API server lets a controller grant only rights that it has',
-      change: `list these rights in grants, or let it grant any right with permissions: [{ apiGroup: '${RBAC}', resource: '${on[0]}', verbs: ['${verb}'], ${where} }]`,
-    })];
-  });
+  return [...owned]
+    .filter((type) => type in LIFTED_BY)
+    .flatMap((type) => {
+      const { verb, on } = LIFTED_BY[type];
+      if (permissions.some((permission) => lifts(permission, verb, on))) return [];
+      const where = namespaces
+        ? `namespaces: [${namespaces.map((name) => `'${name}'`).join(', ')}]`
+        : 'clusterWide: true';
+      return [
+        message({
+          path,
+          what: `controller.owns ${type}`,
+          got: `neither grants nor a permission to ${verb}`,
+          expected: 'one of them, because the API server lets a controller grant only rights that it has',
+          change: `list these rights in grants, or let it grant any right with permissions: [{ apiGroup: '${RBAC}', resource: '${on[0]}', verbs: ['${verb}'], ${where} }]`,
+        }),
+      ];
+    });
 }
 
 function lifts({ apiGroup, resource, verbs }: PermissionPlan, verb: string, on: string[]): boolean {
-  return [RBAC, '*'].includes(apiGroup) && [...on, '*'].includes(resource) && (verbs.includes(verb) || verbs.includes('*'));
+  return (
+    [RBAC, '*'].includes(apiGroup) && [...on, '*'].includes(resource) && (verbs.includes(verb) || verbs.includes('*'))
+  );
 }

@@ -13,9 +13,11 @@ import { refuse } from '../../core/guarantees/message';
 export function sharedName(one: Resource, other: Resource): string | undefined {
   const words = ({ plural, singular, shortNames }: Resource) => [plural, singular, ...shortNames];
   const kinds = ({ kind, listKind }: Resource) => [kind, listKind];
-  const group = one.group === other.group ? common(words(one), words(other)) ?? common(kinds(one), kinds(other)) : undefined;
+  const group =
+    one.group === other.group ? (common(words(one), words(other)) ?? common(kinds(one), kinds(other))) : undefined;
   if (group !== undefined) return shown(group);
-  const short = common(one.shortNames, [...other.shortNames, ...other.categories]) ?? common(one.categories, other.shortNames);
+  const short =
+    common(one.shortNames, [...other.shortNames, ...other.categories]) ?? common(one.categories, other.shortNames);
   return short === undefined ? undefined : `the short name ${shown(short)}`;
 }
 
@@ -38,7 +40,13 @@ export function claimNames(scope: IConstruct, resources: Resource[]): void {
       const name = sharedName(resource, other.resource);
       if (name !== undefined) {
         const [mine, its] = [resource, other.resource].map(({ kind, group }) => `${kind}.${group}`);
-        refuse({ path, what: `names of ${mine}`, got: `${name}, which ${its} of ${other.path} has`, expected: 'unique names', change: 'rename it in one of them' });
+        refuse({
+          path,
+          what: `names of ${mine}`,
+          got: `${name}, which ${its} of ${other.path} has`,
+          expected: 'unique names',
+          change: 'rename it in one of them',
+        });
       }
     }
   }

@@ -27,17 +27,19 @@ export function openApi(schema: Schema): any {
   return {
     ...WORDS[kind],
     ...limits,
-    ...options.description === undefined ? {} : { description: options.description },
-    ...options.default === undefined ? {} : { default: options.default },
-    ...options.nullable ? { nullable: true } : {},
-    ...names.length > 0 ? { properties: Object.fromEntries(names.map((name) => [name, openApi(properties![name])])) } : {},
-    ...required.length > 0 ? { required } : {},
-    ...exactlyOneOf ? { oneOf: exactlyOneOf.map((name) => ({ required: [name] })) } : {},
-    ...items && kind === 'map' ? { additionalProperties: openApi(items) } : {},
-    ...items && kind !== 'map' ? { items: openApi(items) } : {},
-    ...keys ? { 'x-kubernetes-list-map-keys': keys } : {},
-    ...atomic ? { 'x-kubernetes-map-type': 'atomic' } : {},
-    ...rules.length > 0 ? { 'x-kubernetes-validations': rules.map(validation) } : {},
+    ...(options.description === undefined ? {} : { description: options.description }),
+    ...(options.default === undefined ? {} : { default: options.default }),
+    ...(options.nullable ? { nullable: true } : {}),
+    ...(names.length > 0
+      ? { properties: Object.fromEntries(names.map((name) => [name, openApi(properties![name])])) }
+      : {}),
+    ...(required.length > 0 ? { required } : {}),
+    ...(exactlyOneOf ? { oneOf: exactlyOneOf.map((name) => ({ required: [name] })) } : {}),
+    ...(items && kind === 'map' ? { additionalProperties: openApi(items) } : {}),
+    ...(items && kind !== 'map' ? { items: openApi(items) } : {}),
+    ...(keys ? { 'x-kubernetes-list-map-keys': keys } : {}),
+    ...(atomic ? { 'x-kubernetes-map-type': 'atomic' } : {}),
+    ...(rules.length > 0 ? { 'x-kubernetes-validations': rules.map(validation) } : {}),
   };
 }
 
@@ -45,8 +47,8 @@ function validation({ rule, message, messageExpression, reason, fieldPath }: Sch
   return {
     rule,
     message,
-    ...messageExpression === undefined ? {} : { messageExpression },
-    ...reason === undefined ? {} : { reason },
-    ...fieldPath === undefined ? {} : { fieldPath },
+    ...(messageExpression === undefined ? {} : { messageExpression }),
+    ...(reason === undefined ? {} : { reason }),
+    ...(fieldPath === undefined ? {} : { fieldPath }),
   };
 }

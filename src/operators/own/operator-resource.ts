@@ -48,7 +48,11 @@ export class OperatorResource {
     return new OperatorResource(resource, path, watched);
   }
 
-  private constructor(private readonly resource: Resource, private readonly path: string, private readonly watched?: string[]) {}
+  private constructor(
+    private readonly resource: Resource,
+    private readonly path: string,
+    private readonly watched?: string[],
+  ) {}
 
   /** The kind. */
   public get kind(): string {
@@ -72,7 +76,13 @@ export class OperatorResource {
     const version = this.versionOf(path, options.version);
     const name = options.objectName ?? id;
     if (!isObjectName(name)) {
-      refuse({ path, what: 'name', got: `'${name}'`, expected: 'at most 253 lower case letters, digits, hyphens and dots', change: 'set objectName' });
+      refuse({
+        path,
+        what: 'name',
+        got: `'${name}'`,
+        expected: 'at most 253 lower case letters, digits, hyphens and dots',
+        change: 'set objectName',
+      });
     }
     const namespace = where === ResourceScope.CLUSTER ? undefined : this.namespaceOf(path, scope);
     const { value, misfits } = fit(version.spec, options.spec, 'spec');
@@ -86,7 +96,7 @@ export class OperatorResource {
       metadata: { name, namespace, labels: options.labels, annotations: options.annotations },
       spec: value,
     });
-    object.node.addValidation({ validate: () => object.patchCount === 0 ? [] : patched(object, version) });
+    object.node.addValidation({ validate: () => (object.patchCount === 0 ? [] : patched(object, version)) });
     return object;
   }
 
@@ -107,9 +117,16 @@ export class OperatorResource {
     if (name === undefined) return newestServed(this.resource);
     const served = this.resource.versions.filter((each) => each.served);
     const names = served.map((each) => each.name);
-    return served.find((each) => each.name === name) ?? refuse({
-      path, what: 'version', got: `'${name}'`, expected: `one that is served: ${names.join(', ')}`, change: `did you mean ${nearest(name, names).word}?`,
-    });
+    return (
+      served.find((each) => each.name === name) ??
+      refuse({
+        path,
+        what: 'version',
+        got: `'${name}'`,
+        expected: `one that is served: ${names.join(', ')}`,
+        change: `did you mean ${nearest(name, names).word}?`,
+      })
+    );
   }
 
   private namespaceOf(path: string, scope: Construct): string | undefined {
@@ -128,8 +145,9 @@ export class OperatorResource {
 }
 
 function patched(object: PlannedObject, version: ResourceVersion): string[] {
-  return fit(version.spec, object.toJson().spec, 'spec').misfits.map((misfit) =>
-    `${misfit.path}: ${sentences(misfit)} (after a patch)`);
+  return fit(version.spec, object.toJson().spec, 'spec').misfits.map(
+    (misfit) => `${misfit.path}: ${sentences(misfit)} (after a patch)`,
+  );
 }
 
 /**
@@ -139,22 +157,33 @@ function patched(object: PlannedObject, version: ResourceVersion): string[] {
 function lostNulls(schema: Schema, value: any, path: string): Misfit[] {
   const { kind, properties = {}, items, options } = schema._shape;
   if (value === null) {
-    return options.default === undefined || options.default === null ? [] : [lost(path, JSON.stringify(options.default))];
+    return options.default === undefined || options.default === null
+      ? []
+      : [lost(path, JSON.stringify(options.default))];
   }
   switch (kind) {
     case 'object':
-      return Object.entries(properties).flatMap(([name, field]) => name in value ? lostNulls(field, value[name], `${path}.${name}`) : []);
+      return Object.entries(properties).flatMap(([name, field]) =>
+        name in value ? lostNulls(field, value[name], `${path}.${name}`) : [],
+      );
     case 'map':
       return Object.entries(value).flatMap(([name, each]) => lostNulls(items!, each, `${path}['${name}']`));
     case 'list':
     case 'set':
     case 'mapList':
-      return value.flatMap((each: any, at: number) => each === null ? [lost(`${path}[${at}]`, 'one item fewer')] : lostNulls(items!, each, `${path}[${at}]`));
+      return value.flatMap((each: any, at: number) =>
+        each === null ? [lost(`${path}[${at}]`, 'one item fewer')] : lostNulls(items!, each, `${path}[${at}]`),
+      );
     default:
       return [];
   }
 }
 
 function lost(path: string, instead: string): Misfit {
-  return { path, got: `null, which cdk8s omits, so the API server would see ${instead}`, expected: 'a value', change: 'write one, or remove the null' };
+  return {
+    path,
+    got: `null, which cdk8s omits, so the API server would see ${instead}`,
+    expected: 'a value',
+    change: 'write one, or remove the null',
+  };
 }

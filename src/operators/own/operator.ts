@@ -67,44 +67,66 @@ export class Operator extends Construct {
     const { controller, group } = props;
     const { webhook } = controller;
     this.operatorName = props.operatorName ?? id;
-    this.namespaceName = chartNamespace(Chart.of(this)) ?? refuse({
-      path,
-      what: 'namespace',
-      got: 'none',
-      expected: 'a namespace of the chart, because names and rights contain it',
-      change: `write new Chart(app, '${Chart.of(this).node.id}', { namespace: '${id}' })`,
-    });
+    this.namespaceName =
+      chartNamespace(Chart.of(this)) ??
+      refuse({
+        path,
+        what: 'namespace',
+        got: 'none',
+        expected: 'a namespace of the chart, because names and rights contain it',
+        change: `write new Chart(app, '${Chart.of(this).node.id}', { namespace: '${id}' })`,
+      });
     const site = Platform.of(this).toSite();
     this.resources = [
       ...(props.resources ?? []).map((resource) => resourceOf(path, group ?? '', resource)),
-      ...props.definitions === undefined ? [] : generated(path, props.definitions),
-    ].map((resource) => ({ ...resource, converts: resource.converts || (webhook?.converting?.includes(resource.kind) ?? false) }));
+      ...(props.definitions === undefined ? [] : generated(path, props.definitions)),
+    ].map((resource) => ({
+      ...resource,
+      converts: resource.converts || (webhook?.converting?.includes(resource.kind) ?? false),
+    }));
     this.watched = controller.watchedNamespaces;
     this.checkResources(props, site.kubernetesMinor);
 
-    const certificates = webhook && required(path, 'controller.webhook.certificates', webhook.certificates ?? Certificates.selfSigned(), '_lifetime', 'Certificates.selfSigned()');
-    this.base = withResolvedTokens(this, controllerPlan({
-      path,
-      name: this.operatorName,
-      namespaceName: this.namespaceName,
-      site,
-      resources: this.resources,
-      controller: withDefaults(path, site, controller),
-      webhookSecret: certificates && secretNameOf(certificates, this.operatorName, 'webhook'),
-    }));
+    const certificates =
+      webhook &&
+      required(
+        path,
+        'controller.webhook.certificates',
+        webhook.certificates ?? Certificates.selfSigned(),
+        '_lifetime',
+        'Certificates.selfSigned()',
+      );
+    this.base = withResolvedTokens(
+      this,
+      controllerPlan({
+        path,
+        name: this.operatorName,
+        namespaceName: this.namespaceName,
+        site,
+        resources: this.resources,
+        controller: withDefaults(path, site, controller),
+        webhookSecret: certificates && secretNameOf(certificates, this.operatorName, 'webhook'),
+      }),
+    );
     const labels = workloadLabels(this.base);
     const annotations = {
-      ...props.apiApproval === undefined ? {} : { [APPROVED]: props.apiApproval },
+      ...(props.apiApproval === undefined ? {} : { [APPROVED]: props.apiApproval }),
     };
     const target = webhook && this.webhookTarget(webhook);
     const injected = webhook && certificates ? this.injection(webhook, certificates) : {};
     for (const resource of this.resources) {
-      const manifest = definition(resource, labels, { ...annotations, ...resource.converts ? injected : {} }, target);
-      this.others.push(new PlannedObject(props.definitionsIn ?? this, `${this.operatorName}-definition-${resource.plural}`, manifest));
+      const manifest = definition(resource, labels, { ...annotations, ...(resource.converts ? injected : {}) }, target);
+      this.others.push(
+        new PlannedObject(props.definitionsIn ?? this, `${this.operatorName}-definition-${resource.plural}`, manifest),
+      );
     }
     if (certificates) {
       this.certificates = new WorkloadCertificates(this, 'certificates', {
-        workload: this.operatorName, namespaceName: this.namespaceName, certificates, plans: this.base.certificates, labels,
+        workload: this.operatorName,
+        namespaceName: this.namespaceName,
+        certificates,
+        plans: this.base.certificates,
+        labels,
       });
     }
     this.workload = new BuiltinWorkload(this, this.base);
@@ -115,7 +137,16 @@ export class Operator extends Construct {
     }
     if (webhook && target) {
       const name = `${this.namespaceName}.${this.operatorName}`;
-      const asked = { path, resources: this.resources, webhook, target, watched: this.watched, name, labels, annotations: injected };
+      const asked = {
+        path,
+        resources: this.resources,
+        webhook,
+        target,
+        watched: this.watched,
+        name,
+        labels,
+        annotations: injected,
+      };
       for (const manifest of admissionManifests(asked)) {
         this.others.push(new PlannedObject(this, `${manifest.kind}-${name}`, manifest));
       }
@@ -135,9 +166,15 @@ export class Operator extends Construct {
    */
   public resource(kind: string): OperatorResource {
     const kinds = this.resources.map((each) => each.kind);
-    const found = this.resources.find((each) => each.kind === kind) ?? refuse({
-      path: this.node.path, what: 'resource', got: `'${kind}'`, expected: `one of ${kinds.join(', ')}`, change: `did you mean ${nearest(kind, kinds).word}?`,
-    });
+    const found =
+      this.resources.find((each) => each.kind === kind) ??
+      refuse({
+        path: this.node.path,
+        what: 'resource',
+        got: `'${kind}'`,
+        expected: `one of ${kinds.join(', ')}`,
+        change: `did you mean ${nearest(kind, kinds).word}?`,
+      });
     return OperatorResource._of(found, this.node.path, this.watched);
   }
 
@@ -146,8 +183,14 @@ export class Operator extends Construct {
    * @throws if there is no such object, with a list of the existing ones
    */
   public object(kind: string, name: string): ApiObject {
-    const certificate = this.certificates?.node.findAll().find((each) => ApiObject.isApiObject(each) && each.kind === kind && each.name === name);
-    return this.others.find((each) => each.kind === kind && each.name === name) ?? certificate as ApiObject ?? this.workload.object(kind, name);
+    const certificate = this.certificates?.node
+      .findAll()
+      .find((each) => ApiObject.isApiObject(each) && each.kind === kind && each.name === name);
+    return (
+      this.others.find((each) => each.kind === kind && each.name === name) ??
+      (certificate as ApiObject) ??
+      this.workload.object(kind, name)
+    );
   }
 
   private checkResources({ group, apiApproval, controller }: OperatorProps, kubernetesMinor: number): void {
@@ -159,7 +202,11 @@ export class Operator extends Construct {
     const stranger = controller.webhook?.converting?.find((kind) => !kinds.includes(kind));
     if (stranger !== undefined) {
       refuse({
-        path, what: 'controller.webhook.converting', got: `'${stranger}'`, expected: `one of ${kinds.join(', ')}`, change: `did you mean ${nearest(stranger, kinds).word}?`,
+        path,
+        what: 'controller.webhook.converting',
+        got: `'${stranger}'`,
+        expected: `one of ${kinds.join(', ')}`,
+        change: `did you mean ${nearest(stranger, kinds).word}?`,
       });
     }
     const findings = definitionFindings(path, group, apiApproval, this.resources, kubernetesMinor);
@@ -200,6 +247,8 @@ export class Operator extends Construct {
 
   /** Checks the rendered objects against the rules, including patches. */
   private findings(): string[] {
-    return verify(this.workload.readBack(), this.node.path).errors.map((error) => error.replace(`${this.node.path}: `, ''));
+    return verify(this.workload.readBack(), this.node.path).errors.map((error) =>
+      error.replace(`${this.node.path}: `, ''),
+    );
   }
 }

@@ -30,7 +30,10 @@ const LEASE = ['get', 'update'];
 const CLUSTER_SCOPED: Record<string, string[]> = {
   '': ['componentstatuses', 'namespaces', 'nodes', 'persistentvolumes'],
   'admissionregistration.k8s.io': [
-    'mutatingwebhookconfigurations', 'validatingwebhookconfigurations', 'validatingadmissionpolicies', 'validatingadmissionpolicybindings',
+    'mutatingwebhookconfigurations',
+    'validatingwebhookconfigurations',
+    'validatingadmissionpolicies',
+    'validatingadmissionpolicybindings',
   ],
   'apiextensions.k8s.io': ['customresourcedefinitions'],
   'apiregistration.k8s.io': ['apiservices'],
@@ -60,34 +63,51 @@ export interface Reach {
 
 export function permissionsOf(reach: Reach): PermissionPlan[] {
   const { resources, owns, watches, finalizes, emitsEvents, watchedNamespaces: namespaces, lease, home } = reach;
-  const place = (everywhere: boolean) => everywhere || !namespaces ? { clusterWide: true } : { namespaces };
+  const place = (everywhere: boolean) => (everywhere || !namespaces ? { clusterWide: true } : { namespaces });
   // Events of cluster-scoped objects are in the namespace default; those of the leader election are in the namespace of the Lease
   const events = namespaces
-    ? { namespaces: [...new Set([...namespaces, ...lease === undefined ? [] : [home], ...resources.some(({ scope }) => scope === ResourceScope.CLUSTER) ? ['default'] : []])] }
+    ? {
+        namespaces: [
+          ...new Set([
+            ...namespaces,
+            ...(lease === undefined ? [] : [home]),
+            ...(resources.some(({ scope }) => scope === ResourceScope.CLUSTER) ? ['default'] : []),
+          ]),
+        ],
+      }
     : place(false);
   const own = resources.flatMap(({ group: apiGroup, kind, plural, scope }): PermissionPlan[] => {
     const where = place(scope === ResourceScope.CLUSTER);
     return [
       { apiGroup, resource: plural, verbs: finalizes.includes(kind) ? [...READ, ...FINALIZE].sort() : READ, ...where },
       { apiGroup, resource: `${plural}/status`, verbs: STATUS, ...where },
-      ...owns.length > 0 ? [{ apiGroup, resource: `${plural}/finalizers`, verbs: OWNER, ...where }] : [],
+      ...(owns.length > 0 ? [{ apiGroup, resource: `${plural}/finalizers`, verbs: OWNER, ...where }] : []),
     ];
   });
   const owned = new Set(owns.map(addressOf));
   const others = [
     ...each(owns).map((resource) => ({ resource, verbs: OWN })),
-    ...each(watches).filter((resource) => !owned.has(addressOf(resource))).map((resource) => ({ resource, verbs: READ })),
+    ...each(watches)
+      .filter((resource) => !owned.has(addressOf(resource)))
+      .map((resource) => ({ resource, verbs: READ })),
   ].map(({ resource: { apiGroup, resourceType }, verbs }): PermissionPlan => ({
-    apiGroup, resource: resourceType, verbs, ...place(CLUSTER_SCOPED[apiGroup]?.includes(resourceType) ?? false),
+    apiGroup,
+    resource: resourceType,
+    verbs,
+    ...place(CLUSTER_SCOPED[apiGroup]?.includes(resourceType) ?? false),
   }));
   return [
     ...own,
     ...others,
-    ...emitsEvents ? ['', 'events.k8s.io'].map((apiGroup) => ({ apiGroup, resource: 'events', verbs: EVENT, ...events })) : [],
-    ...lease === undefined ? [] : [
-      { apiGroup: 'coordination.k8s.io', resource: 'leases', verbs: ['create'] },
-      { apiGroup: 'coordination.k8s.io', resource: 'leases', verbs: LEASE, resourceNames: [lease] },
-    ],
+    ...(emitsEvents
+      ? ['', 'events.k8s.io'].map((apiGroup) => ({ apiGroup, resource: 'events', verbs: EVENT, ...events }))
+      : []),
+    ...(lease === undefined
+      ? []
+      : [
+          { apiGroup: 'coordination.k8s.io', resource: 'leases', verbs: ['create'] },
+          { apiGroup: 'coordination.k8s.io', resource: 'leases', verbs: LEASE, resourceNames: [lease] },
+        ]),
   ];
 }
 

@@ -3,8 +3,27 @@ import { SchemaRule } from './schema-options';
 
 /** Reserved words, which a rule must escape if they are names of fields. Source: k8s.io/apiserver, pkg/cel/escaping.go. */
 const RESERVED = [
-  'true', 'false', 'null', 'in', 'as', 'break', 'const', 'continue', 'else', 'for', 'function', 'if', 'import', 'let', 'loop', 'package',
-  'namespace', 'return', 'var', 'void', 'while',
+  'true',
+  'false',
+  'null',
+  'in',
+  'as',
+  'break',
+  'const',
+  'continue',
+  'else',
+  'for',
+  'function',
+  'if',
+  'import',
+  'let',
+  'loop',
+  'package',
+  'namespace',
+  'return',
+  'var',
+  'void',
+  'while',
 ];
 
 const ESCAPES: Record<string, string> = { '__': '__underscores__', '.': '__dot__', '-': '__dash__', '/': '__slash__' };
@@ -20,13 +39,19 @@ export function escaped(name: string): string | undefined {
  * removed, so the parent object gets an additional rule for each optional immutable field.
  */
 export function rulesOf({ _shape: { options, properties } }: Schema): SchemaRule[] {
-  const kept = Object.entries(properties ?? {}).filter(([name, field]) =>
-    field._shape.options.immutable && !isRequired(field) && field._shape.options.default === undefined && escaped(name) !== undefined);
+  const kept = Object.entries(properties ?? {}).filter(
+    ([name, field]) =>
+      field._shape.options.immutable &&
+      !isRequired(field) &&
+      field._shape.options.default === undefined &&
+      escaped(name) !== undefined,
+  );
   return [
-    ...options.rules ?? [],
-    ...options.immutable ? [{ rule: 'self == oldSelf', message: 'is immutable' }] : [],
+    ...(options.rules ?? []),
+    ...(options.immutable ? [{ rule: 'self == oldSelf', message: 'is immutable' }] : []),
     ...kept.map(([name]) => ({
-      rule: `has(self.${escaped(name)}) == has(oldSelf.${escaped(name)})`, message: `${name} is immutable: it can't be added or removed`,
+      rule: `has(self.${escaped(name)}) == has(oldSelf.${escaped(name)})`,
+      message: `${name} is immutable: it can't be added or removed`,
     })),
   ];
 }

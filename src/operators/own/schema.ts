@@ -1,8 +1,28 @@
-import { SchemaOptions, ListSchemaOptions, MapSchemaOptions, NumberSchemaOptions, ObjectSchemaOptions, ReferenceSchemaOptions, StringSchemaOptions } from './schema-options';
+import {
+  SchemaOptions,
+  ListSchemaOptions,
+  MapSchemaOptions,
+  NumberSchemaOptions,
+  ObjectSchemaOptions,
+  ReferenceSchemaOptions,
+  StringSchemaOptions,
+} from './schema-options';
 import { refuse } from '../../core/guarantees/message';
 
 /** The kind of a schema, from which the OpenAPI keywords are derived. */
-export type SchemaKind = 'object' | 'string' | 'integer' | 'number' | 'boolean' | 'quantity' | 'intOrString' | 'list' | 'set' | 'mapList' | 'map' | 'anything';
+export type SchemaKind =
+  | 'object'
+  | 'string'
+  | 'integer'
+  | 'number'
+  | 'boolean'
+  | 'quantity'
+  | 'intOrString'
+  | 'list'
+  | 'set'
+  | 'mapList'
+  | 'map'
+  | 'anything';
 
 /** The data of a schema, which the checks, the renderers and the validator read. */
 export interface SchemaShape {
@@ -38,13 +58,23 @@ export class Schema {
    * the API server.
    */
   public static object(properties: Record<string, Schema>, options: ObjectSchemaOptions = {}): Schema {
-    return new Schema({ kind: 'object', options, properties: { ...properties }, limits: {}, exactlyOneOf: options.exactlyOneOf });
+    return new Schema({
+      kind: 'object',
+      options,
+      properties: { ...properties },
+      limits: {},
+      exactlyOneOf: options.exactlyOneOf,
+    });
   }
 
   /** Text. */
   public static string(options: StringSchemaOptions = {}): Schema {
     const { format, maxLength, minLength, oneOf, pattern } = options;
-    return new Schema({ kind: 'string', options, limits: present({ enum: oneOf, format, maxLength, minLength, pattern }) });
+    return new Schema({
+      kind: 'string',
+      options,
+      limits: present({ enum: oneOf, format, maxLength, minLength, pattern }),
+    });
   }
 
   /** A whole number. */
@@ -127,12 +157,19 @@ export class Schema {
       limits: {},
       properties: {
         name: Schema.string({ description: `Name of the ${kind}.`, minLength: 1, maxLength: NAME_LENGTH }),
-        ...options.namespaced ? {
-          namespace: Schema.string({
-            description: `Namespace of the ${kind}. Default: that of this object.`, minLength: 1, maxLength: NAMESPACE_LENGTH, optional: true,
-          }),
-        } : {},
-        ...options.key ? { key: Schema.string({ description: `Key in the ${kind}.`, minLength: 1, maxLength: NAME_LENGTH }) } : {},
+        ...(options.namespaced
+          ? {
+              namespace: Schema.string({
+                description: `Namespace of the ${kind}. Default: that of this object.`,
+                minLength: 1,
+                maxLength: NAMESPACE_LENGTH,
+                optional: true,
+              }),
+            }
+          : {}),
+        ...(options.key
+          ? { key: Schema.string({ description: `Key in the ${kind}.`, minLength: 1, maxLength: NAME_LENGTH }) }
+          : {}),
       },
     });
   }
@@ -157,7 +194,8 @@ export class Schema {
 }
 
 /** The pattern that controller-gen writes for quantities: sigs.k8s.io/controller-tools, pkg/crd/known_types.go. */
-export const QUANTITY = '^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$';
+export const QUANTITY =
+  '^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$';
 
 function listLimits({ maxItems, minItems }: ListSchemaOptions): Record<string, any> {
   return present({ maxItems, minItems });

@@ -15,5 +15,11 @@ export function singular(name: string): string {
 }
 
 export function pascal(name: string): string {
-  return name.split(/[^A-Za-z0-9]+/).filter(Boolean).map((word) => `${word[0].toUpperCase()}${word.slice(1)}`).join('') || 'Field';
+  return (
+    name
+      .split(/[^A-Za-z0-9]+/)
+      .filter(Boolean)
+      .map((word) => `${word[0].toUpperCase()}${word.slice(1)}`)
+      .join('') || 'Field'
+  );
 }

@@ -37,7 +37,10 @@ export function typescriptOf(kinds: TypedKind[]): string {
   return [METADATA, ...roots, ...found.done].join('\n');
 }
 
-function root({ resource: { group, kind, listKind, plural }, version: { name, spec, status } }: TypedKind, found: Interfaces): string[] {
+function root(
+  { resource: { group, kind, listKind, plural }, version: { name, spec, status } }: TypedKind,
+  found: Interfaces,
+): string[] {
   const specType = typeOf(spec, `${kind}Spec`, found);
   const statusType = typeOf(status, `${kind}Status`, found);
   const one = `/** ${oneLine(spec._shape.options.description ?? `A ${kind}.`)} */
@@ -68,24 +71,41 @@ function typeOf(schema: Schema, name: string, found: Interfaces): string {
   return schema._shape.options.nullable ? `${type} | null` : type;
 }
 
-function plainType({ _shape: { kind, properties, items, limits, options } }: Schema, name: string, found: Interfaces): string {
+function plainType(
+  { _shape: { kind, properties, items, limits, options } }: Schema,
+  name: string,
+  found: Interfaces,
+): string {
   switch (kind) {
-    case 'object': return interfaceOf(properties!, name, options.description, found);
-    case 'map': return `{ [key: string]: ${typeOf(items!, `${name}Value`, found)} }`;
+    case 'object':
+      return interfaceOf(properties!, name, options.description, found);
+    case 'map':
+      return `{ [key: string]: ${typeOf(items!, `${name}Value`, found)} }`;
     case 'list':
     case 'set':
-    case 'mapList': return arrayOf(typeOf(items!, singular(name), found));
-    case 'string': return limits.enum ? limits.enum.map((value: string) => literal(value)).join(' | ') : 'string';
+    case 'mapList':
+      return arrayOf(typeOf(items!, singular(name), found));
+    case 'string':
+      return limits.enum ? limits.enum.map((value: string) => literal(value)).join(' | ') : 'string';
     case 'integer':
-    case 'number': return 'number';
-    case 'boolean': return 'boolean';
+    case 'number':
+      return 'number';
+    case 'boolean':
+      return 'boolean';
     case 'quantity':
-    case 'intOrString': return 'number | string';
-    case 'anything': return 'unknown';
+    case 'intOrString':
+      return 'number | string';
+    case 'anything':
+      return 'unknown';
   }
 }
 
-function interfaceOf(properties: Record<string, Schema>, wanted: string, description: string | undefined, found: Interfaces): string {
+function interfaceOf(
+  properties: Record<string, Schema>,
+  wanted: string,
+  description: string | undefined,
+  found: Interfaces,
+): string {
   const name = free(wanted, found.names);
   // reserves the place before the interfaces of its fields
   const at = found.done.push('') - 1;
@@ -95,7 +115,8 @@ function interfaceOf(properties: Record<string, Schema>, wanted: string, descrip
     const type = typeOf(schema, `${name}${pascal(field)}`, found);
     return `${text === undefined ? '' : `  /** ${oneLine(text)} */\n`}  ${key(field)}${always ? '' : '?'}: ${type};\n`;
   });
-  found.done[at] = `${description === undefined ? '' : `/** ${oneLine(description)} */\n`}export interface ${name} {\n${fields.join('')}}\n`;
+  found.done[at] =
+    `${description === undefined ? '' : `/** ${oneLine(description)} */\n`}export interface ${name} {\n${fields.join('')}}\n`;
   return name;
 }
 

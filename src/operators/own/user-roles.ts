@@ -21,7 +21,10 @@ export function userRoles(prefix: string, labels: Record<string, string>, resour
   return Object.entries(VERBS).map(([role, verbs]) => ({
     apiVersion: 'rbac.authorization.k8s.io/v1',
     kind: 'ClusterRole',
-    metadata: { name: `${prefix}:${role}`, labels: { ...labels, [`rbac.authorization.k8s.io/aggregate-to-${role}`]: 'true' } },
+    metadata: {
+      name: `${prefix}:${role}`,
+      labels: { ...labels, [`rbac.authorization.k8s.io/aggregate-to-${role}`]: 'true' },
+    },
     rules: namespaced.flatMap((resource) => {
       const { group: apiGroup, plural } = resource;
       return [policyRule({ apiGroup, resource: plural, verbs }), ...scales(resource, role)];

@@ -16,7 +16,9 @@ export function places(schema: Schema, path: string, above: Place[] = []): Place
   const inside = [...above, place];
   return [
     place,
-    ...Object.entries(properties ?? {}).flatMap(([name, property]) => places(property, path === '' ? name : `${path}.${name}`, inside)),
-    ...items ? places(items, `${path}${schema._shape.kind === 'map' ? '{}' : '[]'}`, inside) : [],
+    ...Object.entries(properties ?? {}).flatMap(([name, property]) =>
+      places(property, path === '' ? name : `${path}.${name}`, inside),
+    ),
+    ...(items ? places(items, `${path}${schema._shape.kind === 'map' ? '{}' : '[]'}`, inside) : []),
   ];
 }

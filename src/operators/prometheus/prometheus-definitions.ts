@@ -40,7 +40,10 @@ export class PrometheusDefinitions extends Construct {
     super(scope, id);
     const { path } = this.node;
     const version = checkedVersion(path, PROMETHEUS_OPERATOR, props.version);
-    checkKubernetes(path, (props.platform ?? Platform.of(this)).toSite().kubernetesMinor, { entry: PROMETHEUS_OPERATOR, version });
+    checkKubernetes(path, (props.platform ?? Platform.of(this)).toSite().kubernetesMinor, {
+      entry: PROMETHEUS_OPERATOR,
+      version,
+    });
     this.definitions = definitionsOf(this, PROMETHEUS_OPERATOR, version, props.folder ?? VENDOR_FOLDER);
     watchNames(this);
   }

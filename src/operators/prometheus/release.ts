@@ -8,15 +8,25 @@ import { CatalogueEntry } from '../vendor/entry';
 export const PROMETHEUS_OPERATOR: CatalogueEntry = {
   name: 'prometheus-operator',
   construct: 'PrometheusDefinitions',
-  sources: [{
-    since: '0.93.0',
-    manifests: 'https://github.com/prometheus-operator/prometheus-operator/releases/download/v{version}/stripped-down-crds.yaml',
-    leastKubernetesMinor: 25,
-  }],
+  sources: [
+    {
+      since: '0.93.0',
+      manifests:
+        'https://github.com/prometheus-operator/prometheus-operator/releases/download/v{version}/stripped-down-crds.yaml',
+      leastKubernetesMinor: 25,
+    },
+  ],
   definitions: [
-    'alertmanagerconfigs.monitoring.coreos.com', 'alertmanagers.monitoring.coreos.com', 'podmonitors.monitoring.coreos.com', 'probes.monitoring.coreos.com',
-    'prometheusagents.monitoring.coreos.com', 'prometheuses.monitoring.coreos.com', 'prometheusrules.monitoring.coreos.com',
-    'scrapeconfigs.monitoring.coreos.com', 'servicemonitors.monitoring.coreos.com', 'thanosrulers.monitoring.coreos.com',
+    'alertmanagerconfigs.monitoring.coreos.com',
+    'alertmanagers.monitoring.coreos.com',
+    'podmonitors.monitoring.coreos.com',
+    'probes.monitoring.coreos.com',
+    'prometheusagents.monitoring.coreos.com',
+    'prometheuses.monitoring.coreos.com',
+    'prometheusrules.monitoring.coreos.com',
+    'scrapeconfigs.monitoring.coreos.com',
+    'servicemonitors.monitoring.coreos.com',
+    'thanosrulers.monitoring.coreos.com',
   ],
   writtenAs: { 'podmonitors.monitoring.coreos.com': 'v1', 'prometheusrules.monitoring.coreos.com': 'v1' },
   controllers: [],

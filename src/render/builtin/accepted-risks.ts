@@ -12,11 +12,13 @@ const SUMMARY_ANNOTATION = 'cdk8s-data/summary';
 
 /** Returns the annotations that tell a reviewer what can go wrong. */
 export function acceptedRisks(plan: WorkloadPlan): Record<string, string> | undefined {
-  const sorted = [...plan.acceptedRisks].sort((a, b) => a.rule < b.rule ? -1 : 1);
+  const sorted = [...plan.acceptedRisks].sort((a, b) => (a.rule < b.rule ? -1 : 1));
   const annotations = {
-    ...sorted.length > 0 ? { [RISKS_ANNOTATION]: sortedJson(sorted.map(({ rule, reason }) => ({ rule, reason }))) } : {},
-    ...plan.unproven === undefined ? {} : { [UNPROVEN_ANNOTATION]: plan.unproven },
-    ...plan.summary === undefined ? {} : { [SUMMARY_ANNOTATION]: plan.summary },
+    ...(sorted.length > 0
+      ? { [RISKS_ANNOTATION]: sortedJson(sorted.map(({ rule, reason }) => ({ rule, reason }))) }
+      : {}),
+    ...(plan.unproven === undefined ? {} : { [UNPROVEN_ANNOTATION]: plan.unproven }),
+    ...(plan.summary === undefined ? {} : { [SUMMARY_ANNOTATION]: plan.summary }),
   };
   return Object.keys(annotations).length > 0 ? annotations : undefined;
 }

@@ -20,20 +20,25 @@ export interface Account {
 }
 
 /** Renders the entry, if the component's programs look up their user and the platform assigns the id. */
-export function account({ admission }: SitePlan, { userName, image, resources }: Pick<ComponentPlan, 'userName' | 'image' | 'resources'>): Account {
+export function account(
+  { admission }: SitePlan,
+  { userName, image, resources }: Pick<ComponentPlan, 'userName' | 'image' | 'resources'>,
+): Account {
   if (userName === undefined || !admission?.assignsUsers) return { volumes: [], mounts: [], containers: [] };
   // The first entry with an id or a name wins. After a restart of the node, the container writes the file again.
   const script = `echo "${userName}:x:$UID:0::/tmp:/bin/false" | cat - /etc/passwd > ${FOLDER}/passwd`;
   return {
     volumes: [memoryVolume(ACCOUNT)],
     mounts: [{ name: ACCOUNT, mountPath: '/etc/passwd', subPath: 'passwd', readOnly: true }],
-    containers: [{
-      name: ACCOUNT,
-      image,
-      command: ['bash', '-c', literal(script)],
-      resources: smallResources(resources),
-      securityContext: containerSecurity(),
-      volumeMounts: [{ name: ACCOUNT, mountPath: FOLDER }],
-    }],
+    containers: [
+      {
+        name: ACCOUNT,
+        image,
+        command: ['bash', '-c', literal(script)],
+        resources: smallResources(resources),
+        securityContext: containerSecurity(),
+        volumeMounts: [{ name: ACCOUNT, mountPath: FOLDER }],
+      },
+    ],
   };
 }

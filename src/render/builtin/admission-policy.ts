@@ -25,8 +25,10 @@ export function declaredReplicas(object: string): string {
 /** CEL: the ordinals that a StatefulSet declares as draining. Text that is no number is ignored. */
 export function listedAsDraining(object: string): string {
   const annotations = `${object}.metadata.annotations`;
-  return `(has(${annotations}) && '${DRAINING_ANNOTATION}' in ${annotations} ? ${annotations}['${DRAINING_ANNOTATION}'] : '')`
-    + '.split(\',\').map(o, o.trim()).filter(o, o.matches(\'^[0-9]+$\')).map(o, int(o))';
+  return (
+    `(has(${annotations}) && '${DRAINING_ANNOTATION}' in ${annotations} ? ${annotations}['${DRAINING_ANNOTATION}'] : '')` +
+    ".split(',').map(o, o.trim()).filter(o, o.matches('^[0-9]+$')).map(o, int(o))"
+  );
 }
 
 /** CEL: a text. */

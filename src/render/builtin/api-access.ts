@@ -22,7 +22,15 @@ export function apiAccessVolume(namespace = true): any {
       sources: [
         { serviceAccountToken: { expirationSeconds: 3607, path: 'token' } },
         { configMap: { name: 'kube-root-ca.crt', items: [{ key: 'ca.crt', path: 'ca.crt' }] } },
-        ...namespace ? [{ downwardAPI: { items: [{ path: 'namespace', fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.namespace' } }] } }] : [],
+        ...(namespace
+          ? [
+              {
+                downwardAPI: {
+                  items: [{ path: 'namespace', fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.namespace' } }],
+                },
+              },
+            ]
+          : []),
       ],
     },
   };
@@ -50,5 +58,5 @@ export function apiAddress(site: SitePlan): Record<string, string> {
  * kube-api.sh then tries for a minute or more, like the other clients.
  */
 export function apiVariables(site: SitePlan): Record<string, string> {
-  return { ...apiAddress(site), ...site.egress && { KUBE_API_TRIES: '30' } };
+  return { ...apiAddress(site), ...(site.egress && { KUBE_API_TRIES: '30' }) };
 }

@@ -53,13 +53,17 @@ export class BuiltinWorkload implements Rendering {
     checkBudgets(this.path, plan);
     this.addAll(sharedClaims(plan));
     // the pods of all components mount it
-    for (const component of plan.components.filter(({ name }) => name === plan.commonFiles)) this.addConfigMap(component);
+    for (const component of plan.components.filter(({ name }) => name === plan.commonFiles)) {
+      this.addConfigMap(component);
+    }
     for (const component of plan.components) this.addComponent(withLaunchedPods(this.path, plan, component));
     for (const budget of plan.budgets) this.add(disruptionBudget(this.path, plan, budget));
     this.addAll(scaleInGuard(this.path, plan));
     this.addAll(drainGuard(plan));
     this.addAll(rolloutGuard(this.path, plan));
-    this.addAll(withUniqueSelectors(this.path, plan, [...clientServices(this.path, plan), ...exposedServices(this.path, plan)]));
+    this.addAll(
+      withUniqueSelectors(this.path, plan, [...clientServices(this.path, plan), ...exposedServices(this.path, plan)]),
+    );
     this.addAll(monitoringObjects(plan));
     for (const task of plan.tasks) this.addTask(task.name, () => task);
   }
@@ -86,7 +90,10 @@ export class BuiltinWorkload implements Rendering {
 
   public replacePods(plan: WorkloadPlan): void {
     const { path } = this;
-    this.rendered.replace(this.owners, plan.components.flatMap((component) => podOwners(path, plan, withLaunchedPods(path, plan, component))));
+    this.rendered.replace(
+      this.owners,
+      plan.components.flatMap((component) => podOwners(path, plan, withLaunchedPods(path, plan, component))),
+    );
     this.lastRead = undefined;
   }
 
@@ -105,9 +112,17 @@ export class BuiltinWorkload implements Rendering {
   public readBack(): WorkloadPlan {
     const { patches } = this;
     if (this.lastRead?.patches !== patches) {
-      const read = readBack(this.plan, this.objects.map((object) => object.content()));
-      const scheduled = this.plan.components.filter(({ finish }) => finish?.schedule ?? finish?.after).map(({ name }) => name);
-      this.lastRead = { patches, plan: { ...read, conflicts: [...read.conflicts, ...unreadPatches(this.objects, scheduled)] } };
+      const read = readBack(
+        this.plan,
+        this.objects.map((object) => object.content()),
+      );
+      const scheduled = this.plan.components
+        .filter(({ finish }) => finish?.schedule ?? finish?.after)
+        .map(({ name }) => name);
+      this.lastRead = {
+        patches,
+        plan: { ...read, conflicts: [...read.conflicts, ...unreadPatches(this.objects, scheduled)] },
+      };
     }
     return this.lastRead!.plan;
   }
@@ -143,7 +158,11 @@ export class BuiltinWorkload implements Rendering {
     const object = this.add(configMap(path, plan, component, () => this.jobs.all));
     for (const other of plan.components.filter((one) => hasFiles(one) && !hasConfigMap(plan, one))) {
       const renamed = (other.files ?? []).filter(({ formerName }) => formerName !== undefined);
-      this.rendered.alias(partName(plan, other.name), object, Object.fromEntries(renamed.map(({ name, formerName }) => [`/data/${formerName}`, `/data/${name}`])));
+      this.rendered.alias(
+        partName(plan, other.name),
+        object,
+        Object.fromEntries(renamed.map(({ name, formerName }) => [`/data/${formerName}`, `/data/${name}`])),
+      );
     }
   }
 
@@ -169,7 +188,10 @@ function podOwners(path: string, plan: WorkloadPlan, component: ComponentPlan): 
   if (component.launchedBy) return [];
   switch (component.life) {
     case ComponentLife.MEMBER:
-      return [...component.stableAddresses ? memberServices(plan, component) : [], statefulSet(path, plan, component)];
+      return [
+        ...(component.stableAddresses ? memberServices(plan, component) : []),
+        statefulSet(path, plan, component),
+      ];
     case ComponentLife.STATELESS:
       return [deployment(path, plan, component)];
     case ComponentLife.RUN_TO_COMPLETION:

@@ -16,12 +16,20 @@ export const CA_BUNDLE_FILE = `${FOLDER}/ca.crt`;
  * Changes the spec of a pod, so that some of its containers have the bundle.
  * @param security further fields of the init container's security context, for a pod that may not have them
  */
-export function addBundleToPod(spec: Fields, readers: Fields[], { secretNames, image }: CaBundlePlan, security: Fields = {}): void {
+export function addBundleToPod(
+  spec: Fields,
+  readers: Fields[],
+  { secretNames, image }: CaBundlePlan,
+  security: Fields = {},
+): void {
   const name = freeName(NAME, [...mapsOf(spec.initContainers), ...mapsOf(spec.containers)]);
   const bundleVolume = freeName(NAME, mapsOf(spec.volumes));
   const sourcesVolume = freeName(SOURCES, mapsOf(spec.volumes));
   for (const container of readers) {
-    container.volumeMounts = [...mapsOf(container.volumeMounts), { mountPath: FOLDER, name: bundleVolume, readOnly: true }];
+    container.volumeMounts = [
+      ...mapsOf(container.volumeMounts),
+      { mountPath: FOLDER, name: bundleVolume, readOnly: true },
+    ];
   }
   const joining = {
     // unlike cat, awk ends a last line that has no line break
@@ -30,9 +38,14 @@ export function addBundleToPod(spec: Fields, readers: Fields[], { secretNames, i
     name,
     resources: { limits: { memory: '32Mi' }, requests: { cpu: '10m', memory: '32Mi' } },
     securityContext: { ...containerSecurity(), ...security },
-    volumeMounts: [{ mountPath: FOLDER, name: bundleVolume }, { mountPath: `/etc/${SOURCES}`, name: sourcesVolume, readOnly: true }],
+    volumeMounts: [
+      { mountPath: FOLDER, name: bundleVolume },
+      { mountPath: `/etc/${SOURCES}`, name: sourcesVolume, readOnly: true },
+    ],
   };
-  const sources = secretNames.map((secret) => ({ secret: { items: [{ key: 'ca.crt', path: `${secret}.crt` }], name: secret } }));
+  const sources = secretNames.map((secret) => ({
+    secret: { items: [{ key: 'ca.crt', path: `${secret}.crt` }], name: secret },
+  }));
   spec.initContainers = [joining, ...mapsOf(spec.initContainers)];
   spec.volumes = [
     ...mapsOf(spec.volumes),

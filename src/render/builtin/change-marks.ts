@@ -18,7 +18,10 @@ export function askingMark({ update }: ComponentPlan): Record<string, string> {
 
 /** Annotations of objects that own pods. */
 export function waitingMark({ configs = [] }: ComponentPlan): Record<string, string> {
-  return names(WAITS_ANNOTATION, configs.filter(({ left }) => left).map(({ configMapName }) => configMapName));
+  return names(
+    WAITS_ANNOTATION,
+    configs.filter(({ left }) => left).map(({ configMapName }) => configMapName),
+  );
 }
 
 /** Annotations of a task's Job. */

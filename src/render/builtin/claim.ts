@@ -10,15 +10,17 @@ const MODES: Record<ClaimAccess, string> = {
 
 /** Renders the shared claims that the library creates. */
 export function sharedClaims(plan: WorkloadPlan): Manifest[] {
-  return (plan.claims ?? []).filter((claim) => claim.bytes !== undefined).map((claim) => ({
-    apiVersion: 'v1',
-    kind: 'PersistentVolumeClaim',
-    metadata: lastingMetadata(plan, claim.name),
-    spec: {
-      accessModes: [MODES[claim.access]],
-      resources: { requests: { storage: bytes(claim.bytes!) } },
-      storageClassName: claim.storageClass ?? plan.site.storageClass,
-      volumeMode: 'Filesystem',
-    },
-  }));
+  return (plan.claims ?? [])
+    .filter((claim) => claim.bytes !== undefined)
+    .map((claim) => ({
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata: lastingMetadata(plan, claim.name),
+      spec: {
+        accessModes: [MODES[claim.access]],
+        resources: { requests: { storage: bytes(claim.bytes!) } },
+        storageClassName: claim.storageClass ?? plan.site.storageClass,
+        volumeMode: 'Filesystem',
+      },
+    }));
 }

@@ -26,7 +26,13 @@ export function fileData(path: string, part: string, files: FilePlan[], besides:
       });
     }
     if (data[file.name] !== undefined) {
-      refuse({ path, what: `file ${file.name} of ${part}`, got: 'the same name twice', expected: 'a unique name', change: 'rename it' });
+      refuse({
+        path,
+        what: `file ${file.name} of ${part}`,
+        got: 'the same name twice',
+        expected: 'a unique name',
+        change: 'rename it',
+      });
     }
     data[file.name] = file.content;
   }
@@ -42,7 +48,13 @@ function checkSize(path: string, part: string, data: Files): void {
   if (3 * texts.reduce((sum, text) => sum + text.length, 0) <= MOST_BYTES) return;
   const size = texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0);
   if (size > MOST_BYTES) {
-    refuse({ path, what: `files of ${part}`, got: `${size} bytes`, expected: `at most ${MOST_BYTES}`, change: 'move large files into the image' });
+    refuse({
+      path,
+      what: `files of ${part}`,
+      got: `${size} bytes`,
+      expected: `at most ${MOST_BYTES}`,
+      change: 'move large files into the image',
+    });
   }
 }
 
@@ -52,7 +64,12 @@ const gathered = new WeakMap<ComponentPlan, Files>();
 function configData(path: string, plan: WorkloadPlan, component: ComponentPlan): Files {
   let data = gathered.get(component);
   if (!data) {
-    data = fileData(path, component.name, component.files ?? [], component.filesPath === undefined ? prepareScripts(plan, component) : {});
+    data = fileData(
+      path,
+      component.name,
+      component.files ?? [],
+      component.filesPath === undefined ? prepareScripts(plan, component) : {},
+    );
     gathered.set(component, data);
   }
   return data;
@@ -60,7 +77,9 @@ function configData(path: string, plan: WorkloadPlan, component: ComponentPlan):
 
 /** Returns the files that restart the pods when they change. */
 export function rollingData(path: string, plan: WorkloadPlan, component: ComponentPlan): Files {
-  const quiet = new Set((component.files ?? []).filter((file) => file.live || file.rolls === false).map((file) => file.name));
+  const quiet = new Set(
+    (component.files ?? []).filter((file) => file.live || file.rolls === false).map((file) => file.name),
+  );
   return Object.fromEntries(Object.entries(configData(path, plan, component)).filter(([name]) => !quiet.has(name)));
 }
 
@@ -75,7 +94,12 @@ export function configMapName(plan: WorkloadPlan, component: ComponentPlan): str
 }
 
 /** Renders the ConfigMap of a component. `tasks`: all tasks of the workload, at synthesis. */
-export function configMap(path: string, plan: WorkloadPlan, component: ComponentPlan, tasks: () => TaskPlan[]): Manifest {
+export function configMap(
+  path: string,
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  tasks: () => TaskPlan[],
+): Manifest {
   const data = configData(path, plan, component);
   return {
     apiVersion: 'v1',

@@ -4,7 +4,9 @@ import { withoutTokenNumbers } from '../../core/props/tokens';
 
 /** Formats JSON with sorted keys, so that equal data gives equal text. `written`: what is written instead of a text. */
 export function sortedJson(value: unknown, written = (text: string) => text): string {
-  if (value === null || typeof value !== 'object') return JSON.stringify(typeof value === 'string' ? written(value) : value);
+  if (value === null || typeof value !== 'object') {
+    return JSON.stringify(typeof value === 'string' ? written(value) : value);
+  }
   if (Array.isArray(value)) return `[${value.map((item) => sortedJson(item ?? null, written)).join()}]`;
   let fields = '';
   for (const key of sortedKeys(value)) {

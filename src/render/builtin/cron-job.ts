@@ -3,7 +3,13 @@ import { labels, OWN_LABELS, partName } from './names';
 import { SchedulePlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 
 /** Renders a task on a schedule. `schedule` and `jobSpec` may be Lazy. */
-export function cronJob(plan: WorkloadPlan, task: string, schedule: any, jobSpec: any, { concurrent, timeZone }: TaskPlan): Manifest {
+export function cronJob(
+  plan: WorkloadPlan,
+  task: string,
+  schedule: any,
+  jobSpec: any,
+  { concurrent, timeZone }: TaskPlan,
+): Manifest {
   return {
     apiVersion: 'batch/v1',
     kind: 'CronJob',
@@ -28,7 +34,10 @@ export function scheduledJob(job: Manifest, schedule?: SchedulePlan): Manifest {
   return {
     apiVersion: 'batch/v1',
     kind: 'CronJob',
-    metadata: { ...job.metadata, labels: Object.fromEntries(Object.entries(all).filter(([key]) => OWN_LABELS.includes(key))) },
+    metadata: {
+      ...job.metadata,
+      labels: Object.fromEntries(Object.entries(all).filter(([key]) => OWN_LABELS.includes(key))),
+    },
     spec: {
       concurrencyPolicy: schedule.concurrent ? 'Allow' : 'Forbid',
       failedJobsHistoryLimit: KEPT_RUNS,

@@ -42,8 +42,8 @@ function thresholds({ goodFrom, badFrom }: PanelPlan): any {
     mode: 'absolute',
     steps: [
       { color: goodFrom === undefined ? 'green' : 'red', value: null },
-      ...goodFrom === undefined ? [] : [{ color: 'green', value: goodFrom }],
-      ...badFrom === undefined ? [] : [{ color: 'red', value: badFrom }],
+      ...(goodFrom === undefined ? [] : [{ color: 'green', value: goodFrom }]),
+      ...(badFrom === undefined ? [] : [{ color: 'red', value: badFrom }]),
     ],
   };
 }
@@ -61,13 +61,25 @@ function panelModel(panel: PanelPlan, gridPos: any, id: number): any {
       defaults: {
         unit: panel.unit,
         thresholds: thresholds(panel),
-        ...stat ? { color: { mode: 'thresholds' } } : { color: { mode: 'palette-classic' }, custom: { thresholdsStyle: { mode: limited(panel) ? 'line' : 'off' } } },
+        ...(stat
+          ? { color: { mode: 'thresholds' } }
+          : {
+              color: { mode: 'palette-classic' },
+              custom: { thresholdsStyle: { mode: limited(panel) ? 'line' : 'off' } },
+            }),
       },
       overrides: [],
     },
     options: stat
-      ? { colorMode: 'background', graphMode: 'none', reduceOptions: { calcs: ['lastNotNull'], fields: '', values: false } }
-      : { legend: { displayMode: 'list', placement: 'bottom', showLegend: true }, tooltip: { mode: 'multi', sort: 'desc' } },
+      ? {
+          colorMode: 'background',
+          graphMode: 'none',
+          reduceOptions: { calcs: ['lastNotNull'], fields: '', values: false },
+        }
+      : {
+          legend: { displayMode: 'list', placement: 'bottom', showLegend: true },
+          tooltip: { mode: 'multi', sort: 'desc' },
+        },
     targets: panel.queries.map(({ expression, legend }, i) => ({
       refId: String.fromCharCode('A'.charCodeAt(0) + i),
       datasource: DATA_SOURCE,
@@ -105,6 +117,10 @@ export function dashboardMap(plan: WorkloadPlan, dashboard: DashboardPlan): Mani
     apiVersion: 'v1',
     kind: 'ConfigMap',
     metadata: { ...own, labels: { ...own!.labels, grafana_dashboard: '1' } },
-    data: { [`${plan.namespaceName}-${plan.name}.json`]: foreignTemplate(`${JSON.stringify(dashboardModel(plan, dashboard), undefined, 1)}\n`) },
+    data: {
+      [`${plan.namespaceName}-${plan.name}.json`]: foreignTemplate(
+        `${JSON.stringify(dashboardModel(plan, dashboard), undefined, 1)}\n`,
+      ),
+    },
   };
 }

@@ -11,14 +11,17 @@ export function isScaled({ life }: ComponentPlan): boolean {
 /** Renders a PodDisruptionBudget, which limits evictions such as node drains. Rolling updates ignore it. */
 export function disruptionBudget(path: string, plan: WorkloadPlan, budget: BudgetPlan, scaled = isScaled): Manifest {
   const what = `budget of ${budget.components.join(', ') || 'nothing'}`;
-  const components = budget.components.map((name) => plan.components.find((component) => component.name === name)
-    ?? refuse({
-      path,
-      what,
-      got: `component "${name}"`,
-      expected: `one of ${plan.components.map((component) => component.name).join(', ')}`,
-      change: 'use an existing component',
-    }));
+  const components = budget.components.map(
+    (name) =>
+      plan.components.find((component) => component.name === name) ??
+      refuse({
+        path,
+        what,
+        got: `component "${name}"`,
+        expected: `one of ${plan.components.map((component) => component.name).join(', ')}`,
+        change: 'use an existing component',
+      }),
+  );
   const pods = components.reduce((sum, component) => sum + component.replicas, 0);
   if (pods === 0 || !Number.isInteger(budget.maxUnavailable) || budget.maxUnavailable < 1) {
     refuse({
@@ -34,7 +37,11 @@ export function disruptionBudget(path: string, plan: WorkloadPlan, budget: Budge
   return {
     apiVersion: 'policy/v1',
     kind: 'PodDisruptionBudget',
-    metadata: metadata(plan, partName(plan, budget.components[0]), budget.components.length === 1 ? budget.components[0] : undefined),
+    metadata: metadata(
+      plan,
+      partName(plan, budget.components[0]),
+      budget.components.length === 1 ? budget.components[0] : undefined,
+    ),
     spec: {
       maxUnavailable: scalable ? budget.maxUnavailable : undefined,
       minAvailable: scalable ? undefined : Math.max(0, pods - budget.maxUnavailable),
@@ -49,6 +56,12 @@ export function checkBudgets(path: string, plan: WorkloadPlan): void {
   const counted = plan.budgets.flatMap((budget) => budget.components);
   const twice = counted.find((name, at) => counted.indexOf(name) !== at);
   if (twice !== undefined) {
-    refuse({ path, what: 'budgets', got: `component ${twice} in two budgets`, expected: 'each component in at most one', change: 'remove it from one of them' });
+    refuse({
+      path,
+      what: 'budgets',
+      got: `component ${twice} in two budgets`,
+      expected: 'each component in at most one',
+      change: 'remove it from one of them',
+    });
   }
 }

@@ -12,12 +12,14 @@ import { Duty, WorkloadPlan } from '../../core/plan';
  * can't complete while undeclared members run, so the next attempt is refused too.
  */
 
-const IS_COMPLETE = 'has(params.status.conditions) && params.status.conditions.exists(c, c.type == \'Complete\' && c.status == \'True\')';
+const IS_COMPLETE =
+  "has(params.status.conditions) && params.status.conditions.exists(c, c.type == 'Complete' && c.status == 'True')";
 
 const VALIDATION = {
   expression: `${declaredReplicas('object')} >= ${declaredReplicas('oldObject')} || ${IS_COMPLETE}`,
-  messageExpression: '\'the Job \' + params.metadata.name + \' is not complete, so the members to remove may still hold data: '
-    + 'keep the former replicas and draining, apply, and lower replicas when the Job of that change is complete\'',
+  messageExpression:
+    "'the Job ' + params.metadata.name + ' is not complete, so the members to remove may still hold data: " +
+    "keep the former replicas and draining, apply, and lower replicas when the Job of that change is complete'",
 };
 
 /** Renders the policy and its binding, if components have drainsFirst and a task moves their data. */
@@ -30,6 +32,10 @@ export function drainGuard(plan: WorkloadPlan): Manifest[] {
     components: guarded,
     checks: { paramKind: { apiVersion: 'batch/v1', kind: 'Job' }, validations: [VALIDATION] },
     // With Deny, all changes of the StatefulSet would be refused while no Job exists.
-    paramRef: { namespace: plan.namespaceName, parameterNotFoundAction: 'Allow', selector: { matchLabels: selector(plan, task.job ?? task.name) } },
+    paramRef: {
+      namespace: plan.namespaceName,
+      parameterNotFoundAction: 'Allow',
+      selector: { matchLabels: selector(plan, task.job ?? task.name) },
+    },
   });
 }

@@ -5,13 +5,21 @@ import { POD_NAME, withOwnName } from './own-name';
 import { needsIndex, toldNames, toldRanks } from './ranks';
 import { runScriptVariables } from './run-script';
 import { refuse } from '../../core/guarantees/message';
-import { ComponentLife, ComponentPlan, DoneWhen, PodFact, PodPlan, SecretVariablePlan, WorkloadPlan } from '../../core/plan';
+import {
+  ComponentLife,
+  ComponentPlan,
+  DoneWhen,
+  PodFact,
+  PodPlan,
+  SecretVariablePlan,
+  WorkloadPlan,
+} from '../../core/plan';
 import { withoutShadowed } from '../../core/platform/defaults';
 
 /** Renders environment variables with plain values, sorted by name. An empty variable gets no value, because the API server drops it. */
 export function environment(variables: Record<string, string> | undefined): any[] {
   return Object.entries(variables ?? {})
-    .sort(([a], [b]) => a < b ? -1 : 1)
+    .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, value]) => ({ name, value: literal(value) || undefined }));
 }
 
@@ -31,11 +39,20 @@ export function addedVariables(pod: PodPlan | undefined): any[] {
 
 /** Merges the user's variables with those of the system, which can't be overridden. */
 export function mergedEnvironment(
-  path: string, part: string, ours: Record<string, string> | undefined, users: Record<string, string> | undefined,
+  path: string,
+  part: string,
+  ours: Record<string, string> | undefined,
+  users: Record<string, string> | undefined,
 ): any[] {
   for (const [name, value] of Object.entries({ ...ours, ...users })) {
     if (typeof value === 'string') continue;
-    refuse({ path, what: `environment variable ${name} of ${part}`, got: JSON.stringify(value) ?? 'nothing', expected: 'a text', change: `write ${name}: '${String(value ?? '')}'` });
+    refuse({
+      path,
+      what: `environment variable ${name} of ${part}`,
+      got: JSON.stringify(value) ?? 'nothing',
+      expected: 'a text',
+      change: `write ${name}: '${String(value ?? '')}'`,
+    });
   }
   for (const name of Object.keys(users ?? {})) {
     if (ours?.[name] !== undefined && ours[name] !== users![name]) {
@@ -54,7 +71,9 @@ export function mergedEnvironment(
 /** The field with the pod's index, as the Job controller sets it. The controller would add this variable itself, but after all others. */
 const INDEX = {
   name: 'JOB_COMPLETION_INDEX',
-  valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: "metadata.annotations['batch.kubernetes.io/job-completion-index']" } },
+  valueFrom: {
+    fieldRef: { apiVersion: 'v1', fieldPath: "metadata.annotations['batch.kubernetes.io/job-completion-index']" },
+  },
 };
 
 const FIELDS: Record<PodFact, string> = {
@@ -85,26 +104,44 @@ export function containerEnvironment(path: string, plan: WorkloadPlan, component
   const ours = { ...component.environment, ...told.plain, ...runScriptVariables(plan, component) };
   const taken = [...Object.keys({ ...ours, ...component.podVariables }), ...ownSecrets.map(({ name }) => name)];
   const pod = withoutShadowed(plan.site, component.pod, taken);
-  const secretVariables = [...ownSecrets, ...pod?.secretVariables ?? []];
+  const secretVariables = [...ownSecrets, ...(pod?.secretVariables ?? [])];
   const named = [
-    ...mergedEnvironment(path, part, ours, pod?.environment)
-      .map(({ name, value }) => ({
-        name, value: value && Object.hasOwn(ours, name) ? withJobName(component, withOwnName(component, ours[name])) : value,
-      })),
-    ...indexed.map(([name, value]) => ({ name, value: withJobName(component, value.split('{index}').map(literal).join(`$(${INDEX.name})`)) })),
+    ...mergedEnvironment(path, part, ours, pod?.environment).map(({ name, value }) => ({
+      name,
+      value: value && Object.hasOwn(ours, name) ? withJobName(component, withOwnName(component, ours[name])) : value,
+    })),
+    ...indexed.map(([name, value]) => ({
+      name,
+      value: withJobName(component, value.split('{index}').map(literal).join(`$(${INDEX.name})`)),
+    })),
     ...secretVariables.map(secretVariable),
     ...Object.entries(component.podVariables ?? {}).map(([name, fact]) => fieldVariable(name, FIELDS[fact])),
-  ].sort((a, b) => a.name < b.name ? -1 : 1);
+  ].sort((a, b) => (a.name < b.name ? -1 : 1));
   const job = needsJobName(component) ? [fieldVariable(JOB_VARIABLE, FIELDS[PodFact.JOB])] : [];
-  const all = [...needsIndex(component) ? [INDEX] : [], ...component.namePlaceholder ? [POD_NAME] : [], ...job, ...named];
+  const all = [
+    ...(needsIndex(component) ? [INDEX] : []),
+    ...(component.namePlaceholder ? [POD_NAME] : []),
+    ...job,
+    ...named,
+  ];
   const names = [...all.map(({ name }) => name), ...toldNames(component).filter((name) => !told.indexed[name])];
   const twice = names.find((name, at) => names.indexOf(name) !== at);
   if (twice) {
     const what = `environment variable ${twice} of ${part}`;
     if (secretVariables.some(({ name }) => name === twice)) {
-      refuse({ path, what, problem: 'it is set twice, at least once from a Secret', change: `remove or rename a declaration of ${twice} in your program` });
+      refuse({
+        path,
+        what,
+        problem: 'it is set twice, at least once from a Secret',
+        change: `remove or rename a declaration of ${twice} in your program`,
+      });
     }
-    refuse({ path, what, problem: 'the library already sets this variable in each pod', change: `remove ${twice} from environment` });
+    refuse({
+      path,
+      what,
+      problem: 'the library already sets this variable in each pod',
+      change: `remove ${twice} from environment`,
+    });
   }
   return all;
 }

@@ -21,12 +21,22 @@ export function exclusiveLabels(plan: WorkloadPlan, { exclusiveBy }: ComponentPl
 }
 
 /** `topologyKey`: the node label that names the group. */
-export function exclusiveAffinity(plan: WorkloadPlan, topologyKey: string): { podAffinity: object; podAntiAffinity: object } {
+export function exclusiveAffinity(
+  plan: WorkloadPlan,
+  topologyKey: string,
+): { podAffinity: object; podAntiAffinity: object } {
   const own = { matchLabels: { [EXCLUSIVE_LABEL]: ownerOf(plan) } };
-  const others = { matchExpressions: [{ key: EXCLUSIVE_LABEL, operator: 'Exists' }, { key: EXCLUSIVE_LABEL, operator: 'NotIn', values: [ownerOf(plan)] }] };
+  const others = {
+    matchExpressions: [
+      { key: EXCLUSIVE_LABEL, operator: 'Exists' },
+      { key: EXCLUSIVE_LABEL, operator: 'NotIn', values: [ownerOf(plan)] },
+    ],
+  };
   return {
     podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ labelSelector: own, topologyKey }] },
     // an empty selector selects all namespaces
-    podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ labelSelector: others, namespaceSelector: {}, topologyKey }] },
+    podAntiAffinity: {
+      requiredDuringSchedulingIgnoredDuringExecution: [{ labelSelector: others, namespaceSelector: {}, topologyKey }],
+    },
   };
 }

@@ -17,12 +17,20 @@ export function exposedServices(path: string, plan: WorkloadPlan): Manifest[] {
     if (!endpoint.exposure) return [];
     const { component } = answering(path, plan, endpoint);
     return endpoint.role === EndpointRole.EACH
-      ? Array.from({ length: component.replicas }, (_, ordinal) => exposedService(path, plan, endpoint, endpoint.exposure!, ordinal))
+      ? Array.from({ length: component.replicas }, (_, ordinal) =>
+          exposedService(path, plan, endpoint, endpoint.exposure!, ordinal),
+        )
       : [exposedService(path, plan, endpoint, endpoint.exposure)];
   });
 }
 
-function exposedService(path: string, plan: WorkloadPlan, endpoint: EndpointPlan, exposure: ExposurePlan, ordinal?: number): Manifest {
+function exposedService(
+  path: string,
+  plan: WorkloadPlan,
+  endpoint: EndpointPlan,
+  exposure: ExposurePlan,
+  ordinal?: number,
+): Manifest {
   const { component, port } = answering(path, plan, endpoint);
   if (port.audience !== Audience.OUTSIDE) {
     refuse({
@@ -33,7 +41,8 @@ function exposedService(path: string, plan: WorkloadPlan, endpoint: EndpointPlan
       change: 'change its audience, or expose another port',
     });
   }
-  const name = ordinal === undefined ? endpointName(plan, endpoint) : memberEndpointName(plan, component, endpoint, ordinal);
+  const name =
+    ordinal === undefined ? endpointName(plan, endpoint) : memberEndpointName(plan, component, endpoint, ordinal);
   const byLoadBalancer = exposure.by === ExposedBy.LOAD_BALANCER;
   return {
     apiVersion: 'v1',
@@ -44,8 +53,16 @@ function exposedService(path: string, plan: WorkloadPlan, endpoint: EndpointPlan
       // Without a load balancer, all nodes must accept connections.
       // https://kubernetes.io/docs/tutorials/services/source-ip/
       externalTrafficPolicy: byLoadBalancer ? 'Local' : 'Cluster',
-      ...byLoadBalancer && { loadBalancerClass: exposure.loadBalancerClass, loadBalancerSourceRanges: exposure.sourceRanges },
-      ports: [{ ...servicePort(port), nodePort: exposure.nodePort === undefined ? undefined : exposure.nodePort + (ordinal ?? 0) }],
+      ...(byLoadBalancer && {
+        loadBalancerClass: exposure.loadBalancerClass,
+        loadBalancerSourceRanges: exposure.sourceRanges,
+      }),
+      ports: [
+        {
+          ...servicePort(port),
+          nodePort: exposure.nodePort === undefined ? undefined : exposure.nodePort + (ordinal ?? 0),
+        },
+      ],
       // A member serves the data that it leads before it is ready and while it stops. This also spares slow load balancers
       // from handling a restart on the same node.
       publishNotReadyAddresses: ordinal === undefined ? undefined : true,
@@ -57,12 +74,16 @@ function exposedService(path: string, plan: WorkloadPlan, endpoint: EndpointPlan
 
 /** Merges the user's annotations with those for the platform and external-dns, which can't be overridden. */
 export function exposureAnnotations(
-  path: string, plan: WorkloadPlan, endpoint: EndpointPlan, exposure: ExposurePlan, ordinal?: number,
+  path: string,
+  plan: WorkloadPlan,
+  endpoint: EndpointPlan,
+  exposure: ExposurePlan,
+  ordinal?: number,
 ): Record<string, string> {
   const host = exposure.host.replace('{ordinal}', String(ordinal));
   const ours: Record<string, string> = {
-    ...exposure.by === ExposedBy.LOAD_BALANCER ? ofThePlatform(path, plan, endpoint, exposure) : {},
-    ...exposure.publishHost ? Object.fromEntries(HOST_ANNOTATIONS.map((key) => [key, host])) : {},
+    ...(exposure.by === ExposedBy.LOAD_BALANCER ? ofThePlatform(path, plan, endpoint, exposure) : {}),
+    ...(exposure.publishHost ? Object.fromEntries(HOST_ANNOTATIONS.map((key) => [key, host])) : {}),
   };
   for (const [key, value] of Object.entries(exposure.annotations ?? {})) {
     if (ours[key] !== undefined && ours[key] !== value) {
@@ -78,7 +99,12 @@ export function exposureAnnotations(
   return { ...exposure.annotations, ...ours };
 }
 
-function ofThePlatform(path: string, plan: WorkloadPlan, endpoint: EndpointPlan, exposure: ExposurePlan): Record<string, string> {
+function ofThePlatform(
+  path: string,
+  plan: WorkloadPlan,
+  endpoint: EndpointPlan,
+  exposure: ExposurePlan,
+): Record<string, string> {
   const asked = plan.site.loadBalancers;
   if (!asked) {
     return refuse({
@@ -90,5 +116,5 @@ function ofThePlatform(path: string, plan: WorkloadPlan, endpoint: EndpointPlan,
     });
   }
   if (exposure.internet) return { ...asked.internetAnnotations };
-  return { ...asked.internalAnnotations, ...exposure.sourceRanges ? asked.internalRangeAnnotations : {} };
+  return { ...asked.internalAnnotations, ...(exposure.sourceRanges ? asked.internalRangeAnnotations : {}) };
 }

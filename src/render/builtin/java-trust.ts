@@ -36,7 +36,14 @@ export function javaTrust({ javaAuthorities = [], image, resources }: ComponentP
   const container = {
     name: JAVA_TRUST,
     image,
-    command: ['bash', '-c', plainScriptText('java-trust.sh'), JAVA_TRUST, TRUST_STORE, ...javaAuthorities.map(caFile)].map(literal),
+    command: [
+      'bash',
+      '-c',
+      plainScriptText('java-trust.sh'),
+      JAVA_TRUST,
+      TRUST_STORE,
+      ...javaAuthorities.map(caFile),
+    ].map(literal),
     resources: smallResources(resources, MEMORY_BYTES, 1000),
     securityContext: containerSecurity(),
     volumeMounts: [mount, ...javaAuthorities.map(secretMount)],

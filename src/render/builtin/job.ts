@@ -34,7 +34,13 @@ export function failurePolicy(path: string, part: string, container: string, cou
   const { attempts, fatalExitCodes = [], uncountedExitCodes: uncounted = [], counted = [], countsEvictions } = counting;
   const wrong = [...fatalExitCodes, ...uncounted].find((code) => !Number.isInteger(code) || code < 1 || code > 255);
   if (wrong !== undefined) {
-    refuse({ path, what: `fatalExitCodes of ${part}`, got: String(wrong), expected: 'whole numbers from 1 to 255', change: 'remove it' });
+    refuse({
+      path,
+      what: `fatalExitCodes of ${part}`,
+      got: String(wrong),
+      expected: 'whole numbers from 1 to 255',
+      change: 'remove it',
+    });
   }
   const both = fatalExitCodes.find((code) => uncounted.includes(code));
   if (both !== undefined) {
@@ -46,14 +52,28 @@ export function failurePolicy(path: string, part: string, container: string, cou
       change: 'remove it',
     });
   }
-  const onExit = (action: string, codes: number[]) => codes.length === 0 ? []
-    : [{ action, onExitCodes: { containerName: container, operator: 'In', values: [...new Set(codes)].sort((a, b) => a - b) } }];
+  const onExit = (action: string, codes: number[]) =>
+    codes.length === 0
+      ? []
+      : [
+          {
+            action,
+            onExitCodes: {
+              containerName: container,
+              operator: 'In',
+              values: [...new Set(codes)].sort((a, b) => a - b),
+            },
+          },
+        ];
   return {
     backoffLimit: attempts ?? ATTEMPTS,
     podFailurePolicy: {
       rules: [
         ...onExit('Count', counted),
-        { action: countsEvictions ? 'Count' : 'Ignore', onPodConditions: [{ type: 'DisruptionTarget', status: 'True' }] },
+        {
+          action: countsEvictions ? 'Count' : 'Ignore',
+          onPodConditions: [{ type: 'DisruptionTarget', status: 'True' }],
+        },
         ...onExit('Ignore', uncounted),
         ...onExit('FailJob', fatalExitCodes),
       ],
@@ -140,7 +160,7 @@ export function workJob(path: string, plan: WorkloadPlan, component: ComponentPl
       ...counted,
       activeDeadlineSeconds: finish?.deadlineSeconds,
       ...completion(path, plan, component),
-      ...component.sweep ? sweepFields(path, plan, component.sweep, counted) : {},
+      ...(component.sweep ? sweepFields(path, plan, component.sweep, counted) : {}),
       suspend: finish?.suspended || undefined,
       template: {
         ...template,

@@ -11,11 +11,20 @@ import { ComponentPlan, WorkloadPlan } from '../../core/plan';
 export function launchedTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan): any {
   const { metadata, spec } = podTemplate(path, plan, { ...component, ports: [] });
   const [{ image: _, resources, ...main }, ...sidecars] = spec.containers;
-  const disk = (quantities: any) => quantities['ephemeral-storage'] && { 'ephemeral-storage': quantities['ephemeral-storage'] };
-  const claims = durableVolumes(component)
-    .map((volume) => ({ name: volume.name, ephemeral: { volumeClaimTemplate: { spec: claimTemplate(path, plan, component, volume).spec } } }));
-  const container = { ...main, resources: disk(resources.requests) && { limits: disk(resources.limits), requests: disk(resources.requests) } };
-  return { metadata, spec: { ...spec, containers: [container, ...sidecars], volumes: [...spec.volumes ?? [], ...claims] } };
+  const disk = (quantities: any) =>
+    quantities['ephemeral-storage'] && { 'ephemeral-storage': quantities['ephemeral-storage'] };
+  const claims = durableVolumes(component).map((volume) => ({
+    name: volume.name,
+    ephemeral: { volumeClaimTemplate: { spec: claimTemplate(path, plan, component, volume).spec } },
+  }));
+  const container = {
+    ...main,
+    resources: disk(resources.requests) && { limits: disk(resources.limits), requests: disk(resources.requests) },
+  };
+  return {
+    metadata,
+    spec: { ...spec, containers: [container, ...sidecars], volumes: [...(spec.volumes ?? []), ...claims] },
+  };
 }
 
 /**
@@ -23,10 +32,14 @@ export function launchedTemplate(path: string, plan: WorkloadPlan, component: Co
  * active during a change keeps the pods that it started with.
  */
 export function withLaunchedPods(path: string, plan: WorkloadPlan, component: ComponentPlan): ComponentPlan {
-  const manifests = plan.components.filter(({ launchedBy }) => launchedBy?.component === component.name).map((launched) => {
-    const pod = { apiVersion: 'v1', kind: 'Pod', ...launchedTemplate(path, plan, launched) };
-    // JSON drops undefined fields and shared references
-    return [launched.launchedBy!.variable, embeddedYaml(plainDocument(JSON.parse(JSON.stringify(pod))))];
-  });
-  return manifests.length === 0 ? component : { ...component, environment: { ...component.environment, ...Object.fromEntries(manifests) } };
+  const manifests = plan.components
+    .filter(({ launchedBy }) => launchedBy?.component === component.name)
+    .map((launched) => {
+      const pod = { apiVersion: 'v1', kind: 'Pod', ...launchedTemplate(path, plan, launched) };
+      // JSON drops undefined fields and shared references
+      return [launched.launchedBy!.variable, embeddedYaml(plainDocument(JSON.parse(JSON.stringify(pod))))];
+    });
+  return manifests.length === 0
+    ? component
+    : { ...component, environment: { ...component.environment, ...Object.fromEntries(manifests) } };
 }

@@ -12,16 +12,25 @@ const DISK = 'ephemeral-storage';
 const SMALL_CPU_MILLIS = 50;
 
 /** Returns the resources of a container with the platform's CPU limit. */
-export function withCpuLimit<Resources extends Fields | undefined>(site: SitePlan, resources: Resources): Resources | Fields {
+export function withCpuLimit<Resources extends Fields | undefined>(
+  site: SitePlan,
+  resources: Resources,
+): Resources | Fields {
   const { limits, requests } = mapOf(resources);
   if (!site.admission?.limits || limits?.cpu !== undefined) return resources;
   const cpuMillis = requests?.cpu === undefined ? SMALL_CPU_MILLIS : Math.round(parseQuantity(requests.cpu)! * 1000);
-  return { ...resources, limits: { ...limits, cpu: cpu(cpuLimitOf(site, { cpuMillis })!) }, requests: { ...requests, cpu: cpu(cpuMillis) } };
+  return {
+    ...resources,
+    limits: { ...limits, cpu: cpu(cpuLimitOf(site, { cpuMillis })!) },
+    requests: { ...requests, cpu: cpu(cpuMillis) },
+  };
 }
 
 /** Returns the resources of a container with the platform's ephemeral storage. `volumeBytes`: the sizes of the volumes on the node's disk, which count too. */
 export function withDiskLimit<Resources extends Fields | undefined>(
-  { admission }: SitePlan, resources: Resources, volumeBytes = 0,
+  { admission }: SitePlan,
+  resources: Resources,
+  volumeBytes = 0,
 ): Resources | Fields {
   const { limits, requests } = mapOf(resources);
   if (!admission?.limits || limits?.[DISK] !== undefined) return resources;
@@ -29,11 +38,19 @@ export function withDiskLimit<Resources extends Fields | undefined>(
   const requested = parseQuantity(requests?.[DISK]) ?? diskBytes;
   const limit = Math.max(requested, diskBytes + volumeBytes);
   const request = admission.mostDiskBytes === undefined ? requested : limit;
-  return { ...resources, limits: { ...limits, [DISK]: bytes(limit) }, requests: { ...requests, [DISK]: bytes(request) } };
+  return {
+    ...resources,
+    limits: { ...limits, [DISK]: bytes(limit) },
+    requests: { ...requests, [DISK]: bytes(request) },
+  };
 }
 
 /** Returns the resources of a container with both limits. */
-export function limited<Resources extends Fields | undefined>(site: SitePlan, resources: Resources, volumeBytes = 0): Resources | Fields {
+export function limited<Resources extends Fields | undefined>(
+  site: SitePlan,
+  resources: Resources,
+  volumeBytes = 0,
+): Resources | Fields {
   return withDiskLimit(site, withCpuLimit(site, resources), volumeBytes);
 }
 
@@ -42,17 +59,22 @@ export function withLimits(site: SitePlan, spec: Fields): Fields {
   if (!site.admission?.limits) return spec;
   const onDisk = mapsOf(spec.volumes).filter(({ emptyDir }) => emptyDir && emptyDir.medium !== 'Memory');
   const volumeBytes = onDisk.reduce((sum, { emptyDir }) => sum + (parseQuantity(emptyDir.sizeLimit) ?? 0), 0);
-  const withOwn = (container: Fields, covered = 0) => ({ ...container, resources: limited(site, container.resources, covered) });
+  const withOwn = (container: Fields, covered = 0) => ({
+    ...container,
+    resources: limited(site, container.resources, covered),
+  });
   return {
     ...spec,
     containers: mapsOf(spec.containers).map((container, at) => withOwn(container, at === 0 ? volumeBytes : 0)),
-    ...spec.initContainers && { initContainers: mapsOf(spec.initContainers).map((container) => withOwn(container)) },
+    ...(spec.initContainers && { initContainers: mapsOf(spec.initContainers).map((container) => withOwn(container)) }),
   };
 }
 
 /** Returns the declared sizes of a component's volumes on the node's disk, for pods that an operator creates. */
 export function volumeBytesOf({ volumes = [] }: ComponentPlan): number {
-  return volumes.filter(({ durable, inMemory }) => !durable && !inMemory).reduce((sum, volume) => sum + (volume.bytes ?? 0), 0);
+  return volumes
+    .filter(({ durable, inMemory }) => !durable && !inMemory)
+    .reduce((sum, volume) => sum + (volume.bytes ?? 0), 0);
 }
 
 /** Whether a container has a limit of ephemeral storage. */

@@ -12,7 +12,12 @@ export function orNone<T extends object>(map: T | undefined): T | undefined {
 }
 
 /** Returns the metadata of an object in the workload's namespace. `part`: the component or task to which it belongs. */
-export function metadata(plan: WorkloadPlan, name: string, part?: string, annotations?: Record<string, string>): ApiObjectProps['metadata'] {
+export function metadata(
+  plan: WorkloadPlan,
+  name: string,
+  part?: string,
+  annotations?: Record<string, string>,
+): ApiObjectProps['metadata'] {
   return {
     name,
     namespace: plan.namespaceName,
@@ -23,10 +28,18 @@ export function metadata(plan: WorkloadPlan, name: string, part?: string, annota
 
 /** Returns the metadata of a Service for pods. */
 export function serviceMetadata(plan: WorkloadPlan, name: string, part: string): ApiObjectProps['metadata'] {
-  return { ...metadata(plan, name, part), labels: { ...labels(plan, part), ...plan.site.serviceMesh === ServiceMesh.ISTIO && NO_WAYPOINT } };
+  return {
+    ...metadata(plan, name, part),
+    labels: { ...labels(plan, part), ...(plan.site.serviceMesh === ServiceMesh.ISTIO && NO_WAYPOINT) },
+  };
 }
 
 /** Returns the metadata of an object that outlives a run. */
-export function lastingMetadata(plan: WorkloadPlan, name: string, part?: string, annotations?: Record<string, string>): ApiObjectProps['metadata'] {
+export function lastingMetadata(
+  plan: WorkloadPlan,
+  name: string,
+  part?: string,
+  annotations?: Record<string, string>,
+): ApiObjectProps['metadata'] {
   return { ...metadata(plan, name, part, annotations), labels: lastingLabels(plan, part) };
 }

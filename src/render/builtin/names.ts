@@ -22,9 +22,9 @@ export function selectorOf(plan: WorkloadPlan, components: string[]): any {
   return components.length === 1
     ? { matchLabels: selector(plan, components[0]) }
     : {
-      matchLabels: { [NAME_LABEL]: plan.system, [INSTANCE_LABEL]: plan.name },
-      matchExpressions: [{ key: COMPONENT_LABEL, operator: 'In', values: [...components].sort() }],
-    };
+        matchLabels: { [NAME_LABEL]: plan.system, [INSTANCE_LABEL]: plan.name },
+        matchExpressions: [{ key: COMPONENT_LABEL, operator: 'In', values: [...components].sort() }],
+      };
 }
 
 /** Returns the labels of a component's objects and pods. */
@@ -78,7 +78,12 @@ export function fullNames(service: string, { clusterDomain = 'cluster.local' }: 
 }
 
 /** Returns the name of a member's own Service, for endpoints with the role EACH. */
-export function memberEndpointName(plan: WorkloadPlan, component: ComponentPlan, endpoint: EndpointPlan, ordinal: number): string {
+export function memberEndpointName(
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  endpoint: EndpointPlan,
+  ordinal: number,
+): string {
   const member = `${partName(plan, component.name)}-${ordinal}`;
   return endpoint.suffix === undefined ? member : `${member}-${endpoint.suffix}`;
 }
@@ -108,7 +113,7 @@ export function scaleInGuardName(plan: WorkloadPlan): string {
 
 /** Returns the name of the cluster-scoped policy that pauses rollouts or, with a component, the name of its binding. */
 export function rolloutGuardName(plan: WorkloadPlan, component?: ComponentPlan): string {
-  return [plan.namespaceName, plan.name, ...component ? [component.name] : [], 'rollout'].join('.');
+  return [plan.namespaceName, plan.name, ...(component ? [component.name] : []), 'rollout'].join('.');
 }
 
 /*
@@ -132,7 +137,10 @@ const PORT_NAME = /^(?=.*[a-z])[a-z0-9]+(-[a-z0-9]+)*$/;
 
 function checkPart(path: string, what: string, name: string, pattern: RegExp, begins: string): void {
   if (!pattern.test(name)) {
-    const mended = name.toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^[^a-z]+|-+$/g, '');
+    const mended = name
+      .toLowerCase()
+      .replace(/[^a-z0-9]+/g, '-')
+      .replace(/^[^a-z]+|-+$/g, '');
     refuse({
       path,
       what,
@@ -216,7 +224,9 @@ export function checkNames(path: string, plan: WorkloadPlan): void {
         break;
       case ComponentLife.RUN_TO_COMPLETION:
         // the host name of the pod with the last index; the API server checks it
-        if (component.run !== undefined) checkPart(path, `run of component ${component.name}`, component.run, DNS_LABEL, 'a letter or a digit');
+        if (component.run !== undefined) {
+          checkPart(path, `run of component ${component.name}`, component.run, DNS_LABEL, 'a letter or a digit');
+        }
         checkJobNames(path, plan, component);
         break;
     }
@@ -233,11 +243,14 @@ export function checkNames(path: string, plan: WorkloadPlan): void {
     }
   }
   for (const endpoint of plan.endpoints) {
-    if (endpoint.suffix !== undefined) checkPart(path, `suffix of endpoint ${endpoint.name}`, endpoint.suffix, DNS_LABEL, 'a letter or a digit');
+    if (endpoint.suffix !== undefined) {
+      checkPart(path, `suffix of endpoint ${endpoint.name}`, endpoint.suffix, DNS_LABEL, 'a letter or a digit');
+    }
     const component = plan.components.find((candidate) => candidate.name === endpoint.component);
-    const longest = component && endpoint.role === EndpointRole.EACH
-      ? memberEndpointName(plan, component, endpoint, component.replicas - 1)
-      : endpointName(plan, endpoint);
+    const longest =
+      component && endpoint.role === EndpointRole.EACH
+        ? memberEndpointName(plan, component, endpoint, component.replicas - 1)
+        : endpointName(plan, endpoint);
     checkLength(path, plan, 'Service', longest, LABEL_LENGTH);
   }
 }

@@ -21,7 +21,10 @@ function namesOf(task: TaskPlan): string[] {
 
 /** Selects the Prometheus server. A system may serve its metrics on a port that has another purpose. */
 function collectors({ monitoring }: WorkloadPlan, port: PortPlan): any[] {
-  const collects = port.audience === Audience.MONITORING || port.name === monitoring?.port ? monitoring?.collectorNamespace : undefined;
+  const collects =
+    port.audience === Audience.MONITORING || port.name === monitoring?.port
+      ? monitoring?.collectorNamespace
+      : undefined;
   return collects === undefined ? [] : [namespacePeer(collects)];
 }
 
@@ -35,8 +38,15 @@ function ingress(plan: WorkloadPlan, component: ComponentPlan, tasks: TaskPlan[]
   const rules = component.ports.flatMap((port) => {
     if (port.audience === Audience.OUTSIDE) return [{ ports: [{ port: port.number, protocol: 'TCP' }] }];
     const peers = [
-      ...[...new Set(port.peers ?? [])].filter((peer) => !component.anyPortPeers?.includes(peer)).sort().map((peer) => podsOf(plan, peer)),
-      ...tasks.filter((task) => task.uses?.includes(port.name)).flatMap(namesOf).sort().map((task) => podsOf(plan, task)),
+      ...[...new Set(port.peers ?? [])]
+        .filter((peer) => !component.anyPortPeers?.includes(peer))
+        .sort()
+        .map((peer) => podsOf(plan, peer)),
+      ...tasks
+        .filter((task) => task.uses?.includes(port.name))
+        .flatMap(namesOf)
+        .sort()
+        .map((task) => podsOf(plan, task)),
       ...collectors(plan, port),
     ];
     return peers.length > 0 ? [{ from: peers, ports: [{ port: port.number, protocol: 'TCP' }] }] : [];
@@ -57,7 +67,12 @@ export function closedPolicy(plan: WorkloadPlan, task: string): Manifest {
 }
 
 /** Allows only declared connections. */
-export function networkPolicy(path: string, plan: WorkloadPlan, component: ComponentPlan, tasks: () => TaskPlan[]): Manifest {
+export function networkPolicy(
+  path: string,
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  tasks: () => TaskPlan[],
+): Manifest {
   for (const port of component.ports) {
     const stranger = (port.peers ?? []).find((peer) => !plan.components.some((candidate) => candidate.name === peer));
     if (stranger !== undefined) {

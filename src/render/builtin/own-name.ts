@@ -8,5 +8,8 @@ export const POD_NAME = { name: 'POD_NAME', valueFrom: { fieldRef: { apiVersion:
 export function withOwnName({ namePlaceholder }: ComponentPlan, text: string): string {
   if (!namePlaceholder) return literal(text);
   // a single dollar sign before a reference would escape it
-  return text.split(namePlaceholder).map((part, at, { length }) => literal(part) + (at < length - 1 && part.endsWith('$') ? '$' : '')).join(`$(${POD_NAME.name})`);
+  return text
+    .split(namePlaceholder)
+    .map((part, at, { length }) => literal(part) + (at < length - 1 && part.endsWith('$') ? '$' : ''))
+    .join(`$(${POD_NAME.name})`);
 }

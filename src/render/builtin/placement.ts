@@ -1,6 +1,14 @@
 import { exclusiveAffinity } from './exclusive';
 import { selector } from './names';
-import { ComponentLife, ComponentPlan, Domain, PlacementPlan, SitePlan, UpdateOrder, WorkloadPlan } from '../../core/plan';
+import {
+  ComponentLife,
+  ComponentPlan,
+  Domain,
+  PlacementPlan,
+  SitePlan,
+  UpdateOrder,
+  WorkloadPlan,
+} from '../../core/plan';
 import { KARPENTER_SPOT } from '../../core/props/nodes';
 
 /*
@@ -39,7 +47,10 @@ function isApart(component: ComponentPlan, placement: PlacementPlan): boolean {
 
 /** Whether the pods of a component are kept apart by anti-affinity. */
 export function hasAntiAffinity(component: ComponentPlan): boolean {
-  return component.exclusiveBy !== undefined || (component.placement ?? []).some((placement) => isApart(component, placement));
+  return (
+    component.exclusiveBy !== undefined ||
+    (component.placement ?? []).some((placement) => isApart(component, placement))
+  );
 }
 
 function affinityTerm(plan: WorkloadPlan, matchLabels: Record<string, string>, placement: PlacementPlan): any {
@@ -55,41 +66,62 @@ function podAntiAffinity(plan: WorkloadPlan, component: ComponentPlan, labels: R
   const soft = apart.filter((placement) => !placement.hard);
   if (apart.length === 0) return undefined;
   return {
-    preferredDuringSchedulingIgnoredDuringExecution: soft.length === 0 ? undefined
-      : soft.map((placement) => ({ weight: 100, podAffinityTerm: affinityTerm(plan, labels, placement) })),
-    requiredDuringSchedulingIgnoredDuringExecution: hard.length === 0 ? undefined
-      : hard.map((placement) => affinityTerm(plan, labels, placement)),
+    preferredDuringSchedulingIgnoredDuringExecution:
+      soft.length === 0
+        ? undefined
+        : soft.map((placement) => ({ weight: 100, podAffinityTerm: affinityTerm(plan, labels, placement) })),
+    requiredDuringSchedulingIgnoredDuringExecution:
+      hard.length === 0 ? undefined : hard.map((placement) => affinityTerm(plan, labels, placement)),
   };
 }
 
 /** Restricts members to the zones of the plan, because the limits only cover those, and keeps steady pods off interruptible nodes. */
 function nodeAffinity({ site }: WorkloadPlan, component: ComponentPlan): any {
-  const byZone = site.zones.length > 0 && (component.placement ?? []).some((placement) => placement.hard && placement.over === Domain.ZONE);
+  const byZone =
+    site.zones.length > 0 &&
+    (component.placement ?? []).some((placement) => placement.hard && placement.over === Domain.ZONE);
   const zones = byZone ? [{ key: site.zoneLabel, operator: 'In', values: [...site.zones].sort() }] : [];
   const steady = component.steady && !site.interruptible?.onRequest;
   const terms = (steady ? steadyTerms(site) : [[]]).map((term) => ({ matchExpressions: [...zones, ...term] }));
-  return byZone || steady ? { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: terms } } : undefined;
+  return byZone || steady
+    ? { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: terms } }
+    : undefined;
 }
 
 /** Returns the terms of which a node that is not interruptible matches one: it lacks Karpenter's label, and one of the platform's labels. */
 function steadyTerms({ interruptible }: SitePlan): object[][] {
-  const lacking = (labels: Record<string, string> = {}) => Object.entries(labels).map(([key, value]) => ({ key, operator: 'NotIn', values: [value] }));
+  const lacking = (labels: Record<string, string> = {}) =>
+    Object.entries(labels).map(([key, value]) => ({ key, operator: 'NotIn', values: [value] }));
   const [karpenter] = lacking(KARPENTER_SPOT);
   const own = lacking(interruptible?.labels);
-  return own.length === 0 || own.some(({ key }) => key === karpenter.key) ? [[karpenter]] : own.map((label) => [label, karpenter]);
+  return own.length === 0 || own.some(({ key }) => key === karpenter.key)
+    ? [[karpenter]]
+    : own.map((label) => [label, karpenter]);
 }
 
 /** `labels`: the selector of the pods, if they are not labelled by this library. */
 export function affinity(plan: WorkloadPlan, component: ComponentPlan, labels = selector(plan, component.name)): any {
   const nodes = nodeAffinity(plan, component);
-  if (component.exclusiveBy !== undefined) return { nodeAffinity: nodes, ...exclusiveAffinity(plan, component.exclusiveBy) };
+  if (component.exclusiveBy !== undefined) {
+    return { nodeAffinity: nodes, ...exclusiveAffinity(plan, component.exclusiveBy) };
+  }
   const pods = podAntiAffinity(plan, component, labels);
-  const together = component.togetherBy === undefined ? undefined
-    : { requiredDuringSchedulingIgnoredDuringExecution: [{ labelSelector: { matchLabels: labels }, topologyKey: component.togetherBy }] };
+  const together =
+    component.togetherBy === undefined
+      ? undefined
+      : {
+          requiredDuringSchedulingIgnoredDuringExecution: [
+            { labelSelector: { matchLabels: labels }, topologyKey: component.togetherBy },
+          ],
+        };
   return nodes || pods || together ? { nodeAffinity: nodes, podAffinity: together, podAntiAffinity: pods } : undefined;
 }
 
-export function topologySpread(plan: WorkloadPlan, component: ComponentPlan, labels = selector(plan, component.name)): any {
+export function topologySpread(
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  labels = selector(plan, component.name),
+): any {
   const constraints = (component.placement ?? [])
     .filter((placement) => !isApart(component, placement))
     .map((placement) => ({

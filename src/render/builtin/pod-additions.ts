@@ -3,12 +3,17 @@ import { refuse } from '../../core/guarantees/message';
 import { PodPlan, TolerationPlan } from '../../core/plan';
 
 function toleration({ key, value, effect }: TolerationPlan): any {
-  return { effect, key, operator: key === undefined || value === undefined ? 'Exists' : 'Equal', value: key === undefined ? undefined : value };
+  return {
+    effect,
+    key,
+    operator: key === undefined || value === undefined ? 'Exists' : 'Equal',
+    value: key === undefined ? undefined : value,
+  };
 }
 
 /** Returns the user's additions to the spec of a pod. */
 export function specAdditions(pod: PodPlan | undefined): any {
-  const list = <T>(items: T[] | undefined) => items && items.length > 0 ? items : undefined;
+  const list = <T>(items: T[] | undefined) => (items && items.length > 0 ? items : undefined);
   return {
     imagePullSecrets: list(pod?.imagePullSecrets?.map((name) => ({ name }))),
     nodeSelector: pod?.nodeSelector && Object.keys(pod.nodeSelector).length > 0 ? { ...pod.nodeSelector } : undefined,
@@ -18,7 +23,12 @@ export function specAdditions(pod: PodPlan | undefined): any {
 }
 
 /** Merges the user's labels with the library's labels, which selectors use. */
-export function podLabels(path: string, part: string, ours: Record<string, string>, pod: PodPlan | undefined): Record<string, string> {
+export function podLabels(
+  path: string,
+  part: string,
+  ours: Record<string, string>,
+  pod: PodPlan | undefined,
+): Record<string, string> {
   const taken = Object.keys(pod?.labels ?? {}).find((key) => OWN_LABELS.includes(key));
   if (taken !== undefined) {
     refuse({
@@ -34,7 +44,10 @@ export function podLabels(path: string, part: string, ours: Record<string, strin
 
 /** Merges the user's annotations with those of the library. */
 export function podAnnotations(
-  path: string, part: string, ours: Record<string, string>, pod: PodPlan | undefined,
+  path: string,
+  part: string,
+  ours: Record<string, string>,
+  pod: PodPlan | undefined,
 ): Record<string, string> | undefined {
   const taken = Object.keys(pod?.annotations ?? {}).find((key) => key.startsWith('cdk8s-data/'));
   if (taken !== undefined) {

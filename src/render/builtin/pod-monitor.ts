@@ -29,9 +29,13 @@ export function podMonitorOf(plan: WorkloadPlan, scrape: ScrapePlan, port: strin
     kind: 'PodMonitor',
     metadata: operatorMetadata(plan, scrape),
     spec: {
-      podMetricsEndpoints: [{
-        interval: scrape.everySeconds === undefined ? undefined : `${scrape.everySeconds}s`, path: plan.monitoring?.path, port,
-      }],
+      podMetricsEndpoints: [
+        {
+          interval: scrape.everySeconds === undefined ? undefined : `${scrape.everySeconds}s`,
+          path: plan.monitoring?.path,
+          port,
+        },
+      ],
       selector: podSelector,
     },
   };
@@ -45,9 +49,11 @@ export function scrapeAnnotations(plan: WorkloadPlan, component: ComponentPlan):
 
 /** Returns the annotations for a port number. */
 export function scrapeAnnotationsOf({ monitoring }: WorkloadPlan, port: number): Record<string, string> {
-  return monitoring?.scrape.way !== ScrapeWay.ANNOTATIONS ? {} : {
-    'prometheus.io/path': monitoring.path ?? '/metrics',
-    'prometheus.io/port': String(port),
-    'prometheus.io/scrape': 'true',
-  };
+  return monitoring?.scrape.way !== ScrapeWay.ANNOTATIONS
+    ? {}
+    : {
+        'prometheus.io/path': monitoring.path ?? '/metrics',
+        'prometheus.io/port': String(port),
+        'prometheus.io/scrape': 'true',
+      };
 }

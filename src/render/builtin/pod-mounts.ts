@@ -10,7 +10,10 @@ const volumeName = (at: number) => `pods-mount-${at}`;
 export function addedVolumes(pod: PodPlan | undefined): any[] {
   return (pod?.mounts ?? []).map(({ secretName, configMapName, keys }, at) => {
     const items = keys && { items: keys.map((key) => ({ key, path: key })) };
-    const source = secretName === undefined ? { configMap: { name: configMapName, ...items } } : { secret: { secretName, ...items } };
+    const source =
+      secretName === undefined
+        ? { configMap: { name: configMapName, ...items } }
+        : { secret: { secretName, ...items } };
     return { name: volumeName(at), ...source };
   });
 }
@@ -30,13 +33,23 @@ export interface MountLimit {
 }
 
 /** @throws if the operator does not support a mount of the construct. One of the platform only causes a warning, because it is meant for other pods too. */
-export function checkMountLimit(path: string, site: SitePlan, pod: PodPlan | undefined, { allows, problem, instead }: MountLimit): void {
+export function checkMountLimit(
+  path: string,
+  site: SitePlan,
+  pod: PodPlan | undefined,
+  { allows, problem, instead }: MountLimit,
+): void {
   for (const mount of (pod?.mounts ?? []).filter((one) => !allows(one))) {
     const what = `pods.mounts ${mount.path}`;
     if (!includes(site.pods?.mounts, mount)) refuse({ path, what, problem, change: `write ${instead(mount)}` });
     const source = ({ secretName, configMapName }: PodMountPlan) => `${secretName}/${configMapName}`;
     if (pod!.mounts!.some((other) => allows(other) && source(other) === source(mount))) continue;
-    warn({ path, what, problem: `${problem}, so its pods lack this folder of the platform`, change: `add a mount of the same object with ${instead(mount)} to the pods of this construct` });
+    warn({
+      path,
+      what,
+      problem: `${problem}, so its pods lack this folder of the platform`,
+      change: `add a mount of the same object with ${instead(mount)} to the pods of this construct`,
+    });
   }
 }
 

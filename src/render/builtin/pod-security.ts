@@ -11,7 +11,13 @@ const ASSIGNED = ['fsGroup', 'runAsGroup', 'runAsUser', 'seLinuxOptions'];
 /** Returns the security context of a pod: all processes run as this user, and volumes belong to its group, unless the platform assigns the ids. */
 export function podSecurity(path: string, site: SitePlan, part: string, user: number): any {
   if (!Number.isInteger(user) || user < 1) {
-    refuse({ path, what: `user of ${part}`, got: String(user), expected: 'a number of 1 or more', change: 'use the user of the image, which must not be root' });
+    refuse({
+      path,
+      what: `user of ${part}`,
+      got: String(user),
+      expected: 'a number of 1 or more',
+      change: 'use the user of the image, which must not be root',
+    });
   }
   return withoutIds(site, {
     fsGroup: user,
@@ -26,7 +32,9 @@ export function podSecurity(path: string, site: SitePlan, part: string, user: nu
 
 /** Returns the security context of a pod or container without the ids that the platform assigns itself. */
 export function withoutIds({ admission }: SitePlan, context: Fields): Fields {
-  return admission?.assignsUsers ? Object.fromEntries(Object.entries(context).filter(([field]) => !ASSIGNED.includes(field))) : context;
+  return admission?.assignsUsers
+    ? Object.fromEntries(Object.entries(context).filter(([field]) => !ASSIGNED.includes(field)))
+    : context;
 }
 
 /** The security context of each container. */

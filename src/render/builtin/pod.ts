@@ -23,8 +23,22 @@ import { onSite } from './site-pod';
 import { stallCheck } from './stall';
 import { volumeCheck } from './volume-check';
 import {
-  checkMounts, checkShared, configMapMount, configMapVolume, durableVolumes, ephemeralVolume, ephemeralVolumes, memoryVolume, nodeFolderMount,
-  nodeFolderVolume, secretMount, secretVolume, sharedVolumes, temporaryMount, temporaryVolume, volumeMount,
+  checkMounts,
+  checkShared,
+  configMapMount,
+  configMapVolume,
+  durableVolumes,
+  ephemeralVolume,
+  ephemeralVolumes,
+  memoryVolume,
+  nodeFolderMount,
+  nodeFolderVolume,
+  secretMount,
+  secretVolume,
+  sharedVolumes,
+  temporaryMount,
+  temporaryVolume,
+  volumeMount,
 } from './volumes';
 import { refuse } from '../../core/guarantees/message';
 import { CheckPlan, ComponentLife, ComponentPlan, ResourcePlan, WorkloadPlan } from '../../core/plan';
@@ -47,18 +61,23 @@ export function resources(plan: ResourcePlan): any {
 }
 
 function probe(check: CheckPlan | undefined): any {
-  return check && {
-    exec: check.http ? undefined : { command: check.command.map(literal) },
-    failureThreshold: check.failures ?? 3,
-    httpGet: check.http && { path: check.http.path, port: check.http.port },
-    periodSeconds: check.everySeconds,
-    timeoutSeconds: check.timeoutSeconds,
-  };
+  return (
+    check && {
+      exec: check.http ? undefined : { command: check.command.map(literal) },
+      failureThreshold: check.failures ?? 3,
+      httpGet: check.http && { path: check.http.path, port: check.http.port },
+      periodSeconds: check.everySeconds,
+      timeoutSeconds: check.timeoutSeconds,
+    }
+  );
 }
 
 function mainContainer(path: string, plan: WorkloadPlan, component: ComponentPlan, mounts: any[]): any {
   const { farewell, ports } = component;
-  const env = containerEnvironment(path, plan, { ...component, environment: { ...component.environment, ...javaTrustVariables(component) } });
+  const env = containerEnvironment(path, plan, {
+    ...component,
+    environment: { ...component.environment, ...javaTrustVariables(component) },
+  });
   return {
     name: component.name,
     image: component.image,
@@ -66,7 +85,10 @@ function mainContainer(path: string, plan: WorkloadPlan, component: ComponentPla
     env: env.length > 0 ? env : undefined,
     lifecycle: farewell?.command && { preStop: { exec: { command: farewell.command } } },
     livenessProbe: probe(component.alive ?? stallCheck(component)),
-    ports: ports.length > 0 ? ports.map((port) => ({ name: port.name, containerPort: port.number, protocol: 'TCP' })) : undefined,
+    ports:
+      ports.length > 0
+        ? ports.map((port) => ({ name: port.name, containerPort: port.number, protocol: 'TCP' }))
+        : undefined,
     readinessProbe: probe(component.gate),
     resources: resources(component.resources),
     securityContext: containerSecurity(),
@@ -76,25 +98,33 @@ function mainContainer(path: string, plan: WorkloadPlan, component: ComponentPla
 }
 
 function companions(path: string, component: ComponentPlan, { env, volumeMounts }: any): any[] {
-  return (component.companions ?? []).map(({ name, image = component.image, command, memoryBytes, cpuMillis, isolated }) => {
-    if (component.life === ComponentLife.RUN_TO_COMPLETION) {
-      refuse({ path, what: `companions of ${component.name}`, got: name, expected: 'none, because the Job would never end', change: 'remove companions' });
-    }
-    return {
-      name,
-      image,
-      command: command.map((word) => withOwnName(component, word)),
-      env: isolated ? orNone(isolated.secretVariables.map(secretVariable)) : env,
-      resources: resources({ memoryBytes, cpuMillis }),
-      securityContext: containerSecurity(),
-      volumeMounts: isolated ? orNone(isolated.secrets.map(secretMount)) : volumeMounts,
-    };
-  });
+  return (component.companions ?? []).map(
+    ({ name, image = component.image, command, memoryBytes, cpuMillis, isolated }) => {
+      if (component.life === ComponentLife.RUN_TO_COMPLETION) {
+        refuse({
+          path,
+          what: `companions of ${component.name}`,
+          got: name,
+          expected: 'none, because the Job would never end',
+          change: 'remove companions',
+        });
+      }
+      return {
+        name,
+        image,
+        command: command.map((word) => withOwnName(component, word)),
+        env: isolated ? orNone(isolated.secretVariables.map(secretVariable)) : env,
+        resources: resources({ memoryBytes, cpuMillis }),
+        securityContext: containerSecurity(),
+        volumeMounts: isolated ? orNone(isolated.secrets.map(secretMount)) : volumeMounts,
+      };
+    },
+  );
 }
 
 function checkSidecars(path: string, component: ComponentPlan, initContainers: any[]): void {
   const names = [...new Set([component.name, 'prepare', ...initContainers.map(({ name }) => name)])];
-  for (const sidecar of [...component.companions ?? [], ...component.pod?.sidecars ?? []]) {
+  for (const sidecar of [...(component.companions ?? []), ...(component.pod?.sidecars ?? [])]) {
     if (typeof sidecar?.name !== 'string' || names.includes(sidecar.name)) {
       refuse({
         path,
@@ -123,11 +153,11 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
   const named = account(plan.site, component);
 
   const volumes = [
-    ...component.runPath !== undefined ? [memoryVolume('run')] : [],
-    ...ownTemporary || prepared ? [temporaryVolume(component.temporaryBytes)] : [],
-    ...hasFiles(component) ? [{ name: 'config', configMap: { name: configMapName(plan, component) } }] : [],
+    ...(component.runPath !== undefined ? [memoryVolume('run')] : []),
+    ...(ownTemporary || prepared ? [temporaryVolume(component.temporaryBytes)] : []),
+    ...(hasFiles(component) ? [{ name: 'config', configMap: { name: configMapName(plan, component) } }] : []),
     ...live.volumes,
-    ...permitted || asksApi(plan, component) ? [apiAccessVolume(permitted)] : [],
+    ...(permitted || asksApi(plan, component) ? [apiAccessVolume(permitted)] : []),
     ...ephemeralVolumes(component).map(ephemeralVolume),
     ...shared.volumes,
     ...borrowed.map(borrowedVolume),
@@ -140,10 +170,10 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
     ...addedVolumes(component.pod),
   ];
   const mounts = [
-    ...component.runPath !== undefined ? [{ name: 'run', mountPath: component.runPath }] : [],
-    ...hasFiles(component) && !prepared ? [{ name: 'config', mountPath: component.filesPath, readOnly: true }] : [],
+    ...(component.runPath !== undefined ? [{ name: 'run', mountPath: component.runPath }] : []),
+    ...(hasFiles(component) && !prepared ? [{ name: 'config', mountPath: component.filesPath, readOnly: true }] : []),
     ...live.mounts,
-    ...ownTemporary ? [temporaryMount()] : [],
+    ...(ownTemporary ? [temporaryMount()] : []),
     ...all.map(volumeMount),
     ...shared.mounts,
     ...borrowed.map(borrowedMount),
@@ -151,14 +181,20 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
     ...secrets.map(secretMount),
     ...configs.map(configMapMount),
     ...nodeFolders.map(nodeFolderMount),
-    ...permitted ? [apiAccessMount()] : [],
+    ...(permitted ? [apiAccessMount()] : []),
     ...named.mounts,
     ...addedMounts(component.pod),
   ];
-  checkMounts(path, component.name, durableVolumes(component).map((volume) => volume.name), volumes, mounts);
+  checkMounts(
+    path,
+    component.name,
+    durableVolumes(component).map((volume) => volume.name),
+    volumes,
+    mounts,
+  );
   checkShared(path, plan, component);
   const annotations: Record<string, string> = {
-    ...hasFiles(component) ? { [FILES_ANNOTATION]: contentHash(rollingData(path, plan, component), 16) } : {},
+    ...(hasFiles(component) ? { [FILES_ANNOTATION]: contentHash(rollingData(path, plan, component), 16) } : {}),
     ...scrapeAnnotations(plan, component),
   };
   const copying = borrowed.map((file) => borrowingContainer(component.resources, file));
@@ -166,28 +202,40 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
   checkSidecars(path, component, helpers);
   const before = prepared ? [prepareContainer(path, plan, component), ...helpers] : helpers;
   const main = mainContainer(path, plan, component, mounts);
-  const ownLabels = { ...component.identity?.podLabels, ...exclusiveLabels(plan, component), ...labels(plan, component.name) };
+  const ownLabels = {
+    ...component.identity?.podLabels,
+    ...exclusiveLabels(plan, component),
+    ...labels(plan, component.name),
+  };
 
   return {
     metadata: {
-      annotations: podAnnotations(path, component.name, { ...plan.queue?.podAnnotations, ...annotations }, component.pod),
+      annotations: podAnnotations(
+        path,
+        component.name,
+        { ...plan.queue?.podAnnotations, ...annotations },
+        component.pod,
+      ),
       labels: podLabels(path, component.name, ownLabels, component.pod),
     },
-    spec: onSite(plan.site, withCaBundle(component.caBundle, {
-      ...specAdditions(component.pod),
-      affinity: affinity(plan, component),
-      automountServiceAccountToken: false,
-      containers: [main, ...companions(path, component, main), ...component.pod?.sidecars ?? []],
-      // otherwise Kubernetes sets variables for each Service of the namespace, which many images read as settings
-      enableServiceLinks: false,
-      initContainers: before.length > 0 ? before : undefined,
-      schedulerName: plan.queue?.scheduler,
-      securityContext: podSecurity(path, plan.site, component.name, component.user),
-      serviceAccountName: serviceAccountName(plan, component.name),
-      terminationGracePeriodSeconds: component.farewell?.graceSeconds,
-      topologySpreadConstraints: topologySpread(plan, component),
-      volumes: orNone(volumes),
-    })),
+    spec: onSite(
+      plan.site,
+      withCaBundle(component.caBundle, {
+        ...specAdditions(component.pod),
+        affinity: affinity(plan, component),
+        automountServiceAccountToken: false,
+        containers: [main, ...companions(path, component, main), ...(component.pod?.sidecars ?? [])],
+        // otherwise Kubernetes sets variables for each Service of the namespace, which many images read as settings
+        enableServiceLinks: false,
+        initContainers: before.length > 0 ? before : undefined,
+        schedulerName: plan.queue?.scheduler,
+        securityContext: podSecurity(path, plan.site, component.name, component.user),
+        serviceAccountName: serviceAccountName(plan, component.name),
+        terminationGracePeriodSeconds: component.farewell?.graceSeconds,
+        topologySpreadConstraints: topologySpread(plan, component),
+        volumes: orNone(volumes),
+      }),
+    ),
   };
 }
 
@@ -196,10 +244,19 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
  * would not update it: https://kubernetes.io/docs/concepts/configuration/configmap/#mounted-configmaps-are-updated-automatically
  */
 function liveFiles(path: string, plan: WorkloadPlan, component: ComponentPlan): { volumes: any[]; mounts: any[] } {
-  const names = (component.files ?? []).filter(({ live }) => live).map(({ name }) => name).sort();
+  const names = (component.files ?? [])
+    .filter(({ live }) => live)
+    .map(({ name }) => name)
+    .sort();
   if (names.length === 0 || component.filesPath !== undefined) return { volumes: [], mounts: [] };
   if (component.life === ComponentLife.RUN_TO_COMPLETION) {
-    refuse({ path, what: `file ${names[0]} of ${component.name}`, got: 'live: true', expected: 'a fixed file, because the ConfigMap of a Job is immutable', change: 'remove live' });
+    refuse({
+      path,
+      what: `file ${names[0]} of ${component.name}`,
+      got: 'live: true',
+      expected: 'a fixed file, because the ConfigMap of a Job is immutable',
+      change: 'remove live',
+    });
   }
   const items = names.map((name) => ({ key: name, path: name, mode: name.endsWith('.sh') ? 0o555 : undefined }));
   return {

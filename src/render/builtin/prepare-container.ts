@@ -22,10 +22,15 @@ export const FOUNDING_VARIABLE = 'FOUNDING_MARKER';
  * The scripts of the init container. Comments are only removed in workloads with common files, because the
  * ConfigMap of a Job can't be changed.
  */
-export function prepareScripts({ commonFiles, components }: WorkloadPlan, component: ComponentPlan): Record<string, string> {
+export function prepareScripts(
+  { commonFiles, components }: WorkloadPlan,
+  component: ComponentPlan,
+): Record<string, string> {
   const read = commonFiles === undefined ? scriptText : plainScriptText;
   const mounting = commonFiles === undefined ? [component] : components;
-  return Object.fromEntries(['kube-api.sh', 'prepare.sh', ...mounting.map(entryScript)].map((name) => [name, read(name)]));
+  return Object.fromEntries(
+    ['kube-api.sh', 'prepare.sh', ...mounting.map(entryScript)].map((name) => [name, read(name)]),
+  );
 }
 
 /** prepare.sh must not change, because it is in the ConfigMaps of Jobs. */
@@ -64,7 +69,10 @@ export function founds(component: ComponentPlan): boolean {
 /** The ConfigMaps with which the members after the first report an empty volume. Without `joinedFiles` they can't tell whether it is empty. */
 export function emptyReports(plan: WorkloadPlan, component: ComponentPlan): string[] {
   if (component.prepare?.joinedFiles === undefined) return [];
-  return Array.from({ length: component.replicas - 1 }, (_, index) => `${partName(plan, component.name)}-${index + 1}-started-empty`);
+  return Array.from(
+    { length: component.replicas - 1 },
+    (_, index) => `${partName(plan, component.name)}-${index + 1}-started-empty`,
+  );
 }
 
 /** Whether the init container needs the API server. */
@@ -80,7 +88,11 @@ function founderVolume(path: string, component: ComponentPlan): VolumePlan {
       path,
       what: `prepare.founderVolume of ${component.name}`,
       got: `"${name}"`,
-      expected: `one of its persistent volumes: ${durableVolumes(component).map((candidate) => candidate.name).join(', ') || 'it has none'}`,
+      expected: `one of its persistent volumes: ${
+        durableVolumes(component)
+          .map((candidate) => candidate.name)
+          .join(', ') || 'it has none'
+      }`,
       change: 'use an existing persistent volume, or remove founderVolume',
     });
   }
@@ -90,7 +102,7 @@ function founderVolume(path: string, component: ComponentPlan): VolumePlan {
 /** The resources of the init container. They only count if they are larger than those of all containers together. */
 export function smallResources(resources: ResourcePlan, mostBytes = 64 * 1024 * 1024, mostMillis = 100): any {
   const memory = bytes(Math.min(mostBytes, resources.memoryBytes));
-  const part = (millis: number | undefined) => millis === undefined ? undefined : cpu(Math.min(mostMillis, millis));
+  const part = (millis: number | undefined) => (millis === undefined ? undefined : cpu(Math.min(mostMillis, millis)));
   return {
     limits: { cpu: part(resources.cpuLimitMillis), memory },
     requests: { cpu: part(resources.cpuMillis), memory },
@@ -110,9 +122,17 @@ export function prepareContainer(path: string, plan: WorkloadPlan, component: Co
     });
   }
   if (component.filesPath !== undefined) {
-    refuse({ path, what: `filesPath of ${component.name}`, problem: 'it omits the init container, which prepare needs', change: 'remove filesPath' });
+    refuse({
+      path,
+      what: `filesPath of ${component.name}`,
+      problem: 'it omits the init container, which prepare needs',
+      change: 'remove filesPath',
+    });
   }
-  const variables: Record<string, string> = { MEMBER_DIR: runPath!, ...asksApi(plan, component) && apiVariables(plan.site) };
+  const variables: Record<string, string> = {
+    MEMBER_DIR: runPath!,
+    ...(asksApi(plan, component) && apiVariables(plan.site)),
+  };
   const fields: any[] = [];
   const mounts: any[] = [
     { name: 'config', mountPath: '/config', readOnly: true },
@@ -122,9 +142,14 @@ export function prepareContainer(path: string, plan: WorkloadPlan, component: Co
   if (tellsZone(component)) {
     variables.ZONES = prepare!.zones!.join(' ');
     if (plan.site.zoneLabel !== ZONE_LABEL) variables.ZONE_LABEL = plan.site.zoneLabel;
-    fields.push(readsNode(plan, component)
-      ? { name: 'NODE_NAME', valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: 'spec.nodeName' } } }
-      : { name: 'ZONE', valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: `metadata.labels['${ZONE_LABEL}']` } } });
+    fields.push(
+      readsNode(plan, component)
+        ? { name: 'NODE_NAME', valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: 'spec.nodeName' } } }
+        : {
+            name: 'ZONE',
+            valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: `metadata.labels['${ZONE_LABEL}']` } },
+          },
+    );
   }
   if (founds(component)) {
     const volume = founderVolume(path, component);

@@ -35,7 +35,18 @@ export function parseQuantity(quantity: unknown): number | undefined {
   return suffix.endsWith('i') ? value * 1024 ** BINARY.indexOf(suffix) : value * 1000 ** (DECIMAL.indexOf(suffix) - 1);
 }
 
-const DECIMAL_EXPONENTS: Record<string, number> = { 'n': -9, 'u': -6, 'm': -3, '': 0, 'k': 3, 'M': 6, 'G': 9, 'T': 12, 'P': 15, 'E': 18 };
+const DECIMAL_EXPONENTS: Record<string, number> = {
+  'n': -9,
+  'u': -6,
+  'm': -3,
+  '': 0,
+  'k': 3,
+  'M': 6,
+  'G': 9,
+  'T': 12,
+  'P': 15,
+  'E': 18,
+};
 /** The smallest unit is a billionth: apimachinery/pkg/api/resource/quantity.go, Nano. */
 const NANO = 9;
 /** The largest binary quantity, from the same source: maxAllowed. */
@@ -64,7 +75,7 @@ export function canonicalQuantity(text: string): string | undefined {
   const minus = sign === '-' ? '-' : '';
   if (binary && nanos % one === 0n && nanos / one >= 1024n) return minus + largest(nanos / one, 1024n, BINARY);
   if (!exponential) return minus + largest(nanos, 1000n, Object.keys(DECIMAL_EXPONENTS));
-  const units = Object.values(DECIMAL_EXPONENTS).map((each) => each === 0 ? '' : `e${each}`);
+  const units = Object.values(DECIMAL_EXPONENTS).map((each) => (each === 0 ? '' : `e${each}`));
   return minus + largest(nanos, 1000n, units);
 }
 

@@ -25,7 +25,10 @@ function differs({ ranks }: ComponentPlan): boolean {
 
 /** Replaces `{host:N}` by the host name that the headless Service gives to the pod with index N. */
 function withHosts(plan: WorkloadPlan, component: ComponentPlan, value: string): string {
-  return value.replace(/\{host:(\d+)\}/g, (_, index) => `${jobName(plan, component)}-${index}.${partName(plan, component.name)}`);
+  return value.replace(
+    /\{host:(\d+)\}/g,
+    (_, index) => `${jobName(plan, component)}-${index}.${partName(plan, component.name)}`,
+  );
 }
 
 /** Returns the variables by which the pods find each other. */
@@ -38,7 +41,9 @@ export function toldRanks(plan: WorkloadPlan, component: ComponentPlan): Told {
   if (others.length === 0) return { plain: {}, indexed: { ...told(ranks.environment), ...told(first.environment) } };
   const variables = [...new Set(ranks.roles.flatMap(({ environment }) => Object.keys(environment ?? {})))].sort();
   // a variable that only some roles have is empty for the others
-  const forRoles = ranks.roles.flatMap(({ name, environment }) => variables.map((variable) => [`${variable}_${name}`, told(environment)[variable] ?? '']));
+  const forRoles = ranks.roles.flatMap(({ name, environment }) =>
+    variables.map((variable) => [`${variable}_${name}`, told(environment)[variable] ?? '']),
+  );
   return {
     plain: {
       ...Object.fromEntries(forRoles),
@@ -58,7 +63,10 @@ export function toldNames({ ranks }: ComponentPlan): string[] {
 /** Whether the pods need a variable with their index. */
 export function needsIndex(component: ComponentPlan): boolean {
   const { indexedEnvironment, ranks } = component;
-  return differs(component) || Object.keys({ ...indexedEnvironment, ...ranks?.environment, ...ranks?.roles[0].environment }).length > 0;
+  return (
+    differs(component) ||
+    Object.keys({ ...indexedEnvironment, ...ranks?.environment, ...ranks?.roles[0].environment }).length > 0
+  );
 }
 
 /** Returns the command of a pod. With several roles, a script sets the variables of the pod's role before it runs the command. */
@@ -71,7 +79,8 @@ export function rankedCommand(path: string, component: ComponentPlan): string[] 
       path,
       what: `command of ${name}`,
       got: 'none',
-      expected: 'a command, because a Job has one template for all roles, and a script sets the variables of each role before it runs the command',
+      expected:
+        'a command, because a Job has one template for all roles, and a script sets the variables of each role before it runs the command',
       change: 'write the command of the image',
     });
   }
@@ -95,7 +104,13 @@ export function checkRanks(path: string, component: ComponentPlan): void {
   const names = ranks.roles.map((role) => role.name);
   const wrong = names.find((role, at) => !ROLE.test(role) || names.indexOf(role) !== at);
   if (wrong !== undefined) {
-    refuse({ path, what: `role of ${name}`, got: `"${wrong}"`, expected: 'a unique name of lower case letters, digits and underscores', change: 'rename it' });
+    refuse({
+      path,
+      what: `role of ${name}`,
+      got: `"${wrong}"`,
+      expected: 'a unique name of lower case letters, digits and underscores',
+      change: 'rename it',
+    });
   }
   const other = ranks.roles.find((role) => role.resources && sortedJson(role.resources) !== sortedJson(resources));
   if (other) refuseResources(path, component, other);

@@ -5,8 +5,22 @@ import { memberEndpointName, ownerName } from './names';
 import { topologyKey, unreachableDomains } from './placement';
 import { parseQuantity } from './quantity';
 import {
-  BudgetPlan, CheckPlan, ComponentLife, ComponentPlan, ConflictPlan, Domain, EndpointRole, Failure, FarewellPlan, HttpCheckPlan, PlacementPlan,
-  ResourcePlan, UpdateOrder, UpdatePlan, VolumePlan, WorkloadPlan,
+  BudgetPlan,
+  CheckPlan,
+  ComponentLife,
+  ComponentPlan,
+  ConflictPlan,
+  Domain,
+  EndpointRole,
+  Failure,
+  FarewellPlan,
+  HttpCheckPlan,
+  PlacementPlan,
+  ResourcePlan,
+  UpdateOrder,
+  UpdatePlan,
+  VolumePlan,
+  WorkloadPlan,
 } from '../../core/plan';
 
 /*
@@ -15,7 +29,13 @@ import {
  */
 
 /** Reports a patch with an effect that can't be expressed in a plan. */
-type Report = (object: any, field: string, got: unknown, expected: string, guarantee: 'survives' | 'servesDuringMaintenance') => void;
+type Report = (
+  object: any,
+  field: string,
+  got: unknown,
+  expected: string,
+  guarantee: 'survives' | 'servesDuringMaintenance',
+) => void;
 
 type Find = (kind: string, name: string) => any;
 
@@ -32,9 +52,15 @@ const GRACE_SECONDS = 30;
 export function readBack(plan: WorkloadPlan, objects: any[]): WorkloadPlan {
   const conflicts: ConflictPlan[] = [...plan.conflicts];
   const report: Report = (object, field, got, expected, guarantee) => {
-    const promised = guarantee === 'survives' ? plan.promise.survives !== Failure.NONE : plan.promise.servesDuringMaintenance;
+    const promised =
+      guarantee === 'survives' ? plan.promise.survives !== Failure.NONE : plan.promise.servesDuringMaintenance;
     if (!promised) return;
-    conflicts.push({ setting: `${object.kind} ${object.metadata?.name}: ${field}`, got: text(got), expected, guarantee });
+    conflicts.push({
+      setting: `${object.kind} ${object.metadata?.name}: ${field}`,
+      got: text(got),
+      expected,
+      guarantee,
+    });
   };
   const withJobs = objects.map(jobOf);
   const find: Find = (kind, name) => withJobs.find((object) => object.kind === kind && object.metadata?.name === name);
@@ -59,7 +85,8 @@ function readComponent(plan: WorkloadPlan, component: ComponentPlan, owner: any,
   const pod = owner.spec?.template?.spec ?? {};
   const container = (pod.containers ?? []).find((candidate: any) => candidate.name === component.name) ?? {};
   checkCommands(component, owner, container, report);
-  const written = component.life === ComponentLife.RUN_TO_COMPLETION ? owner.spec?.parallelism ?? 1 : owner.spec?.replicas ?? 1;
+  const written =
+    component.life === ComponentLife.RUN_TO_COMPLETION ? (owner.spec?.parallelism ?? 1) : (owner.spec?.replicas ?? 1);
   const replicas = component.suspended && written === 0 ? component.replicas : written;
   return {
     ...component,
@@ -80,17 +107,33 @@ function readComponent(plan: WorkloadPlan, component: ComponentPlan, owner: any,
 function checkStatefulSet(owner: any, component: ComponentPlan, report: Report): void {
   const { podManagementPolicy = 'OrderedReady', updateStrategy = {}, replicas = 1 } = owner.spec ?? {};
   if (podManagementPolicy !== 'Parallel' && component.gate && replicas > 1) {
-    report(owner, 'spec.podManagementPolicy', podManagementPolicy,
-      'Parallel, because members that wait for each other can\'t start one after the other', 'survives');
+    report(
+      owner,
+      'spec.podManagementPolicy',
+      podManagementPolicy,
+      "Parallel, because members that wait for each other can't start one after the other",
+      'survives',
+    );
   }
   const partition = updateStrategy.rollingUpdate?.partition ?? 0;
   if (partition !== 0) {
-    report(owner, 'spec.updateStrategy.rollingUpdate.partition', partition,
-      '0, because members with lower ordinals would keep the old template', 'servesDuringMaintenance');
+    report(
+      owner,
+      'spec.updateStrategy.rollingUpdate.partition',
+      partition,
+      '0, because members with lower ordinals would keep the old template',
+      'servesDuringMaintenance',
+    );
   }
   const atOnce = updateStrategy.rollingUpdate?.maxUnavailable ?? 1;
   if (atOnce !== 1) {
-    report(owner, 'spec.updateStrategy.rollingUpdate.maxUnavailable', atOnce, '1, because only one member may restart at a time', 'servesDuringMaintenance');
+    report(
+      owner,
+      'spec.updateStrategy.rollingUpdate.maxUnavailable',
+      atOnce,
+      '1, because only one member may restart at a time',
+      'servesDuringMaintenance',
+    );
   }
 }
 
@@ -100,30 +143,53 @@ function checkHeadless(owner: any, service: any, report: Report): void {
     return;
   }
   if (service.spec?.clusterIP !== 'None') {
-    report(service, 'spec.clusterIP', service.spec?.clusterIP, 'None, because each member needs a DNS name', 'survives');
+    report(
+      service,
+      'spec.clusterIP',
+      service.spec?.clusterIP,
+      'None, because each member needs a DNS name',
+      'survives',
+    );
   }
   if (service.spec?.publishNotReadyAddresses !== true) {
-    report(service, 'spec.publishNotReadyAddresses', service.spec?.publishNotReadyAddresses ?? false,
-      'true, because members must find each other before they are ready and while they stop', 'survives');
+    report(
+      service,
+      'spec.publishNotReadyAddresses',
+      service.spec?.publishNotReadyAddresses ?? false,
+      'true, because members must find each other before they are ready and while they stop',
+      'survives',
+    );
   }
 }
 
 /** Nodes of a training job find each other by DNS name. Without these fields they would wait forever. */
 function rankNames(service: any): ConflictPlan[] {
   const expected: Record<string, unknown> = { clusterIP: 'None', publishNotReadyAddresses: true };
-  return Object.keys(expected).filter((field) => service && service.spec?.[field] !== expected[field]).map((field) => ({
-    setting: `Service ${service.metadata?.name}: spec.${field}`, got: text(service.spec?.[field]), expected: `${expected[field]}, because each node needs a DNS name when it starts`, guarantee: 'the guarantees',
-  }));
+  return Object.keys(expected)
+    .filter((field) => service && service.spec?.[field] !== expected[field])
+    .map((field) => ({
+      setting: `Service ${service.metadata?.name}: spec.${field}`,
+      got: text(service.spec?.[field]),
+      expected: `${expected[field]}, because each node needs a DNS name when it starts`,
+      guarantee: 'the guarantees',
+    }));
 }
 
 /** Clients must reach members with data even if they are not ready. */
 function checkExposed(plan: WorkloadPlan, component: ComponentPlan, find: Find, report: Report): void {
-  for (const endpoint of plan.endpoints.filter(({ component: name, role }) => name === component.name && role === EndpointRole.EACH)) {
+  for (const endpoint of plan.endpoints.filter(
+    ({ component: name, role }) => name === component.name && role === EndpointRole.EACH,
+  )) {
     for (let ordinal = 0; ordinal < component.replicas; ordinal++) {
       const service = find('Service', memberEndpointName(plan, component, endpoint, ordinal));
       if (service?.spec?.publishNotReadyAddresses !== true) {
-        report(service, 'spec.publishNotReadyAddresses', service?.spec?.publishNotReadyAddresses ?? false,
-          'true, because a member serves the data that it leads before it is ready and while it stops', 'servesDuringMaintenance');
+        report(
+          service,
+          'spec.publishNotReadyAddresses',
+          service?.spec?.publishNotReadyAddresses ?? false,
+          'true, because a member serves the data that it leads before it is ready and while it stops',
+          'servesDuringMaintenance',
+        );
       }
     }
   }
@@ -133,17 +199,28 @@ function checkSelector(owner: any, report: Report): void {
   if (owner.kind === 'Job') return; // Kubernetes generates its selector
   const podLabels = owner.spec?.template?.metadata?.labels ?? {};
   if (!selects(owner.spec?.selector, podLabels)) {
-    report(owner, 'spec.selector', owner.spec?.selector, `a selector that matches its own pods, ${text(podLabels)}`, 'survives');
+    report(
+      owner,
+      'spec.selector',
+      owner.spec?.selector,
+      `a selector that matches its own pods, ${text(podLabels)}`,
+      'survives',
+    );
   }
 }
 
 function readUpdate(planned: UpdatePlan, owner: any): UpdatePlan {
   const spec = owner.spec ?? {};
-  return { order: readOrder(owner.kind, spec), settleSeconds: spec.minReadySeconds ?? (planned.settleSeconds === undefined ? undefined : 0) };
+  return {
+    order: readOrder(owner.kind, spec),
+    settleSeconds: spec.minReadySeconds ?? (planned.settleSeconds === undefined ? undefined : 0),
+  };
 }
 
 function readOrder(kind: string, spec: any): UpdateOrder {
-  if (kind === 'StatefulSet') return spec.updateStrategy?.type === 'OnDelete' ? UpdateOrder.REPLACE : UpdateOrder.SERIAL;
+  if (kind === 'StatefulSet') {
+    return spec.updateStrategy?.type === 'OnDelete' ? UpdateOrder.REPLACE : UpdateOrder.SERIAL;
+  }
   if (kind === 'Job') return UpdateOrder.REPLACE;
   if (spec.strategy?.type === 'Recreate') return UpdateOrder.ALL_AT_ONCE;
   // the only other type is RollingUpdate, and Kubernetes uses 25 % for both values by default
@@ -163,17 +240,35 @@ function checkCommands(component: ComponentPlan, owner: any, container: any, rep
   const gate = component.gate?.command;
   const gotGate = container.readinessProbe?.exec?.command?.map(fromLiteral);
   if (gate && gotGate && sortedJson(gate) !== sortedJson(gotGate)) {
-    report(owner, 'readinessProbe.exec.command', gotGate, `${text(gate)}, which passes when the pod is a full member again`, 'servesDuringMaintenance');
+    report(
+      owner,
+      'readinessProbe.exec.command',
+      gotGate,
+      `${text(gate)}, which passes when the pod is a full member again`,
+      'servesDuringMaintenance',
+    );
   }
   const { http } = component.gate ?? {};
   const gotHttp = container.readinessProbe?.httpGet;
   if (http && gotHttp && !isAsked(http, gotHttp)) {
-    report(owner, 'readinessProbe.httpGet', gotHttp, `${http.path} at port ${http.port}, which answers when the pod is a full member again`, 'servesDuringMaintenance');
+    report(
+      owner,
+      'readinessProbe.httpGet',
+      gotHttp,
+      `${http.path} at port ${http.port}, which answers when the pod is a full member again`,
+      'servesDuringMaintenance',
+    );
   }
   const farewell = component.farewell?.command;
   const gotFarewell = container.lifecycle?.preStop?.exec?.command;
   if (farewell && sortedJson(farewell) !== sortedJson(gotFarewell ?? null)) {
-    report(owner, 'lifecycle.preStop.exec.command', gotFarewell, `${text(farewell)}, which waits until the other members can serve without it`, 'servesDuringMaintenance');
+    report(
+      owner,
+      'lifecycle.preStop.exec.command',
+      gotFarewell,
+      `${text(farewell)}, which waits until the other members can serve without it`,
+      'servesDuringMaintenance',
+    );
   }
 }
 
@@ -181,8 +276,13 @@ function readResources(planned: ResourcePlan, resources: any, owner: any, report
   const requested = parseQuantity(resources?.requests?.memory);
   const limit = parseQuantity(resources?.limits?.memory);
   if (limit === undefined || (requested !== undefined && requested !== limit)) {
-    report(owner, 'memory of the main container', `request ${text(resources?.requests?.memory)}, limit ${text(resources?.limits?.memory)}`,
-      'the same value for both, because a node that runs out of memory kills pods that use more than they requested', 'survives');
+    report(
+      owner,
+      'memory of the main container',
+      `request ${text(resources?.requests?.memory)}, limit ${text(resources?.limits?.memory)}`,
+      'the same value for both, because a node that runs out of memory kills pods that use more than they requested',
+      'survives',
+    );
   }
   const millis = (quantity: unknown) => {
     const cores = parseQuantity(quantity);
@@ -204,7 +304,7 @@ function readProbe(planned: CheckPlan | undefined, probe: any): CheckPlan | unde
   const failures = probe.failureThreshold ?? 3;
   return {
     command: (probe.exec?.command ?? []).map(fromLiteral),
-    ...asked ? { http: planned!.http } : {},
+    ...(asked ? { http: planned!.http } : {}),
     everySeconds: probe.periodSeconds ?? 10,
     timeoutSeconds: probe.timeoutSeconds ?? 1,
     failures: failures === 3 ? planned?.failures : failures,
@@ -221,17 +321,21 @@ function readFarewell(planned: FarewellPlan | undefined, pod: any, container: an
   if (!planned && !command && graceSeconds === GRACE_SECONDS) return undefined;
   return {
     command,
-    waitSeconds: command ? planned?.waitSeconds ?? 0 : 0,
+    waitSeconds: command ? (planned?.waitSeconds ?? 0) : 0,
     stopSeconds: planned?.stopSeconds ?? 0,
-    ...planned?.killedAfterSeconds === undefined ? {} : { killedAfterSeconds: planned.killedAfterSeconds },
+    ...(planned?.killedAfterSeconds === undefined ? {} : { killedAfterSeconds: planned.killedAfterSeconds }),
     graceSeconds,
   };
 }
 
 function readVolume(plan: WorkloadPlan, planned: VolumePlan, owner: any): VolumePlan {
-  const claim = (owner.spec?.volumeClaimTemplates ?? []).find((candidate: any) => candidate.metadata?.name === planned.name);
+  const claim = (owner.spec?.volumeClaimTemplates ?? []).find(
+    (candidate: any) => candidate.metadata?.name === planned.name,
+  );
   if (!claim) {
-    const volume = (owner.spec?.template?.spec?.volumes ?? []).find((candidate: any) => candidate.name === planned.name);
+    const volume = (owner.spec?.template?.spec?.volumes ?? []).find(
+      (candidate: any) => candidate.name === planned.name,
+    );
     return {
       ...planned,
       durable: volume?.persistentVolumeClaim !== undefined,
@@ -247,14 +351,20 @@ function readVolume(plan: WorkloadPlan, planned: VolumePlan, owner: any): Volume
     durable: true,
     bytes: parseQuantity(claim.spec?.resources?.requests?.storage),
     retain: retain === (planned.retain ?? true) ? planned.retain : retain,
-    storageClass: storageClass === (planned.storageClass ?? plan.site.storageClass) ? planned.storageClass : storageClass,
+    storageClass:
+      storageClass === (planned.storageClass ?? plan.site.storageClass) ? planned.storageClass : storageClass,
   };
 }
 
 // ---- placement
 
 /** Reads the limits for the component's own pods. The user's rules about other pods are ignored. */
-function readPlacement(plan: WorkloadPlan, component: ComponentPlan, replicas: number, owner: any): PlacementPlan[] | undefined {
+function readPlacement(
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  replicas: number,
+  owner: any,
+): PlacementPlan[] | undefined {
   const template = owner.spec?.template ?? {};
   const podLabels = template.metadata?.labels ?? {};
   const own = (term: any) => selects(term?.labelSelector, podLabels);
@@ -278,39 +388,67 @@ function readPlacement(plan: WorkloadPlan, component: ComponentPlan, replicas: n
     // if minDomains is not larger than the number of domains, the skew is relative to the emptiest one and there is no fixed limit
     const caps = (constraint.minDomains ?? 1) >= unreachableDomains(plan, over, replicas);
     const zones = plan.site.zones.length;
-    const even = over === Domain.ZONE && hard && constraint.maxSkew === 1 && constraint.minDomains === zones
-      && component.placement?.some((one) => one.even);
-    if (own(constraint)) note(constraint.topologyKey, even ? Math.ceil(replicas / zones) : constraint.maxSkew, even || (hard && caps));
+    const even =
+      over === Domain.ZONE &&
+      hard &&
+      constraint.maxSkew === 1 &&
+      constraint.minDomains === zones &&
+      component.placement?.some((one) => one.even);
+    if (own(constraint)) {
+      note(constraint.topologyKey, even ? Math.ceil(replicas / zones) : constraint.maxSkew, even || (hard && caps));
+    }
   }
   const planned = component.placement;
-  const words = (placements: PlacementPlan[]) => placements.map(({ over, atMost, hard }) => `${over} ${atMost} ${hard}`).sort().join();
+  const words = (placements: PlacementPlan[]) =>
+    placements
+      .map(({ over, atMost, hard }) => `${over} ${atMost} ${hard}`)
+      .sort()
+      .join();
   return words(found) === words(planned ?? []) ? planned : found;
 }
 
 // ---- budgets
 
-function readBudgets(plan: WorkloadPlan, components: ComponentPlan[], objects: any[], find: Find, report: Report): BudgetPlan[] {
+function readBudgets(
+  plan: WorkloadPlan,
+  components: ComponentPlan[],
+  objects: any[],
+  find: Find,
+  report: Report,
+): BudgetPlan[] {
   const podLabels = (component: ComponentPlan) =>
     find(KINDS[component.life], ownerName(plan, component))?.spec?.template?.metadata?.labels ?? {};
-  return objects.filter((object) => object.kind === 'PodDisruptionBudget').flatMap((budget): BudgetPlan[] => {
-    const selected = components.filter((component) => selects(budget.spec?.selector, podLabels(component)));
-    if (selected.length === 0) {
-      report(budget, 'spec.selector', budget.spec?.selector,
-        'a selector that matches pods, because the budget protects nothing otherwise', 'servesDuringMaintenance');
-      return [];
-    }
-    const names = selected.map((component) => component.name);
-    const planned = plan.budgets.find(({ components: theirs }) => [...theirs].sort().join() === [...names].sort().join());
-    const pods = selected.reduce((sum, component) => sum + component.replicas, 0);
-    return [{ ...planned, components: planned?.components ?? names, maxUnavailable: allowed(budget.spec ?? {}, pods) }];
-  });
+  return objects
+    .filter((object) => object.kind === 'PodDisruptionBudget')
+    .flatMap((budget): BudgetPlan[] => {
+      const selected = components.filter((component) => selects(budget.spec?.selector, podLabels(component)));
+      if (selected.length === 0) {
+        report(
+          budget,
+          'spec.selector',
+          budget.spec?.selector,
+          'a selector that matches pods, because the budget protects nothing otherwise',
+          'servesDuringMaintenance',
+        );
+        return [];
+      }
+      const names = selected.map((component) => component.name);
+      const planned = plan.budgets.find(
+        ({ components: theirs }) => [...theirs].sort().join() === [...names].sort().join(),
+      );
+      const pods = selected.reduce((sum, component) => sum + component.replicas, 0);
+      return [
+        { ...planned, components: planned?.components ?? names, maxUnavailable: allowed(budget.spec ?? {}, pods) },
+      ];
+    });
 }
 
 /** Returns the number of evictions that a budget allows while all pods are healthy. Kubernetes rounds percentages up. */
 function allowed({ maxUnavailable, minAvailable }: any, pods: number): number {
-  const count = (value: number | string) => typeof value === 'string' && value.endsWith('%')
-    ? Math.ceil(Number(value.slice(0, -1)) * pods / 100)
-    : Number(value);
+  const count = (value: number | string) =>
+    typeof value === 'string' && value.endsWith('%')
+      ? Math.ceil((Number(value.slice(0, -1)) * pods) / 100)
+      : Number(value);
   if (maxUnavailable !== undefined) return count(maxUnavailable);
   return minAvailable === undefined ? 0 : Math.max(0, pods - count(minAvailable));
 }
@@ -321,15 +459,23 @@ function allowed({ maxUnavailable, minAvailable }: any, pods: number): number {
 export function selects(selector: any, podLabels: Record<string, string>): boolean {
   if (!selector) return false;
   const matches = Object.entries(selector.matchLabels ?? {}).every(([key, value]) => podLabels[key] === value);
-  return matches && (selector.matchExpressions ?? []).every(({ key, operator, values = [] }: any) => {
-    switch (operator) {
-      case 'In': return key in podLabels && values.includes(podLabels[key]);
-      case 'NotIn': return !(key in podLabels && values.includes(podLabels[key]));
-      case 'Exists': return key in podLabels;
-      case 'DoesNotExist': return !(key in podLabels);
-      default: return false;
-    }
-  });
+  return (
+    matches &&
+    (selector.matchExpressions ?? []).every(({ key, operator, values = [] }: any) => {
+      switch (operator) {
+        case 'In':
+          return key in podLabels && values.includes(podLabels[key]);
+        case 'NotIn':
+          return !(key in podLabels && values.includes(podLabels[key]));
+        case 'Exists':
+          return key in podLabels;
+        case 'DoesNotExist':
+          return !(key in podLabels);
+        default:
+          return false;
+      }
+    })
+  );
 }
 
 function text(value: unknown): string {

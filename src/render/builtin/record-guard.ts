@@ -10,7 +10,8 @@ import { ComponentPlan, MemberRecordPlan, WorkloadPlan } from '../../core/plan';
 
 /** CEL variables. `owners` are the ordinals of the pods in the record. */
 const VARIABLES: Record<string, string> = {
-  owners: '(has(params.data) ? params.data.filter(k, k.matches(\'-[0-9]+$\')) : []).map(k, int(k.substring(k.lastIndexOf(\'-\') + 1)))',
+  owners:
+    "(has(params.data) ? params.data.filter(k, k.matches('-[0-9]+$')) : []).map(k, int(k.substring(k.lastIndexOf('-') + 1)))",
   endBefore: `${firstOrdinal('oldObject')} + ${declaredReplicas('oldObject')}`,
   end: `${firstOrdinal('object')} + ${declaredReplicas('object')}`,
   drainingBefore: listedAsDraining('oldObject'),
@@ -22,8 +23,9 @@ const VARIABLES: Record<string, string> = {
 function validations({ configMapName, steps }: MemberRecordPlan): object[] {
   return ['removed', 'declared'].map((members) => ({
     expression: `size(variables.${members}) == 0`,
-    messageExpression: `'the ConfigMap ${configMapName} lists these members as owners of data: ' + variables.${members}.map(o, string(o)).join(', ')`
-      + ` + ${quoted(`. To remove members, ${steps}`)}`,
+    messageExpression:
+      `'the ConfigMap ${configMapName} lists these members as owners of data: ' + variables.${members}.map(o, string(o)).join(', ')` +
+      ` + ${quoted(`. To remove members, ${steps}`)}`,
   }));
 }
 
@@ -35,7 +37,11 @@ export function recordGuard(plan: WorkloadPlan, component: ComponentPlan): Manif
   return updatePolicy(plan, {
     name: [plan.namespaceName, plan.name, component.name, 'record'].join('.'),
     components: [component],
-    checks: { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' }, validations: validations(memberRecord), variables: variablesOf(VARIABLES) },
+    checks: {
+      paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
+      validations: validations(memberRecord),
+      variables: variablesOf(VARIABLES),
+    },
     // `Deny` would refuse all updates before the first member has started, also the one that lets it start
     paramRef: { name: memberRecord.configMapName, namespace: plan.namespaceName, parameterNotFoundAction: 'Allow' },
   });

@@ -41,22 +41,24 @@ export function remembered(path: string, plan: WorkloadPlan, component: Componen
   }
   return {
     [VERSION_ANNOTATION]: plan.version,
-    ...plan.stateVersion === undefined ? {} : { [STATE_VERSION_ANNOTATION]: plan.stateVersion },
-    ...draining.length > 0 ? { [DRAINING_ANNOTATION]: draining.join() } : {},
-    ...component.fullCopies ? { [FULL_COPIES_ANNOTATION]: 'true' } : {},
-    ...component.restoresState ? { [RESTORES_STATE_ANNOTATION]: 'true' } : {},
-    ...component.suspended ? { [SUSPENDED_ANNOTATION]: String(component.replicas) } : {},
+    ...(plan.stateVersion === undefined ? {} : { [STATE_VERSION_ANNOTATION]: plan.stateVersion }),
+    ...(draining.length > 0 ? { [DRAINING_ANNOTATION]: draining.join() } : {}),
+    ...(component.fullCopies ? { [FULL_COPIES_ANNOTATION]: 'true' } : {}),
+    ...(component.restoresState ? { [RESTORES_STATE_ANNOTATION]: 'true' } : {}),
+    ...(component.suspended ? { [SUSPENDED_ANNOTATION]: String(component.replicas) } : {}),
     ...fixedValues(path, component),
   };
 }
 
 function fixedValues(path: string, { name: part, fixedOnDisk = {} }: ComponentPlan): Record<string, string> {
-  return Object.fromEntries(Object.entries(fixedOnDisk).map(([name, value]) => {
-    // the name of an annotation has at most 63 characters after the slash
-    if (!/^[-._a-zA-Z0-9]{0,56}[a-zA-Z0-9]$/.test(name)) {
-      const expected = 'at most 57 letters, digits, dots, hyphens and underscores that end with a letter or digit';
-      refuse({ path, what: `fixedOnDisk of ${part}`, got: `the name '${name}'`, expected, change: 'rename it' });
-    }
-    return [`${FIXED_ANNOTATION_PREFIX}${name}`, value];
-  }));
+  return Object.fromEntries(
+    Object.entries(fixedOnDisk).map(([name, value]) => {
+      // the name of an annotation has at most 63 characters after the slash
+      if (!/^[-._a-zA-Z0-9]{0,56}[a-zA-Z0-9]$/.test(name)) {
+        const expected = 'at most 57 letters, digits, dots, hyphens and underscores that end with a letter or digit';
+        refuse({ path, what: `fixedOnDisk of ${part}`, got: `the name '${name}'`, expected, change: 'rename it' });
+      }
+      return [`${FIXED_ANNOTATION_PREFIX}${name}`, value];
+    }),
+  );
 }

@@ -30,7 +30,10 @@ export class RenderedObjects {
   private readonly aliases = new Map<string, () => PlannedObject>();
 
   /** `namespaceName`: the workload's namespace. Objects in other namespaces are also found by their namespace. */
-  constructor(private readonly scope: Construct, private readonly namespaceName: string) {}
+  constructor(
+    private readonly scope: Construct,
+    private readonly namespaceName: string,
+  ) {}
 
   /** All objects. */
   public get all(): PlannedObject[] {
@@ -51,13 +54,17 @@ export class RenderedObjects {
 
   /** Returns an object. */
   public object(kind: string, name: string): PlannedObject {
-    return this.rendered.get(`${kind} ${name}`) ?? this.aliases.get(`${kind} ${name}`)?.() ?? refuse({
-      path: this.scope.node.path,
-      what: 'object',
-      got: `${kind} ${name}`,
-      expected: `one of ${[...this.rendered.keys()].join(', ')}`,
-      change: 'use an existing object',
-    });
+    return (
+      this.rendered.get(`${kind} ${name}`) ??
+      this.aliases.get(`${kind} ${name}`)?.() ??
+      refuse({
+        path: this.scope.node.path,
+        what: 'object',
+        got: `${kind} ${name}`,
+        expected: `one of ${[...this.rendered.keys()].join(', ')}`,
+        change: 'use an existing object',
+      })
+    );
   }
 
   /**
@@ -65,10 +72,14 @@ export class RenderedObjects {
    * `paths`: maps changed paths of the old object to the current ones.
    */
   public alias(name: string, object: PlannedObject, paths: Record<string, string> = {}): void {
-    const addJsonPatch = (...patches: JsonPatch[]) => object.addJsonPatch(...patches.map((patch) => moved(patch, paths)));
+    const addJsonPatch = (...patches: JsonPatch[]) =>
+      object.addJsonPatch(...patches.map((patch) => moved(patch, paths)));
     // made on demand, because all access to an object gets slower when it becomes a prototype
     let alias: PlannedObject | undefined;
-    this.aliases.set(`${object.kind} ${name}`, () => alias ??= Object.create(object, { addJsonPatch: { value: addJsonPatch } }));
+    this.aliases.set(
+      `${object.kind} ${name}`,
+      () => (alias ??= Object.create(object, { addJsonPatch: { value: addJsonPatch } })),
+    );
   }
 
   /** Replaces the content of objects with the manifests at the same positions, which were rendered from a plan with other pods. */
@@ -86,17 +97,24 @@ export class RenderedObjects {
     const key = `${kind} ${name}${elsewhere}`;
     const existing = this.rendered.get(key);
     // A scheduled task and a one-shot task of the same name share their ServiceAccount, and so the access that a cloud has granted to its name.
-    if (existing && kind === 'ServiceAccount' && existing === made(this.scope.node.root).get(sortedJson(manifest))) return existing;
+    if (existing && kind === 'ServiceAccount' && existing === made(this.scope.node.root).get(sortedJson(manifest))) {
+      return existing;
+    }
     if (existing) {
       refuse({
         path: this.scope.node.path,
         what: `name of a ${kind}`,
         got: `"${name}"${elsewhere} twice`,
-        expected: 'unique names: the names of components, tasks and endpoint suffixes are all appended to the name of the workload',
+        expected:
+          'unique names: the names of components, tasks and endpoint suffixes are all appended to the name of the workload',
         change: 'rename one of them',
       });
     }
-    const object = lastingObject(this.scope, manifest, () => new PlannedObject(this.scope, key.replace(/ /g, '-'), manifest, lateName));
+    const object = lastingObject(
+      this.scope,
+      manifest,
+      () => new PlannedObject(this.scope, key.replace(/ /g, '-'), manifest, lateName),
+    );
     this.rendered.set(key, object);
     return object;
   }
@@ -107,9 +125,13 @@ function moved(patch: JsonPatch, paths: Record<string, string>): JsonPatch {
   const { op, path, value, from } = patch._toJson();
   const to = (old: string) => paths[old] ?? old;
   switch (op) {
-    case 'copy': return JsonPatch.copy(to(from), to(path));
-    case 'move': return JsonPatch.move(to(from), to(path));
-    case 'remove': return JsonPatch.remove(to(path));
-    default: return JsonPatch[op as 'add' | 'replace' | 'test'](to(path), value);
+    case 'copy':
+      return JsonPatch.copy(to(from), to(path));
+    case 'move':
+      return JsonPatch.move(to(from), to(path));
+    case 'remove':
+      return JsonPatch.remove(to(path));
+    default:
+      return JsonPatch[op as 'add' | 'replace' | 'test'](to(path), value);
   }
 }

@@ -1,4 +1,11 @@
-import { ADMISSION_API, checkPolicyVersion, declaredReplicas, firstOrdinal, inNamespaceOf, variablesOf } from './admission-policy';
+import {
+  ADMISSION_API,
+  checkPolicyVersion,
+  declaredReplicas,
+  firstOrdinal,
+  inNamespaceOf,
+  variablesOf,
+} from './admission-policy';
 import { Manifest } from './manifest';
 import { partName, rolloutGuardName, selector, workloadLabels } from './names';
 import { ComponentPlan, WorkloadPlan } from '../../core/plan';
@@ -15,48 +22,63 @@ import { ComponentPlan, WorkloadPlan } from '../../core/plan';
 const CONTROLLERS = ['system:serviceaccount:kube-system:statefulset-controller', 'system:kube-controller-manager'];
 
 const VARIABLES: Record<string, string> = {
-  podReady: 'has(oldObject.status.conditions) && oldObject.status.conditions.exists(c, c.type == \'Ready\' && c.status == \'True\')',
+  podReady:
+    "has(oldObject.status.conditions) && oldObject.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')",
   // a scale-in deletes pods from this ordinal on
   end: `${firstOrdinal('params')} + ${declaredReplicas('params')}`,
-  ordinal: 'int(oldObject.metadata.name.substring(oldObject.metadata.name.lastIndexOf(\'-\') + 1))',
+  ordinal: "int(oldObject.metadata.name.substring(oldObject.metadata.name.lastIndexOf('-') + 1))",
   // pods that the scale-in still removes are counted in both numbers
   pods: `params.status.replicas > ${declaredReplicas('params')} ? params.status.replicas : ${declaredReplicas('params')}`,
   ready: 'has(params.status.readyReplicas) ? params.status.readyReplicas : 0',
 };
 
-const VALIDATIONS = [{
-  expression: '!variables.podReady || variables.ordinal >= variables.end || variables.ready >= variables.pods',
-  messageExpression: 'oldObject.metadata.name + \' is not restarted while only \' + string(variables.ready) + \' of \' + string(variables.pods)'
-    + ' + \' pods of \' + params.metadata.name + \' are Ready; the rollout continues when all are. If the new template repairs a pod that is not Ready, delete that pod\'',
-}];
+const VALIDATIONS = [
+  {
+    expression: '!variables.podReady || variables.ordinal >= variables.end || variables.ready >= variables.pods',
+    messageExpression:
+      "oldObject.metadata.name + ' is not restarted while only ' + string(variables.ready) + ' of ' + string(variables.pods)" +
+      " + ' pods of ' + params.metadata.name + ' are Ready; the rollout continues when all are. If the new template repairs a pod that is not Ready, delete that pod'",
+  },
+];
 
 /** Renders one policy and a binding for each StatefulSet, if components have guardedRollout. */
 export function rolloutGuard(path: string, plan: WorkloadPlan): Manifest[] {
   const guarded = plan.components.filter((component) => component.guardedRollout);
   if (guarded.length === 0) return [];
-  checkPolicyVersion(path, plan, guarded, { what: 'rollouts', prop: 'guards.rollout', instead: 'apply changes only while all pods are Ready' });
+  checkPolicyVersion(path, plan, guarded, {
+    what: 'rollouts',
+    prop: 'guards.rollout',
+    instead: 'apply changes only while all pods are Ready',
+  });
   const name = rolloutGuardName(plan);
-  return [{
-    apiVersion: ADMISSION_API,
-    kind: 'ValidatingAdmissionPolicy',
-    metadata: { name, labels: workloadLabels(plan) },
-    spec: {
-      // the controller retries, so a wrong refusal only delays the rollout
-      failurePolicy: 'Fail',
-      matchConditions: [{
-        name: 'statefulset-controller',
-        expression: CONTROLLERS.map((user) => `request.userInfo.username == '${user}'`).join(' || '),
-      }],
-      matchConstraints: {
-        matchPolicy: 'Equivalent',
-        namespaceSelector: inNamespaceOf(plan),
-        resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['DELETE'], resources: ['pods'], scope: 'Namespaced' }],
+  return [
+    {
+      apiVersion: ADMISSION_API,
+      kind: 'ValidatingAdmissionPolicy',
+      metadata: { name, labels: workloadLabels(plan) },
+      spec: {
+        // the controller retries, so a wrong refusal only delays the rollout
+        failurePolicy: 'Fail',
+        matchConditions: [
+          {
+            name: 'statefulset-controller',
+            expression: CONTROLLERS.map((user) => `request.userInfo.username == '${user}'`).join(' || '),
+          },
+        ],
+        matchConstraints: {
+          matchPolicy: 'Equivalent',
+          namespaceSelector: inNamespaceOf(plan),
+          resourceRules: [
+            { apiGroups: [''], apiVersions: ['v1'], operations: ['DELETE'], resources: ['pods'], scope: 'Namespaced' },
+          ],
+        },
+        paramKind: { apiVersion: 'apps/v1', kind: 'StatefulSet' },
+        validations: VALIDATIONS,
+        variables: variablesOf(VARIABLES),
       },
-      paramKind: { apiVersion: 'apps/v1', kind: 'StatefulSet' },
-      validations: VALIDATIONS,
-      variables: variablesOf(VARIABLES),
     },
-  }, ...guarded.map((component) => binding(plan, component, name))];
+    ...guarded.map((component) => binding(plan, component, name)),
+  ];
 }
 
 function binding(plan: WorkloadPlan, component: ComponentPlan, policyName: string): Manifest {
@@ -70,7 +92,11 @@ function binding(plan: WorkloadPlan, component: ComponentPlan, policyName: strin
         objectSelector: { matchLabels: selector(plan, component.name) },
       },
       // a deleted StatefulSet no longer replaces its pods
-      paramRef: { name: partName(plan, component.name), namespace: plan.namespaceName, parameterNotFoundAction: 'Allow' },
+      paramRef: {
+        name: partName(plan, component.name),
+        namespace: plan.namespaceName,
+        parameterNotFoundAction: 'Allow',
+      },
       policyName,
       validationActions: ['Deny'],
     },

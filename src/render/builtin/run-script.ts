@@ -19,7 +19,10 @@ const KIB = 1024;
 /** Whether run.sh starts the command: to correct the exit code, to wait for other pods, or to set variables. */
 function isSupervised(component: ComponentPlan): boolean {
   const { command, finish, copiedVariables, sweep } = component;
-  return command !== undefined && (finish?.zeroWhenStopped || (copiedVariables ?? sweep ?? finish?.stall) !== undefined || waitsForPods(component));
+  return (
+    command !== undefined &&
+    (finish?.zeroWhenStopped || (copiedVariables ?? sweep ?? finish?.stall) !== undefined || waitsForPods(component))
+  );
 }
 
 /** Whether each pod waits for the others before it starts the command. */
@@ -34,9 +37,9 @@ function checksTemporary({ finish, temporaryBytes }: ComponentPlan): boolean {
 /** Returns the exit codes that fail the job, and those that count as a failure even if the pod was evicted, including the codes of these scripts. */
 export function failingExitCodes(component: ComponentPlan): { fatal: number[]; counted: number[] } {
   const fatal = [
-    ...component.finish?.fatalExitCodes ?? [],
-    ...component.ranks?.startSeconds === undefined ? [] : [NOT_STARTED],
-    ...component.sweep?.trialSeconds === undefined ? [] : [TIMED_OUT],
+    ...(component.finish?.fatalExitCodes ?? []),
+    ...(component.ranks?.startSeconds === undefined ? [] : [NOT_STARTED]),
+    ...(component.sweep?.trialSeconds === undefined ? [] : [TIMED_OUT]),
   ];
   return { fatal, counted: checksTemporary(component) && !fatal.includes(DISK_FULL) ? [DISK_FULL] : [] };
 }
@@ -45,10 +48,10 @@ export function failingExitCodes(component: ComponentPlan): { fatal: number[]; c
 export function supervisedCommand(component: ComponentPlan): string[] | undefined {
   if (!isSupervised(component)) return component.command;
   const scripts = [
-    ...component.copiedVariables ? ['copy-variables.sh'] : [],
-    ...component.sweep ? ['trial.sh'] : [],
-    ...waitsForPods(component) ? ['wait-for-pods.sh'] : [],
-    ...component.finish?.stall ? ['stalled.sh'] : [],
+    ...(component.copiedVariables ? ['copy-variables.sh'] : []),
+    ...(component.sweep ? ['trial.sh'] : []),
+    ...(waitsForPods(component) ? ['wait-for-pods.sh'] : []),
+    ...(component.finish?.stall ? ['stalled.sh'] : []),
     'run.sh',
   ];
   return ['sh', '-c', scripts.map(plainScriptText).join(''), 'run', ...component.command!];
@@ -60,11 +63,18 @@ export function runScriptVariables(plan: WorkloadPlan, component: ComponentPlan)
   const { copiedVariables, temporaryBytes } = component;
   const service = partName(plan, component.name);
   return {
-    ...copiedVariables ? { RUN_COPIES: Object.entries(copiedVariables).map((names) => names.join('=')).sort().join(' ') } : {},
-    ...component.sweep ? sweepVariables(component.sweep, component.farewell?.graceSeconds) : {},
+    ...(copiedVariables
+      ? {
+          RUN_COPIES: Object.entries(copiedVariables)
+            .map((names) => names.join('='))
+            .sort()
+            .join(' '),
+        }
+      : {}),
+    ...(component.sweep ? sweepVariables(component.sweep, component.farewell?.graceSeconds) : {}),
     ...stallVariables(component),
-    ...checksTemporary(component) ? { RUN_TEMPORARY_KIB: String(Math.floor(temporaryBytes! / KIB)) } : {},
-    ...waitsForPods(component) ? startVariables(component, `${jobName(plan, component)}-0.${service}`, service) : {},
+    ...(checksTemporary(component) ? { RUN_TEMPORARY_KIB: String(Math.floor(temporaryBytes! / KIB)) } : {}),
+    ...(waitsForPods(component) ? startVariables(component, `${jobName(plan, component)}-0.${service}`, service) : {}),
   };
 }
 
@@ -72,7 +82,12 @@ export function runScriptVariables(plan: WorkloadPlan, component: ComponentPlan)
  * Returns the variables of wait-for-pods.sh. If there are several roles, only the first pod needs all others, because they serve it.
  * @param hasFirst whether the pod with index 0 of this template is the first pod of the job
  */
-export function startVariables(component: ComponentPlan, firstHost: string, service: string, hasFirst = true): Record<string, string> {
+export function startVariables(
+  component: ComponentPlan,
+  firstHost: string,
+  service: string,
+  hasFirst = true,
+): Record<string, string> {
   const { startPods = component.replicas, startSeconds, roles } = component.ranks!;
   return {
     RUN_FIRST: firstHost,

@@ -1,4 +1,11 @@
-import { checkPolicyVersion, declaredReplicas, firstOrdinal, listedAsDraining, quoted, variablesOf } from './admission-policy';
+import {
+  checkPolicyVersion,
+  declaredReplicas,
+  firstOrdinal,
+  listedAsDraining,
+  quoted,
+  variablesOf,
+} from './admission-policy';
 import { Manifest } from './manifest';
 import { scaleInGuardName } from './names';
 import { recordGuard } from './record-guard';
@@ -14,36 +21,47 @@ import { WorkloadPlan } from '../../core/plan';
 
 /** CEL variables. Each can use those before it. A Scale object with 0 replicas has no `replicas`, and a request for the StatefulSet itself has no `subResource`. */
 const VARIABLES: Record<string, string> = {
-  throughScale: 'has(request.subResource) && request.subResource == \'scale\'',
+  throughScale: "has(request.subResource) && request.subResource == 'scale'",
   firstBefore: firstOrdinal('oldObject'),
   first: firstOrdinal('object'),
   endBefore: `variables.firstBefore + ${declaredReplicas('oldObject')}`,
   end: `variables.first + ${declaredReplicas('object')}`,
   draining: listedAsDraining('oldObject'),
   // the ordinals that are removed, from the first to the last
-  drained: 'variables.end in variables.draining'
-    + ' && variables.draining.all(o, o < variables.end || o + 1 >= variables.endBefore || (o + 1) in variables.draining)',
+  drained:
+    'variables.end in variables.draining' +
+    ' && variables.draining.all(o, o < variables.end || o + 1 >= variables.endBefore || (o + 1) in variables.draining)',
 };
 
-const STEPS = 'declare them as draining, apply, wait until nothing is left on them, and lower replicas in a later change';
+const STEPS =
+  'declare them as draining, apply, wait until nothing is left on them, and lower replicas in a later change';
 
-const validations = (steps = STEPS) => [{
-  expression: 'variables.first == variables.firstBefore',
-  message: 'spec.ordinals can\'t be changed: members would go that nobody emptied',
-}, {
-  expression: '!variables.throughScale || variables.end >= variables.endBefore',
-  message: `members are not taken away through /scale, which does not tell who is draining: in the manifests, ${steps}`,
-}, {
-  expression: 'variables.throughScale || variables.end >= variables.endBefore || variables.drained',
-  messageExpression: '\'members from \' + string(variables.end) + \' on are to go, and the annotation '
-    + `${DRAINING_ANNOTATION} of before lists \' + (size(variables.draining) == 0 ? 'none' : variables.draining.map(o, string(o)).join(', ')) + ${quoted(`: ${steps}`)}`,
-}];
+const validations = (steps = STEPS) => [
+  {
+    expression: 'variables.first == variables.firstBefore',
+    message: "spec.ordinals can't be changed: members would go that nobody emptied",
+  },
+  {
+    expression: '!variables.throughScale || variables.end >= variables.endBefore',
+    message: `members are not taken away through /scale, which does not tell who is draining: in the manifests, ${steps}`,
+  },
+  {
+    expression: 'variables.throughScale || variables.end >= variables.endBefore || variables.drained',
+    messageExpression:
+      "'members from ' + string(variables.end) + ' on are to go, and the annotation " +
+      `${DRAINING_ANNOTATION} of before lists \' + (size(variables.draining) == 0 ? 'none' : variables.draining.map(o, string(o)).join(', ')) + ${quoted(`: ${steps}`)}`,
+  },
+];
 
 /** Renders the policy and its binding for all components with drainsFirst. */
 export function scaleInGuard(path: string, plan: WorkloadPlan): Manifest[] {
   const guarded = plan.components.filter((component) => component.drainsFirst);
   if (guarded.length === 0) return [];
-  checkPolicyVersion(path, plan, guarded, { what: 'scale-in', prop: 'guards.scaleIn', instead: 'run cdk8s-data check' });
+  checkPolicyVersion(path, plan, guarded, {
+    what: 'scale-in',
+    prop: 'guards.scaleIn',
+    instead: 'run cdk8s-data check',
+  });
   const steps = guarded.find(({ memberRecord }) => memberRecord)?.memberRecord?.steps;
   const checks = { validations: validations(steps), variables: variablesOf(VARIABLES) };
   return [

@@ -29,49 +29,67 @@ export interface SecretCopy {
 export function secretCopy(copy: SecretCopy): { source: Manifest[]; target: Manifest[] } {
   const { name, targetName = name, roleName, from, to, secretName, trustSecretName, refreshMinutes } = copy;
   const labels = { 'app.kubernetes.io/managed-by': 'cdk8s-data' };
-  const [atSource, atTarget] = [{ name: roleName, namespace: from, labels }, { name, namespace: to, labels }];
+  const [atSource, atTarget] = [
+    { name: roleName, namespace: from, labels },
+    { name, namespace: to, labels },
+  ];
   const resourceNames = trustSecretName === undefined ? [secretName] : [secretName, trustSecretName];
   return {
-    source: [{
-      apiVersion: `${RBAC}/v1`,
-      kind: 'Role',
-      metadata: atSource,
-      rules: [policyRule({ apiGroup: '', resource: 'secrets', verbs: ['get'], resourceNames })],
-    }, {
-      apiVersion: `${RBAC}/v1`,
-      kind: 'RoleBinding',
-      metadata: atSource,
-      roleRef: { apiGroup: RBAC, kind: 'Role', name: roleName },
-      subjects: [{ kind: 'ServiceAccount', name, namespace: to }],
-    }],
-    target: [{
-      apiVersion: 'v1', kind: 'ServiceAccount', metadata: atTarget, automountServiceAccountToken: false,
-    }, {
-      apiVersion: EXTERNAL_SECRETS,
-      kind: 'SecretStore',
-      metadata: atTarget,
-      spec: {
-        provider: {
-          kubernetes: {
-            auth: { serviceAccount: { name } },
-            remoteNamespace: from,
-            server: { url: 'kubernetes.default', caProvider: { type: 'ConfigMap', name: 'kube-root-ca.crt', key: 'ca.crt' } },
+    source: [
+      {
+        apiVersion: `${RBAC}/v1`,
+        kind: 'Role',
+        metadata: atSource,
+        rules: [policyRule({ apiGroup: '', resource: 'secrets', verbs: ['get'], resourceNames })],
+      },
+      {
+        apiVersion: `${RBAC}/v1`,
+        kind: 'RoleBinding',
+        metadata: atSource,
+        roleRef: { apiGroup: RBAC, kind: 'Role', name: roleName },
+        subjects: [{ kind: 'ServiceAccount', name, namespace: to }],
+      },
+    ],
+    target: [
+      {
+        apiVersion: 'v1',
+        kind: 'ServiceAccount',
+        metadata: atTarget,
+        automountServiceAccountToken: false,
+      },
+      {
+        apiVersion: EXTERNAL_SECRETS,
+        kind: 'SecretStore',
+        metadata: atTarget,
+        spec: {
+          provider: {
+            kubernetes: {
+              auth: { serviceAccount: { name } },
+              remoteNamespace: from,
+              server: {
+                url: 'kubernetes.default',
+                caProvider: { type: 'ConfigMap', name: 'kube-root-ca.crt', key: 'ca.crt' },
+              },
+            },
           },
         },
       },
-    }, {
-      apiVersion: EXTERNAL_SECRETS,
-      kind: 'ExternalSecret',
-      metadata: atTarget,
-      spec: {
-        // One request reads all keys, so a certificate and its key match even while they are renewed.
-        dataFrom: [{ extract: { ...REFERENCE_DEFAULTS, key: secretName } }],
-        data: trustSecretName && [{ secretKey: 'ca.crt', remoteRef: { ...REFERENCE_DEFAULTS, key: trustSecretName, property: 'ca.crt' } }],
-        // Go's spelling, which the operator writes back
-        refreshInterval: `${refreshMinutes < 60 ? '' : `${Math.floor(refreshMinutes / 60)}h`}${refreshMinutes % 60}m0s`,
-        secretStoreRef: { kind: 'SecretStore', name },
-        target: { name: targetName, creationPolicy: 'Owner', deletionPolicy: 'Retain' },
+      {
+        apiVersion: EXTERNAL_SECRETS,
+        kind: 'ExternalSecret',
+        metadata: atTarget,
+        spec: {
+          // One request reads all keys, so a certificate and its key match even while they are renewed.
+          dataFrom: [{ extract: { ...REFERENCE_DEFAULTS, key: secretName } }],
+          data: trustSecretName && [
+            { secretKey: 'ca.crt', remoteRef: { ...REFERENCE_DEFAULTS, key: trustSecretName, property: 'ca.crt' } },
+          ],
+          // Go's spelling, which the operator writes back
+          refreshInterval: `${refreshMinutes < 60 ? '' : `${Math.floor(refreshMinutes / 60)}h`}${refreshMinutes % 60}m0s`,
+          secretStoreRef: { kind: 'SecretStore', name },
+          target: { name: targetName, creationPolicy: 'Owner', deletionPolicy: 'Retain' },
+        },
       },
-    }],
+    ],
   };
 }

@@ -2,7 +2,16 @@ import { sortedJson } from './content-hash';
 import { Manifest, serviceMetadata } from './manifest';
 import { endpointName, partName, selector } from './names';
 import { refuse } from '../../core/guarantees/message';
-import { Audience, ComponentLife, ComponentPlan, EndpointPlan, EndpointRole, PortPlan, RoleTold, WorkloadPlan } from '../../core/plan';
+import {
+  Audience,
+  ComponentLife,
+  ComponentPlan,
+  EndpointPlan,
+  EndpointRole,
+  PortPlan,
+  RoleTold,
+  WorkloadPlan,
+} from '../../core/plan';
 
 const POD_NAME_LABEL = 'statefulset.kubernetes.io/pod-name';
 
@@ -32,20 +41,28 @@ export function headlessService(plan: WorkloadPlan, component: ComponentPlan): M
 
 /** Renders a Service for each member. Its ports are open before the member is ready, because members must find each other first. */
 export function memberServices(plan: WorkloadPlan, component: ComponentPlan): Manifest[] {
-  return Array.from({ length: component.replicas }, (_, ordinal) => `${partName(plan, component.name)}-${ordinal}`).map((pod) => ({
-    apiVersion: 'v1',
-    kind: 'Service',
-    metadata: serviceMetadata(plan, pod, component.name),
-    spec: {
-      ports: component.ports.filter(({ audience }) => audience !== Audience.MONITORING).map(servicePort),
-      publishNotReadyAddresses: true,
-      selector: { [POD_NAME_LABEL]: pod },
-    },
-  }));
+  return Array.from({ length: component.replicas }, (_, ordinal) => `${partName(plan, component.name)}-${ordinal}`).map(
+    (pod) => ({
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: serviceMetadata(plan, pod, component.name),
+      spec: {
+        ports: component.ports.filter(({ audience }) => audience !== Audience.MONITORING).map(servicePort),
+        publishNotReadyAddresses: true,
+        selector: { [POD_NAME_LABEL]: pod },
+      },
+    }),
+  );
 }
 
 /** Returns the labels that select the pods with the endpoint's role. With ORDINAL they select a single pod. */
-function roleSelector(path: string, plan: WorkloadPlan, component: ComponentPlan, endpoint: EndpointPlan, ordinal: number): Record<string, string> {
+function roleSelector(
+  path: string,
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  endpoint: EndpointPlan,
+  ordinal: number,
+): Record<string, string> {
   const what = `role of endpoint ${endpoint.name}`;
   if (endpoint.role === EndpointRole.EACH && (endpoint.told !== RoleTold.ORDINAL || !endpoint.exposure)) {
     refuse({
@@ -59,11 +76,20 @@ function roleSelector(path: string, plan: WorkloadPlan, component: ComponentPlan
   switch (endpoint.told) {
     case RoleTold.LABEL:
       if (!endpoint.label || Object.keys(endpoint.label).length === 0) {
-        refuse({ path, what, got: 'no label', expected: 'the label that selects the pods', change: `set label, or told: ${RoleTold.ALL}` });
+        refuse({
+          path,
+          what,
+          got: 'no label',
+          expected: 'the label that selects the pods',
+          change: `set label, or told: ${RoleTold.ALL}`,
+        });
       }
       return endpoint.label!;
     case RoleTold.ORDINAL:
-      if (component.life !== ComponentLife.MEMBER || ![EndpointRole.PRIMARY, EndpointRole.EACH].includes(endpoint.role)) {
+      if (
+        component.life !== ComponentLife.MEMBER ||
+        ![EndpointRole.PRIMARY, EndpointRole.EACH].includes(endpoint.role)
+      ) {
         refuse({
           path,
           what,
@@ -79,22 +105,33 @@ function roleSelector(path: string, plan: WorkloadPlan, component: ComponentPlan
 }
 
 /** Returns the component and the port of an endpoint. */
-export function answering(path: string, plan: WorkloadPlan, endpoint: EndpointPlan): { component: ComponentPlan; port: PortPlan } {
+export function answering(
+  path: string,
+  plan: WorkloadPlan,
+  endpoint: EndpointPlan,
+): { component: ComponentPlan; port: PortPlan } {
   const component = plan.components.find((candidate) => candidate.name === endpoint.component);
   const port = component?.ports.find((candidate) => candidate.name === endpoint.port);
-  return component && port ? { component, port } : refuse({
-    path,
-    what: `endpoint ${endpoint.name}`,
-    got: `port "${endpoint.port}" of component "${endpoint.component}"`,
-    expected: component ? `one of its ports: ${component.ports.map((p) => p.name).join(', ') || 'none'}`
-      : `one of the components: ${plan.components.map((c) => c.name).join(', ')}`,
-    change: 'use an existing port',
-  });
+  return component && port
+    ? { component, port }
+    : refuse({
+        path,
+        what: `endpoint ${endpoint.name}`,
+        got: `port "${endpoint.port}" of component "${endpoint.component}"`,
+        expected: component
+          ? `one of its ports: ${component.ports.map((p) => p.name).join(', ') || 'none'}`
+          : `one of the components: ${plan.components.map((c) => c.name).join(', ')}`,
+        change: 'use an existing port',
+      });
 }
 
 /** Returns the labels that select the pods of an endpoint. */
 export function endpointSelector(
-  path: string, plan: WorkloadPlan, component: ComponentPlan, endpoint: EndpointPlan, ordinal = 0,
+  path: string,
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  endpoint: EndpointPlan,
+  ordinal = 0,
 ): Record<string, string> {
   return { ...roleSelector(path, plan, component, endpoint, ordinal), ...selector(plan, component.name) };
 }
@@ -106,7 +143,9 @@ function clientService(path: string, plan: WorkloadPlan, endpoints: EndpointPlan
   const selectors = new Set<string>();
   for (const endpoint of endpoints) {
     const { component, port } = answering(path, plan, endpoint);
-    if (!ports.some((other) => other.name === port.name)) ports.push({ ...port, number: endpoint.servicePort ?? port.number });
+    if (!ports.some((other) => other.name === port.name)) {
+      ports.push({ ...port, number: endpoint.servicePort ?? port.number });
+    }
     selectors.add(sortedJson(endpointSelector(path, plan, component, endpoint)));
   }
   if (selectors.size > 1) {
@@ -134,7 +173,7 @@ function clientService(path: string, plan: WorkloadPlan, endpoints: EndpointPlan
 export function clientServices(path: string, plan: WorkloadPlan): Manifest[] {
   const bySuffix = new Map<string | undefined, EndpointPlan[]>();
   for (const endpoint of plan.endpoints.filter(({ exposure }) => exposure === undefined)) {
-    bySuffix.set(endpoint.suffix, [...bySuffix.get(endpoint.suffix) ?? [], endpoint]);
+    bySuffix.set(endpoint.suffix, [...(bySuffix.get(endpoint.suffix) ?? []), endpoint]);
   }
   return [...bySuffix.values()].map((endpoints) => clientService(path, plan, endpoints));
 }

@@ -33,17 +33,26 @@ export function sharedTask(path: string, plan: WorkloadPlan, job: string, tasks:
     when: TaskWhen.ONCE,
     image,
     user,
-    ...pod ? { pod } : {},
+    ...(pod ? { pod } : {}),
     command: ['bash', '/etc/task/files/tasks.sh', ...inOrder.map(({ name }) => name)],
     memoryBytes: Math.max(...tasks.map(({ memoryBytes }) => memoryBytes)),
     cpuMillis: Math.max(...tasks.map(({ cpuMillis }) => cpuMillis ?? 0)) || undefined,
     temporaryBytes: Math.max(...tasks.map(({ temporaryBytes = 0 }) => temporaryBytes)) || undefined,
     environment: { ...environment(path, job, tasks), ...replacing?.environment },
-    files: distinctFiles([...RUNNER, ...replacing?.files ?? [], ...tasks.flatMap(({ files }) => files)]),
-    secrets: unique(tasks.flatMap(({ secrets = [] }) => secrets), ({ name }) => name),
-    permissions: [...tasks.flatMap(({ permissions = [] }) => permissions), ...replacing?.permissions ?? []],
-    fatalExitCodes: unique(tasks.flatMap(({ fatalExitCodes = [] }) => fatalExitCodes), String),
-    uses: unique(tasks.flatMap(({ uses = [] }) => uses), String),
+    files: distinctFiles([...RUNNER, ...(replacing?.files ?? []), ...tasks.flatMap(({ files }) => files)]),
+    secrets: unique(
+      tasks.flatMap(({ secrets = [] }) => secrets),
+      ({ name }) => name,
+    ),
+    permissions: [...tasks.flatMap(({ permissions = [] }) => permissions), ...(replacing?.permissions ?? [])],
+    fatalExitCodes: unique(
+      tasks.flatMap(({ fatalExitCodes = [] }) => fatalExitCodes),
+      String,
+    ),
+    uses: unique(
+      tasks.flatMap(({ uses = [] }) => uses),
+      String,
+    ),
     stores: tasks.flatMap(({ stores = [] }) => stores),
     leaves: tasks.flatMap(({ leaves = [] }) => leaves),
     exclusive: exclusiveTasks.length > 0,
@@ -79,7 +88,9 @@ function environment(path: string, job: string, tasks: TaskPlan[]): Record<strin
 
 /** Keeps two different files with the same name, so that the renderer reports them. */
 function distinctFiles(files: FilePlan[]): FilePlan[] {
-  return files.filter((file, i) => files.findIndex(({ name, content }) => name === file.name && content === file.content) === i);
+  return files.filter(
+    (file, i) => files.findIndex(({ name, content }) => name === file.name && content === file.content) === i,
+  );
 }
 
 function unique<T>(values: T[], key: (value: T) => string): T[] {

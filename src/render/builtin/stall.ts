@@ -8,14 +8,20 @@ const PROBE_SECONDS = 20;
 export function stallVariables({ finish }: ComponentPlan): Record<string, string> {
   if (!finish?.stall) return {};
   const { seconds, fromStart } = finish.stall;
-  return { PROGRESS_FILE: '/tmp/progress', RUN_STALLED_SECONDS: String(seconds), ...fromStart ? { RUN_STALLED_FROM_START: 'yes' } : {} };
+  return {
+    PROGRESS_FILE: '/tmp/progress',
+    RUN_STALLED_SECONDS: String(seconds),
+    ...(fromStart ? { RUN_STALLED_FROM_START: 'yes' } : {}),
+  };
 }
 
 /** Returns the liveness probe that fails if the command has made no progress for too long. */
 export function stallCheck({ finish }: ComponentPlan): CheckPlan | undefined {
-  return finish?.stall && {
-    command: ['sh', '-c', plainScriptText('progress.sh')],
-    everySeconds: Math.min(PROBE_SECONDS, Math.ceil(finish.stall.seconds / 10)),
-    timeoutSeconds: PROBE_SECONDS,
-  };
+  return (
+    finish?.stall && {
+      command: ['sh', '-c', plainScriptText('progress.sh')],
+      everySeconds: Math.min(PROBE_SECONDS, Math.ceil(finish.stall.seconds / 10)),
+      timeoutSeconds: PROBE_SECONDS,
+    }
+  );
 }

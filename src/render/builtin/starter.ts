@@ -39,7 +39,7 @@ export function starterName(plan: Pick<WorkloadPlan, 'name'>): string {
 function rules({ apiVersion, resource, name, starter: before }: AfterPlan, own: string): unknown[] {
   return [
     { apiGroup: apiVersion.split('/')[0], resource, verbs: ['get'], resourceNames: [name] },
-    ...before === undefined ? [] : [{ apiGroup: 'batch', resource: 'jobs', verbs: ['get'], resourceNames: [before] }],
+    ...(before === undefined ? [] : [{ apiGroup: 'batch', resource: 'jobs', verbs: ['get'], resourceNames: [before] }]),
     { apiGroup: 'batch', resource: 'cronjobs', verbs: ['get'], resourceNames: [own] },
     { apiGroup: 'batch', resource: 'jobs', verbs: ['create'] },
   ].map(policyRule);
@@ -59,7 +59,9 @@ function starterPod({ site }: WorkloadPlan, { pod, resources }: ComponentPlan): 
   return {
     ...site.pods,
     ...forHelpers(site, pod),
-    annotations: Object.fromEntries(Object.entries(pod?.annotations ?? {}).filter(([key]) => site.pods?.annotations?.[key] !== undefined)),
+    annotations: Object.fromEntries(
+      Object.entries(pod?.annotations ?? {}).filter(([key]) => site.pods?.annotations?.[key] !== undefined),
+    ),
     imagePullSecrets: pod?.imagePullSecrets,
     labels: pod?.labels,
     tolerations: resources.devices ? site.pods?.tolerations : pod?.tolerations,
@@ -67,13 +69,21 @@ function starterPod({ site }: WorkloadPlan, { pod, resources }: ComponentPlan): 
 }
 
 /** Renders the Job that waits, with its permissions. `jobLabels`: the labels of the Job that it creates. */
-function starter(path: string, plan: WorkloadPlan, component: ComponentPlan, after: AfterPlan, jobLabels: Record<string, string>): Manifest[] {
+function starter(
+  path: string,
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  after: AfterPlan,
+  jobLabels: Record<string, string>,
+): Manifest[] {
   const own = ownerName(plan, component);
   // without the label by which GitOps tools find the objects that they prune
-  const created = Object.entries(jobLabels).filter(([key]) => key !== INSTANCE_LABEL).map((label) => label.join('='));
+  const created = Object.entries(jobLabels)
+    .filter(([key]) => key !== INSTANCE_LABEL)
+    .map((label) => label.join('='));
   const variables = {
     AFTER: `/apis/${after.apiVersion}/namespaces/${plan.namespaceName}/${after.resource}/${after.name}`,
-    ...after.starter === undefined ? {} : { AFTER_STARTER: after.starter },
+    ...(after.starter === undefined ? {} : { AFTER_STARTER: after.starter }),
     JOB: own,
     ...apiAddress(plan.site),
     LABELS: created.sort().join('\n'),
@@ -82,34 +92,53 @@ function starter(path: string, plan: WorkloadPlan, component: ComponentPlan, aft
   const pod = withoutShadowed(plan.site, starterPod(plan, component), Object.keys(variables));
   // Its permissions belong to one run, so its ServiceAccount does too.
   const run = { ...plan, workName: plan.name };
-  const egress = egressPolicy(plan, () => ({ name: PART, labels: selector(plan, PART), peers: [], usesApiServer: true, stores: [] }));
-  return [serviceAccount(run, PART), ...role(run, PART, starterName(plan), rules(after, own)), closedPolicy(plan, PART), ...egress, {
-    apiVersion: 'batch/v1',
-    kind: 'Job',
-    metadata: metadata(plan, starterName(plan), PART, { [ASKS_ANNOTATION]: 'give this job another run too, because it follows another run or has another image' }),
-    spec: {
-      ...failurePolicy(path, PART, PART, { fatalExitCodes: [EARLIER_FAILED] }),
-      template: {
-        metadata: { annotations: podAnnotations(path, PART, {}, pod), labels: podLabels(path, PART, labels(plan, PART), pod) },
-        spec: onSite(plan.site, {
-          ...specAdditions(pod),
-          automountServiceAccountToken: false,
-          containers: [{
-            name: PART,
-            image: after.image,
-            command: ['bash', '-c', literal(['kube-api.sh', 'start-after.sh'].map(plainScriptText).join(''))],
-            env: [...mergedEnvironment(path, PART, variables, pod?.environment), ...addedSecretVariables(pod)],
-            resources: smallResources({ ...component.resources, cpuMillis: 10 }),
-            securityContext: containerSecurity(),
-            volumeMounts: [temporaryMount(), apiAccessMount(), apiAuthorityMount(), ...addedMounts(pod)],
-          }],
-          enableServiceLinks: false,
-          restartPolicy: 'Never',
-          securityContext: podSecurity(path, plan.site, PART, component.user),
-          serviceAccountName: serviceAccountName(run, PART),
-          volumes: [temporaryVolume(), apiAccessVolume(false), ...addedVolumes(pod)],
-        }),
+  const egress = egressPolicy(plan, () => ({
+    name: PART,
+    labels: selector(plan, PART),
+    peers: [],
+    usesApiServer: true,
+    stores: [],
+  }));
+  return [
+    serviceAccount(run, PART),
+    ...role(run, PART, starterName(plan), rules(after, own)),
+    closedPolicy(plan, PART),
+    ...egress,
+    {
+      apiVersion: 'batch/v1',
+      kind: 'Job',
+      metadata: metadata(plan, starterName(plan), PART, {
+        [ASKS_ANNOTATION]: 'give this job another run too, because it follows another run or has another image',
+      }),
+      spec: {
+        ...failurePolicy(path, PART, PART, { fatalExitCodes: [EARLIER_FAILED] }),
+        template: {
+          metadata: {
+            annotations: podAnnotations(path, PART, {}, pod),
+            labels: podLabels(path, PART, labels(plan, PART), pod),
+          },
+          spec: onSite(plan.site, {
+            ...specAdditions(pod),
+            automountServiceAccountToken: false,
+            containers: [
+              {
+                name: PART,
+                image: after.image,
+                command: ['bash', '-c', literal(['kube-api.sh', 'start-after.sh'].map(plainScriptText).join(''))],
+                env: [...mergedEnvironment(path, PART, variables, pod?.environment), ...addedSecretVariables(pod)],
+                resources: smallResources({ ...component.resources, cpuMillis: 10 }),
+                securityContext: containerSecurity(),
+                volumeMounts: [temporaryMount(), apiAccessMount(), apiAuthorityMount(), ...addedMounts(pod)],
+              },
+            ],
+            enableServiceLinks: false,
+            restartPolicy: 'Never',
+            securityContext: podSecurity(path, plan.site, PART, component.user),
+            serviceAccountName: serviceAccountName(run, PART),
+            volumes: [temporaryVolume(), apiAccessVolume(false), ...addedVolumes(pod)],
+          }),
+        },
       },
     },
-  }];
+  ];
 }

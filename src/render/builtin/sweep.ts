@@ -11,15 +11,30 @@ function quoted(value: string): string {
 }
 
 /** Returns the variables of trial.sh. */
-export function sweepVariables({ trials, ranking, trialSeconds }: SweepPlan, graceSeconds = 30): Record<string, string> {
+export function sweepVariables(
+  { trials, ranking, trialSeconds }: SweepPlan,
+  graceSeconds = 30,
+): Record<string, string> {
   const names = Object.keys(trials[0].environment);
   return {
-    ...names.length === 0 ? {} : {
-      RUN_PARAMETERS: names.join(' '),
-      RUN_TRIALS: trials.map(({ environment }) => names.map((name) => `${name}=${quoted(environment[name])}`).join(' ')).join('\n'),
-    },
-    ...trialSeconds === undefined ? {} : { RUN_TRIAL_SECONDS: String(trialSeconds), RUN_GRACE_SECONDS: String(graceSeconds) },
-    ...ranking ? { RUN_RANKING: ranking.folder, RUN_RANKING_ORDER: ranking.highestFirst ? '-gr' : '-g', TRIAL_SCORE_FILE: '/tmp/trial-score' } : {},
+    ...(names.length === 0
+      ? {}
+      : {
+          RUN_PARAMETERS: names.join(' '),
+          RUN_TRIALS: trials
+            .map(({ environment }) => names.map((name) => `${name}=${quoted(environment[name])}`).join(' '))
+            .join('\n'),
+        }),
+    ...(trialSeconds === undefined
+      ? {}
+      : { RUN_TRIAL_SECONDS: String(trialSeconds), RUN_GRACE_SECONDS: String(graceSeconds) }),
+    ...(ranking
+      ? {
+          RUN_RANKING: ranking.folder,
+          RUN_RANKING_ORDER: ranking.highestFirst ? '-gr' : '-g',
+          TRIAL_SCORE_FILE: '/tmp/trial-score',
+        }
+      : {}),
   };
 }
 
@@ -30,7 +45,12 @@ interface Failures {
 }
 
 /** Renders the fields of a Job with an index for each trial. The limit and the fatal exit codes of `failures` apply to each trial. */
-export function sweepFields(path: string, { site }: WorkloadPlan, sweep: SweepPlan, { backoffLimit, podFailurePolicy }: Failures): object {
+export function sweepFields(
+  path: string,
+  { site }: WorkloadPlan,
+  sweep: SweepPlan,
+  { backoffLimit, podFailurePolicy }: Failures,
+): object {
   if (site.kubernetesMinor < MINOR_WITH_LIMIT_PER_INDEX) {
     refuse({
       path,
@@ -53,6 +73,10 @@ export function sweepFields(path: string, { site }: WorkloadPlan, sweep: SweepPl
     backoffLimitPerIndex: backoffLimit,
     completions: sweep.trials.length,
     maxFailedIndexes: sweep.maxFailed,
-    podFailurePolicy: { rules: podFailurePolicy.rules.map((rule) => rule.action === 'FailJob' ? { ...rule, action: 'FailIndex' } : rule) },
+    podFailurePolicy: {
+      rules: podFailurePolicy.rules.map((rule) =>
+        rule.action === 'FailJob' ? { ...rule, action: 'FailIndex' } : rule,
+      ),
+    },
   };
 }

@@ -20,12 +20,17 @@ import { TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 export class TaskJobs {
   /** The tasks of each Job. */
   private readonly tasks: (() => TaskPlan)[] = [];
-  private readonly sharedJobs = new Map<string, { readonly tasks: (() => TaskPlan)[]; readonly object: PlannedObject }>();
+  private readonly sharedJobs = new Map<
+    string,
+    { readonly tasks: (() => TaskPlan)[]; readonly object: PlannedObject }
+  >();
   private readonly withEgress = new Set<string>();
 
   /** `members`: the labels of the pods that tasks connect to. */
   constructor(
-    private readonly path: string, private readonly plan: WorkloadPlan, private readonly rendered: RenderedObjects,
+    private readonly path: string,
+    private readonly plan: WorkloadPlan,
+    private readonly rendered: RenderedObjects,
     private readonly members = [ownPods(plan)],
   ) {}
 
@@ -75,7 +80,7 @@ export class TaskJobs {
     });
     const hashed = () => nameOf([produce(), job?.appliedPatches ?? []]);
     const { commonFiles } = this.plan;
-    const scripts = () => commonFiles === undefined ? hashed() : partName(this.plan, commonFiles);
+    const scripts = () => (commonFiles === undefined ? hashed() : partName(this.plan, commonFiles));
     const jobSpec = Lazy.any({ produce: () => taskJobSpec(this.path, this.plan, content(), scripts()) });
 
     if (identityOf(this.plan, first) === name) this.rendered.add(serviceAccount(this.plan, name, first.identity));
@@ -87,19 +92,38 @@ export class TaskJobs {
     this.addEgress(name);
     // A run must always find the scripts that it was created with, also after a retry.
     if (first.files.length > 0 && commonFiles === undefined) {
-      this.rendered.add({
-        apiVersion: 'v1',
-        kind: 'ConfigMap',
-        metadata: metadata(this.plan, plain, name),
-        immutable: true,
-        data: Lazy.any({ produce: () => taskData(this.path, content()) }),
-      }, hashed);
+      this.rendered.add(
+        {
+          apiVersion: 'v1',
+          kind: 'ConfigMap',
+          metadata: metadata(this.plan, plain, name),
+          immutable: true,
+          data: Lazy.any({ produce: () => taskData(this.path, content()) }),
+        },
+        hashed,
+      );
     }
-    for (const task of exclusiveTasks(first)) this.addCurrent(task, { get name() { return hashed(); } });
+    for (const task of exclusiveTasks(first)) {
+      this.addCurrent(task, {
+        get name() {
+          return hashed();
+        },
+      });
+    }
     if (scheduled) {
-      job = this.rendered.add(cronJob(this.plan, name, Lazy.any({ produce: () => content().schedule }), jobSpec, first));
+      job = this.rendered.add(
+        cronJob(this.plan, name, Lazy.any({ produce: () => content().schedule }), jobSpec, first),
+      );
     } else {
-      job = this.rendered.add({ apiVersion: 'batch/v1', kind: 'Job', metadata: metadata(this.plan, plain, name, leavingMark(first)), spec: jobSpec }, hashed);
+      job = this.rendered.add(
+        {
+          apiVersion: 'batch/v1',
+          kind: 'Job',
+          metadata: metadata(this.plan, plain, name, leavingMark(first)),
+          spec: jobSpec,
+        },
+        hashed,
+      );
     }
     return job;
   }
@@ -108,14 +132,24 @@ export class TaskJobs {
   private addEgress(name: string): void {
     if (this.withEgress.has(name)) return;
     this.withEgress.add(name);
-    const connections = () => taskConnections(this.plan, this.all.filter((task) => task.name === name), this.members);
+    const connections = () =>
+      taskConnections(
+        this.plan,
+        this.all.filter((task) => task.name === name),
+        this.members,
+      );
     for (const manifest of egressPolicy(this.plan, connections)) this.rendered.add(manifest);
   }
 
   /** Renders the ConfigMap with the name of the newest Job of an exclusive task. Older Jobs read it and exit. */
   private addCurrent(task: string, job: { readonly name: string }): void {
     const name = currentName(this.plan, task);
-    this.rendered.add({ apiVersion: 'v1', kind: 'ConfigMap', metadata: metadata(this.plan, name, task), data: Lazy.any({ produce: () => ({ name: job.name }) }) });
+    this.rendered.add({
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: metadata(this.plan, name, task),
+      data: Lazy.any({ produce: () => ({ name: job.name }) }),
+    });
   }
 
   private checkTaskIsNew(name: string): void {

@@ -13,7 +13,16 @@ import { containerSecurity, podSecurity } from './pod-security';
 import { bytes, cpu } from './quantity';
 import { SharedTask } from './shared-job';
 import { onSite } from './site-pod';
-import { checkMounts, memoryVolume, scratchVolume, secretMount, secretVolume, temporaryMount, temporaryVolume, volumeMount } from './volumes';
+import {
+  checkMounts,
+  memoryVolume,
+  scratchVolume,
+  secretMount,
+  secretVolume,
+  temporaryMount,
+  temporaryVolume,
+  volumeMount,
+} from './volumes';
 import { refuse } from '../../core/guarantees/message';
 import { TaskPlan, WorkloadPlan } from '../../core/plan';
 import { withoutShadowed } from '../../core/platform/defaults';
@@ -41,7 +50,7 @@ export function exclusiveTasks(task: TaskPlan | SharedTask): string[] {
 
 /** A task that uses the API server or a cloud identity has its own ServiceAccount. Other tasks share that of the component that provides their files. */
 export function identityOf(plan: WorkloadPlan, task: TaskPlan): string {
-  return isPermitted(task) || task.identity ? task.name : plan.commonFiles ?? task.name;
+  return isPermitted(task) || task.identity ? task.name : (plan.commonFiles ?? task.name);
 }
 
 /** Renders the spec of a task's Job. `scripts`: the name of the ConfigMap with its scripts. */
@@ -52,19 +61,31 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
   }
   const { secrets = [], borrowed = [], secretVariables = [], scratch } = task;
   const permitted = isPermitted(task);
-  const environment = { ...permitted && apiVariables(plan.site), ...task.environment };
+  const environment = { ...(permitted && apiVariables(plan.site)), ...task.environment };
   const own = [...Object.keys(environment), ...secretVariables.map(({ name }) => name)];
   const pod = withoutShadowed(plan.site, task.pod, own);
   const taken = pod?.secretVariables?.find(({ name }) => own.includes(name));
-  if (taken) refuse({ path, what: `environment variable ${taken.name} of ${part}`, problem: 'the library already sets it', change: `remove ${taken.name} from pods.secretVariables` });
+  if (taken) {
+    refuse({
+      path,
+      what: `environment variable ${taken.name} of ${part}`,
+      problem: 'the library already sets it',
+      change: `remove ${taken.name} from pods.secretVariables`,
+    });
+  }
   const env = [
     ...mergedEnvironment(path, part, environment, pod?.environment),
     ...secretVariables.map(secretVariable),
     ...addedSecretVariables(pod),
-    ...task.exclusive ? [{ name: CURRENT_TASK, valueFrom: { fieldRef: { fieldPath: JOB_NAME } } }] : [],
+    ...(task.exclusive ? [{ name: CURRENT_TASK, valueFrom: { fieldRef: { fieldPath: JOB_NAME } } }] : []),
   ];
   if (env.filter(({ name }) => name === CURRENT_TASK).length > 1) {
-    refuse({ path, what: `environment variable ${CURRENT_TASK} of ${part}`, problem: 'it must not be set, because the library sets it to the name of the Job', change: `remove ${CURRENT_TASK}` });
+    refuse({
+      path,
+      what: `environment variable ${CURRENT_TASK} of ${part}`,
+      problem: 'it must not be set, because the library sets it to the name of the Job',
+      change: `remove ${CURRENT_TASK}`,
+    });
   }
   const memory = bytes(task.memoryBytes);
   const disk = scratch?.bytes === undefined || scratch.durable ? {} : { 'ephemeral-storage': bytes(scratch.bytes) };
@@ -72,10 +93,12 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
   const volumes = [
     memoryVolume('run'),
     temporaryVolume(task.temporaryBytes),
-    ...scratch ? [scratchVolume(plan.site, scratch)] : [],
-    ...task.files.length > 0 ? [{ name: 'files', configMap: { name: scripts, defaultMode: 0o555 } }] : [],
-    ...task.exclusive ? [{ name: 'current', configMap: { name: currentName(plan, exclusiveTasks(task)[0]), defaultMode: 0o444 } }] : [],
-    ...permitted ? [apiAccessVolume()] : [],
+    ...(scratch ? [scratchVolume(plan.site, scratch)] : []),
+    ...(task.files.length > 0 ? [{ name: 'files', configMap: { name: scripts, defaultMode: 0o555 } }] : []),
+    ...(task.exclusive
+      ? [{ name: 'current', configMap: { name: currentName(plan, exclusiveTasks(task)[0]), defaultMode: 0o444 } }]
+      : []),
+    ...(permitted ? [apiAccessVolume()] : []),
     ...borrowed.map(borrowedVolume),
     ...secrets.map(secretVolume),
     ...named.volumes,
@@ -84,10 +107,10 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
   const mounts = [
     { name: 'run', mountPath: '/run/task' },
     temporaryMount(),
-    ...scratch ? [volumeMount(scratch)] : [],
-    ...task.files.length > 0 ? [{ name: 'files', mountPath: '/etc/task/files', readOnly: true }] : [],
-    ...task.exclusive ? [{ name: 'current', mountPath: '/etc/task/current', readOnly: true }] : [],
-    ...permitted ? [apiAccessMount(), apiAuthorityMount()] : [],
+    ...(scratch ? [volumeMount(scratch)] : []),
+    ...(task.files.length > 0 ? [{ name: 'files', mountPath: '/etc/task/files', readOnly: true }] : []),
+    ...(task.exclusive ? [{ name: 'current', mountPath: '/etc/task/current', readOnly: true }] : []),
+    ...(permitted ? [apiAccessMount(), apiAuthorityMount()] : []),
     ...borrowed.map(borrowedMount),
     ...secrets.map(secretMount),
     ...named.mounts,
@@ -99,21 +122,31 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
     activeDeadlineSeconds: task.deadlineSeconds,
     template: {
       metadata: {
-        annotations: podAnnotations(path, part, {}, plan.site.steadyNodes && task.schedule !== undefined ? staying(task.pod) : task.pod),
+        annotations: podAnnotations(
+          path,
+          part,
+          {},
+          plan.site.steadyNodes && task.schedule !== undefined ? staying(task.pod) : task.pod,
+        ),
         labels: podLabels(path, part, { ...task.identity?.podLabels, ...labels(plan, task.name) }, task.pod),
       },
       spec: onSite(plan.site, {
         ...specAdditions(task.pod),
         automountServiceAccountToken: false,
-        containers: [{
-          name: CONTAINER,
-          image: task.image,
-          command: task.command.map(literal),
-          env: env.length > 0 ? env : undefined,
-          resources: { limits: { memory }, requests: { cpu: task.cpuMillis === undefined ? undefined : cpu(task.cpuMillis), ...disk, memory } },
-          securityContext: containerSecurity(),
-          volumeMounts: mounts,
-        }],
+        containers: [
+          {
+            name: CONTAINER,
+            image: task.image,
+            command: task.command.map(literal),
+            env: env.length > 0 ? env : undefined,
+            resources: {
+              limits: { memory },
+              requests: { cpu: task.cpuMillis === undefined ? undefined : cpu(task.cpuMillis), ...disk, memory },
+            },
+            securityContext: containerSecurity(),
+            volumeMounts: mounts,
+          },
+        ],
         enableServiceLinks: false,
         initContainers: orNone([...borrowed.map((file) => borrowingContainer(task, file)), ...named.containers]),
         restartPolicy: 'Never',
@@ -122,6 +155,6 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
         volumes,
       }),
     },
-    ...task.keptSeconds !== undefined && { ttlSecondsAfterFinished: task.keptSeconds },
+    ...(task.keptSeconds !== undefined && { ttlSecondsAfterFinished: task.keptSeconds }),
   };
 }

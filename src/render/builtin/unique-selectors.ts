@@ -18,7 +18,12 @@ export function withUniqueSelectors(path: string, plan: WorkloadPlan, services: 
     const free = equivalents(service.spec.selector).find((one) => !taken.includes(sortedJson(one)));
     if (free === undefined) {
       const problem = 'too many Services select the same pods, and the platform rejects equal selectors';
-      warn({ path, what: `Service ${service.metadata!.name}`, problem, change: "exclude the namespace from the platform's safeguards" });
+      warn({
+        path,
+        what: `Service ${service.metadata!.name}`,
+        problem,
+        change: "exclude the namespace from the platform's safeguards",
+      });
       return service;
     }
     taken.push(sortedJson(free));

@@ -14,19 +14,25 @@ type Parts = Record<string, unknown>;
 
 /** `scheduled`: the components with a schedule. Their CronJobs are compared like Jobs; those of tasks are not compared. */
 export function unreadPatches(objects: PlannedObject[], scheduled: string[] = []): ConflictPlan[] {
-  return objects.filter((object) => object.patchCount > 0 && carriesPromise(object)).flatMap((object) => {
-    const read = scheduled.includes(object.metadata.getLabel(COMPONENT_LABEL) ?? '') ? jobOf : (same: unknown) => same;
-    const rendered = read({ ...object.rendered(), kind: object.kind });
-    const ours = (rendered.spec?.template?.spec?.initContainers ?? []).map(({ name }: any) => name);
-    const before = parts(rendered.kind, rendered, ours);
-    const after = parts(rendered.kind, read(object.toJson()), ours);
-    return Object.keys({ ...before, ...after }).filter((part) => text(before[part]) !== text(after[part])).map((part) => ({
-      setting: `${object.kind} ${object.name}: ${part}`,
-      got: 'a patch',
-      expected: 'the rendered value, because the rules can\'t check others',
-      guarantee: 'the guarantees',
-    }));
-  });
+  return objects
+    .filter((object) => object.patchCount > 0 && carriesPromise(object))
+    .flatMap((object) => {
+      const read = scheduled.includes(object.metadata.getLabel(COMPONENT_LABEL) ?? '')
+        ? jobOf
+        : (same: unknown) => same;
+      const rendered = read({ ...object.rendered(), kind: object.kind });
+      const ours = (rendered.spec?.template?.spec?.initContainers ?? []).map(({ name }: any) => name);
+      const before = parts(rendered.kind, rendered, ours);
+      const after = parts(rendered.kind, read(object.toJson()), ours);
+      return Object.keys({ ...before, ...after })
+        .filter((part) => text(before[part]) !== text(after[part]))
+        .map((part) => ({
+          setting: `${object.kind} ${object.name}: ${part}`,
+          got: 'a patch',
+          expected: "the rendered value, because the rules can't check others",
+          guarantee: 'the guarantees',
+        }));
+    });
 }
 
 /** Alerts and dashboards belong to no component, and guarantees don't depend on them. */
@@ -40,17 +46,25 @@ function text(value: unknown): string {
 
 function parts(kind: string, object: any, ours: string[]): Parts {
   switch (kind) {
-    case 'ConfigMap': return named('file', Object.entries(object.data ?? {}));
+    case 'ConfigMap':
+      return named('file', Object.entries(object.data ?? {}));
     case 'NetworkPolicy':
     case 'ValidatingAdmissionPolicy':
-    case 'ValidatingAdmissionPolicyBinding': return { spec: object.spec };
-    case 'Service': return {
-      'spec.selector': object.spec?.selector, 'spec.ports': object.spec?.ports, 'spec.loadBalancerSourceRanges': object.spec?.loadBalancerSourceRanges,
-    };
+    case 'ValidatingAdmissionPolicyBinding':
+      return { spec: object.spec };
+    case 'Service':
+      return {
+        'spec.selector': object.spec?.selector,
+        'spec.ports': object.spec?.ports,
+        'spec.loadBalancerSourceRanges': object.spec?.loadBalancerSourceRanges,
+      };
     case 'StatefulSet':
-    case 'Deployment': return podParts(object.spec?.template?.spec ?? {}, ours);
-    case 'Job': return jobParts(object.spec ?? {}, ours);
-    default: return {};
+    case 'Deployment':
+      return podParts(object.spec?.template?.spec ?? {}, ours);
+    case 'Job':
+      return jobParts(object.spec ?? {}, ours);
+    default:
+      return {};
   }
 }
 
@@ -70,8 +84,14 @@ function podParts(pod: any, ours: string[]): Parts {
   const main = pod.containers?.[0] ?? {};
   const before = (name: string) => pod.initContainers?.find((container: any) => container.name === name);
   return {
-    ...named('env', (main.env ?? []).map((e: any) => [e.name, e])),
-    ...named('init container', ours.map((name) => [name, before(name)])),
+    ...named(
+      'env',
+      (main.env ?? []).map((e: any) => [e.name, e]),
+    ),
+    ...named(
+      'init container',
+      ours.map((name) => [name, before(name)]),
+    ),
     'command': main.command,
     'args': main.args,
     'security context': [pod.securityContext, main.securityContext],

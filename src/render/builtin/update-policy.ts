@@ -16,33 +16,41 @@ export interface UpdatePolicy {
 }
 
 /** Renders the policy and its binding. */
-export function updatePolicy(plan: WorkloadPlan, { name, components, checksScale, checks, paramRef }: UpdatePolicy): Manifest[] {
+export function updatePolicy(
+  plan: WorkloadPlan,
+  { name, components, checksScale, checks, paramRef }: UpdatePolicy,
+): Manifest[] {
   const metadata = () => ({ name, labels: workloadLabels(plan) });
-  return [{
-    apiVersion: ADMISSION_API,
-    kind: 'ValidatingAdmissionPolicy',
-    metadata: metadata(),
-    spec: {
-      // requests that the policy can't evaluate are refused
-      failurePolicy: 'Fail',
-      matchConstraints: {
-        matchPolicy: 'Equivalent',
-        namespaceSelector: inNamespaceOf(plan),
-        resourceRules: [{
-          apiGroups: ['apps'],
-          apiVersions: ['v1'],
-          operations: ['UPDATE'],
-          resourceNames: components.map((component) => partName(plan, component.name)),
-          resources: checksScale ? ['statefulsets', 'statefulsets/scale'] : ['statefulsets'],
-          scope: 'Namespaced',
-        }],
+  return [
+    {
+      apiVersion: ADMISSION_API,
+      kind: 'ValidatingAdmissionPolicy',
+      metadata: metadata(),
+      spec: {
+        // requests that the policy can't evaluate are refused
+        failurePolicy: 'Fail',
+        matchConstraints: {
+          matchPolicy: 'Equivalent',
+          namespaceSelector: inNamespaceOf(plan),
+          resourceRules: [
+            {
+              apiGroups: ['apps'],
+              apiVersions: ['v1'],
+              operations: ['UPDATE'],
+              resourceNames: components.map((component) => partName(plan, component.name)),
+              resources: checksScale ? ['statefulsets', 'statefulsets/scale'] : ['statefulsets'],
+              scope: 'Namespaced',
+            },
+          ],
+        },
+        ...checks,
       },
-      ...checks,
     },
-  }, {
-    apiVersion: ADMISSION_API,
-    kind: 'ValidatingAdmissionPolicyBinding',
-    metadata: metadata(),
-    spec: { ...paramRef && { paramRef }, policyName: name, validationActions: ['Deny'] },
-  }];
+    {
+      apiVersion: ADMISSION_API,
+      kind: 'ValidatingAdmissionPolicyBinding',
+      metadata: metadata(),
+      spec: { ...(paramRef && { paramRef }), policyName: name, validationActions: ['Deny'] },
+    },
+  ];
 }

@@ -17,28 +17,45 @@ const NAME = 'check-volumes';
 export function volumeCheck(site: SitePlan, { shared = [], image, resources, withoutShell }: ComponentPlan): object[] {
   const written = shared.filter(({ readOnly }) => !readOnly);
   if (!site.checkSharedVolumes || withoutShell || written.length === 0) return [];
-  return [{
-    name: NAME,
-    image,
-    command: ['sh', '-c', plainScriptText('check-volumes.sh'), NAME, ...written.flatMap(({ claim, path }) => [claim, path])].map(literal),
-    resources: smallResources(resources),
-    securityContext: containerSecurity(),
-    // `kubectl describe pod` then shows the cause
-    terminationMessagePolicy: 'FallbackToLogsOnError',
-    volumeMounts: sharedVolumes(site, shared).mounts,
-  }];
+  return [
+    {
+      name: NAME,
+      image,
+      command: [
+        'sh',
+        '-c',
+        plainScriptText('check-volumes.sh'),
+        NAME,
+        ...written.flatMap(({ claim, path }) => [claim, path]),
+      ].map(literal),
+      resources: smallResources(resources),
+      securityContext: containerSecurity(),
+      // `kubectl describe pod` then shows the cause
+      terminationMessagePolicy: 'FallbackToLogsOnError',
+      volumeMounts: sharedVolumes(site, shared).mounts,
+    },
+  ];
 }
 
 /** Returns a warning for each new claim of a class that is known to keep root as the owner, if nothing checks it. */
 export function ownerWarnings({ site, claims = [], components }: WorkloadPlan): Omit<Problem, 'path'>[] {
   if (site.checkSharedVolumes !== undefined) return [];
-  const isWritten = (name: string) => components.some(({ shared }) => shared?.some(({ claim, readOnly }) => claim === name && !readOnly));
+  const isWritten = (name: string) =>
+    components.some(({ shared }) => shared?.some(({ claim, readOnly }) => claim === name && !readOnly));
   return claims.flatMap(({ name, access, bytes, storageClass = site.storageClass }) => {
-    const keepsOwner = bytes !== undefined && access === ClaimAccess.MANY_NODES && site.storage?.ignoringFsGroup?.includes(storageClass ?? '');
-    return keepsOwner && isWritten(name) ? [{
-      what: `claim ${name}`,
-      problem: `volumes of the class ${storageClass} may ignore fsGroup and belong to root, so that the first write fails`,
-      change: 'make the root of the volume writable once, as docs/platforms.md describes, and write checkSharedVolumes: true in the platform with the next run',
-    }] : [];
+    const keepsOwner =
+      bytes !== undefined &&
+      access === ClaimAccess.MANY_NODES &&
+      site.storage?.ignoringFsGroup?.includes(storageClass ?? '');
+    return keepsOwner && isWritten(name)
+      ? [
+          {
+            what: `claim ${name}`,
+            problem: `volumes of the class ${storageClass} may ignore fsGroup and belong to root, so that the first write fails`,
+            change:
+              'make the root of the volume writable once, as docs/platforms.md describes, and write checkSharedVolumes: true in the platform with the next run',
+          },
+        ]
+      : [];
   });
 }

@@ -1,6 +1,15 @@
 import { bytes } from './quantity';
 import { refuse } from '../../core/guarantees/message';
-import { ComponentPlan, ConfigMountPlan, NodeFolderPlan, SecretMountPlan, SharedVolumePlan, SitePlan, VolumePlan, WorkloadPlan } from '../../core/plan';
+import {
+  ComponentPlan,
+  ConfigMountPlan,
+  NodeFolderPlan,
+  SecretMountPlan,
+  SharedVolumePlan,
+  SitePlan,
+  VolumePlan,
+  WorkloadPlan,
+} from '../../core/plan';
 
 /** An older kubelet never starts a pod with two volumes of the same claim: https://github.com/kubernetes/kubernetes/pull/122140 */
 const MINOR_WITH_REPEATED_CLAIMS = 35;
@@ -22,7 +31,10 @@ export function temporaryMount(): any {
 /** A Secret with files that only the pod's group can read. The kubelet gives the files to root and that group. */
 export function secretVolume(secret: SecretMountPlan): any {
   const items = secret.key === undefined ? undefined : [{ key: secret.key, path: secret.key }];
-  return { name: secret.name, secret: { secretName: secret.secretName, defaultMode: 0o440, items, optional: secret.optional || undefined } };
+  return {
+    name: secret.name,
+    secret: { secretName: secret.secretName, defaultMode: 0o440, items, optional: secret.optional || undefined },
+  };
 }
 
 export function secretMount(secret: SecretMountPlan): any {
@@ -42,12 +54,20 @@ export function configMapMount(config: ConfigMountPlan): any {
  * Renders the shared claims of a pod. All mounts of a claim use one volume, unless the kubelet supports one for each. There the Jobs of released
  * programs have started, and their templates can't be changed.
  */
-export function sharedVolumes({ kubernetesMinor }: SitePlan, shared: SharedVolumePlan[]): { volumes: object[]; mounts: object[] } {
+export function sharedVolumes(
+  { kubernetesMinor }: SitePlan,
+  shared: SharedVolumePlan[],
+): { volumes: object[]; mounts: object[] } {
   const mayRepeat = kubernetesMinor >= MINOR_WITH_REPEATED_CLAIMS;
-  const volumeOf = (mount: SharedVolumePlan) => mayRepeat ? mount : shared.find(({ claim }) => claim === mount.claim)!;
+  const volumeOf = (mount: SharedVolumePlan) =>
+    mayRepeat ? mount : shared.find(({ claim }) => claim === mount.claim)!;
   return {
     volumes: [...new Set(shared.map(volumeOf))].map((volume) => sharedVolume(volume, shared)),
-    mounts: shared.map((mount) => ({ name: volumeOf(mount).name, mountPath: mount.path, readOnly: mount.readOnly || undefined })),
+    mounts: shared.map((mount) => ({
+      name: volumeOf(mount).name,
+      mountPath: mount.path,
+      readOnly: mount.readOnly || undefined,
+    })),
   };
 }
 
@@ -147,11 +167,23 @@ export function checkMounts(path: string, part: string, claims: string[], volume
   const names = [...claims, ...volumes.map((volume) => volume.name)];
   const twice = names.find((name, at) => names.indexOf(name) !== at);
   if (twice !== undefined) {
-    refuse({ path, what: `volume ${twice} of ${part}`, got: 'the same name twice', expected: 'a unique name', change: 'rename one of them' });
+    refuse({
+      path,
+      what: `volume ${twice} of ${part}`,
+      got: 'the same name twice',
+      expected: 'a unique name',
+      change: 'rename one of them',
+    });
   }
   const paths = mounts.map((mount) => mount.mountPath);
   const again = paths.find((mountPath, at) => paths.indexOf(mountPath) !== at);
   if (again !== undefined) {
-    refuse({ path, what: `mounts of ${part}`, got: `${again} twice`, expected: 'unique paths', change: 'move one of them' });
+    refuse({
+      path,
+      what: `mounts of ${part}`,
+      got: `${again} twice`,
+      expected: 'unique paths',
+      change: 'move one of them',
+    });
   }
 }

@@ -10,7 +10,9 @@ export function whileSame<Input, Result>(compute: (input: Input) => Result): (in
   let last: { readonly values: unknown[]; readonly result: Result } | undefined;
   return (input) => {
     const values = flattened(input, []);
-    if (last?.values.length !== values.length || last.values.some((value, at) => value !== values[at])) last = { values, result: compute(input) };
+    if (last?.values.length !== values.length || last.values.some((value, at) => value !== values[at])) {
+      last = { values, result: compute(input) };
+    }
     return last.result;
   };
 }

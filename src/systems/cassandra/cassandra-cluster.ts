@@ -48,25 +48,42 @@ export class CassandraCluster extends DataCluster {
     this.keepsAcknowledgedWrites = plan.promise.keepsAcknowledgedWrites;
     const service = dnsName(plan.site, `${plan.name}.${plan.namespaceName}.svc`);
     // The names stay the same when members are added, so that no client restarts.
-    this.contactPoints = operated ? [service] : memberHosts(plan, Math.min(3, props.replicas)).map((host) => dnsName(plan.site, host));
+    this.contactPoints = operated
+      ? [service]
+      : memberHosts(plan, Math.min(3, props.replicas)).map((host) => dnsName(plan.site, host));
     this.users = this._manageUsers<CassandraUser>({
       serverCertificate: NODE,
-      reservedUsers: [ADMIN, NODE, 'ca', 'cassandra', ...operated ? [MANAGEMENT, ...Object.values(operatorRoles(plan.name))] : []],
+      reservedUsers: [
+        ADMIN,
+        NODE,
+        'ca',
+        'cassandra',
+        ...(operated ? [MANAGEMENT, ...Object.values(operatorRoles(plan.name))] : []),
+      ],
       addUser: (name) => this.addUser(name),
       port: () => this.port,
       files: ({ userName }) => ({
-        cqlshrc: `[authentication]\nusername = ${userName}\n[connection]\nhostname = ${service}\nssl = true\n`
-          + `[ssl]\ncertfile = ${this.users.clients.mountPath}/trust/ca.crt\n`,
+        cqlshrc:
+          `[authentication]\nusername = ${userName}\n[connection]\nhostname = ${service}\nssl = true\n` +
+          `[ssl]\ncertfile = ${this.users.clients.mountPath}/trust/ca.crt\n`,
       }),
       rights: () => [],
       principal: (user) => ({ memberOf: this.rolesOf(user) }),
     });
     if (!operated) this._addPassword(adminSecret(plan.name));
     this._addTask(SETUP, () => {
-      const ofUsers = <T>(value: (user: CassandraUser) => T) => Object.fromEntries(this.users.all.map((user) => [user.userName, value(user)]));
+      const ofUsers = <T>(value: (user: CassandraUser) => T) =>
+        Object.fromEntries(this.users.all.map((user) => [user.userName, value(user)]));
       const keyspaces = Object.fromEntries(this.keyspaces.map(({ keyspaceName, _schema }) => [keyspaceName, _schema]));
-      const task = setupTask(plan, { keyspaces, users: ofUsers((user) => this.rolesOf(user)) }, ofUsers(({ secretName }) => secretName));
-      return this.users.secrets.addedTo(operated ? operatedSetup(plan, task, this._imageRegistry) : task, script('api-connect.sh'));
+      const task = setupTask(
+        plan,
+        { keyspaces, users: ofUsers((user) => this.rolesOf(user)) },
+        ofUsers(({ secretName }) => secretName),
+      );
+      return this.users.secrets.addedTo(
+        operated ? operatedSetup(plan, task, this._imageRegistry) : task,
+        script('api-connect.sh'),
+      );
     });
   }
 
@@ -79,7 +96,13 @@ export class CassandraCluster extends DataCluster {
     const { path } = this.node;
     checkKeyspaceName(path, name);
     if (this.keyspaces.some(({ keyspaceName }) => keyspaceName === name)) {
-      refuse({ path, what: `addKeyspace('${name}')`, got: 'the same name twice', expected: 'a unique name', change: 'use the result of the first call' });
+      refuse({
+        path,
+        what: `addKeyspace('${name}')`,
+        got: 'the same name twice',
+        expected: 'a unique name',
+        change: 'use the result of the first call',
+      });
     }
     const { clusterName, contactPoints, keepsAcknowledgedWrites, users } = this;
     const home = { path, clusterName, contactPoints, keepsAcknowledgedWrites, users };

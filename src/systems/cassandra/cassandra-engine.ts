@@ -23,29 +23,54 @@ import { memberNames } from '../../workloads/cluster/members/addresses';
 /** Apache Cassandra: one ring in one datacenter. */
 export class CassandraEngine implements IDataEngine {
   /** @param hasUsers whether the construct adds the task `passwords` itself */
-  constructor(private readonly options: CassandraOptions, private readonly hasUsers = false) {}
+  constructor(
+    private readonly options: CassandraOptions,
+    private readonly hasUsers = false,
+  ) {}
 
   public plan(request: PlanRequest): WorkloadPlan {
     const { options } = this;
     const { path, name, namespaceName, replicas, site, metrics } = request;
     const version = required(path, 'version', options.version, 'minor', 'CassandraVersion.V5_0_9');
     if (!request.storage.durable) {
-      const problem = 'a member that restarts without its volume must copy all data again, and the ring is lost if all pods restart';
+      const problem =
+        'a member that restarts without its volume must copy all data again, and the ring is lost if all pods restart';
       refuse({ path, what: 'storage', problem, change: 'write storage: DataStorage.persistent(Size.gibibytes(100))' });
     }
     const [, tag] = /(?:^|\/)(?:cassandra|cass-management-api):(\d+\.\d+)/.exec(options.image ?? '') ?? [];
     if (tag !== undefined && tag !== version.minor) {
-      refuse({ path, what: 'image', got: `'${options.image}'`, expected: `Cassandra ${version.minor}, as in version`, change: 'remove image, or correct its tag' });
+      refuse({
+        path,
+        what: 'image',
+        got: `'${options.image}'`,
+        expected: `Cassandra ${version.minor}, as in version`,
+        change: 'remove image, or correct its tag',
+      });
     }
     const operated = request.operatorName !== undefined;
     if (!operated) checkWithoutOperator(request, options);
     if (options.restore !== undefined && !this.hasUsers) {
-      refuse({ path, what: 'restore', problem: 'only the setup Job of a CassandraCluster can run it', change: 'declare a CassandraCluster instead of a DataCluster' });
+      refuse({
+        path,
+        what: 'restore',
+        problem: 'only the setup Job of a CassandraCluster can run it',
+        change: 'declare a CassandraCluster instead of a DataCluster',
+      });
     }
     const ring = ringOf(request, options);
-    const { settings, conflicts } = settingsOf(request, ring, options.config ?? {}, KNOWN_VERSIONS.includes(version.version));
+    const { settings, conflicts } = settingsOf(
+      request,
+      ring,
+      options.config ?? {},
+      KNOWN_VERSIONS.includes(version.version),
+    );
     const member = {
-      image: imageOf(request, 'image', options.image, imageName(IMAGES.cassandra, request.imageRegistry, version.version)),
+      image: imageOf(
+        request,
+        'image',
+        options.image,
+        imageName(IMAGES.cassandra, request.imageRegistry, version.version),
+      ),
       ring,
       resources: memberResources(request, options.heap),
       settings,
@@ -54,13 +79,15 @@ export class CassandraEngine implements IDataEngine {
     };
     const node = nodeComponent(request, member);
     // Drivers learn the members' addresses, and Java's driver checks the names that DNS has for them.
-    const hosts = [`${name}.${namespaceName}.svc`, ...memberHosts(request, replicas)].flatMap((host) => fullNames(host, site));
+    const hosts = [`${name}.${namespaceName}.svc`, ...memberHosts(request, replicas)].flatMap((host) =>
+      fullNames(host, site),
+    );
     const plan: WorkloadPlan = {
       name,
       namespaceName,
       system: SYSTEM,
       version: version.version,
-      ...version.proven ? {} : { unproven: `cassandra ${version.minor}` },
+      ...(version.proven ? {} : { unproven: `cassandra ${version.minor}` }),
       promise: request.promise,
       site,
       components: [metrics && !operated ? watchedComponent(node, request, metrics, agentSetup(node, request)) : node],
@@ -68,25 +95,43 @@ export class CassandraEngine implements IDataEngine {
       scriptImage: imageOf(request, 'scriptImage', options.scriptImage, imageName(IMAGES.bash, request.imageRegistry)),
       groups: [ringGroup(request, ring)],
       budgets: replicas > 1 ? [{ components: [NODE], maxUnavailable: 1 }] : [],
-      endpoints: [{
-        name: 'cql', component: NODE, port: CQL_PORT.name, role: EndpointRole.ANY, told: RoleTold.ALL, encrypted: true, credentials: Credentials.PASSWORD,
-      }],
+      endpoints: [
+        {
+          name: 'cql',
+          component: NODE,
+          port: CQL_PORT.name,
+          role: EndpointRole.ANY,
+          told: RoleTold.ALL,
+          encrypted: true,
+          credentials: Credentials.PASSWORD,
+        },
+      ],
       certificates: [ownCertificate(request, NODE, [...hosts, ...memberNames(request, NODE, site)])],
       tasks: [],
-      ...metrics ? { monitoring: monitoring(request, metrics) } : {},
+      ...(metrics ? { monitoring: monitoring(request, metrics) } : {}),
       operations: OPERATIONS,
       acceptedRisks: request.acceptedRisks,
       conflicts,
     };
     if (operated) return operatedPlan(request, options, plan, member);
-    return this.hasUsers ? plan : { ...plan, tasks: [{ ...passwordsTask(plan, [adminSecret(name)]), ...request.pods ? { pod: request.pods } : {} }] };
+    return this.hasUsers
+      ? plan
+      : {
+          ...plan,
+          tasks: [{ ...passwordsTask(plan, [adminSecret(name)]), ...(request.pods ? { pod: request.pods } : {}) }],
+        };
   }
 }
 
 function imageOf({ path }: PlanRequest, what: string, given: string | undefined, official: string): string {
   if (given === undefined) return official;
   if (/(^|\/)bitnami\w*\//.test(checkedImage(path, what, given))) {
-    refuse({ path, what, problem: `'${given}' has another user and other folders than the official image`, change: `remove ${what}` });
+    refuse({
+      path,
+      what,
+      problem: `'${given}' has another user and other folders than the official image`,
+      change: `remove ${what}`,
+    });
   }
   return given;
 }

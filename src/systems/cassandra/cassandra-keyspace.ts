@@ -137,9 +137,18 @@ export class CassandraKeyspace implements ISource, ISink {
   private connect(workload: IConstruct, options: CassandraGrantOptions, ofFlow = false): CassandraUser {
     if (workload instanceof CassandraUser) {
       const problem = `'${workload.userName}' is a user, but a grant needs a workload`;
-      refuse({ path: this.home.path, what: 'grant(workload)', problem, change: 'write allowRead(user) or allowReadWrite(user)' });
+      refuse({
+        path: this.home.path,
+        what: 'grant(workload)',
+        problem,
+        change: 'write allowRead(user) or allowReadWrite(user)',
+      });
     }
-    return this.home.users.grant(workload, { ...options, ofFlow, connection: (user, caFile) => this.connection(user, caFile) });
+    return this.home.users.grant(workload, {
+      ...options,
+      ofFlow,
+      connection: (user, caFile) => this.connection(user, caFile),
+    });
   }
 
   private connection({ userName }: CassandraUser, caFile: string): Connection {

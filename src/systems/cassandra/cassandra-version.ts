@@ -34,7 +34,13 @@ export class CassandraVersion {
     const older = { because: 'older versions have no scheduler for repairs', change: 'write CassandraVersion.V5_0_9' };
     const { major, minor } = checkedVersion(version, { factory, suggested: '5.0.9', oldest: OLDEST_CASSANDRA, older });
     if (/^5\.0\.[0-7]$/.test(version)) {
-      refuse({ path: factory, what: 'version', got: `'${version}'`, expected: `${OLDEST_CASSANDRA} or later, because ${older.because}`, change: older.change });
+      refuse({
+        path: factory,
+        what: 'version',
+        got: `'${version}'`,
+        expected: `${OLDEST_CASSANDRA} or later, because ${older.because}`,
+        change: older.change,
+      });
     }
     this.version = version;
     this.minor = `${major}.${minor}`;

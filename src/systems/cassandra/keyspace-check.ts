@@ -6,11 +6,18 @@ import { shown } from '../../core/props/values';
 export function checkKeyspaceName(path: string, name: string): void {
   const what = `addKeyspace(${shown(name)})`;
   if (typeof name !== 'string' || !/^[a-z][a-z0-9_]{0,47}$/.test(name)) {
-    const valid = String(name).toLowerCase().replace(/[^a-z0-9]+/g, '_').replace(/^[^a-z]+/, '').slice(0, 48) || 'profiles';
+    const valid =
+      String(name)
+        .toLowerCase()
+        .replace(/[^a-z0-9]+/g, '_')
+        .replace(/^[^a-z]+/, '')
+        .slice(0, 48) || 'profiles';
     const expected = 'lower-case letters, digits and underscores that begin with a letter, at most 48';
     refuse({ path, what, got: shown(name), expected, change: `write addKeyspace('${valid}')` });
   }
-  if (/^(system(_|$)|reaper_db$)/.test(name)) refuse({ path, what, problem: 'Cassandra and its tools use this name themselves', change: 'rename it' });
+  if (/^(system(_|$)|reaper_db$)/.test(name)) {
+    refuse({ path, what, problem: 'Cassandra and its tools use this name themselves', change: 'rename it' });
+  }
 }
 
 /** Returns the statements of a keyspace without their final semicolons. They run again with each change, so they must be repeatable. */
@@ -18,7 +25,8 @@ export function checkedSchema(path: string, name: string, options: { readonly sc
   const complaint = { path, what: `addKeyspace('${name}')` };
   const { schema = [] } = options;
   const replication = {
-    problem: 'each keyspace gets NetworkTopologyStrategy with the copies of the cluster, because SimpleStrategy may store all copies of a row in one zone',
+    problem:
+      'each keyspace gets NetworkTopologyStrategy with the copies of the cluster, because SimpleStrategy may store all copies of a row in one zone',
   };
   for (const prop of ['replication', 'replicationFactor', 'strategy'].filter((each) => each in options)) {
     refuse({ ...complaint, ...replication, change: `remove ${prop}; the cluster has the prop replicationFactor` });
@@ -32,11 +40,20 @@ export function checkedSchema(path: string, name: string, options: { readonly sc
     // without texts and comments
     const code = statement.replace(/'[^']*'|"[^"]*"|\$\$[^]*?\$\$|\/\*[^]*?\*\/|(--|\/\/).*\n/g, ' ').trim();
     const start = `'${code.split(/\s+/).slice(0, 3).join(' ')} ...'`;
-    if (/^(CREATE|ALTER)\s+(KEYSPACE|SCHEMA)\b/i.test(code)) refuse({ ...complaint, ...replication, change: `remove ${start} from schema` });
-    if (/[;'"]|--|\/\//.test(code)) {
-      refuse({ ...complaint, problem: `${start} has a second statement, an open quote or a comment at its end`, change: 'write one whole statement in each element of schema' });
+    if (/^(CREATE|ALTER)\s+(KEYSPACE|SCHEMA)\b/i.test(code)) {
+      refuse({ ...complaint, ...replication, change: `remove ${start} from schema` });
     }
-    if (!/^(CREATE|ALTER)\s+(TABLE|TYPE|(CUSTOM\s+)?INDEX)\b/i.test(code) || /^ALTER\b.*\b(DROP|RENAME)\b/is.test(code)) {
+    if (/[;'"]|--|\/\//.test(code)) {
+      refuse({
+        ...complaint,
+        problem: `${start} has a second statement, an open quote or a comment at its end`,
+        change: 'write one whole statement in each element of schema',
+      });
+    }
+    if (
+      !/^(CREATE|ALTER)\s+(TABLE|TYPE|(CUSTOM\s+)?INDEX)\b/i.test(code) ||
+      /^ALTER\b.*\b(DROP|RENAME)\b/is.test(code)
+    ) {
       const problem = `${start} would run again with each change of keyspaces or users, so schema may only create and extend tables, types and indexes`;
       refuse({ ...complaint, problem, change: 'run it from a migration tool, or with cqlsh' });
     }
@@ -53,7 +70,12 @@ export function checkedSchema(path: string, name: string, options: { readonly sc
 }
 
 function optionsSetTwice(keyspace: string, schema: string[]): { table: string; option: string }[] {
-  const settings = schema.map((cql) => statementOf(keyspace, cql))
-    .flatMap(({ creates, table, options }) => creates || table === undefined ? [] : Object.keys(options).map((option) => ({ table, option })));
-  return settings.filter(({ table, option }, at) => settings.findIndex((first) => first.table === table && first.option === option) < at);
+  const settings = schema
+    .map((cql) => statementOf(keyspace, cql))
+    .flatMap(({ creates, table, options }) =>
+      creates || table === undefined ? [] : Object.keys(options).map((option) => ({ table, option })),
+    );
+  return settings.filter(
+    ({ table, option }, at) => settings.findIndex((first) => first.table === table && first.option === option) < at,
+  );
 }

@@ -92,4 +92,6 @@ export const KNOWN_SETTINGS = `
   user_timestamps_enabled uuid_sstable_identifiers_enabled validation_preview_purge_head_start vector_dimensions_fail_threshold
   vector_dimensions_warn_threshold vector_type_enabled windows_timer_interval write_consistency_levels_disallowed write_consistency_levels_warned
   write_request_timeout zero_ttl_on_twcs_enabled zero_ttl_on_twcs_warned
-`.trim().split(/\s+/);
+`
+  .trim()
+  .split(/\s+/);

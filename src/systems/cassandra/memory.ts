@@ -21,18 +21,45 @@ export function memberResources({ path, resources }: PlanRequest, heap?: Size): 
   const { memoryBytes = DEFAULT.memoryBytes, cpuLimitMillis } = resources;
   if (memoryBytes < LEAST_HEAP + BESIDE_HEAP) {
     const expected = `at least ${bytes(LEAST_HEAP + BESIDE_HEAP)}, because the server and nodetool are killed with less`;
-    refuse({ path, what: 'resources.memory', got: bytes(memoryBytes), expected, change: 'write memory: { limit: Size.gibibytes(2) }' });
+    refuse({
+      path,
+      what: 'resources.memory',
+      got: bytes(memoryBytes),
+      expected,
+      change: 'write memory: { limit: Size.gibibytes(2) }',
+    });
   }
-  const heapBytes = heap === undefined
-    ? Math.min(halfOf(memoryBytes, MOST_HEAP), memoryBytes - BESIDE_HEAP)
-    : required(path, 'heap', heap, 'toMebibytes', 'Size.gibibytes(4)').toMebibytes({ rounding: SizeRoundingBehavior.FLOOR }) * MIB;
+  const heapBytes =
+    heap === undefined
+      ? Math.min(halfOf(memoryBytes, MOST_HEAP), memoryBytes - BESIDE_HEAP)
+      : required(path, 'heap', heap, 'toMebibytes', 'Size.gibibytes(4)').toMebibytes({
+          rounding: SizeRoundingBehavior.FLOOR,
+        }) * MIB;
   if (heapBytes < LEAST_HEAP) {
-    refuse({ path, what: 'heap', got: bytes(heapBytes), expected: `at least ${bytes(LEAST_HEAP)}`, change: 'remove heap' });
+    refuse({
+      path,
+      what: 'heap',
+      got: bytes(heapBytes),
+      expected: `at least ${bytes(LEAST_HEAP)}`,
+      change: 'remove heap',
+    });
   }
   // The rule memory/heap handles smaller excesses, which are a risk that can be accepted.
   if (heapBytes >= memoryBytes) {
     const expected = `less than the memory limit of ${bytes(memoryBytes)}, because the server takes its whole heap at the start and is killed`;
-    refuse({ path, what: 'heap', got: bytes(heapBytes), expected, change: `remove heap, or raise resources.memory to ${bytes(2 * heapBytes)}` });
+    refuse({
+      path,
+      what: 'heap',
+      got: bytes(heapBytes),
+      expected,
+      change: `remove heap, or raise resources.memory to ${bytes(2 * heapBytes)}`,
+    });
   }
-  return { cpuMillis: requestedCpuMillis(resources, DEFAULT.cpuMillis), cpuLimitMillis, memoryBytes, heapBytes, usesPageCache: true };
+  return {
+    cpuMillis: requestedCpuMillis(resources, DEFAULT.cpuMillis),
+    cpuLimitMillis,
+    memoryBytes,
+    heapBytes,
+    usesPageCache: true,
+  };
 }

@@ -1,6 +1,18 @@
 import {
-  ADMIN, ADMIN_PATH, adminSecret, CASSANDRA_USER, CQL_PORT, DATA_PATH, DATACENTER, FILES_PATH, INTERNODE_PORT, NODE, ringRecord, RUN_PATH,
-  SINGLE_RACK, TLS_PATH,
+  ADMIN,
+  ADMIN_PATH,
+  adminSecret,
+  CASSANDRA_USER,
+  CQL_PORT,
+  DATA_PATH,
+  DATACENTER,
+  FILES_PATH,
+  INTERNODE_PORT,
+  NODE,
+  ringRecord,
+  RUN_PATH,
+  SINGLE_RACK,
+  TLS_PATH,
 } from './identity';
 import { removalSteps, Ring, ringPlacement } from './ring';
 import { script } from './scripts';
@@ -30,22 +42,49 @@ export function checkedJvmOptions(path: string, options: string[] = []): string[
   for (const option of Array.isArray(options) ? options : [undefined]) {
     if (typeof option !== 'string' || !/^-\S+$/.test(option)) {
       const change = "write jvmOptions: ['-XX:MaxGCPauseMillis=200']";
-      refuse({ path, what: 'jvmOptions', got: shown(option ?? options), expected: 'a list of options that begin with a hyphen and have no blanks', change });
+      refuse({
+        path,
+        what: 'jvmOptions',
+        got: shown(option ?? options),
+        expected: 'a list of options that begin with a hyphen and have no blanks',
+        change,
+      });
     }
     const complaint = { path, what: `jvmOptions '${option}'` };
-    if (/^-(Xm[sx]|XX:Max(RAM|HeapSize|DirectMemorySize))/.test(option)) refuse({ ...complaint, problem: 'the rules must know the heap, and buffers outside of it get half of its size', change: 'write heap: Size.gibibytes(4)' });
-    if (/^-Dcassandra\.(replace_|allow_unsafe_|consistent\.|ignore_(dc|rack)|autorepair\.enable|auto_bootstrap|join_ring|initial_token|config[=.]|start_)/.test(option)) {
-      refuse({ ...complaint, problem: 'it would apply to all members, and override how they join and repair the ring', change: 'remove it' });
+    if (/^-(Xm[sx]|XX:Max(RAM|HeapSize|DirectMemorySize))/.test(option)) {
+      refuse({
+        ...complaint,
+        problem: 'the rules must know the heap, and buffers outside of it get half of its size',
+        change: 'write heap: Size.gibibytes(4)',
+      });
+    }
+    if (
+      /^-Dcassandra\.(replace_|allow_unsafe_|consistent\.|ignore_(dc|rack)|autorepair\.enable|auto_bootstrap|join_ring|initial_token|config[=.]|start_)/.test(
+        option,
+      )
+    ) {
+      refuse({
+        ...complaint,
+        problem: 'it would apply to all members, and override how they join and repair the ring',
+        change: 'remove it',
+      });
     }
     if (/^-XX:\+Use(Z|Shenandoah|Parallel|Serial)GC$/.test(option) && !options.includes('-XX:-UseG1GC')) {
-      refuse({ ...complaint, problem: 'the image chooses G1, and Java does not start with two collectors', change: "add '-XX:-UseG1GC'" });
+      refuse({
+        ...complaint,
+        problem: 'the image chooses G1, and Java does not start with two collectors',
+        change: "add '-XX:-UseG1GC'",
+      });
     }
   }
   return options;
 }
 
 /** The options that follow those of the image, so that they override them. */
-export function serverOptions({ resources: { cpuMillis = 0, cpuLimitMillis = cpuMillis }, jvmOptions }: Node): string[] {
+export function serverOptions({
+  resources: { cpuMillis = 0, cpuLimitMillis = cpuMillis },
+  jvmOptions,
+}: Node): string[] {
   const cores = Math.max(2, Math.ceil(cpuLimitMillis / 1000));
   return [
     // cassandra-env.sh and Java count the cores of the node
@@ -64,14 +103,24 @@ export function serverOptions({ resources: { cpuMillis = 0, cpuLimitMillis = cpu
 }
 
 /** Returns the variables and permissions with which a new member finds its zone. A member with data reads its rack from the volume. */
-function zoneReading({ name, replicas, site }: PlanRequest, { zones }: Ring): Required<Pick<ComponentPlan, 'environment' | 'permissions'>> {
+function zoneReading(
+  { name, replicas, site }: PlanRequest,
+  { zones }: Ring,
+): Required<Pick<ComponentPlan, 'environment' | 'permissions'>> {
   if (zones.length === 0) return { environment: {}, permissions: [] };
   const environment = { ZONE_LABEL: site.zoneLabel };
-  const pods = { apiGroup: '', resource: 'pods', verbs: ['get'], resourceNames: Array.from({ length: replicas }, (_, at) => `${name}-${NODE}-${at}`) };
-  return podsHaveZone(site) ? { environment, permissions: [pods] } : {
-    environment: { ...environment, READS_NODE: 'true' },
-    permissions: [pods, { apiGroup: '', resource: 'nodes', verbs: ['get'], clusterWide: true }],
+  const pods = {
+    apiGroup: '',
+    resource: 'pods',
+    verbs: ['get'],
+    resourceNames: Array.from({ length: replicas }, (_, at) => `${name}-${NODE}-${at}`),
   };
+  return podsHaveZone(site)
+    ? { environment, permissions: [pods] }
+    : {
+        environment: { ...environment, READS_NODE: 'true' },
+        permissions: [pods, { apiGroup: '', resource: 'nodes', verbs: ['get'], clusterWide: true }],
+      };
 }
 
 /** The members of the ring. */
@@ -89,7 +138,10 @@ export function nodeComponent(request: PlanRequest, node: Node): ComponentPlan {
     command: ['python3', `${FILES_PATH}/member.py`],
     user: CASSANDRA_USER,
     resources,
-    ports: [{ ...CQL_PORT, audience: Audience.CLIENTS, peers: [NODE] }, { ...INTERNODE_PORT, audience: Audience.PEERS, peers: [NODE] }],
+    ports: [
+      { ...CQL_PORT, audience: Audience.CLIENTS, peers: [NODE] },
+      { ...INTERNODE_PORT, audience: Audience.PEERS, peers: [NODE] },
+    ],
     // Cassandra 5 knows its members by their addresses, and fails if a new pod gets the former address of another (CASSANDRA-19221).
     stableAddresses: true,
     environment: {
@@ -123,12 +175,26 @@ export function nodeComponent(request: PlanRequest, node: Node): ComponentPlan {
       ...zone.permissions,
     ],
     // member.py writes the file when nodetool has reported the mode NORMAL. There is no liveness probe, because a bootstrap can take days.
-    gate: { command: ['bash', '-c', `test -e ${RUN_PATH}/ready && : </dev/tcp/127.0.0.1/${CQL_PORT.number}`], everySeconds: 5, timeoutSeconds: 5 },
-    farewell: { command: ['timeout', '150', 'nodetool', 'drain'], waitSeconds: 150, stopSeconds: 30, graceSeconds: 180 },
+    gate: {
+      command: ['bash', '-c', `test -e ${RUN_PATH}/ready && : </dev/tcp/127.0.0.1/${CQL_PORT.number}`],
+      everySeconds: 5,
+      timeoutSeconds: 5,
+    },
+    farewell: {
+      command: ['timeout', '150', 'nodetool', 'drain'],
+      waitSeconds: 150,
+      stopSeconds: 30,
+      graceSeconds: 180,
+    },
     placement: ringPlacement(request, ring),
     update: { order: UpdateOrder.SERIAL },
-    ...decommissioned.length > 0 ? { draining: decommissioned } : {},
-    ...request.drainsFirst ? { drainsFirst: true, memberRecord: { configMapName: record, steps: `${removalSteps()}; lower replicas in a later change` } } : {},
-    ...request.pods ? { pod: request.pods } : {},
+    ...(decommissioned.length > 0 ? { draining: decommissioned } : {}),
+    ...(request.drainsFirst
+      ? {
+          drainsFirst: true,
+          memberRecord: { configMapName: record, steps: `${removalSteps()}; lower replicas in a later change` },
+        }
+      : {}),
+    ...(request.pods ? { pod: request.pods } : {}),
   };
 }

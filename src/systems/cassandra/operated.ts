@@ -1,4 +1,3 @@
-
 /* The differences of a cluster that k8ssandra-operator runs. */
 
 import { CassandraOptions } from './cassandra-options';
@@ -28,31 +27,58 @@ export function operatorRoles(clusterName: string) {
 export function checkWithoutOperator({ path }: PlanRequest, { backup, restore }: CassandraOptions): void {
   if (backup === undefined && restore === undefined) return;
   const what = backup === undefined ? 'restore' : 'backup';
-  const problem = 'backups need a controller, which takes a snapshot on all members and restores them while they are stopped';
+  const problem =
+    'backups need a controller, which takes a snapshot on all members and restores them while they are stopped';
   refuse({ path, what, problem, change: `create the cluster with ${WITH_OPERATOR}, or remove ${what}` });
 }
 
 /** Returns the plan without the parts that the operator generates itself, and with those that only it can provide. */
-export function operatedPlan(request: PlanRequest, options: CassandraOptions, plan: WorkloadPlan, member: Node): WorkloadPlan {
+export function operatedPlan(
+  request: PlanRequest,
+  options: CassandraOptions,
+  plan: WorkloadPlan,
+  member: Node,
+): WorkloadPlan {
   const { path, imageRegistry, metrics } = request;
   if (metrics) warnOfMissingDashboard(path, metrics, 'Cassandra on k8ssandra');
   if (options.config?.auto_repair !== undefined) {
-    refuse({ path, what: "config['auto_repair']", problem: 'Reaper repairs the clusters of the operator, and a second scheduler would repeat its work', change: 'remove it' });
+    refuse({
+      path,
+      what: "config['auto_repair']",
+      problem: 'Reaper repairs the clusters of the operator, and a second scheduler would repeat its work',
+      change: 'remove it',
+    });
   }
   if (options.restore !== undefined) {
     const problem = 'while it is declared, a member with an empty volume loads the old backup';
     warn({ path, what: 'restore', problem, change: 'remove restore as soon as the setup Job has succeeded' });
   }
   const backup = options.backup === undefined ? undefined : backupPlan(request, options.backup);
-  const { commonFiles: _, components: [node], monitoring, ...rest } = plan;
+  const {
+    commonFiles: _,
+    components: [node],
+    monitoring,
+    ...rest
+  } = plan;
   return {
     ...rest,
-    components: [operatedNode(node, member, options.image ?? imageName(IMAGES.operatedCassandra, imageRegistry, plan.version))],
+    components: [
+      operatedNode(node, member, options.image ?? imageName(IMAGES.operatedCassandra, imageRegistry, plan.version)),
+    ],
     certificates: certificates(request),
-    ...monitoring && { monitoring: { ...monitoring, ...metrics?.runbooks !== undefined && { runbooks: metrics.runbooks } } },
-    ...backup ? { backup } : { changes: { ...plan.changes, 'recovery/provided': "write backup: { store: ObjectStore.s3({ bucket: 'shop-backups' }) }" } },
+    ...(monitoring && {
+      monitoring: { ...monitoring, ...(metrics?.runbooks !== undefined && { runbooks: metrics.runbooks }) },
+    }),
+    ...(backup
+      ? { backup }
+      : {
+          changes: {
+            ...plan.changes,
+            'recovery/provided': "write backup: { store: ObjectStore.s3({ bucket: 'shop-backups' }) }",
+          },
+        }),
     tasks: backup && metrics ? [backupAgeTask(request, plan, backup)] : [],
-    ...options.restore !== undefined && { restore: restorePlan(request, options.restore) },
+    ...(options.restore !== undefined && { restore: restorePlan(request, options.restore) }),
   };
 }
 
@@ -60,16 +86,27 @@ export function operatedPlan(request: PlanRequest, options: CassandraOptions, pl
 function operatedNode(builtin: ComponentPlan, member: Node, image: string): ComponentPlan {
   const { files: _, command: __, permissions: ___, secrets: ____, environment = {}, ...node } = builtin;
   const options = serverOptions(member).filter((option) => !option.startsWith('-Dcassandra.autorepair.'));
-  return { ...node, image, environment: { SERVER_OPTIONS: [`-XX:MaxDirectMemorySize=${environment.DIRECT_MEMORY}`, ...options].join(' ') } };
+  return {
+    ...node,
+    image,
+    environment: { SERVER_OPTIONS: [`-XX:MaxDirectMemorySize=${environment.DIRECT_MEMORY}`, ...options].join(' ') },
+  };
 }
 
 function certificates(request: PlanRequest): CertificatePlan[] {
   const { name, namespaceName, site } = request;
   // Java's driver checks the name that DNS has for a member's address, which can belong to any of the Services that select it.
-  const services = [name, `${name}-seed-service`, ...['service', 'all-pods-service', 'contact-points-service'].map((suffix) => `${name}-${name}-${suffix}`)];
+  const services = [
+    name,
+    `${name}-seed-service`,
+    ...['service', 'all-pods-service', 'contact-points-service'].map((suffix) => `${name}-${name}-${suffix}`),
+  ];
   const members = services.map((service) => fullNames(`*.${service}.${namespaceName}.svc`, site)[1]);
   return [
-    { ...ownCertificate(request, NODE, [...fullNames(`${name}.${namespaceName}.svc`, site), ...members]), combined: true },
+    {
+      ...ownCertificate(request, NODE, [...fullNames(`${name}.${namespaceName}.svc`, site), ...members]),
+      combined: true,
+    },
     // Only Medusa's probe checks the name. Reaper reads Java keystores with this password.
     { ...ownCertificate(request, MANAGEMENT, ['localhost']), keystorePassword: 'changeit' },
   ];
@@ -86,8 +123,16 @@ function jobImage(version: string, imageRegistry?: string): string {
 }
 
 /** The task that fails while the newest backup is too old. */
-function backupAgeTask({ imageRegistry, pods }: PlanRequest, plan: WorkloadPlan, { losesSeconds }: BackupPlan): TaskPlan {
-  const { name, version, groups: [{ copies }] } = plan;
+function backupAgeTask(
+  { imageRegistry, pods }: PlanRequest,
+  plan: WorkloadPlan,
+  { losesSeconds }: BackupPlan,
+): TaskPlan {
+  const {
+    name,
+    version,
+    groups: [{ copies }],
+  } = plan;
   return {
     name: BACKUP_AGE,
     when: TaskWhen.SCHEDULE,
@@ -98,7 +143,13 @@ function backupAgeTask({ imageRegistry, pods }: PlanRequest, plan: WorkloadPlan,
     user: CASSANDRA_USER,
     memoryBytes: 128 * MIB,
     cpuMillis: 50,
-    environment: { CLUSTER: name, COPIES: String(copies), DATACENTER, HOME: '/run/task', SECONDS: String(losesSeconds) },
+    environment: {
+      CLUSTER: name,
+      COPIES: String(copies),
+      DATACENTER,
+      HOME: '/run/task',
+      SECONDS: String(losesSeconds),
+    },
     files: ['common.py', `${BACKUP_AGE}.py`].map(script),
     permissions: [
       { apiGroup: 'k8ssandra.io', resource: 'k8ssandraclusters', verbs: ['get'], resourceNames: [name] },
@@ -107,7 +158,7 @@ function backupAgeTask({ imageRegistry, pods }: PlanRequest, plan: WorkloadPlan,
     attempts: 1,
     deadlineSeconds: 1800,
     closed: true,
-    ...pods && { pod: pods },
+    ...(pods && { pod: pods }),
   };
 }
 
@@ -118,6 +169,6 @@ export function operatedSetup({ name, version }: WorkloadPlan, task: TaskPlan, i
     ...task,
     image: jobImage(version, imageRegistry),
     environment: { ...task.environment, ADMIN: admin },
-    secrets: task.secrets?.map((secret) => secret.path === ADMIN_PATH ? { ...secret, secretName: admin } : secret),
+    secrets: task.secrets?.map((secret) => (secret.path === ADMIN_PATH ? { ...secret, secretName: admin } : secret)),
   };
 }

@@ -22,12 +22,17 @@ export const WITH_OPERATOR = "operator: K8ssandraOperator.existing({ version: '1
 
 /** How a person removes members. Without the cleanup, the remaining members have old rows of the ranges that they get back, but not their deletions. */
 export function removalSteps(decommissioned = 'them as decommissioned'): string {
-  return 'run nodetool cleanup on each member that stays, or deleted rows come back; '
-    + `then run nodetool decommission on one leaving member after the other, declare ${decommissioned}, and apply`;
+  return (
+    'run nodetool cleanup on each member that stays, or deleted rows come back; ' +
+    `then run nodetool decommission on one leaving member after the other, declare ${decommissioned}, and apply`
+  );
 }
 
 /** @throws if Cassandra can't distribute the copies evenly */
-export function ringOf({ path, replicas, site, promise }: PlanRequest, { replicationFactor, singleRack }: CassandraOptions): Ring {
+export function ringOf(
+  { path, replicas, site, promise }: PlanRequest,
+  { replicationFactor, singleRack }: CassandraOptions,
+): Ring {
   const copies = wholeNumber(path, 'replicationFactor', replicationFactor ?? (replicas === 1 ? 1 : 3), 1, 3);
   const zones = singleRack || replicas === 1 || site.zones.length < 2 ? [] : [...site.zones].sort();
   const needsZones = promise.survives === Failure.ZONE;
@@ -35,7 +40,12 @@ export function ringOf({ path, replicas, site, promise }: PlanRequest, { replica
   if (replicas < copies) {
     const enough = zones.length > 0 ? Math.ceil(copies / zones.length) * zones.length : copies;
     const change = `write replicas: ${enough}${replicationFactor === undefined ? '' : ', or lower replicationFactor'}`;
-    refuse({ path, what: 'replicas', problem: `${copies} copies of each row need ${copies} members, not ${replicas}`, change });
+    refuse({
+      path,
+      what: 'replicas',
+      problem: `${copies} copies of each row need ${copies} members, not ${replicas}`,
+      change,
+    });
   }
   if (singleRack && needsZones) {
     const problem = 'Cassandra may store all copies of a row in one zone, unless each zone is a rack';
@@ -50,7 +60,7 @@ export function ringOf({ path, replicas, site, promise }: PlanRequest, { replica
     });
   }
   if (zones.length > 0 && replicas % zones.length !== 0) {
-    const below = replicas - replicas % zones.length;
+    const below = replicas - (replicas % zones.length);
     refuse({
       path,
       what: 'replicas',
@@ -70,7 +80,9 @@ export function racksOf({ components: [node] }: WorkloadPlan): string[] {
 
 /** A member can't change its rack, so racks need equal zones whatever the guarantees are. */
 export function ringPlacement({ promise, site, replicas }: PlanRequest, { zones }: Ring): PlacementPlan[] {
-  return memberPlacement(promise, site, replicas).map((each) => each.over === Domain.ZONE && zones.length > 0 ? { ...each, hard: true } : each);
+  return memberPlacement(promise, site, replicas).map((each) =>
+    each.over === Domain.ZONE && zones.length > 0 ? { ...each, hard: true } : each,
+  );
 }
 
 /** Clients read and write with a quorum of the copies. */
@@ -81,18 +93,29 @@ export function ringGroup({ promise }: PlanRequest, { copies, zones }: Ring): Gr
     copies,
     servesWith: majorityOf(copies),
     acknowledgedBy: promise.keepsAcknowledgedWrites ? majorityOf(copies) : 1,
-    ...zones.length > 0 ? { spreadOver: Domain.ZONE } : {},
-    ...copies > 1 ? { takeover: Takeover.SYSTEM, lossOfOne: LossEffect.NOTHING } : { takeover: Takeover.SAME_POD, lossOfOne: LossEffect.PAUSE },
+    ...(zones.length > 0 ? { spreadOver: Domain.ZONE } : {}),
+    ...(copies > 1
+      ? { takeover: Takeover.SYSTEM, lossOfOne: LossEffect.NOTHING }
+      : { takeover: Takeover.SAME_POD, lossOfOne: LossEffect.PAUSE }),
     holdsState: true,
   };
 }
 
 /** Returns the members that a person has decommissioned. Kafka's `draining` is refused, because nothing would move the data. */
-export function decommissionedOf({ path, replicas, operatorName }: PlanRequest, options: CassandraOptions, { copies }: Ring): number[] {
+export function decommissionedOf(
+  { path, replicas, operatorName }: PlanRequest,
+  options: CassandraOptions,
+  { copies }: Ring,
+): number[] {
   const { decommissioned = [] } = options;
   if (operatorName !== undefined && ('draining' in options || decommissioned.length > 0)) {
     const what = 'draining' in options ? 'draining' : 'decommissioned';
-    refuse({ path, what, problem: 'the operator decommissions members itself', change: `remove ${what}, and lower replicas` });
+    refuse({
+      path,
+      what,
+      problem: 'the operator decommissions members itself',
+      change: `remove ${what}, and lower replicas`,
+    });
   }
   if ('draining' in options) {
     refuse({

@@ -17,11 +17,22 @@ export const TOKENS = 16;
 const DERIVED: [RegExp, string][] = [
   [/^cluster_name$/, 'write clusterName'],
   [/^default_keyspace_rf$/, 'write replicationFactor'],
-  [/^simplestrategy_enabled$/, 'remove it, because SimpleStrategy ignores zones and may store all copies of a row in one of them'],
-  [/^(num_tokens|initial_token|allocate_tokens_.*|partitioner|endpoint_snitch|auto_bootstrap|seed_provider)$/, 'remove it, because the ring depends on it'],
-  [/^(authenticator|authorizer|role_manager|(server|client)_encryption_options)$/, 'remove it, because the grants depend on it'],
-  [/^((listen|rpc|broadcast|broadcast_rpc)_(address|interface)|(ssl_)?storage_port|native_transport_port(_ssl)?|start_native_transport)$/,
-    'remove it, because probes and clients depend on it'],
+  [
+    /^simplestrategy_enabled$/,
+    'remove it, because SimpleStrategy ignores zones and may store all copies of a row in one of them',
+  ],
+  [
+    /^(num_tokens|initial_token|allocate_tokens_.*|partitioner|endpoint_snitch|auto_bootstrap|seed_provider)$/,
+    'remove it, because the ring depends on it',
+  ],
+  [
+    /^(authenticator|authorizer|role_manager|(server|client)_encryption_options)$/,
+    'remove it, because the grants depend on it',
+  ],
+  [
+    /^((listen|rpc|broadcast|broadcast_rpc)_(address|interface)|(ssl_)?storage_port|native_transport_port(_ssl)?|start_native_transport)$/,
+    'remove it, because probes and clients depend on it',
+  ],
   [/_director(y|ies)$/, `remove it, because all data is on the volume at ${DATA_PATH}`],
 ];
 
@@ -31,13 +42,17 @@ function durableWrites({ copies }: Ring): Settings {
     // With `periodic`, a member acknowledges writes that are not in its log yet.
     commitlog_sync: 'batch',
     // Most drivers write with LOCAL_ONE by default.
-    write_consistency_levels_disallowed: copies > 1 ? ['ANY', 'ONE', 'LOCAL_ONE', ...copies > 3 ? ['TWO'] : []] : ['ANY'],
+    write_consistency_levels_disallowed:
+      copies > 1 ? ['ANY', 'ONE', 'LOCAL_ONE', ...(copies > 3 ? ['TWO'] : [])] : ['ANY'],
   };
 }
 
 /** Returns the settings that apply with and without an operator, each as a YAML value, and those of the user that contradict a guarantee. */
 export function settingsOf(request: PlanRequest, ring: Ring, config: Settings, knowsNames: boolean) {
-  const { path, promise: { keepsAcknowledgedWrites } } = request;
+  const {
+    path,
+    promise: { keepsAcknowledgedWrites },
+  } = request;
   checkConfig(path, config, knowsNames);
   const all: Settings = {
     num_tokens: TOKENS,
@@ -47,14 +62,20 @@ export function settingsOf(request: PlanRequest, ring: Ring, config: Settings, k
     commit_failure_policy: 'die',
     // By default a new ring writes the formats of Cassandra 4, and needs two more rolling restarts before the next major version.
     storage_compatibility_mode: 'NONE',
-    ...keepsAcknowledgedWrites ? durableWrites(ring) : { commitlog_sync: 'periodic' },
+    ...(keepsAcknowledgedWrites ? durableWrites(ring) : { commitlog_sync: 'periodic' }),
     ...config,
-    ...request.operatorName === undefined ? { auto_repair: autoRepair(path, config.auto_repair) } : {},
+    ...(request.operatorName === undefined ? { auto_repair: autoRepair(path, config.auto_repair) } : {}),
   };
   // The server starts only with the interval of its mode, and without that of another.
-  for (const [mode, name, usual] of [['periodic', 'commitlog_sync_period', '10s'], ['group', 'commitlog_sync_group_window', '15ms']]) {
-    if (all.commitlog_sync === mode) all[name] ??= usual;
-    else if (name in config) refuse({ path, what: `config['${name}']`, problem: `it needs commitlog_sync: '${mode}'`, change: 'remove it' });
+  for (const [mode, name, usual] of [
+    ['periodic', 'commitlog_sync_period', '10s'],
+    ['group', 'commitlog_sync_group_window', '15ms'],
+  ]) {
+    if (all.commitlog_sync === mode) {
+      all[name] ??= usual;
+    } else if (name in config) {
+      refuse({ path, what: `config['${name}']`, problem: `it needs commitlog_sync: '${mode}'`, change: 'remove it' });
+    }
   }
   const settings = Object.fromEntries(Object.entries(all).map(([name, value]) => [name, yamlValue(value)]));
   return { settings, conflicts: keepsAcknowledgedWrites ? conflictsOf(config, ring) : [] };
@@ -66,27 +87,48 @@ function autoRepair(path: string, given: unknown): Settings {
   const types = mapOf(own.repair_type_overrides);
   const full = { enabled: true, parallel_repair_count: 1, ...mapOf(types.full) };
   if (own.enabled === false || full.enabled === false) {
-    warn({ path, what: "config['auto_repair']", problem: 'without full repairs, deleted rows come back after ten days', change: 'remove enabled: false, unless another tool repairs' });
+    warn({
+      path,
+      what: "config['auto_repair']",
+      problem: 'without full repairs, deleted rows come back after ten days',
+      change: 'remove enabled: false, unless another tool repairs',
+    });
   }
   return { enabled: true, ...own, repair_type_overrides: { ...types, full } };
 }
 
 function conflictsOf(config: Settings, ring: Ring): ConflictPlan[] {
   const needed = durableWrites(ring).write_consistency_levels_disallowed as string[];
-  const { commitlog_sync: sync, commit_failure_policy: policy, write_consistency_levels_disallowed: levels = needed } = config;
-  const conflict = (name: string, derived: unknown): ConflictPlan =>
-    ({ setting: `config['${name}']`, got: yamlValue(config[name]), expected: yamlValue(derived), guarantee: 'keepsAcknowledgedWrites' });
+  const {
+    commitlog_sync: sync,
+    commit_failure_policy: policy,
+    write_consistency_levels_disallowed: levels = needed,
+  } = config;
+  const conflict = (name: string, derived: unknown): ConflictPlan => ({
+    setting: `config['${name}']`,
+    got: yamlValue(config[name]),
+    expected: yamlValue(derived),
+    guarantee: 'keepsAcknowledgedWrites',
+  });
   return [
-    ...sync === 'periodic' ? [conflict('commitlog_sync', 'batch or group')] : [],
-    ...policy === 'ignore' ? [conflict('commit_failure_policy', 'die')] : [],
-    ...Array.isArray(levels) && needed.every((level) => levels.includes(level)) ? [] : [conflict('write_consistency_levels_disallowed', needed)],
+    ...(sync === 'periodic' ? [conflict('commitlog_sync', 'batch or group')] : []),
+    ...(policy === 'ignore' ? [conflict('commit_failure_policy', 'die')] : []),
+    ...(Array.isArray(levels) && needed.every((level) => levels.includes(level))
+      ? []
+      : [conflict('write_consistency_levels_disallowed', needed)]),
   ];
 }
 
 /** A server with an unknown setting does not start. */
 function checkConfig(path: string, config: Settings, knowsNames: boolean): void {
   if (typeof config !== 'object' || config === null || Array.isArray(config)) {
-    refuse({ path, what: 'config', got: shown(config), expected: 'settings by their names', change: 'write config: { concurrent_reads: 64 }' });
+    refuse({
+      path,
+      what: 'config',
+      got: shown(config),
+      expected: 'settings by their names',
+      change: 'write config: { concurrent_reads: 64 }',
+    });
   }
   for (const [name, value] of Object.entries(config)) {
     const complaint = { path, what: `config['${name}']` };
@@ -94,13 +136,24 @@ function checkConfig(path: string, config: Settings, knowsNames: boolean): void 
     if (derived) refuse({ ...complaint, problem: 'the library derives this setting', change: derived[1] });
     if (!/^[a-z][a-z0-9_]*$/.test(name) || (knowsNames && !KNOWN_SETTINGS.includes(name))) {
       // Cassandra 4.1 moved the units from the names to the values
-      const plain = name.toLowerCase().replace(/(_in)?_(ms|kb|mb|bytes|seconds|minutes|mb_per_sec|megabits_per_sec)$/, '');
+      const plain = name
+        .toLowerCase()
+        .replace(/(_in)?_(ms|kb|mb|bytes|seconds|minutes|mb_per_sec|megabits_per_sec)$/, '');
       const { word, distance } = nearest(plain, KNOWN_SETTINGS);
       const unit = plain === name.toLowerCase() ? '' : ", with a unit in its value, such as '500ms' or '64MiB'";
-      refuse({ ...complaint, problem: 'Cassandra 5.0 has no setting of this name', change: distance <= 3 ? `write '${word}'${unit}` : 'remove it' });
+      refuse({
+        ...complaint,
+        problem: 'Cassandra 5.0 has no setting of this name',
+        change: distance <= 3 ? `write '${word}'${unit}` : 'remove it',
+      });
     }
     if (value === undefined || value === '' || typeof value === 'function') {
-      refuse({ ...complaint, got: shown(value), expected: 'a text, a number, a boolean, a list or a map', change: 'remove it' });
+      refuse({
+        ...complaint,
+        got: shown(value),
+        expected: 'a text, a number, a boolean, a list or a map',
+        change: 'remove it',
+      });
     }
   }
 }
@@ -112,8 +165,15 @@ function yamlValue(value: unknown): string {
 
 /** Returns cassandra.yaml without the addresses and seeds, which each member adds when it starts. */
 export function configurationFile({ name }: PlanRequest, settings: Record<string, string>): FilePlan {
-  const tls = (...lines: string[]) => ['', ...lines, 'optional: false', 'ssl_context_factory: {class_name: org.apache.cassandra.security.PEMBasedSslContextFactory}',
-    `keystore: ${RUN_PATH}/keystore.pem`, `truststore: ${TLS_PATH}/ca.crt`].join('\n  ');
+  const tls = (...lines: string[]) =>
+    [
+      '',
+      ...lines,
+      'optional: false',
+      'ssl_context_factory: {class_name: org.apache.cassandra.security.PEMBasedSslContextFactory}',
+      `keystore: ${RUN_PATH}/keystore.pem`,
+      `truststore: ${TLS_PATH}/ca.crt`,
+    ].join('\n  ');
   const all = {
     cluster_name: JSON.stringify(name),
     partitioner: 'org.apache.cassandra.dht.Murmur3Partitioner',
@@ -126,5 +186,10 @@ export function configurationFile({ name }: PlanRequest, settings: Record<string
     simplestrategy_enabled: 'false',
     ...settings,
   };
-  return { name: 'cassandra.yaml', content: Object.entries(all).map(([key, value]) => `${key}:${value.startsWith('\n') ? '' : ' '}${value}\n`).join('') };
+  return {
+    name: 'cassandra.yaml',
+    content: Object.entries(all)
+      .map(([key, value]) => `${key}:${value.startsWith('\n') ? '' : ' '}${value}\n`)
+      .join(''),
+  };
 }

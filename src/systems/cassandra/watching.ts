@@ -1,21 +1,53 @@
 import { FILES_PATH, NODE, SETUP } from './identity';
 import {
-  CLUSTER_LABEL, COMPACTIONS, DROPPED, EXPORTED, FAILED_RANGES, HINTS, LATENCY, LOAD, ONLY, REQUESTS, TIMEOUTS, UNAVAILABLE, UNREPAIRED, UP,
+  CLUSTER_LABEL,
+  COMPACTIONS,
+  DROPPED,
+  EXPORTED,
+  FAILED_RANGES,
+  HINTS,
+  LATENCY,
+  LOAD,
+  ONLY,
+  REQUESTS,
+  TIMEOUTS,
+  UNAVAILABLE,
+  UNREPAIRED,
+  UP,
 } from './metrics';
 import { Rule } from '../../core/guarantees/rule';
-import { agentOption, AgentSetup, ExportedMetric, jmxExporterFile, jmxExporterSettings, METRICS_PORT } from '../../core/metrics/jmx-exporter';
+import {
+  agentOption,
+  AgentSetup,
+  ExportedMetric,
+  jmxExporterFile,
+  jmxExporterSettings,
+  METRICS_PORT,
+} from '../../core/metrics/jmx-exporter';
 import { MetricsRequest } from '../../core/metrics/metrics';
-import { AlertPlan, AlertSeverity, ComponentPlan, DashboardPlan, MonitoringPlan, PanelKind, PanelPlan } from '../../core/plan';
+import {
+  AlertPlan,
+  AlertSeverity,
+  ComponentPlan,
+  DashboardPlan,
+  MonitoringPlan,
+  PanelKind,
+  PanelPlan,
+} from '../../core/plan';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
 /** The page with the runbooks. The anchor is the alert's name in lower case. */
 const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/cassandra.md';
 
 const { CRITICAL, WARNING } = AlertSeverity;
-const MINUTE = 60, DAY = 24 * 60 * MINUTE;
+const MINUTE = 60,
+  DAY = 24 * 60 * MINUTE;
 
 const clusterOf = ({ name, namespaceName }: PlanRequest) => `${namespaceName}/${name}`;
-const seriesOf = (request: PlanRequest) => ({ name }: ExportedMetric) => `${name}{${CLUSTER_LABEL}="${clusterOf(request)}"}`;
+const seriesOf =
+  (request: PlanRequest) =>
+  ({ name }: ExportedMetric) =>
+    `${name}{${CLUSTER_LABEL}="${clusterOf(request)}"}`;
 
 /** The members load the JMX exporter's agent through the options of the server. */
 export function agentSetup({ environment = {} }: ComponentPlan, request: PlanRequest): AgentSetup {
@@ -32,7 +64,7 @@ export function monitoring(request: PlanRequest, metrics: MetricsRequest): Monit
     collectorNamespace: metrics.collectorNamespace,
     scrape: metrics.scrape,
     alerts: alerts(request, metrics.runbooks ?? RUNBOOKS),
-    ...metrics.dashboard ? { dashboard: dashboard(request) } : {},
+    ...(metrics.dashboard ? { dashboard: dashboard(request) } : {}),
   };
 }
 
@@ -43,53 +75,165 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
   const claims = `{namespace="${namespaceName}", persistentvolumeclaim=~"data-${name}-${NODE}-[0-9]+"}`;
   const members = `{namespace="${namespaceName}", statefulset="${name}-${NODE}"}`;
   const renewal = ['namespace', 'exported_namespace']
-    .map((label) => `certmanager_certificate_renewal_timestamp_seconds{${label}="${namespaceName}", name="${name}-${NODE}"} > 0`).join(' or ');
-  const alert = (title: string, rule: Rule, severity: AlertSeverity, minutes: number, expression: string, summary: string): AlertPlan => ({
-    name: `Cassandra${title}`, rule: rule.id, severity, expression, forSeconds: minutes * MINUTE, summary, runbook: `${runbooks}#cassandra${title.toLowerCase()}`,
+    .map(
+      (label) =>
+        `certmanager_certificate_renewal_timestamp_seconds{${label}="${namespaceName}", name="${name}-${NODE}"} > 0`,
+    )
+    .join(' or ');
+  const alert = (
+    title: string,
+    rule: Rule,
+    severity: AlertSeverity,
+    minutes: number,
+    expression: string,
+    summary: string,
+  ): AlertPlan => ({
+    name: `Cassandra${title}`,
+    rule: rule.id,
+    severity,
+    expression,
+    forSeconds: minutes * MINUTE,
+    summary,
+    runbook: `${runbooks}#cassandra${title.toLowerCase()}`,
   });
   return [
-    alert('Unavailable', Rule.REPLICATION_COPIES, CRITICAL, 5, `sum(rate(${of(UNAVAILABLE)}[2m])) > 0 or absent(${of(UP)})`,
-      'requests fail because too few copies are up, or no member gives metrics'),
+    alert(
+      'Unavailable',
+      Rule.REPLICATION_COPIES,
+      CRITICAL,
+      5,
+      `sum(rate(${of(UNAVAILABLE)}[2m])) > 0 or absent(${of(UP)})`,
+      'requests fail because too few copies are up, or no member gives metrics',
+    ),
     {
-      ...alert('MemberDown', Rule.REPLICATION_COPIES, WARNING, 15, `min(${of(UP)}) < ${replicas}`,
-        `{{ $value }} of ${replicas} members are up: after three hours the others stop keeping writes for a member that is down`),
+      ...alert(
+        'MemberDown',
+        Rule.REPLICATION_COPIES,
+        WARNING,
+        15,
+        `min(${of(UP)}) < ${replicas}`,
+        `{{ $value }} of ${replicas} members are up: after three hours the others stop keeping writes for a member that is down`,
+      ),
       numberOf: NODE,
     },
-    alert('MemberNotReady', Rule.DISRUPTION_BUDGET, WARNING, 6 * 60, `kube_statefulset_status_replicas_ready${members} < kube_statefulset_replicas${members}`,
-      'a pod has not been Ready for six hours, and blocks drains of nodes'),
-    alert('Timeouts', Rule.REPLICATION_ACKNOWLEDGED_COPIES, WARNING, 15, `sum(rate(${of(TIMEOUTS)}[5m])) > 0 or sum(rate(${of(DROPPED)}[5m])) > 0`,
-      'requests time out or copies drop writes: the members are overloaded'),
-    alert('RepairOverdue', Rule.REPLICATION_COPIES, WARNING, 30, `max(${of(UNREPAIRED)}) > ${7 * DAY} or max(${of(UNREPAIRED)}) == 0`,
-      'a member was not repaired for a week, or no repairs are scheduled: after ten days deleted rows can come back'),
-    alert('RepairFailing', Rule.REPLICATION_COPIES, WARNING, 2 * 24 * 60, `${of(FAILED_RANGES)} > 0`,
-      'the repairs of {{ $labels.pod }} have failed for two days: after ten days deleted rows can come back'),
-    alert('VolumeFilling', Rule.STORAGE_DURABLE, WARNING, 30, `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < 0.4`,
-      '{{ $labels.persistentvolumeclaim }} has {{ $value | humanizePercentage }} free: compactions need room to rewrite tables'),
-    alert('CertificateNotRenewed', Rule.SECURITY_ENCRYPTED, WARNING, 2, `time() - (${renewal}) > ${120 * MINUTE}`,
-      'cert-manager should have renewed the certificate {{ $labels.name }} {{ $value | humanizeDuration }} ago'),
-    alert('JobFailed', Rule.GUARANTEES_CONTRADICTION, WARNING, 2,
+    alert(
+      'MemberNotReady',
+      Rule.DISRUPTION_BUDGET,
+      WARNING,
+      6 * 60,
+      `kube_statefulset_status_replicas_ready${members} < kube_statefulset_replicas${members}`,
+      'a pod has not been Ready for six hours, and blocks drains of nodes',
+    ),
+    alert(
+      'Timeouts',
+      Rule.REPLICATION_ACKNOWLEDGED_COPIES,
+      WARNING,
+      15,
+      `sum(rate(${of(TIMEOUTS)}[5m])) > 0 or sum(rate(${of(DROPPED)}[5m])) > 0`,
+      'requests time out or copies drop writes: the members are overloaded',
+    ),
+    alert(
+      'RepairOverdue',
+      Rule.REPLICATION_COPIES,
+      WARNING,
+      30,
+      `max(${of(UNREPAIRED)}) > ${7 * DAY} or max(${of(UNREPAIRED)}) == 0`,
+      'a member was not repaired for a week, or no repairs are scheduled: after ten days deleted rows can come back',
+    ),
+    alert(
+      'RepairFailing',
+      Rule.REPLICATION_COPIES,
+      WARNING,
+      2 * 24 * 60,
+      `${of(FAILED_RANGES)} > 0`,
+      'the repairs of {{ $labels.pod }} have failed for two days: after ten days deleted rows can come back',
+    ),
+    alert(
+      'VolumeFilling',
+      Rule.STORAGE_DURABLE,
+      WARNING,
+      30,
+      `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < 0.4`,
+      '{{ $labels.persistentvolumeclaim }} has {{ $value | humanizePercentage }} free: compactions need room to rewrite tables',
+    ),
+    alert(
+      'CertificateNotRenewed',
+      Rule.SECURITY_ENCRYPTED,
+      WARNING,
+      2,
+      `time() - (${renewal}) > ${120 * MINUTE}`,
+      'cert-manager should have renewed the certificate {{ $labels.name }} {{ $value | humanizeDuration }} ago',
+    ),
+    alert(
+      'JobFailed',
+      Rule.GUARANTEES_CONTRADICTION,
+      WARNING,
+      2,
       `kube_job_failed{namespace="${namespaceName}", job_name=~"${name}-(${SETUP}|passwords)-[0-9a-f]{10}", condition="true"} == 1`,
-      'the Job {{ $labels.job_name }} failed and does not try again'),
+      'the Job {{ $labels.job_name }} failed and does not try again',
+    ),
   ];
 }
 
 function dashboard(request: PlanRequest): DashboardPlan {
   const of = seriesOf(request);
-  const stat = (title: string, description: string, unit: string, expression: string, limits: Partial<PanelPlan>): PanelPlan =>
-    ({ title, description, kind: PanelKind.STAT, unit, queries: [{ expression }], ...limits });
-  const lines = (title: string, description: string, unit: string, expression: string, legend: string): PanelPlan =>
-    ({ title, description, kind: PanelKind.TIME_SERIES, unit, queries: [{ expression, legend }] });
+  const stat = (
+    title: string,
+    description: string,
+    unit: string,
+    expression: string,
+    limits: Partial<PanelPlan>,
+  ): PanelPlan => ({ title, description, kind: PanelKind.STAT, unit, queries: [{ expression }], ...limits });
+  const lines = (title: string, description: string, unit: string, expression: string, legend: string): PanelPlan => ({
+    title,
+    description,
+    kind: PanelKind.TIME_SERIES,
+    unit,
+    queries: [{ expression, legend }],
+  });
   const byScope = (metric: ExportedMetric) => `sum by (scope) (rate(${of(metric)}[5m]))`;
   return {
     title: `Cassandra ${clusterOf(request)}`,
     panels: [
-      stat('Members', `Members that all others see as up, of ${request.replicas}.`, 'short', `min(${of(UP)}) or vector(0)`, { goodFrom: request.replicas }),
-      stat('Oldest repair', 'About a day. After ten days deleted rows can come back.', 's', `max(${of(UNREPAIRED)})`, { badFrom: 7 * DAY }),
+      stat(
+        'Members',
+        `Members that all others see as up, of ${request.replicas}.`,
+        'short',
+        `min(${of(UP)}) or vector(0)`,
+        { goodFrom: request.replicas },
+      ),
+      stat('Oldest repair', 'About a day. After ten days deleted rows can come back.', 's', `max(${of(UNREPAIRED)})`, {
+        badFrom: 7 * DAY,
+      }),
       lines('Requests', 'Requests of clients per second.', 'reqps', byScope(REQUESTS), '{{scope}}'),
-      lines('Latency', 'The 99th percentile of the slowest member.', 'µs', `max by (scope) (${of(LATENCY)})`, '{{scope}}'),
-      lines('Failed requests', 'Requests per second that were unavailable or timed out: none.', 'reqps', `${byScope(UNAVAILABLE)} + ${byScope(TIMEOUTS)}`, '{{scope}}'),
-      lines('Hints', 'Writes per second that are kept for other members: none, except during a restart.', 'wps', `rate(${of(HINTS)}[5m])`, '{{pod}}'),
-      lines('Pending compactions', 'A number that keeps growing means that the disk is too slow.', 'short', of(COMPACTIONS), '{{pod}}'),
+      lines(
+        'Latency',
+        'The 99th percentile of the slowest member.',
+        'µs',
+        `max by (scope) (${of(LATENCY)})`,
+        '{{scope}}',
+      ),
+      lines(
+        'Failed requests',
+        'Requests per second that were unavailable or timed out: none.',
+        'reqps',
+        `${byScope(UNAVAILABLE)} + ${byScope(TIMEOUTS)}`,
+        '{{scope}}',
+      ),
+      lines(
+        'Hints',
+        'Writes per second that are kept for other members: none, except during a restart.',
+        'wps',
+        `rate(${of(HINTS)}[5m])`,
+        '{{pod}}',
+      ),
+      lines(
+        'Pending compactions',
+        'A number that keeps growing means that the disk is too slow.',
+        'short',
+        of(COMPACTIONS),
+        '{{pod}}',
+      ),
       lines('Data', 'About the same on all members.', 'bytes', of(LOAD), '{{pod}}'),
     ],
   };

@@ -11,7 +11,10 @@ export type OfProcessor = Pick<SystemChange, 'effect' | 'is' | 'path' | 'todo' |
 /** Returns a hint how to declare a change of a running program. */
 export function instead(was: DeclaredRun, is: DeclaredRun, savepoint = nextName(was.name, is.name)): string {
   if ([was, is].some((run) => run.notesStart || run.recovers || goesBack(run))) {
-    const back = was.name === undefined ? '' : `; to go back to the state from which run ${was.name} started, write ${backTo(was, savepoint)}`;
+    const back =
+      was.name === undefined
+        ? ''
+        : `; to go back to the state from which run ${was.name} started, write ${backTo(was, savepoint)}`;
     return `write restoreFrom: Savepoint.named('${savepoint}'), which starts from the last state${back}`;
   }
   return twoCommits(was, savepoint);
@@ -24,8 +27,10 @@ function backTo(was: DeclaredRun, name: string): string {
 
 export function twoCommits(was: DeclaredRun, savepoint: string): string {
   const resumed = was.suspended ? 'without suspended and ' : '';
-  return `take two commits: first the program that runs now, ${resumed}with ${current(was)}upgrade: Savepoint.to('${savepoint}'); `
-    + `then the other one, with restoreFrom: Savepoint.named('${savepoint}') and without upgrade`;
+  return (
+    `take two commits: first the program that runs now, ${resumed}with ${current(was)}upgrade: Savepoint.to('${savepoint}'); ` +
+    `then the other one, with restoreFrom: Savepoint.named('${savepoint}') and without upgrade`
+  );
 }
 
 /** Returns the part of the declaration that the running program already has. */
@@ -40,7 +45,10 @@ export function current(was: DeclaredRun): string {
 export function ifNeverStarted(was: DeclaredRun, is: DeclaredRun): string {
   const needsTrace = goesBack(is) ? is.savepoint === was.name : was.name !== was.savepoint || was.name === undefined;
   if (!needsTrace) return '';
-  const same = was.name !== undefined && was.name === was.savepoint ? { ...was, name: is.name, savepoint: is.name } : { ...was, name: is.name };
+  const same =
+    was.name !== undefined && was.name === was.savepoint
+      ? { ...was, name: is.name, savepoint: is.name }
+      : { ...was, name: is.name };
   const run = was.name === undefined ? 'the first run' : `run ${was.name}`;
   return `. If no worker of ${run} has ever started, as with a wrong image, write ${restoreFrom(same)} instead`;
 }

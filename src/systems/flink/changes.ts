@@ -22,7 +22,9 @@ export const flinkChanges: CompareSystems = (previous, next) => {
       if (was.byOperator) return is ? reported(processor, ...changedOnOperator(was, is)) : [];
       return is ? reported(processor, ...changed(was, is)) : reported(processor, removed(was, added));
     }),
-    ...next.filter((processor) => !hadState(processor, previous)).flatMap((processor) => reported(processor, withoutFormerRun(runOf(processor)))),
+    ...next
+      .filter((processor) => !hadState(processor, previous))
+      .flatMap((processor) => reported(processor, withoutFormerRun(runOf(processor)))),
   ];
 };
 
@@ -32,19 +34,29 @@ function hadState(processor: DeclaredSystem, previous: DeclaredSystem[]): boolea
 }
 
 function reported({ name, namespace }: DeclaredSystem, ...changes: (OfProcessor | undefined)[]): SystemChange[] {
-  return changes.flatMap((change) => change ? [{ kind: 'StreamProcessor', name, ...namespace === undefined ? {} : { namespace }, ...change }] : []);
+  return changes.flatMap((change) =>
+    change ? [{ kind: 'StreamProcessor', name, ...(namespace === undefined ? {} : { namespace }), ...change }] : [],
+  );
 }
 
 function changed(was: DeclaredRun, is: DeclaredRun): (OfProcessor | undefined)[] {
   if (!is.keepsState) {
-    const todo = 'it restarts without its state, and stores no state from now on. Keep `state`; if the state is not needed, let this rule through';
+    const todo =
+      'it restarts without its state, and stores no state from now on. Keep `state`; if the state is not needed, let this rule through';
     return [{ effect: Effect.STATE_LOST, path: ['state'], was: 'present', todo }];
   }
   if (is.byOperator) return is.empty ? [startedEmpty(was, is)] : [handedOver(was, is), ...misfits(was, is, false)];
   if (was.name === is.name) {
-    return [was.upgrade === undefined ? stopped(was, is) : notContinued(was, is), paused(was, is), notResumed(was, is), ...misfits(was, is, false)];
+    return [
+      was.upgrade === undefined ? stopped(was, is) : notContinued(was, is),
+      paused(was, is),
+      notResumed(was, is),
+      ...misfits(was, is, false),
+    ];
   }
-  if (is.empty && ageOf(was.name, is.name) !== RunAge.FORMER) return [startedEmpty(was, is), stopped(was, is), paused(was, is)];
+  if (is.empty && ageOf(was.name, is.name) !== RunAge.FORMER) {
+    return [startedEmpty(was, is), stopped(was, is), paused(was, is)];
+  }
   const begins = was.upgrade === undefined ? fromCheckpoint : fromSavepoint;
   const fromEarlierRun = goesBack(is) && ![was.name, was.savepoint, was.upgrade].includes(is.savepoint);
   return [
@@ -59,7 +71,9 @@ function changed(was: DeclaredRun, is: DeclaredRun): (OfProcessor | undefined)[]
 /** The changes of an operator's job that its FlinkDeployment alone doesn't show. operator/changes.ts has the others. */
 function changedOnOperator(was: DeclaredRun, is: DeclaredRun): (OfProcessor | undefined)[] {
   if (!is.keepsState) return [];
-  if (!is.byOperator) return is.empty ? [] : [takenFromOperator(was, is) ?? keyGroups(was, is), ...misfits(was, is, false)];
+  if (!is.byOperator) {
+    return is.empty ? [] : [takenFromOperator(was, is) ?? keyGroups(was, is), ...misfits(was, is, false)];
+  }
   if (was.redeploys && !is.redeploys) {
     const todo = `the job keeps its state, but a revert of this change would cancel it, and the guard would refuse the old start. Write ${restoreFrom(was)} again`;
     return [{ effect: Effect.UNPREPARED, path: ['restoreFrom'], was: was.name, todo }];
@@ -75,7 +89,9 @@ function changedOnOperator(was: DeclaredRun, is: DeclaredRun): (OfProcessor | un
 
 function takenFromOperator(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
   if (is.name !== undefined) return undefined;
-  const first = was.suspended ? 'Write' : 'First apply suspended: true with the operator, which stops the job with a savepoint. Then write';
+  const first = was.suspended
+    ? 'Write'
+    : 'First apply suspended: true with the operator, which stops the job with a savepoint. Then write';
   const todo = `the job starts without the state that it has with the operator. ${first} restoreFrom: Savepoint.named('<new name>') without operator`;
   return { effect: Effect.STATE_LOST, path: ['operator'], was: 'present', todo };
 }
@@ -87,10 +103,11 @@ function startedEmpty(was: DeclaredRun, is: DeclaredRun): OfProcessor {
 
 function paused(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
   if (was.suspended || !is.suspended || (is.upgrade !== undefined && was.name === is.name)) return undefined;
-  const commits = is.transactions && was.upgrade === undefined
-    ? '. If its last transactions are not yet committed, a pause longer than their timeout loses their records: for such a pause, '
-      + `apply upgrade: Savepoint.to('${nextName(is.name)}') first`
-    : '';
+  const commits =
+    is.transactions && was.upgrade === undefined
+      ? '. If its last transactions are not yet committed, a pause longer than their timeout loses their records: for such a pause, ' +
+        `apply upgrade: Savepoint.to('${nextName(is.name)}') first`
+      : '';
   const todo = `its pods stop without a savepoint, and the job continues from its last checkpoint when suspended is removed${commits}`;
   return { effect: Effect.CONTENTS, path: ['suspended'], is: true, todo };
 }
@@ -106,14 +123,24 @@ function stopped(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
   const { upgrade } = is;
   if (upgrade === undefined || upgrade === was.upgrade) return undefined;
   const change = { path: ['upgrade'], was: was.upgrade, is: upgrade };
-  if (is.suspended) return { ...change, effect: Effect.UNPREPARED, todo: 'a suspended job takes no savepoint. Remove suspended, and add it again after the job has stopped' };
+  if (is.suspended) {
+    return {
+      ...change,
+      effect: Effect.UNPREPARED,
+      todo: 'a suspended job takes no savepoint. Remove suspended, and add it again after the job has stopped',
+    };
+  }
   if (ageOf(is.name, upgrade) === RunAge.FORMER) {
-    const todo = `an earlier run seems to have had this name, so no savepoint is taken and the job continues. Write upgrade: Savepoint.to('${nextName(is.name)}'). `
-      + 'If the name is new, let this rule through';
+    const todo =
+      `an earlier run seems to have had this name, so no savepoint is taken and the job continues. Write upgrade: Savepoint.to('${nextName(is.name)}'). ` +
+      'If the name is new, let this rule through';
     return { ...change, effect: Effect.UNPREPARED, todo };
   }
   const todo = `the job stops with a savepoint, and continues after the next change: write restoreFrom: Savepoint.named('${upgrade}') there instead of upgrade`;
-  const once = ageOf(is.name, upgrade) === RunAge.UNKNOWN ? `. No savepoint is taken if an earlier run had the name ${upgrade}` : '';
+  const once =
+    ageOf(is.name, upgrade) === RunAge.UNKNOWN
+      ? `. No savepoint is taken if an earlier run had the name ${upgrade}`
+      : '';
   return { ...change, effect: Effect.CONTENTS, todo: `${todo}${once}` };
 }
 
@@ -143,8 +170,9 @@ function anotherRun(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined 
   }
   if (continues(was, is)) return undefined;
   if (age === RunAge.FORMER) {
-    const todo = `Flink doesn't start a run again that has ended with a savepoint, and any other run repeats the output since its last checkpoint. Write ${restoreFrom(was)} again. `
-      + `To run another program, ${instead(was, is)}. If run ${was.name} never started, let this rule through`;
+    const todo =
+      `Flink doesn't start a run again that has ended with a savepoint, and any other run repeats the output since its last checkpoint. Write ${restoreFrom(was)} again. ` +
+      `To run another program, ${instead(was, is)}. If run ${was.name} never started, let this rule through`;
     return { ...change, todo };
   }
   const waits = age === RunAge.NEW ? `, and the new run waits for the savepoint ${is.name}` : '';
@@ -154,7 +182,10 @@ function anotherRun(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined 
 
 /** Whether the run finds a state from which it can start, if there is no savepoint with its name. */
 function continues(was: DeclaredRun, is: DeclaredRun): boolean {
-  return ageOf(was.name, is.name) !== RunAge.FORMER && (goesBack(is) || (is.recovers && (was.upgrade === undefined || was.folder === is.folder)));
+  return (
+    ageOf(was.name, is.name) !== RunAge.FORMER &&
+    (goesBack(is) || (is.recovers && (was.upgrade === undefined || was.folder === is.folder)))
+  );
 }
 
 /** An explicit maxParallelism must be equal to that of the savepoint: Checkpoints.loadAndValidateCheckpoint. */
@@ -165,8 +196,9 @@ function keyGroups(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
     path: ['maxParallelism'],
     was: was.maxParallelism,
     is: is.maxParallelism,
-    todo: `Flink refuses state that was written with another maxParallelism, so the job never starts. Write maxParallelism: ${was.maxParallelism}, `
-      + `or start without state: restoreFrom: Savepoint.none('${is.name ?? nextName(was.name)}')`,
+    todo:
+      `Flink refuses state that was written with another maxParallelism, so the job never starts. Write maxParallelism: ${was.maxParallelism}, ` +
+      `or start without state: restoreFrom: Savepoint.none('${is.name ?? nextName(was.name)}')`,
   };
 }
 
@@ -207,7 +239,10 @@ function fromCheckpoint(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefi
     const todo = `no savepoint is written first, and a program with other operators or record types can't read an unaligned checkpoint. ${first}`;
     return { effect: Effect.UNPREPARED, path: ['restoreFrom'], was: was.name, is: is.name, todo };
   }
-  const once = ageOf(was.name, is.name) === RunAge.UNKNOWN ? `. Run ${is.name} must be new: Flink doesn't start a run again that has ended` : '';
+  const once =
+    ageOf(was.name, is.name) === RunAge.UNKNOWN
+      ? `. Run ${is.name} must be new: Flink doesn't start a run again that has ended`
+      : '';
   const todo = `no savepoint is written first: the new run starts from the last checkpoint, and processes all later records again${once}${afterRollback(was, is)}`;
   return { effect: Effect.CONTENTS, path: ['restoreFrom'], was: was.name, is: is.name, todo };
 }
@@ -222,7 +257,13 @@ function afterRollback(was: DeclaredRun, is: DeclaredRun): string {
 function fromSavepoint(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
   const replacedState = was.name !== undefined && was.name !== was.savepoint;
   if (!is.recovers || !replacedState || was.folder !== is.folder) return otherFolder(was, is);
-  return { effect: Effect.CONTENTS, path: ['restoreFrom'], was: was.name, is: is.name, todo: `the job continues from its savepoint${afterRollback(was, is)}` };
+  return {
+    effect: Effect.CONTENTS,
+    path: ['restoreFrom'],
+    was: was.name,
+    is: is.name,
+    todo: `the job continues from its savepoint${afterRollback(was, is)}`,
+  };
 }
 
 /** The folder for the state changes, but the savepoint stays in the previous folder. */
@@ -237,14 +278,21 @@ function handedOver(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined 
   if (is.path !== undefined && was.upgrade !== undefined) return keyGroups(was, is);
   const savepoint = was.upgrade ?? nextName(was.name);
   const { name, namespace } = was.processor;
-  const first = was.upgrade === undefined ? `First apply the program that runs now, without operator, with ${current(was)}upgrade: Savepoint.to('${savepoint}'). Then write` : 'Write';
-  const why = is.path === undefined ? 'the operator starts a new job without the state of this one' : 'the job is not stopped first, so the work since that savepoint is repeated';
+  const first =
+    was.upgrade === undefined
+      ? `First apply the program that runs now, without operator, with ${current(was)}upgrade: Savepoint.to('${savepoint}'). Then write`
+      : 'Write';
+  const why =
+    is.path === undefined
+      ? 'the operator starts a new job without the state of this one'
+      : 'the job is not stopped first, so the work since that savepoint is repeated';
   return {
     effect: is.path === undefined ? Effect.STATE_LOST : Effect.UNPREPARED,
     path: ['operator'],
     is: 'present',
-    todo: `${why}. ${first} restoreFrom: Savepoint.at('<path>', '${savepoint}') together with operator, with the path from `
-      + `kubectl get configmap ${savepointRecord(name, savepoint)}${namespace === undefined ? '' : ` -n ${namespace}`} -o jsonpath='{.data.path}'`,
+    todo:
+      `${why}. ${first} restoreFrom: Savepoint.at('<path>', '${savepoint}') together with operator, with the path from ` +
+      `kubectl get configmap ${savepointRecord(name, savepoint)}${namespace === undefined ? '' : ` -n ${namespace}`} -o jsonpath='{.data.path}'`,
   };
 }
 
@@ -258,8 +306,9 @@ function removed(was: DeclaredRun, added: DeclaredSystem[]): OfProcessor | undef
     return { effect: Effect.STATE_LOST, path: [], todo };
   }
   if (was.upgrade !== undefined) return undefined;
-  const todo = `its job ends without a savepoint. If it has a new name, write processorName: '${name}'. If it is to end, apply it ${was.suspended ? 'without suspended and ' : ''}with `
-    + `${current(was)}upgrade: Savepoint.to('${nextName(was.name)}') first, and remove it in a later change`;
+  const todo =
+    `its job ends without a savepoint. If it has a new name, write processorName: '${name}'. If it is to end, apply it ${was.suspended ? 'without suspended and ' : ''}with ` +
+    `${current(was)}upgrade: Savepoint.to('${nextName(was.name)}') first, and remove it in a later change`;
   return { effect: Effect.UNPREPARED, path: [], todo };
 }
 

@@ -52,7 +52,11 @@ export function runOf(processor: DeclaredSystem): DeclaredRun | undefined {
   if (!leader) return resources.FlinkDeployment && operatorsRun(processor, resources.FlinkDeployment);
   const run = leader.name.slice(`${name}-${LEADER}-`.length);
   const lines = Object.values(files[leader.name] ?? {}).flatMap((file) => file.split('\n'));
-  const setting = (key: string) => lines.find((line) => line.startsWith(`${key}: `))?.slice(`${key}: `.length).replace(/^"(.*)"$/, '$1');
+  const setting = (key: string) =>
+    lines
+      .find((line) => line.startsWith(`${key}: `))
+      ?.slice(`${key}: `.length)
+      .replace(/^"(.*)"$/, '$1');
   const record = savepointRecord(name, '');
   const mounted = leader.configMaps.find((configMap) => configMap.startsWith(record));
   const worker = workloads.find(({ component }) => component === WORKER);
@@ -60,15 +64,23 @@ export function runOf(processor: DeclaredSystem): DeclaredRun | undefined {
   const plugin = /-(\d+\.\d+\.\d+)\.jar/.exec(leader.environment.ENABLE_BUILT_IN_PLUGINS ?? '')?.[1];
   return {
     processor,
-    ...factsOf(processor, leader.template, plugin ?? (files[leader.name]?.['flink-conf.yaml'] === undefined ? '2' : '1.20')),
-    ...run === '' ? {} : { name: run },
+    ...factsOf(
+      processor,
+      leader.template,
+      plugin ?? (files[leader.name]?.['flink-conf.yaml'] === undefined ? '2' : '1.20'),
+    ),
+    ...(run === '' ? {} : { name: run }),
     path,
     savepoint: mounted?.slice(record.length),
     recovers: mounted === savepointRecord(name, run) && worker?.command.includes(mounted) === true,
     empty: run !== '' && path === undefined && mounted === undefined,
-    notesStart: files[`${name}-${WORKER}`]?.['note-start.sh'] !== undefined && worker?.command.includes(leader.name) === true,
+    notesStart:
+      files[`${name}-${WORKER}`]?.['note-start.sh'] !== undefined && worker?.command.includes(leader.name) === true,
     suspended: leader.suspended === true,
-    upgrade: workloads.map(({ environment }) => environment.RECORD).find((value) => value !== undefined)?.slice(record.length),
+    upgrade: workloads
+      .map(({ environment }) => environment.RECORD)
+      .find((value) => value !== undefined)
+      ?.slice(record.length),
     keepsState: leader.environment.HIGHLY_AVAILABLE === 'true',
     byOperator: false,
     maxParallelism: setting('pipeline.max-parallelism'),
@@ -103,22 +115,32 @@ function operatorsRun(processor: DeclaredSystem, spec: Fields): DeclaredRun {
     suspended: at(spec, 'job', 'state') === 'suspended',
     keepsState: at(spec, 'job', 'upgradeMode') !== 'stateless',
     byOperator: true,
-    ...maxParallelism === undefined ? {} : { maxParallelism: String(maxParallelism) },
+    ...(maxParallelism === undefined ? {} : { maxParallelism: String(maxParallelism) }),
     program: '',
   };
 }
 
 /** Reads the file with facts. Manifests of 622ad5b have none, but show the Kafka clusters in the names of the volumes in `template`. */
-function factsOf({ files }: DeclaredSystem, template: string, version: string): Pick<DeclaredRun, 'clusters' | 'transactions' | 'version'> {
+function factsOf(
+  { files }: DeclaredSystem,
+  template: string,
+  version: string,
+): Pick<DeclaredRun, 'clusters' | 'transactions' | 'version'> {
   const facts = Object.values(files).find((each) => each[FACTS_FILE] !== undefined)?.[FACTS_FILE];
   const all = (text: string, pattern: RegExp) => [...new Set([...text.matchAll(pattern)].map(([, value]) => value))];
   if (facts === undefined) return { version, clusters: all(template, /"kafka-([^"]+)-config"/g), transactions: false };
-  return { version: all(facts, /^version: (.+)$/gm)[0], clusters: all(facts, /^reads: ([^/]+)\//gm), transactions: facts.includes('transactions: true') };
+  return {
+    version: all(facts, /^version: (.+)$/gm)[0],
+    clusters: all(facts, /^reads: ([^/]+)\//gm),
+    transactions: facts.includes('transactions: true'),
+  };
 }
 
 /** Formats `restoreFrom` as it is written in a program. */
 export function restoreFrom({ name, path, savepoint, redeploys }: DeclaredRun): string {
-  if (path !== undefined) return `restoreFrom: Savepoint.at('${path}', '${name}'${redeploys ? ', { redeploy: true }' : ''})`;
+  if (path !== undefined) {
+    return `restoreFrom: Savepoint.at('${path}', '${name}'${redeploys ? ', { redeploy: true }' : ''})`;
+  }
   if (savepoint === undefined) return `restoreFrom: Savepoint.none('${name}')`;
   return `restoreFrom: Savepoint.named('${savepoint}'${savepoint === name ? '' : `, '${name}'`})`;
 }
@@ -152,7 +174,7 @@ export function nextName(...names: (string | undefined)[]): string {
   if (used.length === 0) return 'r2';
   const parts = partsOf(used[0]);
   if (!parts) return `${used[0].slice(0, SAVEPOINT_LENGTH - 2).replace(/-+$/, '')}-2`;
-  const others = used.map(partsOf).map((other) => other?.stem === parts.stem ? other.number : 0);
+  const others = used.map(partsOf).map((other) => (other?.stem === parts.stem ? other.number : 0));
   return `${parts.stem}${Math.max(...others) + 1}`.slice(-SAVEPOINT_LENGTH).replace(/^-+/, '');
 }
 

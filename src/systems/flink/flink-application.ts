@@ -29,7 +29,8 @@ export class FlinkApplication implements IStreamApplication {
         path,
         what: 'jar',
         got: shown(jar),
-        expected: 'a file in the image, as local:// and its absolute path, because a jar that each start downloads can change',
+        expected:
+          'a file in the image, as local:// and its absolute path, because a jar that each start downloads can change',
         change: "copy the jar into the image, and write jar: 'local:///opt/flink/usrlib/fraud.jar'",
       });
     }
@@ -47,9 +48,23 @@ export class FlinkApplication implements IStreamApplication {
     const { script, python = 'python3', arguments: words = [] } = options;
     if (typeof script !== 'string' || !/^(\/[\w.+-]+)+\.(py|zip)$/.test(script)) {
       const expected = 'the absolute path of a .py or .zip file in the image';
-      refuse({ path, what: 'script', got: shown(script), expected, change: "write script: '/opt/flink/usrlib/fraud.py'" });
+      refuse({
+        path,
+        what: 'script',
+        got: shown(script),
+        expected,
+        change: "write script: '/opt/flink/usrlib/fraud.py'",
+      });
     }
-    if (!/^[\w./+-]+$/.test(python)) refuse({ path, what: 'python', got: shown(python), expected: 'the name or the path of a program', change: "write python: '/usr/bin/python3'" });
+    if (!/^[\w./+-]+$/.test(python)) {
+      refuse({
+        path,
+        what: 'python',
+        got: shown(python),
+        expected: 'the name or the path of a program',
+        change: "write python: '/usr/bin/python3'",
+      });
+    }
     const own = ['-pyclientexec', python, '-pyexec', python, '-py', script];
     const program = { entry: PYTHON_DRIVER, arguments: [...own, ...checkedArguments(path, words)] };
     return new FlinkApplication(options, () => program, true);
@@ -62,7 +77,14 @@ export class FlinkApplication implements IStreamApplication {
   public static sql(options: FlinkSqlOptions): FlinkApplication {
     const path = 'FlinkApplication.sql';
     const statements = checkedStatements(path, options.statements);
-    if (options.arguments?.length) refuse({ path, what: 'arguments', problem: "SQL can't read arguments", change: 'write their values into statements' });
+    if (options.arguments?.length) {
+      refuse({
+        path,
+        what: 'arguments',
+        problem: "SQL can't read arguments",
+        change: 'write their values into statements',
+      });
+    }
     return new FlinkApplication(options, (request) => sqlProgram(request, options.version, statements));
   }
 
@@ -70,7 +92,9 @@ export class FlinkApplication implements IStreamApplication {
   public readonly system = 'flink';
 
   private constructor(
-    private readonly options: FlinkOptions, private readonly program: (request: StreamRequest) => Program, private readonly python = false,
+    private readonly options: FlinkOptions,
+    private readonly program: (request: StreamRequest) => Program,
+    private readonly python = false,
   ) {}
 
   /** Returns the plan for a declaration. @throws if Flink does not support the declaration */

@@ -1,17 +1,49 @@
 import { FlinkOptions, FlinkStateBackend } from './flink-options';
 import { FlinkVersion } from './flink-version';
-import { checkName, clusterIdOf, FLINK_USER, haIdOf, knownConfigMaps, LEADER, leaderName, recordOf, WORKER } from './identity';
 import {
-  checkedLeaderMemory, checkedWorkerMemory, Division, divisionOf, leaderMemorySettings, MANAGED_FRACTION, workerMemorySettings,
+  checkName,
+  clusterIdOf,
+  FLINK_USER,
+  haIdOf,
+  knownConfigMaps,
+  LEADER,
+  leaderName,
+  recordOf,
+  WORKER,
+} from './identity';
+import {
+  checkedLeaderMemory,
+  checkedWorkerMemory,
+  Division,
+  divisionOf,
+  leaderMemorySettings,
+  MANAGED_FRACTION,
+  workerMemorySettings,
 } from './memory';
 import { operations } from './operations';
 import { leaderPorts, LEADER_RPC, METRICS_PORT_PLAN, REST_PORT, WORKER_RPC, workerPorts } from './ports';
 import { progressOf } from './progress';
-import { declaredPath, factsFile, RUN_SCRIPTS, startOf, unclaimedStateSettings, workerArguments, workerPermissions } from './run';
+import {
+  declaredPath,
+  factsFile,
+  RUN_SCRIPTS,
+  startOf,
+  unclaimedStateSettings,
+  workerArguments,
+  workerPermissions,
+} from './run';
 import { savepointTask } from './savepoint-task';
 import { plainScript, script } from './scripts';
 import {
-  addressSettings, checkedConfig, configFile, identitySettings, jobSettings, LOCAL_RECOVERY_SETTINGS, metricSettings, readable, WORK_PATH,
+  addressSettings,
+  checkedConfig,
+  configFile,
+  identitySettings,
+  jobSettings,
+  LOCAL_RECOVERY_SETTINGS,
+  metricSettings,
+  readable,
+  WORK_PATH,
 } from './settings';
 import { FlinkState, stateOf } from './state';
 import { objectStoresOf, storeAccess, StoreAccess } from './stores';
@@ -20,8 +52,27 @@ import { Work, workOf } from './work';
 import { refuse } from '../../core/guarantees/message';
 import { replaced } from '../../core/manifests/image-fields';
 import {
-  CheckPlan, ComponentLife, ComponentPlan, ConfigMountPlan, Credentials, Domain, DoneWhen, EndpointRole, Failure, FarewellPlan, GroupPlan, LossEffect,
-  PermissionPlan, PlacementPlan, ProgramPlan, ResourcePlan, RoleTold, Takeover, UpdateOrder, VolumePlan, WorkloadPlan,
+  CheckPlan,
+  ComponentLife,
+  ComponentPlan,
+  ConfigMountPlan,
+  Credentials,
+  Domain,
+  DoneWhen,
+  EndpointRole,
+  Failure,
+  FarewellPlan,
+  GroupPlan,
+  LossEffect,
+  PermissionPlan,
+  PlacementPlan,
+  ProgramPlan,
+  ResourcePlan,
+  RoleTold,
+  Takeover,
+  UpdateOrder,
+  VolumePlan,
+  WorkloadPlan,
 } from '../../core/plan';
 import { warnOfDiskLimit } from '../../core/platform/limits';
 import { GIB, MIB } from '../../core/props/bytes';
@@ -65,7 +116,12 @@ const FAREWELL: FarewellPlan = { waitSeconds: 0, stopSeconds: 30, graceSeconds: 
 const MOST_WORD_BYTES = 100 * 1024;
 
 /** Returns the plan of a program. `python`: whether it is a Python program, which also needs managed memory for its Python processes. */
-export function flinkPlan(request: StreamRequest, options: FlinkOptions, program: Program, python: boolean): WorkloadPlan {
+export function flinkPlan(
+  request: StreamRequest,
+  options: FlinkOptions,
+  program: Program,
+  python: boolean,
+): WorkloadPlan {
   const { path, name, namespaceName, promise, site } = request;
   const { version } = options;
   const image = checkedImage(path, 'image', options.image);
@@ -84,8 +140,21 @@ export function flinkPlan(request: StreamRequest, options: FlinkOptions, program
     ...checkedConfig(path, version, promise.delivery, options.config),
     ...unclaimedStateSettings(request, options),
   });
-  const processor: Processor = { request, options, image, work, stores, settings, program, ...(state ? { state } : {}) };
-  const division = divisionOf(path, options.memory, backend === FlinkStateBackend.HASHMAP && !python ? 0 : MANAGED_FRACTION);
+  const processor: Processor = {
+    request,
+    options,
+    image,
+    work,
+    stores,
+    settings,
+    program,
+    ...(state ? { state } : {}),
+  };
+  const division = divisionOf(
+    path,
+    options.memory,
+    backend === FlinkStateBackend.HASHMAP && !python ? 0 : MANAGED_FRACTION,
+  );
   const components = [leader(processor), worker(processor, division)];
   const tasks = request.upgrade && state ? [savepointTask(request, version, image, state, request.upgrade)] : [];
   return {
@@ -100,18 +169,21 @@ export function flinkPlan(request: StreamRequest, options: FlinkOptions, program
     groups: groups(processor, components),
     ...(stores.claims.length > 0 ? { claims: stores.claims } : {}),
     ...(request.flows.length > 0 ? { flows: request.flows } : {}),
-    budgets: components.filter(({ replicas }) => replicas > 1)
+    budgets: components
+      .filter(({ replicas }) => replicas > 1)
       .map((component) => ({ components: [component.name], maxUnavailable: 1, evictsUnready: true })),
-    endpoints: [{
-      name: REST_PORT,
-      suffix: REST_PORT,
-      component: LEADER,
-      port: REST_PORT,
-      role: EndpointRole.ANY,
-      told: RoleTold.ALL,
-      encrypted: false,
-      credentials: Credentials.NONE,
-    }],
+    endpoints: [
+      {
+        name: REST_PORT,
+        suffix: REST_PORT,
+        component: LEADER,
+        port: REST_PORT,
+        role: EndpointRole.ANY,
+        told: RoleTold.ALL,
+        encrypted: false,
+        credentials: Credentials.NONE,
+      },
+    ],
     certificates: [],
     tasks: tasks.map((task) => ({ ...task, ...(request.pods ? { pod: request.pods } : {}) })),
     ...(request.metrics ? { monitoring: monitoring(request, request.metrics, components) } : {}),
@@ -125,24 +197,61 @@ export function flinkPlan(request: StreamRequest, options: FlinkOptions, program
 function backendOf(path: string, options: FlinkOptions, keepsState: boolean): FlinkStateBackend {
   const { stateBackend = keepsState ? FlinkStateBackend.ROCKSDB : FlinkStateBackend.HASHMAP } = options;
   if (Object.values(FlinkStateBackend).includes(stateBackend)) return stateBackend;
-  return refuse({ path, what: 'stateBackend', got: `'${stateBackend}'`, expected: 'FlinkStateBackend.ROCKSDB or FlinkStateBackend.HASHMAP', change: 'write one of them' });
+  return refuse({
+    path,
+    what: 'stateBackend',
+    got: `'${stateBackend}'`,
+    expected: 'FlinkStateBackend.ROCKSDB or FlinkStateBackend.HASHMAP',
+    change: 'write one of them',
+  });
 }
 
 function checkRun({ path, state, restoreFrom, site }: StreamRequest, program: Program): void {
   if (restoreFrom && !state) {
-    refuse({ path, what: 'restoreFrom', got: 'a savepoint without state', expected: 'a store for the state of the new run', change: `remove restoreFrom, or write state: ${storeExample(site.platform)}` });
+    refuse({
+      path,
+      what: 'restoreFrom',
+      got: 'a savepoint without state',
+      expected: 'a store for the state of the new run',
+      change: `remove restoreFrom, or write state: ${storeExample(site.platform)}`,
+    });
   }
   const bytes = program.arguments.reduce((sum, word) => sum + Buffer.byteLength(word), 0);
   if (bytes > MOST_WORD_BYTES) {
-    refuse({ path, what: 'arguments', got: `${bytes} bytes`, expected: `at most ${MOST_WORD_BYTES}, because they are part of a command line`, change: 'put them into a file in the image' });
+    refuse({
+      path,
+      what: 'arguments',
+      got: `${bytes} bytes`,
+      expected: `at most ${MOST_WORD_BYTES}, because they are part of a command line`,
+      change: 'put them into a file in the image',
+    });
   }
 }
 
 /** Variables that the scripts of this library and of Flink use. Users can't set them. */
 const OWN_VARIABLES = [
-  'AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY', 'CHECK_PORT', 'ENABLE_BUILT_IN_PLUGINS', 'FLINK_BIN_DIR', 'FLINK_CONF_DIR', 'FLINK_HOME', 'FLINK_LIB_DIR',
-  'FLINK_LOG_DIR', 'FLINK_OPT_DIR', 'FLINK_PID_DIR', 'FLINK_PLUGINS_DIR', 'HIGHLY_AVAILABLE', 'HOSTNAME', 'IMAGE', 'IMAGE_FILE', 'MEMBER_DIR', 'PROC',
-  'RESOURCE_ID', 'SAVEPOINT', 'SAVEPOINT_FILE', 'WORK_DIR',
+  'AWS_ACCESS_KEY_ID',
+  'AWS_SECRET_ACCESS_KEY',
+  'CHECK_PORT',
+  'ENABLE_BUILT_IN_PLUGINS',
+  'FLINK_BIN_DIR',
+  'FLINK_CONF_DIR',
+  'FLINK_HOME',
+  'FLINK_LIB_DIR',
+  'FLINK_LOG_DIR',
+  'FLINK_OPT_DIR',
+  'FLINK_PID_DIR',
+  'FLINK_PLUGINS_DIR',
+  'HIGHLY_AVAILABLE',
+  'HOSTNAME',
+  'IMAGE',
+  'IMAGE_FILE',
+  'MEMBER_DIR',
+  'PROC',
+  'RESOURCE_ID',
+  'SAVEPOINT',
+  'SAVEPOINT_FILE',
+  'WORK_DIR',
 ];
 
 function checkEnvironment(path: string, { environment: plain = {}, secretEnvironment = [] }: FlinkOptions): void {
@@ -163,7 +272,12 @@ function leader(processor: Processor): ComponentPlan {
   const { request, options, program, settings, state } = processor;
   const { path, restoreFrom, promise } = request;
   const standby = state !== undefined && promise.survives !== Failure.NONE;
-  const resources = resourcesOf(path, options.leaderResources, 'leaderResources', 'remove it: leaders keep no state on disk');
+  const resources = resourcesOf(
+    path,
+    options.leaderResources,
+    'leaderResources',
+    'remove it: leaders keep no state on disk',
+  );
   const memory = checkedLeaderMemory(path, resources.memoryBytes ?? 2 * GIB);
   const own = { ...settings, ...leaderMemorySettings(memory) };
   const { files, ...rest } = common(processor, own, 'start-leader.sh', leaderCommand(program));
@@ -171,7 +285,11 @@ function leader(processor: Processor): ComponentPlan {
   return {
     ...rest,
     ...(dropsState ? { command: ['bash', `${RUN_PATH}/files/${IGNORE_UNCLAIMED}`, ...leaderCommand(program)] } : {}),
-    files: [...files, ...(dropsState ? [script(IGNORE_UNCLAIMED)] : []), { name: IMAGE_FILE, content: `${pulledImage(processor)}\n` }],
+    files: [
+      ...files,
+      ...(dropsState ? [script(IGNORE_UNCLAIMED)] : []),
+      { name: IMAGE_FILE, content: `${pulledImage(processor)}\n` },
+    ],
     name: LEADER,
     ...(state ? fixedRun(request) : { ...EXCHANGED, ...suspension(request) }),
     replicas: standby ? 2 : 1,
@@ -188,7 +306,8 @@ function leader(processor: Processor): ComponentPlan {
   };
 }
 
-const TO_CHANGE = "write restoreFrom: Savepoint.named('...') with a new name, so that the changed program continues from the last checkpoint. To stop the current program with a savepoint first, apply upgrade: Savepoint.to('...') with the same name";
+const TO_CHANGE =
+  "write restoreFrom: Savepoint.named('...') with a new name, so that the changed program continues from the last checkpoint. To stop the current program with a savepoint first, apply upgrade: Savepoint.to('...') with the same name";
 
 /** Returns the fields of leaders with state. Their metadata is stored under the ID of the run, so a changed program needs a new run. */
 function fixedRun(request: StreamRequest): Pick<ComponentPlan, 'life' | 'run' | 'update' | 'finish'> {
@@ -207,7 +326,10 @@ function suspension({ suspended }: StreamRequest): { suspended?: boolean } {
 }
 
 /** The fields of a leader without state. It is stopped before the changed one starts, because two at the same time would both read and write. */
-const EXCHANGED: Pick<ComponentPlan, 'life' | 'update'> = { life: ComponentLife.STATELESS, update: { order: UpdateOrder.ALL_AT_ONCE } };
+const EXCHANGED: Pick<ComponentPlan, 'life' | 'update'> = {
+  life: ComponentLife.STATELESS,
+  update: { order: UpdateOrder.ALL_AT_ONCE },
+};
 
 /**
  * Returns the permissions of leaders. `create`, `list` and `watch` can't be limited to names. The other verbs are limited if the names of the
@@ -215,14 +337,25 @@ const EXCHANGED: Pick<ComponentPlan, 'life' | 'update'> = { life: ComponentLife.
  */
 function leaderPermissions(request: StreamRequest, { _knownNames: knownNames }: FlinkVersion): PermissionPlan[] {
   const on = { apiGroup: '', resource: 'configmaps' };
-  const [any, named] = [['create', 'list', 'watch'], ['delete', 'get', 'patch', 'update']];
+  const [any, named] = [
+    ['create', 'list', 'watch'],
+    ['delete', 'get', 'patch', 'update'],
+  ];
   if (!knownNames) return [{ ...on, verbs: [...any, ...named].sort() }];
-  return [{ ...on, verbs: any }, { ...on, verbs: named, resourceNames: knownConfigMaps(request) }];
+  return [
+    { ...on, verbs: any },
+    { ...on, verbs: named, resourceNames: knownConfigMaps(request) },
+  ];
 }
 
 /** Returns the arguments of start-leader.sh. Everything after `--` is passed to the program, even if it looks like an option of Flink. */
 function leaderCommand({ archive, entry, arguments: words }: Program): string[] {
-  return [...(entry === undefined ? [] : ['--job-classname', entry]), ...(archive === undefined ? [] : ['--jars', archive]), '--', ...words];
+  return [
+    ...(entry === undefined ? [] : ['--job-classname', entry]),
+    ...(archive === undefined ? [] : ['--jars', archive]),
+    '--',
+    ...words,
+  ];
 }
 
 /** Returns the mounted ConfigMap with the path from which the leaders start. They wait until the Job of `upgrade` or the first worker creates it. */
@@ -239,27 +372,51 @@ function worker(processor: Processor, division: Division): ComponentPlan {
   const memory = checkedWorkerMemory(request.path, resources.memoryBytes ?? 4 * GIB, division);
   const volume = localVolume(request, options, state);
   if (volume && diskBytes !== undefined) {
-    refuse({ path: request.path, what: 'workerResources.ephemeralStorage', problem: 'it has no effect with localRecovery, which keeps the state on a volume', change: 'remove it, and write the size in localRecovery.size' });
+    refuse({
+      path: request.path,
+      what: 'workerResources.ephemeralStorage',
+      problem: 'it has no effect with localRecovery, which keeps the state on a volume',
+      change: 'remove it, and write the size in localRecovery.size',
+    });
   }
-  if (!volume && diskBytes === undefined && state && options.stateBackend !== FlinkStateBackend.HASHMAP) warnOfDiskLimit(request.path, request.site, 'workerResources', 'state');
+  if (!volume && diskBytes === undefined && state && options.stateBackend !== FlinkStateBackend.HASHMAP) {
+    warnOfDiskLimit(request.path, request.site, 'workerResources', 'state');
+  }
   const disk = diskBytes === undefined ? {} : { diskBytes };
   const local = volume ? LOCAL_RECOVERY_SETTINGS : {};
   const words = state ? workerArguments(request, state) : [];
-  const { files, ...rest } = common(processor, { ...settings, ...local, ...workerMemorySettings(memory, division) }, 'start-worker.sh', words);
+  const { files, ...rest } = common(
+    processor,
+    { ...settings, ...local, ...workerMemorySettings(memory, division) },
+    'start-worker.sh',
+    words,
+  );
   return {
     ...rest,
-    files: [...files, ...state ? [...RUN_SCRIPTS.map(plainScript), factsFile(request, options)] : []],
+    files: [...files, ...(state ? [...RUN_SCRIPTS.map(plainScript), factsFile(request, options)] : [])],
     name: WORKER,
     life: volume ? ComponentLife.MEMBER : ComponentLife.STATELESS,
     replicas: work.workers,
     ...suspension(request),
     ...(volume ? { restoresState: true } : {}),
-    resources: { ...cpuOf(resources, 1000 * work.slots), memoryBytes: memory.process, heapBytes: memory.frameworkHeap + memory.taskHeap, ...disk },
+    resources: {
+      ...cpuOf(resources, 1000 * work.slots),
+      memoryBytes: memory.process,
+      heapBytes: memory.frameworkHeap + memory.taskHeap,
+      ...disk,
+    },
     ports: [...workerPorts(), ...(request.metrics ? [METRICS_PORT_PLAN] : [])],
     ...(state ? { permissions: workerPermissions(request) } : {}),
     // with state this ConfigMap is immutable, so it always contains the image of the running job
     configs: [...request.configs, { name: 'leaders', configMapName: leaderName(request), path: LEADERS_PATH }],
-    volumes: [volume ?? { name: 'work', path: WORK_PATH, durable: false, ...diskBytes === undefined ? {} : { bytes: diskBytes } }],
+    volumes: [
+      volume ?? {
+        name: 'work',
+        path: WORK_PATH,
+        durable: false,
+        ...(diskBytes === undefined ? {} : { bytes: diskBytes }),
+      },
+    ],
     gate: check('ready'),
     alive: alive(),
     environment: {
@@ -274,35 +431,68 @@ function worker(processor: Processor, division: Division): ComponentPlan {
   };
 }
 
-function localVolume({ path, site }: StreamRequest, { localRecovery }: FlinkOptions, state?: FlinkState): VolumePlan | undefined {
+function localVolume(
+  { path, site }: StreamRequest,
+  { localRecovery }: FlinkOptions,
+  state?: FlinkState,
+): VolumePlan | undefined {
   if (localRecovery === undefined) return undefined;
   if (!state) {
     const expected = 'a store for checkpoints, because a restarted worker recovers its part of a checkpoint';
-    refuse({ path, what: 'localRecovery', got: 'a volume without state', expected, change: `remove localRecovery, or write state: ${storeExample(site.platform)}` });
+    refuse({
+      path,
+      what: 'localRecovery',
+      got: 'a volume without state',
+      expected,
+      change: `remove localRecovery, or write state: ${storeExample(site.platform)}`,
+    });
   }
   const { size, storageClass } = required(path, 'localRecovery', localRecovery, 'size', '{ size: Size.gibibytes(50) }');
   const bytes = required(path, 'localRecovery.size', size, 'toKibibytes', 'Size.gibibytes(50)').toKibibytes() * 1024;
-  if (!(bytes >= GIB)) refuse({ path, what: 'localRecovery.size', got: `${bytes / MIB} MiB`, expected: '1 GiB or more', change: 'write localRecovery: { size: Size.gibibytes(50) }' });
+  if (!(bytes >= GIB)) {
+    refuse({
+      path,
+      what: 'localRecovery.size',
+      got: `${bytes / MIB} MiB`,
+      expected: '1 GiB or more',
+      change: 'write localRecovery: { size: Size.gibibytes(50) }',
+    });
+  }
   // the volume is not retained, because its state can be read from the store again
-  return { name: 'work', path: WORK_PATH, bytes, durable: true, retain: false, ...(storageClass === undefined ? {} : { storageClass }) };
+  return {
+    name: 'work',
+    path: WORK_PATH,
+    bytes,
+    durable: true,
+    retain: false,
+    ...(storageClass === undefined ? {} : { storageClass }),
+  };
 }
 
 /** Returns the fields that leaders and workers have in common. */
-function common({ request, options, image, state, stores }: Processor, settings: Record<string, string>, start: string, words: string[]) {
+function common(
+  { request, options, image, state, stores }: Processor,
+  settings: Record<string, string>,
+  start: string,
+  words: string[],
+) {
   const { namespaceName, name } = request;
   const whole = {
     ...settings,
     ...(state ? identitySettings(namespaceName, clusterIdOf(request), haIdOf(request)) : {}),
     ...addressSettings(state ? undefined : `${name}-${LEADER}.${namespaceName}.svc`),
   };
-  const secretVariables = [...stores.secretVariables, ...options.secretEnvironment ?? []];
+  const secretVariables = [...stores.secretVariables, ...(options.secretEnvironment ?? [])];
   return {
     image,
     command: ['bash', `${RUN_PATH}/files/${start}`, ...words],
     user: FLINK_USER,
     userName: 'flink',
     settings,
-    files: [configFile(options.version, whole), ...['log4j-console.properties', 'check.sh', 'flink-member.sh', start].map(script)],
+    files: [
+      configFile(options.version, whole),
+      ...['log4j-console.properties', 'check.sh', 'flink-member.sh', start].map(script),
+    ],
     runPath: RUN_PATH,
     secrets: request.secrets,
     ...(secretVariables.length > 0 ? { secretVariables } : {}),
@@ -330,14 +520,25 @@ function environment({ options, state, stores }: Processor, port: number): Recor
 }
 
 function check(what: 'ready' | 'alive'): CheckPlan {
-  return { command: ['bash', `${RUN_PATH}/files/check.sh`, what], everySeconds: what === 'ready' ? 5 : 15, timeoutSeconds: 5, failures: what === 'ready' ? 3 : 4 };
+  return {
+    command: ['bash', `${RUN_PATH}/files/check.sh`, what],
+    everySeconds: what === 'ready' ? 5 : 15,
+    timeoutSeconds: 5,
+    failures: what === 'ready' ? 3 : 4,
+  };
 }
 
 const alive = () => check('alive');
 
-function cpuOf(request: { cpuMillis?: number; cpuLimitMillis?: number }, byDefault: number): Pick<ResourcePlan, 'cpuMillis' | 'cpuLimitMillis'> {
+function cpuOf(
+  request: { cpuMillis?: number; cpuLimitMillis?: number },
+  byDefault: number,
+): Pick<ResourcePlan, 'cpuMillis' | 'cpuLimitMillis'> {
   const { cpuLimitMillis } = request;
-  return { cpuMillis: requestedCpuMillis(request, byDefault), ...(cpuLimitMillis === undefined ? {} : { cpuLimitMillis }) };
+  return {
+    cpuMillis: requestedCpuMillis(request, byDefault),
+    ...(cpuLimitMillis === undefined ? {} : { cpuLimitMillis }),
+  };
 }
 
 /** Returns the limits of pods per node and zone: hard limits if `survives` needs them, otherwise soft limits. */
@@ -346,7 +547,9 @@ function placement({ promise, site }: StreamRequest, replicas: number): Placemen
   const zones = site.zones.length;
   return [
     { over: Domain.HOST, atMost: 1, hard: promise.survives !== Failure.NONE },
-    ...(zones > 1 ? [{ over: Domain.ZONE, atMost: Math.ceil(replicas / zones), hard: promise.survives === Failure.ZONE }] : []),
+    ...(zones > 1
+      ? [{ over: Domain.ZONE, atMost: Math.ceil(replicas / zones), hard: promise.survives === Failure.ZONE }]
+      : []),
   ];
 }
 
@@ -364,7 +567,9 @@ function groups({ state, request, work, settings }: Processor, [leaders]: Compon
       takeover: Takeover.SYSTEM,
       lossOfOne: LossEffect.PAUSE,
       holdsState: false,
-      ...(state ? {} : { moreBy: `write state: ${storeExample(request.site.platform)}, so that a standby leader can take over` }),
+      ...(state
+        ? {}
+        : { moreBy: `write state: ${storeExample(request.site.platform)}, so that a standby leader can take over` }),
     },
     {
       name: 'work',

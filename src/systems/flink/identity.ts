@@ -67,7 +67,10 @@ export function noStatePath(folder: string): string {
 /** The maximum length of a label's value and of a pod's host name, and therefore of the names of Jobs and their pods. */
 const LABEL_LENGTH = 63;
 /** The longest suffix of a later name: a hash for the Job that stops the processor, or the name of a run and an index for the leaders' pods. */
-const ROOM_FOR_CHANGES = Math.max('-savepoint-0123456789'.length, `-${LEADER}-`.length + SAVEPOINT_LENGTH + '-0'.length);
+const ROOM_FOR_CHANGES = Math.max(
+  '-savepoint-0123456789'.length,
+  `-${LEADER}-`.length + SAVEPOINT_LENGTH + '-0'.length,
+);
 const LONGEST_NAME = LABEL_LENGTH - ROOM_FOR_CHANGES;
 
 /** Checks the name of a processor with state. The state is found by this name, so it must be short enough for the suffixes of all later names. */

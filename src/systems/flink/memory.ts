@@ -66,7 +66,9 @@ export function part(bytes: number, fraction: number): number {
   const [digits, exponent] = Math.fround(fraction).toExponential().split('e');
   const [whole, behind = ''] = digits.split('.');
   const places = BigInt(behind.length - Number(exponent));
-  return Number(places > 0n ? BigInt(bytes) * BigInt(whole + behind) / 10n ** places : BigInt(bytes) * BigInt(whole + behind));
+  return Number(
+    places > 0n ? (BigInt(bytes) * BigInt(whole + behind)) / 10n ** places : BigInt(bytes) * BigInt(whole + behind),
+  );
 }
 
 function overheadOf(process: number): number {
@@ -94,15 +96,33 @@ function divided(process: number, division: Division, overhead: number): WorkerM
   const flink = Math.max(0, process - metaspace - overhead);
   const managed = part(flink, division.managedFraction);
   const network = Math.max(NETWORK_MIN, part(flink, division.networkFraction));
-  const common = { process, metaspace, overhead, frameworkHeap: FRAMEWORK_HEAP, frameworkOffHeap: FRAMEWORK_OFF_HEAP, taskOffHeap, network, managed };
-  return { ...common, taskHeap: process - metaspace - overhead - FRAMEWORK_HEAP - FRAMEWORK_OFF_HEAP - taskOffHeap - network - managed };
+  const common = {
+    process,
+    metaspace,
+    overhead,
+    frameworkHeap: FRAMEWORK_HEAP,
+    frameworkOffHeap: FRAMEWORK_OFF_HEAP,
+    taskOffHeap,
+    network,
+    managed,
+  };
+  return {
+    ...common,
+    taskHeap: process - metaspace - overhead - FRAMEWORK_HEAP - FRAMEWORK_OFF_HEAP - taskOffHeap - network - managed,
+  };
 }
 
 /** Divides a leader's memory as Flink does. In addition, it limits the heap to three quarters of the memory. */
 export function leaderMemory(process: number): LeaderMemory {
   const least = Math.ceil(process * (1 - LARGEST_HEAP_SHARE)) - METASPACE - LEADER_OFF_HEAP;
   const overhead = Math.max(overheadOf(process), least);
-  return { process, metaspace: METASPACE, overhead, offHeap: LEADER_OFF_HEAP, heap: process - METASPACE - overhead - LEADER_OFF_HEAP };
+  return {
+    process,
+    metaspace: METASPACE,
+    overhead,
+    offHeap: LEADER_OFF_HEAP,
+    heap: process - METASPACE - overhead - LEADER_OFF_HEAP,
+  };
 }
 
 /** Returns the smallest memory, in whole MiB, for which the function `heap` returns enough. */
@@ -111,7 +131,8 @@ function leastMemory(heap: (process: number) => number): number {
   let high = 1024 * 1024; // a TiB
   while (high - low > 1) {
     const middle = Math.floor((low + high) / 2);
-    if (heap(middle * MIB) >= LEAST_HEAP) high = middle; else low = middle;
+    if (heap(middle * MIB) >= LEAST_HEAP) high = middle;
+    else low = middle;
   }
   return high;
 }
@@ -124,8 +145,9 @@ export function checkedLeaderMemory(path: string, process: number): LeaderMemory
   return refuse({
     path,
     what: 'leaderResources.memory',
-    problem: `${mib(process)} is too little to leave ${mib(LEAST_HEAP)} of heap after metaspace (${mib(memory.metaspace)}), overhead (${mib(memory.overhead)}) `
-      + `and off-heap memory (${mib(memory.offHeap)})`,
+    problem:
+      `${mib(process)} is too little to leave ${mib(LEAST_HEAP)} of heap after metaspace (${mib(memory.metaspace)}), overhead (${mib(memory.overhead)}) ` +
+      `and off-heap memory (${mib(memory.offHeap)})`,
     change: `write leaderResources: { memory: { limit: Size.mebibytes(${leastMemory((bytes) => leaderMemory(bytes).heap)}) } }`,
   });
 }
@@ -137,17 +159,28 @@ export function checkedWorkerMemory(path: string, process: number, division: Div
   return refuse({
     path,
     what: 'workerResources.memory',
-    problem: `${mib(process)} is too little to leave ${mib(LEAST_HEAP)} of heap for tasks after metaspace (${mib(metaspace)}), overhead (${mib(overhead)}), `
-      + `Flink itself (${mib(frameworkHeap + frameworkOffHeap)}), ${taskOffHeap > 0 ? `off-heap memory of tasks (${mib(taskOffHeap)}), ` : ''}`
-      + `network buffers (${mib(network)}) and managed memory (${mib(managed)})`,
+    problem:
+      `${mib(process)} is too little to leave ${mib(LEAST_HEAP)} of heap for tasks after metaspace (${mib(metaspace)}), overhead (${mib(overhead)}), ` +
+      `Flink itself (${mib(frameworkHeap + frameworkOffHeap)}), ${taskOffHeap > 0 ? `off-heap memory of tasks (${mib(taskOffHeap)}), ` : ''}` +
+      `network buffers (${mib(network)}) and managed memory (${mib(managed)})`,
     change: `write workerResources: { memory: { limit: Size.mebibytes(${leastMemory((bytes) => workerMemory(bytes, division).taskHeap)}) } }`,
   });
 }
 
 /** Checks the settings that divide a worker's memory. */
 export function divisionOf(path: string, options: FlinkMemoryOptions = {}, defaultManagedFraction: number): Division {
-  const managedFraction = checkedFraction(path, 'memory.managedFraction', options.managedFraction ?? defaultManagedFraction, MANAGED_FRACTION);
-  const networkFraction = checkedFraction(path, 'memory.networkFraction', options.networkFraction ?? NETWORK_FRACTION, NETWORK_FRACTION);
+  const managedFraction = checkedFraction(
+    path,
+    'memory.managedFraction',
+    options.managedFraction ?? defaultManagedFraction,
+    MANAGED_FRACTION,
+  );
+  const networkFraction = checkedFraction(
+    path,
+    'memory.networkFraction',
+    options.networkFraction ?? NETWORK_FRACTION,
+    NETWORK_FRACTION,
+  );
   if (managedFraction + networkFraction >= 1) {
     refuse({
       path,
@@ -167,13 +200,27 @@ export function divisionOf(path: string, options: FlinkMemoryOptions = {}, defau
 
 function checkedFraction(path: string, what: string, got: number, usual: number): number {
   if (typeof got === 'number' && got >= 0 && got < 1) return got;
-  return refuse({ path, what, got: shown(got), expected: 'a number from 0 to less than 1', change: `write ${written(what, String(usual))}` });
+  return refuse({
+    path,
+    what,
+    got: shown(got),
+    expected: 'a number from 0 to less than 1',
+    change: `write ${written(what, String(usual))}`,
+  });
 }
 
 function checkedSize(path: string, what: string, given: Size | undefined, least: number, byDefault: number): number {
   if (given === undefined) return byDefault;
   const got = required(path, what, given, 'toKibibytes', 'Size.mebibytes(256)').toKibibytes() * 1024;
-  if (!(got >= least)) refuse({ path, what, got: mib(got), expected: `${mib(least)} or more`, change: `write ${written(what, `Size.mebibytes(${least / MIB})`)}` });
+  if (!(got >= least)) {
+    refuse({
+      path,
+      what,
+      got: mib(got),
+      expected: `${mib(least)} or more`,
+      change: `write ${written(what, `Size.mebibytes(${least / MIB})`)}`,
+    });
+  }
   return got;
 }
 
@@ -183,11 +230,16 @@ function flinkSize(bytes: number): string {
 }
 
 /** Returns the settings for the overhead, if it differs from the value that Flink calculates. */
-function overheadSettings(of: string, { overhead, process }: { overhead: number; process: number }): Record<string, string> {
-  return overhead === overheadOf(process) ? {} : {
-    [`${of}.memory.jvm-overhead.min`]: flinkSize(overhead),
-    [`${of}.memory.jvm-overhead.max`]: flinkSize(overhead),
-  };
+function overheadSettings(
+  of: string,
+  { overhead, process }: { overhead: number; process: number },
+): Record<string, string> {
+  return overhead === overheadOf(process)
+    ? {}
+    : {
+        [`${of}.memory.jvm-overhead.min`]: flinkSize(overhead),
+        [`${of}.memory.jvm-overhead.max`]: flinkSize(overhead),
+      };
 }
 
 /** Returns the memory settings of a leader. */
@@ -199,9 +251,15 @@ export function workerMemorySettings(memory: WorkerMemory, division: Division): 
   return {
     'taskmanager.memory.process.size': flinkSize(memory.process),
     ...overheadSettings('taskmanager', memory),
-    ...(division.managedFraction === MANAGED_FRACTION ? {} : { 'taskmanager.memory.managed.fraction': String(division.managedFraction) }),
-    ...(division.networkFraction === NETWORK_FRACTION ? {} : { 'taskmanager.memory.network.fraction': String(division.networkFraction) }),
-    ...(division.metaspace === METASPACE ? {} : { 'taskmanager.memory.jvm-metaspace.size': flinkSize(division.metaspace) }),
+    ...(division.managedFraction === MANAGED_FRACTION
+      ? {}
+      : { 'taskmanager.memory.managed.fraction': String(division.managedFraction) }),
+    ...(division.networkFraction === NETWORK_FRACTION
+      ? {}
+      : { 'taskmanager.memory.network.fraction': String(division.networkFraction) }),
+    ...(division.metaspace === METASPACE
+      ? {}
+      : { 'taskmanager.memory.jvm-metaspace.size': flinkSize(division.metaspace) }),
     ...(division.taskOffHeap === 0 ? {} : { 'taskmanager.memory.task.off-heap.size': flinkSize(division.taskOffHeap) }),
   };
 }

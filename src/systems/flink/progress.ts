@@ -12,7 +12,13 @@ const TOLERABLE = 'execution.checkpointing.tolerable-failed-checkpoints';
 const HEARTBEAT = 'heartbeat.timeout';
 const MAX_BACKOFF = 'restart-strategy.exponential-delay.max-backoff';
 /** Flink's default values. */
-const DEFAULTS: Record<string, string> = { [TIMEOUT]: '10 min', [MIN_PAUSE]: '0 s', [TOLERABLE]: '0', [HEARTBEAT]: '50 s', [MAX_BACKOFF]: '1 min' };
+const DEFAULTS: Record<string, string> = {
+  [TIMEOUT]: '10 min',
+  [MIN_PAUSE]: '0 s',
+  [TOLERABLE]: '0',
+  [HEARTBEAT]: '50 s',
+  [MAX_BACKOFF]: '1 min',
+};
 
 /**
  * Returns the checkpoints from which the work continues after a failure.
@@ -20,12 +26,23 @@ const DEFAULTS: Record<string, string> = { [TIMEOUT]: '10 min', [MIN_PAUSE]: '0 
  * - `resumesSeconds`: a worker that no longer responds counts as lost after `heartbeat.timeout`, and the job restarts after `max-backoff` at the
  *   latest. The time to start the worker's pod and to read its state is unknown and not included.
  */
-export function progressOf(path: string, config: Record<string, string>, keptOutside: boolean, everySeconds?: number): ProgressPlan {
+export function progressOf(
+  path: string,
+  config: Record<string, string>,
+  keptOutside: boolean,
+  everySeconds?: number,
+): ProgressPlan {
   if (everySeconds === undefined) return { keptOutside };
   const seconds = (key: string) => flinkSeconds(path, key, config[key] ?? DEFAULTS[key]);
   const tolerated = Number(config[TOLERABLE] ?? DEFAULTS[TOLERABLE]);
   if (!(Number.isSafeInteger(tolerated) && tolerated >= 0)) {
-    refuse({ path, what: `config['${TOLERABLE}']`, got: `'${config[TOLERABLE]}'`, expected: 'a whole number of 0 or more', change: `write '${TOLERABLE}': '0'` });
+    refuse({
+      path,
+      what: `config['${TOLERABLE}']`,
+      got: `'${config[TOLERABLE]}'`,
+      expected: 'a whole number of 0 or more',
+      change: `write '${TOLERABLE}': '0'`,
+    });
   }
   const takes = seconds(TIMEOUT) + seconds(MIN_PAUSE);
   return {
@@ -43,8 +60,13 @@ export function progressOf(path: string, config: Record<string, string>, keptOut
  * milliseconds.
  */
 const UNITS: [RegExp, number][] = [
-  [/^(d|days?)$/, 86400], [/^(h|hours?)$/, 3600], [/^(m|min|minutes?)$/, 60], [/^(s|secs?|seconds?)$/, 1],
-  [/^(ms|millis?|milliseconds?)?$/, 1e-3], [/^(µs|micros?|microseconds?)$/, 1e-6], [/^(ns|nanos?|nanoseconds?)$/, 1e-9],
+  [/^(d|days?)$/, 86400],
+  [/^(h|hours?)$/, 3600],
+  [/^(m|min|minutes?)$/, 60],
+  [/^(s|secs?|seconds?)$/, 1],
+  [/^(ms|millis?|milliseconds?)?$/, 1e-3],
+  [/^(µs|micros?|microseconds?)$/, 1e-6],
+  [/^(ns|nanos?|nanoseconds?)$/, 1e-9],
 ];
 
 /** Parses a duration as Flink does. Returns whole seconds, rounded up. */
@@ -54,5 +76,11 @@ export function flinkSeconds(path: string, key: string, text: string): number {
   if (factor !== undefined) return Math.ceil(Number(amount) * factor);
   const iso = /^P(?=.)(?:(\d+)D)?(?:T(?=.)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?$/i.exec(text.trim());
   if (iso) return Math.ceil([86400, 3600, 60, 1].reduce((sum, each, at) => sum + each * Number(iso[at + 1] ?? 0), 0));
-  return refuse({ path, what: `config['${key}']`, got: `'${text}'`, expected: 'a duration, which is a whole number with a unit', change: `write '${key}': '${DEFAULTS[key]}'` });
+  return refuse({
+    path,
+    what: `config['${key}']`,
+    got: `'${text}'`,
+    expected: 'a duration, which is a whole number with a unit',
+    change: `write '${key}': '${DEFAULTS[key]}'`,
+  });
 }

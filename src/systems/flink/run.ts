@@ -10,7 +10,16 @@ import { StreamRequest } from '../../workloads/stream/stream-application';
  */
 
 /** The scripts of workers with state. */
-export const RUN_SCRIPTS = ['keep-run.sh', 'note-start.sh', 'record.sh', 'results.sh', 'runs.sh', 'store.sh', 'wait-for-state.sh', 'worker.sh'];
+export const RUN_SCRIPTS = [
+  'keep-run.sh',
+  'note-start.sh',
+  'record.sh',
+  'results.sh',
+  'runs.sh',
+  'store.sh',
+  'wait-for-state.sh',
+  'worker.sh',
+];
 
 const IGNORE_UNCLAIMED = 'execution.state-recovery.ignore-unclaimed-state';
 
@@ -18,7 +27,7 @@ const IGNORE_UNCLAIMED = 'execution.state-recovery.ignore-unclaimed-state';
 export function workerArguments(request: StreamRequest, state: FlinkState): string[] {
   const id = haIdOf(request);
   const record = recordOf(request);
-  return [state.root, id, jobIdOf(id), request.name, leaderName(request), ...record === undefined ? [] : [record]];
+  return [state.root, id, jobIdOf(id), request.name, leaderName(request), ...(record === undefined ? [] : [record])];
 }
 
 /**
@@ -26,13 +35,16 @@ export function workerArguments(request: StreamRequest, state: FlinkState): stri
  * the path from which the run starts (conformance/systems/flink/seen.md). Only a run that continues the previous one waits for its pods.
  */
 export function workerPermissions(request: StreamRequest): PermissionPlan[] {
-  const [configMaps, pods] = [{ apiGroup: '', resource: 'configmaps' }, { apiGroup: '', resource: 'pods' }];
+  const [configMaps, pods] = [
+    { apiGroup: '', resource: 'configmaps' },
+    { apiGroup: '', resource: 'pods' },
+  ];
   const record = recordOf(request);
   if (record === undefined) return [{ ...configMaps, verbs: ['list', 'watch'] }];
   return [
     { ...configMaps, verbs: ['create', 'list', 'watch'] },
     { ...configMaps, verbs: ['get'], resourceNames: [record] },
-    ...request.restoreFrom?.savepoint === undefined ? [{ ...pods, verbs: ['list'] }] : [],
+    ...(request.restoreFrom?.savepoint === undefined ? [{ ...pods, verbs: ['list'] }] : []),
   ];
 }
 
@@ -42,27 +54,41 @@ export function declaredPath({ restoreFrom }: StreamRequest): Record<string, str
 }
 
 /** Returns the start of the program for an operator, which can only replace a state with a path. */
-export function startOf({ restoreFrom }: StreamRequest, state?: FlinkState): Pick<ProgramPlan, 'beginsWith' | 'replacesState'> {
+export function startOf(
+  { restoreFrom }: StreamRequest,
+  state?: FlinkState,
+): Pick<ProgramPlan, 'beginsWith' | 'replacesState'> {
   if (restoreFrom?.empty && state) return { beginsWith: noStatePath(state.root), replacesState: true };
   if (restoreFrom?.path === undefined) return {};
-  return { beginsWith: restoreFrom.path, ...restoreFrom.redeploy ? { replacesState: true } : {} };
+  return { beginsWith: restoreFrom.path, ...(restoreFrom.redeploy ? { replacesState: true } : {}) };
 }
 
 export function factsFile({ flows, servers = [] }: StreamRequest, { version }: FlinkOptions): FilePlan {
-  const topics = flows.filter(({ direction, name }) => direction === FlowDirection.IN && servers.some((server) => name.startsWith(`${server.name}/`)));
+  const topics = flows.filter(
+    ({ direction, name }) =>
+      direction === FlowDirection.IN && servers.some((server) => name.startsWith(`${server.name}/`)),
+  );
   const lines = [
     `version: ${version.version}`,
     ...topics.map(({ name }) => `reads: ${name}`).sort(),
     // Files are also committed with a checkpoint, but they have no timeout.
-    ...flows.some(({ transactionSeconds }) => transactionSeconds !== undefined) ? ['transactions: true'] : [],
+    ...(flows.some(({ transactionSeconds }) => transactionSeconds !== undefined) ? ['transactions: true'] : []),
   ];
   return { name: FACTS_FILE, content: lines.map((line) => `${line}\n`).join(''), rolls: false };
 }
 
 /** Returns the setting with which an operator's job skips the state of removed operators. Built-in objects need ignore-unclaimed.sh. */
-export function unclaimedStateSettings({ path, state }: StreamRequest, { ignoreUnclaimedState, config = {} }: FlinkOptions): Record<string, string> {
+export function unclaimedStateSettings(
+  { path, state }: StreamRequest,
+  { ignoreUnclaimedState, config = {} }: FlinkOptions,
+): Record<string, string> {
   if (ignoreUnclaimedState && !state) {
-    refuse({ path, what: 'ignoreUnclaimedState', problem: 'a processor without state restores nothing', change: 'remove ignoreUnclaimedState' });
+    refuse({
+      path,
+      what: 'ignoreUnclaimedState',
+      problem: 'a processor without state restores nothing',
+      change: 'remove ignoreUnclaimedState',
+    });
   }
   if (!ignoreUnclaimedState && config[IGNORE_UNCLAIMED] === 'true') {
     warn({

@@ -11,7 +11,13 @@ import { StreamRequest } from '../../workloads/stream/stream-application';
 const REFUSED = 3;
 
 /** Returns the Job that stops the processor with a savepoint, and stores the savepoint's path in a ConfigMap. */
-export function savepointTask(request: StreamRequest, version: FlinkVersion, image: string, state: FlinkState, upgrade: SavepointRequest): TaskPlan {
+export function savepointTask(
+  request: StreamRequest,
+  version: FlinkVersion,
+  image: string,
+  state: FlinkState,
+  upgrade: SavepointRequest,
+): TaskPlan {
   const { name, namespaceName } = request;
   const record = savepointRecord(name, upgrade.name);
   return {
@@ -24,7 +30,7 @@ export function savepointTask(request: StreamRequest, version: FlinkVersion, ima
     memoryBytes: 64 * 1024 * 1024,
     cpuMillis: 50,
     environment: {
-      ...version._knownNames ? { JOB_ID: jobIdOf(haIdOf(request)) } : {},
+      ...(version._knownNames ? { JOB_ID: jobIdOf(haIdOf(request)) } : {}),
       NAMESPACE: namespaceName,
       RECORD: record,
       REST: `http://${name}-rest.${namespaceName}.svc:${REST}`,

@@ -21,7 +21,12 @@ export const WORK_PATH = '/var/lib/flink/work';
  * - `execution.checkpointing.externalized-checkpoint-retention`: the last checkpoint is kept, so that a person can restore it if there is no
  *   savepoint.
  */
-export function jobSettings(work: Work, backend: FlinkStateBackend, state?: FlinkState, checkpointSeconds?: number): Record<string, string> {
+export function jobSettings(
+  work: Work,
+  backend: FlinkStateBackend,
+  state?: FlinkState,
+  checkpointSeconds?: number,
+): Record<string, string> {
   return {
     'parallelism.default': String(work.parallelism),
     'pipeline.max-parallelism': String(work.maxParallelism),
@@ -31,16 +36,18 @@ export function jobSettings(work: Work, backend: FlinkStateBackend, state?: Flin
     'web.cancel.enable': 'false',
     'web.rescale.enable': 'false',
     'web.submit.enable': 'false',
-    ...(state && checkpointSeconds !== undefined ? {
-      'execution.checkpointing.interval': `${checkpointSeconds} s`,
-      'execution.checkpointing.dir': `${state.root}/checkpoints`,
-      'execution.checkpointing.savepoint-dir': `${state.root}/savepoints`,
-      'execution.checkpointing.externalized-checkpoint-retention': 'RETAIN_ON_CANCELLATION',
-      'execution.checkpointing.incremental': String(backend === FlinkStateBackend.ROCKSDB),
-      'high-availability.type': 'kubernetes',
-      'high-availability.storageDir': `${state.root}/ha`,
-      ...state.settings,
-    } : {}),
+    ...(state && checkpointSeconds !== undefined
+      ? {
+          'execution.checkpointing.interval': `${checkpointSeconds} s`,
+          'execution.checkpointing.dir': `${state.root}/checkpoints`,
+          'execution.checkpointing.savepoint-dir': `${state.root}/savepoints`,
+          'execution.checkpointing.externalized-checkpoint-retention': 'RETAIN_ON_CANCELLATION',
+          'execution.checkpointing.incremental': String(backend === FlinkStateBackend.ROCKSDB),
+          'high-availability.type': 'kubernetes',
+          'high-availability.storageDir': `${state.root}/ha`,
+          ...state.settings,
+        }
+      : {}),
   };
 }
 
@@ -64,7 +71,9 @@ export function identitySettings(namespaceName: string, clusterId: string, haId:
 /** Returns the settings for addresses and ports. No port is random, so that network policies can contain them. */
 export function addressSettings(rpcAddress?: string): Record<string, string> {
   return {
-    ...(rpcAddress === undefined ? { 'high-availability.jobmanager.port': String(LEADER_RPC) } : { 'jobmanager.rpc.address': rpcAddress }),
+    ...(rpcAddress === undefined
+      ? { 'high-availability.jobmanager.port': String(LEADER_RPC) }
+      : { 'jobmanager.rpc.address': rpcAddress }),
     'jobmanager.bind-host': '0.0.0.0',
     'jobmanager.rpc.port': String(LEADER_RPC),
     'blob.server.port': String(BLOB),
@@ -105,19 +114,74 @@ export const LOCAL_RECOVERY_SETTINGS = {
 
 /** Prefixes of the names of settings that the library derives from the declaration, followed by older names of these settings. */
 const OWNED = [
-  'application-result-store.', 'blob.', 'cluster.id', 'execution.checkpointing.dir', 'execution.checkpointing.interval', 'execution.checkpointing.externalized',
-  'execution.checkpointing.incremental', 'execution.checkpointing.local-backup', 'execution.checkpointing.savepoint-dir', 'execution.checkpointing.storage',
-  'execution.runtime-mode', 'execution.savepoint', 'execution.state-recovery.from-local', 'execution.state-recovery.path', 'execution.target',
-  'high-availability.cluster-id', 'high-availability.jobmanager.', 'high-availability.storageDir', 'high-availability.type', 'io.tmp.dirs',
-  'job-result-store.', 'jobmanager.bind', 'jobmanager.memory.', 'jobmanager.rpc.', 'kubernetes.', 'metrics.internal.query-service', 'metrics.reporter',
-  'parallelism.default', 'pipeline.jars', 'pipeline.max-parallelism', 'process.', 'rest.address', 'rest.bind', 'rest.port', 'restart-strategy.failure-rate',
-  'restart-strategy.fixed-delay', 'restart-strategy.type', 'scheduler-mode', 'state.backend.type', 'state.checkpoints', 'state.savepoints', 'taskmanager.bind',
-  'taskmanager.data.', 'taskmanager.host', 'taskmanager.memory.', 'taskmanager.numberOfTaskSlots', 'taskmanager.resource-id', 'taskmanager.rpc.', 'web.cancel.',
-  'web.rescale.', 'web.submit.',
+  'application-result-store.',
+  'blob.',
+  'cluster.id',
+  'execution.checkpointing.dir',
+  'execution.checkpointing.interval',
+  'execution.checkpointing.externalized',
+  'execution.checkpointing.incremental',
+  'execution.checkpointing.local-backup',
+  'execution.checkpointing.savepoint-dir',
+  'execution.checkpointing.storage',
+  'execution.runtime-mode',
+  'execution.savepoint',
+  'execution.state-recovery.from-local',
+  'execution.state-recovery.path',
+  'execution.target',
+  'high-availability.cluster-id',
+  'high-availability.jobmanager.',
+  'high-availability.storageDir',
+  'high-availability.type',
+  'io.tmp.dirs',
+  'job-result-store.',
+  'jobmanager.bind',
+  'jobmanager.memory.',
+  'jobmanager.rpc.',
+  'kubernetes.',
+  'metrics.internal.query-service',
+  'metrics.reporter',
+  'parallelism.default',
+  'pipeline.jars',
+  'pipeline.max-parallelism',
+  'process.',
+  'rest.address',
+  'rest.bind',
+  'rest.port',
+  'restart-strategy.failure-rate',
+  'restart-strategy.fixed-delay',
+  'restart-strategy.type',
+  'scheduler-mode',
+  'state.backend.type',
+  'state.checkpoints',
+  'state.savepoints',
+  'taskmanager.bind',
+  'taskmanager.data.',
+  'taskmanager.host',
+  'taskmanager.memory.',
+  'taskmanager.numberOfTaskSlots',
+  'taskmanager.resource-id',
+  'taskmanager.rpc.',
+  'web.cancel.',
+  'web.rescale.',
+  'web.submit.',
   // older names that Flink 1.20 to 2.3 also accept (withDeprecatedKeys and withFallbackKeys of the options)
-  'high-availability.zookeeper.', 'jobmanager.heap.', 'jobmanager.web.', 'library-cache-manager.', 'recovery.', 'savepoints.', 'state.backend.fs.',
-  'state.backend.incremental', 'state.backend.local-recovery', 'state.checkpoint-storage', 'taskmanager.heap.', 'taskmanager.network.memory.',
-  'taskmanager.state.local.', 'taskmanager.tmp.dirs', 'web.address', 'web.port',
+  'high-availability.zookeeper.',
+  'jobmanager.heap.',
+  'jobmanager.web.',
+  'library-cache-manager.',
+  'recovery.',
+  'savepoints.',
+  'state.backend.fs.',
+  'state.backend.incremental',
+  'state.backend.local-recovery',
+  'state.checkpoint-storage',
+  'taskmanager.heap.',
+  'taskmanager.network.memory.',
+  'taskmanager.state.local.',
+  'taskmanager.tmp.dirs',
+  'web.address',
+  'web.port',
   // the number of failures in a row after which Flink gives up: a stream has no end
   'restart-strategy.exponential-delay.attempts',
 ];
@@ -130,31 +194,63 @@ const SECRET = /secret|passw(or)?d|(^|[.-])token($|[.-])|(access|account|private
 
 /** Returns the user's settings. @throws if a setting is derived, contradicts a guarantee, contains a secret or is not valid */
 export function checkedConfig(
-  path: string, version: FlinkVersion, delivery: Delivery | undefined, config: Record<string, string> = {},
+  path: string,
+  version: FlinkVersion,
+  delivery: Delivery | undefined,
+  config: Record<string, string> = {},
 ): Record<string, string> {
   for (const [key, value] of Object.entries(config)) {
-    const wrong = (expected: string, change: string, got = `'${value}'`): never => refuse({ path, what: `config['${key}']`, got, expected, change });
-    const forbidden = (problem: string, change: string): never => refuse({ path, what: `config['${key}']`, problem, change });
+    const wrong = (expected: string, change: string, got = `'${value}'`): never =>
+      refuse({ path, what: `config['${key}']`, got, expected, change });
+    const forbidden = (problem: string, change: string): never =>
+      refuse({ path, what: `config['${key}']`, problem, change });
     if (key.startsWith('kubernetes.operator.')) {
-      forbidden('only the Flink operator reads this setting', `write it in settings of the FlinkOperator: settings: { '${key}': '${value}' }`);
+      forbidden(
+        'only the Flink operator reads this setting',
+        `write it in settings of the FlinkOperator: settings: { '${key}': '${value}' }`,
+      );
     }
     const owner = OWNED.find((prefix) => key.startsWith(prefix));
-    if (owner) forbidden(`a setting that starts with '${owner}' can't be changed, because the library derives it`, 'remove it');
-    if (OWNED_NAMES.includes(key)) forbidden("this setting can't be changed, because the library derives it", 'remove it');
+    if (owner) {
+      forbidden(`a setting that starts with '${owner}' can't be changed, because the library derives it`, 'remove it');
+    }
+    if (OWNED_NAMES.includes(key)) {
+      forbidden("this setting can't be changed, because the library derives it", 'remove it');
+    }
     if (SECRET.test(key)) {
-      wrong('no secret, because settings are stored in a ConfigMap', "store it in a Secret: pods: { secretVariables: [{ name: 'KEY', secretName: '...', key: '...' }] }, or the secretName of the store", 'a value');
+      wrong(
+        'no secret, because settings are stored in a ConfigMap',
+        "store it in a Secret: pods: { secretVariables: [{ name: 'KEY', secretName: '...', key: '...' }] }, or the secretName of the store",
+        'a value',
+      );
     }
     if (!/^[A-Za-z][\w.-]*$/.test(key)) {
-      refuse({ path, what: 'config', got: `the name ${JSON.stringify(key)}`, expected: 'letters, digits, dots, underscores and hyphens', change: "write { 'execution.checkpointing.timeout': '20 min' }" });
+      refuse({
+        path,
+        what: 'config',
+        got: `the name ${JSON.stringify(key)}`,
+        expected: 'letters, digits, dots, underscores and hyphens',
+        change: "write { 'execution.checkpointing.timeout': '20 min' }",
+      });
     }
     if (typeof value !== 'string' || !/^[!-~]([ -~]*[!-~])?$/.test(value)) {
-      wrong('one line of ASCII text, without spaces at its ends', `write '${key}': ${writtenText(value)}`, JSON.stringify(value) ?? 'nothing');
+      wrong(
+        'one line of ASCII text, without spaces at its ends',
+        `write '${key}': ${writtenText(value)}`,
+        JSON.stringify(value) ?? 'nothing',
+      );
     }
     if (!version.standardYaml && value.includes('#')) {
-      wrong(`a value without #, because Flink ${version.minor} reads the rest of the line as a comment`, 'remove the #');
+      wrong(
+        `a value without #, because Flink ${version.minor} reads the rest of the line as a comment`,
+        'remove the #',
+      );
     }
     if (key === CHECKPOINTING_MODE && delivery === Delivery.EXACTLY_ONCE && value !== 'EXACTLY_ONCE') {
-      wrong('EXACTLY_ONCE, which guarantees.delivery needs', 'remove it, or write guarantees: { delivery: Delivery.AT_LEAST_ONCE }');
+      wrong(
+        'EXACTLY_ONCE, which guarantees.delivery needs',
+        'remove it, or write guarantees: { delivery: Delivery.AT_LEAST_ONCE }',
+      );
     }
   }
   return config;
@@ -166,7 +262,11 @@ const CHECKPOINTING_MODE = 'execution.checkpointing.mode';
  * Returns the settings.
  * @throws if a value is empty and the version is 1.x, which ignores lines without a value and logs a warning (GlobalConfiguration)
  */
-export function readable(path: string, version: FlinkVersion, settings: Record<string, string>): Record<string, string> {
+export function readable(
+  path: string,
+  version: FlinkVersion,
+  settings: Record<string, string>,
+): Record<string, string> {
   const empty = version.standardYaml ? undefined : Object.keys(settings).find((key) => settings[key] === '');
   if (empty === undefined) return settings;
   return refuse({
@@ -180,10 +280,14 @@ export function readable(path: string, version: FlinkVersion, settings: Record<s
 
 /** Returns the configuration file, sorted by name, in the format of the version: YAML, or the lines of Flink 1.x, which supports no quotes. */
 export function configFile(version: FlinkVersion, settings: Record<string, string>): { name: string; content: string } {
-  const value = (text: string) => !version.standardYaml || (PLAIN.test(text) && !/^null$/i.test(text)) ? text : JSON.stringify(text);
+  const value = (text: string) =>
+    !version.standardYaml || (PLAIN.test(text) && !/^null$/i.test(text)) ? text : JSON.stringify(text);
   return {
     name: version.standardYaml ? 'config.yaml' : 'flink-conf.yaml',
-    content: Object.keys(settings).sort().map((key) => `${key}: ${value(settings[key])}\n`).join(''),
+    content: Object.keys(settings)
+      .sort()
+      .map((key) => `${key}: ${value(settings[key])}\n`)
+      .join(''),
   };
 }
 

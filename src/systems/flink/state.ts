@@ -25,7 +25,9 @@ export interface FlinkState {
 
 export function stateOf(request: StreamRequest, version: FlinkVersion, store: StoreRequest): FlinkState {
   const folder = `${request.namespaceName}/${request.name}`;
-  return store.objects ? objects(request.path, folder, version, store.objects) : volume(folder, request.name, store.volume!);
+  return store.objects
+    ? objects(request.path, folder, version, store.objects)
+    : volume(folder, request.name, store.volume!);
 }
 
 function objects(path: string, folder: string, version: FlinkVersion, store: ObjectStoreRequest): FlinkState {
@@ -36,10 +38,12 @@ function objects(path: string, folder: string, version: FlinkVersion, store: Obj
     settings,
     plugin: `${plugin}-${version.version}.jar`,
     // The file system reads the keys from environment variables, so they are neither in the configuration nor on a command line.
-    secretVariables: store.keys ? [
-      { name: 'AWS_ACCESS_KEY_ID', secretName: store.keys.secretName, key: store.keys.accessKey },
-      { name: 'AWS_SECRET_ACCESS_KEY', secretName: store.keys.secretName, key: store.keys.secretKey },
-    ] : [],
+    secretVariables: store.keys
+      ? [
+          { name: 'AWS_ACCESS_KEY_ID', secretName: store.keys.secretName, key: store.keys.accessKey },
+          { name: 'AWS_SECRET_ACCESS_KEY', secretName: store.keys.secretName, key: store.keys.secretKey },
+        ]
+      : [],
     claims: [],
     pods: store.identity ? { identity: store.identity } : {},
   };
@@ -102,7 +106,9 @@ export function fileSystem(store: ObjectStoreRequest): FileSystem {
           'fs.azure.account.auth.type': 'OAuth',
           'fs.azure.account.oauth.provider.type': 'org.apache.hadoop.fs.azurebfs.oauth2.MsiTokenProvider',
           'fs.azure.account.oauth2.msi.tenant': '',
-          ...(identity?.annotations?.[AZURE_CLIENT] === undefined ? {} : { 'fs.azure.account.oauth2.client.id': identity.annotations[AZURE_CLIENT] }),
+          ...(identity?.annotations?.[AZURE_CLIENT] === undefined
+            ? {}
+            : { 'fs.azure.account.oauth2.client.id': identity.annotations[AZURE_CLIENT] }),
         },
       };
     case ObjectStoreKind.GCS:
@@ -112,13 +118,24 @@ export function fileSystem(store: ObjectStoreRequest): FileSystem {
 
 const AZURE_CLIENT = 'azure.workload.identity/client-id';
 
-function volume(folder: string, name: string, { claimName, access, bytes, storageClass }: SharedVolumeRequest): FlinkState {
+function volume(
+  folder: string,
+  name: string,
+  { claimName, access, bytes, storageClass }: SharedVolumeRequest,
+): FlinkState {
   const claim = claimName ?? `${name}-state`;
   return {
     root: `file://${VOLUME_PATH}/${folder}`,
     settings: {},
     secretVariables: [],
-    claims: [{ name: claim, access, ...(bytes === undefined ? {} : { bytes }), ...(storageClass === undefined ? {} : { storageClass }) }],
+    claims: [
+      {
+        name: claim,
+        access,
+        ...(bytes === undefined ? {} : { bytes }),
+        ...(storageClass === undefined ? {} : { storageClass }),
+      },
+    ],
     pods: { shared: [{ name: 'state', claim, path: VOLUME_PATH }] },
   };
 }

@@ -25,11 +25,14 @@ export function storeAccess(request: StreamRequest, version: FlinkVersion, state
   const places = placesOf(request);
   const access = places.length === 0 ? stateAccess(state) : commonAccess(request, version, places, state);
   const javaAuthorities = caMounts(objectsOf(request, places));
-  const written = objectsOf(request, places.filter(({ readOnly }) => !readOnly));
+  const written = objectsOf(
+    request,
+    places.filter(({ readOnly }) => !readOnly),
+  );
   return {
     ...access,
     settings: { ...access.settings, ...hadoopKmsSettings(request.path, written) },
-    pods: { ...access.pods, ...javaAuthorities.length > 0 ? { javaAuthorities } : {} },
+    pods: { ...access.pods, ...(javaAuthorities.length > 0 ? { javaAuthorities } : {}) },
   };
 }
 
@@ -45,13 +48,16 @@ function commonAccess(request: StreamRequest, version: FlinkVersion, places: Pla
   const { secretVariables, identity } = accessTo(request.path, request.site, objects);
   checkKeys(request.path, objects);
   const stateClaims = state?.claims ?? [];
-  const shared = [...state?.pods.shared ?? [], ...mountsOf(places)];
+  const shared = [...(state?.pods.shared ?? []), ...mountsOf(places)];
   return {
     settings: settingsOf(request.path, objects),
     plugins: [...new Set(objects.map((store) => `${fileSystem(store).plugin}-${version.version}.jar`))],
     secretVariables,
-    claims: [...stateClaims, ...claimsOf(request.path, places).filter(({ name }) => !stateClaims.some((claim) => claim.name === name))],
-    pods: { ...identity ? { identity } : {}, ...shared.length > 0 ? { shared } : {} },
+    claims: [
+      ...stateClaims,
+      ...claimsOf(request.path, places).filter(({ name }) => !stateClaims.some((claim) => claim.name === name)),
+    ],
+    pods: { ...(identity ? { identity } : {}), ...(shared.length > 0 ? { shared } : {}) },
   };
 }
 
@@ -63,7 +69,7 @@ export function storeAddresses(request: StreamRequest): string[] {
 /** Returns the object stores as the pods use them. Flink's plugin for Azure gets its token from the node, and not with the identity of the pods. */
 export function objectStoresOf({ state, stores = [] }: StreamRequest): ObjectStoreRequest[] {
   const all = [state, ...stores.map(({ store }) => store)].flatMap((store) => store?.objects ?? []);
-  return all.map((store) => store.kind === ObjectStoreKind.ABFS ? { ...store, identity: undefined } : store);
+  return all.map((store) => (store.kind === ObjectStoreKind.ABFS ? { ...store, identity: undefined } : store));
 }
 
 function placesOf({ name, stores = [] }: StreamRequest): Place[] {
@@ -90,7 +96,8 @@ function warnOfStores({ path, site, state, stores = [] }: StreamRequest): void {
   warn({
     path,
     what: 'writes',
-    problem: "Flink's file sink commits files only with a checkpoint, and there are none without state, so a stream's records never appear in the store",
+    problem:
+      "Flink's file sink commits files only with a checkpoint, and there are none without state, so a stream's records never appear in the store",
     change: `write state: ${storeExample(site.platform)}`,
   });
 }
@@ -100,7 +107,12 @@ function checkKeys(path: string, stores: ObjectStoreRequest[]): void {
   const [first, ...others] = stores.filter(isS3);
   for (const { keys } of others) {
     if (!keys !== !first.keys) {
-      refuse({ path, what: 'stores', problem: 'the access keys of one S3 store would also replace the cloud identity for the others', change: 'use keys for all S3 stores, or for none' });
+      refuse({
+        path,
+        what: 'stores',
+        problem: 'the access keys of one S3 store would also replace the cloud identity for the others',
+        change: 'use keys for all S3 stores, or for none',
+      });
     }
     if (!keys) continue;
     agree(path, 'accessKey', first.keys?.accessKey, keys.accessKey);
@@ -111,7 +123,11 @@ function checkKeys(path: string, stores: ObjectStoreRequest[]): void {
 /** The first store of each kind defines the settings of its plugin. So the store of the state has the same settings with and without others. */
 function settingsOf(path: string, stores: ObjectStoreRequest[]): Record<string, string> {
   const firsts = stores.filter((store) => store === stores.find(({ kind }) => kind === store.kind));
-  return Object.assign({}, ...firsts.map((store) => fileSystem(store).settings), bucketSettings(path, stores.filter(isS3)));
+  return Object.assign(
+    {},
+    ...firsts.map((store) => fileSystem(store).settings),
+    bucketSettings(path, stores.filter(isS3)),
+  );
 }
 
 /**
@@ -123,18 +139,26 @@ function bucketSettings(path: string, stores: ObjectStoreRequest[]): Record<stri
   const [first] = stores;
   const settings: Record<string, string> = {};
   for (const { bucket, endpoint, region } of stores) {
-    for (const other of stores.filter((store) => store.bucket === bucket)) checkSameBucket(path, other, { endpoint, region });
+    for (const other of stores.filter((store) => store.bucket === bucket)) {
+      checkSameBucket(path, other, { endpoint, region });
+    }
     if (endpoint !== undefined && endpoint !== first.endpoint) {
       settings[`s3.bucket.${bucket}.endpoint`] = endpoint;
       settings[`fs.s3a.bucket.${bucket}.endpoint.region`] ??= 'us-east-1';
     }
-    if (region !== undefined && (region !== first.region || endpoint !== first.endpoint)) settings[`fs.s3a.bucket.${bucket}.endpoint.region`] = region;
+    if (region !== undefined && (region !== first.region || endpoint !== first.endpoint)) {
+      settings[`fs.s3a.bucket.${bucket}.endpoint.region`] = region;
+    }
   }
   return settings;
 }
 
 /** An address contains only the name of the bucket, so Flink can't tell two buckets with the same name apart. */
-function checkSameBucket(path: string, one: ObjectStoreRequest, other: Pick<ObjectStoreRequest, 'endpoint' | 'region'>): void {
+function checkSameBucket(
+  path: string,
+  one: ObjectStoreRequest,
+  other: Pick<ObjectStoreRequest, 'endpoint' | 'region'>,
+): void {
   for (const what of ['endpoint', 'region'] as const) {
     if (one[what] === undefined || other[what] === undefined || one[what] === other[what]) continue;
     refuse({

@@ -29,10 +29,19 @@ const HALF_AN_HOUR = 30 * MINUTE;
 const RESTARTS = 5;
 const FAILED_CHECKPOINTS = 3;
 
-export function monitoring(request: StreamRequest, metrics: MetricsRequest, components: ComponentPlan[]): MonitoringPlan {
+export function monitoring(
+  request: StreamRequest,
+  metrics: MetricsRequest,
+  components: ComponentPlan[],
+): MonitoringPlan {
   const { path } = request;
   if (metrics.image !== undefined) {
-    refuse({ path, what: 'metrics', problem: 'Flink needs no exporter, because it exports its metrics itself', change: 'write metrics: Metrics.ofSystem()' });
+    refuse({
+      path,
+      what: 'metrics',
+      problem: 'Flink needs no exporter, because it exports its metrics itself',
+      change: 'write metrics: Metrics.ofSystem()',
+    });
   }
   warnOfMissingDashboard(path, metrics, 'Flink');
   return {
@@ -47,59 +56,99 @@ function alerts(request: StreamRequest, components: ComponentPlan[], runbooks = 
   const { namespaceName, name, checkpointSeconds, maxLagSeconds } = request;
   const of = (metric: string) => `flink_jobmanager_${metric}{${PROCESSOR_LABEL}="${namespaceName}/${name}"}`;
   const replicas = (component: string) => components.find((each) => each.name === component)!.replicas;
-  const alert = (told: Omit<AlertPlan, 'rule' | 'runbook'>, rule: Rule): AlertPlan => ({ ...told, rule: rule.id, runbook: `${runbooks}#${told.name.toLowerCase()}` });
+  const alert = (told: Omit<AlertPlan, 'rule' | 'runbook'>, rule: Rule): AlertPlan => ({
+    ...told,
+    rule: rule.id,
+    runbook: `${runbooks}#${told.name.toLowerCase()}`,
+  });
   const window = Math.max(10 * MINUTE, MISSED_CHECKPOINTS * (checkpointSeconds ?? 0));
   return [
-    alert({
-      name: 'FlinkJobNotRunning',
-      severity: AlertSeverity.CRITICAL,
-      // no metrics at all count as a job that does not run
-      expression: `(max(${of('job_runningTime')}) or vector(0)) <= 0`,
-      forSeconds: LONGER_THAN_A_RESTART,
-      summary: 'the job does not run',
-    }, Rule.AVAILABILITY_SINGLE_POINT),
-    alert({
-      name: 'FlinkJobRestarting',
-      severity: AlertSeverity.WARNING,
-      // FlinkJobNotRunning does not notice such a job, because it runs between its failures.
-      // A restarted leader counts restarts from 0, but the job's running time is reset in both cases.
-      expression: [`increase(${of('job_numRestarts')}[${HALF_AN_HOUR}s])`, `resets(${of('job_runningTime')}[${HALF_AN_HOUR}s])`]
-        .map((restarts) => `sum(${restarts}) >= ${RESTARTS}`).join(' or '),
-      forSeconds: MINUTE,
-      summary: `the job restarted at least ${RESTARTS} times in half an hour`,
-    }, Rule.AVAILABILITY_PAUSE),
-    ...(checkpointSeconds === undefined ? [] : [alert({
-      name: 'FlinkCheckpointsMissing',
-      severity: AlertSeverity.CRITICAL,
-      // each leader counts from its own start
-      expression: `max(increase(${of('job_numberOfCompletedCheckpoints')}[${window}s])) == 0`,
-      forSeconds: 2 * MINUTE,
-      summary: `no checkpoint in ${window} s: a failure loses all work since the last one`,
-    }, Rule.CHECKPOINT_DURABLE), alert({
-      name: 'FlinkCheckpointsFailing',
-      severity: AlertSeverity.WARNING,
-      expression: `sum(increase(${of('job_numberOfFailedCheckpoints')}[${Math.max(HALF_AN_HOUR, window)}s])) >= ${FAILED_CHECKPOINTS}`,
-      forSeconds: MINUTE,
-      summary: `at least ${FAILED_CHECKPOINTS} checkpoints failed in ${Math.max(HALF_AN_HOUR, window)} s`,
-    }, Rule.CHECKPOINT_DURABLE)]),
-    ...(replicas(LEADER) < 2 ? [] : [alert({
-      name: 'FlinkStandbyMissing',
-      severity: AlertSeverity.WARNING,
-      expression: `(count(${of('Status_JVM_Memory_Heap_Used')}) or vector(0)) < ${replicas(LEADER)}`,
-      forSeconds: LONGER_THAN_MAINTENANCE,
-      summary: `{{ $value }} leaders run, expected ${replicas(LEADER)}: without a standby, the next failure of a leader stops the job until its pod restarts`,
-    }, Rule.AVAILABILITY_SINGLE_POINT)]),
-    alert({
-      name: 'FlinkWorkersMissing',
-      severity: AlertSeverity.WARNING,
-      numberOf: WORKER,
-      expression: `(max(${of('numRegisteredTaskManagers')}) or vector(0)) < ${replicas(WORKER)}`,
-      forSeconds: LONGER_THAN_MAINTENANCE,
-      summary: `{{ $value }} workers are connected to the leader, expected ${replicas(WORKER)}`,
-    }, Rule.AVAILABILITY_PAUSE),
-    ...(maxLagSeconds === undefined ? [] : [
-      alert(laggingAlert(maxLagSeconds, [`${lagSeconds(`${namespaceName}/${name}`)} > ${maxLagSeconds}`]), Rule.AVAILABILITY_PAUSE),
-    ]),
+    alert(
+      {
+        name: 'FlinkJobNotRunning',
+        severity: AlertSeverity.CRITICAL,
+        // no metrics at all count as a job that does not run
+        expression: `(max(${of('job_runningTime')}) or vector(0)) <= 0`,
+        forSeconds: LONGER_THAN_A_RESTART,
+        summary: 'the job does not run',
+      },
+      Rule.AVAILABILITY_SINGLE_POINT,
+    ),
+    alert(
+      {
+        name: 'FlinkJobRestarting',
+        severity: AlertSeverity.WARNING,
+        // FlinkJobNotRunning does not notice such a job, because it runs between its failures.
+        // A restarted leader counts restarts from 0, but the job's running time is reset in both cases.
+        expression: [
+          `increase(${of('job_numRestarts')}[${HALF_AN_HOUR}s])`,
+          `resets(${of('job_runningTime')}[${HALF_AN_HOUR}s])`,
+        ]
+          .map((restarts) => `sum(${restarts}) >= ${RESTARTS}`)
+          .join(' or '),
+        forSeconds: MINUTE,
+        summary: `the job restarted at least ${RESTARTS} times in half an hour`,
+      },
+      Rule.AVAILABILITY_PAUSE,
+    ),
+    ...(checkpointSeconds === undefined
+      ? []
+      : [
+          alert(
+            {
+              name: 'FlinkCheckpointsMissing',
+              severity: AlertSeverity.CRITICAL,
+              // each leader counts from its own start
+              expression: `max(increase(${of('job_numberOfCompletedCheckpoints')}[${window}s])) == 0`,
+              forSeconds: 2 * MINUTE,
+              summary: `no checkpoint in ${window} s: a failure loses all work since the last one`,
+            },
+            Rule.CHECKPOINT_DURABLE,
+          ),
+          alert(
+            {
+              name: 'FlinkCheckpointsFailing',
+              severity: AlertSeverity.WARNING,
+              expression: `sum(increase(${of('job_numberOfFailedCheckpoints')}[${Math.max(HALF_AN_HOUR, window)}s])) >= ${FAILED_CHECKPOINTS}`,
+              forSeconds: MINUTE,
+              summary: `at least ${FAILED_CHECKPOINTS} checkpoints failed in ${Math.max(HALF_AN_HOUR, window)} s`,
+            },
+            Rule.CHECKPOINT_DURABLE,
+          ),
+        ]),
+    ...(replicas(LEADER) < 2
+      ? []
+      : [
+          alert(
+            {
+              name: 'FlinkStandbyMissing',
+              severity: AlertSeverity.WARNING,
+              expression: `(count(${of('Status_JVM_Memory_Heap_Used')}) or vector(0)) < ${replicas(LEADER)}`,
+              forSeconds: LONGER_THAN_MAINTENANCE,
+              summary: `{{ $value }} leaders run, expected ${replicas(LEADER)}: without a standby, the next failure of a leader stops the job until its pod restarts`,
+            },
+            Rule.AVAILABILITY_SINGLE_POINT,
+          ),
+        ]),
+    alert(
+      {
+        name: 'FlinkWorkersMissing',
+        severity: AlertSeverity.WARNING,
+        numberOf: WORKER,
+        expression: `(max(${of('numRegisteredTaskManagers')}) or vector(0)) < ${replicas(WORKER)}`,
+        forSeconds: LONGER_THAN_MAINTENANCE,
+        summary: `{{ $value }} workers are connected to the leader, expected ${replicas(WORKER)}`,
+      },
+      Rule.AVAILABILITY_PAUSE,
+    ),
+    ...(maxLagSeconds === undefined
+      ? []
+      : [
+          alert(
+            laggingAlert(maxLagSeconds, [`${lagSeconds(`${namespaceName}/${name}`)} > ${maxLagSeconds}`]),
+            Rule.AVAILABILITY_PAUSE,
+          ),
+        ]),
   ];
 }
 

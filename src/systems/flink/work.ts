@@ -45,5 +45,11 @@ export function workOf(path: string, parallelism: number, options: FlinkOptions)
 
 function between(path: string, what: string, got: number, most: number): number {
   if (Number.isSafeInteger(got) && got >= 1 && got <= most) return got;
-  return refuse({ path, what, got: shown(got), expected: `a whole number from 1 to ${most}`, change: `write ${what}: ${got > most ? most : 1}` });
+  return refuse({
+    path,
+    what,
+    got: shown(got),
+    expected: `a whole number from 1 to ${most}`,
+    change: `write ${what}: ${got > most ? most : 1}`,
+  });
 }

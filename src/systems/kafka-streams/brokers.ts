@@ -29,7 +29,9 @@ export function brokersOf(request: StreamRequest, config: Record<string, string>
       change: `write reads: [cluster.addTopic('orders', { partitions: 12 })]${server ? '' : ", or for an external cluster config: { 'bootstrap.servers': '...' } in the application"}`,
     });
   }
-  for (const flow of flows.filter(({ direction, end }) => direction === FlowDirection.OUT && end === FlowEnd.TRANSACTIONAL)) {
+  for (const flow of flows.filter(
+    ({ direction, end }) => direction === FlowDirection.OUT && end === FlowEnd.TRANSACTIONAL,
+  )) {
     checkTransactional(request, flow.name, server);
   }
   return server;
@@ -58,16 +60,22 @@ const FAILURES = [Failure.NONE, Failure.NODE, Failure.ZONE];
 const MIN_IN_SYNC = 'topic.min.insync.replicas';
 
 /** Returns conflicts if the cluster or the internal topics survive less than the processor must. */
-export function brokerConflicts({ promise: { survives } }: StreamRequest, config: Record<string, string>, server?: FlowServer): ConflictPlan[] {
+export function brokerConflicts(
+  { promise: { survives } }: StreamRequest,
+  config: Record<string, string>,
+  server?: FlowServer,
+): ConflictPlan[] {
   if (!server) return [];
   const guarantee = `survives: ${constant('Failure', survives)}`;
   if (FAILURES.indexOf(server.survives) < FAILURES.indexOf(survives)) {
-    return [{
-      setting: `guarantees.survives of the cluster ${server.name}`,
-      got: constant('Failure', server.survives),
-      expected: `at least ${constant('Failure', survives)}, because the state of Kafka Streams is stored there`,
-      guarantee,
-    }];
+    return [
+      {
+        setting: `guarantees.survives of the cluster ${server.name}`,
+        got: constant('Failure', server.survives),
+        expected: `at least ${constant('Failure', survives)}, because the state of Kafka Streams is stored there`,
+        guarantee,
+      },
+    ];
   }
   const got = config[MIN_IN_SYNC];
   const [least, most] = survives === Failure.NONE || server.copies < 3 ? [1, server.copies] : [2, server.copies - 1];

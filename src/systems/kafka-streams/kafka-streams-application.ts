@@ -10,12 +10,17 @@ import { IStreamApplication, StreamRequest } from '../../workloads/stream/stream
 import { StreamProcessorProps } from '../../workloads/stream/stream-processor-props';
 
 const IN_KAFKA = 'Kafka Streams keeps its state in topics, and a copy on the volumes of its pods';
-const NO_SAVEPOINTS = 'Kafka Streams has no savepoints: a changed program is rolled out pod by pod, and continues with its state';
+const NO_SAVEPOINTS =
+  'Kafka Streams has no savepoints: a changed program is rolled out pod by pod, and continues with its state';
 
 /** The props of a processor that only other systems have, with the reason and the fix. */
 const UNSUPPORTED: [keyof StreamProcessorProps, string, string][] = [
   ['state', IN_KAFKA, 'remove state, and write the size in volume of the application'],
-  ['checkpointEvery', 'Kafka Streams makes no checkpoints, but commits its offsets', "remove it, or write config: { 'commit.interval.ms': '1000' } in the application"],
+  [
+    'checkpointEvery',
+    'Kafka Streams makes no checkpoints, but commits its offsets',
+    "remove it, or write config: { 'commit.interval.ms': '1000' } in the application",
+  ],
   ['upgrade', NO_SAVEPOINTS, 'remove upgrade'],
   ['restoreFrom', NO_SAVEPOINTS, 'remove restoreFrom'],
   ['operator', 'Kafka Streams runs on built-in objects only', 'remove operator'],
@@ -44,7 +49,7 @@ export class KafkaStreamsApplication implements IStreamApplication {
     }
     const { applicationId } = this.options;
     return {
-      ...applicationId === undefined ? {} : { group: checkedApplicationId(path, applicationId) },
+      ...(applicationId === undefined ? {} : { group: checkedApplicationId(path, applicationId) }),
       internalTopics: true,
       transactionSeconds: transactionSeconds(path, this.options),
     };

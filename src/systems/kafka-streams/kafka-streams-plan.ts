@@ -1,6 +1,17 @@
 import { Size } from 'cdk8s';
 import { brokerConflicts, brokersOf } from './brokers';
-import { CONFIG_FILE, CONFIG_VARIABLE, FILES_PATH, RUN_PATH, SOURCES_FILE, STATE_PATH, STATE_VOLUME, SYSTEM, VERSION_FILE, WORKER } from './identity';
+import {
+  CONFIG_FILE,
+  CONFIG_VARIABLE,
+  FILES_PATH,
+  RUN_PATH,
+  SOURCES_FILE,
+  STATE_PATH,
+  STATE_VOLUME,
+  SYSTEM,
+  VERSION_FILE,
+  WORKER,
+} from './identity';
 import { KafkaStreamsOptions } from './kafka-streams-options';
 import { javaOptions, podResources, warnOfRocksDb } from './memory';
 import { OPERATIONS } from './operations';
@@ -14,7 +25,16 @@ import { FlowServer } from '../../core/flow';
 import { refuse } from '../../core/guarantees/message';
 import { watchedComponent } from '../../core/metrics/jmx-exporter';
 import {
-  ComponentLife, ComponentPlan, FarewellPlan, FilePlan, GroupPlan, LossEffect, SecretMountPlan, Takeover, VolumePlan, WorkloadPlan,
+  ComponentLife,
+  ComponentPlan,
+  FarewellPlan,
+  FilePlan,
+  GroupPlan,
+  LossEffect,
+  SecretMountPlan,
+  Takeover,
+  VolumePlan,
+  WorkloadPlan,
 } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { GIB, MIB } from '../../core/props/bytes';
@@ -41,18 +61,18 @@ export function kafkaStreamsPlan(request: StreamRequest, options: KafkaStreamsOp
     namespaceName,
     system: SYSTEM,
     version: version.version,
-    ...version.proven ? {} : { unproven: `${SYSTEM} ${version.minor}` },
+    ...(version.proven ? {} : { unproven: `${SYSTEM} ${version.minor}` }),
     promise,
     site,
     components: [metrics ? watchedComponent(component, request, metrics, agentSetup(component, request)) : component],
     groups: groups(work, timeouts),
-    ...flows.length > 0 ? { flows } : {},
+    ...(flows.length > 0 ? { flows } : {}),
     // With a readiness probe, all pods are unready during a rebalance, and drains must not evict them together.
     budgets: work.pods > 1 ? [{ components: [WORKER], maxUnavailable: 1, evictsUnready: !component.gate }] : [],
     endpoints: [],
     certificates: [],
     tasks: [],
-    ...metrics ? { monitoring: monitoring(request, metrics, work) } : {},
+    ...(metrics ? { monitoring: monitoring(request, metrics, work) } : {}),
     operations: OPERATIONS,
     changes: { 'recovery/provided': "remove 'commit.interval.ms' from config, or raise recoveryPoint" },
     acceptedRisks: request.acceptedRisks,
@@ -60,12 +80,22 @@ export function kafkaStreamsPlan(request: StreamRequest, options: KafkaStreamsOp
   };
 }
 
-function worker(request: StreamRequest, options: KafkaStreamsOptions, work: Work, timeouts: Timeouts, server?: FlowServer): ComponentPlan {
+function worker(
+  request: StreamRequest,
+  options: KafkaStreamsOptions,
+  work: Work,
+  timeouts: Timeouts,
+  server?: FlowServer,
+): ComponentPlan {
   const { path, name, namespaceName } = request;
   const { http, applicationId = name, topologyVersion, secretEnvironment = [] } = options;
   const probes = probesOf(path, http);
   const address = http && `${dnsName(request.site, `${name}-${WORKER}.${namespaceName}.svc`)}:${http.port}`;
-  const settings = settingsOf(path, { applicationId, topologyVersion, work, timeouts, server, address }, options.config ?? {});
+  const settings = settingsOf(
+    path,
+    { applicationId, topologyVersion, work, timeouts, server, address },
+    options.config ?? {},
+  );
   const resources = podResources(path, options, work);
   checkTuning(request, options, { work, timeouts, resources });
   warnOfRocksDb(request, options, work, resources, server);
@@ -73,7 +103,7 @@ function worker(request: StreamRequest, options: KafkaStreamsOptions, work: Work
     name: WORKER,
     life: ComponentLife.MEMBER,
     replicas: work.pods,
-    ...request.suspended ? { suspended: true } : {},
+    ...(request.suspended ? { suspended: true } : {}),
     image: checkedImage(path, 'image', options.image),
     ...commandOf(path, options),
     namePlaceholder: POD_PLACEHOLDER,
@@ -85,21 +115,21 @@ function worker(request: StreamRequest, options: KafkaStreamsOptions, work: Work
       [CONFIG_VARIABLE]: `${FILES_PATH}/${CONFIG_FILE}`,
       [POD_VARIABLE]: POD_PLACEHOLDER,
     },
-    ...secretEnvironment.length > 0 ? { secretVariables: secretEnvironment } : {},
+    ...(secretEnvironment.length > 0 ? { secretVariables: secretEnvironment } : {}),
     settings,
     files: [
       { name: CONFIG_FILE, content: propertiesFile(settings) },
       { name: VERSION_FILE, content: `${options.version.version}\n`, rolls: false },
       ...sourcesFile(server),
     ],
-    ...work.overZones ? withZone(request, options) : { filesPath: FILES_PATH },
-    ...work.stores > 0 ? { volumes: [stateVolume(path, options)] } : {},
+    ...(work.overZones ? withZone(request, options) : { filesPath: FILES_PATH }),
+    ...(work.stores > 0 ? { volumes: [stateVolume(path, options)] } : {}),
     restoresState: true,
     secrets: [...request.secrets, ...secretFiles(path, options)],
     configs: request.configs,
     farewell: farewell(timeouts),
     placement: placementOf(request, work),
-    ...request.pods ? { pod: request.pods } : {},
+    ...(request.pods ? { pod: request.pods } : {}),
   };
 }
 
@@ -111,18 +141,32 @@ function farewell({ sessionMs }: Timeouts): FarewellPlan {
 
 function commandOf(path: string, { command }: KafkaStreamsOptions): Pick<ComponentPlan, 'command'> {
   if (command === undefined) return {};
-  if (Array.isArray(command) && command.length > 0 && command.every((word) => typeof word === 'string')) return { command };
-  return refuse({ path, what: 'command', got: shown(command), expected: 'a list of strings', change: "write command: ['java', '-jar', '/app/totals.jar']" });
+  if (Array.isArray(command) && command.length > 0 && command.every((word) => typeof word === 'string')) {
+    return { command };
+  }
+  return refuse({
+    path,
+    what: 'command',
+    got: shown(command),
+    expected: 'a list of strings',
+    change: "write command: ['java', '-jar', '/app/totals.jar']",
+  });
 }
 
 function sourcesFile(server?: FlowServer): FilePlan[] {
   if (!server) return [];
-  const sources = Object.entries(server.partitions).map(([topic, partitions]) => [`${server.name}/${topic}`, String(partitions)]);
+  const sources = Object.entries(server.partitions).map(([topic, partitions]) => [
+    `${server.name}/${topic}`,
+    String(partitions),
+  ]);
   return [{ name: SOURCES_FILE, content: propertiesFile(Object.fromEntries(sources)), rolls: false }];
 }
 
 /** Returns the init container that writes the zone of the node into a file. */
-function withZone({ path, site: { zones }, imageRegistry }: StreamRequest, options: KafkaStreamsOptions): Pick<ComponentPlan, 'prepare' | 'runPath'> {
+function withZone(
+  { path, site: { zones }, imageRegistry }: StreamRequest,
+  options: KafkaStreamsOptions,
+): Pick<ComponentPlan, 'prepare' | 'runPath'> {
   const long = zones.find((zone) => zone.length > LONGEST_ZONE);
   if (long !== undefined) {
     refuse({
@@ -139,13 +183,37 @@ function withZone({ path, site: { zones }, imageRegistry }: StreamRequest, optio
 function stateVolume(path: string, { volume = { size: Size.gibibytes(10) } }: KafkaStreamsOptions): VolumePlan {
   const { size, storageClass } = required(path, 'volume', volume, 'size', '{ size: Size.gibibytes(50) }');
   const bytes = required(path, 'volume.size', size, 'toKibibytes', 'Size.gibibytes(50)').toKibibytes() * 1024;
-  if (!(bytes >= GIB)) refuse({ path, what: 'volume.size', got: `${bytes / MIB} MiB`, expected: '1 GiB or more', change: 'write volume: { size: Size.gibibytes(50) }' });
-  return { name: STATE_VOLUME, path: STATE_PATH, bytes, durable: true, retain: false, ...storageClass === undefined ? {} : { storageClass } };
+  if (!(bytes >= GIB)) {
+    refuse({
+      path,
+      what: 'volume.size',
+      got: `${bytes / MIB} MiB`,
+      expected: '1 GiB or more',
+      change: 'write volume: { size: Size.gibibytes(50) }',
+    });
+  }
+  return {
+    name: STATE_VOLUME,
+    path: STATE_PATH,
+    bytes,
+    durable: true,
+    retain: false,
+    ...(storageClass === undefined ? {} : { storageClass }),
+  };
 }
 
 function secretFiles(path: string, { secretFiles: names = [] }: KafkaStreamsOptions): SecretMountPlan[] {
-  if (!Array.isArray(names) || names.some((name) => typeof name !== 'string' || !/^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/.test(name))) {
-    refuse({ path, what: 'secretFiles', got: shown(names), expected: 'a list with names of Secrets', change: "write secretFiles: ['kafka-client']" });
+  if (
+    !Array.isArray(names) ||
+    names.some((name) => typeof name !== 'string' || !/^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/.test(name))
+  ) {
+    refuse({
+      path,
+      what: 'secretFiles',
+      got: shown(names),
+      expected: 'a list with names of Secrets',
+      change: "write secretFiles: ['kafka-client']",
+    });
   }
   return names.map((secretName, at) => ({ name: `secret-${at}`, secretName, path: `/etc/secrets/${secretName}` }));
 }
@@ -155,9 +223,25 @@ function secretFiles(path: string, { secretFiles: names = [] }: KafkaStreamsOpti
  * pause, and continue from their last commit.
  */
 function groups({ pods, threads }: Work, { commitMs }: Timeouts): GroupPlan[] {
-  const common = { components: [WORKER], copies: pods, servesWith: 1, takeover: Takeover.NOT_NEEDED, holdsState: false };
+  const common = {
+    components: [WORKER],
+    copies: pods,
+    servesWith: 1,
+    takeover: Takeover.NOT_NEEDED,
+    holdsState: false,
+  };
   return [
-    { ...common, name: 'members', lossOfOne: LossEffect.NOTHING, moreBy: `write parallelism: ${2 * threads}${threads > 1 ? ', or a lower threadsPerPod' : ''}` },
-    { ...common, name: 'work', lossOfOne: LossEffect.PAUSE, progress: { keptOutside: true, everySeconds: Math.ceil(commitMs / 1000) } },
+    {
+      ...common,
+      name: 'members',
+      lossOfOne: LossEffect.NOTHING,
+      moreBy: `write parallelism: ${2 * threads}${threads > 1 ? ', or a lower threadsPerPod' : ''}`,
+    },
+    {
+      ...common,
+      name: 'work',
+      lossOfOne: LossEffect.PAUSE,
+      progress: { keptOutside: true, everySeconds: Math.ceil(commitMs / 1000) },
+    },
   ];
 }

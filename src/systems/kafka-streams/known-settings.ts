@@ -7,7 +7,10 @@ import { nearest } from '../../core/guarantees/nearest';
  */
 
 const { streams, clients, topic } = SETTING_NAMES;
-const [consumer, producer, admin] = [SETTING_NAMES.consumer, SETTING_NAMES.producer, SETTING_NAMES.admin].map((own) => [...clients, ...own]);
+const [consumer, producer, admin] = [SETTING_NAMES.consumer, SETTING_NAMES.producer, SETTING_NAMES.admin].map((own) => [
+  ...clients,
+  ...own,
+]);
 
 /** Kafka Streams passes all settings with this prefix to the brokers when it creates an internal topic. */
 export const TOPIC_PREFIX = 'topic.';

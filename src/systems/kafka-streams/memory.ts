@@ -19,7 +19,10 @@ const LEAST_HEAP = 128 * MIB;
 export function podResources(path: string, options: KafkaStreamsOptions, { stores, threads }: Work): ResourcePlan {
   const declared = resourcesOf(path, options.resources, 'resources', 'write the size in volume');
   const { memoryBytes = stores > 0 ? 4 * GIB : GIB, cpuLimitMillis } = declared;
-  const heap = options.heap === undefined ? memoryBytes / 2 : required(path, 'heap', options.heap, 'toKibibytes', 'Size.gibibytes(1)').toKibibytes() * 1024;
+  const heap =
+    options.heap === undefined
+      ? memoryBytes / 2
+      : required(path, 'heap', options.heap, 'toKibibytes', 'Size.gibibytes(1)').toKibibytes() * 1024;
   const heapBytes = Math.floor(heap / MIB) * MIB;
   if (heapBytes < LEAST_HEAP) {
     refuse({
@@ -27,11 +30,14 @@ export function podResources(path: string, options: KafkaStreamsOptions, { store
       what: options.heap === undefined ? 'resources.memory' : 'heap',
       got: `a heap of ${heapBytes / MIB} MiB`,
       expected: `at least ${LEAST_HEAP / MIB} MiB for the buffers of the Kafka clients`,
-      change: options.heap === undefined ? 'write resources: { memory: { limit: Size.gibibytes(1) } }' : 'write heap: Size.mebibytes(512)',
+      change:
+        options.heap === undefined
+          ? 'write resources: { memory: { limit: Size.gibibytes(1) } }'
+          : 'write heap: Size.mebibytes(512)',
     });
   }
   const cpuMillis = requestedCpuMillis(declared, 1000 * threads);
-  return { cpuMillis, ...cpuLimitMillis === undefined ? {} : { cpuLimitMillis }, memoryBytes, heapBytes };
+  return { cpuMillis, ...(cpuLimitMillis === undefined ? {} : { cpuLimitMillis }), memoryBytes, heapBytes };
 }
 
 /** Returns the value of JAVA_TOOL_OPTIONS, which each Java process reads. A process that runs out of memory exits, so that it is restarted. */
@@ -39,18 +45,37 @@ export function javaOptions(path: string, options: KafkaStreamsOptions, { heapBy
   const given = renamed(path, options, 'jvmOptions', 'javaOptions') ?? [];
   const what = options.javaOptions === undefined ? 'jvmOptions' : 'javaOptions';
   if (!Array.isArray(given) || given.some((option) => typeof option !== 'string' || !/^-\S+$/.test(option))) {
-    refuse({ path, what, got: shown(given), expected: 'a list of options without spaces', change: "write jvmOptions: ['-Dlog4j2.level=warn']" });
+    refuse({
+      path,
+      what,
+      got: shown(given),
+      expected: 'a list of options without spaces',
+      change: "write jvmOptions: ['-Dlog4j2.level=warn']",
+    });
   }
   const ofHeap = given.find((option) => /^-(Xmx|XX:Max(HeapSize|RAM))/.test(option));
-  if (ofHeap) refuse({ path, what, problem: `${ofHeap} changes the heap, which the rules must check`, change: 'remove it, and write the size in heap' });
+  if (ofHeap) {
+    refuse({
+      path,
+      what,
+      problem: `${ofHeap} changes the heap, which the rules must check`,
+      change: 'remove it, and write the size in heap',
+    });
+  }
   return [`-Xmx${heapBytes / MIB}m`, '-XX:+ExitOnOutOfMemoryError', ...given].join(' ');
 }
 
 /** Warns if RocksDB can exceed the memory limit, in a pod that took over the tasks of lost pods. A program with a config setter has its own limits. */
-export function warnOfRocksDb(request: StreamRequest, options: KafkaStreamsOptions, work: Work, resources: ResourcePlan, server?: FlowServer): void {
+export function warnOfRocksDb(
+  request: StreamRequest,
+  options: KafkaStreamsOptions,
+  work: Work,
+  resources: ResourcePlan,
+  server?: FlowServer,
+): void {
   if (!server || options.config?.['rocksdb.config.setter'] !== undefined) return;
   const tasks = Math.max(...Object.values(server.partitions));
-  const stores = work.stores * Math.min(tasks, Math.ceil(tasks * (1 + work.standbys) / remainingPods(request, work)));
+  const stores = work.stores * Math.min(tasks, Math.ceil((tasks * (1 + work.standbys)) / remainingPods(request, work)));
   const { memoryBytes, heapBytes = 0 } = resources;
   const outside = JAVA_BYTES + stores * STORE_BYTES;
   // the rule memory/heap reports a heap that leaves nothing
@@ -58,9 +83,11 @@ export function warnOfRocksDb(request: StreamRequest, options: KafkaStreamsOptio
   warn({
     path: request.path,
     what: 'resources.memory',
-    problem: `after a failure a pod may hold ${stores} instances of RocksDB with up to ${STORE_BYTES / MIB} MiB each, `
-      + `but only ${(memoryBytes - heapBytes - JAVA_BYTES) / MIB} MiB are left beside Java`,
-    change: `write heap: Size.mebibytes(${heapBytes / MIB}) and resources: { memory: { limit: Size.mebibytes(${(heapBytes + outside) / MIB}) } }, `
-      + "or limit RocksDB with config: { 'rocksdb.config.setter': '...' }",
+    problem:
+      `after a failure a pod may hold ${stores} instances of RocksDB with up to ${STORE_BYTES / MIB} MiB each, ` +
+      `but only ${(memoryBytes - heapBytes - JAVA_BYTES) / MIB} MiB are left beside Java`,
+    change:
+      `write heap: Size.mebibytes(${heapBytes / MIB}) and resources: { memory: { limit: Size.mebibytes(${(heapBytes + outside) / MIB}) } }, ` +
+      "or limit RocksDB with config: { 'rocksdb.config.setter': '...' }",
   });
 }

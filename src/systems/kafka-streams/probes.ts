@@ -9,30 +9,56 @@ const PORT = 'http';
 const SETTLE_SECONDS = 30;
 
 /** Returns the port of the program's HTTP server, the probes, and how a rolling update waits for a pod. */
-export function probesOf(path: string, http?: KafkaStreamsHttpOptions): Pick<ComponentPlan, 'ports' | 'gate' | 'alive' | 'update'> {
+export function probesOf(
+  path: string,
+  http?: KafkaStreamsHttpOptions,
+): Pick<ComponentPlan, 'ports' | 'gate' | 'alive' | 'update'> {
   const unwatched = { order: UpdateOrder.SERIAL, settleSeconds: SETTLE_SECONDS };
   if (http === undefined) return { ports: [], update: unwatched };
   if (!Number.isInteger(http?.port) || http.port < 1 || http.port > 65535) {
-    refuse({ path, what: 'http.port', got: shown(http?.port), expected: 'a whole number from 1 to 65535', change: 'write http: { port: 8080 }' });
+    refuse({
+      path,
+      what: 'http.port',
+      got: shown(http?.port),
+      expected: 'a whole number from 1 to 65535',
+      change: 'write http: { port: 8080 }',
+    });
   }
   const gate = probe(path, http, 'readinessPath', 2, 3);
   const alive = probe(path, http, 'livenessPath', 10, 12);
   return {
     ports: [{ name: PORT, number: http.port, audience: Audience.PEERS, peers: [WORKER] }],
-    ...gate ? { gate } : {},
-    ...alive ? { alive } : {},
+    ...(gate ? { gate } : {}),
+    ...(alive ? { alive } : {}),
     update: gate ? { order: UpdateOrder.SERIAL } : unwatched,
   };
 }
 
-function probe(path: string, http: KafkaStreamsHttpOptions, what: 'readinessPath' | 'livenessPath', everySeconds: number, failures: number): CheckPlan | undefined {
+function probe(
+  path: string,
+  http: KafkaStreamsHttpOptions,
+  what: 'readinessPath' | 'livenessPath',
+  everySeconds: number,
+  failures: number,
+): CheckPlan | undefined {
   const given = http[what];
   if (given === undefined) return undefined;
   if (typeof given !== 'string' || !/^\/\S*$/.test(given)) {
-    refuse({ path, what: `http.${what}`, got: shown(given), expected: 'a path that begins with a slash', change: `write ${what}: '/health'` });
+    refuse({
+      path,
+      what: `http.${what}`,
+      got: shown(given),
+      expected: 'a path that begins with a slash',
+      change: `write ${what}: '/health'`,
+    });
   }
   if (what === 'livenessPath' && given === http.readinessPath) {
-    refuse({ path, what: 'http.livenessPath', problem: 'it is the readiness path, so a pod would be restarted while it restores its state', change: 'remove livenessPath' });
+    refuse({
+      path,
+      what: 'http.livenessPath',
+      problem: 'it is the readiness path, so a pod would be restarted while it restores its state',
+      change: 'remove livenessPath',
+    });
   }
   return { command: [], http: { port: PORT, path: given }, everySeconds, timeoutSeconds: 5, failures };
 }

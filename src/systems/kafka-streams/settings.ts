@@ -30,15 +30,21 @@ export interface Derived {
 
 /** Returns the settings of the program. docs/kafka-streams/README.md gives the reason for each. */
 export function settingsOf(path: string, derived: Derived, config: Record<string, string>): Record<string, string> {
-  const { applicationId, work, timeouts: { sessionMs, commitMs, transactionMs }, server, address } = derived;
+  const {
+    applicationId,
+    work,
+    timeouts: { sessionMs, commitMs, transactionMs },
+    server,
+    address,
+  } = derived;
   checkConfig(path, config, server);
   return {
     'acks': 'all',
     'isolation.level': 'read_committed',
     'client.id': POD,
     ...config,
-    ...address === undefined ? {} : { 'application.server': `${POD}.${address}` },
-    ...server ? { ...server.clientSettings, 'replication.factor': String(server.copies) } : {},
+    ...(address === undefined ? {} : { 'application.server': `${POD}.${address}` }),
+    ...(server ? { ...server.clientSettings, 'replication.factor': String(server.copies) } : {}),
     ...PROVIDERS,
     'application.id': applicationId,
     'group.protocol': 'classic', // the protocol `streams` refuses static members, and ignores num.standby.replicas
@@ -46,12 +52,14 @@ export function settingsOf(path: string, derived: Derived, config: Record<string
     'main.consumer.session.timeout.ms': String(sessionMs),
     'num.stream.threads': String(work.threads),
     'num.standby.replicas': String(work.standbys),
-    ...work.overZones ? { 'client.tag.zone': `\${directory:${RUN_PATH}:zone}`, 'rack.aware.assignment.tags': 'zone' } : {},
+    ...(work.overZones
+      ? { 'client.tag.zone': `\${directory:${RUN_PATH}:zone}`, 'rack.aware.assignment.tags': 'zone' }
+      : {}),
     // a folder below the mount point, because Kafka Streams changes its permissions, which only the owner may do
     'state.dir': `${work.stores > 0 ? STATE_PATH : '/tmp'}/stores`,
     'processing.guarantee': transactionMs === undefined ? 'at_least_once' : 'exactly_once_v2',
     [COMMIT_INTERVAL]: String(commitMs),
-    ...transactionMs === undefined ? {} : { [TRANSACTION_TIMEOUT]: String(transactionMs) },
+    ...(transactionMs === undefined ? {} : { [TRANSACTION_TIMEOUT]: String(transactionMs) }),
   };
 }
 
@@ -59,8 +67,16 @@ export function settingsOf(path: string, derived: Derived, config: Record<string
  * Returns a hash of the values on which the assignment of tasks depends, apart from the number of pods. A static member that restarts gets its previous
  * assignment without a rebalance, whatever has changed (GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin). With another id it is new.
  */
-function assignmentHash({ topologyVersion = '', work: { stores, standbys, overZones }, server, address = '' }: Derived): string {
-  return contentHash([topologyVersion, stores, standbys, overZones, address, Object.keys(server?.partitions ?? {}).sort()], 6);
+function assignmentHash({
+  topologyVersion = '',
+  work: { stores, standbys, overZones },
+  server,
+  address = '',
+}: Derived): string {
+  return contentHash(
+    [topologyVersion, stores, standbys, overZones, address, Object.keys(server?.partitions ?? {}).sort()],
+    6,
+  );
 }
 
 /** The prefixes with which StreamsConfig passes a setting to one of its clients. */
@@ -73,7 +89,10 @@ const FROM_PLAN: [RegExp, string][] = [
   [/^session\.timeout\.ms$/, 'write sessionTimeout instead'],
   [/^application\.server$/, 'write http: { port: ... } instead'],
   [/^processing\.guarantee$/, 'write guarantees.delivery of the processor instead'],
-  [/^(rack\.aware\.assignment\.tags|client\.tag\.zone)$/, 'write guarantees: { survives: Failure.ZONE } in the processor instead'],
+  [
+    /^(rack\.aware\.assignment\.tags|client\.tag\.zone)$/,
+    'write guarantees: { survives: Failure.ZONE } in the processor instead',
+  ],
   [/^(group\.instance\.id|group\.protocol|state\.dir|acks|config\.providers.*)$/, 'remove it'],
 ];
 const FROM_CLUSTER = /^(bootstrap\.servers|security\.protocol|replication\.factor|sasl\..*|ssl\.(key|trust)store\..*)$/;
@@ -84,18 +103,53 @@ function checkConfig(path: string, config: Record<string, string>, server?: Flow
     const what = `config['${key}']`;
     // characters that Java's Properties would interpret: separators and comments in names, spaces before a value, and everything beyond Latin-1
     if (!/^[A-Za-z][\w.-]*$/.test(key)) {
-      refuse({ path, what: 'config', got: `the name ${shown(key)}`, expected: 'letters, digits, dots, underscores and hyphens', change: "write { 'max.task.idle.ms': '1000' }" });
+      refuse({
+        path,
+        what: 'config',
+        got: `the name ${shown(key)}`,
+        expected: 'letters, digits, dots, underscores and hyphens',
+        change: "write { 'max.task.idle.ms': '1000' }",
+      });
     }
     if (typeof value !== 'string' || !/^([!-~][ -~]*)?$/.test(value)) {
-      refuse({ path, what, got: shown(value), expected: 'one line of ASCII text without leading spaces', change: `write '${key}': ${writtenText(value)}` });
+      refuse({
+        path,
+        what,
+        got: shown(value),
+        expected: 'one line of ASCII text without leading spaces',
+        change: `write '${key}': ${writtenText(value)}`,
+      });
     }
     const name = key.replace(CLIENT_PREFIX, '');
     const change = declaredBy(key);
     if (change) refuse({ path, what, problem: 'the library derives this setting', change });
-    if (server && FROM_CLUSTER.test(name)) refuse({ path, what, problem: `the library derives this setting from the cluster ${server.name}`, change: 'remove it' });
-    if (key === 'transaction.timeout.ms') refuse({ path, what, problem: 'Kafka Streams only checks this setting with its prefix', change: `write '${TRANSACTION_TIMEOUT}'` });
-    if (SECRET.test(name) && !value.includes('${') && (!name.endsWith('jaas.config') || /(password|secret)\s*=/i.test(value))) {
-      refuse({ path, what, problem: 'the secret would be in the manifests', change: 'declare it in pods.secretVariables, and write ${env:NAME} in its place' });
+    if (server && FROM_CLUSTER.test(name)) {
+      refuse({
+        path,
+        what,
+        problem: `the library derives this setting from the cluster ${server.name}`,
+        change: 'remove it',
+      });
+    }
+    if (key === 'transaction.timeout.ms') {
+      refuse({
+        path,
+        what,
+        problem: 'Kafka Streams only checks this setting with its prefix',
+        change: `write '${TRANSACTION_TIMEOUT}'`,
+      });
+    }
+    if (
+      SECRET.test(name) &&
+      !value.includes('${') &&
+      (!name.endsWith('jaas.config') || /(password|secret)\s*=/i.test(value))
+    ) {
+      refuse({
+        path,
+        what,
+        problem: 'the secret would be in the manifests',
+        change: 'declare it in pods.secretVariables, and write ${env:NAME} in its place',
+      });
     }
     if (!isKnown(key)) warnOfUnknown(path, key);
   }
@@ -112,8 +166,18 @@ function warnOfUnknown(path: string, key: string): void {
   const correction = meant && (declaredBy(meant) ?? `write '${meant}'`);
   if (key.startsWith(TOPIC_PREFIX)) {
     const problem = `Apache Kafka has no topic setting '${key.slice(TOPIC_PREFIX.length)}', so the program can't create its internal topics`;
-    warn({ path, what, problem, change: correction ?? `remove it, or give it a name that does not begin with '${TOPIC_PREFIX}'` });
+    warn({
+      path,
+      what,
+      problem,
+      change: correction ?? `remove it, or give it a name that does not begin with '${TOPIC_PREFIX}'`,
+    });
   } else if (correction) {
-    warn({ path, what, problem: `Kafka Streams ignores it, but has a setting '${meant}'`, change: `${correction}, unless the program itself reads this name` });
+    warn({
+      path,
+      what,
+      problem: `Kafka Streams ignores it, but has a setting '${meant}'`,
+      change: `${correction}, unless the program itself reads this name`,
+    });
   }
 }

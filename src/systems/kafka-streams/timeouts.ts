@@ -10,9 +10,13 @@ export const COMMIT_INTERVAL = 'commit.interval.ms';
 export const TRANSACTION_TIMEOUT = 'producer.transaction.timeout.ms';
 
 /** Defaults of StreamsConfig 4.3.1. */
-const COMMIT_MS = 30_000, TRANSACTIONAL_COMMIT_MS = 100, TRANSACTION_MS = 10_000;
+const COMMIT_MS = 30_000,
+  TRANSACTIONAL_COMMIT_MS = 100,
+  TRANSACTION_MS = 10_000;
 /** Defaults of the brokers: GroupCoordinatorConfig and TransactionStateManagerConfig. */
-const SHORTEST_SESSION_MS = 6_000, LONGEST_SESSION_MS = 1_800_000, LONGEST_TRANSACTION_MS = 900_000;
+const SHORTEST_SESSION_MS = 6_000,
+  LONGEST_SESSION_MS = 1_800_000,
+  LONGEST_TRANSACTION_MS = 900_000;
 /** It covers the shutdown of a pod, the start of the next one, and the start of Java. */
 const SESSION = Duration.minutes(2);
 /** The time for a rebalance after it has waited for an absent member. */
@@ -41,7 +45,11 @@ export function transactionSeconds(path: string, options: KafkaStreamsOptions): 
   const ms = milliseconds(path, options.config ?? {}, TRANSACTION_TIMEOUT) ?? byDefault;
   if (ms > 0 && ms % 1000 === 0) return ms / 1000;
   return refuse({
-    path, what: `config['${TRANSACTION_TIMEOUT}']`, got: `${ms} ms`, expected: 'whole seconds', change: `write '${Math.max(1, Math.ceil(ms / 1000))}000'`,
+    path,
+    what: `config['${TRANSACTION_TIMEOUT}']`,
+    got: `${ms} ms`,
+    expected: 'whole seconds',
+    change: `write '${Math.max(1, Math.ceil(ms / 1000))}000'`,
   });
 }
 
@@ -56,7 +64,7 @@ export function timeoutsOf(request: StreamRequest, options: KafkaStreamsOptions,
     return { sessionMs, commitMs: declaredMs ?? Math.min(COMMIT_MS, pointMs) };
   }
   const commitMs = declaredMs ?? TRANSACTIONAL_COMMIT_MS;
-  const ofSinks = flows.flatMap((flow) => flow.end === FlowEnd.TRANSACTIONAL ? flow.transactionSeconds ?? [] : []);
+  const ofSinks = flows.flatMap((flow) => (flow.end === FlowEnd.TRANSACTIONAL ? (flow.transactionSeconds ?? []) : []));
   const transactionMs = 1000 * (ofSinks.length > 0 ? Math.min(...ofSinks) : transactionSeconds(path, options));
   if (Math.ceil(commitMs / 1000) * 1000 >= transactionMs) {
     refuse({
@@ -80,7 +88,12 @@ export function timeoutsOf(request: StreamRequest, options: KafkaStreamsOptions,
 }
 
 function sessionMsOf(path: string, { sessionTimeout = SESSION }: KafkaStreamsOptions): number {
-  return Math.round(1000 * required(path, 'sessionTimeout', sessionTimeout, 'toSeconds', 'Duration.minutes(2)').toSeconds({ integral: false }));
+  return Math.round(
+    1000 *
+      required(path, 'sessionTimeout', sessionTimeout, 'toSeconds', 'Duration.minutes(2)').toSeconds({
+        integral: false,
+      }),
+  );
 }
 
 function session(path: string, ms: number, server?: FlowServer): number {
@@ -100,5 +113,11 @@ function milliseconds(path: string, config: Record<string, string>, key: string)
   const value = config[key];
   if (value === undefined) return undefined;
   if (typeof value === 'string' && /^\d{1,9}$/.test(value)) return Number(value);
-  return refuse({ path, what: `config['${key}']`, got: shown(value), expected: 'a text with a number of milliseconds', change: `write '${key}': '10000'` });
+  return refuse({
+    path,
+    what: `config['${key}']`,
+    got: shown(value),
+    expected: 'a text with a number of milliseconds',
+    change: `write '${key}': '10000'`,
+  });
 }

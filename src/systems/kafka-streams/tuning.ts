@@ -29,17 +29,31 @@ export function checkTuning(request: StreamRequest, options: KafkaStreamsOptions
     if (/^((main\.)?consumer\.)?heartbeat\.interval\.ms$/.test(key) && Number(value) >= sessionMs) {
       refuse({ ...setting, expected: `less than the session timeout of ${sessionMs} ms` });
     }
-    if (transactionMs !== undefined && /^(producer\.)?max\.in\.flight\.requests\.per\.connection$/.test(key) && Number(value) > MOST_IN_FLIGHT) {
-      refuse({ ...setting, expected: `at most ${MOST_IN_FLIGHT}, because Kafka Streams refuses more with exactly-once delivery` });
+    if (
+      transactionMs !== undefined &&
+      /^(producer\.)?max\.in\.flight\.requests\.per\.connection$/.test(key) &&
+      Number(value) > MOST_IN_FLIGHT
+    ) {
+      refuse({
+        ...setting,
+        expected: `at most ${MOST_IN_FLIGHT}, because Kafka Streams refuses more with exactly-once delivery`,
+      });
     }
   }
-  for (const doubt of [...ofWork(request, options, tuned), ...ofSettings(request, options, tuned), ...ofLosses(request, options, tuned)]) {
+  for (const doubt of [
+    ...ofWork(request, options, tuned),
+    ...ofSettings(request, options, tuned),
+    ...ofLosses(request, options, tuned),
+  ]) {
     warn({ path, ...doubt });
   }
 }
 
 function* ofWork({ parallelism }: StreamRequest, { version }: KafkaStreamsOptions, tuned: Tuned): Generator<Doubt> {
-  const { work: { pods, threads, stores }, timeouts } = tuned;
+  const {
+    work: { pods, threads, stores },
+    timeouts,
+  } = tuned;
   const { sessionMs, transactionMs = Infinity } = timeouts;
   if (pods * threads !== parallelism) {
     const problem = `${pods * threads} threads run instead of ${parallelism}, because each pod has ${threads}`;
@@ -50,51 +64,108 @@ function* ofWork({ parallelism }: StreamRequest, { version }: KafkaStreamsOption
     yield { what: 'sessionTimeout', problem, change: 'write sessionTimeout: Duration.minutes(1), or remove it' };
   }
   if (stores > 0 && transactionMs <= sessionMs) {
-    const problem = `a rebalance may wait ${sessionMs / 1000} s for an absent pod, but transactions time out after ${transactionMs / 1000} s, `
-      + 'and then the other pods discard their stores';
-    yield { what: 'the transaction timeout', problem, change: `raise '${TRANSACTION_TIMEOUT}' or the timeout of the sinks to ${rebalanceSeconds(sessionMs)} s` };
+    const problem =
+      `a rebalance may wait ${sessionMs / 1000} s for an absent pod, but transactions time out after ${transactionMs / 1000} s, ` +
+      'and then the other pods discard their stores';
+    yield {
+      what: 'the transaction timeout',
+      problem,
+      change: `raise '${TRANSACTION_TIMEOUT}' or the timeout of the sinks to ${rebalanceSeconds(sessionMs)} s`,
+    };
   }
   if (version.version === '4.3.0') {
-    yield { what: 'version', problem: 'Kafka Streams 4.3.0 leaks memory in RocksDB (KAFKA-20616)', change: 'update the program, and write KafkaStreamsVersion.V4_3_1' };
+    yield {
+      what: 'version',
+      problem: 'Kafka Streams 4.3.0 leaks memory in RocksDB (KAFKA-20616)',
+      change: 'update the program, and write KafkaStreamsVersion.V4_3_1',
+    };
   }
 }
 
-function* ofSettings({ promise, pods }: StreamRequest, options: KafkaStreamsOptions, { resources: { heapBytes = 0 } }: Tuned): Generator<Doubt> {
+function* ofSettings(
+  { promise, pods }: StreamRequest,
+  options: KafkaStreamsOptions,
+  { resources: { heapBytes = 0 } }: Tuned,
+): Generator<Doubt> {
   const variables = [...variableNames(pods), ...(options.secretEnvironment ?? []).map(({ name }) => name)];
   for (const [key, value] of Object.entries(options.config ?? {})) {
     const what = `config['${key}']`;
-    if (promise.delivery !== undefined && key.endsWith('exception.handler') && value.includes('.LogAndContinue')
-      && options.config?.['errors.deadletterqueue.topic.name'] === undefined) {
-      yield { what, problem: 'it drops records, although their delivery is guaranteed', change: "remove it, or add 'errors.deadletterqueue.topic.name'" };
+    if (
+      promise.delivery !== undefined &&
+      key.endsWith('exception.handler') &&
+      value.includes('.LogAndContinue') &&
+      options.config?.['errors.deadletterqueue.topic.name'] === undefined
+    ) {
+      yield {
+        what,
+        problem: 'it drops records, although their delivery is guaranteed',
+        change: "remove it, or add 'errors.deadletterqueue.topic.name'",
+      };
     }
     if (/^(statestore\.cache\.max\.bytes|cache\.max\.bytes\.buffering)$/.test(key) && Number(value) > heapBytes / 2) {
-      yield { what, problem: `the cache takes more than half of the heap of ${heapBytes / MIB} MiB`, change: 'make it smaller, or raise heap' };
+      yield {
+        what,
+        problem: `the cache takes more than half of the heap of ${heapBytes / MIB} MiB`,
+        change: 'make it smaller, or raise heap',
+      };
     }
     for (const [, name] of value.matchAll(/\$\{env:(\w+)\}/g)) {
-      if (!variables.includes(name)) yield { what, problem: `the variable ${name} is not declared`, change: 'add it to pods.secretVariables, unless the image sets it' };
+      if (!variables.includes(name)) {
+        yield {
+          what,
+          problem: `the variable ${name} is not declared`,
+          change: 'add it to pods.secretVariables, unless the image sets it',
+        };
+      }
     }
   }
 }
 
 /** Settings with which state or records are lost, or aborted records are read. */
-function* ofLosses({ promise }: StreamRequest, { config = {} }: KafkaStreamsOptions, { work: { stores } }: Tuned): Generator<Doubt> {
-  const doubt = (key: string, problem: string, change = 'remove it'): Doubt => ({ what: `config['${key}']`, problem, change });
+function* ofLosses(
+  { promise }: StreamRequest,
+  { config = {} }: KafkaStreamsOptions,
+  { work: { stores } }: Tuned,
+): Generator<Doubt> {
+  const doubt = (key: string, problem: string, change = 'remove it'): Doubt => ({
+    what: `config['${key}']`,
+    problem,
+    change,
+  });
   for (const [key, value] of Object.entries(config)) {
     // StreamsConfig overrides the level only if it has no prefix or the prefix `consumer.`
-    if (promise.delivery === Delivery.EXACTLY_ONCE && /^(main|restore|global)\.consumer\.isolation\.level$/.test(key) && value !== 'read_committed') {
+    if (
+      promise.delivery === Delivery.EXACTLY_ONCE &&
+      /^(main|restore|global)\.consumer\.isolation\.level$/.test(key) &&
+      value !== 'read_committed'
+    ) {
       yield doubt(key, 'that consumer also reads records of aborted transactions, so they can count twice');
     }
     if (stores > 0 && key === 'topic.cleanup.policy' && value.includes('delete')) {
-      yield doubt(key, 'it also applies to changelogs, so state that was not updated within their retention is lost at the next restore');
+      yield doubt(
+        key,
+        'it also applies to changelogs, so state that was not updated within their retention is lost at the next restore',
+      );
     }
     if (key === 'topic.retention.ms' && value !== '-1') {
-      yield doubt(key, 'it also applies to repartition topics, so old records can be deleted before they are processed');
+      yield doubt(
+        key,
+        'it also applies to repartition topics, so old records can be deleted before they are processed',
+      );
     }
-    if (promise.survives !== Failure.NONE && key === 'topic.unclean.leader.election.enable' && value.toLowerCase() === 'true') {
+    if (
+      promise.survives !== Failure.NONE &&
+      key === 'topic.unclean.leader.election.enable' &&
+      value.toLowerCase() === 'true'
+    ) {
       yield doubt(key, 'the internal topics can lose committed records when a broker fails');
     }
     if (promise.survives !== Failure.NONE && key === 'replication.factor' && value === '1') {
-      yield doubt(key, 'the internal topics are lost with one broker', "write '3', or guarantees: { survives: Failure.NONE }");
+      yield doubt(
+        key,
+        'the internal topics are lost with one broker',
+        "write '3', or guarantees: { survives: Failure.NONE }",
+      );
     }
   }
 }

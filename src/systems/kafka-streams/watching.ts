@@ -2,7 +2,15 @@ import { FILES_PATH, WORKER } from './identity';
 import { Work } from './work';
 import { refuse } from '../../core/guarantees/message';
 import { Rule } from '../../core/guarantees/rule';
-import { agentOption, AgentSetup, ExportedMetric, gauge, jmxExporterFile, jmxExporterSettings, METRICS_PORT } from '../../core/metrics/jmx-exporter';
+import {
+  agentOption,
+  AgentSetup,
+  ExportedMetric,
+  gauge,
+  jmxExporterFile,
+  jmxExporterSettings,
+  METRICS_PORT,
+} from '../../core/metrics/jmx-exporter';
 import { MetricsRequest } from '../../core/metrics/metrics';
 import { warnOfMissingDashboard } from '../../core/metrics/panels';
 import { AlertSeverity, ComponentPlan, MonitoringPlan } from '../../core/plan';
@@ -24,34 +32,72 @@ const PARTITION = 'kafka.consumer:type=consumer-fetch-manager-metrics,client-id=
 
 const total = (...metric: Parameters<typeof gauge>): ExportedMetric => ({ ...gauge(...metric), type: 'COUNTER' });
 
-const THREADS = gauge('kafka_streams_alive_threads', CLIENT, 'Stream threads that run or take part in a rebalance.', 'alive-stream-threads');
-const FAILED = total('kafka_streams_failed_threads_total', CLIENT, 'Stream threads that ended with an exception.', 'failed-stream-threads');
-const PROCESSED = total('kafka_streams_processed_records_total', THREAD, 'Records that the thread has processed.', 'process-total');
-const UNREAD = gauge('kafka_streams_lag_records', PARTITION, 'Records of the partition that the consumer has not read, at its last fetch.', 'records-lag');
-const AGE = gauge('kafka_streams_record_age_milliseconds', NODE, 'Average age of the records that have recently reached the node.', 'record-e2e-latency-avg');
+const THREADS = gauge(
+  'kafka_streams_alive_threads',
+  CLIENT,
+  'Stream threads that run or take part in a rebalance.',
+  'alive-stream-threads',
+);
+const FAILED = total(
+  'kafka_streams_failed_threads_total',
+  CLIENT,
+  'Stream threads that ended with an exception.',
+  'failed-stream-threads',
+);
+const PROCESSED = total(
+  'kafka_streams_processed_records_total',
+  THREAD,
+  'Records that the thread has processed.',
+  'process-total',
+);
+const UNREAD = gauge(
+  'kafka_streams_lag_records',
+  PARTITION,
+  'Records of the partition that the consumer has not read, at its last fetch.',
+  'records-lag',
+);
+const AGE = gauge(
+  'kafka_streams_record_age_milliseconds',
+  NODE,
+  'Average age of the records that have recently reached the node.',
+  'record-e2e-latency-avg',
+);
 const EXPORTED = [
   THREADS,
   FAILED,
   PROCESSED,
   total('kafka_streams_commits_total', THREAD, 'Commits of the thread.', 'commit-total'),
   total('kafka_streams_dropped_records_total', TASK, 'Records that the task has skipped.', 'dropped-records-total'),
-  total('kafka_streams_restored_records_total', TASK, 'Records that the task has read from changelogs, with metrics.recording.level DEBUG.', 'restore-total'),
+  total(
+    'kafka_streams_restored_records_total',
+    TASK,
+    'Records that the task has read from changelogs, with metrics.recording.level DEBUG.',
+    'restore-total',
+  ),
   total('kafka_streams_rebalances_total', GROUP, 'Rebalances that the consumer has completed.', 'rebalance-total'),
   UNREAD,
   AGE,
 ];
 
 const processorOf = ({ namespaceName, name }: StreamRequest) => `${namespaceName}/${name}`;
-const series = ({ name }: ExportedMetric, request: StreamRequest, labels = '') => `${name}{${PROCESSOR_LABEL}="${processorOf(request)}"${labels}}`;
+const series = ({ name }: ExportedMetric, request: StreamRequest, labels = '') =>
+  `${name}{${PROCESSOR_LABEL}="${processorOf(request)}"${labels}}`;
 
 /** The program loads the JMX exporter's agent through a variable that every JVM reads. */
 export function agentSetup({ ports, environment = {} }: ComponentPlan, request: StreamRequest): AgentSetup {
   if (ports.some(({ number }) => number === METRICS_PORT.number)) {
-    refuse({ path: request.path, what: 'http.port', problem: `the exporter of metrics listens on ${METRICS_PORT.number}`, change: 'use another port, such as 8080' });
+    refuse({
+      path: request.path,
+      what: 'http.port',
+      problem: `the exporter of metrics listens on ${METRICS_PORT.number}`,
+      change: 'use another port, such as 8080',
+    });
   }
   const rules = jmxExporterFile(jmxExporterSettings(EXPORTED, { [PROCESSOR_LABEL]: processorOf(request) }));
   return {
-    environment: { JAVA_TOOL_OPTIONS: `${environment.JAVA_TOOL_OPTIONS} ${agentOption(`${FILES_PATH}/${rules.name}`)}` },
+    environment: {
+      JAVA_TOOL_OPTIONS: `${environment.JAVA_TOOL_OPTIONS} ${agentOption(`${FILES_PATH}/${rules.name}`)}`,
+    },
     files: [rules],
   };
 }
@@ -63,30 +109,41 @@ export function monitoring(request: StreamRequest, metrics: MetricsRequest, work
   // pods that give no metrics count as pods without threads
   const alive = `(sum(${series(THREADS, request)}) or vector(0))`;
   const declared = work.pods * work.threads;
-  const alerts: StreamAlert[] = [{
-    name: 'KafkaStreamsNotRunning',
-    rule: Rule.AVAILABILITY_SINGLE_POINT.id,
-    severity: AlertSeverity.CRITICAL,
-    expression: `${alive} == 0`,
-    forSeconds: 5 * MINUTE,
-    summary: 'no stream thread runs, or no pod gives metrics',
-  }, {
-    name: 'KafkaStreamsThreadsMissing',
-    rule: Rule.AVAILABILITY_PAUSE.id,
-    severity: AlertSeverity.WARNING,
-    numberOf: WORKER,
-    expression: `${alive} < ${declared}`,
-    forSeconds: 15 * MINUTE,
-    summary: `{{ $value }} of ${declared} stream threads run`,
-  }, crashLooping(request), ...lagging(request)];
-  return { port: METRICS_PORT.name, collectorNamespace, scrape, alerts: alerts.map((alert) => ({ ...alert, runbook: `${runbooks}#${alert.name.toLowerCase()}` })) };
+  const alerts: StreamAlert[] = [
+    {
+      name: 'KafkaStreamsNotRunning',
+      rule: Rule.AVAILABILITY_SINGLE_POINT.id,
+      severity: AlertSeverity.CRITICAL,
+      expression: `${alive} == 0`,
+      forSeconds: 5 * MINUTE,
+      summary: 'no stream thread runs, or no pod gives metrics',
+    },
+    {
+      name: 'KafkaStreamsThreadsMissing',
+      rule: Rule.AVAILABILITY_PAUSE.id,
+      severity: AlertSeverity.WARNING,
+      numberOf: WORKER,
+      expression: `${alive} < ${declared}`,
+      forSeconds: 15 * MINUTE,
+      summary: `{{ $value }} of ${declared} stream threads run`,
+    },
+    crashLooping(request),
+    ...lagging(request),
+  ];
+  return {
+    port: METRICS_PORT.name,
+    collectorNamespace,
+    scrape,
+    alerts: alerts.map((alert) => ({ ...alert, runbook: `${runbooks}#${alert.name.toLowerCase()}` })),
+  };
 }
 
 /** Restarts are read from kube-state-metrics, because a program can exit between two scrapes. A program may also replace a failed thread itself. */
 function crashLooping(request: StreamRequest): StreamAlert {
   const containers = `kube_pod_container_status_restarts_total{namespace="${request.namespaceName}", pod=~"${request.name}-${WORKER}-[0-9]+", container="${WORKER}"}`;
   // a failed thread changes its counter twice if the program then restarts
-  const restarts = (range: string) => `sum(max by (pod) (changes(${containers}[${range}]) or changes(${series(FAILED, request)}[${range}]) / 2))`;
+  const restarts = (range: string) =>
+    `sum(max by (pod) (changes(${containers}[${range}]) or changes(${series(FAILED, request)}[${range}]) / 2))`;
   const restoring = `count(max_over_time(${series(UNREAD, request)}[5m]) > 0 unless on (pod) rate(${series(PROCESSED, request)}[5m]) > 0)`;
   return crashLoopingAlert(restarts, restoring);
 }
@@ -98,5 +155,10 @@ function lagging(request: StreamRequest): StreamAlert[] {
   const age = `max(min by (pod, task_id) (${series(AGE, request)})) / 1000`;
   // a pod that only fills standby replicas delays no record
   const unread = series(UNREAD, request, ', client_id!~".*-(restore|global)-consumer"');
-  return [laggingAlert(maxLagSeconds, [`${age} > ${maxLagSeconds}`, stuckFor(maxLagSeconds, unread, series(PROCESSED, request))])];
+  return [
+    laggingAlert(maxLagSeconds, [
+      `${age} > ${maxLagSeconds}`,
+      stuckFor(maxLagSeconds, unread, series(PROCESSED, request)),
+    ]),
+  ];
 }

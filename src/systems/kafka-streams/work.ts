@@ -22,7 +22,9 @@ export function workOf({ path, parallelism, promise, site }: StreamRequest, opti
   const byDefault = stores > 0 && pods > 1 && promise.survives !== Failure.NONE ? 1 : 0;
   const standbys = wholeNumber(path, 'standbyReplicas', options.standbyReplicas ?? byDefault, 0, 1);
   for (const what of ['standbyReplicas', 'volume'] as const) {
-    if (stores === 0 && options[what]) refuse({ path, what, problem: 'it has no effect with stateStores: 0', change: `remove ${what}` });
+    if (stores === 0 && options[what]) {
+      refuse({ path, what, problem: 'it has no effect with stateStores: 0', change: `remove ${what}` });
+    }
   }
   if (standbys >= pods) {
     refuse({
@@ -33,7 +35,13 @@ export function workOf({ path, parallelism, promise, site }: StreamRequest, opti
       change: `write standbyReplicas: ${pods - 1}, or parallelism: ${(standbys + 1) * threads}`,
     });
   }
-  return { pods, threads, stores, standbys, overZones: standbys > 0 && promise.survives === Failure.ZONE && site.zones.length > 1 };
+  return {
+    pods,
+    threads,
+    stores,
+    standbys,
+    overZones: standbys > 0 && promise.survives === Failure.ZONE && site.zones.length > 1,
+  };
 }
 
 /**
@@ -45,15 +53,20 @@ export function placementOf({ promise, site }: StreamRequest, { pods, stores }: 
   if (pods === 1) return [];
   const zones = site.zones.length;
   const hard = promise.survives !== Failure.NONE;
-  const overZones = promise.survives === Failure.ZONE ? { atMost: Math.ceil(pods / zones), hard: true, even: true } : { atMost: 1, hard: false };
+  const overZones =
+    promise.survives === Failure.ZONE
+      ? { atMost: Math.ceil(pods / zones), hard: true, even: true }
+      : { atMost: 1, hard: false };
   return [
     { over: Domain.HOST, atMost: stores > 0 || !hard ? 1 : Math.ceil(pods / 2), hard },
-    ...zones > 1 ? [{ over: Domain.ZONE, ...overZones }] : [],
+    ...(zones > 1 ? [{ over: Domain.ZONE, ...overZones }] : []),
   ];
 }
 
 /** Returns how many pods remain after the failure in `survives`, in the worst case. */
 export function remainingPods(request: StreamRequest, work: Work): number {
-  const lost = placementOf(request, work).filter(({ hard }) => hard).map(({ atMost }) => atMost);
+  const lost = placementOf(request, work)
+    .filter(({ hard }) => hard)
+    .map(({ atMost }) => atMost);
   return Math.max(1, work.pods - Math.max(1, ...lost));
 }

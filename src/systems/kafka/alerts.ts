@@ -1,6 +1,19 @@
 import {
-  ACTIVE_CONTROLLERS, BROKER_APPLY_ERRORS, BROKER_LAG, BROKER_LOAD_ERRORS, CERTIFICATE_END, CERTIFICATE_START, CLUSTER_LABEL, CONTROLLER_ERRORS,
-  CONTROLLER_LAG, FENCED_BROKERS, OFFLINE_LOG_DIRECTORIES, OFFLINE_PARTITIONS, QUORUM_LEADER, UNCLEAN_ELECTIONS, UNDER_MIN_ISR,
+  ACTIVE_CONTROLLERS,
+  BROKER_APPLY_ERRORS,
+  BROKER_LAG,
+  BROKER_LOAD_ERRORS,
+  CERTIFICATE_END,
+  CERTIFICATE_START,
+  CLUSTER_LABEL,
+  CONTROLLER_ERRORS,
+  CONTROLLER_LAG,
+  FENCED_BROKERS,
+  OFFLINE_LOG_DIRECTORIES,
+  OFFLINE_PARTITIONS,
+  QUORUM_LEADER,
+  UNCLEAN_ELECTIONS,
+  UNDER_MIN_ISR,
   UNDER_REPLICATED,
 } from './metrics';
 import { Rule } from '../../core/guarantees/rule';
@@ -55,15 +68,22 @@ export function clusterOf({ name, namespaceName }: { name: string; namespaceName
 
 /** The free share of each member's volume, 0 to 1. This is a metric of the kubelet and not of Kafka. */
 export function freeSpace(watched: Watched): string {
-  const components = watched.members.filter(({ durable }) => durable).map(({ component }) => component).join('|');
+  const components = watched.members
+    .filter(({ durable }) => durable)
+    .map(({ component }) => component)
+    .join('|');
   const claims = `{namespace="${watched.namespaceName}", persistentvolumeclaim=~"${watched.claimPrefix}(${components})-[0-9]+"}`;
   return `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims}`;
 }
 
 /** The time at which cert-manager should renew each certificate of the cluster and its users. Without `honorLabels`, Prometheus overwrites the label `namespace`. */
 function renewalTime({ name, namespaceName }: Watched): string {
-  return ['namespace', 'exported_namespace'].map((label) =>
-    `certmanager_certificate_renewal_timestamp_seconds{${label}="${namespaceName}", name=~"${name}-.+"} > 0`).join(' or ');
+  return ['namespace', 'exported_namespace']
+    .map(
+      (label) =>
+        `certmanager_certificate_renewal_timestamp_seconds{${label}="${namespaceName}", name=~"${name}-.+"} > 0`,
+    )
+    .join(' or ');
 }
 
 export const ALERTS: readonly AlertDefinition[] = [
@@ -72,9 +92,10 @@ export const ALERTS: readonly AlertDefinition[] = [
     rule: Rule.QUORUM_MAJORITY,
     severity: CRITICAL,
     forSeconds: SEEN_TWICE,
-    summary: '{{ $value }} active controllers are seen, expected 1: topics, leaders and brokers can\'t change',
-    why: 'Kafka, Monitoring: exactly one is normal. An election takes seconds (controller.quorum.fetch.timeout.ms 2000, controller.quorum.election.timeout.ms '
-      + '1000), and meanwhile both the old and the new controller may be visible. Two minutes are two scrapes. Missing metrics count as none',
+    summary: "{{ $value }} active controllers are seen, expected 1: topics, leaders and brokers can't change",
+    why:
+      'Kafka, Monitoring: exactly one is normal. An election takes seconds (controller.quorum.fetch.timeout.ms 2000, controller.quorum.election.timeout.ms ' +
+      '1000), and meanwhile both the old and the new controller may be visible. Two minutes are two scrapes. Missing metrics count as none',
     expression: (watched) => `(sum(${of(ACTIVE_CONTROLLERS, watched)}) or vector(0)) != 1`,
   },
   {
@@ -83,9 +104,10 @@ export const ALERTS: readonly AlertDefinition[] = [
     severity: WARNING,
     forSeconds: SEEN_TWICE,
     summary: '{{ $labels.pod }} knows no leader of the metadata quorum',
-    why: 'Kafka, Monitoring: -1 means unknown. A member finds no leader after its start, or it was the leader and lost its majority. A follower that is cut off keeps the last known leader (KIP-996, '
-      + 'pre-vote; KafkaRaftClient), and KafkaMetadataLag reports it. '
-      + 'Two minutes are two scrapes, and an election takes seconds',
+    why:
+      'Kafka, Monitoring: -1 means unknown. A member finds no leader after its start, or it was the leader and lost its majority. A follower that is cut off keeps the last known leader (KIP-996, ' +
+      'pre-vote; KafkaRaftClient), and KafkaMetadataLag reports it. ' +
+      'Two minutes are two scrapes, and an election takes seconds',
     expression: (watched) => `${of(QUORUM_LEADER, watched)} == -1`,
   },
   {
@@ -102,9 +124,11 @@ export const ALERTS: readonly AlertDefinition[] = [
     rule: Rule.REPLICATION_COPIES,
     severity: CRITICAL,
     forSeconds: MINUTE,
-    summary: '{{ $value }} partitions have fewer copies in sync than min.insync.replicas: writes with acks=all are refused',
-    why: 'Kafka, Monitoring: normally 0. Maintenance does not cause it, because the preStop hook delays the stop of a member that is needed. One minute lets a broker that was only slow '
-      + 'for 30 s (replica.lag.time.max.ms) catch up',
+    summary:
+      '{{ $value }} partitions have fewer copies in sync than min.insync.replicas: writes with acks=all are refused',
+    why:
+      'Kafka, Monitoring: normally 0. Maintenance does not cause it, because the preStop hook delays the stop of a member that is needed. One minute lets a broker that was only slow ' +
+      'for 30 s (replica.lag.time.max.ms) catch up',
     expression: (watched) => `sum(${of(UNDER_MIN_ISR, watched)}) > 0`,
   },
   {
@@ -132,7 +156,8 @@ export const ALERTS: readonly AlertDefinition[] = [
     forSeconds: LONGER_THAN_MAINTENANCE,
     summary: 'only {{ $value }} members give metrics: the others are down, or nobody would know if they were',
     why: 'Every broker and controller exports this metric. 15 minutes are longer than a member is down during maintenance',
-    expression: (watched) => `(count(${of(QUORUM_LEADER, watched)}) or vector(0)) < ${watched.members.reduce((sum, { replicas }) => sum + replicas, 0)}`,
+    expression: (watched) =>
+      `(count(${of(QUORUM_LEADER, watched)}) or vector(0)) < ${watched.members.reduce((sum, { replicas }) => sum + replicas, 0)}`,
   },
   {
     name: 'KafkaUncleanElection',
@@ -158,7 +183,7 @@ export const ALERTS: readonly AlertDefinition[] = [
     severity: WARNING,
     forSeconds: LONGER_THAN_MAINTENANCE,
     summary: 'only {{ $value | humanizePercentage }} of {{ $labels.persistentvolumeclaim }} are free',
-    why: '15 %, as in kubernetes-mixin (storage_alerts; without its forecast) and in Strimzi\'s example rules: time to enlarge the claim or shorten retention',
+    why: "15 %, as in kubernetes-mixin (storage_alerts; without its forecast) and in Strimzi's example rules: time to enlarge the claim or shorten retention",
     expression: (watched) => `${freeSpace(watched)} < 0.15`,
   },
   {
@@ -166,7 +191,8 @@ export const ALERTS: readonly AlertDefinition[] = [
     rule: Rule.STORAGE_DURABLE,
     severity: CRITICAL,
     forSeconds: MINUTE,
-    summary: 'only {{ $value | humanizePercentage }} of {{ $labels.persistentvolumeclaim }} are free: a member whose disk is full stops',
+    summary:
+      'only {{ $value | humanizePercentage }} of {{ $labels.persistentvolumeclaim }} are free: a member whose disk is full stops',
     why: '3 % for a minute, as in kubernetes-mixin (storage_alerts)',
     expression: (watched) => `${freeSpace(watched)} < 0.03`,
   },
@@ -175,28 +201,37 @@ export const ALERTS: readonly AlertDefinition[] = [
     rule: Rule.QUORUM_MAJORITY,
     severity: WARNING,
     forSeconds: 5 * MINUTE,
-    summary: '{{ $labels.pod }} is {{ $value }} ms behind in metadata: it is cut off from the quorum or too slow, and acts on an old view',
-    why: 'The active controller writes a record twice a second (metadata.max.idle.interval.ms, 500), so the lag is normally below a second. 10 s are longer than a broker may be '
-      + 'silent before it is fenced (broker.session.timeout.ms, 9000). A start that reads the whole log again takes less than five minutes',
-    expression: (watched) => [CONTROLLER_LAG, BROKER_LAG].map((metric) => `${of(metric, watched)} > ${MOST_LAG_MS}`).join(' or '),
+    summary:
+      '{{ $labels.pod }} is {{ $value }} ms behind in metadata: it is cut off from the quorum or too slow, and acts on an old view',
+    why:
+      'The active controller writes a record twice a second (metadata.max.idle.interval.ms, 500), so the lag is normally below a second. 10 s are longer than a broker may be ' +
+      'silent before it is fenced (broker.session.timeout.ms, 9000). A start that reads the whole log again takes less than five minutes',
+    expression: (watched) =>
+      [CONTROLLER_LAG, BROKER_LAG].map((metric) => `${of(metric, watched)} > ${MOST_LAG_MS}`).join(' or '),
   },
   {
     name: 'KafkaMetadataErrors',
     rule: Rule.QUORUM_MAJORITY,
     severity: CRITICAL,
     forSeconds: 0,
-    summary: '{{ $labels.pod }} could not read or carry out metadata ({{ $value }} errors since its start): what it does may differ from what the quorum decided',
+    summary:
+      '{{ $labels.pod }} could not read or carry out metadata ({{ $value }} errors since its start): what it does may differ from what the quorum decided',
     why: 'KIP-859: normally 0. Only a restart resets the count and lets the member read the missed metadata again',
-    expression: (watched) => [CONTROLLER_ERRORS, BROKER_LOAD_ERRORS, BROKER_APPLY_ERRORS].map((metric) => `${of(metric, watched)} > 0`).join(' or '),
+    expression: (watched) =>
+      [CONTROLLER_ERRORS, BROKER_LOAD_ERRORS, BROKER_APPLY_ERRORS]
+        .map((metric) => `${of(metric, watched)} > 0`)
+        .join(' or '),
   },
   {
     name: 'KafkaCertificateEnds',
     rule: Rule.SECURITY_ENCRYPTED,
     severity: WARNING,
     forSeconds: SEEN_TWICE,
-    summary: 'the certificate of {{ $labels.pod }} ends in {{ $value | humanizeDuration }}: then the member loses the others',
-    why: 'A member restarts in the last thirty days of its certificate, if its Secret contains a new one and the other members can take over. It tries this four times a day. '
-      + 'The alert fires after nine days without success, three weeks before the end. If it lasts less than twelve weeks, it fires in the last quarter',
+    summary:
+      'the certificate of {{ $labels.pod }} ends in {{ $value | humanizeDuration }}: then the member loses the others',
+    why:
+      'A member restarts in the last thirty days of its certificate, if its Secret contains a new one and the other members can take over. It tries this four times a day. ' +
+      'The alert fires after nine days without success, three weeks before the end. If it lasts less than twelve weeks, it fires in the last quarter',
     expression: (watched) => {
       const [start, end] = [CERTIFICATE_START, CERTIFICATE_END].map((name) => of({ name }, watched));
       return `${end} - time() < clamp_max((${end} - ${start}) / 4, ${21 * 24 * 60 * MINUTE})`;
@@ -208,8 +243,9 @@ export const ALERTS: readonly AlertDefinition[] = [
     severity: WARNING,
     forSeconds: SEEN_TWICE,
     summary: 'cert-manager should have renewed the certificate {{ $labels.name }} {{ $value | humanizeDuration }} ago',
-    why: 'cert-manager repeats a failed renewal after an hour (https://cert-manager.io/docs/faq/): two hours are two failures. Requires the metrics of cert-manager,  '
-      + 'which Prometheus must collect (prometheus.podmonitor.enabled in its Helm chart)',
+    why:
+      'cert-manager repeats a failed renewal after an hour (https://cert-manager.io/docs/faq/): two hours are two failures. Requires the metrics of cert-manager,  ' +
+      'which Prometheus must collect (prometheus.podmonitor.enabled in its Helm chart)',
     expression: (watched) => `time() - (${renewalTime(watched)}) > ${120 * MINUTE}`,
   },
   {
@@ -217,9 +253,11 @@ export const ALERTS: readonly AlertDefinition[] = [
     rule: Rule.GUARANTEES_CONTRADICTION,
     severity: WARNING,
     forSeconds: SEEN_TWICE,
-    summary: 'the Job {{ $labels.job_name }} failed and does not try again: read its log, delete it, and apply the manifests once more',
+    summary:
+      'the Job {{ $labels.job_name }} failed and does not try again: read its log, delete it, and apply the manifests once more',
     why: 'Kubernetes does not run a failed Job again, and another apply does not change it. Requires kube-state-metrics, which kube-prometheus-stack contains',
-    expression: ({ name, namespaceName }) => `kube_job_failed{namespace="${namespaceName}", job_name=~"${name}-[a-z]+-[0-9a-f]{10}", condition="true"} == 1`,
+    expression: ({ name, namespaceName }) =>
+      `kube_job_failed{namespace="${namespaceName}", job_name=~"${name}-[a-z]+-[0-9a-f]{10}", condition="true"} == 1`,
   },
 ];
 

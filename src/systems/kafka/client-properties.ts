@@ -20,7 +20,11 @@ export interface KafkaClientOptions {
  * Returns the properties of a Java client. Secrets stay in files, which a config provider of Kafka reads
  * (org.apache.kafka.common.config.provider.DirectoryConfigProvider).
  */
-export function clientProperties(bootstrapServers: string, user: Pick<KafkaUser, 'authentication' | '_credentials'> | undefined, path: string): Record<string, string> {
+export function clientProperties(
+  bootstrapServers: string,
+  user: Pick<KafkaUser, 'authentication' | '_credentials'> | undefined,
+  path: string,
+): Record<string, string> {
   const common = { 'bootstrap.servers': bootstrapServers, 'acks': 'all' };
   if (user === undefined) return { ...common, 'security.protocol': 'PLAINTEXT' };
   const { systemName, certificate, key, password, trustSecretName } = user._credentials;

@@ -4,8 +4,11 @@ import { WorkloadPlan } from '../../core/plan';
 /** The pod templates of Kafka's operators have no nodeSelector, so it is rendered as a node affinity and merged into the existing term. */
 export function withNodeSelector(ours: any, nodeSelector: Record<string, string> | undefined): any {
   if (!nodeSelector) return ours;
-  const wanted = Object.entries(nodeSelector).sort().map(([key, value]) => ({ key, operator: 'In', values: [value] }));
-  const before = ours?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions ?? [];
+  const wanted = Object.entries(nodeSelector)
+    .sort()
+    .map(([key, value]) => ({ key, operator: 'In', values: [value] }));
+  const before =
+    ours?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions ?? [];
   const nodeSelectorTerms = [{ matchExpressions: [...before, ...wanted] }];
   return { ...ours, nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } };
 }
@@ -13,6 +16,13 @@ export function withNodeSelector(ours: any, nodeSelector: Record<string, string>
 /** Returns the name of a topic's object. Unlike topics, objects can't have capital letters and underscores, so changed names end with a hash. */
 export function topicObjectName(plan: WorkloadPlan, topic: string): string {
   const plain = `${plan.name}-${topic}`;
-  const slug = plain.toLowerCase().replace(/[^a-z0-9.-]+/g, '-').replace(/\.(?=[.-])|(?<=-)\./g, '-').replace(/[^a-z0-9]+$/, '').slice(0, 240);
-  return slug === plain ? plain : `${slug.replace(/[^a-z0-9]+$/, '')}-${createHash('sha256').update(topic).digest('hex').slice(0, 8)}`;
+  const slug = plain
+    .toLowerCase()
+    .replace(/[^a-z0-9.-]+/g, '-')
+    .replace(/\.(?=[.-])|(?<=-)\./g, '-')
+    .replace(/[^a-z0-9]+$/, '')
+    .slice(0, 240);
+  return slug === plain
+    ? plain
+    : `${slug.replace(/[^a-z0-9]+$/, '')}-${createHash('sha256').update(topic).digest('hex').slice(0, 8)}`;
 }

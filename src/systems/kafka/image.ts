@@ -25,13 +25,25 @@ export function checkImage(path: string, { image, version, metadataVersion }: De
   const [, repository, tag = ''] = /^(.*?)(?::([^/:@]+))?(?:@.*)?$/.exec(image)!;
   const change = `remove image, or use ${imageName(IMAGES.kafka, undefined, version.version)} or an image that is built from it`;
   const unusable = UNUSABLE.find(([pattern]) => pattern.test(repository));
-  if (unusable) refuse({ path, what: 'image', problem: `the members can't start with '${image}', because ${unusable[1]}`, change });
+  if (unusable) {
+    refuse({ path, what: 'image', problem: `the members can't start with '${image}', because ${unusable[1]}`, change });
+  }
 
   const contained = /(^|\/)apache\/kafka$/.test(repository) ? /^\d+\.\d+\.\d+/.exec(tag)?.[0] : undefined;
   if (contained === undefined || minorOf(contained) === version.minor) return;
   const problem = `'${image}' contains Kafka ${contained}, but version is ${version.version}`;
   if (compareMinors(contained, OLDEST_KAFKA) < 0 && compareMinors(contained, metadataVersion) < 0) {
-    refuse({ path, what: 'image', problem: `${problem}, and it can't format a disk for the metadata version ${metadataVersion}`, change });
+    refuse({
+      path,
+      what: 'image',
+      problem: `${problem}, and it can't format a disk for the metadata version ${metadataVersion}`,
+      change,
+    });
   }
-  warn({ path, what: 'image', problem: `${problem}. The settings, the metadata version and cdk8s-data check follow version`, change });
+  warn({
+    path,
+    what: 'image',
+    problem: `${problem}. The settings, the metadata version and cdk8s-data check follow version`,
+    change,
+  });
 }

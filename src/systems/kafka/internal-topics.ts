@@ -22,17 +22,27 @@ export function checkGroup(client: FlowClient, others: KafkaFlowClient[]): void 
 
 /** Returns a warning for each client whose prefix also covers declared topics, or the internal topics and transactions of another processor. */
 export function sharedPrefixes(clients: KafkaFlowClient[], topicNames: string[]): string[] {
-  return clients.filter(({ client, user }) => client.internalTopics && user).flatMap(({ client, group }) => {
-    const prefix = `${group}-`;
-    const covered = [
-      ...topicNames.filter((name) => name.startsWith(prefix) && !/-(changelog|repartition)$/.test(name)).map((name) => `the topic '${name}'`),
-      ...clients.filter((other) => other.client.internalTopics && other.group.startsWith(prefix)).map((other) => `the internal topics of ${other.client.path}`),
-    ];
-    return covered.length === 0 ? [] : [message({
-      path: client.path,
-      what: 'applicationId',
-      problem: `it may write and delete all topics that begin with '${prefix}', which includes ${covered.join(' and ')}`,
-      change: `write applicationId: '${group}.app' if it has not run yet`,
-    })];
-  });
+  return clients
+    .filter(({ client, user }) => client.internalTopics && user)
+    .flatMap(({ client, group }) => {
+      const prefix = `${group}-`;
+      const covered = [
+        ...topicNames
+          .filter((name) => name.startsWith(prefix) && !/-(changelog|repartition)$/.test(name))
+          .map((name) => `the topic '${name}'`),
+        ...clients
+          .filter((other) => other.client.internalTopics && other.group.startsWith(prefix))
+          .map((other) => `the internal topics of ${other.client.path}`),
+      ];
+      return covered.length === 0
+        ? []
+        : [
+            message({
+              path: client.path,
+              what: 'applicationId',
+              problem: `it may write and delete all topics that begin with '${prefix}', which includes ${covered.join(' and ')}`,
+              change: `write applicationId: '${group}.app' if it has not run yet`,
+            }),
+          ];
+    });
 }

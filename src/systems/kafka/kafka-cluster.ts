@@ -103,7 +103,12 @@ export class KafkaCluster extends DataCluster {
     checkedTopic(this.node.path, name, options, this.replicas);
     if (this.knowsSettings) checkedTopicSettings(this.node.path, `addTopic('${name}')`, options.config);
     if (this.topics.has(name)) {
-      refuse({ path: this.node.path, what: `addTopic('${name}')`, problem: 'the topic is declared twice', change: 'use the result of the first call' });
+      refuse({
+        path: this.node.path,
+        what: `addTopic('${name}')`,
+        problem: 'the topic is declared twice',
+        change: 'use the result of the first call',
+      });
     }
     // Topic.hasCollision: metric names contain underscores instead of dots
     const rival = [...this.topics.keys()].find((other) => other.replace(/\./g, '_') === name.replace(/\./g, '_'));
@@ -134,10 +139,17 @@ export class KafkaCluster extends DataCluster {
    */
   public addUser(name: string, options: KafkaUserOptions = {}): KafkaUser {
     if (this.plaintext) {
-      refuse({ path: this.node.path, what: `addUser('${name}')`, problem: 'a user needs client authentication, which plaintext: true disables', change: 'remove plaintext' });
+      refuse({
+        path: this.node.path,
+        what: `addUser('${name}')`,
+        problem: 'a user needs client authentication, which plaintext: true disables',
+        change: 'remove plaintext',
+      });
     }
     const { successorOf } = options;
-    if (successorOf !== undefined) required(this.node.path, `addUser('${name}').successorOf`, successorOf, 'userName', "cluster.addUser('orders')");
+    if (successorOf !== undefined) {
+      required(this.node.path, `addUser('${name}').successorOf`, successorOf, 'userName', "cluster.addUser('orders')");
+    }
     if (successorOf && !this.users.has(successorOf)) {
       refuse({
         path: this.node.path,
@@ -148,7 +160,8 @@ export class KafkaCluster extends DataCluster {
     }
     const authentication = options.authentication ?? KafkaAuthentication.certificate();
     return this.users.add(name, {
-      authentication, create: (credentials) => KafkaUser._of(this.node.path, name, authentication, credentials, successorOf),
+      authentication,
+      create: (credentials) => KafkaUser._of(this.node.path, name, authentication, credentials, successorOf),
     });
   }
 
@@ -159,13 +172,29 @@ export class KafkaCluster extends DataCluster {
    */
   public revoke(principal: string): void {
     if (this._access) {
-      refuse({ path: this.node.path, what: 'revoke', problem: `${this.mechanism.name} itself removes users that are no longer declared`, change: 'remove revoke()' });
+      refuse({
+        path: this.node.path,
+        what: 'revoke',
+        problem: `${this.mechanism.name} itself removes users that are no longer declared`,
+        change: 'remove revoke()',
+      });
     }
     if (!/^User:\S+$/.test(principal)) {
-      refuse({ path: this.node.path, what: 'revoke', got: `'${principal}'`, expected: 'a principal', change: "write revoke('User:shop')" });
+      refuse({
+        path: this.node.path,
+        what: 'revoke',
+        got: `'${principal}'`,
+        expected: 'a principal',
+        change: "write revoke('User:shop')",
+      });
     }
     if (this.users.all.some((user) => user.principal === principal)) {
-      refuse({ path: this.node.path, what: 'revoke', problem: `'${principal}' is still declared`, change: 'remove its addUser() or its grants' });
+      refuse({
+        path: this.node.path,
+        what: 'revoke',
+        problem: `'${principal}' is still declared`,
+        change: 'remove its addUser() or its grants',
+      });
     }
     this.users.addTask();
     this.revoked.push(principal);
@@ -207,7 +236,12 @@ export class KafkaCluster extends DataCluster {
    */
   public clientProperties(user?: KafkaUser, options: KafkaClientOptions = {}): Record<string, string> {
     if (user === undefined && !this.plaintext) {
-      refuse({ path: this.node.path, what: 'clientProperties', problem: 'the cluster authenticates its clients, so the properties need a user', change: "write clientProperties(cluster.addUser('shop'))" });
+      refuse({
+        path: this.node.path,
+        what: 'clientProperties',
+        problem: 'the cluster authenticates its clients, so the properties need a user',
+        change: "write clientProperties(cluster.addUser('shop'))",
+      });
     }
     const servers = options.external ? this.externalBootstrapServers(user) : this.bootstrapServers(user);
     return clientProperties(servers, user, options.mountPath ?? this.users.clients.mountPath);
@@ -250,7 +284,10 @@ export class KafkaCluster extends DataCluster {
   /** Clients read files, so only a grant with `secret` needs the values of its connection. */
   private grant(workload: IConstruct, options: KafkaGrantOptions = {}): KafkaUser {
     if (options.secret === undefined) return this.users.grant(workload, options);
-    return this.users.grant(workload, { ...options, connection: (user, caFile) => this.connection(workload, user, caFile) });
+    return this.users.grant(workload, {
+      ...options,
+      connection: (user, caFile) => this.connection(workload, user, caFile),
+    });
   }
 
   private connection(workload: IConstruct, user: KafkaUser, caFile: string): Connection {
@@ -287,7 +324,11 @@ export class KafkaCluster extends DataCluster {
     if (known) return known;
     const user = this.plaintext ? undefined : this.users.addForProcessor(client);
     checkGroup(client, [...this.flowClients.values()]);
-    const place = { what: `connect(${client.path})`, chart: Chart.of(client.peer), namespaceName: client.namespaceName };
+    const place = {
+      what: `connect(${client.path})`,
+      chart: Chart.of(client.peer),
+      namespaceName: client.namespaceName,
+    };
     const beside = client.namespaceName === this.namespaceName;
     const configMapName = beside ? `${this.clusterName}-${client.name}-client` : copyName(this, client.name);
     known = new KafkaFlowClient(beside ? this : place.chart, `flow-${beside ? client.name : configMapName}`, {
@@ -307,10 +348,15 @@ export class KafkaCluster extends DataCluster {
 
   /** Warns about users that can connect neither from outside nor from inside. This is no error, because their declaration is valid. */
   private warnOfUnreachable(): string[] {
-    const users = this.users.all.filter((user) => this.external && user.authentication.password !== this.external._password);
+    const users = this.users.all.filter(
+      (user) => this.external && user.authentication.password !== this.external._password,
+    );
     if (users.length === 0 || this.warned || this.users.clients.isOpenFor(users[0])) return [];
     this.warned = true;
-    const { userName, authentication: { password } } = users[0];
+    const {
+      userName,
+      authentication: { password },
+    } = users[0];
     warn({
       path: this.node.path,
       what: `addUser('${userName}')`,
@@ -335,19 +381,22 @@ export class KafkaCluster extends DataCluster {
 
   private topicConflicts(topic: KafkaTopic): ConflictPlan[] {
     const { replicationFactor } = topic.options;
-    const config: Record<string, string> = replicationFactor === undefined ? {} : { 'default.replication.factor': String(replicationFactor) };
+    const config: Record<string, string> =
+      replicationFactor === undefined ? {} : { 'default.replication.factor': String(replicationFactor) };
     for (const key of ['min.insync.replicas', 'unclean.leader.election.enable']) {
       const value = topic.options.config?.[key];
       if (value !== undefined) config[key] = value;
     }
     const { promise, site } = this.plan;
     const surroundings = { zones: site.zones.length, inherited: this.config };
-    return replicationConflicts(derivedReplication(this.replicas), promise, this.replicas, config, surroundings).map((conflict) => ({
-      ...conflict,
-      setting: conflict.setting.includes('replication.factor')
-        ? `addTopic('${topic.topicName}').replicationFactor`
-        : `addTopic('${topic.topicName}').${conflict.setting}`,
-    }));
+    return replicationConflicts(derivedReplication(this.replicas), promise, this.replicas, config, surroundings).map(
+      (conflict) => ({
+        ...conflict,
+        setting: conflict.setting.includes('replication.factor')
+          ? `addTopic('${topic.topicName}').replicationFactor`
+          : `addTopic('${topic.topicName}').${conflict.setting}`,
+      }),
+    );
   }
 }
 

@@ -10,14 +10,30 @@ import { Cluster, component, Member } from './members';
 import { BROKER_DEFAULTS, CONTROLLER_DEFAULTS, memberResources } from './memory';
 import { OPERATIONS } from './operations';
 import { checkedDraining, rebalanceTask, spread } from './rebalance';
-import { declaredReplication, derivedReplication, Replication, replicationConflicts, replicationSettings, weakenedSettings } from './replication';
+import {
+  declaredReplication,
+  derivedReplication,
+  Replication,
+  replicationConflicts,
+  replicationSettings,
+  weakenedSettings,
+} from './replication';
 import { checkedConfig, commonSettings, RACK_SETTINGS } from './settings';
 import { ADMIN, principalOf } from './subjects';
 import { featuresTask } from './tasks';
 import { agentSetup, monitoring } from './watching';
 import { refuse } from '../../core/guarantees/message';
 import { watchedComponent } from '../../core/metrics/jmx-exporter';
-import { BudgetPlan, CertificatePlan, Domain, Failure, GroupPlan, LossEffect, Takeover, WorkloadPlan } from '../../core/plan';
+import {
+  BudgetPlan,
+  CertificatePlan,
+  Domain,
+  Failure,
+  GroupPlan,
+  LossEffect,
+  Takeover,
+  WorkloadPlan,
+} from '../../core/plan';
 import { GIB } from '../../core/props/bytes';
 import { checkedImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
@@ -86,8 +102,11 @@ export class KafkaEngine implements IDataEngine {
       ...(options.version.proven ? {} : { unproven: `kafka ${options.version.minor}` }),
       promise: request.promise,
       site: request.site,
-      components: members.map((member) => component(cluster, member))
-        .map((planned) => metrics ? watchedComponent(planned, request, metrics, agentSetup(planned, request)) : planned),
+      components: members
+        .map((member) => component(cluster, member))
+        .map((planned) =>
+          metrics ? watchedComponent(planned, request, metrics, agentSetup(planned, request)) : planned,
+        ),
       groups: groups(members, replication, request),
       budgets: budgets(members),
       endpoints: endpoints(cluster.plaintext, options.externalAccess),
@@ -99,7 +118,9 @@ export class KafkaEngine implements IDataEngine {
       ...(builtinOptions.length > 0 ? { builtinOptions } : {}),
       operations: OPERATIONS,
       acceptedRisks: request.acceptedRisks,
-      conflicts: replicationConflicts(derived, request.promise, request.replicas, config, { zones: request.site.zones.length }),
+      conflicts: replicationConflicts(derived, request.promise, request.replicas, config, {
+        zones: request.site.zones.length,
+      }),
     };
     return { ...plan, changes: fixes(plan, options, weakenedSettings(derived, config)) };
   }
@@ -117,8 +138,15 @@ export class KafkaEngine implements IDataEngine {
     const { clusterId } = options;
     return {
       request,
-      image: checkedImage(request.path, options.image === undefined ? 'imageRegistry' : 'image', this.image(request.imageRegistry)),
-      clusterId: clusterId === undefined ? clusterIdOf(request.namespaceName, request.name) : checkedClusterId(request.path, clusterId),
+      image: checkedImage(
+        request.path,
+        options.image === undefined ? 'imageRegistry' : 'image',
+        this.image(request.imageRegistry),
+      ),
+      clusterId:
+        clusterId === undefined
+          ? clusterIdOf(request.namespaceName, request.name)
+          : checkedClusterId(request.path, clusterId),
       metadataVersion: this.metadataVersion(request.path),
       plaintext: options.plaintext ?? false,
       superUsers: certificates.map((c) => this.superUser(c)),
@@ -142,14 +170,24 @@ export class KafkaEngine implements IDataEngine {
     }
   }
 
-  private members(request: PlanRequest, settings: Record<string, string>, combined: boolean, draining: number[]): Member[] {
+  private members(
+    request: PlanRequest,
+    settings: Record<string, string>,
+    combined: boolean,
+    draining: number[],
+  ): Member[] {
     const { options } = this;
     const controllers: Member = {
       name: CONTROLLER,
       roles: ['controller'],
       replicas: combined ? 1 : this.controllers(request),
       storage: this.controllerStorage(request),
-      resources: memberResources(request.path, 'controllerResources', resourcesOf(request.path, options.controllerResources, 'controllerResources'), CONTROLLER_DEFAULTS),
+      resources: memberResources(
+        request.path,
+        'controllerResources',
+        resourcesOf(request.path, options.controllerResources, 'controllerResources'),
+        CONTROLLER_DEFAULTS,
+      ),
       settings,
     };
     const brokers: Member = {
@@ -179,16 +217,30 @@ export class KafkaEngine implements IDataEngine {
 
   private brokers(request: PlanRequest): number {
     if (request.replicas > MOST_MEMBERS) {
-      refuse({ path: request.path, what: 'replicas', got: String(request.replicas), expected: 'at most 1000 brokers, because the node IDs from 1000 on belong to controllers', change: 'use a second cluster' });
+      refuse({
+        path: request.path,
+        what: 'replicas',
+        got: String(request.replicas),
+        expected: 'at most 1000 brokers, because the node IDs from 1000 on belong to controllers',
+        change: 'use a second cluster',
+      });
     }
     return request.replicas;
   }
 
   private controllers(request: PlanRequest): number {
     const given = this.options.controllers;
-    if (given === undefined) return request.promise.survives === Failure.NONE && !request.promise.servesDuringMaintenance ? 1 : 3;
+    if (given === undefined) {
+      return request.promise.survives === Failure.NONE && !request.promise.servesDuringMaintenance ? 1 : 3;
+    }
     if (given > MOST_MEMBERS) {
-      refuse({ path: request.path, what: 'controllers', got: String(given), expected: `at most ${MOST_MEMBERS}`, change: 'write controllers: 3, or 5 to tolerate the loss of two' });
+      refuse({
+        path: request.path,
+        what: 'controllers',
+        got: String(given),
+        expected: `at most ${MOST_MEMBERS}`,
+        change: 'write controllers: 3, or 5 to tolerate the loss of two',
+      });
     }
     return wholeNumber(request.path, 'controllers', given, 1, 3);
   }
@@ -220,7 +272,13 @@ export class KafkaEngine implements IDataEngine {
     const { version, metadataVersion } = this.options;
     if (metadataVersion === undefined) return version.minor;
     if (!/^[1-9]\d*\.(0|[1-9]\d*)$/.test(metadataVersion)) {
-      refuse({ path, what: 'metadataVersion', got: `'${metadataVersion}'`, expected: 'major.minor', change: `write metadataVersion: '${version.minor}'` });
+      refuse({
+        path,
+        what: 'metadataVersion',
+        got: `'${metadataVersion}'`,
+        expected: 'major.minor',
+        change: `write metadataVersion: '${version.minor}'`,
+      });
     }
     if (!version.speaks(metadataVersion)) {
       refuse({
@@ -228,7 +286,10 @@ export class KafkaEngine implements IDataEngine {
         what: 'metadataVersion',
         got: `'${metadataVersion}'`,
         expected: `${OLDEST_METADATA}, the oldest version with which controllers can join automatically, or 4.0 to ${version.minor}, the version of the binaries`,
-        change: majorOf(metadataVersion) < 4 ? 'raise it on the existing cluster first' : 'raise version first, and metadataVersion in a later commit',
+        change:
+          majorOf(metadataVersion) < 4
+            ? 'raise it on the existing cluster first'
+            : 'raise version first, and metadataVersion in a later commit',
       });
     }
     return metadataVersion;
@@ -242,7 +303,13 @@ export class KafkaEngine implements IDataEngine {
     const external = externalAccess ? externalNames(externalAccess, request.replicas) : [];
     return [
       ...(combined ? [] : [own(CONTROLLER, memberNames(request, CONTROLLER, site))]),
-      own(BROKER, [name, `${name}.${namespaceName}`, ...fullNames(`${name}.${namespaceName}.svc`, site), ...memberNames(request, BROKER, site), ...external]),
+      own(BROKER, [
+        name,
+        `${name}.${namespaceName}`,
+        ...fullNames(`${name}.${namespaceName}.svc`, site),
+        ...memberNames(request, BROKER, site),
+        ...external,
+      ]),
       own(ADMIN, []),
     ];
   }
@@ -259,9 +326,19 @@ function groups(members: Member[], replication: Replication, request: PlanReques
   const overZones = request.site.zones.length > 1 ? { spreadOver: Domain.ZONE } : {};
   const common = { takeover: Takeover.SYSTEM, lossOfOne: LossEffect.NOTHING, holdsState: true };
   const odd = Math.max(3, 2 * majority - 1);
-  const moreVoters = odd > voters.replicas ? { moreBy: `write ${voters.name === BROKER ? 'replicas' : 'controllers'}: ${odd}` } : {};
+  const moreVoters =
+    odd > voters.replicas ? { moreBy: `write ${voters.name === BROKER ? 'replicas' : 'controllers'}: ${odd}` } : {};
   return [
-    { ...common, ...moreVoters, name: 'quorum', components: [voters.name], copies: voters.replicas, servesWith: majority, acknowledgedBy: majority, votes: true },
+    {
+      ...common,
+      ...moreVoters,
+      name: 'quorum',
+      components: [voters.name],
+      copies: voters.replicas,
+      servesWith: majority,
+      acknowledgedBy: majority,
+      votes: true,
+    },
     {
       ...common,
       name: 'partitions',

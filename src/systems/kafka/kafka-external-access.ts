@@ -108,12 +108,27 @@ export class KafkaExternalAccess {
     checkedHost(path, 'bootstrapHost', bootstrapHost, false);
     checkedHost(path, 'brokerHost', brokerHost, true);
     const [before, after] = brokerHost.split(ORDINAL);
-    if (bootstrapHost.startsWith(before) && bootstrapHost.endsWith(after) && /^\d+$/.test(bootstrapHost.slice(before.length, bootstrapHost.length - after.length))) {
-      refuse({ path, what: 'bootstrapHost', problem: `'${bootstrapHost}' is the name of one broker, but must lead to all of them`, change: 'use another name' });
+    if (
+      bootstrapHost.startsWith(before) &&
+      bootstrapHost.endsWith(after) &&
+      /^\d+$/.test(bootstrapHost.slice(before.length, bootstrapHost.length - after.length))
+    ) {
+      refuse({
+        path,
+        what: 'bootstrapHost',
+        problem: `'${bootstrapHost}' is the name of one broker, but must lead to all of them`,
+        change: 'use another name',
+      });
     }
     checkedRanges(path, allowedSourceRanges);
     if (loadBalancerClass !== undefined && !QUALIFIED_NAME.test(loadBalancerClass)) {
-      refuse({ path, what: 'loadBalancerClass', got: shown(loadBalancerClass), expected: 'the name of a class, with an optional prefix', change: "write loadBalancerClass: 'eks.amazonaws.com/nlb', or remove it" });
+      refuse({
+        path,
+        what: 'loadBalancerClass',
+        got: shown(loadBalancerClass),
+        expected: 'the name of a class, with an optional prefix',
+        change: "write loadBalancerClass: 'eks.amazonaws.com/nlb', or remove it",
+      });
     }
     const exposure = {
       by: ExposedBy.LOAD_BALANCER,
@@ -122,7 +137,11 @@ export class KafkaExternalAccess {
       ...(allowedSourceRanges ? { sourceRanges: allowedSourceRanges } : {}),
       ...(loadBalancerClass === undefined ? {} : { loadBalancerClass }),
     };
-    return new KafkaExternalAccess(asksPassword(path, options), { ...exposure, host: bootstrapHost }, { ...exposure, host: brokerHost });
+    return new KafkaExternalAccess(
+      asksPassword(path, options),
+      { ...exposure, host: bootstrapHost },
+      { ...exposure, host: brokerHost },
+    );
   }
 
   /**
@@ -167,13 +186,26 @@ export class KafkaExternalAccess {
 
 /** Returns the external names for the brokers' certificate. */
 export function externalNames(access: KafkaExternalAccess, replicas: number): string[] {
-  const brokers = Array.from({ length: replicas }, (_, ordinal) => access._brokers.host.replace(ORDINAL, String(ordinal)));
+  const brokers = Array.from({ length: replicas }, (_, ordinal) =>
+    access._brokers.host.replace(ORDINAL, String(ordinal)),
+  );
   return [...new Set([access._bootstrap.host, ...brokers])];
 }
 
 /** Checks limits that depend on the number of brokers. `signed`: whether the certificate is issued for the cluster, or provided by the user. */
-export function checkExternalAccess(path: string, access: KafkaExternalAccess, replicas: number, signed: boolean): void {
-  required(path, 'externalAccess', access, '_bootstrap', "KafkaExternalAccess.loadBalancer({ bootstrapHost: 'kafka.example.com', ... })");
+export function checkExternalAccess(
+  path: string,
+  access: KafkaExternalAccess,
+  replicas: number,
+  signed: boolean,
+): void {
+  required(
+    path,
+    'externalAccess',
+    access,
+    '_bootstrap',
+    "KafkaExternalAccess.loadBalancer({ bootstrapHost: 'kafka.example.com', ... })",
+  );
   const first = access._brokers.nodePort;
   if (first !== undefined && first + replicas - 1 > MOST_NODE_PORT) {
     refuse({
@@ -194,19 +226,42 @@ export function checkExternalAccess(path: string, access: KafkaExternalAccess, r
   }
 }
 
-function common(path: string, { externalDns, annotations }: KafkaExternalAccessOptions): Pick<ExposurePlan, 'publishHost' | 'annotations'> {
+function common(
+  path: string,
+  { externalDns, annotations }: KafkaExternalAccessOptions,
+): Pick<ExposurePlan, 'publishHost' | 'annotations'> {
   for (const [key, value] of Object.entries(annotations ?? {})) {
     if (!QUALIFIED_NAME.test(key) || typeof value !== 'string') {
-      refuse({ path, what: 'annotations', got: `${shown(key)}: ${shown(value)}`, expected: 'the key of an annotation, and text', change: "write { 'example.com/team': 'orders' }" });
+      refuse({
+        path,
+        what: 'annotations',
+        got: `${shown(key)}: ${shown(value)}`,
+        expected: 'the key of an annotation, and text',
+        change: "write { 'example.com/team': 'orders' }",
+      });
     }
   }
   return { ...(externalDns ? { publishHost: true } : {}), ...(annotations ? { annotations: { ...annotations } } : {}) };
 }
 
-function asksPassword(path: string, { authentication = KafkaAuthentication.certificate() }: KafkaExternalAccessOptions): boolean {
-  const { password, secretName } = required(path, 'authentication', authentication, 'password', 'KafkaAuthentication.scram()');
+function asksPassword(
+  path: string,
+  { authentication = KafkaAuthentication.certificate() }: KafkaExternalAccessOptions,
+): boolean {
+  const { password, secretName } = required(
+    path,
+    'authentication',
+    authentication,
+    'password',
+    'KafkaAuthentication.scram()',
+  );
   if (secretName !== undefined) {
-    refuse({ path, what: 'authentication', problem: `each user has a separate password, so the listener can't use the Secret ${secretName}`, change: 'write KafkaAuthentication.scram()' });
+    refuse({
+      path,
+      what: 'authentication',
+      problem: `each user has a separate password, so the listener can't use the Secret ${secretName}`,
+      change: 'write KafkaAuthentication.scram()',
+    });
   }
   return password;
 }
@@ -232,6 +287,12 @@ function checkedHost(path: string, what: string, host: string, ofBroker: boolean
 function checkedRanges(path: string, ranges?: string[]): void {
   const wrong = ranges?.find((range) => !isAddressRange(range));
   if (wrong !== undefined || ranges?.length === 0) {
-    refuse({ path, what: 'allowedSourceRanges', got: ranges!.length === 0 ? 'no range' : shown(wrong), expected: 'address ranges', change: "write allowedSourceRanges: ['203.0.113.0/24'], or remove it to allow all" });
+    refuse({
+      path,
+      what: 'allowedSourceRanges',
+      got: ranges!.length === 0 ? 'no range' : shown(wrong),
+      expected: 'address ranges',
+      change: "write allowedSourceRanges: ['203.0.113.0/24'], or remove it to allow all",
+    });
   }
 }

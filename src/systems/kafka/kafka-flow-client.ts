@@ -42,7 +42,11 @@ export class KafkaFlowClient extends Construct {
   private consumes = false;
   private produces?: { transactionSeconds?: number };
 
-  constructor(scope: Construct, id: string, private readonly home: FlowClientHome) {
+  constructor(
+    scope: Construct,
+    id: string,
+    private readonly home: FlowClientHome,
+  ) {
     super(scope, id);
     const { client, clusterName, configMapName: name, user, mountPath } = home;
     this.user = user;
@@ -54,7 +58,13 @@ export class KafkaFlowClient extends Construct {
       data: { 'client.properties': propertiesFile(home.properties) },
     });
     this.common = {
-      server: { system: 'kafka', name: clusterName, clientSettings: home.properties, partitions: this.partitions, ...home.cluster },
+      server: {
+        system: 'kafka',
+        name: clusterName,
+        clientSettings: home.properties,
+        partitions: this.partitions,
+        ...home.cluster,
+      },
       configs: [{ name: `kafka-${clusterName}-config`, configMapName: name, path: `${mountPath}/config` }],
       secrets: home.secrets ? secrets(clusterName, mountPath, home.secrets) : [],
     };
@@ -71,14 +81,22 @@ export class KafkaFlowClient extends Construct {
     if (this.consumes) return;
     this.consumes = true;
     const { acks: _, ...properties } = this.home.properties;
-    this.addProperties('consumer', () => ({ ...properties, 'group.id': this.group, 'isolation.level': 'read_committed' }));
+    this.addProperties('consumer', () => ({
+      ...properties,
+      'group.id': this.group,
+      'isolation.level': 'read_committed',
+    }));
   };
 
   /** Adds the settings for writing, with the transaction timeout if it writes in transactions. */
   public readonly tellProducer = (transactionSeconds?: number): void => {
     const told = this.produces;
     if (told === undefined) this.addProperties('producer', () => this.producerProperties());
-    if (told?.transactionSeconds !== undefined && transactionSeconds !== undefined && told.transactionSeconds !== transactionSeconds) {
+    if (
+      told?.transactionSeconds !== undefined &&
+      transactionSeconds !== undefined &&
+      told.transactionSeconds !== transactionSeconds
+    ) {
       refuse({
         path: this.home.client.path,
         what: 'writes',
@@ -94,18 +112,30 @@ export class KafkaFlowClient extends Construct {
     const { shadedPackage } = this.home.client;
     this.config.addData(`${role}.properties`, Lazy.any({ produce: () => propertiesFile(properties()) }));
     if (shadedPackage === undefined) return;
-    this.config.addData(`${role}-shaded.properties`, Lazy.any({ produce: () => propertiesFile(shaded(properties(), shadedPackage)) }));
+    this.config.addData(
+      `${role}-shaded.properties`,
+      Lazy.any({ produce: () => propertiesFile(shaded(properties(), shadedPackage)) }),
+    );
   }
 
   private producerProperties(): Record<string, string> {
     const seconds = this.produces?.transactionSeconds;
-    return { ...this.home.properties, ...(seconds === undefined ? {} : { 'transaction.timeout.ms': String(seconds * 1000) }) };
+    return {
+      ...this.home.properties,
+      ...(seconds === undefined ? {} : { 'transaction.timeout.ms': String(seconds * 1000) }),
+    };
   }
 }
 
-function secrets(clusterName: string, mountPath: string, { secretName, trustSecretName }: ClientSecrets): SecretMountPlan[] {
+function secrets(
+  clusterName: string,
+  mountPath: string,
+  { secretName, trustSecretName }: ClientSecrets,
+): SecretMountPlan[] {
   return [
     { name: `kafka-${clusterName}-user`, secretName, path: `${mountPath}/user` },
-    ...(trustSecretName === undefined ? [] : [{ name: `kafka-${clusterName}-trust`, secretName: trustSecretName, path: `${mountPath}/trust` }]),
+    ...(trustSecretName === undefined
+      ? []
+      : [{ name: `kafka-${clusterName}-trust`, secretName: trustSecretName, path: `${mountPath}/trust` }]),
   ];
 }

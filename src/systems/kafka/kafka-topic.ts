@@ -72,7 +72,12 @@ export interface TopicHome {
  */
 export class KafkaTopic implements ISource, ISink {
   /** @internal */
-  public static _of(home: TopicHome, topicName: string, options: KafkaTopicOptions, replicationFactor: number): KafkaTopic {
+  public static _of(
+    home: TopicHome,
+    topicName: string,
+    options: KafkaTopicOptions,
+    replicationFactor: number,
+  ): KafkaTopic {
     return new KafkaTopic(home, topicName, options, replicationFactor);
   }
 
@@ -85,7 +90,12 @@ export class KafkaTopic implements ISource, ISink {
   /** The capture or mirror that writes it. @internal */
   public _upstream?: UpstreamPlan;
 
-  private constructor(private readonly home: TopicHome, topicName: string, options: KafkaTopicOptions, replicationFactor: number) {
+  private constructor(
+    private readonly home: TopicHome,
+    topicName: string,
+    options: KafkaTopicOptions,
+    replicationFactor: number,
+  ) {
     this.topicName = topicName;
     this.options = options;
     this.replicationFactor = replicationFactor;
@@ -101,7 +111,12 @@ export class KafkaTopic implements ISource, ISink {
     const { common, user, tellConsumer, group } = this.home.clientOf(client);
     tellConsumer(this.topicName, this.options.partitions);
     user?.allowConsume(this.topicName, group);
-    const flow = { name: this.flowName, direction: FlowDirection.IN, end: FlowEnd.REPLAYABLE, ...this._upstream && { upstream: this._upstream } };
+    const flow = {
+      name: this.flowName,
+      direction: FlowDirection.IN,
+      end: FlowEnd.REPLAYABLE,
+      ...(this._upstream && { upstream: this._upstream }),
+    };
     return { flow, pieces: this.options.partitions, ...common };
   }
 
@@ -120,7 +135,12 @@ export class KafkaTopic implements ISource, ISink {
   /** The topic as part of the plan. @internal */
   public _toPlan(): ContentPlan {
     const { partitions: pieces, config: settings } = this.options;
-    return { name: this.topicName, pieces, copies: this.replicationFactor, ...(settings && Object.keys(settings).length > 0 ? { settings } : {}) };
+    return {
+      name: this.topicName,
+      pieces,
+      copies: this.replicationFactor,
+      ...(settings && Object.keys(settings).length > 0 ? { settings } : {}),
+    };
   }
 
   /**
@@ -158,22 +178,54 @@ export function checkedTopic(path: string, name: string, options: KafkaTopicOpti
   const what = `addTopic('${name}')`;
   // org.apache.kafka.common.internals.Topic: at most 249 of these characters, and neither '.' nor '..'
   if (!/^[a-zA-Z0-9._-]{1,249}$/.test(name) || name === '.' || name === '..') {
-    refuse({ path, what, got: `the name '${name}'`, expected: '1 to 249 letters, digits, dots, underscores or hyphens', change: "write addTopic('orders', ...)" });
+    refuse({
+      path,
+      what,
+      got: `the name '${name}'`,
+      expected: '1 to 249 letters, digits, dots, underscores or hyphens',
+      change: "write addTopic('orders', ...)",
+    });
   }
   if (name.startsWith('__')) {
-    refuse({ path, what, problem: "names that start with '__' are reserved for Kafka's own topics", change: `write addTopic('${name.replace(/^_+/, '')}', ...)` });
+    refuse({
+      path,
+      what,
+      problem: "names that start with '__' are reserved for Kafka's own topics",
+      change: `write addTopic('${name.replace(/^_+/, '')}', ...)`,
+    });
   }
   required(path, what, options, 'partitions', '{ partitions: 12 }');
   if (!Number.isSafeInteger(options.partitions) || options.partitions < 1) {
-    refuse({ path, what: `${what}.partitions`, got: String(options.partitions), expected: 'a whole number of 1 or more', change: 'write partitions: 12' });
+    refuse({
+      path,
+      what: `${what}.partitions`,
+      got: String(options.partitions),
+      expected: 'a whole number of 1 or more',
+      change: 'write partitions: 12',
+    });
   }
   const factor = options.replicationFactor;
   if (factor !== undefined && (!Number.isSafeInteger(factor) || factor < 1 || factor > replicas)) {
-    refuse({ path, what: `${what}.replicationFactor`, got: String(factor), expected: `a whole number from 1 to ${replicas}, the number of brokers`, change: 'remove replicationFactor' });
+    refuse({
+      path,
+      what: `${what}.replicationFactor`,
+      got: String(factor),
+      expected: `a whole number from 1 to ${replicas}, the number of brokers`,
+      change: 'remove replicationFactor',
+    });
   }
   for (const [key, value] of Object.entries(options.config ?? {})) {
     if (!/^[a-z][a-z0-9.]*$/.test(key) || typeof value !== 'string' || !/^\S+$/.test(value)) {
-      refuse({ path, what: `${what}.config['${key}']`, got: JSON.stringify(value) ?? 'nothing', expected: 'a name of lower-case words separated by dots, and a value without spaces', change: typeof value === 'number' ? `write config: { '${key}': '${value}' }` : "write config: { 'retention.ms': '604800000' }" });
+      refuse({
+        path,
+        what: `${what}.config['${key}']`,
+        got: JSON.stringify(value) ?? 'nothing',
+        expected: 'a name of lower-case words separated by dots, and a value without spaces',
+        change:
+          typeof value === 'number'
+            ? `write config: { '${key}': '${value}' }`
+            : "write config: { 'retention.ms': '604800000' }",
+      });
     }
   }
 }

@@ -41,7 +41,11 @@ export interface KafkaAcl {
 export class KafkaUser {
   /** @internal */
   public static _of(
-    path: string, userName: string, authentication: KafkaAuthentication, credentials: UserCredentials, successorOf?: KafkaUser,
+    path: string,
+    userName: string,
+    authentication: KafkaAuthentication,
+    credentials: UserCredentials,
+    successorOf?: KafkaUser,
   ): KafkaUser {
     return new KafkaUser(path, userName, authentication, credentials, successorOf?.acls);
   }
@@ -57,8 +61,13 @@ export class KafkaUser {
   /** The location of its credentials. @internal */
   public readonly _credentials: UserCredentials;
 
-  private constructor(private readonly path: string, userName: string, authentication: KafkaAuthentication, credentials: UserCredentials,
-    private readonly acls = new Map<string, KafkaAcl>()) {
+  private constructor(
+    private readonly path: string,
+    userName: string,
+    authentication: KafkaAuthentication,
+    credentials: UserCredentials,
+    private readonly acls = new Map<string, KafkaAcl>(),
+  ) {
     const { issued, systemName, secretName } = credentials;
     this.userName = userName;
     this.authentication = authentication;
@@ -72,10 +81,13 @@ export class KafkaUser {
     const grouped = new Map<string, KafkaAcl[]>();
     for (const right of this.rights) {
       const key = [right.resourceType, right.prefixed, right.resourceName].join(' ');
-      grouped.set(key, [...grouped.get(key) ?? [], right]);
+      grouped.set(key, [...(grouped.get(key) ?? []), right]);
     }
     return [...grouped.values()].map((acls) => ({
-      resource: acls[0].resourceType, name: acls[0].resourceName, prefixed: acls[0].prefixed, operations: acls.map(({ operation }) => operation),
+      resource: acls[0].resourceType,
+      name: acls[0].resourceName,
+      prefixed: acls[0].prefixed,
+      operations: acls.map(({ operation }) => operation),
     }));
   }
 
@@ -89,7 +101,9 @@ export class KafkaUser {
    */
   public allowProduce(topicName: string, transactionalIdPrefix?: string): void {
     this.allow('TOPIC', topicName, false, 'DESCRIBE', 'WRITE');
-    if (transactionalIdPrefix !== undefined) this.allow('TRANSACTIONAL_ID', transactionalIdPrefix, true, 'DESCRIBE', 'WRITE');
+    if (transactionalIdPrefix !== undefined) {
+      this.allow('TRANSACTIONAL_ID', transactionalIdPrefix, true, 'DESCRIBE', 'WRITE');
+    }
   }
 
   /**
@@ -97,7 +111,13 @@ export class KafkaUser {
    */
   public allowConsume(topicName: string, group: string): void {
     if (typeof group !== 'string' || group.length === 0 || /\s/.test(group)) {
-      refuse({ path: this.path, what: `grantConsume('${topicName}').group`, got: JSON.stringify(group) ?? 'nothing', expected: 'the name of a consumer group', change: "write { group: 'billing' }" });
+      refuse({
+        path: this.path,
+        what: `grantConsume('${topicName}').group`,
+        got: JSON.stringify(group) ?? 'nothing',
+        expected: 'the name of a consumer group',
+        change: "write { group: 'billing' }",
+      });
     }
     this.allow('TOPIC', topicName, false, 'DESCRIBE', 'READ');
     this.allow('GROUP', group, false, 'READ');
@@ -140,10 +160,21 @@ export class KafkaUser {
   private allow(resourceType: string, resourceName: string, prefixed: boolean, ...operations: string[]) {
     // the Job reads one permission per line, with fields separated by spaces
     if (!/^\S+$/.test(resourceName)) {
-      refuse({ path: this.path, what: `permission of '${this.userName}'`, got: `${resourceType} ${JSON.stringify(resourceName)}`, expected: 'a name or a prefix without spaces', change: 'remove the spaces' });
+      refuse({
+        path: this.path,
+        what: `permission of '${this.userName}'`,
+        got: `${resourceType} ${JSON.stringify(resourceName)}`,
+        expected: 'a name or a prefix without spaces',
+        change: 'remove the spaces',
+      });
     }
     for (const operation of operations) {
-      this.acls.set([resourceType, prefixed, resourceName, operation].join(' '), { resourceType, resourceName, prefixed, operation });
+      this.acls.set([resourceType, prefixed, resourceName, operation].join(' '), {
+        resourceType,
+        resourceName,
+        prefixed,
+        operation,
+      });
     }
   }
 }

@@ -43,7 +43,10 @@ export class KafkaVersion {
       factory: 'KafkaVersion.of',
       suggested: '4.3.1',
       oldest: OLDEST_KAFKA,
-      older: { because: "controllers of older versions can't rejoin with an empty disk automatically", change: "write KafkaVersion.of('4.3.1'), or use an operator" },
+      older: {
+        because: "controllers of older versions can't rejoin with an empty disk automatically",
+        change: "write KafkaVersion.of('4.3.1'), or use an operator",
+      },
     });
     this.version = version;
     this.minor = `${major}.${minor}`;

@@ -19,16 +19,31 @@ const BOOLEAN: Kind = { expected: 'true or false', fits: (value) => /^(true|fals
 
 function whole(bits: number, least?: number, most?: number): Kind {
   const [from, to] = [least ?? -(2n ** BigInt(bits - 1)), most ?? 2n ** BigInt(bits - 1) - 1n];
-  const range = most !== undefined ? `from ${from} to ${to}` : least !== undefined ? `of ${from} or more, up to ${to}` : `from ${from} to ${to}`;
-  return { expected: `a whole number ${range}`, fits: (value) => /^[+-]?\d+$/.test(value) && BigInt(value) >= from && BigInt(value) <= to };
+  const range =
+    most !== undefined
+      ? `from ${from} to ${to}`
+      : least !== undefined
+        ? `of ${from} or more, up to ${to}`
+        : `from ${from} to ${to}`;
+  return {
+    expected: `a whole number ${range}`,
+    fits: (value) => /^[+-]?\d+$/.test(value) && BigInt(value) >= from && BigInt(value) <= to,
+  };
 }
 
 function double(least = -Infinity, most = Infinity): Kind {
   const range = least === -Infinity ? '' : ` from ${least} to ${most}`;
-  return { expected: `a number${range}`, fits: (value) => /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(value) && Number(value) >= least && Number(value) <= most };
+  return {
+    expected: `a number${range}`,
+    fits: (value) =>
+      /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(value) && Number(value) >= least && Number(value) <= most,
+  };
 }
 
-const oneOf = (...words: string[]): Kind => ({ expected: `one of ${words.join(', ')}`, fits: (value) => words.includes(value) });
+const oneOf = (...words: string[]): Kind => ({
+  expected: `one of ${words.join(', ')}`,
+  fits: (value) => words.includes(value),
+});
 const someOf = (...words: string[]): Kind => ({
   expected: `some of ${words.join(', ')}, separated by commas`,
   fits: (value) => value === '' || value.split(',').every((each) => words.includes(each.trim())),
@@ -39,7 +54,9 @@ const BITS: Readonly<Record<string, number>> = { SHORT: 16, INT: 32, LONG: 64 };
 /** Parses a line of the definitions, such as `compression.lz4.level INT [1,...,17]`. */
 function kindOf(line: string): Kind {
   const [, type, bounds = ''] = line.split(' ');
-  const [least, most] = (/^\[(-?[\d.]+),\.\.\.(?:,([\d.]+))?\]$/.exec(bounds) ?? []).slice(1).map((end) => end === undefined ? undefined : Number(end));
+  const [least, most] = (/^\[(-?[\d.]+),\.\.\.(?:,([\d.]+))?\]$/.exec(bounds) ?? [])
+    .slice(1)
+    .map((end) => (end === undefined ? undefined : Number(end)));
   const words = least === undefined && bounds !== '' ? bounds.slice(1, -1).split(',') : undefined;
   if (type in BITS) return whole(BITS[type], least, most);
   if (type === 'DOUBLE') return double(least, most);
@@ -60,7 +77,9 @@ const OF_TOPICS = kinds(TOPIC_SETTINGS);
 export const KNOWN_SETTINGS: readonly string[] = [...KNOWN.keys()];
 
 /** Settings that name classes. Such plugins may read settings that Kafka does not know. */
-const PLUGINS = BROKER_SETTINGS.filter((line) => / CLASS\b|\.(class|class\.name|reporters|assignors) /.test(line)).map((line) => line.split(' ')[0]);
+const PLUGINS = BROKER_SETTINGS.filter((line) => / CLASS\b|\.(class|class\.name|reporters|assignors) /.test(line)).map(
+  (line) => line.split(' ')[0],
+);
 
 /** Names that differ in more letters are not treated as typing errors. */
 const TYPING_ERROR = 2;
@@ -80,7 +99,12 @@ export function checkedSetting(path: string, key: string, value: string): void {
   }
   const { expected, fits } = kind;
   if (!fits(value.trim())) {
-    refuse({ path, what: `config['${key}']`, problem: `brokers don't start with '${value}', because the value must be ${expected}`, change: `use such a value, or remove '${key}' to use Kafka's default` });
+    refuse({
+      path,
+      what: `config['${key}']`,
+      problem: `brokers don't start with '${value}', because the value must be ${expected}`,
+      change: `use such a value, or remove '${key}' to use Kafka's default`,
+    });
   }
 }
 
@@ -90,11 +114,13 @@ export function checkedSetting(path: string, key: string, value: string): void {
  */
 export function ignoredSettings(config: Record<string, string>, operatorName?: string): string[] {
   if (PLUGINS.some((key) => config[key])) return [];
-  return Object.keys(config).filter((key) => !KNOWN.has(key) && key.split('.')[0] !== operatorName).map((key) => {
-    const { word, distance } = nearest(key, KNOWN_SETTINGS);
-    const instead = distance > key.length / 3 ? '' : `, or write the nearest name: '${word}'`;
-    return `config: brokers ignore '${key}', because Kafka has no such setting. Remove it${instead}`;
-  });
+  return Object.keys(config)
+    .filter((key) => !KNOWN.has(key) && key.split('.')[0] !== operatorName)
+    .map((key) => {
+      const { word, distance } = nearest(key, KNOWN_SETTINGS);
+      const instead = distance > key.length / 3 ? '' : `, or write the nearest name: '${word}'`;
+      return `config: brokers ignore '${key}', because Kafka has no such setting. Remove it${instead}`;
+    });
 }
 
 /** Rejects settings with which Kafka can't create a topic. `what`: the call, which the message contains. */
@@ -104,7 +130,12 @@ export function checkedTopicSettings(path: string, what: string, config: Record<
     const change = `write '${nearest(key, [...OF_TOPICS.keys()]).word}', or remove it`;
     if (!kind) refuse({ path, what: `${what}.config`, problem: `Kafka has no topic setting '${key}'`, change });
     if (!kind!.fits(value)) {
-      refuse({ path, what: `${what}.config['${key}']`, problem: `Kafka rejects '${value}', because the value must be ${kind!.expected}`, change: "use such a value, or remove it to use the cluster's value" });
+      refuse({
+        path,
+        what: `${what}.config['${key}']`,
+        problem: `Kafka rejects '${value}', because the value must be ${kind!.expected}`,
+        change: "use such a value, or remove it to use the cluster's value",
+      });
     }
   }
 }

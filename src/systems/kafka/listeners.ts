@@ -60,7 +60,12 @@ const AUDIENCES: Record<string, Audience> = { [INTERNAL.port]: Audience.PEERS, [
 
 /** The port of a controller. Brokers and other controllers fetch the metadata from it. */
 export function quorumPort(combined: boolean): PortPlan {
-  return { name: QUORUM.port, number: QUORUM.number, audience: Audience.PEERS, peers: combined ? [BROKER] : [BROKER, CONTROLLER] };
+  return {
+    name: QUORUM.port,
+    number: QUORUM.number,
+    audience: Audience.PEERS,
+    peers: combined ? [BROKER] : [BROKER, CONTROLLER],
+  };
 }
 
 /** Returns the endpoints for clients. */
@@ -79,7 +84,11 @@ export function endpoints(plaintext: boolean, external?: KafkaExternalAccess): E
 /** Returns the external endpoints: the bootstrap address of all brokers, and the address of each broker. */
 function externalEndpoints(access: KafkaExternalAccess): EndpointPlan[] {
   const both = {
-    component: BROKER, port: EXTERNAL.port, suffix: 'external', encrypted: true, credentials: access._password ? Credentials.PASSWORD : Credentials.CERTIFICATE,
+    component: BROKER,
+    port: EXTERNAL.port,
+    suffix: 'external',
+    encrypted: true,
+    credentials: access._password ? Credentials.PASSWORD : Credentials.CERTIFICATE,
   };
   return [
     { ...both, name: 'external', role: EndpointRole.ANY, told: RoleTold.ALL, exposure: access._bootstrap },

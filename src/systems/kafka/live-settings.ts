@@ -108,7 +108,9 @@ export function fileSettings(settings: Record<string, string>): Record<string, s
 export function configTask(home: TaskHome, settings: Record<string, string>): TaskPlan {
   const declared = [MIN_IN_SYNC, UNCLEAN, ...LIVE_SETTINGS].filter((key) => key in settings);
   const environment = { SETTINGS: lines(declared.map((key) => `${key}=${settings[key]}`)) };
-  return exclusiveTask(home, 'config', Duty.SETTINGS, environment, [{ name: 'live-settings.txt', content: wrapped(LIVE_SETTINGS) }]);
+  return exclusiveTask(home, 'config', Duty.SETTINGS, environment, [
+    { name: 'live-settings.txt', content: wrapped(LIVE_SETTINGS) },
+  ]);
 }
 
 /** Wraps words to lines that fit on a screen. */
@@ -116,7 +118,8 @@ function wrapped(words: readonly string[]): string {
   const rows = [''];
   for (const word of words) {
     const row = rows[rows.length - 1];
-    if (row !== '' && row.length + word.length > 150) rows.push(word); else rows[rows.length - 1] = row === '' ? word : `${row} ${word}`;
+    if (row !== '' && row.length + word.length > 150) rows.push(word);
+    else rows[rows.length - 1] = row === '' ? word : `${row} ${word}`;
   }
   return lines(rows);
 }

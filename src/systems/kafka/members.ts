@@ -1,6 +1,15 @@
 import { BROKER_ID_OFFSET, CONTROLLER, CONTROLLER_ID_OFFSET, DATA_PATH, KAFKA_USER } from './identity';
 import { KafkaExternalAccess, ORDINAL } from './kafka-external-access';
-import { brokerListeners, brokerPorts, EXTERNAL, INTERNAL, Listener, QUORUM, quorumListener, quorumPort } from './listeners';
+import {
+  brokerListeners,
+  brokerPorts,
+  EXTERNAL,
+  INTERNAL,
+  Listener,
+  QUORUM,
+  quorumListener,
+  quorumPort,
+} from './listeners';
 import { fileSettings } from './live-settings';
 import { commonScript, script } from './scripts';
 import { addressSettings, ADMIN_TLS_PATH, MEMBER_TLS_PATH } from './settings';
@@ -95,7 +104,16 @@ export function component(cluster: Cluster, member: Member): ComponentPlan {
       // only read when the disk of the first member is formatted, so a change needs no restart
       { name: 'metadata-version', content: `${cluster.metadataVersion}\n`, rolls: false },
       commonScript('member.sh'),
-      ...['log4j2.yaml', 'kafka-member.sh', 'start.sh', 'alive.sh', 'ready.sh', 'stop.sh', ...(plaintext ? [] : ['renew.sh']), ...(external ? ['external.sh'] : [])].map(script),
+      ...[
+        'log4j2.yaml',
+        'kafka-member.sh',
+        'start.sh',
+        'alive.sh',
+        'ready.sh',
+        'stop.sh',
+        ...(plaintext ? [] : ['renew.sh']),
+        ...(external ? ['external.sh'] : []),
+      ].map(script),
     ],
     prepare: {
       ...(zones ? { zones: request.site.zones } : {}),
@@ -104,11 +122,18 @@ export function component(cluster: Cluster, member: Member): ComponentPlan {
     runPath: RUN_PATH,
     temporaryBytes: MEMBER_TEMPORARY,
     volumes: [dataVolume(DATA_PATH, member.storage)],
-    secrets: plaintext ? [] : [
-      tls('member-tls', tlsSecret(request, member.name), MEMBER_TLS_PATH),
-      tls('admin-tls', tlsSecret(request, ADMIN), ADMIN_TLS_PATH),
-    ],
-    gate: { command: ['bash', `${RUN_PATH}/files/ready.sh`], everySeconds: 10, timeoutSeconds: LISTEN_SECONDS + member.roles.length * CHECK_SECONDS + 5, failures: 3 },
+    secrets: plaintext
+      ? []
+      : [
+          tls('member-tls', tlsSecret(request, member.name), MEMBER_TLS_PATH),
+          tls('admin-tls', tlsSecret(request, ADMIN), ADMIN_TLS_PATH),
+        ],
+    gate: {
+      command: ['bash', `${RUN_PATH}/files/ready.sh`],
+      everySeconds: 10,
+      timeoutSeconds: LISTEN_SECONDS + member.roles.length * CHECK_SECONDS + 5,
+      failures: 3,
+    },
     alive: { command: ['bash', `${RUN_PATH}/files/alive.sh`], everySeconds: 15, timeoutSeconds: 5, failures: 4 },
     farewell: { command: ['bash', `${RUN_PATH}/files/stop.sh`], ...stop },
     placement: memberPlacement(request.promise, request.site, member.replicas),
@@ -120,7 +145,10 @@ export function component(cluster: Cluster, member: Member): ComponentPlan {
 }
 
 /** Returns the settings that are written into a file. */
-function serverProperties({ plaintext, superUsers, bootstrapControllers: voters, external }: Cluster, member: Member): FilePlan {
+function serverProperties(
+  { plaintext, superUsers, bootstrapControllers: voters, external }: Cluster,
+  member: Member,
+): FilePlan {
   const broker = member.roles.includes('broker');
   return {
     ...(broker ? { name: 'server.properties' } : { name: 'controller.properties', formerName: 'server.properties' }),
@@ -143,7 +171,10 @@ function environment(cluster: Cluster, member: Member, waitSeconds: number): Rec
   const { request, plaintext } = cluster;
   const broker = member.roles.includes('broker');
   const controller = member.roles.includes('controller');
-  const advertised: Listener[] = [...(broker ? brokerListeners(plaintext) : []), ...(controller ? [quorumListener(plaintext)] : [])];
+  const advertised: Listener[] = [
+    ...(broker ? brokerListeners(plaintext) : []),
+    ...(controller ? [quorumListener(plaintext)] : []),
+  ];
   return {
     ADVERTISED: advertised.map((l) => `${l.name}:${l.number}`).join(' '),
     ...(broker ? { BROKER_PORT: String(INTERNAL.number) } : {}),
@@ -160,10 +191,12 @@ function environment(cluster: Cluster, member: Member, waitSeconds: number): Rec
 
 /** The variables are the same for all brokers, except for the ordinal, so that adding a broker does not restart the others. */
 function externalAddress({ _brokers: brokers }: KafkaExternalAccess): Record<string, string> {
-  return { EXTERNAL_HOST: brokers.host, EXTERNAL_PORT: brokers.nodePort === undefined ? String(EXTERNAL.number) : `${brokers.nodePort}+${ORDINAL}` };
+  return {
+    EXTERNAL_HOST: brokers.host,
+    EXTERNAL_PORT: brokers.nodePort === undefined ? String(EXTERNAL.number) : `${brokers.nodePort}+${ORDINAL}`,
+  };
 }
 
 function tls(name: string, secretName: string, path: string): SecretMountPlan {
   return { name, secretName, path };
 }
-

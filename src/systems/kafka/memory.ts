@@ -15,7 +15,13 @@ const LEAST_MEMORY = 768 * MIB;
 const MOST_HEAP = 6 * GIB;
 
 /** Returns memory, CPU and heap of a member. `what`: the prop that contains the resources, for messages. */
-export function memberResources(path: string, what: string, request: ResourceRequest, defaults: MemberDefaults, heap?: Size): ResourcePlan {
+export function memberResources(
+  path: string,
+  what: string,
+  request: ResourceRequest,
+  defaults: MemberDefaults,
+  heap?: Size,
+): ResourcePlan {
   const memoryBytes = request.memoryBytes ?? defaults.memoryBytes;
   if (memoryBytes < LEAST_MEMORY) {
     refuse({

@@ -19,20 +19,41 @@ export function spread(path: string, options: KafkaRebalanceOptions = {}): Sprea
   wholeNumber(path, 'rebalance.bytesPerSecond', bytesPerSecond, 1000);
   wholeNumber(path, 'rebalance.partitionsAtOnce', partitionsAtOnce, 1);
   if (partitionsAtOnce > MOST_AT_ONCE) {
-    refuse({ path, what: 'rebalance.partitionsAtOnce', got: String(partitionsAtOnce), expected: `at most ${MOST_AT_ONCE}`, change: `write ${PARTITIONS_AT_ONCE}, or remove it` });
+    refuse({
+      path,
+      what: 'rebalance.partitionsAtOnce',
+      got: String(partitionsAtOnce),
+      expected: `at most ${MOST_AT_ONCE}`,
+      change: `write ${PARTITIONS_AT_ONCE}, or remove it`,
+    });
   }
-  return { bytesPerSecond, piecesAtOnce: partitionsAtOnce, ...options.bytesPerSecond === undefined ? { bytesPerSecondIsDefault: true } : {} };
+  return {
+    bytesPerSecond,
+    piecesAtOnce: partitionsAtOnce,
+    ...(options.bytesPerSecond === undefined ? { bytesPerSecondIsDefault: true } : {}),
+  };
 }
 
 /** Returns the Job that moves partitions. Its name depends on the brokers that hold partitions, and on the speed. */
-export function rebalanceTask(home: TaskHome, replicas: number, draining: number[], { bytesPerSecond, piecesAtOnce }: SpreadPlan): TaskPlan {
+export function rebalanceTask(
+  home: TaskHome,
+  replicas: number,
+  draining: number[],
+  { bytesPerSecond, piecesAtOnce }: SpreadPlan,
+): TaskPlan {
   const ids = Array.from({ length: replicas }, (_, ordinal) => ordinal);
-  const rebalance = exclusiveTask(home, 'rebalance', Duty.SPREAD, {
-    BROKERS: ids.filter((id) => !draining.includes(id)).join(' '),
-    ...(draining.length > 0 ? { DRAINING: draining.join(' ') } : {}),
-    ...(piecesAtOnce === PARTITIONS_AT_ONCE ? {} : { MOVES: String(piecesAtOnce) }),
-    ...(bytesPerSecond === BYTES_PER_SECOND ? {} : { THROTTLE: String(bytesPerSecond) }),
-  }, [script('rebalance.awk')]);
+  const rebalance = exclusiveTask(
+    home,
+    'rebalance',
+    Duty.SPREAD,
+    {
+      BROKERS: ids.filter((id) => !draining.includes(id)).join(' '),
+      ...(draining.length > 0 ? { DRAINING: draining.join(' ') } : {}),
+      ...(piecesAtOnce === PARTITIONS_AT_ONCE ? {} : { MOVES: String(piecesAtOnce) }),
+      ...(bytesPerSecond === BYTES_PER_SECOND ? {} : { THROTTLE: String(bytesPerSecond) }),
+    },
+    [script('rebalance.awk')],
+  );
   return { ...rebalance, takesLong: true };
 }
 

@@ -24,7 +24,12 @@ export function derivedReplication(replicas: number): Replication {
   return { factor, minInSync: factor === 3 ? 2 : 1, unclean: false };
 }
 
-const FACTORS = ['default.replication.factor', 'offsets.topic.replication.factor', 'transaction.state.log.replication.factor', 'share.coordinator.state.topic.replication.factor'];
+const FACTORS = [
+  'default.replication.factor',
+  'offsets.topic.replication.factor',
+  'transaction.state.log.replication.factor',
+  'share.coordinator.state.topic.replication.factor',
+];
 export const MIN_IN_SYNC = 'min.insync.replicas';
 const MINIMA = [MIN_IN_SYNC, 'transaction.state.log.min.isr', 'share.coordinator.state.topic.min.isr'];
 export const UNCLEAN = 'unclean.leader.election.enable';
@@ -45,7 +50,11 @@ function isTrue(value?: string): boolean {
 
 /** Returns the replication with explicit settings. The weakest setting applies to the whole cluster. */
 export function declaredReplication(derived: Replication, config: Record<string, string>): Replication {
-  const numbers = (keys: string[]) => keys.filter((k) => k in config).map((k) => Number(config[k])).filter(Number.isFinite);
+  const numbers = (keys: string[]) =>
+    keys
+      .filter((k) => k in config)
+      .map((k) => Number(config[k]))
+      .filter(Number.isFinite);
   return {
     factor: Math.min(derived.factor, ...numbers(FACTORS)),
     minInSync: Math.min(derived.minInSync, ...numbers(MINIMA)),
@@ -89,7 +98,11 @@ function factorsUpTo(most: number): number[] {
 
 /** Returns explicit settings that contradict a guarantee. */
 export function replicationConflicts(
-  derived: Replication, promise: PromisePlan, replicas: number, config: Record<string, string>, { zones = 0, inherited = {} }: Surroundings = {},
+  derived: Replication,
+  promise: PromisePlan,
+  replicas: number,
+  config: Record<string, string>,
+  { zones = 0, inherited = {} }: Surroundings = {},
 ): ConflictPlan[] {
   const conflicts: ConflictPlan[] = [];
   const promised = promise.survives !== Failure.NONE ? `survives: ${constant('Failure', promise.survives)}` : undefined;
@@ -121,19 +134,38 @@ export function replicationConflicts(
     // A setting is reported only if it is set here and another value of it solves the problem. Otherwise the cause is a value that it depends on,
     // which is reported where it is set, or by the rules on the plan.
     if (copies - taken < needs) {
-      const more = factor in config ? factorsUpTo(replicas).find((of) => of > copies && of - takenOf(of) >= needs) : undefined;
+      const more =
+        factor in config ? factorsUpTo(replicas).find((of) => of > copies && of - takenOf(of) >= needs) : undefined;
       if (minimum in config && copies > taken) {
-        conflict(minimum, taken === 1 ? `less than ${copies}, the replication factor, because otherwise one lost copy stops every write`
-          : `at most ${copies - taken}, because one zone may hold ${taken} of ${copies} copies`, promised!);
+        conflict(
+          minimum,
+          taken === 1
+            ? `less than ${copies}, the replication factor, because otherwise one lost copy stops every write`
+            : `at most ${copies - taken}, because one zone may hold ${taken} of ${copies} copies`,
+          promised!,
+        );
       } else if (more !== undefined) {
         conflict(factor, `${more} or more, because ${minimum} is ${needs}`, promised!);
       }
     } else if (promise.keepsAcknowledgedWrites && taken >= needs) {
-      const fewer = factor in config ? factorsUpTo(copies - 1).reverse().find((of) => takenOf(of) < needs && of - takenOf(of) >= needs) : undefined;
+      const fewer =
+        factor in config
+          ? factorsUpTo(copies - 1)
+              .reverse()
+              .find((of) => takenOf(of) < needs && of - takenOf(of) >= needs)
+          : undefined;
       if (fewer !== undefined) {
-        conflict(factor, `at most ${fewer} while ${minimum} is ${needs}, because one zone may hold ${taken} of ${copies} copies, including all that acknowledged a write`, 'keepsAcknowledgedWrites');
+        conflict(
+          factor,
+          `at most ${fewer} while ${minimum} is ${needs}, because one zone may hold ${taken} of ${copies} copies, including all that acknowledged a write`,
+          'keepsAcknowledgedWrites',
+        );
       } else if (minimum in config && taken + 1 <= copies - taken) {
-        conflict(minimum, `${taken + 1} or more, because one zone may hold ${taken} of ${copies} copies`, 'keepsAcknowledgedWrites');
+        conflict(
+          minimum,
+          `${taken + 1} or more, because one zone may hold ${taken} of ${copies} copies`,
+          'keepsAcknowledgedWrites',
+        );
       }
     }
   }

@@ -7,9 +7,28 @@ import { writtenText } from '../../core/props/values';
 
 /** Prefixes of settings that carry addresses, identity or security. */
 const OWNED = [
-  'node.id', 'broker.id', 'process.roles', 'controller.quorum.', 'controller.listener.', 'listeners', 'advertised.', 'listener.', 'inter.broker.',
-  'early.start.', 'log.dir', 'metadata.log.dir', 'ssl.', 'sasl.', 'security.', 'authorizer.', 'super.users', 'allow.everyone', 'principal.', 'broker.rack',
-  'zookeeper.', 'config.providers',
+  'node.id',
+  'broker.id',
+  'process.roles',
+  'controller.quorum.',
+  'controller.listener.',
+  'listeners',
+  'advertised.',
+  'listener.',
+  'inter.broker.',
+  'early.start.',
+  'log.dir',
+  'metadata.log.dir',
+  'ssl.',
+  'sasl.',
+  'security.',
+  'authorizer.',
+  'super.users',
+  'allow.everyone',
+  'principal.',
+  'broker.rack',
+  'zookeeper.',
+  'config.providers',
 ];
 
 /** Returns the prefix by which a setting is reserved for the library, if there is one. */
@@ -52,7 +71,11 @@ export const ADMIN_TLS_PATH = '/etc/kafka/tls/admin';
 
 /** Settings for addresses, identity and security. start.sh adds the settings that depend on the pod. */
 export function addressSettings(
-  roles: string[], bootstrapControllers: string[], plaintext: boolean, superUsers: string[], external?: KafkaExternalAccess,
+  roles: string[],
+  bootstrapControllers: string[],
+  plaintext: boolean,
+  superUsers: string[],
+  external?: KafkaExternalAccess,
 ): Record<string, string> {
   const broker = roles.includes('broker');
   const controller = roles.includes('controller');
@@ -88,7 +111,8 @@ function securitySettings(own: Listener[], superUsers: string[]): Record<string,
     settings[`${prefix}.ssl.client.auth`] = password ? 'none' : 'required';
     if (password) {
       settings['sasl.enabled.mechanisms'] = 'SCRAM-SHA-512';
-      settings[`${prefix}.scram-sha-512.sasl.jaas.config`] = 'org.apache.kafka.common.security.scram.ScramLoginModule required;';
+      settings[`${prefix}.scram-sha-512.sasl.jaas.config`] =
+        'org.apache.kafka.common.security.scram.ScramLoginModule required;';
     }
   }
   return settings;
@@ -96,7 +120,10 @@ function securitySettings(own: Listener[], superUsers: string[]): Record<string,
 
 /** Rejects settings that are reserved for the library, and invalid values. */
 export function checkedConfig(
-  path: string, version: KafkaVersion, config: Record<string, string> = {}, operatorName?: string,
+  path: string,
+  version: KafkaVersion,
+  config: Record<string, string> = {},
+  operatorName?: string,
 ): Record<string, string> {
   for (const [key, value] of Object.entries(config)) {
     const owner = ownerOf(key);
@@ -110,10 +137,22 @@ export function checkedConfig(
     }
     // characters that Java's Properties would interpret: separators and comments in names, spaces before a value, and everything beyond Latin-1
     if (!/^[A-Za-z][\w.-]*$/.test(key)) {
-      refuse({ path, what: 'config', got: `the name ${JSON.stringify(key)}`, expected: 'letters, digits, dots, underscores and hyphens', change: "write { 'log.retention.ms': '604800000' }" });
+      refuse({
+        path,
+        what: 'config',
+        got: `the name ${JSON.stringify(key)}`,
+        expected: 'letters, digits, dots, underscores and hyphens',
+        change: "write { 'log.retention.ms': '604800000' }",
+      });
     }
     if (typeof value !== 'string' || !/^([!-~][ -~]*)?$/.test(value)) {
-      refuse({ path, what: `config['${key}']`, got: JSON.stringify(value) ?? 'nothing', expected: 'one line of ASCII text without leading spaces', change: `write '${key}': ${writtenText(value)}` });
+      refuse({
+        path,
+        what: `config['${key}']`,
+        got: JSON.stringify(value) ?? 'nothing',
+        expected: 'one line of ASCII text without leading spaces',
+        change: `write '${key}': ${writtenText(value)}`,
+      });
     }
     if (version.proven) checkedSetting(path, key, value); // newer versions may have other settings
   }

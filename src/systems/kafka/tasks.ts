@@ -38,8 +38,14 @@ const TASK_CPU = 100;
 const REFUSED = 3;
 
 /** Returns a task with the common properties. `more`: additional files for the script. */
-function task(home: TaskHome, name: string, duty: Duty, environment: Record<string, string>, secrets: SecretMountPlan[] = [],
-  more: FilePlan[] = []): TaskPlan {
+function task(
+  home: TaskHome,
+  name: string,
+  duty: Duty,
+  environment: Record<string, string>,
+  secrets: SecretMountPlan[] = [],
+  more: FilePlan[] = [],
+): TaskPlan {
   return {
     name,
     when: TaskWhen.ONCE,
@@ -51,9 +57,23 @@ function task(home: TaskHome, name: string, duty: Duty, environment: Record<stri
     memoryBytes: TASK_MEMORY,
     cpuMillis: TASK_CPU,
     temporaryBytes: TASK_TEMPORARY,
-    environment: { BOOTSTRAP: `${dnsName(home.site, headlessName(home, BROKER))}:${INTERNAL.number}`, TLS: String(!home.plaintext), MEMBER_DIR: '/run/task', ...environment },
-    files: [commonScript('member.sh'), script('kafka-member.sh'), script('kafka-task.sh'), script(`${name}.sh`), ...more],
-    secrets: [...(home.plaintext ? [] : [{ name: 'admin-tls', secretName: tlsSecret(home, ADMIN), path: ADMIN_TLS_PATH }]), ...secrets],
+    environment: {
+      BOOTSTRAP: `${dnsName(home.site, headlessName(home, BROKER))}:${INTERNAL.number}`,
+      TLS: String(!home.plaintext),
+      MEMBER_DIR: '/run/task',
+      ...environment,
+    },
+    files: [
+      commonScript('member.sh'),
+      script('kafka-member.sh'),
+      script('kafka-task.sh'),
+      script(`${name}.sh`),
+      ...more,
+    ],
+    secrets: [
+      ...(home.plaintext ? [] : [{ name: 'admin-tls', secretName: tlsSecret(home, ADMIN), path: ADMIN_TLS_PATH }]),
+      ...secrets,
+    ],
     fatalExitCodes: [REFUSED],
     closed: true,
     uses: [INTERNAL.port],
@@ -61,44 +81,67 @@ function task(home: TaskHome, name: string, duty: Duty, environment: Record<stri
 }
 
 /** Returns a task of which only the newest version may run. */
-export function exclusiveTask(home: TaskHome, name: string, duty: Duty, environment: Record<string, string>, more: FilePlan[] = []): TaskPlan {
-  return { ...task(home, name, duty, { CURRENT_FILE: '/etc/task/current/name', ...environment }, [], more), exclusive: true };
+export function exclusiveTask(
+  home: TaskHome,
+  name: string,
+  duty: Duty,
+  environment: Record<string, string>,
+  more: FilePlan[] = [],
+): TaskPlan {
+  return {
+    ...task(home, name, duty, { CURRENT_FILE: '/etc/task/current/name', ...environment }, [], more),
+    exclusive: true,
+  };
 }
 
 /** Creates and updates the declared topics. */
 export function topicsTask(home: TaskHome, topics: KafkaTopic[]): TaskPlan {
-  const records = topics.map((t) => [
-    t.topicName,
-    t.options.partitions,
-    t.replicationFactor,
-    ...Object.keys(t.options.config ?? {}).sort().map((key) => `${key}=${t.options.config![key]}`),
-  ].join(' '));
+  const records = topics.map((t) =>
+    [
+      t.topicName,
+      t.options.partitions,
+      t.replicationFactor,
+      ...Object.keys(t.options.config ?? {})
+        .sort()
+        .map((key) => `${key}=${t.options.config![key]}`),
+    ].join(' '),
+  );
   return task(home, 'topics', Duty.CONTENTS, { TOPICS: lines(records) });
 }
 
 /** Sets the passwords and permissions of the declared users. */
 export function usersTask(home: TaskHome, users: KafkaUser[], revoked: string[]): TaskPlan {
   const withPassword = users.filter((u) => u.authentication.password);
-  return task(home, 'users', Duty.PRINCIPALS, {
-    ACLS: lines(users.flatMap((u) => u.rights.map((r) =>
-      [r.operation, r.resourceType, r.prefixed ? 'PREFIXED' : 'LITERAL', r.resourceName, u.principal].join(' ')))),
-    PRINCIPALS: lines(users.map((u) => u.principal)),
-    SCRAM_USERS: lines(withPassword.map((u) => u.userName)),
-    ...(revoked.length === 0 ? {} : { REVOKED: lines(revoked) }),
-  }, withPassword.map((u) => ({
-    name: `user-${u.userName}`.slice(0, 63),
-    secretName: u.secretName,
-    path: `/etc/kafka/users/${u.userName}`,
-    // a Secret that the user provides may be missing, which must not prevent the Job from running its other tasks
-    ...(u.authentication.secretName === undefined ? {} : { optional: true }),
-  })));
+  return task(
+    home,
+    'users',
+    Duty.PRINCIPALS,
+    {
+      ACLS: lines(
+        users.flatMap((u) =>
+          u.rights.map((r) =>
+            [r.operation, r.resourceType, r.prefixed ? 'PREFIXED' : 'LITERAL', r.resourceName, u.principal].join(' '),
+          ),
+        ),
+      ),
+      PRINCIPALS: lines(users.map((u) => u.principal)),
+      SCRAM_USERS: lines(withPassword.map((u) => u.userName)),
+      ...(revoked.length === 0 ? {} : { REVOKED: lines(revoked) }),
+    },
+    withPassword.map((u) => ({
+      name: `user-${u.userName}`.slice(0, 63),
+      secretName: u.secretName,
+      path: `/etc/kafka/users/${u.userName}`,
+      // a Secret that the user provides may be missing, which must not prevent the Job from running its other tasks
+      ...(u.authentication.secretName === undefined ? {} : { optional: true }),
+    })),
+  );
 }
 
 /** Formats one record per line. */
 export function lines(records: string[]): string {
   return records.map((r) => `${r}\n`).join('');
 }
-
 
 /** The Job that raises the metadata version and the features of a release, when all members support them. */
 export function featuresTask(home: TaskHome, metadataVersion: string): TaskPlan {

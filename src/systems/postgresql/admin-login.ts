@@ -25,12 +25,17 @@ export function adminLogin(plan: WorkloadPlan): Login {
 }
 
 /** Warns if clients may get a certificate with which the server accepts a superuser. */
-export function warnOfSuperuserAccess({ name, namespaceName }: WorkloadPlan, path: string, certificates?: Certificates): void {
+export function warnOfSuperuserAccess(
+  { name, namespaceName }: WorkloadPlan,
+  path: string,
+  certificates?: Certificates,
+): void {
   if (certificates?._secrets && !Object.hasOwn(certificates._secrets, SUPERUSER)) {
     warn({
       path,
       what: 'certificates',
-      problem: "the server's certificate also logs in as the superuser, so a client that mounts its whole Secret for the authority can do so too",
+      problem:
+        "the server's certificate also logs in as the superuser, so a client that mounts its whole Secret for the authority can do so too",
       change: `add '${SUPERUSER}' to Certificates.secrets(), with a client certificate for the subject CN=${name}-${SUPERUSER},O=${namespaceName}`,
     });
   }
@@ -39,7 +44,8 @@ export function warnOfSuperuserAccess({ name, namespaceName }: WorkloadPlan, pat
     path,
     what: 'certificates',
     problem: `a client that gets a certificate with the subject CN=${name}-${SUPERUSER},O=${namespaceName} from the ClusterIssuer ${certificates._issuer.name} can log in as the superuser`,
-    change: 'remove certificates to get a separate authority, or let an approval policy of cert-manager limit the subjects',
+    change:
+      'remove certificates to get a separate authority, or let an approval policy of cert-manager limit the subjects',
   });
 }
 

@@ -25,20 +25,24 @@ export function usedConnections(plan: WorkloadPlan): string {
 }
 
 export function serverAlerts(plan: WorkloadPlan): Alert[] {
-  return [{
-    name: 'PostgresNoPrimary',
-    rule: Rule.AVAILABILITY_SINGLE_POINT.id,
-    severity: CRITICAL,
-    expression: `absent(${exported(plan, 'pg_up')} == 1)`,
-    // two scrapes, and longer than a restart
-    forSeconds: 2 * MINUTE,
-    summary: 'The server accepts no connection, or its exporter is not scraped.',
-  }, {
-    name: 'PostgresConnectionsNearLimit',
-    rule: Rule.AVAILABILITY_SINGLE_POINT.id,
-    severity: WARNING,
-    expression: `${usedConnections(plan)} > 0.9`,
-    forSeconds: 5 * MINUTE,
-    summary: 'Clients use {{ $value | humanizePercentage }} of the connections that the server allows.',
-  }, volumeFilling('Postgres', claimsOf(plan), 'The server stops when it is full.')];
+  return [
+    {
+      name: 'PostgresNoPrimary',
+      rule: Rule.AVAILABILITY_SINGLE_POINT.id,
+      severity: CRITICAL,
+      expression: `absent(${exported(plan, 'pg_up')} == 1)`,
+      // two scrapes, and longer than a restart
+      forSeconds: 2 * MINUTE,
+      summary: 'The server accepts no connection, or its exporter is not scraped.',
+    },
+    {
+      name: 'PostgresConnectionsNearLimit',
+      rule: Rule.AVAILABILITY_SINGLE_POINT.id,
+      severity: WARNING,
+      expression: `${usedConnections(plan)} > 0.9`,
+      forSeconds: 5 * MINUTE,
+      summary: 'Clients use {{ $value | humanizePercentage }} of the connections that the server allows.',
+    },
+    volumeFilling('Postgres', claimsOf(plan), 'The server stops when it is full.'),
+  ];
 }

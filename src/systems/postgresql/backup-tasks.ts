@@ -29,7 +29,12 @@ export function backupTask(request: BackupRequest, plan: WorkloadPlan, backup: B
     memoryBytes: (384 + 4 * partMebibytes(request)) * MIB,
     cpuMillis: 100,
     temporaryBytes: 16 * MIB,
-    environment: { ...client.environment, ...login.environment, KEEP_DAYS: String(keepDays), ...again && { INITIALIZE_AGAIN: again } },
+    environment: {
+      ...client.environment,
+      ...login.environment,
+      KEEP_DAYS: String(keepDays),
+      ...(again && { INITIALIZE_AGAIN: again }),
+    },
     secrets: [...login.secrets, ...client.secrets],
     files: [],
     closed: true,
@@ -41,7 +46,12 @@ export function backupTask(request: BackupRequest, plan: WorkloadPlan, backup: B
  * The task that reports the newest backup to a server with an empty volume. It has the name of the scheduled task, and so its ServiceAccount and its
  * NetworkPolicy, because no other ServiceAccount is known to have access to the store.
  */
-export function findBackupTask(request: BackupRequest, plan: WorkloadPlan, backup: BackupPlan, again?: string): TaskPlan {
+export function findBackupTask(
+  request: BackupRequest,
+  plan: WorkloadPlan,
+  backup: BackupPlan,
+  again?: string,
+): TaskPlan {
   const [{ image, user }] = plan.components;
   const client = storeClient(request, backup.store, plan.name);
   const answers = newestBackupMap(plan.name);
@@ -59,12 +69,23 @@ export function findBackupTask(request: BackupRequest, plan: WorkloadPlan, backu
       ...client.environment,
       NEWEST_BACKUP: answers,
       QUESTION: backupQuestion(request, backup, again).content,
-      ...again && { INITIALIZE_AGAIN: again },
+      ...(again && { INITIALIZE_AGAIN: again }),
     },
-    secrets: [{ name: 'initialized', secretName: initializedSecret(plan.name, again), path: '/etc/postgresql/initialized', optional: true }, ...client.secrets],
+    secrets: [
+      {
+        name: 'initialized',
+        secretName: initializedSecret(plan.name, again),
+        path: '/etc/postgresql/initialized',
+        optional: true,
+      },
+      ...client.secrets,
+    ],
     files: [script('find-backup.sh'), sharedScript('store.sh'), sharedScript('newest-backup.sh'), OPENSSL_API],
     // `create` can't be limited to names
-    permissions: [{ apiGroup: '', resource: 'configmaps', verbs: ['create'] }, { apiGroup: '', resource: 'configmaps', verbs: ['patch'], resourceNames: [answers] }],
+    permissions: [
+      { apiGroup: '', resource: 'configmaps', verbs: ['create'] },
+      { apiGroup: '', resource: 'configmaps', verbs: ['patch'], resourceNames: [answers] },
+    ],
   };
 }
 
@@ -75,12 +96,20 @@ export function backupQuestion(request: BackupRequest, { store }: BackupPlan, ag
 }
 
 /** Makes the server fill an empty volume from a backup. */
-export function withRestore(request: BackupRequest, server: ComponentPlan, { store, source, before }: RestorePlan): ComponentPlan {
+export function withRestore(
+  request: BackupRequest,
+  server: ComponentPlan,
+  { store, source, before }: RestorePlan,
+): ComponentPlan {
   const client = storeClient(request, store, source);
   return {
     ...server,
     ...client,
-    environment: { ...server.environment, ...client.environment, ...before && { BEFORE: before.replace(/[-:]/g, '') } },
+    environment: {
+      ...server.environment,
+      ...client.environment,
+      ...(before && { BEFORE: before.replace(/[-:]/g, '') }),
+    },
     secrets: [...server.secrets!, ...client.secrets],
     files: [...server.files!, script('restore.sh')],
   };

@@ -25,11 +25,11 @@ export function connection(login: Login, dialect: UrlDialect): Connection {
       PGPORT: port,
       PGUSER: role,
       PGPASSWORD: { secretKey: 'password' },
-      ...plaintext ? { PGSSLMODE: 'disable' } : { PGSSLMODE: 'verify-full', PGSSLROOTCERT: caFile },
+      ...(plaintext ? { PGSSLMODE: 'disable' } : { PGSSLMODE: 'verify-full', PGSSLROOTCERT: caFile }),
       PGDATABASE: database,
     },
     values: { host, port, username: role, database, caFile, url: url(login, dialect) },
-    urlKey: [database, dialect, ...plaintext ? ['plaintext'] : []].join('.'),
+    urlKey: [database, dialect, ...(plaintext ? ['plaintext'] : [])].join('.'),
   };
 }
 

@@ -6,22 +6,57 @@ import { refuse, warn } from '../../core/guarantees/message';
 import { shown, written } from '../../core/props/values';
 
 /** Checks the options of a database against those of its cluster. */
-export function checkDatabase(path: string, name: string, options: PostgresDatabaseOptions, cluster: PostgresOptions, operated: boolean): void {
+export function checkDatabase(
+  path: string,
+  name: string,
+  options: PostgresDatabaseOptions,
+  cluster: PostgresOptions,
+  operated: boolean,
+): void {
   const { extensions = [], initSql = [], locale } = options;
   const check = (option: string, valid: boolean, got: unknown, expected: string, example: string) => {
     const what = `addDatabase('${name}').${option}`;
     if (!valid) refuse({ path, what, got: shown(got), expected, change: `write ${written(what, example)}` });
   };
-  const texts = (list: unknown, pattern: RegExp) => Array.isArray(list) && list.every((item) => typeof item === 'string' && pattern.test(item));
-  check('extensions', texts(extensions, /^[a-z][a-z0-9_-]*$/), extensions, 'a list of names in lower case', "['pg_trgm']");
-  check('extensions', !extensions.includes('pgvector'), 'pgvector', "'vector', which is the name of that project's extension", "['vector']");
-  check('locale', locale === undefined || texts([locale], /^[\w.@-]+$/), locale, 'the name of a locale', "'en_US.utf8'");
+  const texts = (list: unknown, pattern: RegExp) =>
+    Array.isArray(list) && list.every((item) => typeof item === 'string' && pattern.test(item));
+  check(
+    'extensions',
+    texts(extensions, /^[a-z][a-z0-9_-]*$/),
+    extensions,
+    'a list of names in lower case',
+    "['pg_trgm']",
+  );
+  check(
+    'extensions',
+    !extensions.includes('pgvector'),
+    'pgvector',
+    "'vector', which is the name of that project's extension",
+    "['vector']",
+  );
+  check(
+    'locale',
+    locale === undefined || texts([locale], /^[\w.@-]+$/),
+    locale,
+    'the name of a locale',
+    "'en_US.utf8'",
+  );
   if (!texts(initSql, /\S/)) {
     // without the value, which may be long or contain a password
-    refuse({ path, what: `addDatabase('${name}').initSql`, problem: 'it must be a list of SQL texts', change: "write initSql: ['CREATE TABLE ...']" });
+    refuse({
+      path,
+      what: `addDatabase('${name}').initSql`,
+      problem: 'it must be a list of SQL texts',
+      change: "write initSql: ['CREATE TABLE ...']",
+    });
   }
   if (initSql.some((sql) => /\b(ROLE|USER)\b[^;]*\bPASSWORD\s+E?'/i.test(sql))) {
-    refuse({ path, what: `addDatabase('${name}').initSql`, problem: 'it contains a password, which would be readable in the manifests', change: 'declare the user with addUser()' });
+    refuse({
+      path,
+      what: `addDatabase('${name}').initSql`,
+      problem: 'it contains a password, which would be readable in the manifests',
+      change: 'declare the user with addUser()',
+    });
   }
   const libraries = cluster.config?.shared_preload_libraries;
   if (!operated && extensions.includes('pg_stat_statements') && libraries?.includes('pg_stat_statements') === false) {
@@ -33,9 +68,20 @@ export function checkDatabase(path: string, name: string, options: PostgresDatab
     });
   }
   if (!runsOfficialImage(cluster, operated)) return;
-  check('locale', LOCALES.test(locale ?? 'C'), locale, 'one of the official image: C.UTF-8, C or en_US.utf8', "'en_US.utf8'");
+  check(
+    'locale',
+    LOCALES.test(locale ?? 'C'),
+    locale,
+    'one of the official image: C.UTF-8, C or en_US.utf8',
+    "'en_US.utf8'",
+  );
   const missing = extensions.find((extension) => !EXTENSIONS.includes(extension));
   if (missing !== undefined) {
-    refuse({ path, what: `addDatabase('${name}').extensions`, problem: `the official image does not contain '${missing}'`, change: otherImage(missing, cluster.version) });
+    refuse({
+      path,
+      what: `addDatabase('${name}').extensions`,
+      problem: `the official image does not contain '${missing}'`,
+      change: otherImage(missing, cluster.version),
+    });
   }
 }

@@ -23,14 +23,26 @@ export function drillTasks(request: BackupRequest, plan: WorkloadPlan, options?:
   const { database = 'postgres' } = options!;
   // libpq would take a name with `=` for a list of settings
   if (typeof database !== 'string' || !/^[^=\0]{1,63}$/.test(database)) {
-    refuse({ path: request.path, what: 'backup.drill.database', got: shown(database), expected: 'the name of a database', change: "write backup: { drill: { database: 'orders' } }" });
+    refuse({
+      path: request.path,
+      what: 'backup.drill.database',
+      got: shown(database),
+      expected: 'the name of a database',
+      change: "write backup: { drill: { database: 'orders' } }",
+    });
   }
   const common = {
     arguments: Object.entries(plan.components[0].settings!).map(([name, value]) => `--${name}=${value}`),
     environment: { DATABASE: database },
   };
   if (request.operatorName === undefined) {
-    return [drillTask(request, plan, { ...common, folder: plan.name, scripts: ['drill-dump.sh', 'drill-server.sh', 'restore.sh'].map(script) })];
+    return [
+      drillTask(request, plan, {
+        ...common,
+        folder: plan.name,
+        scripts: ['drill-dump.sh', 'drill-server.sh', 'restore.sh'].map(script),
+      }),
+    ];
   }
   const { minutes, oldestSeconds } = heartbeatsOf(plan);
   const scripts = ['drill-archive.sh', 'drill-server.sh'].map(script);
@@ -68,11 +80,21 @@ function heartbeatTask(plan: WorkloadPlan, minutes: number): TaskPlan {
     image,
     user,
     // An enforcer of NetworkPolicies admits a new pod late, and each retry would be a new pod. The deadline limits the wait.
-    command: ['bash', '-c', "until pg_isready --quiet; do sleep 1; done; psql --no-psqlrc --command='SELECT pg_current_xact_id()'"],
+    command: [
+      'bash',
+      '-c',
+      "until pg_isready --quiet; do sleep 1; done; psql --no-psqlrc --command='SELECT pg_current_xact_id()'",
+    ],
     memoryBytes: 64 * MIB,
     cpuMillis: 10,
     temporaryBytes: 16 * MIB,
-    environment: { ...login.environment, PGDATABASE: 'postgres', PGCONNECT_TIMEOUT: '10', PGSSLMODE: 'verify-full', PGSSLROOTCERT: `${login.secrets[0].path}/ca.crt` },
+    environment: {
+      ...login.environment,
+      PGDATABASE: 'postgres',
+      PGCONNECT_TIMEOUT: '10',
+      PGSSLMODE: 'verify-full',
+      PGSSLROOTCERT: `${login.secrets[0].path}/ca.crt`,
+    },
     files: [],
     closed: true,
     uses: [PORT.name],

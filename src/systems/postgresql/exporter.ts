@@ -20,8 +20,15 @@ export const METRICS_PORT: PortPlan = { name: 'metrics', number: 9187, audience:
 const UNUSED_COLLECTORS = ['wal', 'stat_user_tables', 'statio_user_tables'];
 
 /** Returns the server, which admits the exporter, and the exporter. */
-export function withExporter(request: PlanRequest, plan: WorkloadPlan, server: ComponentPlan, image?: string): ComponentPlan[] {
-  const ports = server.ports.map((port) => port.name === PORT.name ? { ...port, peers: [...port.peers ?? [], METRICS] } : port);
+export function withExporter(
+  request: PlanRequest,
+  plan: WorkloadPlan,
+  server: ComponentPlan,
+  image?: string,
+): ComponentPlan[] {
+  const ports = server.ports.map((port) =>
+    port.name === PORT.name ? { ...port, peers: [...(port.peers ?? []), METRICS] } : port,
+  );
   return [{ ...server, ports }, exporter(request, plan, image)];
 }
 
@@ -33,7 +40,12 @@ function exporter({ path, imageRegistry, pods }: PlanRequest, plan: WorkloadPlan
     life: ComponentLife.STATELESS,
     replicas: 1,
     image: checkedImage(path, 'exporterImage', image ?? imageName(IMAGES.postgresExporter, imageRegistry)),
-    command: ['/bin/postgres_exporter', '--config.file=/dev/null', '--collection-timeout=8s', ...UNUSED_COLLECTORS.map((name) => `--no-collector.${name}`)],
+    command: [
+      '/bin/postgres_exporter',
+      '--config.file=/dev/null',
+      '--collection-timeout=8s',
+      ...UNUSED_COLLECTORS.map((name) => `--no-collector.${name}`),
+    ],
     user: USER,
     resources: { cpuMillis: 20, memoryBytes: 64 * MIB },
     temporaryBytes: MIB,
@@ -48,7 +60,7 @@ function exporter({ path, imageRegistry, pods }: PlanRequest, plan: WorkloadPlan
     gate: { command: [], http: { path: '/', port: METRICS_PORT.name }, everySeconds: 10, timeoutSeconds: 5 },
     // two exporters would count everything twice
     update: { order: UpdateOrder.ALL_AT_ONCE },
-    ...pods && { pod },
+    ...(pods && { pod }),
   };
 }
 

@@ -72,6 +72,9 @@ export function newestBackupMap(clusterName: string): string {
 }
 
 /** The host name of one of the cluster's Services. */
-export function hostName({ name, namespaceName }: { readonly name: string; readonly namespaceName: string }, suffix: string): string {
+export function hostName(
+  { name, namespaceName }: { readonly name: string; readonly namespaceName: string },
+  suffix: string,
+): string {
   return `${name}-${suffix}.${namespaceName}.svc`;
 }

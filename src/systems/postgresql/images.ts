@@ -28,8 +28,13 @@ const EXTENSION_SOURCES: Readonly<Record<string, ExtensionSource>> = {
 };
 
 /** Returns a hint how to get an extension or a library that the official image lacks. */
-export function otherImage(name: string, { version, major }: { readonly version: string; readonly major: number }): string {
-  if (!Object.hasOwn(EXTENSION_SOURCES, name)) return 'correct the name, or write the image that contains it on the cluster';
+export function otherImage(
+  name: string,
+  { version, major }: { readonly version: string; readonly major: number },
+): string {
+  if (!Object.hasOwn(EXTENSION_SOURCES, name)) {
+    return 'correct the name, or write the image that contains it on the cluster';
+  }
   const { image, debianPackage } = EXTENSION_SOURCES[name];
   if (image) return `write image: '${image(major)}' on the cluster`;
   return `build an image FROM postgres:${version}-${POSTGRES_DEBIAN} that installs the package ${debianPackage(major)}, and write it as image on the cluster`;
@@ -54,7 +59,11 @@ function partsOf(image: string): { name: string; tag: string } {
 }
 
 /** Warns of images that start, but damage data. */
-export function warnOfHarmfulImage(path: string, image: string, version: { readonly version: string; readonly major: number }): void {
+export function warnOfHarmfulImage(
+  path: string,
+  image: string,
+  version: { readonly version: string; readonly major: number },
+): void {
   const { name, tag } = partsOf(image);
   const what = 'image';
   if (name === 'postgis' && /^1[5-7]-3\.\d+$/.test(tag)) {
@@ -67,7 +76,12 @@ export function warnOfHarmfulImage(path: string, image: string, version: { reado
   }
   const pgvector = name === 'pgvector' ? /^\d+\.\d+\.\d+/.exec(tag)?.[0] : undefined;
   if (pgvector !== undefined && compareVersions(pgvector, OLDEST_SOUND_PGVECTOR) < 0) {
-    warn({ path, what, problem: `pgvector ${pgvector} has bugs that can corrupt HNSW indexes`, change: otherImage('vector', version) });
+    warn({
+      path,
+      what,
+      problem: `pgvector ${pgvector} has bugs that can corrupt HNSW indexes`,
+      change: otherImage('vector', version),
+    });
   }
 }
 

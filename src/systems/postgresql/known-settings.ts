@@ -67,7 +67,12 @@ const NAMES: Record<SettingKind, string> = {
 };
 
 export const KNOWN_SETTINGS: ReadonlyMap<string, SettingKind> = new Map(
-  Object.entries(NAMES).flatMap(([kind, names]) => names.trim().split(/\s+/).map((name) => [name, kind as SettingKind])),
+  Object.entries(NAMES).flatMap(([kind, names]) =>
+    names
+      .trim()
+      .split(/\s+/)
+      .map((name) => [name, kind as SettingKind]),
+  ),
 );
 
 /** All values of the choices that people often set. Many other choices also accept words that `pg_settings.enumvals` omits. */

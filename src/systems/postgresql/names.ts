@@ -3,37 +3,60 @@ import { refuse } from '../../core/guarantees/message';
 import { shown } from '../../core/props/values';
 
 /** Key words that can't be names without quotes: the categories R and T of `pg_get_keywords()`. */
-const KEY_WORDS = new Set(`all analyse analyze and any array as asc asymmetric authorization binary both case cast check collate collation column concurrently
+const KEY_WORDS = new Set(
+  `all analyse analyze and any array as asc asymmetric authorization binary both case cast check collate collation column concurrently
   constraint create cross current_catalog current_date current_role current_schema current_time current_timestamp current_user default deferrable desc distinct do
   else end except false fetch for foreign freeze from full grant group having ilike in initially inner intersect into is isnull join lateral leading left like limit
   localtime localtimestamp natural not notnull null offset on only or order outer overlaps placing primary references returning right select session_user similar
-  some symmetric system_user table tablesample then to trailing true union unique user using variadic verbose when where window with`.split(/\s+/));
+  some symmetric system_user table tablesample then to trailing true union unique user using variadic verbose when where window with`.split(
+    /\s+/,
+  ),
+);
 
 /** Names of PostgreSQL's own roles and databases, of CloudNativePG's roles, and of this library's roles. */
-const TAKEN = /^(postgres|public|none|template[01]|replication|streaming_replica|pgbouncer)$|^(pg|cnpg|cdk8s_data)(_|$)/;
+const TAKEN =
+  /^(postgres|public|none|template[01]|replication|streaming_replica|pgbouncer)$|^(pg|cnpg|cdk8s_data)(_|$)/;
 
 /** PostgreSQL cuts names after 63 bytes, and the names of a database's groups are longer than its own. */
 const LONGEST_DATABASE = 63 - readerRole('').length;
 
 /** Returns why a name can't be used unchanged, or undefined. */
 function objection(name: string): string | undefined {
-  if (/[A-Z]/.test(name)) return 'PostgreSQL folds capital letters to lower case unless every statement quotes the name';
-  if (!/^[a-z]([a-z0-9_]*[a-z0-9])?$/.test(name)) return 'a name without quotes has letters and digits with underscores between them, and begins with a letter';
+  if (/[A-Z]/.test(name)) {
+    return 'PostgreSQL folds capital letters to lower case unless every statement quotes the name';
+  }
+  if (!/^[a-z]([a-z0-9_]*[a-z0-9])?$/.test(name)) {
+    return 'a name without quotes has letters and digits with underscores between them, and begins with a letter';
+  }
   if (KEY_WORDS.has(name)) return 'it is a key word of SQL, so every statement would have to quote it';
   return TAKEN.test(name) ? 'PostgreSQL, CloudNativePG or this library uses such names' : undefined;
 }
 
 function mended(name: string): string {
-  const plain = name.replace(/([a-z])([A-Z])/g, '$1_$2').toLowerCase().replace(/[^a-z0-9]+/g, '_').slice(0, 40).replace(/^_|_$/g, '');
+  const plain = name
+    .replace(/([a-z])([A-Z])/g, '$1_$2')
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '_')
+    .slice(0, 40)
+    .replace(/^_|_$/g, '');
   return plain === '' ? 'orders' : objection(plain) === undefined ? plain : `app_${plain}`;
 }
 
 /** @throws if the name of a database needs quotes, is taken, or is too long */
 export function checkDatabaseName(path: string, name: string): void {
   const what = `addDatabase(${shown(name)})`;
-  if (typeof name !== 'string') refuse({ path, what, got: shown(name), expected: 'a name', change: "write addDatabase('orders')" });
+  if (typeof name !== 'string') {
+    refuse({ path, what, got: shown(name), expected: 'a name', change: "write addDatabase('orders')" });
+  }
   const why = name.length > LONGEST_DATABASE ? `it has more than ${LONGEST_DATABASE} characters` : objection(name);
-  if (why !== undefined) refuse({ path, what, problem: `the name can't be used, because ${why}`, change: `write addDatabase('${mended(name)}')` });
+  if (why !== undefined) {
+    refuse({
+      path,
+      what,
+      problem: `the name can't be used, because ${why}`,
+      change: `write addDatabase('${mended(name)}')`,
+    });
+  }
 }
 
 /** @throws if the role of a user needs quotes or is taken */
@@ -42,7 +65,12 @@ export function checkUserRole(path: string, userName: string): void {
   const why = objection(role);
   if (why === undefined) return;
   const other = mended(role).replace(/_/g, '-');
-  refuse({ path, what: `user '${userName}'`, problem: `the role ${role} can't be used, because ${why}`, change: `write addUser('${other}'), and pass it to grants as { user }` });
+  refuse({
+    path,
+    what: `user '${userName}'`,
+    problem: `the role ${role} can't be used, because ${why}`,
+    change: `write addUser('${other}'), and pass it to grants as { user }`,
+  });
 }
 
 /** @throws if the role of a user is one of a database's groups, whose rights the user would get */

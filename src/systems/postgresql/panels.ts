@@ -20,22 +20,61 @@ export interface PostgresSeries {
 }
 
 /** Returns a dashboard that begins with the panels in `state`. */
-export function dashboardOf({ name, namespaceName }: WorkloadPlan, state: PanelPlan[], series: PostgresSeries): DashboardPlan {
+export function dashboardOf(
+  { name, namespaceName }: WorkloadPlan,
+  state: PanelPlan[],
+  series: PostgresSeries,
+): DashboardPlan {
   const perSecond = (column: string) => `sum(rate(${series.statistic(column)}[5m]))`;
-  const rates = (columns: Record<string, string>) => Object.entries(columns).map(([legend, column]) => ({ expression: perSecond(column), legend }));
+  const rates = (columns: Record<string, string>) =>
+    Object.entries(columns).map(([legend, column]) => ({ expression: perSecond(column), legend }));
   return {
     title: `PostgreSQL ${namespaceName}/${name}`,
     panels: [
       ...state,
-      lines('Connections', 'Connections by their state. Few should be idle in a transaction.', 'short', [each(`sum by (state) (${series.connections})`, 'state')]),
-      lines('Transactions', 'Transactions per second.', 'ops', rates({ 'committed': 'xact_commit', 'rolled back': 'xact_rollback' })),
-      lines('Changed rows', 'Rows per second.', 'rowsps', rates({ inserted: 'tup_inserted', updated: 'tup_updated', deleted: 'tup_deleted' })),
-      lines('Blocks', 'Blocks per second from shared_buffers, and from the page cache or the disk.', 'ops', rates({ hit: 'blks_hit', read: 'blks_read' })),
-      lines('Longest transaction', 'Vacuum can\'t remove rows that an open transaction may still see.', 's', [{ expression: `max(${series.longestTransaction})`, legend: 'age' }]),
-      lines('Deadlocks and temporary files', 'Per second. A sort that exceeds work_mem writes a temporary file.', 'ops', rates({ deadlocks: 'deadlocks', files: 'temp_files' })),
-      lines('Databases', 'The size of each database.', 'bytes', [each(`max by (datname) (${series.databaseBytes})`, 'datname')]),
-      lines('Replication slots', 'The write-ahead log that each slot keeps on the volume.', 'bytes', [each(`max by (slot_name) (${series.slotBytes})`, 'slot_name')]),
-      lines('Volume free', 'The free part of each volume.', 'percentunit', [each(freeShare(series.claims), 'persistentvolumeclaim')], { goodFrom: 0.15 }),
+      lines('Connections', 'Connections by their state. Few should be idle in a transaction.', 'short', [
+        each(`sum by (state) (${series.connections})`, 'state'),
+      ]),
+      lines(
+        'Transactions',
+        'Transactions per second.',
+        'ops',
+        rates({ 'committed': 'xact_commit', 'rolled back': 'xact_rollback' }),
+      ),
+      lines(
+        'Changed rows',
+        'Rows per second.',
+        'rowsps',
+        rates({ inserted: 'tup_inserted', updated: 'tup_updated', deleted: 'tup_deleted' }),
+      ),
+      lines(
+        'Blocks',
+        'Blocks per second from shared_buffers, and from the page cache or the disk.',
+        'ops',
+        rates({ hit: 'blks_hit', read: 'blks_read' }),
+      ),
+      lines('Longest transaction', "Vacuum can't remove rows that an open transaction may still see.", 's', [
+        { expression: `max(${series.longestTransaction})`, legend: 'age' },
+      ]),
+      lines(
+        'Deadlocks and temporary files',
+        'Per second. A sort that exceeds work_mem writes a temporary file.',
+        'ops',
+        rates({ deadlocks: 'deadlocks', files: 'temp_files' }),
+      ),
+      lines('Databases', 'The size of each database.', 'bytes', [
+        each(`max by (datname) (${series.databaseBytes})`, 'datname'),
+      ]),
+      lines('Replication slots', 'The write-ahead log that each slot keeps on the volume.', 'bytes', [
+        each(`max by (slot_name) (${series.slotBytes})`, 'slot_name'),
+      ]),
+      lines(
+        'Volume free',
+        'The free part of each volume.',
+        'percentunit',
+        [each(freeShare(series.claims), 'persistentvolumeclaim')],
+        { goodFrom: 0.15 },
+      ),
     ],
   };
 }
@@ -43,16 +82,38 @@ export function dashboardOf({ name, namespaceName }: WorkloadPlan, state: PanelP
 /** Returns the dashboard on built-in objects. */
 export function dashboard(plan: WorkloadPlan): DashboardPlan {
   const { backup } = plan;
-  return dashboardOf(plan, [
-    stat('Primary', '1 while the server accepts connections.', `max(${exported(plan, 'pg_up')}) or vector(0)`, { goodFrom: 1 }),
-    stat('Connections used', 'The share of the connections that clients may open.', usedConnections(plan), { badFrom: 0.9 }, 'percentunit'),
-    ...backup ? [stat('Newest backup', 'The age of its data.', backupAge(plan), { badFrom: allowedBackupAge(plan, backup) }, 's')] : [],
-  ], {
-    statistic: (column) => exported(plan, `pg_stat_database_${column}`),
-    connections: exported(plan, 'pg_stat_activity_count'),
-    longestTransaction: exported(plan, 'pg_stat_activity_max_tx_duration'),
-    databaseBytes: exported(plan, 'pg_database_size_bytes'),
-    slotBytes: exported(plan, 'pg_replication_slots_pg_wal_lsn_diff'),
-    claims: claimsOf(plan),
-  });
+  return dashboardOf(
+    plan,
+    [
+      stat('Primary', '1 while the server accepts connections.', `max(${exported(plan, 'pg_up')}) or vector(0)`, {
+        goodFrom: 1,
+      }),
+      stat(
+        'Connections used',
+        'The share of the connections that clients may open.',
+        usedConnections(plan),
+        { badFrom: 0.9 },
+        'percentunit',
+      ),
+      ...(backup
+        ? [
+            stat(
+              'Newest backup',
+              'The age of its data.',
+              backupAge(plan),
+              { badFrom: allowedBackupAge(plan, backup) },
+              's',
+            ),
+          ]
+        : []),
+    ],
+    {
+      statistic: (column) => exported(plan, `pg_stat_database_${column}`),
+      connections: exported(plan, 'pg_stat_activity_count'),
+      longestTransaction: exported(plan, 'pg_stat_activity_max_tx_duration'),
+      databaseBytes: exported(plan, 'pg_database_size_bytes'),
+      slotBytes: exported(plan, 'pg_replication_slots_pg_wal_lsn_diff'),
+      claims: claimsOf(plan),
+    },
+  );
 }

@@ -18,15 +18,33 @@ export function pooler(request: PlanRequest, options: PostgresPoolerOptions, ser
   const { path, promise, site, pods } = request;
   wholeNumber(path, 'pooler.replicas', replicas, 1, 2);
   if (!Object.values(PostgresPoolMode).includes(mode)) {
-    refuse({ path, what: 'pooler.mode', got: shown(mode), expected: 'PostgresPoolMode.SESSION or PostgresPoolMode.TRANSACTION', change: 'write one of them' });
+    refuse({
+      path,
+      what: 'pooler.mode',
+      got: shown(mode),
+      expected: 'PostgresPoolMode.SESSION or PostgresPoolMode.TRANSACTION',
+      change: 'write one of them',
+    });
   }
   for (const [name, value] of Object.entries(config)) {
     const what = `pooler.config['${name}']`;
-    if (name === 'pool_mode') refuse({ path, what, problem: 'pooler.mode sets it', change: 'write pooler: { mode: PostgresPoolMode.TRANSACTION }' });
-    if (typeof value !== 'string') refuse({ path, what, got: shown(value), expected: 'a text', change: `write ${name}: ${writtenText(value)}` });
+    if (name === 'pool_mode') {
+      refuse({
+        path,
+        what,
+        problem: 'pooler.mode sets it',
+        change: 'write pooler: { mode: PostgresPoolMode.TRANSACTION }',
+      });
+    }
+    if (typeof value !== 'string') {
+      refuse({ path, what, got: shown(value), expected: 'a text', change: `write ${name}: ${writtenText(value)}` });
+    }
   }
   // Each session holds a connection of the pool. With PgBouncer's default of 20, further clients would wait although the server has room for them.
-  const sessions = Math.max(1, Math.floor(((Number(server.settings!.max_connections) || 100) - RESERVED_CONNECTIONS) / replicas));
+  const sessions = Math.max(
+    1,
+    Math.floor(((Number(server.settings!.max_connections) || 100) - RESERVED_CONNECTIONS) / replicas),
+  );
   return {
     name: POOLER,
     life: ComponentLife.STATELESS,
@@ -35,17 +53,28 @@ export function pooler(request: PlanRequest, options: PostgresPoolerOptions, ser
     user: 998,
     resources: { cpuMillis: 100, memoryBytes: 256 * MIB },
     ports: [{ ...PORT, audience: Audience.CLIENTS }],
-    settings: { max_client_conn: '1000', ...mode === PostgresPoolMode.SESSION && { default_pool_size: String(sessions) }, ...config, pool_mode: mode },
+    settings: {
+      max_client_conn: '1000',
+      ...(mode === PostgresPoolMode.SESSION && { default_pool_size: String(sessions) }),
+      ...config,
+      pool_mode: mode,
+    },
     gate: { command: ['pg_isready'], everySeconds: 10, timeoutSeconds: 5 },
     placement: memberPlacement(promise, site, replicas),
     update: { order: UpdateOrder.SERIAL },
-    ...pods && { pod: pods },
+    ...(pods && { pod: pods }),
   };
 }
 
 /** Any pod of the pooler can serve a client. */
 export function poolerGroup({ name, replicas }: ComponentPlan): GroupPlan {
   return {
-    name, components: [name], copies: replicas, servesWith: 1, takeover: Takeover.NOT_NEEDED, lossOfOne: LossEffect.NOTHING, holdsState: false,
+    name,
+    components: [name],
+    copies: replicas,
+    servesWith: 1,
+    takeover: Takeover.NOT_NEEDED,
+    lossOfOne: LossEffect.NOTHING,
+    holdsState: false,
   };
 }

@@ -85,7 +85,7 @@ export class PostgresCluster extends DataCluster {
         name: user.roleName,
         passwordSecret: user.secretName,
         memberOf: groupsOf(user, this.databases),
-        ...this.captures.all.some(({ role }) => role === user.roleName) && { replicates: true },
+        ...(this.captures.all.some(({ role }) => role === user.roleName) && { replicates: true }),
       }),
     });
     this.captures = new Captures({
@@ -102,17 +102,36 @@ export class PostgresCluster extends DataCluster {
     this.addGroup(DECLARED_USERS);
     if (operated) {
       // Only a member of a role may set the permissions for the objects of that role.
-      const memberOf = () => [...this.databases.map(({ ownerRole }) => ownerRole), ...this.users.all.map(({ roleName }) => roleName)];
+      const memberOf = () => [
+        ...this.databases.map(({ ownerRole }) => ownerRole),
+        ...this.users.all.map(({ roleName }) => roleName),
+      ];
       // To drop a slot, it must end the session of a reader that is no longer declared.
-      const forSlots = () => this.captures.enabled && { replicates: true, memberOf: [...memberOf(), 'pg_signal_backend'] };
-      this._addPrincipal(() => ({ name: SETUP_ROLE, credentials: Credentials.PASSWORD, rights: [], memberOf: memberOf(), ...forSlots() }));
+      const forSlots = () =>
+        this.captures.enabled && { replicates: true, memberOf: [...memberOf(), 'pg_signal_backend'] };
+      this._addPrincipal(() => ({
+        name: SETUP_ROLE,
+        credentials: Credentials.PASSWORD,
+        rights: [],
+        memberOf: memberOf(),
+        ...forSlots(),
+      }));
     }
     const { initializeAgain } = props;
-    const captures = () => this.captures.enabled ? this.captures.all : undefined;
-    const setup = () => setupTask(plan, { operated, initializeAgain, databases: this.databases, users: this.users.all, captures: captures() });
+    const captures = () => (this.captures.enabled ? this.captures.all : undefined);
+    const setup = () =>
+      setupTask(plan, {
+        operated,
+        initializeAgain,
+        databases: this.databases,
+        users: this.users.all,
+        captures: captures(),
+      });
     this._addTask(SETUP, () => this.users.secrets.addedTo(setup()));
     const { drill } = engine;
-    if (drill) this._addTask(drill.name, () => inDatabase(drill, backup?.drill?.database ?? this.databases[0]?.databaseName));
+    if (drill) {
+      this._addTask(drill.name, () => inDatabase(drill, backup?.drill?.database ?? this.databases[0]?.databaseName));
+    }
     props.site?._clusters.add({ scope: this, site: props.site, plan, declared: () => this.declared() });
   }
 
@@ -125,23 +144,38 @@ export class PostgresCluster extends DataCluster {
     const { path } = this.node;
     checkDatabaseName(path, name);
     if (this.databases.some(({ databaseName }) => databaseName === name)) {
-      refuse({ path, what: `addDatabase('${name}')`, got: 'the same name twice', expected: 'a unique name', change: 'use the result of the first call' });
+      refuse({
+        path,
+        what: `addDatabase('${name}')`,
+        got: 'the same name twice',
+        expected: 'a unique name',
+        change: 'use the result of the first call',
+      });
     }
     checkDatabase(path, name, options, this.props, this.props.operator !== undefined);
-    const database = PostgresDatabase._of({
-      path,
-      clusterName: this.clusterName,
-      host: this.host,
-      acceptsPlaintext: this.props.acceptsPlaintext,
-      keepsAcknowledgedWrites: this.keepsAcknowledgedWrites,
-      preparesTransactions: Number(this.props.config?.max_prepared_transactions) > 0,
-      users: this.users,
-      captures: this.captures,
-      addGroup: (group) => this.addGroup(group),
-    }, name, options);
+    const database = PostgresDatabase._of(
+      {
+        path,
+        clusterName: this.clusterName,
+        host: this.host,
+        acceptsPlaintext: this.props.acceptsPlaintext,
+        keepsAcknowledgedWrites: this.keepsAcknowledgedWrites,
+        preparesTransactions: Number(this.props.config?.max_prepared_transactions) > 0,
+        users: this.users,
+        captures: this.captures,
+        addGroup: (group) => this.addGroup(group),
+      },
+      name,
+      options,
+    );
     this.databases.push(database);
     const { extensions, locale } = options;
-    this._addContent(() => ({ name, owner: database.ownerRole, ...extensions && { extensions }, ...locale && { settings: { locale } } }));
+    this._addContent(() => ({
+      name,
+      owner: database.ownerRole,
+      ...(extensions && { extensions }),
+      ...(locale && { settings: { locale } }),
+    }));
     return database;
   }
 
@@ -159,7 +193,9 @@ export class PostgresCluster extends DataCluster {
       create: (credentials) => {
         for (const { databaseName, _roles } of this.databases) checkNoGroup(path, name, databaseName, _roles);
         const user = PostgresUser._of(name, credentials, options);
-        if (user._createsDatabases && !this.users.all.some(({ _createsDatabases }) => _createsDatabases)) this.addGroup(CREATORS);
+        if (user._createsDatabases && !this.users.all.some(({ _createsDatabases }) => _createsDatabases)) {
+          this.addGroup(CREATORS);
+        }
         return user;
       },
     });
@@ -190,7 +226,9 @@ export class PostgresCluster extends DataCluster {
     return [
       ...this.databases.map(({ databaseName }) => `the database ${databaseName}`),
       ...this.users.all.map(({ userName }) => `the user ${userName}`),
-      ...this.databases.flatMap(({ _groups }) => [..._groups].map(([{ userName }, group]) => `the grant of ${group} to ${userName}`)),
+      ...this.databases.flatMap(({ _groups }) =>
+        [..._groups].map(([{ userName }, group]) => `the grant of ${group} to ${userName}`),
+      ),
     ];
   }
 

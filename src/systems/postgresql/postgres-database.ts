@@ -53,7 +53,8 @@ export interface PostgresGrantOptions extends UrlGrantOptions {
 /** https://www.postgresql.org/docs/17/sql-prepare-transaction.html */
 const NO_PREPARED_TRANSACTIONS = {
   because: 'the server refuses the prepared transactions that span a checkpoint',
-  change: "write config: { max_prepared_transactions: '100' } on the cluster, or write Sink.idempotent() if the program upserts",
+  change:
+    "write config: { max_prepared_transactions: '100' } on the cluster, or write Sink.idempotent() if the program upserts",
 };
 
 /** The parts of a cluster that its databases use. */

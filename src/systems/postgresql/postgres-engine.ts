@@ -29,26 +29,43 @@ export class PostgresEngine implements IDataEngine {
   /** The drill, if the plan omits it together with the setup task, because its database is declared later. */
   public drill?: TaskPlan;
 
-  constructor(private readonly options: PostgresOptions, private readonly includes = { setup: true }, private readonly site?: PostgresSite) {}
+  constructor(
+    private readonly options: PostgresOptions,
+    private readonly includes = { setup: true },
+    private readonly site?: PostgresSite,
+  ) {}
 
   public plan(request: PlanRequest): WorkloadPlan {
     const { version, rcloneImage } = this.options;
     required(request.path, 'version', version, 'major', 'PostgresVersion.V17');
     checkReplication(request);
-    const options = this.site ? { ...this.options, config: { ...siteSettings(request), ...this.options.config } } : this.options;
-    const plan = { ...commonPlan(request, options), ...this.site && { pair: pairPlan(request, this.site) } };
+    const options = this.site
+      ? { ...this.options, config: { ...siteSettings(request), ...this.options.config } }
+      : this.options;
+    const plan = { ...commonPlan(request, options), ...(this.site && { pair: pairPlan(request, this.site) }) };
     const { path, metrics } = request;
     if (metrics?.image !== undefined) {
-      refuse({ path, what: 'metrics', problem: 'PostgreSQL does not run on Java', change: 'write metrics: Metrics.ofSystem()' });
+      refuse({
+        path,
+        what: 'metrics',
+        problem: 'PostgreSQL does not run on Java',
+        change: 'write metrics: Metrics.ofSystem()',
+      });
     }
     const operated = request.operatorName !== undefined;
     const storing = { ...request, rcloneImage };
-    const complete = this.withDrill(storing, operated ? this.withOperator(request, plan) : this.withoutOperator(storing, plan));
+    const complete = this.withDrill(
+      storing,
+      operated ? this.withOperator(request, plan) : this.withoutOperator(storing, plan),
+    );
     return metrics ? { ...complete, monitoring: monitoring(complete, metrics, operated) } : complete;
   }
 
   private withDrill(request: BackupRequest, plan: WorkloadPlan): WorkloadPlan {
-    const tasks = drillTasks(request, plan, this.options.backup?.drill).map((task) => ({ ...task, ...request.pods && { pod: request.pods } }));
+    const tasks = drillTasks(request, plan, this.options.backup?.drill).map((task) => ({
+      ...task,
+      ...(request.pods && { pod: request.pods }),
+    }));
     this.drill = this.includes.setup ? undefined : tasks.find(({ name }) => name === DRILL);
     return { ...plan, tasks: [...plan.tasks, ...tasks.filter((task) => task !== this.drill)] };
   }
@@ -56,7 +73,12 @@ export class PostgresEngine implements IDataEngine {
   private withoutOperator(request: BackupRequest, common: WorkloadPlan): WorkloadPlan {
     const { initializeAgain } = this.options;
     if (this.options.pooler !== undefined) {
-      refuse({ path: request.path, what: 'pooler', problem: 'the official image does not contain the program for it', change: `remove pooler, or ${fixes(request).operator}` });
+      refuse({
+        path: request.path,
+        what: 'pooler',
+        problem: 'the official image does not contain the program for it',
+        change: `remove pooler, or ${fixes(request).operator}`,
+      });
     }
     const component = singleServer(request, common, initializeAgain);
     const instance = common.restore ? withRestore(request, component, common.restore) : component;
@@ -66,24 +88,33 @@ export class PostgresEngine implements IDataEngine {
       operations: OPERATIONS,
     };
     const tasks = [
-      ...this.includes.setup ? [setupTask(plan, { operated: false, initializeAgain, databases: [], users: [] })] : [],
-      ...plan.backup ? [backupTask, findBackupTask].map((task) => task(request, plan, plan.backup!, initializeAgain)) : [],
+      ...(this.includes.setup ? [setupTask(plan, { operated: false, initializeAgain, databases: [], users: [] })] : []),
+      ...(plan.backup
+        ? [backupTask, findBackupTask].map((task) => task(request, plan, plan.backup!, initializeAgain))
+        : []),
     ];
-    return { ...plan, tasks: tasks.map((task) => ({ ...task, ...request.pods && { pod: request.pods } })) };
+    return { ...plan, tasks: tasks.map((task) => ({ ...task, ...(request.pods && { pod: request.pods }) })) };
   }
 
   private withOperator(request: PlanRequest, common: WorkloadPlan): WorkloadPlan {
     const { path } = request;
     if (this.options.initializeAgain !== undefined) {
-      refuse({ path, what: 'initializeAgain', problem: 'an operator fills an empty volume from another instance', change: 'remove initializeAgain' });
+      refuse({
+        path,
+        what: 'initializeAgain',
+        problem: 'an operator fills an empty volume from another instance',
+        change: 'remove initializeAgain',
+      });
     }
     const pool = this.options.pooler && pooler(request, this.options.pooler, common.components[0]);
-    const components = [...common.components, ...pool ? [pool] : []];
+    const components = [...common.components, ...(pool ? [pool] : [])];
     return {
       ...common,
       components,
-      groups: [...common.groups, ...pool ? [poolerGroup(pool)] : []],
-      budgets: components.filter(({ replicas }) => replicas > 1).map(({ name }) => ({ components: [name], maxUnavailable: 1 })),
+      groups: [...common.groups, ...(pool ? [poolerGroup(pool)] : [])],
+      budgets: components
+        .filter(({ replicas }) => replicas > 1)
+        .map(({ name }) => ({ components: [name], maxUnavailable: 1 })),
     };
   }
 }
@@ -98,27 +129,35 @@ function commonPlan(request: PlanRequest, options: PostgresOptions): WorkloadPla
     namespaceName: request.namespaceName,
     system: SYSTEM,
     version: version.version,
-    ...version.proven ? {} : { unproven: `${SYSTEM} ${version.major}` },
+    ...(version.proven ? {} : { unproven: `${SYSTEM} ${version.major}` }),
     promise: request.promise,
     site: request.site,
     components: [server(request, options)],
     groups: [replication(request)],
     budgets: [],
-    endpoints: [{
-      name: 'primary',
-      suffix: PRIMARY,
-      component: SERVER,
-      port: PORT.name,
-      role: EndpointRole.PRIMARY,
-      told: RoleTold.ALL,
-      encrypted: !options.acceptsPlaintext,
-      credentials: Credentials.PASSWORD,
-    }],
-    certificates: [serverCertificate(request), ...hasSuperuserCertificate(request) ? [ownCertificate(request, SUPERUSER, [])] : []],
+    endpoints: [
+      {
+        name: 'primary',
+        suffix: PRIMARY,
+        component: SERVER,
+        port: PORT.name,
+        role: EndpointRole.PRIMARY,
+        told: RoleTold.ALL,
+        encrypted: !options.acceptsPlaintext,
+        credentials: Credentials.PASSWORD,
+      },
+    ],
+    certificates: [
+      serverCertificate(request),
+      ...(hasSuperuserCertificate(request) ? [ownCertificate(request, SUPERUSER, [])] : []),
+    ],
     tasks: [],
-    ...backup && { backup },
-    ...restore && { restore },
-    changes: { ...fixes(request, backup !== undefined).byRule, ...options.acceptsPlaintext && { 'security/encrypted': 'remove acceptsPlaintext' } },
+    ...(backup && { backup }),
+    ...(restore && { restore }),
+    changes: {
+      ...fixes(request, backup !== undefined).byRule,
+      ...(options.acceptsPlaintext && { 'security/encrypted': 'remove acceptsPlaintext' }),
+    },
     acceptedRisks: request.acceptedRisks,
     conflicts: settingConflicts(request, options.config),
   };
@@ -132,8 +171,10 @@ function hasSuperuserCertificate({ operatorName, secretNames }: PlanRequest): bo
 /** An operator also has Services for standbys, for all instances and for a pooler, which all show this certificate. */
 function serverCertificate(request: PlanRequest): CertificatePlan {
   const operated = request.operatorName !== undefined;
-  const names = (operated ? [PRIMARY, 'ro', 'r', POOLER] : [PRIMARY])
-    .flatMap((suffix) => [`${request.name}-${suffix}`, ...fullNames(hostName(request, suffix), request.site)]);
+  const names = (operated ? [PRIMARY, 'ro', 'r', POOLER] : [PRIMARY]).flatMap((suffix) => [
+    `${request.name}-${suffix}`,
+    ...fullNames(hostName(request, suffix), request.site),
+  ]);
   // https://cloudnative-pg.io/docs/1.30/certificates
-  return { ...ownCertificate(request, SERVER, names), ...operated && { secretLabels: { 'cnpg.io/reload': 'true' } } };
+  return { ...ownCertificate(request, SERVER, names), ...(operated && { secretLabels: { 'cnpg.io/reload': 'true' } }) };
 }

@@ -26,7 +26,12 @@ export interface PostgresUserOptions {
 export class PostgresUser {
   /** @internal */
   public static _of(userName: string, credentials: UserCredentials, options: PostgresUserOptions): PostgresUser {
-    return new PostgresUser(userName, credentials, options.passwordSecret !== undefined, options.createsDatabases === true);
+    return new PostgresUser(
+      userName,
+      credentials,
+      options.passwordSecret !== undefined,
+      options.createsDatabases === true,
+    );
   }
 
   /** The name of its role in PostgreSQL: the user's name with underscores instead of hyphens. */

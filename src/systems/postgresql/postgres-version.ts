@@ -33,7 +33,11 @@ export class PostgresVersion {
   private constructor(version: string) {
     const complaint = { path: 'PostgresVersion.of', what: 'version', got: shown(version) };
     if (typeof version !== 'string' || !/^\d+\.\d+$/.test(version)) {
-      refuse({ ...complaint, expected: 'major.minor, so that all nodes run the same image', change: "write PostgresVersion.of('17.12')" });
+      refuse({
+        ...complaint,
+        expected: 'major.minor, so that all nodes run the same image',
+        change: "write PostgresVersion.of('17.12')",
+      });
     }
     this.version = version;
     this.major = majorOf(version);

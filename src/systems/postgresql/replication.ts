@@ -16,9 +16,12 @@ export function fixes(request: PlanRequest, hasBackup = false): { operator: stri
   return {
     operator,
     byRule: {
-      ...replicas === 1 ? { 'availability/single-point': `write ${ONE_INSTANCE}, or ${three}` } : {},
-      'replication/copies': 'use three zones with 3, 5 or more replicas, so that a zone has less than half of them, or write keepsAcknowledgedWrites: false',
-      ...hasBackup ? {} : { 'recovery/provided': "write backup: { store: ObjectStore.s3({ bucket: 'shop-backups' }) }" },
+      ...(replicas === 1 ? { 'availability/single-point': `write ${ONE_INSTANCE}, or ${three}` } : {}),
+      'replication/copies':
+        'use three zones with 3, 5 or more replicas, so that a zone has less than half of them, or write keepsAcknowledgedWrites: false',
+      ...(hasBackup
+        ? {}
+        : { 'recovery/provided': "write backup: { store: ObjectStore.s3({ bucket: 'shop-backups' }) }" }),
     },
   };
 }
@@ -28,11 +31,21 @@ export function checkReplication(request: PlanRequest): void {
   const { path, replicas, promise, operatorName } = request;
   const { operator } = fixes(request);
   if (operatorName !== undefined && operatorName !== 'cloudnative-pg') {
-    refuse({ path, what: 'operator', problem: `${operatorName} does not run PostgreSQL`, change: `remove it, and ${operator}` });
+    refuse({
+      path,
+      what: 'operator',
+      problem: `${operatorName} does not run PostgreSQL`,
+      change: `remove it, and ${operator}`,
+    });
   }
   const because = `on built-in objects ${FAILOVER.how}: a controller must decide that the primary is lost, and keep it from accepting writes`;
   if (operatorName === undefined && replicas > 1) {
-    refuse({ path, what: 'replicas', problem: `${replicas} instances need an operator, because ${because}`, change: `${operator}, or write replicas: 1 and ${ONE_INSTANCE}` });
+    refuse({
+      path,
+      what: 'replicas',
+      problem: `${replicas} instances need an operator, because ${because}`,
+      change: `${operator}, or write replicas: 1 and ${ONE_INSTANCE}`,
+    });
   }
   if (operatorName === undefined && promise.survives !== Failure.NONE) {
     refuse({
@@ -46,8 +59,10 @@ export function checkReplication(request: PlanRequest): void {
     refuse({
       path,
       what: 'replicas',
-      problem: 'keepsAcknowledgedWrites makes each commit wait for a standby, so with 2 instances the loss or restart of one stops all writes',
-      change: 'write replicas: 3, or write guarantees: { keepsAcknowledgedWrites: false } and accept that a fail-over can lose the last commits',
+      problem:
+        'keepsAcknowledgedWrites makes each commit wait for a standby, so with 2 instances the loss or restart of one stops all writes',
+      change:
+        'write replicas: 3, or write guarantees: { keepsAcknowledgedWrites: false } and accept that a fail-over can lose the last commits',
     });
   }
 }

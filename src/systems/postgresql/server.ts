@@ -47,36 +47,57 @@ export function server(request: PlanRequest, options: PostgresOptions): Componen
     name: SERVER,
     life: ComponentLife.MEMBER,
     replicas,
-    image: options.image === undefined
-      ? imageName(kind.image, request.imageRegistry, options.version.version)
-      : ownImage(request, options.image, options.version.major),
+    image:
+      options.image === undefined
+        ? imageName(kind.image, request.imageRegistry, options.version.version)
+        : ownImage(request, options.image, options.version.major),
     user: kind.user,
     resources: { ...resources, cpuMillis: requestedCpuMillis(resources, 500), memoryBytes },
     ports: [{ ...PORT, audience: Audience.CLIENTS }],
     settings: settings(request, memoryBytes, options),
     volumes: [dataVolume(VOLUME_PATH, storage)],
     // The program of that name in /usr/bin is a wrapper in Perl.
-    gate: { command: [`/usr/lib/postgresql/${options.version.major}/bin/pg_isready`], everySeconds: 5, timeoutSeconds: 5 },
+    gate: {
+      command: [`/usr/lib/postgresql/${options.version.major}/bin/pg_isready`],
+      everySeconds: 5,
+      timeoutSeconds: 5,
+    },
     farewell: { waitSeconds: 0, stopSeconds: STOP_SECONDS, graceSeconds: STOP_SECONDS },
     placement: memberPlacement(promise, site, replicas),
     update: { order: UpdateOrder.SERIAL },
-    ...pods && { pod: pods },
+    ...(pods && { pod: pods }),
   };
 }
 
 /** Charts and the official image take the superuser's password as a text, so people look for such a prop. */
 function checkNoPassword({ path, pods }: PlanRequest, options: PostgresOptions): void {
   const variables = Object.keys(pods?.environment ?? {}).filter((name) => /^(PG|POSTGRES(QL)?_).*PASSWORD$/.test(name));
-  const [what] = [...Object.keys(options).filter((name) => /password$/i.test(name)), ...variables.map((name) => `pods.environment.${name}`)];
+  const [what] = [
+    ...Object.keys(options).filter((name) => /password$/i.test(name)),
+    ...variables.map((name) => `pods.environment.${name}`),
+  ];
   if (what === undefined) return;
-  refuse({ path, what, problem: 'a password would be readable in the manifests, and the superuser has none', change: 'remove it, and declare users with addUser() or grants' });
+  refuse({
+    path,
+    what,
+    problem: 'a password would be readable in the manifests, and the superuser has none',
+    change: 'remove it, and declare users with addUser() or grants',
+  });
 }
 
 function checkStorage({ path, storage }: PlanRequest): void {
   const change = 'write storage: DataStorage.persistent(Size.gibibytes(1))';
-  if (!storage.durable) refuse({ path, what: 'storage', problem: 'a new pod would start without the databases and users', change });
+  if (!storage.durable) {
+    refuse({ path, what: 'storage', problem: 'a new pod would start without the databases and users', change });
+  }
   if (storage.bytes < LEAST_STORAGE) {
-    refuse({ path, what: 'storage', got: `${Math.floor(storage.bytes / MIB)} MiB`, expected: `${LEAST_STORAGE / MIB} MiB or more for the data and the write-ahead log`, change });
+    refuse({
+      path,
+      what: 'storage',
+      got: `${Math.floor(storage.bytes / MIB)} MiB`,
+      expected: `${LEAST_STORAGE / MIB} MiB or more for the data and the write-ahead log`,
+      change,
+    });
   }
 }
 
@@ -93,11 +114,21 @@ function ownImage({ path, operatorName }: PlanRequest, image: string, major: num
     });
   }
   if (/(^|\/)[^/:@]+(:latest)?$/.test(image)) {
-    refuse({ path, what: 'image', problem: `'${image}' names no version, so a node may pull another major version`, change: `write a tag with the version ${major}` });
+    refuse({
+      path,
+      what: 'image',
+      problem: `'${image}' names no version, so a node may pull another major version`,
+      change: `write a tag with the version ${major}`,
+    });
   }
   const ofOtherKind = operatorName === undefined ? /cloudnative-pg\// : /^(docker\.io\/)?(library\/)?postgres:/;
   if (/:.*alpine|(^|\/)bitnami\w*\//.test(image) || ofOtherKind.test(image)) {
-    refuse({ path, what: 'image', problem: `'${image}' has other users and programs than the default image`, change: 'remove image, or use one that is based on the default image' });
+    refuse({
+      path,
+      what: 'image',
+      problem: `'${image}' has other users and programs than the default image`,
+      change: 'remove image, or use one that is based on the default image',
+    });
   }
   return image;
 }

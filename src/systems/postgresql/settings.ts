@@ -11,14 +11,18 @@ function between(least: number, value: number, most: number): number {
  * Returns the settings of the server: those that follow from its resources, and the user's.
  * https://www.postgresql.org/docs/17/runtime-config-resource.html, https://www.postgresql.org/docs/17/runtime-config-wal.html
  */
-export function settings(request: PlanRequest, memoryBytes: number, { config = {}, backup }: PostgresOptions): Record<string, string> {
+export function settings(
+  request: PlanRequest,
+  memoryBytes: number,
+  { config = {}, backup }: PostgresOptions,
+): Record<string, string> {
   const [memory, disk] = [memoryBytes / MIB, request.storage.bytes / MIB];
   const connections = Number(config.max_connections) || 100;
   const operated = request.operatorName !== undefined;
   return {
     // PostgreSQL's manual suggests a quarter. The page cache uses what the processes leave.
     shared_buffers: `${Math.floor(memory / 4)}MB`,
-    effective_cache_size: `${Math.floor(memory * 3 / 4)}MB`,
+    effective_cache_size: `${Math.floor((memory * 3) / 4)}MB`,
     // Another quarter if all connections sort at the same time.
     work_mem: `${between(1, memory / 4 / connections, 64)}MB`,
     // Each of the three autovacuum workers may use this much.
@@ -29,8 +33,8 @@ export function settings(request: PlanRequest, memoryBytes: number, { config = {
     max_slot_wal_keep_size: `${Math.floor(disk / 4)}MB`,
     // A query whose sort is larger fails, instead of filling the volume. The limit applies to each process.
     temp_file_limit: `${Math.floor(disk / 4)}MB`,
-    ...operated ? { wal_keep_size: `${between(32, disk / 16, 512)}MB` } : {},
-    ...operated && backup ? { archive_timeout: `${archiveSeconds(request.promise)}s` } : {},
+    ...(operated ? { wal_keep_size: `${between(32, disk / 16, 512)}MB` } : {}),
+    ...(operated && backup ? { archive_timeout: `${archiveSeconds(request.promise)}s` } : {}),
     ...config,
   };
 }

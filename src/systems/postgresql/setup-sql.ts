@@ -29,20 +29,31 @@ const MANAGED = 'cdk8s-data manages the declared users in this group';
 
 /** Returns the groups of a user. */
 export function groupsOf(user: PostgresUser, databases: readonly PostgresDatabase[]): string[] {
-  return [DECLARED_USERS, ...user._createsDatabases ? [CREATORS] : [], ...databases.flatMap(({ _groups }) => _groups.get(user) ?? [])];
+  return [
+    DECLARED_USERS,
+    ...(user._createsDatabases ? [CREATORS] : []),
+    ...databases.flatMap(({ _groups }) => _groups.get(user) ?? []),
+  ];
 }
 
 /** Returns the files that setup.sh runs, and those that they include. */
 export function setupFiles(declared: Declared, major: number): FilePlan[] {
   const { operated, databases } = declared;
   return [
-    ...operated ? [] : [sqlFile('roles.sql', roles(declared))],
-    ...databases.map((database) => sqlFile(`${database.databaseName}.database.sql`, inDatabase(database, declared, major))),
-    ...databases.length > 0 ? [sqlFile('rights.sql', [...operated ? [END_FORMER_OWNERS] : [], ...RIGHTS])] : [],
-    ...databases.some(hasDataGrant) ? [sqlFile('data-rights.sql', DATA_RIGHTS)] : [],
-    ...declared.captures?.length ? [sqlFile(PUBLISH_FILE.name, PUBLISH_FILE.parts)] : [],
+    ...(operated ? [] : [sqlFile('roles.sql', roles(declared))]),
+    ...databases.map((database) =>
+      sqlFile(`${database.databaseName}.database.sql`, inDatabase(database, declared, major)),
+    ),
+    ...(databases.length > 0 ? [sqlFile('rights.sql', [...(operated ? [END_FORMER_OWNERS] : []), ...RIGHTS])] : []),
+    ...(databases.some(hasDataGrant) ? [sqlFile('data-rights.sql', DATA_RIGHTS)] : []),
+    ...(declared.captures?.length ? [sqlFile(PUBLISH_FILE.name, PUBLISH_FILE.parts)] : []),
     // on a separate line, because the text may end with a comment
-    ...databases.filter(hasInitSql).map(({ databaseName, _options }) => sqlFile(`${databaseName}.init.sql`, _options.initSql!.flatMap((sql) => [sql, ';']))),
+    ...databases.filter(hasInitSql).map(({ databaseName, _options }) =>
+      sqlFile(
+        `${databaseName}.init.sql`,
+        _options.initSql!.flatMap((sql) => [sql, ';']),
+      ),
+    ),
   ];
 }
 
@@ -68,8 +79,14 @@ function roles({ databases, users, hasExporter }: Declared): string[] {
   const groups = databases.flatMap(({ ownerRole, readerRole }) => [ownerRole, readerRole]);
   const creators = users.filter(({ _createsDatabases }) => _createsDatabases);
   const writers = databases.filter(hasDataGrant).map(({ writerRole }) => writerRole);
-  const optionalGroups = [...writers, ...creators.length > 0 || hasExporter ? [CREATORS] : []];
-  const names = [DECLARED_USERS, ...groups, ...optionalGroups, ...users.map(({ roleName }) => roleName), ...hasExporter ? [METRICS_ROLE] : []];
+  const optionalGroups = [...writers, ...(creators.length > 0 || hasExporter ? [CREATORS] : [])];
+  const names = [
+    DECLARED_USERS,
+    ...groups,
+    ...optionalGroups,
+    ...users.map(({ roleName }) => roleName),
+    ...(hasExporter ? [METRICS_ROLE] : []),
+  ];
   return [
     'BEGIN;',
     `
@@ -90,9 +107,12 @@ CREATE TEMPORARY TABLE earlier_memberships AS
     "SELECT format('ALTER ROLE %s NOLOGIN', member::regrole) FROM users \\gexec",
     `SELECT format('ALTER ROLE %s NOCREATEDB', member::regrole) FROM earlier_memberships WHERE roleid = to_regrole('${CREATORS}') \\gexec`,
     "SELECT format('REVOKE %s FROM %s', roleid::regrole, member::regrole) FROM earlier_memberships \\gexec",
-    ...users.flatMap((user) => [`ALTER ROLE ${user.roleName} LOGIN;`, `GRANT ${groupsOf(user, databases).join(', ')} TO ${user.roleName};`]),
+    ...users.flatMap((user) => [
+      `ALTER ROLE ${user.roleName} LOGIN;`,
+      `GRANT ${groupsOf(user, databases).join(', ')} TO ${user.roleName};`,
+    ]),
     ...creators.map(({ roleName }) => `ALTER ROLE ${roleName} CREATEDB;`),
-    ...hasExporter ? EXPORTER_LOGIN : [],
+    ...(hasExporter ? EXPORTER_LOGIN : []),
     // A session keeps the role that it acts as, even if its user has left that group. With `\;` psql sends both statements at once, so the server
     // ends the sessions even if the Job is killed after the commit.
     `
@@ -104,21 +124,36 @@ SELECT pg_terminate_backend(pid) FROM pg_stat_activity
 }
 
 function inDatabase(database: PostgresDatabase, { operated, users, captures }: Declared, major: number): string[] {
-  const { databaseName: name, ownerRole, readerRole, writerRole, _groups: groups, _options: { extensions = [], locale } } = database;
-  const membersOf = (group: string) => users.filter((user) => groups.get(user) === group).map(({ roleName }) => roleName);
+  const {
+    databaseName: name,
+    ownerRole,
+    readerRole,
+    writerRole,
+    _groups: groups,
+    _options: { extensions = [], locale },
+  } = database;
+  const membersOf = (group: string) =>
+    users.filter((user) => groups.get(user) === group).map(({ roleName }) => roleName);
   const create = `CREATE DATABASE ${name}${locale === undefined ? '' : ` TEMPLATE template0 LOCALE_PROVIDER ${localeProvider(locale, major)} LOCALE ''${locale}''`}`;
   return [
-    ...operated ? [] : [`SELECT '${create}' WHERE '${name}' NOT IN (SELECT datname FROM pg_database) \\gexec`, `ALTER DATABASE ${name} OWNER TO ${ownerRole};`],
+    ...(operated
+      ? []
+      : [
+          `SELECT '${create}' WHERE '${name}' NOT IN (SELECT datname FROM pg_database) \\gexec`,
+          `ALTER DATABASE ${name} OWNER TO ${ownerRole};`,
+        ]),
     `\\connect ${name}`,
-    ...operated ? [] : extensions.map((extension) => `CREATE EXTENSION IF NOT EXISTS "${extension}" SCHEMA public CASCADE;`),
+    ...(operated
+      ? []
+      : extensions.map((extension) => `CREATE EXTENSION IF NOT EXISTS "${extension}" SCHEMA public CASCADE;`)),
     `\\set owner ${ownerRole}`,
     `\\set reader ${readerRole}`,
     `\\set owners ${[ownerRole, ...membersOf(ownerRole)]}`,
     `\\set writers '${membersOf(writerRole)}'`,
     '\\ir rights.sql',
-    ...hasDataGrant(database) ? [`\\set writer ${writerRole}`, '\\ir data-rights.sql'] : [],
-    ...hasInitSql(database) ? once(database, operated) : [],
-    ...captures ? setUpCaptures(name, captures, operated) : [],
+    ...(hasDataGrant(database) ? [`\\set writer ${writerRole}`, '\\ir data-rights.sql'] : []),
+    ...(hasInitSql(database) ? once(database, operated) : []),
+    ...(captures ? setUpCaptures(name, captures, operated) : []),
   ];
 }
 
@@ -148,7 +183,11 @@ const RIGHTS = [
   'REVOKE ALL ON DATABASE :DBNAME FROM PUBLIC;',
   // exporters of metrics connect to all databases
   'GRANT CONNECT ON DATABASE :DBNAME TO :reader, pg_monitor;',
-  ...[['TABLES', 'SELECT'], ['SEQUENCES', 'SELECT'], ['SCHEMAS', 'USAGE']].flatMap(([objects, read]) => [
+  ...[
+    ['TABLES', 'SELECT'],
+    ['SEQUENCES', 'SELECT'],
+    ['SCHEMAS', 'USAGE'],
+  ].flatMap(([objects, read]) => [
     `ALTER DEFAULT PRIVILEGES FOR ROLE :owners GRANT ALL ON ${objects} TO :owner;`,
     `ALTER DEFAULT PRIVILEGES FOR ROLE :owners GRANT ${read} ON ${objects} TO :reader;`,
   ]),

@@ -31,20 +31,33 @@ function replicaTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
     ...task,
     environment: { ...task.environment, OTHER_SITE: plan.pair!.otherName },
     secretVariables: [],
-    files: task.files.map((file) => file.name === 'open-cluster.sh' ? { ...file, content: script('replica-site.sh').content } : file),
+    files: task.files.map((file) =>
+      file.name === 'open-cluster.sh' ? { ...file, content: script('replica-site.sh').content } : file,
+    ),
   };
 }
 
 function primaryTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
   const { operated, databases, initializeAgain } = setup;
   const hasExporter = plan.components.some(({ name }) => name === METRICS);
-  const users = [...setup.users, ...hasExporter ? [{ roleName: METRICS_ROLE, secretName: metricsSecret(plan.name), _hasOwnSecret: false }] : []];
+  const users = [
+    ...setup.users,
+    ...(hasExporter ? [{ roleName: METRICS_ROLE, secretName: metricsSecret(plan.name), _hasOwnSecret: false }] : []),
+  ];
   const [{ image, user }] = plan.components;
   const login = operated ? setupLogin(plan) : adminLogin(plan);
   const replacing = replacingJobs(plan, SETUP);
-  const passwords = operated ? [] : users.map(({ roleName, secretName, _hasOwnSecret }, at) =>
-    ({ name: `password-${at}`, secretName, path: `/etc/postgresql/users/${roleName}`, optional: !_hasOwnSecret }));
-  const generated = users.filter(({ _hasOwnSecret }) => !_hasOwnSecret).map(({ roleName, secretName }) => `${roleName}=${secretName}`);
+  const passwords = operated
+    ? []
+    : users.map(({ roleName, secretName, _hasOwnSecret }, at) => ({
+        name: `password-${at}`,
+        secretName,
+        path: `/etc/postgresql/users/${roleName}`,
+        optional: !_hasOwnSecret,
+      }));
+  const generated = users
+    .filter(({ _hasOwnSecret }) => !_hasOwnSecret)
+    .map(({ roleName, secretName }) => `${roleName}=${secretName}`);
   return {
     name: SETUP,
     when: TaskWhen.ONCE,
@@ -57,19 +70,26 @@ function primaryTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
     environment: {
       ...login.environment,
       ...replacing.environment,
-      ...databases.length > 0 ? { DATABASES: databases.map(({ databaseName }) => databaseName).join(' ') } : {},
-      ...generated.length > 0 ? { GENERATED: generated.join(' ') } : {},
-      ...operated
-        ? { CLUSTER: plan.name, ...plan.restore && { RESTORE: contentHash([plan.restore, plan.backup?.store], 10) } }
-        : { INITIALIZED: initializedSecret(plan.name, initializeAgain), NEWEST_BACKUP: newestBackupMap(plan.name) },
+      ...(databases.length > 0 ? { DATABASES: databases.map(({ databaseName }) => databaseName).join(' ') } : {}),
+      ...(generated.length > 0 ? { GENERATED: generated.join(' ') } : {}),
+      ...(operated
+        ? { CLUSTER: plan.name, ...(plan.restore && { RESTORE: contentHash([plan.restore, plan.backup?.store], 10) }) }
+        : { INITIALIZED: initializedSecret(plan.name, initializeAgain), NEWEST_BACKUP: newestBackupMap(plan.name) }),
     },
     secrets: [...login.secrets, ...passwords],
     secretVariables: login.secretVariables,
-    files: [script('setup.sh'), ...operated ? [script('open-cluster.sh')] : [], OPENSSL_API, ...setupFiles({ ...setup, hasExporter }, majorOf(plan.version))],
+    files: [
+      script('setup.sh'),
+      ...(operated ? [script('open-cluster.sh')] : []),
+      OPENSSL_API,
+      ...setupFiles({ ...setup, hasExporter }, majorOf(plan.version)),
+    ],
     permissions: [
       // `create` can't be limited to names, but it does not allow reading or changing Secrets
       { apiGroup: '', resource: 'secrets', verbs: ['create'] },
-      ...operated ? [] : [{ apiGroup: '', resource: 'configmaps', verbs: ['delete'], resourceNames: [newestBackupMap(plan.name)] }],
+      ...(operated
+        ? []
+        : [{ apiGroup: '', resource: 'configmaps', verbs: ['delete'], resourceNames: [newestBackupMap(plan.name)] }]),
       ...replacing.permissions,
     ],
     exclusive: true,

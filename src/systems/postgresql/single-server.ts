@@ -29,33 +29,66 @@ const PLAINTEXT_RULES = [
 
 /** The single instance without an operator: its start script, files and Secrets. */
 export function singleServer(request: PlanRequest, plan: WorkloadPlan, again?: string): ComponentPlan {
-  const { components: [server], certificates: [certificate], endpoints: [endpoint], backup } = plan;
+  const {
+    components: [server],
+    certificates: [certificate],
+    endpoints: [endpoint],
+    backup,
+  } = plan;
   const superuser = superuserCertificate(plan);
   checkInitializeAgain(request.path, again);
   return {
     ...server,
     // Settings on the command line win over ALTER SYSTEM, so the manifests show what applies.
-    command: ['bash', `${FILES}/start.sh`, ...Object.entries(server.settings!).map(([name, value]) => `--${name}=${value}`)],
+    command: [
+      'bash',
+      `${FILES}/start.sh`,
+      ...Object.entries(server.settings!).map(([name, value]) => `--${name}=${value}`),
+    ],
     environment: { CLUSTER: request.name, PGDATA: DATA_PATH },
     // initdb and peer authentication look it up
     userName: 'postgres',
     filesPath: FILES,
     files: [
       script('start.sh'),
-      { name: 'pg_hba.conf', content: [...HOST_RULES, ...endpoint.encrypted ? [] : PLAINTEXT_RULES].map((line) => `${line}\n`).join('') },
+      {
+        name: 'pg_hba.conf',
+        content: [...HOST_RULES, ...(endpoint.encrypted ? [] : PLAINTEXT_RULES)].map((line) => `${line}\n`).join(''),
+      },
       { name: 'pg_ident.conf', content: `admin "CN=${superuser.commonName},O=${superuser.organization}" postgres\n` },
-      ...backup ? [backupQuestion(request, backup, again)] : [],
+      ...(backup ? [backupQuestion(request, backup, again)] : []),
     ],
     // the folder of the socket
     runPath: '/run/postgresql',
     temporaryBytes: 64 * MIB,
     // Parallel queries need more than the 64 MiB that containers have by default.
-    volumes: [...server.volumes!, { name: 'shm', path: '/dev/shm', durable: false, inMemory: true, bytes: Math.floor(server.resources.memoryBytes / 2 / MIB) * MIB }],
+    volumes: [
+      ...server.volumes!,
+      {
+        name: 'shm',
+        path: '/dev/shm',
+        durable: false,
+        inMemory: true,
+        bytes: Math.floor(server.resources.memoryBytes / 2 / MIB) * MIB,
+      },
+    ],
     secrets: [
       { name: 'tls', secretName: certificate.secretName, path: '/etc/postgresql/tls' },
-      { name: 'initialized', secretName: initializedSecret(request.name, again), path: '/etc/postgresql/initialized', optional: true },
+      {
+        name: 'initialized',
+        secretName: initializedSecret(request.name, again),
+        path: '/etc/postgresql/initialized',
+        optional: true,
+      },
     ],
     // also without backups, so that declaring them does not restart the server
-    configs: [{ name: 'newest-backup', configMapName: newestBackupMap(request.name), path: '/etc/postgresql/newest-backup', optional: true }],
+    configs: [
+      {
+        name: 'newest-backup',
+        configMapName: newestBackupMap(request.name),
+        path: '/etc/postgresql/newest-backup',
+        optional: true,
+      },
+    ],
   };
 }

@@ -14,16 +14,13 @@ const RUNBOOKS = manualPage('postgresql/alerts.md');
  */
 export function monitoring(plan: WorkloadPlan, metrics: MetricsRequest, operated: boolean): MonitoringPlan {
   const { collectorNamespace, scrape, runbooks } = metrics;
-  const alerts = [
-    ...operated ? [] : serverAlerts(plan),
-    ...taskAlerts('Postgres', plan),
-  ];
+  const alerts = [...(operated ? [] : serverAlerts(plan)), ...taskAlerts('Postgres', plan)];
   return {
     port: METRICS_PORT.name,
     collectorNamespace,
     scrape,
     alerts: withRunbooks(alerts, runbooks ?? RUNBOOKS),
-    ...runbooks !== undefined && { runbooks },
-    ...metrics.dashboard && { dashboard: dashboard(plan) },
+    ...(runbooks !== undefined && { runbooks }),
+    ...(metrics.dashboard && { dashboard: dashboard(plan) }),
   };
 }

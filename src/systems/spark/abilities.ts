@@ -53,6 +53,11 @@ export function checkAbilities(request: BatchRequest): void {
   const own: Way = request.operatorName === undefined ? 'built-in objects' : 'spark-operator';
   for (const { prop, isAsked, way, otherwise } of ABILITIES) {
     if (way === own || !isAsked(request)) continue;
-    refuse({ path: request.path, what: prop, problem: `it is not supported with ${own}, because ${otherwise}`, change: `${TO_USE[way]}, or remove ${prop}` });
+    refuse({
+      path: request.path,
+      what: prop,
+      problem: `it is not supported with ${own}, because ${otherwise}`,
+      change: `${TO_USE[way]}, or remove ${prop}`,
+    });
   }
 }

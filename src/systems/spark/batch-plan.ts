@@ -5,7 +5,16 @@ import { BATCH_OPERATIONS } from './operations';
 import { checkOverwriteMode, COMMITTER, warnOfRenames } from './s3-commits';
 import { batchMonitoring } from './watching';
 import { refuse } from '../../core/guarantees/message';
-import { ComponentLife, DoneWhen, Failure, LossEffect, PodFact, Takeover, UpdateOrder, WorkloadPlan } from '../../core/plan';
+import {
+  ComponentLife,
+  DoneWhen,
+  Failure,
+  LossEffect,
+  PodFact,
+  Takeover,
+  UpdateOrder,
+  WorkloadPlan,
+} from '../../core/plan';
 import { STAYING } from '../../core/props/nodes';
 import { BatchRequest } from '../../workloads/batch';
 
@@ -18,19 +27,27 @@ export function batchPlan(request: BatchRequest, application: Application): Work
   const { path, workName, schedule, after, attempts, deadlineSeconds, suspended, queue, pods } = request;
   checkAbilities(request);
   if (pods?.sidecars?.length) {
-    refuse({ path, what: 'pods.sidecars', problem: "a sidecar would keep the driver's pod running after the program has ended", change: 'remove it, or move it to executorPods of the application' });
+    refuse({
+      path,
+      what: 'pods.sidecars',
+      problem: "a sidecar would keep the driver's pod running after the program has ended",
+      change: 'remove it, or move it to executorPods of the application',
+    });
   }
-  const plan = sparkPlan({
-    ...request,
-    monitoring: batchMonitoring(request),
-    driver: {
-      life: ComponentLife.RUN_TO_COMPLETION,
-      update: { order: UpdateOrder.REPLACE, ...schedule ? {} : { asks: TO_CHANGE } },
-      finish: { doneWhen: DoneWhen.ANY, attempts, deadlineSeconds, suspended, schedule, ...after ? { after } : {} },
-      podVariables: { RUN_ID: PodFact.JOB },
-      pod: { ...pods, annotations: { ...KEPT, ...pods?.annotations } },
+  const plan = sparkPlan(
+    {
+      ...request,
+      monitoring: batchMonitoring(request),
+      driver: {
+        life: ComponentLife.RUN_TO_COMPLETION,
+        update: { order: UpdateOrder.REPLACE, ...(schedule ? {} : { asks: TO_CHANGE }) },
+        finish: { doneWhen: DoneWhen.ANY, attempts, deadlineSeconds, suspended, schedule, ...(after ? { after } : {}) },
+        podVariables: { RUN_ID: PodFact.JOB },
+        pod: { ...pods, annotations: { ...KEPT, ...pods?.annotations } },
+      },
     },
-  }, application);
+    application,
+  );
   const sinks = (request.stores ?? []).filter(({ written }) => written).map(({ store }) => store);
   checkOverwriteMode(path, sinks, application.options);
   if (request.delivery !== undefined) warnOfRenames(path, sinks, COMMITTER, application.options.config);
@@ -42,8 +59,21 @@ export function batchPlan(request: BatchRequest, application: Application): Work
     // A lost driver interrupts the work. It continues after the failure, not during it.
     promise: { survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false },
     groups: [
-      { ...group, name: DRIVER, components: [DRIVER], copies: 1, lossOfOne: LossEffect.START_OVER, startOvers: attempts },
-      { ...group, name: 'work', components: [EXECUTOR], copies: request.maxExecutors ?? request.executors, lossOfOne: LossEffect.NOTHING },
+      {
+        ...group,
+        name: DRIVER,
+        components: [DRIVER],
+        copies: 1,
+        lossOfOne: LossEffect.START_OVER,
+        startOvers: attempts,
+      },
+      {
+        ...group,
+        name: 'work',
+        components: [EXECUTOR],
+        copies: request.maxExecutors ?? request.executors,
+        lossOfOne: LossEffect.NOTHING,
+      },
     ],
     operations: BATCH_OPERATIONS,
   };

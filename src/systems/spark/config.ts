@@ -3,23 +3,87 @@ import { shown, writtenText } from '../../core/props/values';
 
 /** Settings that users can't write, with the reason and the fix. The first match applies. */
 const REFUSED: [keys: RegExp, problem: string, change: string][] = [
-  [/^(master|remote|submit\.deployMode|kubernetes\.(driver\.master|context))$/, 'the driver runs in a pod, and creates its executors in the same Kubernetes cluster', 'remove it, and any call of master() in the program'],
-  [/^(dynamicAllocation\.shuffleTracking\.enabled|shuffle\.service\.enabled)$/, 'Kubernetes has no shuffle service, so dynamic allocation needs shuffle tracking, or it removes executors whose data is still needed', 'remove it: maxExecutors of a BatchJob enables both'],
-  [/^(executor\.instances|dynamicAllocation\.(enabled|minExecutors|maxExecutors))$/, 'the library derives the number of executors', 'write executors and maxExecutors in a BatchJob, or parallelism in a StreamProcessor'],
-  [/^(executor\.cores|task\.cpus)$/, 'the library derives the number of tasks in an executor', 'write coresPerExecutor'],
-  [/^(driver\.cores|(driver|executor)\.memory|kubernetes\.(driver|executor)\.(request|limit)\.cores)$/, 'the library derives it from the resources of the pods', 'write driverResources or executorResources'],
-  [/[mM]emoryOverhead(Factor)?$|^memory\.offHeap\./, 'the library divides the memory of the pods', 'write memory: { overheadFactor, offHeap }'],
-  [/^executor\.pyspark\.memory$/, "Spark would add it to the memory of the pods on the operator only. Python's processes use the overhead", 'remove it, and raise memory.overheadFactor if they need more'],
-  [/^dynamicAllocation\.initialExecutors$/, 'a job starts with its lowest number of executors', 'write executors in the BatchJob'],
-  [/^jars\.packages$/, 'each start would download the packages, and the pods have no home folder for them', 'add the jars to /opt/spark/jars in the image'],
-  [/^executorEnv\.|^kubernetes\.executor\.secretKeyRef\./, 'the library writes the variables of the pods', 'write pods.environment, pods.secretVariables or executorPods.environment'],
+  [
+    /^(master|remote|submit\.deployMode|kubernetes\.(driver\.master|context))$/,
+    'the driver runs in a pod, and creates its executors in the same Kubernetes cluster',
+    'remove it, and any call of master() in the program',
+  ],
+  [
+    /^(dynamicAllocation\.shuffleTracking\.enabled|shuffle\.service\.enabled)$/,
+    'Kubernetes has no shuffle service, so dynamic allocation needs shuffle tracking, or it removes executors whose data is still needed',
+    'remove it: maxExecutors of a BatchJob enables both',
+  ],
+  [
+    /^(executor\.instances|dynamicAllocation\.(enabled|minExecutors|maxExecutors))$/,
+    'the library derives the number of executors',
+    'write executors and maxExecutors in a BatchJob, or parallelism in a StreamProcessor',
+  ],
+  [
+    /^(executor\.cores|task\.cpus)$/,
+    'the library derives the number of tasks in an executor',
+    'write coresPerExecutor',
+  ],
+  [
+    /^(driver\.cores|(driver|executor)\.memory|kubernetes\.(driver|executor)\.(request|limit)\.cores)$/,
+    'the library derives it from the resources of the pods',
+    'write driverResources or executorResources',
+  ],
+  [
+    /[mM]emoryOverhead(Factor)?$|^memory\.offHeap\./,
+    'the library divides the memory of the pods',
+    'write memory: { overheadFactor, offHeap }',
+  ],
+  [
+    /^executor\.pyspark\.memory$/,
+    "Spark would add it to the memory of the pods on the operator only. Python's processes use the overhead",
+    'remove it, and raise memory.overheadFactor if they need more',
+  ],
+  [
+    /^dynamicAllocation\.initialExecutors$/,
+    'a job starts with its lowest number of executors',
+    'write executors in the BatchJob',
+  ],
+  [
+    /^jars\.packages$/,
+    'each start would download the packages, and the pods have no home folder for them',
+    'add the jars to /opt/spark/jars in the image',
+  ],
+  [
+    /^executorEnv\.|^kubernetes\.executor\.secretKeyRef\./,
+    'the library writes the variables of the pods',
+    'write pods.environment, pods.secretVariables or executorPods.environment',
+  ],
   [/^eventLog\.(enabled|dir)$/, 'the library derives it from the store for event logs', 'write eventLogs'],
-  [/^sql\.streaming\.checkpointLocation$/, 'the library derives it from the store for checkpoints', 'write state in a StreamProcessor'],
-  [/^local\.dir$|^kubernetes\.local\.dirs\.tmpfs$|^kubernetes\.executor\.volumes\.persistentVolumeClaim\./, 'the library mounts the volumes of the executors', 'write localDisk or executorResources.ephemeralStorage, or add a SharedVolume to reads or writes'],
-  [/^kubernetes\.((driver|executor)\.)?container\.image$/, 'the driver and the executors have the same image', 'write image'],
-  [/^kubernetes\.(driver\.|driverEnv\.|node\.selector\.|container\.image\.pullSecrets$|executor\.(podTemplate|label\.))/, 'the library writes the templates of the pods', 'write pods, executorPods or environment'],
-  [/^app\.id$|^(driver\.(host|bindAddress|port|blockManager\.port)|blockManager\.port|ui\.port)$|^kubernetes\.(namespace$|authenticate\.|allocation\.pods\.allocator$|executor\.disableConfigMap$)/, 'the network policies and the permissions of the driver depend on its value', 'remove it'],
-  [/(password|secret|(secret|access)[._]key|\.token)$|\.account\.key\./i, 'its value would be in the manifests', 'write pods.secretVariables, and read the variable in the program or with ${env.NAME} in a setting of Hadoop'],
+  [
+    /^sql\.streaming\.checkpointLocation$/,
+    'the library derives it from the store for checkpoints',
+    'write state in a StreamProcessor',
+  ],
+  [
+    /^local\.dir$|^kubernetes\.local\.dirs\.tmpfs$|^kubernetes\.executor\.volumes\.persistentVolumeClaim\./,
+    'the library mounts the volumes of the executors',
+    'write localDisk or executorResources.ephemeralStorage, or add a SharedVolume to reads or writes',
+  ],
+  [
+    /^kubernetes\.((driver|executor)\.)?container\.image$/,
+    'the driver and the executors have the same image',
+    'write image',
+  ],
+  [
+    /^kubernetes\.(driver\.|driverEnv\.|node\.selector\.|container\.image\.pullSecrets$|executor\.(podTemplate|label\.))/,
+    'the library writes the templates of the pods',
+    'write pods, executorPods or environment',
+  ],
+  [
+    /^app\.id$|^(driver\.(host|bindAddress|port|blockManager\.port)|blockManager\.port|ui\.port)$|^kubernetes\.(namespace$|authenticate\.|allocation\.pods\.allocator$|executor\.disableConfigMap$)/,
+    'the network policies and the permissions of the driver depend on its value',
+    'remove it',
+  ],
+  [
+    /(password|secret|(secret|access)[._]key|\.token)$|\.account\.key\./i,
+    'its value would be in the manifests',
+    'write pods.secretVariables, and read the variable in the program or with ${env.NAME} in a setting of Hadoop',
+  ],
 ];
 
 /** The OAuth2 client of a REST catalog, as `id:secret`. */
@@ -31,22 +95,51 @@ const SECRET_OF_CATALOG = /^env:\w+$|\$\{env:\w+\}$/;
 const REFERENCE = /^\$\{env[.:]\w+\}$/;
 
 /** Returns the user's settings. `ofMetrics`: the settings for `metrics`. @throws for settings that the library derives, and for secrets */
-export function checkedConfig(path: string, config: Record<string, string> = {}, ofMetrics: Record<string, string> = {}): Record<string, string> {
+export function checkedConfig(
+  path: string,
+  config: Record<string, string> = {},
+  ofMetrics: Record<string, string> = {},
+): Record<string, string> {
   for (const [key, value] of Object.entries(config)) {
     const what = `config['${key}']`;
     if (!/^spark\.[^\s=]+$/.test(key)) {
-      refuse({ path, what, problem: 'Spark ignores settings that do not begin with spark.', change: 'write a key such as spark.sql.shuffle.partitions, or spark.hadoop.<key> for Hadoop' });
+      refuse({
+        path,
+        what,
+        problem: 'Spark ignores settings that do not begin with spark.',
+        change: 'write a key such as spark.sql.shuffle.partitions, or spark.hadoop.<key> for Hadoop',
+      });
     }
-    if (typeof value !== 'string') refuse({ path, what, got: shown(value), expected: 'a text', change: `write '${key}': ${writtenText(value)}` });
+    if (typeof value !== 'string') {
+      refuse({ path, what, got: shown(value), expected: 'a text', change: `write '${key}': ${writtenText(value)}` });
+    }
     if (/JavaOptions$/.test(key) && /(^|\s)-Xmx/.test(value)) {
-      refuse({ path, what, problem: 'Spark rejects -Xmx in these options', change: 'remove it, and write driverResources or executorResources' });
+      refuse({
+        path,
+        what,
+        problem: 'Spark rejects -Xmx in these options',
+        change: 'remove it, and write driverResources or executorResources',
+      });
     }
-    if ((ofMetrics[key] ?? value) !== value) refuse({ path, what, problem: `metrics needs the value ${ofMetrics[key]}`, change: 'remove it, or remove metrics' });
+    if ((ofMetrics[key] ?? value) !== value) {
+      refuse({
+        path,
+        what,
+        problem: `metrics needs the value ${ofMetrics[key]}`,
+        change: 'remove it, or remove metrics',
+      });
+    }
     const rules = REFERENCE.test(value) ? REFUSED.slice(0, -1) : REFUSED;
     const [, problem, change] = rules.find(([keys]) => keys.test(key.slice('spark.'.length))) ?? [];
     if (problem && change) refuse({ path, what, problem, change });
     if (CREDENTIAL.test(key) && !SECRET_OF_CATALOG.test(value)) {
-      warn({ path, what, problem: 'its value is in the manifests', change: "declare it in pods.secretVariables, and write 'env:NAME' as the value, which Iceberg's REST catalog replaces" });
+      warn({
+        path,
+        what,
+        problem: 'its value is in the manifests',
+        change:
+          "declare it in pods.secretVariables, and write 'env:NAME' as the value, which Iceberg's REST catalog replaces",
+      });
     }
   }
   return config;

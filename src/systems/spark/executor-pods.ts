@@ -13,15 +13,31 @@ const LEAST_KIB = 1024 * 1024;
 const GRACE_SECONDS = 120;
 
 /** Returns the volume for shuffle data, and the space on the node's disk that it needs. */
-export function localVolume(path: string, { localDisk, executorResources }: SparkOptions): { volume: VolumePlan; diskBytes?: number } {
+export function localVolume(
+  path: string,
+  { localDisk, executorResources }: SparkOptions,
+): { volume: VolumePlan; diskBytes?: number } {
   const diskBytes = diskBytesOf(path, executorResources, 'executorResources');
   if (localDisk === undefined) return { volume: { ...LOCAL, durable: false, bytes: diskBytes }, diskBytes };
   if (diskBytes !== undefined) {
-    refuse({ path, what: 'executorResources.ephemeralStorage', problem: 'it has no effect with localDisk, which keeps the data on a volume', change: 'remove one of them' });
+    refuse({
+      path,
+      what: 'executorResources.ephemeralStorage',
+      problem: 'it has no effect with localDisk, which keeps the data on a volume',
+      change: 'remove one of them',
+    });
   }
   const { size, storageClass } = required(path, 'localDisk', localDisk, 'size', '{ size: Size.gibibytes(100) }');
   const kib = required(path, 'localDisk.size', size, 'toKibibytes', 'Size.gibibytes(100)').toKibibytes();
-  if (!(kib >= LEAST_KIB)) refuse({ path, what: 'localDisk.size', got: `${kib / 1024} MiB`, expected: '1 GiB or more', change: 'write localDisk: { size: Size.gibibytes(100) }' });
+  if (!(kib >= LEAST_KIB)) {
+    refuse({
+      path,
+      what: 'localDisk.size',
+      got: `${kib / 1024} MiB`,
+      expected: '1 GiB or more',
+      change: 'write localDisk: { size: Size.gibibytes(100) }',
+    });
+  }
   return { volume: { ...LOCAL, durable: true, retain: false, bytes: kib * 1024, storageClass } };
 }
 
@@ -31,6 +47,11 @@ export function graceSecondsOf({ drainSeconds = Infinity }: SitePlan): number {
 }
 
 /** Returns the additions to the executors: those for all pods, those for spot nodes, and their own. */
-export function executorPods(path: string, site: SitePlan, { spot, executorPods: own }: SparkOptions, all: PodPlan = {}): PodPlan {
+export function executorPods(
+  path: string,
+  site: SitePlan,
+  { spot, executorPods: own }: SparkOptions,
+  all: PodPlan = {},
+): PodPlan {
   return mergedPods(mergedPods(all, spot ? spotNodes(path, site) : {}), checkedPods(path, own));
 }

@@ -23,13 +23,29 @@ export interface PodMemory {
 }
 
 /** Divides the memory of the driver or of an executor. @throws if it leaves too little for the heap */
-export function podMemory(path: string, role: 'driver' | 'executor', bytes: number, python: boolean, options: SparkMemoryOptions = {}): PodMemory {
+export function podMemory(
+  path: string,
+  role: 'driver' | 'executor',
+  bytes: number,
+  python: boolean,
+  options: SparkMemoryOptions = {},
+): PodMemory {
   const { overheadFactor: factor = python ? PYTHON_FACTOR : JVM_FACTOR } = options;
   if (typeof factor !== 'number' || !(factor > 0 && factor < Infinity)) {
-    refuse({ path, what: 'memory.overheadFactor', got: shown(factor), expected: 'a number above 0', change: 'write memory: { overheadFactor: 0.25 }' });
+    refuse({
+      path,
+      what: 'memory.overheadFactor',
+      got: shown(factor),
+      expected: 'a number above 0',
+      change: 'write memory: { overheadFactor: 0.25 }',
+    });
   }
   const declared = role === 'executor' && options.offHeap;
-  const offHeap = declared ? Math.ceil(required(path, 'memory.offHeap', declared, 'toKibibytes', 'Size.gibibytes(2)').toKibibytes() / KIB_IN_MIB) : 0;
+  const offHeap = declared
+    ? Math.ceil(
+        required(path, 'memory.offHeap', declared, 'toKibibytes', 'Size.gibibytes(2)').toKibibytes() / KIB_IN_MIB,
+      )
+    : 0;
   const total = Math.floor(bytes / 1024 / KIB_IN_MIB);
   const heap = Math.min(Math.floor((total - offHeap) / (1 + factor)), total - offHeap - LEAST_OVERHEAD_MIB);
   if (heap < LEAST_HEAP_MIB) {
@@ -47,10 +63,13 @@ export function podMemory(path: string, role: 'driver' | 'executor', bytes: numb
 }
 
 /** Returns the settings for the memory of the driver or of the executors. */
-export function memorySettings(role: 'driver' | 'executor', { heap, overhead, offHeap }: PodMemory): Record<string, string> {
+export function memorySettings(
+  role: 'driver' | 'executor',
+  { heap, overhead, offHeap }: PodMemory,
+): Record<string, string> {
   return {
     [`spark.${role}.memory`]: `${heap}m`,
     [`spark.${role}.memoryOverhead`]: `${overhead}m`,
-    ...offHeap > 0 ? { 'spark.memory.offHeap.enabled': 'true', 'spark.memory.offHeap.size': `${offHeap}m` } : {},
+    ...(offHeap > 0 ? { 'spark.memory.offHeap.enabled': 'true', 'spark.memory.offHeap.size': `${offHeap}m` } : {}),
   };
 }

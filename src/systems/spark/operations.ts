@@ -6,21 +6,76 @@ const STREAM = 'docs/spark/streaming.md';
 
 /** The operations on a batch job with built-in objects. */
 export const BATCH_OPERATIONS: OperationPlan[] = [
-  { name: 'lost worker', automation: AUTOMATIC, how: 'the driver creates another executor, and repeats the tasks whose results were lost', source: BATCH },
-  { name: 'lost leader', automation: AUTOMATIC, how: 'the Job starts another driver, which runs the program from its beginning', source: BATCH },
-  { name: 'schedule', automation: AUTOMATIC, how: 'a CronJob starts the runs, one at a time unless concurrentRuns is set', source: BATCH },
-  { name: 'missed run', automation: MANUAL, how: 'create a Job from the CronJob, with the missed time in its name', source: BATCH },
-  { name: 'autoscaling', automation: AUTOMATIC, how: 'with maxExecutors, the driver adds executors while tasks wait, and removes idle ones', source: BATCH },
-  { name: 'gang scheduling', automation: NONE, how: 'only spark-operator puts the driver and its executors into a queue together', source: BATCH },
-  { name: 'old runs', automation: AUTOMATIC, how: 'the CronJob keeps the last three successful and three failed runs; a single run stays until it is removed from the app', source: BATCH },
+  {
+    name: 'lost worker',
+    automation: AUTOMATIC,
+    how: 'the driver creates another executor, and repeats the tasks whose results were lost',
+    source: BATCH,
+  },
+  {
+    name: 'lost leader',
+    automation: AUTOMATIC,
+    how: 'the Job starts another driver, which runs the program from its beginning',
+    source: BATCH,
+  },
+  {
+    name: 'schedule',
+    automation: AUTOMATIC,
+    how: 'a CronJob starts the runs, one at a time unless concurrentRuns is set',
+    source: BATCH,
+  },
+  {
+    name: 'missed run',
+    automation: MANUAL,
+    how: 'create a Job from the CronJob, with the missed time in its name',
+    source: BATCH,
+  },
+  {
+    name: 'autoscaling',
+    automation: AUTOMATIC,
+    how: 'with maxExecutors, the driver adds executors while tasks wait, and removes idle ones',
+    source: BATCH,
+  },
+  {
+    name: 'gang scheduling',
+    automation: NONE,
+    how: 'only spark-operator puts the driver and its executors into a queue together',
+    source: BATCH,
+  },
+  {
+    name: 'old runs',
+    automation: AUTOMATIC,
+    how: 'the CronJob keeps the last three successful and three failed runs; a single run stays until it is removed from the app',
+    source: BATCH,
+  },
   { name: 'metrics', automation: AUTOMATIC, how: 'with the prop metrics', source: 'docs/spark/alerts.md' },
 ];
 
 /** The operations on a stream processor with built-in objects. */
 export const STREAM_OPERATIONS: OperationPlan[] = [
-  { name: 'lost worker', automation: AUTOMATIC, how: 'the driver creates another executor, which loads its state from the checkpoint', source: STREAM },
-  { name: 'lost leader', automation: AUTOMATIC, how: 'the driver restarts, and continues from the checkpoint; after the loss of its node, only when the Node object is deleted', source: STREAM },
-  { name: 'change of the program', automation: AUTOMATIC, how: 'one commit: the StatefulSet stops the driver, and the new one continues from the checkpoint', source: STREAM },
-  { name: 'rescale', automation: AUTOMATIC, how: 'one commit, as for a new program; the number of state partitions stays', source: STREAM },
+  {
+    name: 'lost worker',
+    automation: AUTOMATIC,
+    how: 'the driver creates another executor, which loads its state from the checkpoint',
+    source: STREAM,
+  },
+  {
+    name: 'lost leader',
+    automation: AUTOMATIC,
+    how: 'the driver restarts, and continues from the checkpoint; after the loss of its node, only when the Node object is deleted',
+    source: STREAM,
+  },
+  {
+    name: 'change of the program',
+    automation: AUTOMATIC,
+    how: 'one commit: the StatefulSet stops the driver, and the new one continues from the checkpoint',
+    source: STREAM,
+  },
+  {
+    name: 'rescale',
+    automation: AUTOMATIC,
+    how: 'one commit, as for a new program; the number of state partitions stays',
+    source: STREAM,
+  },
   { name: 'autoscaling', automation: NONE, how: 'the number of executors is fixed', source: STREAM },
 ];

@@ -34,10 +34,17 @@ export const CHECKPOINT_MANAGER: Replacement = {
 };
 
 /** Warns if a guarantee of delivery depends on renames in S3. Any value of the setting counts as the user's choice. */
-export function warnOfRenames(path: string, stores: StoreRequest[], { settings, part }: Replacement, config: Record<string, string> = {}): void {
+export function warnOfRenames(
+  path: string,
+  stores: StoreRequest[],
+  { settings, part }: Replacement,
+  config: Record<string, string> = {},
+): void {
   const bucket = stores.find(({ objects }) => objects?.kind === ObjectStoreKind.S3)?.objects?.bucket;
   if (bucket === undefined || Object.keys(settings)[0] in config) return;
-  const written = Object.entries(settings).map(([key, value]) => `'${key}': '${value}'`).join(', ');
+  const written = Object.entries(settings)
+    .map(([key, value]) => `'${key}': '${value}'`)
+    .join(', ');
   warn({
     path,
     what: 'guarantees.delivery',
@@ -52,14 +59,33 @@ export function warnOfRenames(path: string, stores: StoreRequest[], { settings, 
  */
 export function checkOverwriteMode(path: string, sinks: StoreRequest[], { version, config = {} }: SparkOptions): void {
   const { [OVERWRITE_MODE]: mode, [PROTOCOL]: protocol, [COMMITTER_NAME]: committer } = config;
-  if (mode?.toLowerCase() !== 'dynamic' || committer === 'file' || !sinks.some(({ objects }) => objects?.kind === ObjectStoreKind.S3)) return;
-  const complaint = { path, what: `config['${OVERWRITE_MODE}']`, change: 'remove it, and overwrite only the folder of the partition, such as <root>/day=<day>' };
-  const hasTables = Object.keys(config).some((key) => key.startsWith('spark.sql.catalog.') || key === 'spark.sql.extensions');
+  if (
+    mode?.toLowerCase() !== 'dynamic' ||
+    committer === 'file' ||
+    !sinks.some(({ objects }) => objects?.kind === ObjectStoreKind.S3)
+  ) {
+    return;
+  }
+  const complaint = {
+    path,
+    what: `config['${OVERWRITE_MODE}']`,
+    change: 'remove it, and overwrite only the folder of the partition, such as <root>/day=<day>',
+  };
+  const hasTables = Object.keys(config).some(
+    (key) => key.startsWith('spark.sql.catalog.') || key === 'spark.sql.extensions',
+  );
   if (protocol === COMMITTER.settings[PROTOCOL] && committer !== undefined) {
-    const failure = { ...complaint, problem: `the ${committer} committer fails when Spark overwrites partitions of files in the dynamic mode` };
+    const failure = {
+      ...complaint,
+      problem: `the ${committer} committer fails when Spark overwrites partitions of files in the dynamic mode`,
+    };
     if (committer === 'magic' && !hasTables) refuse(failure);
     warn(failure);
   } else if (!hasTables && version._isAtLeast(4, 1) && [undefined, COMMITTER.settings[PROTOCOL]].includes(protocol)) {
-    warn({ ...complaint, problem: 'Spark chooses the magic committer if the image has spark-hadoop-cloud, and that fails in the dynamic mode' });
+    warn({
+      ...complaint,
+      problem:
+        'Spark chooses the magic committer if the image has spark-hadoop-cloud, and that fails in the dynamic mode',
+    });
   }
 }

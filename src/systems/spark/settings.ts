@@ -16,7 +16,7 @@ export function defaultSettings(version: SparkVersion, graceSeconds: number): Se
     'spark.authenticate': 'true',
     'spark.network.crypto.enabled': 'true',
     // the default cipher does not detect changed messages
-    ...version._isAtLeast(4, 3) ? { 'spark.network.crypto.cipher': 'AES/GCM/NoPadding' } : {},
+    ...(version._isAtLeast(4, 3) ? { 'spark.network.crypto.cipher': 'AES/GCM/NoPadding' } : {}),
     // an executor that is evicted ends its tasks, and moves its shuffle data and cached blocks to the others
     'spark.decommission.enabled': 'true',
     'spark.storage.decommission.enabled': 'true',
@@ -25,11 +25,13 @@ export function defaultSettings(version: SparkVersion, graceSeconds: number): Se
     // a JVM can outlive its OutOfMemoryError, and then no other driver starts
     'spark.driver.defaultJavaOptions': '-XX:+ExitOnOutOfMemoryError',
     // otherwise any thread that is no daemon keeps the driver running after the program has ended or failed
-    ...version._isAtLeast(4, 1) ? { 'spark.submit.callSystemExitOnMainExit': 'true' } : {},
+    ...(version._isAtLeast(4, 1) ? { 'spark.submit.callSystemExitOnMainExit': 'true' } : {}),
     // otherwise an executor that has ended counts as running while its sidecar runs; it is the default of Spark 4
-    ...version._isAtLeast(4, 0) ? {} : { 'spark.kubernetes.executor.checkAllContainers': 'true' },
+    ...(version._isAtLeast(4, 0) ? {} : { 'spark.kubernetes.executor.checkAllContainers': 'true' }),
     // it replaces the value in the pod template
-    ...version._isAtLeast(4, 1) ? { 'spark.kubernetes.executor.terminationGracePeriodSeconds': `${graceSeconds}s` } : {},
+    ...(version._isAtLeast(4, 1)
+      ? { 'spark.kubernetes.executor.terminationGracePeriodSeconds': `${graceSeconds}s` }
+      : {}),
   };
 }
 
@@ -43,17 +45,24 @@ export const FIXED_SETTINGS: Settings = {
 };
 
 /** Returns the settings for the number and the CPU of executors. */
-export function executorSettings(least: number, most: number | undefined, cores: number, { cpuMillis, cpuLimitMillis }: ResourcePlan): Settings {
+export function executorSettings(
+  least: number,
+  most: number | undefined,
+  cores: number,
+  { cpuMillis, cpuLimitMillis }: ResourcePlan,
+): Settings {
   return {
-    ...most === undefined ? { 'spark.executor.instances': String(least) } : {
-      'spark.dynamicAllocation.enabled': 'true',
-      'spark.dynamicAllocation.maxExecutors': String(most),
-      'spark.dynamicAllocation.minExecutors': String(least),
-      'spark.dynamicAllocation.shuffleTracking.enabled': 'true',
-    },
+    ...(most === undefined
+      ? { 'spark.executor.instances': String(least) }
+      : {
+          'spark.dynamicAllocation.enabled': 'true',
+          'spark.dynamicAllocation.maxExecutors': String(most),
+          'spark.dynamicAllocation.minExecutors': String(least),
+          'spark.dynamicAllocation.shuffleTracking.enabled': 'true',
+        }),
     'spark.executor.cores': String(cores),
-    ...cpuMillis === 1000 * cores ? {} : { 'spark.kubernetes.executor.request.cores': `${cpuMillis}m` },
-    ...cpuLimitMillis === undefined ? {} : { 'spark.kubernetes.executor.limit.cores': `${cpuLimitMillis}m` },
+    ...(cpuMillis === 1000 * cores ? {} : { 'spark.kubernetes.executor.request.cores': `${cpuMillis}m` }),
+    ...(cpuLimitMillis === undefined ? {} : { 'spark.kubernetes.executor.limit.cores': `${cpuLimitMillis}m` }),
   };
 }
 
@@ -64,6 +73,14 @@ export function keepsExecutors(settings: Settings): boolean {
 
 /** Returns the permissions of the driver. It changes the labels and annotations of executors only with some settings. */
 export function driverPermissions(settings: Settings): PermissionPlan[] {
-  const marks = keepsExecutors(settings) || ['decommissionLabel', 'podDeletionCost'].some((key) => `spark.kubernetes.executor.${key}` in settings);
-  return [{ apiGroup: '', resource: 'pods', verbs: ['create', 'delete', 'deletecollection', 'get', 'list', ...marks ? ['patch'] : [], 'watch'] }];
+  const marks =
+    keepsExecutors(settings) ||
+    ['decommissionLabel', 'podDeletionCost'].some((key) => `spark.kubernetes.executor.${key}` in settings);
+  return [
+    {
+      apiGroup: '',
+      resource: 'pods',
+      verbs: ['create', 'delete', 'deletecollection', 'get', 'list', ...(marks ? ['patch'] : []), 'watch'],
+    },
+  ];
 }

@@ -76,16 +76,35 @@ export class SparkApplication implements IBatchApplication, IStreamApplication {
 
 function applicationOf(path: string, options: SparkOptions, archive: string, entry?: string): Application {
   required(path, 'version', options.version, 'minor', 'SparkVersion.V4_3_0');
-  const [, tagged] = /^(?:docker\.io\/)?(?:apache\/|library\/)?spark:(\d+\.\d+)\./.exec(checkedImage(path, 'image', options.image)) ?? [];
+  const [, tagged] =
+    /^(?:docker\.io\/)?(?:apache\/|library\/)?spark:(\d+\.\d+)\./.exec(checkedImage(path, 'image', options.image)) ??
+    [];
   if (tagged !== undefined && tagged !== options.version.minor) {
-    refuse({ path, what: 'version', got: `${options.version.version} with the image ${options.image}`, expected: 'the version in the image', change: 'change one of them' });
+    refuse({
+      path,
+      what: 'version',
+      got: `${options.version.version} with the image ${options.image}`,
+      expected: 'the version in the image',
+      change: 'change one of them',
+    });
   }
-  const program = { archive, ...entry === undefined ? {} : { entry }, arguments: checkedArguments(path, options.arguments ?? []) };
+  const program = {
+    archive,
+    ...(entry === undefined ? {} : { entry }),
+    arguments: checkedArguments(path, options.arguments ?? []),
+  };
   return { options, program, python: entry === undefined };
 }
 
 function checkedFile(path: string, what: string, file: string, ending: string): string {
-  if (typeof file === 'string' && /^local:\/\/(\/[\w.+-]+)+$/.test(file) && file.endsWith(`.${ending}`) && !file.startsWith('local:///tmp/')) return file;
+  if (
+    typeof file === 'string' &&
+    /^local:\/\/(\/[\w.+-]+)+$/.test(file) &&
+    file.endsWith(`.${ending}`) &&
+    !file.startsWith('local:///tmp/')
+  ) {
+    return file;
+  }
   return refuse({
     path,
     what,

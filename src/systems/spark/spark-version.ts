@@ -34,7 +34,10 @@ export class SparkVersion {
       factory: 'SparkVersion.of',
       suggested: '4.3.0',
       oldest: OLDEST_SPARK,
-      older: { because: 'older drivers replace failing executors without a limit', change: 'build the image with a newer Spark, and write its version' },
+      older: {
+        because: 'older drivers replace failing executors without a limit',
+        change: 'build the image with a newer Spark, and write its version',
+      },
     });
     this.version = version;
     this.minor = `${major}.${minor}`;

@@ -33,9 +33,19 @@ export interface Start {
 
 /** Returns the command of the driver, and the variables of its scripts. */
 export function startOf(start: Start): Required<Pick<ComponentPlan, 'command' | 'environment' | 'podVariables'>> {
-  const { name, namespaceName, image, program: { archive, entry, arguments: words }, scheduled } = start;
+  const {
+    name,
+    namespaceName,
+    image,
+    program: { archive, entry, arguments: words },
+    scheduled,
+  } = start;
   const deletes = !keepsExecutors(start.settings);
-  const scripts = [...deletes ? ['delete-executors.sh'] : [], ...scheduled ? ['scheduled-time.sh'] : [], 'start-driver.sh'];
+  const scripts = [
+    ...(deletes ? ['delete-executors.sh'] : []),
+    ...(scheduled ? ['scheduled-time.sh'] : []),
+    'start-driver.sh',
+  ];
   const settings: Record<string, string> = {
     'spark.app.name': name,
     ...start.settings,
@@ -47,7 +57,7 @@ export function startOf(start: Start): Required<Pick<ComponentPlan, 'command' | 
       ...bash(scripts),
       '--master=k8s://https://kubernetes.default.svc',
       ...sortedKeys(settings).map((key) => `--conf=${key}=${settings[key]}`),
-      ...entry === undefined ? [] : [`--class=${entry}`],
+      ...(entry === undefined ? [] : [`--class=${entry}`]),
       archive!,
       ...words,
     ],

@@ -12,7 +12,11 @@ export function uriOf({ store: { objects }, mount }: Place, folder = ''): string
   const under = (...parts: string[]) => parts.filter((part) => part !== '').join('/');
   if (!objects) return `file://${under(mount, folder)}`;
   const { kind, bucket, host, path } = objects;
-  const root = { [ObjectStoreKind.S3]: `s3a://${bucket}`, [ObjectStoreKind.GCS]: `gs://${bucket}`, [ObjectStoreKind.ABFS]: `abfss://${bucket}@${host}` }[kind];
+  const root = {
+    [ObjectStoreKind.S3]: `s3a://${bucket}`,
+    [ObjectStoreKind.GCS]: `gs://${bucket}`,
+    [ObjectStoreKind.ABFS]: `abfss://${bucket}@${host}`,
+  }[kind];
   return `${root}/${under(path, folder)}`;
 }
 
@@ -22,23 +26,35 @@ export function uriOf({ store: { objects }, mount }: Place, folder = ''): string
  * @throws if stores need different values
  */
 export function storeSettings(
-  path: string, version: SparkVersion, stores: ObjectStoreRequest[], config: Record<string, string>,
+  path: string,
+  version: SparkVersion,
+  stores: ObjectStoreRequest[],
+  config: Record<string, string>,
 ): Record<string, string> {
   const s3 = stores.filter(({ kind }) => kind === ObjectStoreKind.S3);
   if (s3.some(({ keys }) => keys) && s3.some(({ keys }) => !keys)) {
-    refuse({ path, what: 'stores', problem: 'the access keys of one S3 store would also replace the cloud identity for the others', change: 'use keys for all S3 stores, or for none' });
+    refuse({
+      path,
+      what: 'stores',
+      problem: 'the access keys of one S3 store would also replace the cloud identity for the others',
+      change: 'use keys for all S3 stores, or for none',
+    });
   }
   const settings: Record<string, string> = {};
   for (const [key, value] of stores.flatMap((store) => Object.entries(hadoopSettings(path, version, store)))) {
     agree(path, key, settings[`spark.hadoop.${key}`], value);
     settings[`spark.hadoop.${key}`] = value;
   }
-  return Object.fromEntries(Object.entries(settings).filter(([key]) => !(key.endsWith(`.${PROVIDERS}`) && `spark.hadoop.fs.s3a.${PROVIDERS}` in config)));
+  return Object.fromEntries(
+    Object.entries(settings).filter(
+      ([key]) => !(key.endsWith(`.${PROVIDERS}`) && `spark.hadoop.fs.s3a.${PROVIDERS}` in config),
+    ),
+  );
 }
 
 /** Returns the settings for the KMS keys of the written stores. */
 export function kmsSettings(path: string, places: Place[]): Record<string, string> {
-  const written = places.flatMap(({ store, readOnly }) => readOnly ? [] : store.objects ?? []);
+  const written = places.flatMap(({ store, readOnly }) => (readOnly ? [] : (store.objects ?? [])));
   return renamed(hadoopKmsSettings(path, written), (key) => `spark.hadoop.${key}`);
 }
 
@@ -47,10 +63,21 @@ export function kmsSettings(path: string, places: Place[]): Record<string, strin
  * https://docs.aws.amazon.com/eks/latest/userguide/pod-id-minimum-sdk.html
  */
 export function warnOfPodIdentity(
-  path: string, site: SitePlan, version: SparkVersion, stores: ObjectStoreRequest[], config: Record<string, string> = {},
+  path: string,
+  site: SitePlan,
+  version: SparkVersion,
+  stores: ObjectStoreRequest[],
+  config: Record<string, string> = {},
 ): void {
   const withoutRole = stores.some(({ kind, keys, identity }) => kind === ObjectStoreKind.S3 && !keys && !identity);
-  if (site.platform !== 'eks' || !withoutRole || version._isAtLeast(4, 0) || `spark.hadoop.fs.s3a.${PROVIDERS}` in config) return;
+  if (
+    site.platform !== 'eks' ||
+    !withoutRole ||
+    version._isAtLeast(4, 0) ||
+    `spark.hadoop.fs.s3a.${PROVIDERS}` in config
+  ) {
+    return;
+  }
   warn({
     path,
     what: 'stores',
@@ -62,9 +89,12 @@ export function warnOfPodIdentity(
 /** The connectors for Google Cloud Storage use the metadata server by default, so they need no settings. */
 function hadoopSettings(path: string, version: SparkVersion, store: ObjectStoreRequest): Record<string, string> {
   switch (store.kind) {
-    case ObjectStoreKind.S3: return renamed(s3Settings(version, store), (key) => `fs.s3a.bucket.${store.bucket}.${key}`);
-    case ObjectStoreKind.ABFS: return renamed(abfsSettings(path, version), (key) => `fs.azure.account.${key}.${store.host}`);
-    case ObjectStoreKind.GCS: return {};
+    case ObjectStoreKind.S3:
+      return renamed(s3Settings(version, store), (key) => `fs.s3a.bucket.${store.bucket}.${key}`);
+    case ObjectStoreKind.ABFS:
+      return renamed(abfsSettings(path, version), (key) => `fs.azure.account.${key}.${store.host}`);
+    case ObjectStoreKind.GCS:
+      return {};
   }
 }
 
@@ -77,18 +107,26 @@ function renamed(settings: Record<string, string>, name: (key: string) => string
  * comes with Hadoop 3.4 or later, which uses version 2 of the SDK.
  */
 function s3Settings(version: SparkVersion, { endpoint, region, keys }: ObjectStoreRequest): Record<string, string> {
-  const providers = version._isAtLeast(4, 0) ? 'software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider' : 'com.amazonaws.auth.DefaultAWSCredentialsProviderChain';
+  const providers = version._isAtLeast(4, 0)
+    ? 'software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider'
+    : 'com.amazonaws.auth.DefaultAWSCredentialsProviderChain';
   return {
-    ...keys ? {} : { [PROVIDERS]: providers },
-    ...endpoint === undefined ? {} : { endpoint, 'endpoint.region': 'us-east-1', 'path.style.access': 'true' },
-    ...region === undefined ? {} : { 'endpoint.region': region },
+    ...(keys ? {} : { [PROVIDERS]: providers }),
+    ...(endpoint === undefined ? {} : { endpoint, 'endpoint.region': 'us-east-1', 'path.style.access': 'true' }),
+    ...(region === undefined ? {} : { 'endpoint.region': region }),
   };
 }
 
 /** The webhook of AKS workload identity sets these variables in the pods, and Hadoop replaces the references. */
 function abfsSettings(path: string, version: SparkVersion): Record<string, string> {
   if (!version._isAtLeast(4, 0)) {
-    refuse({ path, what: 'version', got: `${version.version} with ObjectStore.abfs`, expected: '4.0.0 or later, because workload identity needs Hadoop 3.4.1', change: 'use a newer Spark' });
+    refuse({
+      path,
+      what: 'version',
+      got: `${version.version} with ObjectStore.abfs`,
+      expected: '4.0.0 or later, because workload identity needs Hadoop 3.4.1',
+      change: 'use a newer Spark',
+    });
   }
   return {
     'auth.type': 'OAuth',

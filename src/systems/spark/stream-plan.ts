@@ -18,7 +18,12 @@ const DELETE_LOST_NODES = ['aks', 'eks', 'gke'];
 export function checkStreamProps(path: string, props: StreamProcessorProps): void {
   for (const what of ['upgrade', 'restoreFrom'] as const) {
     if (props[what] === undefined) continue;
-    refuse({ path, what, problem: 'Spark has no savepoints: a changed program continues from the checkpoint', change: `remove ${what}. To start without the old state, write another processorName` });
+    refuse({
+      path,
+      what,
+      problem: 'Spark has no savepoints: a changed program continues from the checkpoint',
+      change: `remove ${what}. To start without the old state, write another processorName`,
+    });
   }
 }
 
@@ -29,27 +34,35 @@ export function checkStreamProps(path: string, props: StreamProcessorProps): voi
 export function streamPlan(request: StreamRequest, application: Application): WorkloadPlan {
   const { path, name, namespaceName, site, state, checkpointSeconds, promise } = request;
   if (!state) {
-    return refuse({ path, what: 'state', problem: 'Structured Streaming keeps its offsets in a checkpoint that must outlive the driver', change: `write state: ${storeExample(site.platform)}` });
+    return refuse({
+      path,
+      what: 'state',
+      problem: 'Structured Streaming keeps its offsets in a checkpoint that must outlive the driver',
+      change: `write state: ${storeExample(site.platform)}`,
+    });
   }
   const checkpoints = placeOf(state, `${name}-state`, () => CHECKPOINTS_PATH);
   const location = uriOf(checkpoints, checkpointFolder(namespaceName, name));
   const executors = Math.ceil(request.parallelism / coresOf(path, application.options));
-  const plan = sparkPlan({
-    ...request,
-    pods: checkedPods(path, request.pods),
-    workName: name,
-    executors,
-    checkpoints,
-    monitoring: streamMonitoring(request),
-    settings: { 'spark.sql.streaming.checkpointLocation': location },
-    driver: {
-      life: ComponentLife.MEMBER,
-      update: { order: UpdateOrder.SERIAL },
-      // Kubernetes deletes the executors with their driver
-      ...request.suspended ? { suspended: true } : {},
-      environment: { CHECKPOINT_DIR: location, CHECKPOINT_EVERY_SECONDS: String(checkpointSeconds) },
+  const plan = sparkPlan(
+    {
+      ...request,
+      pods: checkedPods(path, request.pods),
+      workName: name,
+      executors,
+      checkpoints,
+      monitoring: streamMonitoring(request),
+      settings: { 'spark.sql.streaming.checkpointLocation': location },
+      driver: {
+        life: ComponentLife.MEMBER,
+        update: { order: UpdateOrder.SERIAL },
+        // Kubernetes deletes the executors with their driver
+        ...(request.suspended ? { suspended: true } : {}),
+        environment: { CHECKPOINT_DIR: location, CHECKPOINT_EVERY_SECONDS: String(checkpointSeconds) },
+      },
     },
-  }, application);
+    application,
+  );
   if (promise.delivery !== undefined) warnOfRenames(path, [state], CHECKPOINT_MANAGER, application.options.config);
   const work: GroupPlan = {
     name: 'work',
@@ -66,7 +79,9 @@ export function streamPlan(request: StreamRequest, application: Application): Wo
 
 /** A pod of a StatefulSet on a lost node is replaced when the Node object is deleted. During the outage of a zone, no platform guarantees that. */
 function driverGroup({ site, promise }: StreamRequest): GroupPlan {
-  const replaced = promise.survives === Failure.NONE || (promise.survives === Failure.NODE && DELETE_LOST_NODES.includes(site.platform));
+  const replaced =
+    promise.survives === Failure.NONE ||
+    (promise.survives === Failure.NODE && DELETE_LOST_NODES.includes(site.platform));
   return {
     name: DRIVER,
     components: [DRIVER],

@@ -51,19 +51,25 @@ export function batchMonitoring(request: BatchRequest): MonitoringPlan | undefin
   // The operator adds the time to the name of a scheduled run.
   const pods = operated ? `${name}${schedule ? '-[0-9]+' : ''}-${DRIVER}` : podsOfJobs(request);
   const drivers = `namespace="${namespaceName}", pod=~"${pods}"`;
-  return monitoring(path, metrics, [...operated ? [driverFailed(drivers)] : outcomes(request), {
-    name: 'SparkDriverPending',
-    severity: WARNING,
-    expression: `max by (pod) (kube_pod_status_phase{${drivers}, phase="Pending"}) == 1`,
-    forSeconds: HALF_AN_HOUR,
-    summary: 'the driver {{ $labels.pod }} has been pending for 30 minutes',
-  }, stalled(drivers)]);
+  return monitoring(path, metrics, [
+    ...(operated ? [driverFailed(drivers)] : outcomes(request)),
+    {
+      name: 'SparkDriverPending',
+      severity: WARNING,
+      expression: `max by (pod) (kube_pod_status_phase{${drivers}, phase="Pending"}) == 1`,
+      forSeconds: HALF_AN_HOUR,
+      summary: 'the driver {{ $labels.pod }} has been pending for 30 minutes',
+    },
+    stalled(drivers),
+  ]);
 }
 
 function podsOfJobs({ name, schedule }: BatchRequest): string {
   const prefix = `${name}-${DRIVER}-`;
   const shortened = prefix.length + (schedule ? TIME_CHARACTERS : 0) > KEPT_CHARACTERS;
-  return shortened ? `${prefix.slice(0, KEPT_CHARACTERS)}[a-z0-9]+` : `${prefix}${schedule ? '[0-9]+-' : ''}[a-z0-9]{5}`;
+  return shortened
+    ? `${prefix.slice(0, KEPT_CHARACTERS)}[a-z0-9]+`
+    : `${prefix}${schedule ? '[0-9]+-' : ''}[a-z0-9]{5}`;
 }
 
 /** The operator creates no Job. It deletes a failed driver before the next attempt, and keeps that of the last one. */
@@ -78,9 +84,12 @@ function driverFailed(drivers: string): Alert {
 }
 
 function outcomes({ name, namespaceName, schedule, after, deadlineSeconds }: BatchRequest): Alert[] {
-  const job = `${name}-${DRIVER}`, common = { severity: CRITICAL, forSeconds: 5 * MINUTE };
+  const job = `${name}-${DRIVER}`,
+    common = { severity: CRITICAL, forSeconds: 5 * MINUTE };
   const failed = { ...common, name: 'SparkRunFailed', summary: 'the Job {{ $labels.job_name }} has failed' };
-  if (!schedule) return [{ ...failed, expression: failedJobs(namespaceName, after ? `${job}|${starterName({ name })}` : job) }];
+  if (!schedule) {
+    return [{ ...failed, expression: failedJobs(namespaceName, after ? `${job}|${starterName({ name })}` : job) }];
+  }
   const { expression, seconds } = missedSchedule(namespaceName, job, schedule, deadlineSeconds);
   return [
     { ...failed, expression: failedStarts(namespaceName, job) },
@@ -97,27 +106,35 @@ export function streamMonitoring(request: StreamRequest): MonitoringPlan | undef
   // Each active query has this gauge, with the milliseconds of its last micro-batch.
   const latency = `max(${ofQueries('latency', driver)})`;
   const slow = Math.max(MINUTE, 2 * checkpointSeconds);
-  return monitoring(path, metrics, [{
-    name: 'SparkStreamNotRunning',
-    severity: CRITICAL,
-    expression: `absent(${latency})`,
-    forSeconds: 10 * MINUTE,
-    summary: 'no query has run for 10 minutes',
-  }, {
-    name: 'SparkStreamRestarting',
-    severity: CRITICAL,
-    // Kubernetes restarts the container, and the operator replaces the pod
-    expression: `max(changes(kube_pod_container_status_restarts_total{${driver}}[30m])) >= ${RESTARTS} `
-      + `or changes(max(kube_pod_created{${driver}})[30m:1m]) >= ${RESTARTS}`,
-    forSeconds: 0,
-    summary: 'the driver restarted {{ $value }} times in 30 minutes',
-  }, {
-    name: 'SparkStreamSlow',
-    severity: WARNING,
-    expression: `${latency} / 1000 > ${slow}`,
-    forSeconds: HALF_AN_HOUR,
-    summary: `a micro-batch takes {{ $value }} s, expected one every ${checkpointSeconds} s`,
-  }, stalled(driver), crashLooping(request, driver), ...lagging(request, driver)]);
+  return monitoring(path, metrics, [
+    {
+      name: 'SparkStreamNotRunning',
+      severity: CRITICAL,
+      expression: `absent(${latency})`,
+      forSeconds: 10 * MINUTE,
+      summary: 'no query has run for 10 minutes',
+    },
+    {
+      name: 'SparkStreamRestarting',
+      severity: CRITICAL,
+      // Kubernetes restarts the container, and the operator replaces the pod
+      expression:
+        `max(changes(kube_pod_container_status_restarts_total{${driver}}[30m])) >= ${RESTARTS} ` +
+        `or changes(max(kube_pod_created{${driver}})[30m:1m]) >= ${RESTARTS}`,
+      forSeconds: 0,
+      summary: 'the driver restarted {{ $value }} times in 30 minutes',
+    },
+    {
+      name: 'SparkStreamSlow',
+      severity: WARNING,
+      expression: `${latency} / 1000 > ${slow}`,
+      forSeconds: HALF_AN_HOUR,
+      summary: `a micro-batch takes {{ $value }} s, expected one every ${checkpointSeconds} s`,
+    },
+    stalled(driver),
+    crashLooping(request, driver),
+    ...lagging(request, driver),
+  ]);
 }
 
 /** Returns the name of a gauge that each active query has. Spark puts the query's name into it. */
@@ -127,7 +144,8 @@ const ofQueries = (gauge: string, driver: string) => `{__name__=~"${queryGauge(g
 function crashLooping({ name, namespaceName }: StreamRequest, driver: string): Alert {
   // Kubernetes restarts the container, and the operator replaces the pod. A new pod of the StatefulSet is a release or an eviction.
   const replaced = `max(kube_pod_created{namespace="${namespaceName}", pod="${name}-${DRIVER}"})`;
-  const restarts = (range: string) => `max(changes(kube_pod_container_status_restarts_total{${driver}}[${range}]) or changes(${replaced}[${range}:1m]))`;
+  const restarts = (range: string) =>
+    `max(changes(kube_pod_container_status_restarts_total{${driver}}[${range}]) or changes(${replaced}[${range}:1m]))`;
   // the latency of a query is 0 until it has completed its first micro-batch
   return crashLoopingAlert(restarts, `(min(${ofQueries('latency', driver)}) or vector(0)) == 0`);
 }
@@ -147,14 +165,17 @@ function lagging({ path, maxLagSeconds, checkpointSeconds = 0 }: StreamRequest, 
       change: `write maxLag: Duration.seconds(${5 * checkpointSeconds}), or a shorter checkpointEvery`,
     });
   }
-  const byQuery = (gauge: string) => `label_replace(${ofQueries(gauge, driver)}, "query", "$1", "__name__", "${queryGauge(gauge, '(.+)')}")`;
+  const byQuery = (gauge: string) =>
+    `label_replace(${ofQueries(gauge, driver)}, "query", "$1", "__name__", "${queryGauge(gauge, '(.+)')}")`;
   const watermark = `min(${byQuery('eventTime_watermark')} > 0 and ${byQuery('processingRate_total')} > 0)`;
   const of = (metric: string) => `metrics_spark_driver_${metric}{${driver}}`;
-  return [laggingAlert(maxLagSeconds, [
-    `max(${ofQueries('latency', driver)}) / 1000 > ${maxLagSeconds}`,
-    `time() - ${watermark} / 1000 > ${maxLagSeconds}`,
-    stuckFor(maxLagSeconds, of('DAGScheduler_job_activeJobs_Value'), of('appStatus_jobs_succeededJobs_Count')),
-  ])];
+  return [
+    laggingAlert(maxLagSeconds, [
+      `max(${ofQueries('latency', driver)}) / 1000 > ${maxLagSeconds}`,
+      `time() - ${watermark} / 1000 > ${maxLagSeconds}`,
+      stuckFor(maxLagSeconds, of('DAGScheduler_job_activeJobs_Value'), of('appStatus_jobs_succeededJobs_Count')),
+    ]),
+  ];
 }
 
 /** The range is longer than two scrapes. A stream without input has no active job. */
@@ -163,8 +184,9 @@ function stalled(drivers: string): Alert {
   return {
     name: 'SparkStalled',
     severity: WARNING,
-    expression: `max by (pod) (changes(${of('appStatus_tasks_completedTasks_Count')}[150s])) == 0 `
-      + `and max by (pod) (${of('DAGScheduler_job_activeJobs_Value')}) > 0`,
+    expression:
+      `max by (pod) (changes(${of('appStatus_tasks_completedTasks_Count')}[150s])) == 0 ` +
+      `and max by (pod) (${of('DAGScheduler_job_activeJobs_Value')}) > 0`,
     forSeconds: HALF_AN_HOUR,
     summary: '{{ $labels.pod }} has completed no task in 30 minutes',
   };
@@ -173,7 +195,12 @@ function stalled(drivers: string): Alert {
 function monitoring(path: string, metrics: MetricsRequest, alerts: Alert[]): MonitoringPlan {
   const { image, collectorNamespace, scrape, runbooks = RUNBOOKS } = metrics;
   if (image !== undefined) {
-    refuse({ path, what: 'metrics', problem: 'Spark needs no exporter, because it exports its metrics itself', change: 'write metrics: Metrics.ofSystem()' });
+    refuse({
+      path,
+      what: 'metrics',
+      problem: 'Spark needs no exporter, because it exports its metrics itself',
+      change: 'write metrics: Metrics.ofSystem()',
+    });
   }
   warnOfMissingDashboard(path, metrics, 'Spark');
   return {
@@ -182,6 +209,10 @@ function monitoring(path: string, metrics: MetricsRequest, alerts: Alert[]): Mon
     path: `${PATH}/`,
     collectorNamespace,
     scrape,
-    alerts: alerts.map((alert) => ({ ...alert, rule: Rule.AVAILABILITY_PAUSE.id, runbook: `${runbooks}#${alert.name.toLowerCase()}` })),
+    alerts: alerts.map((alert) => ({
+      ...alert,
+      rule: Rule.AVAILABILITY_PAUSE.id,
+      runbook: `${runbooks}#${alert.name.toLowerCase()}`,
+    })),
   };
 }

@@ -25,7 +25,7 @@ interface Run {
 type OfRun = Pick<SystemChange, 'effect' | 'is' | 'path' | 'todo' | 'was'>;
 
 /** The hint for a Job of a run whose template has changed. */
-export const ANOTHER_RUN = 'a run can\'t be changed: write another run. It starts with an empty folder for checkpoints';
+export const ANOTHER_RUN = "a run can't be changed: write another run. It starts with an empty folder for checkpoints";
 
 /** Reports changed, removed and reverted runs. */
 export function trainingChanges(previous: KubeObject[], next: KubeObject[]): SystemChange[] {
@@ -47,7 +47,9 @@ export function trainingRunOf(object: KubeObject): string | undefined {
 function runVariable(value: unknown): string | undefined {
   if (!isMap(value) && !Array.isArray(value)) return undefined;
   if (at(value, 'name') === 'TRAINING_RUN') return String(at(value, 'value'));
-  return Object.values(value).map(runVariable).find((run) => run !== undefined);
+  return Object.values(value)
+    .map(runVariable)
+    .find((run) => run !== undefined);
 }
 
 function runsOf(objects: KubeObject[]): Run[] {
@@ -56,7 +58,9 @@ function runsOf(objects: KubeObject[]): Run[] {
     const name = labelOf(object, INSTANCE_LABEL);
     if (run === undefined || name === undefined) return [];
     const { namespace } = nameOf(object);
-    const follows = objects.some((other) => other.kind === 'Job' && nameOf(other).name === `${name}-wait` && nameOf(other).namespace === namespace);
+    const follows = objects.some(
+      (other) => other.kind === 'Job' && nameOf(other).name === `${name}-wait` && nameOf(other).namespace === namespace,
+    );
     return [{ namespace, name, run, object, follows }];
   });
 }
@@ -78,7 +82,8 @@ function workOf({ name, object, follows }: Run): string {
 
 function changed(was: Run, is: Run): OfRun[] {
   if (workOf(was) !== workOf(is)) {
-    const todo = 'the run starts again as another object, and both can write the same checkpoints until the old one is deleted: write another run';
+    const todo =
+      'the run starts again as another object, and both can write the same checkpoints until the old one is deleted: write another run';
     return [{ effect: Effect.RUN_AGAIN, path: ['run'], was: workOf(was), is: workOf(is), todo }];
   }
   return [...changedWaitingJob(was, is), ...changedWorkers(was, is)];
@@ -87,7 +92,8 @@ function changed(was: Run, is: Run): OfRun[] {
 function changedWaitingJob(was: Run, is: Run): OfRun[] {
   const [before, after] = [was, is].map(({ object }) => sortedJson(at(object, 'spec', 'jobTemplate', 'spec') ?? null));
   if (!is.follows || before === after) return [];
-  const todo = 'a changed template has no effect once the Job exists: write another run, or let this rule through if the job still waits';
+  const todo =
+    'a changed template has no effect once the Job exists: write another run, or let this rule through if the job still waits';
   return [{ effect: Effect.IGNORED, path: ['after'], was: 'a template', is: 'another template', todo }];
 }
 
@@ -95,21 +101,41 @@ function changedWaitingJob(was: Run, is: Run): OfRun[] {
 function changedWorkers({ object: before }: Run, { object: after }: Run): OfRun[] {
   const [was, is] = [before, after].map((object) => at(object, 'spec', 'pytorchReplicaSpecs', 'Worker', 'replicas'));
   if (was === is || at(after, 'spec', 'elasticPolicy') !== undefined) return [];
-  return [{ effect: Effect.RUN_AGAIN, path: ['workers'], was, is, todo: 'the running nodes would not train with the new number of nodes: write another run' }];
+  return [
+    {
+      effect: Effect.RUN_AGAIN,
+      path: ['workers'],
+      was,
+      is,
+      todo: 'the running nodes would not train with the new number of nodes: write another run',
+    },
+  ];
 }
 
 function removed(was: Run, added: Run[]): OfRun[] {
   const older = added.find((is) => precedes(is, was));
   if (older && !isScheduled(older)) {
-    const todo = 'an earlier run starts again with the checkpoints and the output that it has left: to go back to its program, write that with a new run';
+    const todo =
+      'an earlier run starts again with the checkpoints and the output that it has left: to go back to its program, write that with a new run';
     return [{ effect: Effect.RUN_AGAIN, path: ['run'], was: was.run, is: older.run, todo }];
   }
-  return [{ effect: Effect.CONTENTS, path: [], todo: 'pruning stops the run if it still trains. No other run continues from its checkpoints by itself' }];
+  return [
+    {
+      effect: Effect.CONTENTS,
+      path: [],
+      todo: 'pruning stops the run if it still trains. No other run continues from its checkpoints by itself',
+    },
+  ];
 }
 
 /** Whether both are runs of one job, and the first has the lower number. Only runs such as `r3` have a known order. */
 function precedes(first: Run, second: Run): boolean {
   const [one, other] = [first, second].map(({ name }) => /^(.+-[a-z])(\d+)$/.exec(name));
   const isNumbered = [first, second].every(({ run }) => /^[a-z]\d+$/.test(run));
-  return isNumbered && first.namespace === second.namespace && one?.[1] === other?.[1] && Number(one?.[2]) < Number(other?.[2]);
+  return (
+    isNumbered &&
+    first.namespace === second.namespace &&
+    one?.[1] === other?.[1] &&
+    Number(one?.[2]) < Number(other?.[2])
+  );
 }

@@ -38,11 +38,11 @@ export function serverAlerts(plan: WorkloadPlan, eviction: ValkeyEviction): Aler
   return [
     noPrimary(plan),
     writesRefused(plan),
-    ...plan.components[0].replicas > 1 ? [replicaMissing(plan), replicaBehind(plan)] : [],
+    ...(plan.components[0].replicas > 1 ? [replicaMissing(plan), replicaBehind(plan)] : []),
     // The memory of a server that evicts keys is meant to be full.
-    ...eviction === ValkeyEviction.NONE ? [memoryFilling(plan)] : [],
+    ...(eviction === ValkeyEviction.NONE ? [memoryFilling(plan)] : []),
     connectionsNearLimit(plan),
-    ...claims ? [volumeFilling('Valkey', claims, 'The server refuses writes when it is full.')] : [],
+    ...(claims ? [volumeFilling('Valkey', claims, 'The server refuses writes when it is full.')] : []),
   ];
 }
 

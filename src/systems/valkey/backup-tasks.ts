@@ -22,19 +22,28 @@ export const BACKUP_LOGIN: UserRules = {
 };
 
 /** Returns the tasks that make the backups of a plan, look for them, and try them. */
-export function backupTasks(request: BackupRequest, plan: WorkloadPlan, images: Images, { initializeAgain, config = {} }: ValkeyOptions): TaskPlan[] {
+export function backupTasks(
+  request: BackupRequest,
+  plan: WorkloadPlan,
+  images: Images,
+  { initializeAgain, config = {} }: ValkeyOptions,
+): TaskPlan[] {
   const { backup } = plan;
   if (!backup) return [];
-  const drill = backup.drill && drillTask(request, plan, {
-    folder: plan.name,
-    scripts: [script('drill-snapshot.sh'), script('snapshots.sh')],
-    arguments: Object.keys(config).sort().map((name) => `${name} ${config[name]}`),
-    copies: restoreCopies(request),
-  });
+  const drill =
+    backup.drill &&
+    drillTask(request, plan, {
+      folder: plan.name,
+      scripts: [script('drill-snapshot.sh'), script('snapshots.sh')],
+      arguments: Object.keys(config)
+        .sort()
+        .map((name) => `${name} ${config[name]}`),
+      copies: restoreCopies(request),
+    });
   return [
     backupTask(request, plan, backup, initializeAgain),
     findBackupTask(request, plan, backup, images.proxy, initializeAgain),
-    ...drill ? [drill] : [],
+    ...(drill ? [drill] : []),
   ];
 }
 
@@ -59,13 +68,27 @@ function backupTask(request: BackupRequest, plan: WorkloadPlan, backup: BackupPl
     cpuMillis: 100,
     temporaryBytes: 16 * MIB,
     scratch: { name: 'snapshot', path: '/snapshot', durable: false, bytes: resources.memoryBytes },
-    environment: { ...client.environment, SERVERS: servers.join(' '), BACKUP_USER, KEEP_DAYS: String(keepDays), ...again && { INITIALIZE_AGAIN: again } },
-    secretVariables: [...client.secretVariables, { name: 'REDISCLI_AUTH', secretName: passwordSecret(plan.name, BACKUP_USER), key: 'password' }],
-    secrets: [{ name: 'tls', secretName: tlsSecret(request, SERVER), path: TLS_PATH, key: 'ca.crt' }, ...client.secrets],
+    environment: {
+      ...client.environment,
+      SERVERS: servers.join(' '),
+      BACKUP_USER,
+      KEEP_DAYS: String(keepDays),
+      ...(again && { INITIALIZE_AGAIN: again }),
+    },
+    secretVariables: [
+      ...client.secretVariables,
+      { name: 'REDISCLI_AUTH', secretName: passwordSecret(plan.name, BACKUP_USER), key: 'password' },
+    ],
+    secrets: [
+      { name: 'tls', secretName: tlsSecret(request, SERVER), path: TLS_PATH, key: 'ca.crt' },
+      ...client.secrets,
+    ],
     files: [],
     closed: true,
     // The task that looks for backups has the same labels, and connects to the port of the Service.
-    uses: ports.filter(({ name, number }) => number === SERVER_PORT || name === plan.endpoints[0].port).map(({ name }) => name),
+    uses: ports
+      .filter(({ name, number }) => number === SERVER_PORT || name === plan.endpoints[0].port)
+      .map(({ name }) => name),
   };
 }
 
@@ -73,7 +96,13 @@ function backupTask(request: BackupRequest, plan: WorkloadPlan, backup: BackupPl
  * It has the name of the scheduled task, and so its ServiceAccount and its NetworkPolicy, because no other ServiceAccount is known to have access
  * to the store. `image` has openssl, which Valkey's lacks.
  */
-function findBackupTask(request: BackupRequest, plan: WorkloadPlan, backup: BackupPlan, image: string, again?: string): TaskPlan {
+function findBackupTask(
+  request: BackupRequest,
+  plan: WorkloadPlan,
+  backup: BackupPlan,
+  image: string,
+  again?: string,
+): TaskPlan {
   const client = storeClient(request, backup.store, plan.name);
   const record = initializedMap(plan.name);
   return {
@@ -91,10 +120,13 @@ function findBackupTask(request: BackupRequest, plan: WorkloadPlan, backup: Back
       SERVICE: `${dnsName(plan.site, `${plan.name}.${plan.namespaceName}.svc`)}:${SERVER_PORT}`,
       RECORD: record,
       QUESTION: backupQuestion(request, backup, again),
-      ...again && { INITIALIZE_AGAIN: again },
+      ...(again && { INITIALIZE_AGAIN: again }),
     },
     files: [script('find-backup.sh'), sharedScript('store.sh'), sharedScript('newest-backup.sh'), OPENSSL_API],
     // `create` can't be limited to names
-    permissions: [{ apiGroup: '', resource: 'configmaps', verbs: ['create'] }, { apiGroup: '', resource: 'configmaps', verbs: ['patch'], resourceNames: [record] }],
+    permissions: [
+      { apiGroup: '', resource: 'configmaps', verbs: ['create'] },
+      { apiGroup: '', resource: 'configmaps', verbs: ['patch'], resourceNames: [record] },
+    ],
   };
 }

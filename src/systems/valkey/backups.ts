@@ -23,7 +23,12 @@ export function restoreCopies({ replicas }: BackupRequest): number {
 }
 
 /** `memoryBytes`: the limit of a server, which no snapshot exceeds. */
-export function recoveryOf(request: BackupRequest, options: ValkeyOptions, memory: Memory, memoryBytes: number): Recovery {
+export function recoveryOf(
+  request: BackupRequest,
+  options: ValkeyOptions,
+  memory: Memory,
+  memoryBytes: number,
+): Recovery {
   const { path, storage } = request;
   const { backup, restore, initializeAgain } = options;
   if ((backup || restore) && !storage.durable) {
@@ -31,18 +36,28 @@ export function recoveryOf(request: BackupRequest, options: ValkeyOptions, memor
       path,
       what: backup ? 'backup' : 'restore',
       problem: 'the cluster is a cache, which starts empty whenever all its pods stop',
-      change: `write storage: DataStorage.persistent(Size.gibibytes(${Math.ceil(4 * memory.data / 1024)}))`,
+      change: `write storage: DataStorage.persistent(Size.gibibytes(${Math.ceil((4 * memory.data) / 1024)}))`,
     });
   }
   checkInitializeAgain(path, initializeAgain);
   if (initializeAgain !== undefined && !backup) {
-    refuse({ path, what: 'initializeAgain', problem: 'only a cluster with backup refuses to start on empty volumes', change: 'remove initializeAgain' });
+    refuse({
+      path,
+      what: 'initializeAgain',
+      problem: 'only a cluster with backup refuses to start on empty volumes',
+      change: 'remove initializeAgain',
+    });
   }
   const copies = backup && copiesPlan({ ...request, storage: { ...storage, bytes: memory.data * MIB } }, backup);
-  const planned = copies && { ...copies, restoresSeconds: START_SECONDS + restoreCopies(request) * (copies.restoresSeconds - START_SECONDS) };
+  const planned = copies && {
+    ...copies,
+    restoresSeconds: START_SECONDS + restoreCopies(request) * (copies.restoresSeconds - START_SECONDS),
+  };
   return {
-    ...planned && { backup: withDrill(request, planned, backup.drill, { durable: false, bytes: memoryBytes, retain: false }) },
-    ...restore && { restore: restorePlan(request, restore) },
+    ...(planned && {
+      backup: withDrill(request, planned, backup.drill, { durable: false, bytes: memoryBytes, retain: false }),
+    }),
+    ...(restore && { restore: restorePlan(request, restore) }),
   };
 }
 
@@ -52,20 +67,39 @@ export function backupQuestion(request: BackupRequest, { store }: BackupPlan, ag
 }
 
 /** Returns servers that start on empty volumes only if that loses no data, and that fill them from a backup. */
-export function withRecovery(request: BackupRequest, server: ComponentPlan, { backup, restore }: Recovery, again?: string): ComponentPlan {
+export function withRecovery(
+  request: BackupRequest,
+  server: ComponentPlan,
+  { backup, restore }: Recovery,
+  again?: string,
+): ComponentPlan {
   if (!backup && !restore) return server;
   const guarded: ComponentPlan = {
     ...server,
     environment: { ...server.environment, CLUSTER: request.name },
-    files: [...server.files!, sharedScript('store.sh'), script('snapshots.sh'), script('empty-volume.sh'), ...backup ? [keysFile(request, backup, again)] : []],
-    ...backup && { configs: [{ name: 'initialized', configMapName: initializedMap(request.name), path: '/etc/initialized', optional: true }] },
+    files: [
+      ...server.files!,
+      sharedScript('store.sh'),
+      script('snapshots.sh'),
+      script('empty-volume.sh'),
+      ...(backup ? [keysFile(request, backup, again)] : []),
+    ],
+    ...(backup && {
+      configs: [
+        { name: 'initialized', configMapName: initializedMap(request.name), path: '/etc/initialized', optional: true },
+      ],
+    }),
   };
   if (!restore) return guarded;
   const client = storeClient(request, restore.store, restore.source);
   return {
     ...guarded,
     ...client,
-    environment: { ...guarded.environment, ...client.environment, ...restore.before && { BEFORE: restore.before.replace(/[-:]/g, '') } },
+    environment: {
+      ...guarded.environment,
+      ...client.environment,
+      ...(restore.before && { BEFORE: restore.before.replace(/[-:]/g, '') }),
+    },
     secretVariables: [...server.secretVariables!, ...client.secretVariables],
     secrets: [...server.secrets!, ...client.secrets],
   };
@@ -73,5 +107,9 @@ export function withRecovery(request: BackupRequest, server: ComponentPlan, { ba
 
 /** The two keys of the record that the servers read. Only an empty volume needs them, so a change restarts nothing. */
 function keysFile(request: BackupRequest, backup: BackupPlan, again?: string): FilePlan {
-  return { name: 'backup-question', content: `${backupQuestion(request, backup, again)} initialized${again === undefined ? '' : `-${again}`}\n`, rolls: false };
+  return {
+    name: 'backup-question',
+    content: `${backupQuestion(request, backup, again)} initialized${again === undefined ? '' : `-${again}`}\n`,
+    rolls: false,
+  };
 }

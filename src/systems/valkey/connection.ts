@@ -24,12 +24,24 @@ export function connection(login: Login, dialect: UrlDialect): Connection {
     variables: {
       VALKEY_HOST: host,
       VALKEY_PORT: port,
-      ...userName === undefined ? {} : { VALKEY_USERNAME: userName },
+      ...(userName === undefined ? {} : { VALKEY_USERNAME: userName }),
       VALKEY_PASSWORD: { secretKey: 'password' },
-      ...plaintext ? {} : { VALKEY_CA_FILE: caFile },
+      ...(plaintext ? {} : { VALKEY_CA_FILE: caFile }),
     },
-    values: { host, port, username: userName ?? 'default', database: String(database ?? 0), caFile, url: url(login, dialect) },
-    urlKey: [database ?? 0, dialect, ...plaintext ? ['plaintext'] : [], ...userName === undefined ? ['password-only'] : []].join('.'),
+    values: {
+      host,
+      port,
+      username: userName ?? 'default',
+      database: String(database ?? 0),
+      caFile,
+      url: url(login, dialect),
+    },
+    urlKey: [
+      database ?? 0,
+      dialect,
+      ...(plaintext ? ['plaintext'] : []),
+      ...(userName === undefined ? ['password-only'] : []),
+    ].join('.'),
   };
 }
 
@@ -37,5 +49,7 @@ function url({ host, userName = '', database = 0, caFile, plaintext }: Login, di
   const place = `${authority(userName, host, SERVER_PORT)}/${database}`;
   if (plaintext) return `redis://${place}`;
   // Celery's result backend refuses a URL without ssl_cert_reqs, and its broker would not verify the server.
-  return dialect === UrlDialect.REDIS_PY ? `rediss://${place}?ssl_cert_reqs=required&ssl_ca_certs=${caFile}` : `rediss://${place}`;
+  return dialect === UrlDialect.REDIS_PY
+    ? `rediss://${place}?ssl_cert_reqs=required&ssl_ca_certs=${caFile}`
+    : `rediss://${place}`;
 }

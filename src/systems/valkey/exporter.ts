@@ -12,10 +12,20 @@ import { PlanRequest } from '../../workloads/cluster/engine';
 export const METRICS_PORT: PortPlan = { name: 'metrics', number: 9121, audience: Audience.MONITORING };
 
 /** The exporter's user can only run INFO. With CONFIG GET it could read the administrator's password, and with SLOWLOG keys and values. */
-export const EXPORTER_USER: UserRules = { userName: METRICS_USER, rules: ['-@all', '+info'], _hasPasswordSecret: false };
+export const EXPORTER_USER: UserRules = {
+  userName: METRICS_USER,
+  rules: ['-@all', '+info'],
+  _hasPasswordSecret: false,
+};
 
 /** Options that turn all other commands off. */
-const ONLY_INFO = ['--config-command=-', '--set-client-name=false', '--exclude-latency-histogram-metrics', '--exclude-slowlog-metrics', '--exclude-commandlog-metrics'];
+const ONLY_INFO = [
+  '--config-command=-',
+  '--set-client-name=false',
+  '--exclude-latency-histogram-metrics',
+  '--exclude-slowlog-metrics',
+  '--exclude-commandlog-metrics',
+];
 
 /** Adds the exporter to each pod. It gets neither the data, nor the administrator's password, nor the key of the certificate. */
 export function withExporter(server: ComponentPlan, request: PlanRequest, image: string): ComponentPlan {
@@ -32,13 +42,18 @@ export function withExporter(server: ComponentPlan, request: PlanRequest, image:
     ...ONLY_INFO,
   ];
   const isolated = {
-    secretVariables: [{ name: 'REDIS_PASSWORD', secretName: passwordSecret(request.name, METRICS_USER), key: 'password' }],
+    secretVariables: [
+      { name: 'REDIS_PASSWORD', secretName: passwordSecret(request.name, METRICS_USER), key: 'password' },
+    ],
     secrets: [{ name: 'metrics-authority', secretName: tlsSecret(request, SERVER), path: TLS_PATH, key: 'ca.crt' }],
   };
   return {
     ...server,
     ports: [...server.ports, METRICS_PORT],
-    companions: [...server.companions ?? [], { name: 'metrics', image, command, memoryBytes: 64 * MIB, cpuMillis: 20, isolated }],
+    companions: [
+      ...(server.companions ?? []),
+      { name: 'metrics', image, command, memoryBytes: 64 * MIB, cpuMillis: 20, isolated },
+    ],
   };
 }
 

@@ -55,7 +55,11 @@ const sentinelSettings = (failoverSeconds: number): Setting[] => [
 
 function logSettings(rewrites?: Rewrites): Setting[] {
   if (!rewrites) return [['appendonly', 'no']];
-  return [['appendonly', 'yes'], ['auto-aof-rewrite-percentage', rewrites.growthPercent], ['auto-aof-rewrite-min-size', `${rewrites.leastSize}mb`]];
+  return [
+    ['appendonly', 'yes'],
+    ['auto-aof-rewrite-percentage', rewrites.growthPercent],
+    ['auto-aof-rewrite-min-size', `${rewrites.leastSize}mb`],
+  ];
 }
 
 /** A check of a silent server fails after a second, so the proxies keep its connections for as many seconds as checks must fail. */
@@ -65,7 +69,15 @@ function proxyFile(failoverSeconds: number): FilePlan {
 }
 
 /** https://github.com/valkey-io/valkey/blob/8.0.1/valkey.conf. The names are those that Redis 7.2 has too. A later line replaces an earlier one. */
-function serverSettings({ replicas, memory, rewrites, eviction, failoverSeconds, config, acceptsPlaintext }: ServerSettings): Setting[] {
+function serverSettings({
+  replicas,
+  memory,
+  rewrites,
+  eviction,
+  failoverSeconds,
+  config,
+  acceptsPlaintext,
+}: ServerSettings): Setting[] {
   const replicated: Setting[] = [
     ['min-replicas-to-write', replicasToWrite(replicas)],
     ['min-replicas-max-lag', MAX_LAG_SECONDS],
@@ -76,7 +88,7 @@ function serverSettings({ replicas, memory, rewrites, eviction, failoverSeconds,
   ];
   return [
     ['tls-port', SERVER_PORT],
-    ...acceptsPlaintext ? [['port', PLAIN_SERVER_PORT] as Setting] : [],
+    ...(acceptsPlaintext ? [['port', PLAIN_SERVER_PORT] as Setting] : []),
     ['maxmemory', `${memory.data}mb`],
     ['maxmemory-policy', eviction],
     // slow clients are disconnected before their buffers displace the keys
@@ -89,8 +101,8 @@ function serverSettings({ replicas, memory, rewrites, eviction, failoverSeconds,
     ['dbfilename', 'sync.rdb'],
     // otherwise a replica ignores the signal while it writes its first append-only file
     ['shutdown-on-sigterm', 'force'],
-    ...replicas > 1 ? replicated : [],
-    ...Object.entries(config).sort(([a], [b]) => a < b ? -1 : 1),
+    ...(replicas > 1 ? replicated : []),
+    ...Object.entries(config).sort(([a], [b]) => (a < b ? -1 : 1)),
   ];
 }
 
@@ -101,6 +113,13 @@ export function serverFiles(settings: ServerSettings): FilePlan[] {
     settingsFile('tls.conf', TLS),
     settingsFile('valkey.conf', serverSettings(settings)),
     ...['common.sh', 'server.sh', 'ready.sh', 'stop.sh'].map(script),
-    ...replicas > 1 ? [settingsFile('sentinel.conf', sentinelSettings(failoverSeconds)), script('sentinel.sh'), script('proxy.sh'), proxyFile(failoverSeconds)] : [],
+    ...(replicas > 1
+      ? [
+          settingsFile('sentinel.conf', sentinelSettings(failoverSeconds)),
+          script('sentinel.sh'),
+          script('proxy.sh'),
+          proxyFile(failoverSeconds),
+        ]
+      : []),
   ];
 }

@@ -16,27 +16,55 @@ export interface Images {
 /** Returns the declared images, and the official ones for the rest. */
 export function imagesOf(path: string, options: ValkeyOptions, registry?: string): Images {
   const chosen = (prop: 'image' | 'proxyImage' | 'scriptImage' | 'exporterImage', official: KnownImage) =>
-    options[prop] === undefined ? imageName(official, registry, options.version.version) : checkedImage(path, prop, options[prop]);
+    options[prop] === undefined
+      ? imageName(official, registry, options.version.version)
+      : checkedImage(path, prop, options[prop]);
   const images = {
     server: chosen('image', IMAGES.valkey),
     proxy: chosen('proxyImage', IMAGES.haproxy),
     script: chosen('scriptImage', IMAGES.bash),
     exporter: chosen('exporterImage', IMAGES.valkeyExporter),
   };
-  for (const [what, image] of [['image', images.server], ['proxyImage', images.proxy]]) {
+  for (const [what, image] of [
+    ['image', images.server],
+    ['proxyImage', images.proxy],
+  ]) {
     if (!/(^|\/)(valkey|redis|haproxy):[^@]*alpine/.test(image)) continue;
-    refuse({ path, what, got: `'${image}'`, expected: 'an image with bash, which the Alpine variants lack', change: `write ${what}: '${image.replace(/-?alpine.*/, '').replace(/:$/, ':<version>')}'` });
+    refuse({
+      path,
+      what,
+      got: `'${image}'`,
+      expected: 'an image with bash, which the Alpine variants lack',
+      change: `write ${what}: '${image.replace(/-?alpine.*/, '').replace(/:$/, ':<version>')}'`,
+    });
   }
   if (/(^|\/)bitnami\w*\//.test(images.server)) {
-    refuse({ path, what: 'image', problem: `'${images.server}' has another user and other folders than the official image`, change: 'remove image' });
+    refuse({
+      path,
+      what: 'image',
+      problem: `'${images.server}' has another user and other folders than the official image`,
+      change: 'remove image',
+    });
   }
   if (/(^|\/)valkey:7(\D|$)/.test(images.server)) {
-    refuse({ path, what: 'image', problem: `'${images.server}' is older than version ${options.version.version}`, change: 'remove image' });
+    refuse({
+      path,
+      what: 'image',
+      problem: `'${images.server}' is older than version ${options.version.version}`,
+      change: 'remove image',
+    });
   }
   const [, redis] = /(?:^|\/)redis:([^@]+)/.exec(images.server) ?? [];
   if (redis !== undefined && !/^7\.2(\D|$)/.test(redis)) {
-    const expected = "Redis 7.2, because older versions lack settings that the library needs, and Valkey can't read the data of newer ones";
-    refuse({ path, what: 'image', got: `'${images.server}'`, expected, change: `write image: '${imageName(IMAGES.redis)}', or remove image` });
+    const expected =
+      "Redis 7.2, because older versions lack settings that the library needs, and Valkey can't read the data of newer ones";
+    refuse({
+      path,
+      what: 'image',
+      got: `'${images.server}'`,
+      expected,
+      change: `write image: '${imageName(IMAGES.redis)}', or remove image`,
+    });
   }
   return { ...images, isRedis: redis !== undefined };
 }

@@ -34,20 +34,25 @@ export function memoryOf(path: string, limitBytes: number, forks: boolean, maxMe
       change: `write resources: { memory: { limit: Size.mebibytes(${LEAST_BYTES / MIB}) } }`,
     });
   }
-  const share = (percent: number) => Math.max(1, Math.floor((limitBytes - PROCESS_BYTES) * percent / 100 / MIB));
+  const share = (percent: number) => Math.max(1, Math.floor(((limitBytes - PROCESS_BYTES) * percent) / 100 / MIB));
   const data = maxMemory === undefined ? share(forks ? 60 : 80) : checkedMaxMemory(path, maxMemory, share(90));
   return { data, backlog: Math.max(1, Math.floor(data / 20)), replicaBuffer: share(15) };
 }
 
 function checkedMaxMemory(path: string, maxMemory: Size, most: number): number {
-  const mebibytes = Math.floor(required(path, 'maxMemory', maxMemory, 'toKibibytes', 'Size.gibibytes(3)').toKibibytes() / 1024);
+  const mebibytes = Math.floor(
+    required(path, 'maxMemory', maxMemory, 'toKibibytes', 'Size.gibibytes(3)').toKibibytes() / 1024,
+  );
   if (mebibytes >= LEAST_DATA && mebibytes <= most) return mebibytes;
   return refuse({
     path,
     what: 'maxMemory',
     got: `${mebibytes} MiB`,
     expected: `${LEAST_DATA} to ${most} MiB, so that the server evicts keys before it exceeds its memory limit and is killed`,
-    change: mebibytes < LEAST_DATA ? 'remove maxMemory' : `write maxMemory: Size.mebibytes(${most}), or raise resources.memory`,
+    change:
+      mebibytes < LEAST_DATA
+        ? 'remove maxMemory'
+        : `write maxMemory: Size.mebibytes(${most}), or raise resources.memory`,
   });
 }
 
@@ -71,13 +76,16 @@ export interface Rewrites {
  */
 export function rewritesOf({ bytes }: StorageRequest, { data }: Memory): Rewrites {
   const logSize = (bytes / MIB - 2 * data) / 2;
-  return { growthPercent: Math.min(100, Math.max(10, Math.floor(100 * logSize / data))), leastSize: Math.min(64, data) };
+  return {
+    growthPercent: Math.min(100, Math.max(10, Math.floor((100 * logSize) / data))),
+    leastSize: Math.min(64, data),
+  };
 }
 
 /** A volume must hold the data twice: the former append-only file and the new one, or in a cache two snapshots that a replica has received. */
 export function checkVolume(path: string, { bytes, durable }: StorageRequest, { data }: Memory): void {
   const size = Math.floor(bytes / MIB);
-  const enlarged = `DataStorage.persistent(Size.gibibytes(${Math.ceil(VOLUME_FACTOR * data / 1024)}))`;
+  const enlarged = `DataStorage.persistent(Size.gibibytes(${Math.ceil((VOLUME_FACTOR * data) / 1024)}))`;
   if (size < 2 * data) {
     refuse({
       path,

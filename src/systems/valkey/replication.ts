@@ -25,13 +25,17 @@ export function failoverSecondsOf(path: string, failoverAfter?: Duration): numbe
   const seconds = wholeSeconds(path, 'failoverAfter', failoverAfter, 'Duration.seconds(15)');
   if (seconds >= FAILOVER_SECONDS && seconds <= MOST_FAILOVER_SECONDS) return seconds;
   const short = seconds < FAILOVER_SECONDS;
-  const because = short ? 'a slow DNS query would cause a failover' : 'replicas disconnect from a primary that is silent for longer';
+  const because = short
+    ? 'a slow DNS query would cause a failover'
+    : 'replicas disconnect from a primary that is silent for longer';
   return refuse({
     path,
     what: 'failoverAfter',
     got: `${seconds} s`,
     expected: `${FAILOVER_SECONDS} to ${MOST_FAILOVER_SECONDS} s, because ${because}`,
-    change: short ? 'remove failoverAfter' : `write failoverAfter: Duration.seconds(${MOST_FAILOVER_SECONDS}), and split longer scripts`,
+    change: short
+      ? 'remove failoverAfter'
+      : `write failoverAfter: Duration.seconds(${MOST_FAILOVER_SECONDS}), and split longer scripts`,
   });
 }
 
@@ -43,7 +47,13 @@ export function replicasToWrite(replicas: number): number {
 /** Refuses sizes and guarantees that Valkey with Sentinel can't provide. */
 export function checkReplication({ path, replicas, promise }: PlanRequest): void {
   if (replicas > MOST_REPLICAS) {
-    refuse({ path, what: 'replicas', got: String(replicas), expected: `at most ${MOST_REPLICAS}, because each holds all data and only one accepts writes`, change: 'write replicas: 5' });
+    refuse({
+      path,
+      what: 'replicas',
+      got: String(replicas),
+      expected: `at most ${MOST_REPLICAS}, because each holds all data and only one accepts writes`,
+      change: 'write replicas: 5',
+    });
   }
   if (replicas % 2 === 0) {
     refuse({
@@ -55,20 +65,29 @@ export function checkReplication({ path, replicas, promise }: PlanRequest): void
     });
   }
   if (!promise.keepsAcknowledgedWrites) return;
-  const members = Math.max(3, replicas), needed = replicasToWrite(members);
+  const members = Math.max(3, replicas),
+    needed = replicasToWrite(members);
   refuse({
     path,
     what: 'guarantees.keepsAcknowledgedWrites',
-    problem: 'Valkey acknowledges a write before a replica or a disk has it, so a failure can lose it. '
-      + `With replicas: ${members}, the primary refuses writes unless ${needed} of its replicas answered in the last ${MAX_LAG_SECONDS} s `
-      + `(min-replicas-to-write ${needed}, min-replicas-max-lag ${MAX_LAG_SECONDS}), which limits the loss to the writes of ${LOSS_SECONDS} s`,
+    problem:
+      'Valkey acknowledges a write before a replica or a disk has it, so a failure can lose it. ' +
+      `With replicas: ${members}, the primary refuses writes unless ${needed} of its replicas answered in the last ${MAX_LAG_SECONDS} s ` +
+      `(min-replicas-to-write ${needed}, min-replicas-max-lag ${MAX_LAG_SECONDS}), which limits the loss to the writes of ${LOSS_SECONDS} s`,
     change: `write keepsAcknowledgedWrites: false${replicas === members ? '' : ` and replicas: ${members}`}`,
   });
 }
 
 /** All pods hold all data, and their Sentinels elect the primary. */
 export function replicationGroup(replicas: number): GroupPlan {
-  const common = { name: 'servers', components: [SERVER], copies: replicas, servesWith: majorityOf(replicas), acknowledgedBy: 1, holdsState: true };
+  const common = {
+    name: 'servers',
+    components: [SERVER],
+    copies: replicas,
+    servesWith: majorityOf(replicas),
+    acknowledgedBy: 1,
+    holdsState: true,
+  };
   return replicas === 1
     ? { ...common, takeover: Takeover.SAME_POD, lossOfOne: LossEffect.PAUSE }
     : { ...common, votes: true, takeover: Takeover.AGENT, lossOfOne: LossEffect.NOTHING, electsStale: true };

@@ -1,9 +1,30 @@
 import {
-  ADMIN, DATA_PATH, FILES_PATH, passwordSecret, PASSWORDS_PATH, PLAIN, PLAIN_PROXY_PORT, PLAIN_SERVER_PORT, PROXY_PORT, SENTINEL_PORT, SERVER,
-  SERVER_PORT, TLS_PATH, VALKEY_USER,
+  ADMIN,
+  DATA_PATH,
+  FILES_PATH,
+  passwordSecret,
+  PASSWORDS_PATH,
+  PLAIN,
+  PLAIN_PROXY_PORT,
+  PLAIN_SERVER_PORT,
+  PROXY_PORT,
+  SENTINEL_PORT,
+  SERVER,
+  SERVER_PORT,
+  TLS_PATH,
+  VALKEY_USER,
 } from './identity';
 import { Images } from './images';
-import { Audience, CompanionPlan, ComponentLife, ComponentPlan, FilePlan, PortPlan, SecretMountPlan, UpdateOrder } from '../../core/plan';
+import {
+  Audience,
+  CompanionPlan,
+  ComponentLife,
+  ComponentPlan,
+  FilePlan,
+  PortPlan,
+  SecretMountPlan,
+  UpdateOrder,
+} from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { requestedCpuMillis } from '../../core/props/resources';
 import { contentHash } from '../../render/builtin/content-hash';
@@ -22,19 +43,24 @@ const run = (script: string) => ['bash', `${FILES_PATH}/${script}`];
 
 function ports(replicas: number): PortPlan[] {
   const audience = Audience.CLIENTS;
-  return replicas === 1 ? [{ name: CLIENT_PORT_NAME, number: SERVER_PORT, audience }] : [
-    { name: CLIENT_PORT_NAME, number: PROXY_PORT, audience },
-    { name: 'server', number: SERVER_PORT, audience, peers: [SERVER] },
-    { name: 'sentinel', number: SENTINEL_PORT, audience, peers: [SERVER] },
-  ];
+  return replicas === 1
+    ? [{ name: CLIENT_PORT_NAME, number: SERVER_PORT, audience }]
+    : [
+        { name: CLIENT_PORT_NAME, number: PROXY_PORT, audience },
+        { name: 'server', number: SERVER_PORT, audience, peers: [SERVER] },
+        { name: 'sentinel', number: SENTINEL_PORT, audience, peers: [SERVER] },
+      ];
 }
 
 /** Returns the servers with a port without TLS. Only the proxies connect to that of another pod. */
 export function withPlaintextPort(component: ComponentPlan): ComponentPlan {
-  const plain: PortPlan[] = component.replicas === 1 ? [{ name: PLAIN, number: PLAIN_SERVER_PORT, audience: Audience.CLIENTS }] : [
-    { name: PLAIN, number: PLAIN_PROXY_PORT, audience: Audience.CLIENTS },
-    { name: 'plain-server', number: PLAIN_SERVER_PORT, audience: Audience.PEERS, peers: [SERVER] },
-  ];
+  const plain: PortPlan[] =
+    component.replicas === 1
+      ? [{ name: PLAIN, number: PLAIN_SERVER_PORT, audience: Audience.CLIENTS }]
+      : [
+          { name: PLAIN, number: PLAIN_PROXY_PORT, audience: Audience.CLIENTS },
+          { name: 'plain-server', number: PLAIN_SERVER_PORT, audience: Audience.PEERS, peers: [SERVER] },
+        ];
   return { ...component, ports: [...component.ports, ...plain] };
 }
 
@@ -54,7 +80,11 @@ export function passwordMount(user: string, secretName: string): SecretMountPlan
 
 /** The pods with the servers. With several of them, each also runs a Sentinel and a proxy. */
 export function serverComponent(
-  request: PlanRequest, images: Images, memoryBytes: number, files: FilePlan[], failoverSeconds: number,
+  request: PlanRequest,
+  images: Images,
+  memoryBytes: number,
+  files: FilePlan[],
+  failoverSeconds: number,
 ): ComponentPlan {
   const { replicas, resources, storage } = request;
   return {
@@ -63,7 +93,7 @@ export function serverComponent(
     replicas,
     image: images.server,
     command: run('server.sh'),
-    ...replicas > 1 ? { companions: companions(images) } : {},
+    ...(replicas > 1 ? { companions: companions(images) } : {}),
     user: VALKEY_USER,
     resources: { cpuMillis: requestedCpuMillis(resources, 250), cpuLimitMillis: resources.cpuLimitMillis, memoryBytes },
     ports: ports(replicas),
@@ -71,16 +101,24 @@ export function serverComponent(
     secretVariables: [{ name: 'REDISCLI_AUTH', secretName: passwordSecret(request.name, ADMIN), key: 'password' }],
     files,
     filesPath: FILES_PATH,
-    volumes: [dataVolume(DATA_PATH, storage), { name: 'run', path: '/tmp', bytes: 16 * MIB, durable: false, inMemory: true }],
+    volumes: [
+      dataVolume(DATA_PATH, storage),
+      { name: 'run', path: '/tmp', bytes: 16 * MIB, durable: false, inMemory: true },
+    ],
     secrets: [{ name: 'tls', secretName: tlsSecret(request, SERVER), path: TLS_PATH }],
     // No liveness probe: the Sentinels replace a primary that hangs, and a restart would empty a cache that is only busy.
     // A server that runs a long script answers no probe, and must stay Ready.
-    gate: { command: run('ready.sh'), everySeconds: PROBE_SECONDS, timeoutSeconds: 30, failures: Math.ceil(failoverSeconds / PROBE_SECONDS) + 1 },
+    gate: {
+      command: run('ready.sh'),
+      everySeconds: PROBE_SECONDS,
+      timeoutSeconds: 30,
+      failures: Math.ceil(failoverSeconds / PROBE_SECONDS) + 1,
+    },
     // The limits of stop.sh, with time for servers that don't answer; then `shutdown-timeout`, and the last write to the volume.
     farewell: { command: run('stop.sh'), waitSeconds: 90, stopSeconds: 20, graceSeconds: 110 },
     placement: memberPlacement(request.promise, request.site, replicas),
     update: { order: UpdateOrder.SERIAL },
     fullCopies: true,
-    ...request.pods ? { pod: request.pods } : {},
+    ...(request.pods ? { pod: request.pods } : {}),
   };
 }

@@ -19,25 +19,43 @@ const TUNABLE = `
   slowlog-log-slower-than slowlog-max-len stream-node-max-bytes stream-node-max-entries tcp-backlog tcp-keepalive timeout tls-ciphers tls-ciphersuites
   tls-prefer-server-ciphers tls-protocols tls-session-cache-size tls-session-cache-timeout tls-session-caching tracking-table-max-keys
   zset-max-listpack-entries zset-max-listpack-value
-`.trim().split(/\s+/);
+`
+  .trim()
+  .split(/\s+/);
 
 /** Settings that the library derives, with the way to declare them. */
 const DERIVED: [RegExp, string][] = [
   [/^maxmemory$/, 'set resources.memory, or maxMemory'],
   [/^maxmemory-policy$/, 'write eviction: ValkeyEviction.ALL_KEYS_LFU, or another policy'],
-  [/^(appendonly|appenddirname|appendfilename|save|dir|dbfilename)$/, 'remove it; storage: DataStorage.persistent() makes the servers write to volumes'],
+  [
+    /^(appendonly|appenddirname|appendfilename|save|dir|dbfilename)$/,
+    'remove it; storage: DataStorage.persistent() makes the servers write to volumes',
+  ],
   [/down-after/, 'write failoverAfter: Duration.seconds(15), or another time'],
-  [/^(min-(replicas|slaves)-|replica|slave|repl-|cluster-|sentinel|shutdown-)/, 'remove it, because the guarantees depend on it'],
-  [/^(port|bind|unixsocket|tls-|acl|include|daemonize|supervised|rename-command|protected-mode)/, 'remove it, because probes and clients depend on it'],
+  [
+    /^(min-(replicas|slaves)-|replica|slave|repl-|cluster-|sentinel|shutdown-)/,
+    'remove it, because the guarantees depend on it',
+  ],
+  [
+    /^(port|bind|unixsocket|tls-|acl|include|daemonize|supervised|rename-command|protected-mode)/,
+    'remove it, because probes and clients depend on it',
+  ],
 ];
 
 const PASSWORDS = /^(requirepass|(master|primary)(auth|user)|user|tls-.*-pass)$/;
 
 const NOT_IN_REDIS = /^(active-defrag-cycle-us|commandlog-|extended-redis-|hide-user-data-|log-|max-new-|prefetch-)/;
 
-const oneOf = (...words: string[]) => ({ expected: `one of ${words.join(', ')}`, usual: words[0], accepts: (value: string) => words.includes(value) });
-const atLeast = (least: number, usual: number, because: string) =>
-  ({ expected: `${least} or more, because ${because}`, usual: String(usual), accepts: (value: string) => /^[1-9]\d*$/.test(value) && Number(value) >= least });
+const oneOf = (...words: string[]) => ({
+  expected: `one of ${words.join(', ')}`,
+  usual: words[0],
+  accepts: (value: string) => words.includes(value),
+});
+const atLeast = (least: number, usual: number, because: string) => ({
+  expected: `${least} or more, because ${because}`,
+  usual: String(usual),
+  accepts: (value: string) => /^[1-9]\d*$/.test(value) && Number(value) >= least,
+});
 
 /** The values of settings that are often changed, or on which the pods depend. */
 const VALUES = new Map([
@@ -55,24 +73,51 @@ interface Reader {
 }
 
 /** Checks the user's settings, because a server with an invalid one does not start. */
-export function checkedSettings(path: string, config: Record<string, string>, { knowsNames, isRedis }: Reader): Record<string, string> {
+export function checkedSettings(
+  path: string,
+  config: Record<string, string>,
+  { knowsNames, isRedis }: Reader,
+): Record<string, string> {
   for (const [name, value] of Object.entries(config)) {
     const complaint = { path, what: `config['${name}']` };
     if (PASSWORDS.test(name.toLowerCase())) {
-      refuse({ ...complaint, problem: 'the manifests would contain a password in plain text', change: 'remove it, and call addUser() or a grant, whose passwords are created in the cluster' });
+      refuse({
+        ...complaint,
+        problem: 'the manifests would contain a password in plain text',
+        change: 'remove it, and call addUser() or a grant, whose passwords are created in the cluster',
+      });
     }
     if (typeof value !== 'string' || !/^[ -~]+$/.test(value)) {
-      refuse({ ...complaint, got: shown(value), expected: 'a text of one line', change: `write '${name}': ${value === '' ? '\'""\'' : writtenText(value)}` });
+      refuse({
+        ...complaint,
+        got: shown(value),
+        expected: 'a text of one line',
+        change: `write '${name}': ${value === '' ? '\'""\'' : writtenText(value)}`,
+      });
     }
     const values = VALUES.get(name);
-    if (values && !values.accepts(value)) refuse({ ...complaint, got: shown(value), expected: values.expected, change: `write '${name}': '${values.usual}'` });
-    if (isRedis && NOT_IN_REDIS.test(name)) refuse({ ...complaint, problem: 'Redis 7.2 does not have this setting', change: 'remove it' });
+    if (values && !values.accepts(value)) {
+      refuse({
+        ...complaint,
+        got: shown(value),
+        expected: values.expected,
+        change: `write '${name}': '${values.usual}'`,
+      });
+    }
+    if (isRedis && NOT_IN_REDIS.test(name)) {
+      refuse({ ...complaint, problem: 'Redis 7.2 does not have this setting', change: 'remove it' });
+    }
     if (TUNABLE.includes(name)) continue;
     const derived = DERIVED.find(([pattern]) => pattern.test(name));
     if (derived) refuse({ ...complaint, problem: 'the library derives this setting', change: derived[1] });
-    if (!/^[a-z][a-z0-9.-]*$/.test(name) || (knowsNames && !name.includes('.'))) { // the settings of modules contain a dot
+    if (!/^[a-z][a-z0-9.-]*$/.test(name) || (knowsNames && !name.includes('.'))) {
+      // the settings of modules contain a dot
       const { word, distance } = nearest(name.toLowerCase(), TUNABLE);
-      refuse({ ...complaint, problem: 'it is not among the settings that can be changed', change: distance <= 3 ? `write '${word}'` : 'remove it' });
+      refuse({
+        ...complaint,
+        problem: 'it is not among the settings that can be changed',
+        change: distance <= 3 ? `write '${word}'` : 'remove it',
+      });
     }
   }
   return config;

@@ -19,8 +19,11 @@ export interface UserRules {
  * them. So the servers read changed users while they run.
  */
 export function usersTask({ name, namespaceName }: Owner, image: string, users: UserRules[]): TaskPlan {
-  const sorted = [...users].sort((a, b) => a.userName < b.userName ? -1 : 1);
-  const passwordOnly = sorted.filter((user) => user._passwordOnly).map(({ userName }) => `${userName}\n`).join('');
+  const sorted = [...users].sort((a, b) => (a.userName < b.userName ? -1 : 1));
+  const passwordOnly = sorted
+    .filter((user) => user._passwordOnly)
+    .map(({ userName }) => `${userName}\n`)
+    .join('');
   const creation = passwordCreation(namespaceName, image, VALKEY_USER);
   return {
     ...creation,
@@ -29,15 +32,24 @@ export function usersTask({ name, namespaceName }: Owner, image: string, users: 
     environment: {
       ...creation.environment,
       CLUSTER: name,
-      USERS: sorted.filter((user) => !user._hasPasswordSecret).map(({ userName }) => userName).join(' '),
+      USERS: sorted
+        .filter((user) => !user._hasPasswordSecret)
+        .map(({ userName }) => userName)
+        .join(' '),
       TMPDIR: '/run/task', // in memory, because the requests contain passwords
     },
     files: [
       ...creation.files,
       script('users.sh'),
-      { name: USERS_FILE, content: sorted.map(({ userName, rules }) => `${[userName, ...rules].join(' ')}\n`).join('') },
-      ...passwordOnly === '' ? [] : [{ name: PASSWORD_ONLY_FILE, content: passwordOnly }],
+      {
+        name: USERS_FILE,
+        content: sorted.map(({ userName, rules }) => `${[userName, ...rules].join(' ')}\n`).join(''),
+      },
+      ...(passwordOnly === '' ? [] : [{ name: PASSWORD_ONLY_FILE, content: passwordOnly }]),
     ],
-    permissions: [...creation.permissions!, { apiGroup: '', resource: 'secrets', verbs: ['get'], resourceNames: [passwordSecret(name, ADMIN)] }],
+    permissions: [
+      ...creation.permissions!,
+      { apiGroup: '', resource: 'secrets', verbs: ['get'], resourceNames: [passwordSecret(name, ADMIN)] },
+    ],
   };
 }

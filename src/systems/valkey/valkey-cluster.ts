@@ -4,7 +4,18 @@ import { BACKUP_LOGIN } from './backup-tasks';
 import { connection, DIALECTS } from './connection';
 import { EXPORTER_USER } from './exporter';
 import { ValkeyChannelOptions, ValkeyConnectOptions, ValkeyGrantOptions } from './grant-options';
-import { ADMIN, PLAIN, PLAIN_PROXY_PORT, PLAIN_SERVER_PORT, PROXY_PORT, SENTINEL_PORT, SENTINEL_SERVICE, SERVER, SERVER_PORT, VALKEY_USER } from './identity';
+import {
+  ADMIN,
+  PLAIN,
+  PLAIN_PROXY_PORT,
+  PLAIN_SERVER_PORT,
+  PROXY_PORT,
+  SENTINEL_PORT,
+  SENTINEL_SERVICE,
+  SERVER,
+  SERVER_PORT,
+  VALKEY_USER,
+} from './identity';
 import { imagesOf } from './images';
 import { passwordMount } from './server';
 import { usersTask } from './users-task';
@@ -74,7 +85,7 @@ export class ValkeyCluster extends DataCluster {
     const { plan } = this;
     const { script, proxy } = imagesOf(this.node.path, props, this._imageRegistry);
     const plainPorts = props.acceptsPlaintext ? [replicated ? PLAIN_PROXY_PORT : PLAIN_SERVER_PORT] : [];
-    const ownUsers = [...props.metrics ? [EXPORTER_USER] : [], ...props.backup ? [BACKUP_LOGIN] : []];
+    const ownUsers = [...(props.metrics ? [EXPORTER_USER] : []), ...(props.backup ? [BACKUP_LOGIN] : [])];
     this.options = props;
     this.host = dnsName(plan.site, `${this.clusterName}.${this.namespaceName}.svc`);
     this.sentinels = replicated ? memberAddresses(plan, SERVER, props.replicas, SENTINEL_PORT) : [];
@@ -83,7 +94,7 @@ export class ValkeyCluster extends DataCluster {
       reservedUsers: [ADMIN, SERVER, 'ca', 'default', ...ownUsers.map(({ userName }) => userName)],
       addUser: (name) => this.addUser(name),
       port: () => SERVER_PORT,
-      morePorts: [...replicated ? [PROXY_PORT, SENTINEL_PORT] : [], ...plainPorts],
+      morePorts: [...(replicated ? [PROXY_PORT, SENTINEL_PORT] : []), ...plainPorts],
       files: ({ userName }) => ({ url: `rediss://${userName}@${this.host}:${this.port}` }),
       rights: (user) => user._plannedRights(),
       task: (users) => usersTask(owner, script, [...users, ...ownUsers]),
@@ -100,7 +111,12 @@ export class ValkeyCluster extends DataCluster {
    */
   public get plaintextHost(): string {
     if (!this.options.acceptsPlaintext) {
-      refuse({ path: this.node.path, what: 'plaintextHost', problem: 'the cluster accepts only TLS', change: 'write acceptsPlaintext: true, or use host' });
+      refuse({
+        path: this.node.path,
+        what: 'plaintextHost',
+        problem: 'the cluster accepts only TLS',
+        change: 'write acceptsPlaintext: true, or use host',
+      });
     }
     return dnsName(this.plan.site, `${this.clusterName}-${PLAIN}.${this.namespaceName}.svc`);
   }
@@ -112,7 +128,10 @@ export class ValkeyCluster extends DataCluster {
   public addUser(name: string, options: ValkeyUserOptions = {}): ValkeyUser {
     const authentication = passwordOf(this.node.path, name, options);
     const hasSecret = authentication.secretName !== undefined;
-    const user = this.users.add(name, { authentication, create: (credentials) => ValkeyUser._of(this.node.path, name, credentials, hasSecret) });
+    const user = this.users.add(name, {
+      authentication,
+      create: (credentials) => ValkeyUser._of(this.node.path, name, credentials, hasSecret),
+    });
     if (hasSecret) this._mountSecret(SERVER, passwordMount(name, user.secretName));
     return user;
   }
@@ -185,7 +204,8 @@ export class ValkeyCluster extends DataCluster {
     const login = { host: plaintext ? this.plaintextHost : this.host, database, plaintext };
     const user = this.users.grant(workload, {
       ...options,
-      connection: ({ userName }, caFile) => connection({ ...login, userName: passwordOnly ? undefined : userName, caFile }, dialect),
+      connection: ({ userName }, caFile) =>
+        connection({ ...login, userName: passwordOnly ? undefined : userName, caFile }, dialect),
     });
     user._passwordOnly ||= passwordOnly === true;
     return user;
@@ -195,34 +215,54 @@ export class ValkeyCluster extends DataCluster {
 /** Valkey's default for the setting `databases`. */
 const DATABASES = 16;
 
-function checkLogin(path: string, { database = 0, passwordOnly }: ValkeyConnectOptions, { acceptsPasswordOnly, config }: ValkeyOptions): void {
+function checkLogin(
+  path: string,
+  { database = 0, passwordOnly }: ValkeyConnectOptions,
+  { acceptsPasswordOnly, config }: ValkeyOptions,
+): void {
   const databases = Number(config?.databases ?? DATABASES);
   if (!Number.isInteger(database) || database < 0 || database >= databases) {
-    refuse({ path, what: 'database', got: shown(database), expected: `a whole number from 0 to ${databases - 1}`, change: 'write database: 0' });
+    refuse({
+      path,
+      what: 'database',
+      got: shown(database),
+      expected: `a whole number from 0 to ${databases - 1}`,
+      change: 'write database: 0',
+    });
   }
   if (passwordOnly && !acceptsPasswordOnly) {
     refuse({
       path,
       what: 'grant(workload)',
       problem: 'the grant has passwordOnly: true, which gives the workload all rights of the administrator',
-      change: "write acceptsPasswordOnly: true and acceptedRisks: [Risk.accept(Rule.SECURITY_AUTHENTICATED, 'the chart has no setting for a user')] on the cluster",
+      change:
+        "write acceptsPasswordOnly: true and acceptedRisks: [Risk.accept(Rule.SECURITY_AUTHENTICATED, 'the chart has no setting for a user')] on the cluster",
     });
   }
 }
 
 function withoutOperator(path: string, props: ValkeyClusterProps): ValkeyClusterProps {
   if (props.operator === undefined) return props;
-  return refuse({ path, what: 'operator', problem: 'the library supports no operator for Valkey, because Sentinel does the failover', change: 'remove operator' });
+  return refuse({
+    path,
+    what: 'operator',
+    problem: 'the library supports no operator for Valkey, because Sentinel does the failover',
+    change: 'remove operator',
+  });
 }
 
 function guaranteesOf({ replicas, guarantees = {} }: ValkeyClusterProps): Guarantees {
   const single = replicas === 1;
-  const { survives = single ? Failure.NONE : undefined, servesDuringMaintenance = !single, keepsAcknowledgedWrites = false } = guarantees;
+  const {
+    survives = single ? Failure.NONE : undefined,
+    servesDuringMaintenance = !single,
+    keepsAcknowledgedWrites = false,
+  } = guarantees;
   return { ...guarantees, survives, servesDuringMaintenance, keepsAcknowledgedWrites };
 }
 
 /** A replica of a cache stores the snapshot that it receives on its node, and deletes the former one afterwards. */
 function roomForSnapshots(path: string, { resources }: ValkeyClusterProps): DataStorage {
   const memoryBytes = resourcesOf(path, resources).memoryBytes ?? DEFAULT_MEMORY_BYTES;
-  return DataStorage.ephemeral(Size.kibibytes(Math.max(1024, Math.ceil(2 * memoryBytes / 1024))));
+  return DataStorage.ephemeral(Size.kibibytes(Math.max(1024, Math.ceil((2 * memoryBytes) / 1024))));
 }

@@ -26,15 +26,31 @@ export const DEFAULT_MEMORY_BYTES = 1024 * MIB;
 /** Valkey: one server, or a primary with replicas and Sentinel. */
 export class ValkeyEngine implements IDataEngine {
   /** @param hasUsers whether the construct adds the task `users` itself */
-  constructor(private readonly options: ValkeyOptions, private readonly hasUsers = false) {}
+  constructor(
+    private readonly options: ValkeyOptions,
+    private readonly hasUsers = false,
+  ) {}
 
   public plan(request: PlanRequest): WorkloadPlan {
     const { options } = this;
-    const { path, name, namespaceName, replicas, storage: { durable }, site, metrics } = request;
+    const {
+      path,
+      name,
+      namespaceName,
+      replicas,
+      storage: { durable },
+      site,
+      metrics,
+    } = request;
     const version = required(path, 'version', options.version, 'minor', 'ValkeyVersion.V8');
     checkReplication(request);
     if (metrics?.image !== undefined) {
-      refuse({ path, what: 'metrics', problem: 'Valkey does not run on Java', change: 'write metrics: Metrics.ofSystem()' });
+      refuse({
+        path,
+        what: 'metrics',
+        problem: 'Valkey does not run on Java',
+        change: 'write metrics: Metrics.ofSystem()',
+      });
     }
     const images = imagesOf(path, options, request.imageRegistry);
     const memoryBytes = request.resources.memoryBytes ?? DEFAULT_MEMORY_BYTES;
@@ -48,7 +64,12 @@ export class ValkeyEngine implements IDataEngine {
     const files = serverFiles({ replicas, memory, rewrites, eviction, failoverSeconds, config, acceptsPlaintext });
     const storing = { ...request, rcloneImage: options.rcloneImage };
     const recovery = recoveryOf(storing, options, memory, memoryBytes);
-    const unwatched = withRecovery(storing, serverComponent(request, images, memoryBytes, files, failoverSeconds), recovery, options.initializeAgain);
+    const unwatched = withRecovery(
+      storing,
+      serverComponent(request, images, memoryBytes, files, failoverSeconds),
+      recovery,
+      options.initializeAgain,
+    );
     const server = metrics ? withExporter(unwatched, request, images.exporter) : unwatched;
     const serviceNames = [name, `${name}.${namespaceName}`, ...fullNames(`${name}.${namespaceName}.svc`, site)];
     const common: WorkloadPlan = {
@@ -56,7 +77,7 @@ export class ValkeyEngine implements IDataEngine {
       namespaceName,
       system: SYSTEM,
       version: version.version,
-      ...version.proven ? {} : { unproven: `valkey ${version.minor}` },
+      ...(version.proven ? {} : { unproven: `valkey ${version.minor}` }),
       promise: request.promise,
       site,
       components: [acceptsPlaintext ? withPlaintextPort(server) : server],
@@ -69,26 +90,47 @@ export class ValkeyEngine implements IDataEngine {
       ...recovery,
       operations: operations(replicas),
       changes: {
-        ...acceptsPlaintext && { 'security/encrypted': 'remove acceptsPlaintext' },
-        ...!recovery.backup && { 'recovery/provided': `write backup: { store: ObjectStore.s3({ bucket: 'shop-backups' }) }${durable ? '' : ' and persistent storage'}` },
+        ...(acceptsPlaintext && { 'security/encrypted': 'remove acceptsPlaintext' }),
+        ...(!recovery.backup && {
+          'recovery/provided': `write backup: { store: ObjectStore.s3({ bucket: 'shop-backups' }) }${durable ? '' : ' and persistent storage'}`,
+        }),
       },
       acceptedRisks: request.acceptedRisks,
       conflicts: [],
     };
     const tasks = [
-      ...this.hasUsers ? [] : [usersTask(request, images.script, [...metrics ? [EXPORTER_USER] : [], ...recovery.backup ? [BACKUP_LOGIN] : []])],
+      ...(this.hasUsers
+        ? []
+        : [
+            usersTask(request, images.script, [
+              ...(metrics ? [EXPORTER_USER] : []),
+              ...(recovery.backup ? [BACKUP_LOGIN] : []),
+            ]),
+          ]),
       ...backupTasks(storing, common, images, options),
     ];
-    const plan = { ...common, tasks: tasks.map((task) => ({ ...task, ...request.pods && { pod: request.pods } })) };
+    const plan = { ...common, tasks: tasks.map((task) => ({ ...task, ...(request.pods && { pod: request.pods }) })) };
     return metrics ? { ...plan, monitoring: monitoring(plan, metrics, eviction) } : plan;
   }
 }
 
 function endpoints({ acceptsPlaintext, acceptsPasswordOnly }: ValkeyOptions): EndpointPlan[] {
-  const common = { component: SERVER, servicePort: SERVER_PORT, role: EndpointRole.ANY, told: RoleTold.ALL, credentials: Credentials.PASSWORD };
+  const common = {
+    component: SERVER,
+    servicePort: SERVER_PORT,
+    role: EndpointRole.ANY,
+    told: RoleTold.ALL,
+    credentials: Credentials.PASSWORD,
+  };
   return [
-    { ...common, name: 'primary', port: CLIENT_PORT_NAME, encrypted: true, ...acceptsPasswordOnly ? { passwordOnly: true } : {} },
-    ...acceptsPlaintext ? [{ ...common, name: PLAIN, suffix: PLAIN, port: PLAIN, encrypted: false }] : [],
+    {
+      ...common,
+      name: 'primary',
+      port: CLIENT_PORT_NAME,
+      encrypted: true,
+      ...(acceptsPasswordOnly ? { passwordOnly: true } : {}),
+    },
+    ...(acceptsPlaintext ? [{ ...common, name: PLAIN, suffix: PLAIN, port: PLAIN, encrypted: false }] : []),
   ];
 }
 
@@ -96,5 +138,11 @@ function endpoints({ acceptsPlaintext, acceptsPasswordOnly }: ValkeyOptions): En
 function evictionOf(path: string, { eviction }: ValkeyOptions, durable: boolean): ValkeyEviction {
   if (eviction === undefined) return durable ? ValkeyEviction.NONE : ValkeyEviction.ALL_KEYS_LRU;
   if (Object.values(ValkeyEviction).includes(eviction)) return eviction;
-  return refuse({ path, what: 'eviction', got: shown(eviction), expected: 'a value of ValkeyEviction', change: 'write eviction: ValkeyEviction.ALL_KEYS_LRU' });
+  return refuse({
+    path,
+    what: 'eviction',
+    got: shown(eviction),
+    expected: 'a value of ValkeyEviction',
+    change: 'write eviction: ValkeyEviction.ALL_KEYS_LRU',
+  });
 }

@@ -14,7 +14,9 @@ const ALLOWABLE = ['client|list', 'flushall', 'flushdb', 'keys', 'restore', 'sor
 const FULL_ACCESS = ['client|list', 'flushdb', 'keys', 'sort', 'sort_ro'];
 
 /** The prefix of a pattern in an ACL rule: https://valkey.io/topics/acl/#key-permissions */
-const READ = '%R~', READ_WRITE = '~', CHANNELS = '&';
+const READ = '%R~',
+  READ_WRITE = '~',
+  CHANNELS = '&';
 
 /**
  * Options of a user.
@@ -33,7 +35,12 @@ export interface ValkeyUserOptions {
  */
 export class ValkeyUser {
   /** @internal */
-  public static _of(path: string, userName: string, credentials: UserCredentials, hasPasswordSecret: boolean): ValkeyUser {
+  public static _of(
+    path: string,
+    userName: string,
+    credentials: UserCredentials,
+    hasPasswordSecret: boolean,
+  ): ValkeyUser {
     return new ValkeyUser(path, userName, credentials, hasPasswordSecret);
   }
 
@@ -47,10 +54,19 @@ export class ValkeyUser {
   public readonly _hasPasswordSecret: boolean;
   /** Whether its password also logs in without a user name. @internal */
   public _passwordOnly = false;
-  private readonly patterns = { [READ]: new Set<string>(), [READ_WRITE]: new Set<string>(), [CHANNELS]: new Set<string>() };
+  private readonly patterns = {
+    [READ]: new Set<string>(),
+    [READ_WRITE]: new Set<string>(),
+    [CHANNELS]: new Set<string>(),
+  };
   private readonly commands = new Set<string>();
 
-  private constructor(private readonly path: string, userName: string, credentials: UserCredentials, hasPasswordSecret: boolean) {
+  private constructor(
+    private readonly path: string,
+    userName: string,
+    credentials: UserCredentials,
+    hasPasswordSecret: boolean,
+  ) {
     this.userName = userName;
     this.secretName = credentials.secretName;
     this._credentials = credentials;
@@ -66,12 +82,12 @@ export class ValkeyUser {
       return (patterns.has('*') ? ['*'] : [...patterns].sort()).map((pattern) => `${prefix}${pattern}`);
     };
     return [
-      ...writes.has('*') ? [] : listed(READ),
+      ...(writes.has('*') ? [] : listed(READ)),
       ...listed(READ_WRITE),
       ...listed(CHANNELS),
       '+@all',
       ...['@dangerous', 'script|debug', ...SHARED].map((commands) => `-${commands}`),
-      ...writes.size > 0 ? [] : ['-@write'],
+      ...(writes.size > 0 ? [] : ['-@write']),
       ...['info', 'role', ...[...this.commands].sort()].map((command) => `+${command}`),
     ];
   }
@@ -119,7 +135,9 @@ export class ValkeyUser {
         what: `allowCommand() of '${this.userName}'`,
         got: shown(command),
         expected: `one of ${ALLOWABLE.join(', ')}, because other commands are either allowed already or administer the server`,
-        change: /^config/i.test(command) ? 'declare the setting in config, and turn off the client\'s own use of CONFIG' : 'remove the call',
+        change: /^config/i.test(command)
+          ? "declare the setting in config, and turn off the client's own use of CONFIG"
+          : 'remove the call',
       });
     }
     this.commands.add(command.toLowerCase());
@@ -150,7 +168,12 @@ export class ValkeyUser {
     }
     if (/^[~&]|\*,/.test(pattern)) {
       const problem = `'${pattern}' is one pattern, in which commas and a leading ~ or & are ordinary characters`;
-      refuse({ path: this.path, what: `${what} of '${this.userName}'`, problem, change: 'omit the prefix of ACL files, and make one grant for each pattern' });
+      refuse({
+        path: this.path,
+        what: `${what} of '${this.userName}'`,
+        problem,
+        change: 'omit the prefix of ACL files, and make one grant for each pattern',
+      });
     }
     this.patterns[prefix].add(pattern);
   }

@@ -34,7 +34,10 @@ export class ValkeyVersion {
       factory: 'ValkeyVersion.of',
       suggested: '8.1.9',
       oldest: OLDEST_VALKEY,
-      older: { because: 'older versions are not tested', change: `write ValkeyVersion.V8; for Redis 7.2, add image: '${imageName(IMAGES.redis)}'` },
+      older: {
+        because: 'older versions are not tested',
+        change: `write ValkeyVersion.V8; for Redis 7.2, add image: '${imageName(IMAGES.redis)}'`,
+      },
     });
     this.version = version;
     this.minor = `${major}.${minor}`;

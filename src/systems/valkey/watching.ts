@@ -12,15 +12,12 @@ const RUNBOOKS = manualPage('valkey/alerts.md');
 /** Returns the monitoring of a plan that has its components, backups and tasks. */
 export function monitoring(plan: WorkloadPlan, metrics: MetricsRequest, eviction: ValkeyEviction): MonitoringPlan {
   const { collectorNamespace, scrape, runbooks = RUNBOOKS } = metrics;
-  const alerts = [
-    ...serverAlerts(plan, eviction),
-    ...taskAlerts('Valkey', plan),
-  ];
+  const alerts = [...serverAlerts(plan, eviction), ...taskAlerts('Valkey', plan)];
   return {
     port: METRICS_PORT.name,
     collectorNamespace,
     scrape,
     alerts: withRunbooks(alerts, runbooks),
-    ...metrics.dashboard && { dashboard: dashboard(plan) },
+    ...(metrics.dashboard && { dashboard: dashboard(plan) }),
   };
 }

@@ -7,15 +7,30 @@ import { shown } from '../../core/props/values';
 import { afterPlan, checkWaiting } from '../../render/after';
 
 /** Returns the work that a job waits for. `isBatchJob`: whether `after` has the declared type. */
-export function afterOf(path: string, namespaceName: string, props: BatchJobProps, isBatchJob: boolean): Pick<BatchRequest, 'after'> {
+export function afterOf(
+  path: string,
+  namespaceName: string,
+  props: BatchJobProps,
+  isBatchJob: boolean,
+): Pick<BatchRequest, 'after'> {
   const { after, scriptImage } = props;
   if (after === undefined) {
-    if (scriptImage !== undefined) refuse({ path, what: 'scriptImage', problem: 'it has no effect without after', change: 'remove scriptImage' });
+    if (scriptImage !== undefined) {
+      refuse({ path, what: 'scriptImage', problem: 'it has no effect without after', change: 'remove scriptImage' });
+    }
     return {};
   }
   if (!isBatchJob) {
-    const got = Construct.isConstruct(after) ? `the ${Object(after).constructor.name} ${after.node.path}` : shown(after);
-    refuse({ path, what: 'after', got, expected: 'another BatchJob', change: 'pass the result of new BatchJob(), or remove after and apply this job later' });
+    const got = Construct.isConstruct(after)
+      ? `the ${Object(after).constructor.name} ${after.node.path}`
+      : shown(after);
+    refuse({
+      path,
+      what: 'after',
+      got,
+      expected: 'another BatchJob',
+      change: 'pass the result of new BatchJob(), or remove after and apply this job later',
+    });
   }
   checkWaiting(path, props.schedule !== undefined, props.suspended);
   return { after: afterPlan(path, namespaceName, { construct: after, plan: after.plan }, props) };

@@ -1,6 +1,16 @@
 import { MetricsRequest } from '../../core/metrics/metrics';
 import {
-  AcceptedRiskPlan, AfterPlan, ConfigMountPlan, Delivery, FlowPlan, PodPlan, QueuePlan, SchedulePlan, SecretMountPlan, SitePlan, WorkloadPlan,
+  AcceptedRiskPlan,
+  AfterPlan,
+  ConfigMountPlan,
+  Delivery,
+  FlowPlan,
+  PodPlan,
+  QueuePlan,
+  SchedulePlan,
+  SecretMountPlan,
+  SitePlan,
+  WorkloadPlan,
 } from '../../core/plan';
 import { StoreUse } from '../../core/store/store';
 

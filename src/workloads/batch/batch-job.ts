@@ -1,5 +1,11 @@
 import { ApiObject } from 'cdk8s';
-import { INetworkPolicyPeer, IPodSelector, LabelSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
+import {
+  INetworkPolicyPeer,
+  IPodSelector,
+  LabelSelector,
+  NetworkPolicyPeerConfig,
+  PodSelectorConfig,
+} from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { afterOf, checkWaits } from './after';
 import { BatchJobProps } from './batch-job-props';
@@ -20,7 +26,8 @@ import { Renderer } from '../../render/renderer';
 import { Naming } from '../../render/unique-names';
 import { jobGrantee } from '../grantees/grantees';
 
-const EXAMPLE = "SparkApplication.python({ version: SparkVersion.V4_3_0, image: 'registry.example.com/report:1', file: 'local:///app/report.py' })";
+const EXAMPLE =
+  "SparkApplication.python({ version: SparkVersion.V4_3_0, image: 'registry.example.com/report:1', file: 'local:///app/report.py' })";
 
 /**
  * The core construct for a program that reads its input, writes its result and ends. It runs once or on a schedule. A failed run starts again from its
@@ -53,32 +60,68 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
     super(scope, id);
     const { path } = this.node;
     const workName = props.jobName ?? id;
-    const name = this.jobName = nameOf(path, workName, props);
-    const namespaceName = this.namespaceName = namespaceOf(this);
+    const name = (this.jobName = nameOf(path, workName, props));
+    const namespaceName = (this.namespaceName = namespaceOf(this));
     const application = required(path, 'application', props.application, 'planBatch', EXAMPLE);
     this.system = application.system;
-    const site = required(path, 'platform', props.platform ?? Platform.of(this), 'toSite', 'Platform.onPrem()').toSite();
+    const site = required(
+      path,
+      'platform',
+      props.platform ?? Platform.of(this),
+      'toSite',
+      'Platform.onPrem()',
+    ).toSite();
     props.platform?.applyTo(this);
     props = withDefaults(path, site, props);
     const mechanism = mechanismOf(path, props, namespaceName, site);
-    const queue = props.queue && required(path, 'queue', props.queue, '_queue', "Volcano.existing({ version: '1.15.1' }).queue('reports')")._queue(path, namespaceName, site);
+    const queue =
+      props.queue &&
+      required(path, 'queue', props.queue, '_queue', "Volcano.existing({ version: '1.15.1' }).queue('reports')")._queue(
+        path,
+        namespaceName,
+        site,
+      );
     const grantee = jobGrantee(this, namespaceName, workName);
     // a transaction can't span an attempt, so topics get no transactional IDs
-    const client = { path, name, namespaceName, peer: this, delivery: Delivery.AT_LEAST_ONCE, stores: true, whenPlanned: grantee.whenPlanned };
+    const client = {
+      path,
+      name,
+      namespaceName,
+      peer: this,
+      delivery: Delivery.AT_LEAST_ONCE,
+      stores: true,
+      whenPlanned: grantee.whenPlanned,
+    };
     const flows = joined(connect(client, props.reads, props.writes));
-    const after = afterOf(path, namespaceName, props, Construct.isConstruct(props.after) && props.after.system !== undefined);
+    const after = afterOf(
+      path,
+      namespaceName,
+      props,
+      Construct.isConstruct(props.after) && props.after.system !== undefined,
+    );
     const operatorName = props.operator?.operatorName;
-    const request = requestOf({ path, name, workName, namespaceName, site, queue, operatorName, ...after, ...flows }, props);
+    const request = requestOf(
+      { path, name, workName, namespaceName, site, queue, operatorName, ...after, ...flows },
+      props,
+    );
     const plan = application.planBatch(request);
     checkWaits(request, plan);
     const conflicts = [...plan.conflicts, ...conflictsOf(request)];
-    this.workload = new PlannedWorkload(this, { ...plan, conflicts }, mechanism, namingOf(workName, props.run), props.pods);
+    this.workload = new PlannedWorkload(
+      this,
+      { ...plan, conflicts },
+      mechanism,
+      namingOf(workName, props.run),
+      props.pods,
+    );
     grantee.planned(this.workload);
     props.queue?._attach(this, plan);
     if (props.decision !== undefined) {
       const { schedule, maxExecutors, deadline, metrics } = props;
       const features = { schedule, autoscaling: maxExecutors, queue, deadline, metrics, ...after };
-      const needs = Object.entries(features).filter(([, value]) => value !== undefined).map(([feature]) => feature);
+      const needs = Object.entries(features)
+        .filter(([, value]) => value !== undefined)
+        .map(([feature]) => feature);
       declareDecision(this, props.decision, { kind: 'batch', plan, operator: props.operator, needs });
     }
   }

@@ -6,31 +6,68 @@ import { shown } from '../../core/props/values';
 /** Returns the declarations that contradict the guarantees. A batch job has no checkpoints: each attempt repeats all of its work. */
 export function conflictsOf(request: BatchRequest): ConflictPlan[] {
   const { delivery, deadlineSeconds, recoveryPointSeconds: mostSeconds } = request;
-  const lost = mostSeconds === undefined || (deadlineSeconds ?? Infinity) <= mostSeconds ? [] : [{
-    setting: 'deadline',
-    got: deadlineSeconds === undefined ? 'no limit' : `${deadlineSeconds} s`,
-    expected: `at most ${mostSeconds} s, because a lost driver repeats the whole run`,
-    guarantee: 'recoveryPoint',
-  }];
-  return [...lost, ...delivery === undefined ? [] : undelivered(request, delivery)];
+  const lost =
+    mostSeconds === undefined || (deadlineSeconds ?? Infinity) <= mostSeconds
+      ? []
+      : [
+          {
+            setting: 'deadline',
+            got: deadlineSeconds === undefined ? 'no limit' : `${deadlineSeconds} s`,
+            expected: `at most ${mostSeconds} s, because a lost driver repeats the whole run`,
+            guarantee: 'recoveryPoint',
+          },
+        ];
+  return [...lost, ...(delivery === undefined ? [] : undelivered(request, delivery))];
 }
 
 function undelivered({ path, flows }: BatchRequest, delivery: Delivery): ConflictPlan[] {
   if (!Object.values(Delivery).includes(delivery)) {
-    refuse({ path, what: 'guarantees.delivery', got: shown(delivery), expected: 'Delivery.AT_LEAST_ONCE or Delivery.EXACTLY_ONCE', change: 'use one of them' });
+    refuse({
+      path,
+      what: 'guarantees.delivery',
+      got: shown(delivery),
+      expected: 'Delivery.AT_LEAST_ONCE or Delivery.EXACTLY_ONCE',
+      change: 'use one of them',
+    });
   }
-  const conflict = (setting: string, got: string, expected: string) => ({ setting, got, expected, guarantee: 'delivery' });
-  const sources = flows.filter(({ direction, end }) => direction === FlowDirection.IN && end !== FlowEnd.REPLAYABLE)
-    .map(({ name }) => conflict('reads', `${name}, which can't be read again`, 'replayable sources, because each attempt reads all records'));
+  const conflict = (setting: string, got: string, expected: string) => ({
+    setting,
+    got,
+    expected,
+    guarantee: 'delivery',
+  });
+  const sources = flows
+    .filter(({ direction, end }) => direction === FlowDirection.IN && end !== FlowEnd.REPLAYABLE)
+    .map(({ name }) =>
+      conflict(
+        'reads',
+        `${name}, which can't be read again`,
+        'replayable sources, because each attempt reads all records',
+      ),
+    );
   const sinks = flows.filter(({ direction }) => direction === FlowDirection.OUT);
-  const losing = sinks.filter(({ losesWrites }) => losesWrites)
-    .map(({ name }) => conflict('writes', `${name}, which can lose acknowledged writes`, 'in a cluster with keepsAcknowledgedWrites: true'));
+  const losing = sinks
+    .filter(({ losesWrites }) => losesWrites)
+    .map(({ name }) =>
+      conflict(
+        'writes',
+        `${name}, which can lose acknowledged writes`,
+        'in a cluster with keepsAcknowledgedWrites: true',
+      ),
+    );
   if (delivery !== Delivery.EXACTLY_ONCE) return [...sources, ...losing];
   return [
     ...sources,
     ...losing,
-    ...sinks.length === 0 ? [conflict('writes', 'no sinks', 'a list of all sinks')] : [],
-    ...sinks.filter(({ end }) => end !== FlowEnd.IDEMPOTENT)
-      .map(({ name }) => conflict('writes', name, 'Sink.idempotent(...) and a program that overwrites, because each attempt writes all records')),
+    ...(sinks.length === 0 ? [conflict('writes', 'no sinks', 'a list of all sinks')] : []),
+    ...sinks
+      .filter(({ end }) => end !== FlowEnd.IDEMPOTENT)
+      .map(({ name }) =>
+        conflict(
+          'writes',
+          name,
+          'Sink.idempotent(...) and a program that overwrites, because each attempt writes all records',
+        ),
+      ),
   ];
 }

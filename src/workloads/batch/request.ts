@@ -14,7 +14,12 @@ type Found = Omit<BatchRequest, 'executors' | 'attempts' | 'suspended' | 'accept
 /** Returns the job's name with its run. @throws unless exactly one of `run` and `schedule` is set */
 export function nameOf(path: string, workName: string, { run, schedule }: BatchJobProps): string {
   if (run === undefined && schedule === undefined) {
-    refuse({ path, what: 'run', problem: 'the job has neither a run nor a schedule', change: "write run: 'r1' to run it once, or schedule: '0 3 * * *'" });
+    refuse({
+      path,
+      what: 'run',
+      problem: 'the job has neither a run nor a schedule',
+      change: "write run: 'r1' to run it once, or schedule: '0 3 * * *'",
+    });
   }
   if (run !== undefined && schedule !== undefined) {
     refuse({ path, what: 'run', problem: 'a job runs either once or on a schedule', change: 'remove run or schedule' });
@@ -39,16 +44,22 @@ export function requestOf(found: Found, props: BatchJobProps): BatchRequest {
   }
   return {
     ...found,
-    ...schedule ? { schedule } : { run },
+    ...(schedule ? { schedule } : { run }),
     executors,
-    ...maxExecutors === undefined ? {} : { maxExecutors: wholeNumber(path, 'maxExecutors', maxExecutors, executors + 1) },
+    ...(maxExecutors === undefined
+      ? {}
+      : { maxExecutors: wholeNumber(path, 'maxExecutors', maxExecutors, executors + 1) }),
     attempts: wholeNumber(path, 'attempts', attempts, 0),
-    ...deadline === undefined ? {} : { deadlineSeconds: wholeSeconds(path, 'deadline', deadline, 'Duration.hours(2)') },
-    ...recoveryPoint === undefined ? {} : { recoveryPointSeconds: wholeSeconds(path, 'guarantees.recoveryPoint', recoveryPoint, 'Duration.hours(2)') },
-    ...delivery === undefined ? {} : { delivery },
+    ...(deadline === undefined
+      ? {}
+      : { deadlineSeconds: wholeSeconds(path, 'deadline', deadline, 'Duration.hours(2)') }),
+    ...(recoveryPoint === undefined
+      ? {}
+      : { recoveryPointSeconds: wholeSeconds(path, 'guarantees.recoveryPoint', recoveryPoint, 'Duration.hours(2)') }),
+    ...(delivery === undefined ? {} : { delivery }),
     suspended,
-    ...metrics ? { metrics: required(path, 'metrics', metrics, 'toRequest', 'Metrics.ofSystem()').toRequest() } : {},
-    ...props.pods ? { pods: checkedPods(path, props.pods) } : {},
+    ...(metrics ? { metrics: required(path, 'metrics', metrics, 'toRequest', 'Metrics.ofSystem()').toRequest() } : {}),
+    ...(props.pods ? { pods: checkedPods(path, props.pods) } : {}),
     acceptedRisks: acceptedRisks(path, props.acceptedRisks),
   };
 }

@@ -26,7 +26,9 @@ export function claimBackupFolder(scope: IConstruct, plan: WorkloadPlan, rendere
   if (!backup) return;
   const { path, root } = scope.node;
   const { store } = backup;
-  const folder = [store.bucket, ...renderer.backupFolder ? [renderer.backupFolder(plan)] : [store.path, name]].filter(Boolean).join('/');
+  const folder = [store.bucket, ...(renderer.backupFolder ? [renderer.backupFolder(plan)] : [store.path, name])]
+    .filter(Boolean)
+    .join('/');
   const { service, isInternal } = serviceOf(store, namespaceName);
   const writer = {
     path,
@@ -34,7 +36,9 @@ export function claimBackupFolder(scope: IConstruct, plan: WorkloadPlan, rendere
     platform: isInternal ? Platform._appliedTo(scope) : undefined,
     isStrict: backup.drill !== undefined || !RELEASED_WITH_BACKUPS.includes(system),
   };
-  const other = writersOf(root).find(({ address, platform }) => address === writer.address && platform === writer.platform);
+  const other = writersOf(root).find(
+    ({ address, platform }) => address === writer.address && platform === writer.platform,
+  );
   if (other) {
     (writer.isStrict || other.isStrict ? refuse : warn)({
       path,
@@ -47,7 +51,10 @@ export function claimBackupFolder(scope: IConstruct, plan: WorkloadPlan, rendere
 }
 
 /** The short name of a Service means another store in each namespace, and its full name another one in each Kubernetes cluster. */
-function serviceOf({ kind, account, endpoint }: ObjectStoreRequest, namespaceName: string): { service: string; isInternal: boolean } {
+function serviceOf(
+  { kind, account, endpoint }: ObjectStoreRequest,
+  namespaceName: string,
+): { service: string; isInternal: boolean } {
   if (endpoint === undefined) return { service: `${kind} ${account ?? ''}`, isInternal: false };
   const [, host = endpoint, port = ''] = /^https?:\/\/([^:/]+)(:\d+)?/i.exec(endpoint) ?? [];
   const full = (host.includes('.') ? host.replace(/\.svc\..*/, '.svc') : `${host}.${namespaceName}.svc`).toLowerCase();

@@ -37,8 +37,18 @@ export const LEAST_COPY_LOSS_SECONDS = SCHEDULES[SCHEDULES.length - 1][0] + 1;
 
 /** Returns the bytes that a backup or a restore processes in one second. */
 export function backupSpeed(path: string, { speed }: DeclaredBackup): number {
-  const bytes = required(path, 'backup.speed', speed ?? Size.mebibytes(10), 'toKibibytes', 'Size.mebibytes(50)').toKibibytes() * 1024;
-  return bytes > 0 ? bytes : refuse({ path, what: 'backup.speed', got: '0', expected: 'the data of one second', change: 'write backup: { speed: Size.mebibytes(50) }' });
+  const bytes =
+    required(path, 'backup.speed', speed ?? Size.mebibytes(10), 'toKibibytes', 'Size.mebibytes(50)').toKibibytes() *
+    1024;
+  return bytes > 0
+    ? bytes
+    : refuse({
+        path,
+        what: 'backup.speed',
+        got: '0',
+        expected: 'the data of one second',
+        change: 'write backup: { speed: Size.mebibytes(50) }',
+      });
 }
 
 /** Returns backups that are copies of the data at their start, with the recovery point and time that they provide for a full volume. */
@@ -63,29 +73,65 @@ export function copiesPlan({ path, promise, storage }: PlanRequest, options: Dec
 /** Returns the backup from which a cluster starts. */
 export function restorePlan({ path }: PlanRequest, { store, clusterName, before }: DeclaredRestore): RestorePlan {
   if (typeof clusterName !== 'string' || !/^[a-z]([-a-z0-9]*[a-z0-9])?$/.test(clusterName)) {
-    refuse({ path, what: 'restore.clusterName', got: shown(clusterName), expected: 'the name of the cluster that made the backup', change: "write restore: { store: ..., clusterName: 'shop' }" });
+    refuse({
+      path,
+      what: 'restore.clusterName',
+      got: shown(clusterName),
+      expected: 'the name of the cluster that made the backup',
+      change: "write restore: { store: ..., clusterName: 'shop' }",
+    });
   }
-  if (before !== undefined && (typeof before !== 'string' || new Date(before).toJSON() !== before.replace(/Z$/, '.000Z'))) {
-    refuse({ path, what: 'restore.before', got: shown(before), expected: 'a time in UTC with whole seconds', change: "write restore: { before: '2026-12-25T10:00:00Z' }" });
+  if (
+    before !== undefined &&
+    (typeof before !== 'string' || new Date(before).toJSON() !== before.replace(/Z$/, '.000Z'))
+  ) {
+    refuse({
+      path,
+      what: 'restore.before',
+      got: shown(before),
+      expected: 'a time in UTC with whole seconds',
+      change: "write restore: { before: '2026-12-25T10:00:00Z' }",
+    });
   }
-  return { store: storeOf(path, 'restore.store', store), source: clusterName, ...before && { before } };
+  return { store: storeOf(path, 'restore.store', store), source: clusterName, ...(before && { before }) };
 }
 
 /** Returns a declared store as plain data. @throws if it is no object store */
 export function storeOf(path: string, what: string, store: ObjectStore): ObjectStoreRequest {
   const example = "ObjectStore.s3({ bucket: 'shop-backups' })";
-  return required(path, what, store, 'toRequest', example).toRequest().objects
-    ?? refuse({ path, what, got: 'a volume', expected: 'an object store, which outlives the Kubernetes cluster', change: `write ${written(what, example)}` });
+  return (
+    required(path, what, store, 'toRequest', example).toRequest().objects ??
+    refuse({
+      path,
+      what,
+      got: 'a volume',
+      expected: 'an object store, which outlives the Kubernetes cluster',
+      change: `write ${written(what, example)}`,
+    })
+  );
 }
 
 function keepDays(path: string, keep = Duration.days(30)): number {
-  const days = required(path, 'backup.keep', keep, 'toSeconds', 'Duration.days(30)').toSeconds({ integral: false }) / DAY;
+  const days =
+    required(path, 'backup.keep', keep, 'toSeconds', 'Duration.days(30)').toSeconds({ integral: false }) / DAY;
   if (Number.isInteger(days) && days >= 1) return days;
-  return refuse({ path, what: 'backup.keep', got: `${days * DAY} s`, expected: 'whole days, at least one', change: `write backup: { keep: Duration.days(${Math.max(1, Math.ceil(days))}) }` });
+  return refuse({
+    path,
+    what: 'backup.keep',
+    got: `${days * DAY} s`,
+    expected: 'whole days, at least one',
+    change: `write backup: { keep: Duration.days(${Math.max(1, Math.ceil(days))}) }`,
+  });
 }
 
 /** Checks the word that permits one more start on empty volumes. It becomes a part of the names of objects and files. */
 export function checkInitializeAgain(path: string, again?: string): void {
   if (again === undefined || (typeof again === 'string' && /^[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?$/.test(again))) return;
-  refuse({ path, what: 'initializeAgain', got: shown(again), expected: 'at most 40 lower-case letters, digits and hyphens', change: "write initializeAgain: 'lost-2026-12'" });
+  refuse({
+    path,
+    what: 'initializeAgain',
+    got: shown(again),
+    expected: 'at most 40 lower-case letters, digits and hyphens',
+    change: "write initializeAgain: 'lost-2026-12'",
+  });
 }

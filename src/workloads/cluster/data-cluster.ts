@@ -1,5 +1,11 @@
 import { ApiObject } from 'cdk8s';
-import { INetworkPolicyPeer, IPodSelector, LabelSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
+import {
+  INetworkPolicyPeer,
+  IPodSelector,
+  LabelSelector,
+  NetworkPolicyPeerConfig,
+  PodSelectorConfig,
+} from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { claimBackupFolder } from './backup-folders';
 import { ClusterUsers, UsersHome } from './clients/cluster-users';
@@ -13,7 +19,16 @@ import { resolveGuarantees } from '../../core/guarantees/guarantees';
 import { refuse } from '../../core/guarantees/message';
 import { replaced } from '../../core/manifests/image-fields';
 import {
-  CertificatePlan, ComponentLife, ComponentPlan, ConflictPlan, ContentPlan, MechanismPlan, PrincipalPlan, SecretMountPlan, SitePlan, TaskPlan,
+  CertificatePlan,
+  ComponentLife,
+  ComponentPlan,
+  ConflictPlan,
+  ContentPlan,
+  MechanismPlan,
+  PrincipalPlan,
+  SecretMountPlan,
+  SitePlan,
+  TaskPlan,
   WorkloadPlan,
 } from '../../core/plan';
 import { withDefaults } from '../../core/platform/defaults';
@@ -69,7 +84,13 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     const path = this.node.path;
     this.clusterName = props.clusterName ?? id;
     this.namespaceName = namespaceOf(this);
-    const certificates = required(path, 'certificates', props.certificates ?? Certificates.selfSigned(), '_lifetime', 'Certificates.selfSigned()');
+    const certificates = required(
+      path,
+      'certificates',
+      props.certificates ?? Certificates.selfSigned(),
+      '_lifetime',
+      'Certificates.selfSigned()',
+    );
     const platform = required(path, 'platform', props.platform ?? Platform.of(this), 'toSite', 'Platform.onPrem()');
     if (props.platform) platform.applyTo(this);
     props = withDefaults(path, platform.toSite(), props);
@@ -77,8 +98,11 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     const mechanism = mechanismOf(path, props, this.namespaceName, platform.toSite());
     required(path, 'engine', props.engine, 'plan', "DataEngine.kafka({ version: KafkaVersion.of('4.3.1') })");
     required(path, 'storage', props.storage, 'toRequest', 'DataStorage.persistent(Size.gibibytes(100))');
-    const metrics = props.metrics && required(path, 'metrics', props.metrics, 'toRequest', 'Metrics.ofSystem()').toRequest();
-    const secretSync = props.secretSync && required(path, 'secretSync', props.secretSync, '_refreshMinutes', 'SecretSync.externalSecrets()');
+    const metrics =
+      props.metrics && required(path, 'metrics', props.metrics, 'toRequest', 'Metrics.ofSystem()').toRequest();
+    const secretSync =
+      props.secretSync &&
+      required(path, 'secretSync', props.secretSync, '_refreshMinutes', 'SecretSync.externalSecrets()');
     const scriptImage = replaced(platform.toSite().images ?? {}, imageName(IMAGES.bash, props.imageRegistry));
     this.credentialSources = { secretNames: certificates._secrets, secretSync, scriptImage };
     const derived = props.engine.plan({
@@ -101,7 +125,13 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     });
     this.base = props.guards?.rollout ? withGuardedRollouts(derived) : derived;
     if (metrics && !this.base.monitoring) {
-      refuse({ path, what: 'metrics', got: `metrics of ${this.base.system}`, expected: 'none, because its engine supports no metrics exporter', change: 'remove metrics, and monitor the cluster by other means' });
+      refuse({
+        path,
+        what: 'metrics',
+        got: `metrics of ${this.base.system}`,
+        expected: 'none, because its engine supports no metrics exporter',
+        change: 'remove metrics, and monitor the cluster by other means',
+      });
     }
     checkGuards(path, props, this.base);
     if (!mechanism.issuesCertificates) {
@@ -109,15 +139,34 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
         workload: this.clusterName,
         namespaceName: this.namespaceName,
         certificates,
-        plans: this.base.certificates.map((plan) => ({ ...plan, secretName: secretNameOf(certificates, this.clusterName, plan.name) })),
+        plans: this.base.certificates.map((plan) => ({
+          ...plan,
+          secretName: secretNameOf(certificates, this.clusterName, plan.name),
+        })),
         labels: workloadLabels(this.base),
       });
     }
-    this.workload = new PlannedWorkload(this, this.base, mechanism, { prop: `clusterName '${this.clusterName}'`, change: 'give one of them another clusterName, or its chart another namespace' }, props.pods);
+    this.workload = new PlannedWorkload(
+      this,
+      this.base,
+      mechanism,
+      {
+        prop: `clusterName '${this.clusterName}'`,
+        change: 'give one of them another clusterName, or its chart another namespace',
+      },
+      props.pods,
+    );
     claimBackupFolder(this, this.base, mechanism);
     this._access = mechanism.access?.(this.base);
     this.findCaSecret = () => this._access?.caSecretName ?? this.addPublicCertificate(certificates);
-    if (props.decision !== undefined) declareDecision(this, props.decision, { kind: 'cluster', plan: this.base, operator: props.operator, replicas: props.replicas });
+    if (props.decision !== undefined) {
+      declareDecision(this, props.decision, {
+        kind: 'cluster',
+        plan: this.base,
+        operator: props.operator,
+        replicas: props.replicas,
+      });
+    }
   }
 
   /** The plan of the cluster as plain data, including its tasks. */
@@ -133,9 +182,14 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
    */
   public get caSecretName(): string {
     if (this.base.certificates.length === 0) {
-      refuse({ path: this.node.path, what: 'caSecretName', problem: 'the cluster has no TLS, and so no certificate authority', change: 'remove plaintext, or do not read this property' });
+      refuse({
+        path: this.node.path,
+        what: 'caSecretName',
+        problem: 'the cluster has no TLS, and so no certificate authority',
+        change: 'remove plaintext, or do not read this property',
+      });
     }
-    return this.caSecret ??= this.findCaSecret();
+    return (this.caSecret ??= this.findCaSecret());
   }
 
   /** The operator or the built-in objects that run the cluster, with the supported operations and how far they are automated. */
@@ -148,8 +202,10 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
    * @throws if the object does not exist; the error lists the existing objects
    */
   public object(kind: string, name: string): ApiObject {
-    const certificate = this.certificates?.node.findAll().find((o) => ApiObject.isApiObject(o) && o.kind === kind && o.name === name);
-    return certificate as ApiObject ?? this.workload.object(kind, name);
+    const certificate = this.certificates?.node
+      .findAll()
+      .find((o) => ApiObject.isApiObject(o) && o.kind === kind && o.name === name);
+    return (certificate as ApiObject) ?? this.workload.object(kind, name);
   }
 
   /** The selector of the pods that clients connect to. */
@@ -186,18 +242,22 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
 
   /** Gives the cluster users, credentials and grants. A subclass calls it once. @internal */
   protected _manageUsers<User extends ClientUser>(protocol: ClientProtocol<User>): ClusterUsers<User> {
-    return new ClusterUsers(this, {
-      ...this.credentialSources,
-      name: this.clusterName,
-      namespaceName: this.namespaceName,
-      system: this.base.system,
-      site: this.base.site,
-      access: this._access,
-      addTask: (name, produce) => this._addTask(name, produce),
-      addCertificate: (plan) => this.addLateCertificate(plan),
-      addPassword: (secretName) => this._addPassword(secretName),
-      addPrincipal: (produce) => this._addPrincipal(produce),
-    }, protocol);
+    return new ClusterUsers(
+      this,
+      {
+        ...this.credentialSources,
+        name: this.clusterName,
+        namespaceName: this.namespaceName,
+        system: this.base.system,
+        site: this.base.site,
+        access: this._access,
+        addTask: (name, produce) => this._addTask(name, produce),
+        addCertificate: (plan) => this.addLateCertificate(plan),
+        addPassword: (secretName) => this._addPassword(secretName),
+        addPrincipal: (produce) => this._addPrincipal(produce),
+      },
+      protocol,
+    );
   }
 
   /** Adds a user or a group of the system. @internal */
@@ -224,7 +284,10 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
   /** cert-manager writes an authority only into the Secret of a certificate, so this one has a subject without rights. */
   private addPublicCertificate(certificates: Certificates): string {
     const secretName = secretNameOf(certificates, this.clusterName, PUBLIC);
-    this.addLateCertificate({ ...ownCertificate({ name: this.clusterName, namespaceName: this.namespaceName }, PUBLIC, []), secretName });
+    this.addLateCertificate({
+      ...ownCertificate({ name: this.clusterName, namespaceName: this.namespaceName }, PUBLIC, []),
+      secretName,
+    });
     return secretName;
   }
 
@@ -239,14 +302,22 @@ function mechanismOf(path: string, props: DataClusterProps, namespaceName: strin
   if (props.operator === undefined) return BUILTIN;
   const mechanism = checkedOperator(path, props.operator)._mechanism(path, namespaceName, site);
   if (mechanism.issuesCertificates && props.certificates !== undefined) {
-    refuse({ path, what: 'certificates', got: `certificates together with ${mechanism.name}`, expected: 'none, because the operator issues certificates itself', change: 'remove certificates' });
+    refuse({
+      path,
+      what: 'certificates',
+      got: `certificates together with ${mechanism.name}`,
+      expected: 'none, because the operator issues certificates itself',
+      change: 'remove certificates',
+    });
   }
   return mechanism;
 }
 
 /** The guard only checks whether pods are Ready, so it works with all engines. */
 function withGuardedRollouts(plan: WorkloadPlan): WorkloadPlan {
-  const components = plan.components.map((component) => component.life === ComponentLife.MEMBER ? { ...component, guardedRollout: true } : component);
+  const components = plan.components.map((component) =>
+    component.life === ComponentLife.MEMBER ? { ...component, guardedRollout: true } : component,
+  );
   return { ...plan, components };
 }
 

@@ -30,7 +30,13 @@ export class DataStorage {
   public static persistent(size: Size, options: PersistentStorageOptions = {}): DataStorage {
     const { storageClass } = options;
     if (storageClass !== undefined && !/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/.test(storageClass)) {
-      refuse({ path: 'DataStorage.persistent', what: 'storageClass', got: shown(storageClass), expected: 'the name of a StorageClass', change: "write storageClass: 'fast'" });
+      refuse({
+        path: 'DataStorage.persistent',
+        what: 'storageClass',
+        got: shown(storageClass),
+        expected: 'the name of a StorageClass',
+        change: "write storageClass: 'fast'",
+      });
     }
     return new DataStorage({
       durable: true,
@@ -64,7 +70,13 @@ function sizeOf(path: string, size: Size): number {
 /** Checks the size of the storage. */
 export function storageOf(path: string, storage: StorageRequest): StorageRequest {
   if (!(storage.bytes >= 1024 * 1024)) {
-    refuse({ path, what: 'storage', got: `${storage.bytes} bytes`, expected: '1 MiB or more', change: 'write storage: DataStorage.persistent(Size.gibibytes(100))' });
+    refuse({
+      path,
+      what: 'storage',
+      got: `${storage.bytes} bytes`,
+      expected: '1 MiB or more',
+      change: 'write storage: DataStorage.persistent(Size.gibibytes(100))',
+    });
   }
   return storage;
 }

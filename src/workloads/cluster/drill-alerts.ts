@@ -14,21 +14,31 @@ export function drillAlerts(prefix: string, plan: WorkloadPlan): Alert[] {
   const failed = failedStarts(namespaceName, cronJob);
   // kube-state-metrics reports an empty reason for those that it does not list, such as PodFailurePolicy (internal/store/job.go).
   const byPolicy = `max by (job_name) (kube_job_status_failed{namespace="${namespaceName}", job_name=~"${cronJob}-[0-9]+", reason=~"|PodFailurePolicy"}) > 0`;
-  const overdue = missedSchedule(namespaceName, cronJob, { cron: drill.schedule, timeZone: 'Etc/UTC' }, drill.deadlineSeconds);
-  return [{
-    name: `${prefix}DrillFailed`,
-    severity: AlertSeverity.CRITICAL,
-    expression: `${failed} unless ${byPolicy}`,
-    summary: 'The drill {{ $labels.job_name }} could not restore the newest backup, or the data failed its check.',
-  }, {
-    name: `${prefix}DrillMissedGuarantee`,
-    severity: AlertSeverity.WARNING,
-    expression: `${failed} and ${byPolicy}`,
-    summary: 'The drill {{ $labels.job_name }} has restored the newest backup, but the data is too old, or the restore was too slow.',
-  }, {
-    name: `${prefix}DrillOverdue`,
-    severity: AlertSeverity.WARNING,
-    expression: overdue.expression,
-    summary: `No drill has passed for ${Math.floor(overdue.seconds / 3600)} hours.`,
-  }].map((alert) => ({ ...alert, rule: Rule.RECOVERY_PROVIDED.id, forSeconds: MINUTE }));
+  const overdue = missedSchedule(
+    namespaceName,
+    cronJob,
+    { cron: drill.schedule, timeZone: 'Etc/UTC' },
+    drill.deadlineSeconds,
+  );
+  return [
+    {
+      name: `${prefix}DrillFailed`,
+      severity: AlertSeverity.CRITICAL,
+      expression: `${failed} unless ${byPolicy}`,
+      summary: 'The drill {{ $labels.job_name }} could not restore the newest backup, or the data failed its check.',
+    },
+    {
+      name: `${prefix}DrillMissedGuarantee`,
+      severity: AlertSeverity.WARNING,
+      expression: `${failed} and ${byPolicy}`,
+      summary:
+        'The drill {{ $labels.job_name }} has restored the newest backup, but the data is too old, or the restore was too slow.',
+    },
+    {
+      name: `${prefix}DrillOverdue`,
+      severity: AlertSeverity.WARNING,
+      expression: overdue.expression,
+      summary: `No drill has passed for ${Math.floor(overdue.seconds / 3600)} hours.`,
+    },
+  ].map((alert) => ({ ...alert, rule: Rule.RECOVERY_PROVIDED.id, forSeconds: MINUTE }));
 }

@@ -17,28 +17,59 @@ const HOUR = 3600;
 const GUARANTEE_MISSED = 3;
 
 /** Returns the backups with their drill, if one is declared. `storage`: the default volume of the drill. */
-export function withDrill({ path }: PlanRequest, backup: BackupPlan, options: DrillOptions | undefined, storage: StorageRequest): BackupPlan {
+export function withDrill(
+  { path }: PlanRequest,
+  backup: BackupPlan,
+  options: DrillOptions | undefined,
+  storage: StorageRequest,
+): BackupPlan {
   if (options === undefined) return backup;
   if (typeof options !== 'object' || options === null) {
-    refuse({ path, what: 'backup.drill', got: shown(options), expected: 'an object', change: "write backup: { drill: { schedule: '0 5 * * 0' } }" });
+    refuse({
+      path,
+      what: 'backup.drill',
+      got: shown(options),
+      expected: 'an object',
+      change: "write backup: { drill: { schedule: '0 5 * * 0' } }",
+    });
   }
   const { schedule = '0 5 * * 0', check } = options;
   longestInterval(path, 'backup.drill.schedule', schedule);
   if (check !== undefined && (typeof check !== 'string' || check.trim() === '')) {
-    refuse({ path, what: 'backup.drill.check', got: shown(check), expected: 'a query or a command', change: 'remove check, to test only that the backup has data' });
+    refuse({
+      path,
+      what: 'backup.drill.check',
+      got: shown(check),
+      expected: 'a query or a command',
+      change: 'remove check, to test only that the backup has data',
+    });
   }
-  const { durable, bytes, storageClass } = options.storage === undefined ? storage
-    : required(path, 'backup.drill.storage', options.storage, 'toRequest', 'DataStorage.persistent(Size.gibibytes(100))').toRequest();
+  const { durable, bytes, storageClass } =
+    options.storage === undefined
+      ? storage
+      : required(
+          path,
+          'backup.drill.storage',
+          options.storage,
+          'toRequest',
+          'DataStorage.persistent(Size.gibibytes(100))',
+        ).toRequest();
   if (!(bytes >= MIB)) {
-    refuse({ path, what: 'backup.drill.storage', got: `${bytes} bytes`, expected: 'room for the restored data', change: 'remove storage from the drill' });
+    refuse({
+      path,
+      what: 'backup.drill.storage',
+      got: `${bytes} bytes`,
+      expected: 'room for the restored data',
+      change: 'remove storage from the drill',
+    });
   }
   return {
     ...backup,
     drill: {
       schedule,
       store: options.store === undefined ? backup.store : storeOf(path, 'backup.drill.store', options.store),
-      ...check !== undefined && { check },
-      volume: { name: DRILL, path: '/drill', durable, bytes, ...storageClass !== undefined && { storageClass } },
+      ...(check !== undefined && { check }),
+      volume: { name: DRILL, path: '/drill', durable, bytes, ...(storageClass !== undefined && { storageClass }) },
       // A slow restore should end and report its duration.
       deadlineSeconds: Math.max(4 * HOUR, 4 * backup.restoresSeconds),
     },
@@ -63,10 +94,18 @@ export interface SystemDrill {
  * The task of a plan with a drill. It has its own ServiceAccount, no token, no login of the cluster, and no entry in the cluster's NetworkPolicy.
  * The temporary server has the image and the resources of the real one.
  */
-export function drillTask(request: BackupRequest, { components: [server], promise, backup }: WorkloadPlan, system: SystemDrill): TaskPlan {
+export function drillTask(
+  request: BackupRequest,
+  { components: [server], promise, backup }: WorkloadPlan,
+  system: SystemDrill,
+): TaskPlan {
   const { schedule, store, check, volume, deadlineSeconds } = backup!.drill!;
   const { recoveryPointSeconds, recoveryTimeSeconds } = promise;
-  const { copies = 1, oldestSeconds = recoveryPointSeconds ?? backup!.losesSeconds + START_SECONDS, scripts: [main, ...sourced] } = system;
+  const {
+    copies = 1,
+    oldestSeconds = recoveryPointSeconds ?? backup!.losesSeconds + START_SECONDS,
+    scripts: [main, ...sourced],
+  } = system;
   const client = storeClient(request, store, system.folder);
   return {
     ...client,
@@ -81,8 +120,14 @@ export function drillTask(request: BackupRequest, { components: [server], promis
     fatalExitCodes: [GUARANTEE_MISSED],
     image: server.image,
     user: server.user,
-    ...server.userName !== undefined && { userName: server.userName },
-    command: ['bash', '-c', inlined(main, [...['drill.sh', 'store.sh'].map(sharedScript), ...sourced]), DRILL, ...system.arguments ?? []],
+    ...(server.userName !== undefined && { userName: server.userName }),
+    command: [
+      'bash',
+      '-c',
+      inlined(main, [...['drill.sh', 'store.sh'].map(sharedScript), ...sourced]),
+      DRILL,
+      ...(system.arguments ?? []),
+    ],
     // the rest is for rclone
     memoryBytes: server.resources.memoryBytes + 128 * MIB,
     cpuMillis: server.resources.cpuMillis,
@@ -91,10 +136,12 @@ export function drillTask(request: BackupRequest, { components: [server], promis
     environment: {
       ...client.environment,
       ...system.environment,
-      ...check !== undefined && { CHECK: check },
+      ...(check !== undefined && { CHECK: check }),
       ROOM_BYTES: String(volume.bytes),
       OLDEST_SECONDS: String(oldestSeconds),
-      ...recoveryTimeSeconds !== undefined && { LONGEST_SECONDS: String(Math.floor((recoveryTimeSeconds - START_SECONDS) / copies)) },
+      ...(recoveryTimeSeconds !== undefined && {
+        LONGEST_SECONDS: String(Math.floor((recoveryTimeSeconds - START_SECONDS) / copies)),
+      }),
     },
     files: [],
     closed: true,

@@ -1,5 +1,12 @@
 import { PlanRequest } from './engine';
-import { BorrowedFilePlan, IdentityPlan, ObjectStoreKind, ObjectStoreRequest, SecretMountPlan, SecretVariablePlan } from '../../core/plan';
+import {
+  BorrowedFilePlan,
+  IdentityPlan,
+  ObjectStoreKind,
+  ObjectStoreRequest,
+  SecretMountPlan,
+  SecretVariablePlan,
+} from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { checkedImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
@@ -50,13 +57,16 @@ export function storeClient(request: BackupRequest, store: ObjectStoreRequest, c
       RCLONE: PROGRAM,
       RCLONE_CONFIG: '/dev/null',
       SSL_CERT_FILE: TRUSTED,
-      ...store.ca && { RCLONE_CA_CERT: caFile(secrets[0]) },
+      ...(store.ca && { RCLONE_CA_CERT: caFile(secrets[0]) }),
     },
     secrets,
-    secretVariables: keys === undefined ? [] : [
-      { name: 'AWS_ACCESS_KEY_ID', secretName: keys.secretName, key: keys.accessKey },
-      { name: 'AWS_SECRET_ACCESS_KEY', secretName: keys.secretName, key: keys.secretKey },
-    ],
+    secretVariables:
+      keys === undefined
+        ? []
+        : [
+            { name: 'AWS_ACCESS_KEY_ID', secretName: keys.secretName, key: keys.accessKey },
+            { name: 'AWS_SECRET_ACCESS_KEY', secretName: keys.secretName, key: keys.secretKey },
+          ],
     borrowed: [
       { name: 'rclone', image, source: '/usr/local/bin/rclone', path: PROGRAM, bytes: 256 * MIB },
       { name: 'authorities', image, source: '/etc/ssl/certs/ca-certificates.crt', path: TRUSTED },
@@ -67,18 +77,32 @@ export function storeClient(request: BackupRequest, store: ObjectStoreRequest, c
 }
 
 /** The parts of rclone's connection string: https://rclone.org/docs/#connection-strings. The pods need no permission to create buckets. */
-function backend({ kind, endpoint, region, account, host, kmsKeyArn }: ObjectStoreRequest, mebibytes: number): string[] {
+function backend(
+  { kind, endpoint, region, account, host, kmsKeyArn }: ObjectStoreRequest,
+  mebibytes: number,
+): string[] {
   const parts = [`chunk_size=${mebibytes}M`, 'upload_concurrency=2'];
   switch (kind) {
     case ObjectStoreKind.S3:
       return [
-        's3', ...endpoint === undefined ? ['provider=AWS'] : ['provider=Other', `endpoint="${endpoint}"`], ...region === undefined ? [] : [`region=${region}`],
+        's3',
+        ...(endpoint === undefined ? ['provider=AWS'] : ['provider=Other', `endpoint="${endpoint}"`]),
+        ...(region === undefined ? [] : [`region=${region}`]),
         // Without the first of these, rclone takes the ETag of an encrypted object for its MD5 sum, and reports the upload as corrupted.
-        ...kmsKeyArn === undefined ? [] : ['server_side_encryption="aws:kms"', `sse_kms_key_id="${kmsKeyArn}"`],
-        'env_auth', 'no_check_bucket', ...parts,
+        ...(kmsKeyArn === undefined ? [] : ['server_side_encryption="aws:kms"', `sse_kms_key_id="${kmsKeyArn}"`]),
+        'env_auth',
+        'no_check_bucket',
+        ...parts,
       ];
     case ObjectStoreKind.ABFS:
-      return ['azureblob', `account=${account}`, `endpoint="https://${host!.replace('.dfs.', '.blob.')}"`, 'env_auth', 'no_check_container', ...parts];
+      return [
+        'azureblob',
+        `account=${account}`,
+        `endpoint="https://${host!.replace('.dfs.', '.blob.')}"`,
+        'env_auth',
+        'no_check_container',
+        ...parts,
+      ];
     case ObjectStoreKind.GCS:
       return ['gcs', 'env_auth', 'bucket_policy_only', 'no_check_bucket'];
   }

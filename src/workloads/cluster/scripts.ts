@@ -15,5 +15,8 @@ export function sharedScript(name: string): FilePlan {
  * That Job would then wait forever, and block all later ones.
  */
 export function inlined({ content }: FilePlan, sourced: FilePlan[]): string {
-  return content.replace(/^\. "\$\{BASH_SOURCE%\/\*\}\/(.+)"\n/gm, (_, name) => sourced.find((file) => file.name === name)!.content);
+  return content.replace(
+    /^\. "\$\{BASH_SOURCE%\/\*\}\/(.+)"\n/gm,
+    (_, name) => sourced.find((file) => file.name === name)!.content,
+  );
 }

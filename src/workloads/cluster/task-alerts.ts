@@ -15,23 +15,28 @@ const BACKUP = 'backup';
 /** Returns the alerts for failed Jobs and drills, and for backups if a task makes them. `prefix`: the first word of their names, such as `Valkey`. */
 export function taskAlerts(prefix: string, plan: WorkloadPlan): Alert[] {
   const { backup, tasks } = plan;
-  const makesBackups = backup !== undefined && tasks.some(({ name, when }) => name === BACKUP && when === TaskWhen.SCHEDULE);
+  const makesBackups =
+    backup !== undefined && tasks.some(({ name, when }) => name === BACKUP && when === TaskWhen.SCHEDULE);
   return [
     jobFailed(prefix, plan),
-    ...makesBackups ? [backupFailed(prefix, plan), backupOld(prefix, plan, backup)] : [],
+    ...(makesBackups ? [backupFailed(prefix, plan), backupOld(prefix, plan, backup)] : []),
     ...drillAlerts(prefix, plan),
   ];
 }
 
 /** It matches the Jobs by their pattern of names, because grants add tasks after the plan is made. */
-export function jobFailed(prefix: string, { name, namespaceName }: Pick<WorkloadPlan, 'name' | 'namespaceName'>): Alert {
+export function jobFailed(
+  prefix: string,
+  { name, namespaceName }: Pick<WorkloadPlan, 'name' | 'namespaceName'>,
+): Alert {
   return {
     name: `${prefix}JobFailed`,
     rule: Rule.GUARANTEES_CONTRADICTION.id,
     severity: AlertSeverity.WARNING,
     expression: failedJobs(namespaceName, `${name}-[a-z]+-[0-9a-f]{${TASK_HASH_LENGTH}}`),
     forSeconds: 2 * MINUTE,
-    summary: 'The Job {{ $labels.job_name }} has failed and does not try again, so the cluster may differ from its declaration.',
+    summary:
+      'The Job {{ $labels.job_name }} has failed and does not try again, so the cluster may differ from its declaration.',
   };
 }
 
@@ -54,7 +59,9 @@ export function backupAge(plan: WorkloadPlan): string {
   const succeeded = `kube_job_complete{${namespace}, condition="true"} == 1 and on (job_name) kube_job_owner{${namespace}, owner_kind="CronJob", owner_name="${cronJob}"}`;
   const start = `max(kube_job_status_start_time{${namespace}} and on (job_name) (${succeeded}))`;
   // for Jobs that were deleted, and for the time before the first backup
-  const fallbacks = ['status_last_successful_time', 'created'].map((metric) => `max(kube_cronjob_${metric}{${namespace}, cronjob="${cronJob}"})`);
+  const fallbacks = ['status_last_successful_time', 'created'].map(
+    (metric) => `max(kube_cronjob_${metric}{${namespace}, cronjob="${cronJob}"})`,
+  );
   return `time() - (${[start, ...fallbacks, 'vector(0)'].join(' or ')})`;
 }
 

@@ -35,9 +35,17 @@ export function sharesGrants(part: IConstruct, job: IConstruct): void {
 export function granteesOf(call: Call, construct: IConstruct, names?: string[]): Grantee[] {
   if (!Construct.isConstruct(construct)) refuseWithoutPods(call, shown(construct));
   const own = ownGrantee(construct);
-  if (!own) return chosen(call, construct, workloadsIn(call, construct), names).map((object) => manifestGrantee(object, construct));
+  if (!own) {
+    return chosen(call, construct, workloadsIn(call, construct), names).map((object) =>
+      manifestGrantee(object, construct),
+    );
+  }
   if (names !== undefined) {
-    refuse({ ...call, problem: `${construct.node.path} is a single workload, so there are no workloads to choose from`, change: 'remove workloads' });
+    refuse({
+      ...call,
+      problem: `${construct.node.path} is a single workload, so there are no workloads to choose from`,
+      change: 'remove workloads',
+    });
   }
   return [own];
 }
@@ -83,7 +91,12 @@ function chosen(call: Call, { node }: IConstruct, workloads: ApiObject[], names?
   if (names === undefined) refuse({ ...call, problem: `${node.path} has several workloads: ${listed}`, change });
   const isKnown = (name: string) => workloads.some((object) => object.name === name);
   if (!Array.isArray(names) || names.length === 0 || !names.every(isKnown)) {
-    refuse({ ...call, got: `the workloads ${shown(names)}`, expected: `some of those of ${node.path}: ${listed}`, change });
+    refuse({
+      ...call,
+      got: `the workloads ${shown(names)}`,
+      expected: `some of those of ${node.path}: ${listed}`,
+      change,
+    });
   }
   return workloads.filter(({ name }) => names.includes(name));
 }
@@ -92,7 +105,8 @@ function refuseWithoutPods(call: Call, got: string): never {
   return refuse({
     ...call,
     got,
-    expected: 'a workload of cdk8s-plus, an ApiObject with a pod template, a Helm or Include with one, or a StreamProcessor, BatchJob or TrainingJob',
+    expected:
+      'a workload of cdk8s-plus, an ApiObject with a pod template, a Helm or Include with one, or a StreamProcessor, BatchJob or TrainingJob',
     change: "write new Deployment(chart, 'shop', { containers: [...] })",
   });
 }

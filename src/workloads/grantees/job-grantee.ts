@@ -14,7 +14,11 @@ export class JobGrantee implements Grantee {
   private readonly waiting: (() => void)[] = [];
 
   /** @param userName the name of the work, without its run */
-  constructor(public readonly construct: INetworkPolicyPeer, public readonly namespaceName: string, public readonly userName: string) {
+  constructor(
+    public readonly construct: INetworkPolicyPeer,
+    public readonly namespaceName: string,
+    public readonly userName: string,
+  ) {
     this.chart = Chart.of(construct);
     this.sharesUserWith = `the job ${namespaceName}/${userName}`;
   }
@@ -43,9 +47,14 @@ function mainContainer(workload: PlannedWorkload, name: string): GranteeContaine
   return {
     name,
     longRunning: true,
-    hasVariable: (variable) => variablesOf(workload.site, workload.components.find((component) => component.name === name)!).includes(variable),
+    hasVariable: (variable) =>
+      variablesOf(
+        workload.site,
+        workload.components.find((component) => component.name === name)!,
+      ).includes(variable),
     mount: (folders) => workload.changePods(name, (component) => folders.reduce(withFolder, component)),
-    setVariables: (variables) => workload.changePods(name, (component) => Object.entries(variables).reduce(withVariable, component)),
+    setVariables: (variables) =>
+      workload.changePods(name, (component) => Object.entries(variables).reduce(withVariable, component)),
     planCaBundle: (caBundle) => workload.changePods(name, (component) => ({ ...component, caBundle })),
   };
 }
@@ -57,14 +66,18 @@ function variablesOf(site: SitePlan, { environment, secretVariables = [], pod }:
 }
 
 function withFolder(component: ComponentPlan, { volumeName: name, path, source }: GrantedFolder): ComponentPlan {
-  if ('configMapName' in source) return { ...component, configs: [...component.configs ?? [], { name, path, ...source }] };
-  return { ...component, secrets: [...component.secrets ?? [], { name, path, ...source }] };
+  if ('configMapName' in source) {
+    return { ...component, configs: [...(component.configs ?? []), { name, path, ...source }] };
+  }
+  return { ...component, secrets: [...(component.secrets ?? []), { name, path, ...source }] };
 }
 
 function withVariable(component: ComponentPlan, [name, value]: [string, GrantedValue]): ComponentPlan {
   const { environment, secretVariables } = without(name, component);
   const pod = component.pod && { ...component.pod, ...without(name, component.pod) };
-  if (typeof value === 'string') return { ...component, pod, environment: { ...environment, [name]: value }, secretVariables };
+  if (typeof value === 'string') {
+    return { ...component, pod, environment: { ...environment, [name]: value }, secretVariables };
+  }
   return { ...component, pod, environment, secretVariables: [...secretVariables, { name, ...value }] };
 }
 
@@ -72,5 +85,8 @@ type Variables = Pick<PodPlan, 'environment' | 'secretVariables'>;
 
 function without(name: string, variables: Variables): Required<Variables> {
   const { [name]: _, ...environment } = variables.environment ?? {};
-  return { environment, secretVariables: (variables.secretVariables ?? []).filter((variable) => variable.name !== name) };
+  return {
+    environment,
+    secretVariables: (variables.secretVariables ?? []).filter((variable) => variable.name !== name),
+  };
 }

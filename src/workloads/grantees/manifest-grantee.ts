@@ -21,7 +21,11 @@ export class ManifestGrantee implements Grantee {
   private readonly podLabels: Record<string, string>;
   private pods?: INetworkPolicyPeer;
 
-  constructor(public readonly object: ApiObject, public readonly userName: string, public readonly sharesUserWith?: string) {
+  constructor(
+    public readonly object: ApiObject,
+    public readonly userName: string,
+    public readonly sharesUserWith?: string,
+  ) {
     this.construct = object;
     this.chart = object.chart;
     this.namespaceName = object.metadata.namespace ?? chartNamespace(object.chart);
@@ -48,7 +52,9 @@ export class ManifestGrantee implements Grantee {
     for (const written of [...mapsOf(pod.spec.initContainers), ...mapsOf(pod.spec.containers)]) {
       containers.find(({ name }) => name === written.name)?.addGrants(written);
     }
-    const folders = new Map(containers.flatMap((container) => container.folders).map((folder) => [folder.volumeName, folder]));
+    const folders = new Map(
+      containers.flatMap((container) => container.folders).map((folder) => [folder.volumeName, folder]),
+    );
     if (folders.size > 0) pod.spec.volumes = [...mapsOf(pod.spec.volumes), ...[...folders.values()].map(volume)];
   }
 }
@@ -57,13 +63,17 @@ export class ManifestGrantee implements Grantee {
 function selectedLabels(templates: PodTemplate[]): Record<string, string> | undefined {
   const [{ selector }] = templates;
   const labels = mapOf(selector?.matchLabels);
-  return templates.length === 1 && Object.keys(labels).length > 0 && mapsOf(selector?.matchExpressions).length === 0 ? labels : undefined;
+  return templates.length === 1 && Object.keys(labels).length > 0 && mapsOf(selector?.matchExpressions).length === 0
+    ? labels
+    : undefined;
 }
 
 function containersOf(spec: Fields): ManifestContainer[] {
   return [
     ...mapsOf(spec.containers).map((container) => new ManifestContainer(container, true)),
-    ...mapsOf(spec.initContainers).map((container) => new ManifestContainer(container, container.restartPolicy === 'Always')),
+    ...mapsOf(spec.initContainers).map(
+      (container) => new ManifestContainer(container, container.restartPolicy === 'Always'),
+    ),
   ];
 }
 
@@ -73,7 +83,10 @@ class ManifestContainer implements GranteeContainer {
   private readonly declared: string[];
   private readonly variables = new Map<string, GrantedValue>();
 
-  constructor(container: Fields, public readonly longRunning: boolean) {
+  constructor(
+    container: Fields,
+    public readonly longRunning: boolean,
+  ) {
     this.name = container.name;
     this.declared = mapsOf(container.env).map(({ name }) => name);
   }
@@ -97,7 +110,11 @@ class ManifestContainer implements GranteeContainer {
       container.env = [...[...this.variables].map(([name, value]) => variable(name, value)), ...own];
     }
     if (this.folders.length > 0) {
-      const mounts = this.folders.map(({ volumeName, path }) => ({ mountPath: path, name: volumeName, readOnly: true }));
+      const mounts = this.folders.map(({ volumeName, path }) => ({
+        mountPath: path,
+        name: volumeName,
+        readOnly: true,
+      }));
       container.volumeMounts = [...mapsOf(container.volumeMounts), ...mounts];
     }
   }

@@ -1,5 +1,14 @@
 import { ApiObject, Chart } from 'cdk8s';
-import { AbstractPod, ConfigMap, Container, EnvValue, INetworkPolicyPeer, ISecret, Secret, Volume } from 'cdk8s-plus-27';
+import {
+  AbstractPod,
+  ConfigMap,
+  Container,
+  EnvValue,
+  INetworkPolicyPeer,
+  ISecret,
+  Secret,
+  Volume,
+} from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { GrantedFolder, GrantedValue, Grantee, GranteeContainer } from './grantee';
 import { once } from '../../core/manifests/once';
@@ -39,7 +48,7 @@ export class PlusGrantee implements Grantee {
   }
 
   public containers(): GranteeContainer[] {
-    return [...this.construct.containers, ...this.construct.initContainers ?? []].map(this.adapted);
+    return [...this.construct.containers, ...(this.construct.initContainers ?? [])].map(this.adapted);
   }
 
   private adapt(container: Container & { restartPolicy?: string }): GranteeContainer {
@@ -68,7 +77,9 @@ export class PlusGrantee implements Grantee {
 function createVolume(workload: AbstractPod, { volumeName: name, source }: GrantedFolder): Volume {
   const scope = new Construct(workload, `granted-${name}`);
   if ('configMapName' in source) {
-    return Volume.fromConfigMap(scope, 'volume', ConfigMap.fromConfigMapName(scope, 'source', source.configMapName), { name });
+    return Volume.fromConfigMap(scope, 'volume', ConfigMap.fromConfigMapName(scope, 'source', source.configMapName), {
+      name,
+    });
   }
   const items = source.key === undefined ? undefined : { [source.key]: { path: source.key } };
   return Volume.fromSecret(scope, 'volume', Secret.fromSecretName(scope, 'source', source.secretName), { name, items });
@@ -84,6 +95,8 @@ function envValue(value: GrantedValue): EnvValue {
  * is set. An empty list is enough.
  * @see https://github.com/cdk8s-team/cdk8s-plus/issues/6735
  */
-function keepVolumes(workload: AbstractPod & { addVolumeClaimTemplate?: unknown; volumeClaimTemplates?: unknown[] }): void {
+function keepVolumes(
+  workload: AbstractPod & { addVolumeClaimTemplate?: unknown; volumeClaimTemplates?: unknown[] },
+): void {
   if (workload.addVolumeClaimTemplate) workload.volumeClaimTemplates ??= [];
 }

@@ -10,9 +10,18 @@ export function connections(path: string, { reads, writes, parallelism }: Stream
   const stored = all.find(({ store }) => store)?.flow;
   if (stored && !client.stores) {
     const [what, type] = stored.direction === FlowDirection.IN ? ['reads', 'Source'] : ['writes', 'Sink'];
-    refuse({ path, what, problem: `this application can't be given access to the store ${stored.name}`, change: `write ${type}.external('${stored.name}'), and configure the access in the program` });
+    refuse({
+      path,
+      what,
+      problem: `this application can't be given access to the store ${stored.name}`,
+      change: `write ${type}.external('${stored.name}'), and configure the access in the program`,
+    });
   }
-  warnOfIdleReaders(path, parallelism, all.filter(({ flow }) => flow.direction === FlowDirection.IN));
+  warnOfIdleReaders(
+    path,
+    parallelism,
+    all.filter(({ flow }) => flow.direction === FlowDirection.IN),
+  );
   const servers = [...new Set(all.flatMap(({ server }) => server ?? []))];
   return { ...joined(all), ...(servers.length > 0 ? { servers } : {}) };
 }

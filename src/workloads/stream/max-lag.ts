@@ -6,7 +6,10 @@ import { WorkloadPlan } from '../../core/plan';
 import { wholeSeconds } from '../../core/props/values';
 
 /** Returns `maxLag` for the request. @throws without `metrics` */
-export function maxLagOf(path: string, { maxLag, metrics }: StreamProcessorProps): Pick<StreamRequest, 'maxLagSeconds'> {
+export function maxLagOf(
+  path: string,
+  { maxLag, metrics }: StreamProcessorProps,
+): Pick<StreamRequest, 'maxLagSeconds'> {
   if (maxLag === undefined) return {};
   if (!metrics) {
     refuse({
@@ -20,7 +23,10 @@ export function maxLagOf(path: string, { maxLag, metrics }: StreamProcessorProps
 }
 
 /** @throws if the application has ignored `maxLag` */
-export function checkLagAlert({ path, maxLagSeconds, suspended }: StreamRequest, { system, monitoring }: WorkloadPlan): void {
+export function checkLagAlert(
+  { path, maxLagSeconds, suspended }: StreamRequest,
+  { system, monitoring }: WorkloadPlan,
+): void {
   if (maxLagSeconds === undefined || suspended || monitoring?.alerts.some(({ name }) => name === LAGGING)) return;
   refuse({
     path,

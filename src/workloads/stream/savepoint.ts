@@ -76,9 +76,19 @@ export class Savepoint {
    */
   public static at(path: string, name: string, options: SavepointOptions = {}): Savepoint {
     if (typeof path !== 'string' || !/^[a-z][a-z0-9+.-]*:\/*[^\s/]\S*$/.test(path)) {
-      refuse({ path: 'Savepoint.at', what: 'path', got: shown(path), expected: 'an address with a scheme', change: "write 's3://shop-flink/fraud/savepoints/r8/savepoint-5c8a1e-1234567890ab'" });
+      refuse({
+        path: 'Savepoint.at',
+        what: 'path',
+        got: shown(path),
+        expected: 'an address with a scheme',
+        change: "write 's3://shop-flink/fraud/savepoints/r8/savepoint-5c8a1e-1234567890ab'",
+      });
     }
-    return new Savepoint({ name: checkedName('Savepoint.at', name), path, ...options.redeploy ? { redeploy: true } : {} });
+    return new Savepoint({
+      name: checkedName('Savepoint.at', name),
+      path,
+      ...(options.redeploy ? { redeploy: true } : {}),
+    });
   }
 
   /**
@@ -101,6 +111,14 @@ export class Savepoint {
 
 /** Checks a name. It is the last part of the names of Jobs, ConfigMaps and a folder. */
 function checkedName(path: string, name: string): string {
-  if (typeof name === 'string' && /^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(name) && name.length <= SAVEPOINT_LENGTH) return name;
-  return refuse({ path, what: 'name', got: shown(name), expected: `at most ${SAVEPOINT_LENGTH} lower-case letters, digits and hyphens, beginning and ending with a letter or a digit`, change: "write 'r8'" });
+  if (typeof name === 'string' && /^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(name) && name.length <= SAVEPOINT_LENGTH) {
+    return name;
+  }
+  return refuse({
+    path,
+    what: 'name',
+    got: shown(name),
+    expected: `at most ${SAVEPOINT_LENGTH} lower-case letters, digits and hyphens, beginning and ending with a letter or a digit`,
+    change: "write 'r8'",
+  });
 }

@@ -3,7 +3,16 @@ import type { StreamProcessorProps } from './stream-processor-props';
 import { FlowOptions } from '../../core/flow/flow-client';
 import { FlowServer } from '../../core/flow/flow-server';
 import { MetricsRequest } from '../../core/metrics/metrics';
-import { AcceptedRiskPlan, ConfigMountPlan, FlowPlan, PodPlan, PromisePlan, SecretMountPlan, SitePlan, WorkloadPlan } from '../../core/plan';
+import {
+  AcceptedRiskPlan,
+  ConfigMountPlan,
+  FlowPlan,
+  PodPlan,
+  PromisePlan,
+  SecretMountPlan,
+  SitePlan,
+  WorkloadPlan,
+} from '../../core/plan';
 import { StoreRequest, StoreUse } from '../../core/store/store';
 
 /**

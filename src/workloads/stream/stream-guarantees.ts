@@ -36,7 +36,16 @@ export interface StreamGuarantees {
 export function resolveStreamGuarantees(guarantees: StreamGuarantees = {}, path: string): PromisePlan {
   const { delivery, survives, servesDuringMaintenance = false, recoveryPoint } = guarantees;
   if (delivery !== undefined && !Object.values(Delivery).includes(delivery)) {
-    refuse({ path, what: 'guarantees.delivery', got: shown(delivery), expected: 'Delivery.AT_LEAST_ONCE or Delivery.EXACTLY_ONCE', change: 'use one of them' });
+    refuse({
+      path,
+      what: 'guarantees.delivery',
+      got: shown(delivery),
+      expected: 'Delivery.AT_LEAST_ONCE or Delivery.EXACTLY_ONCE',
+      change: 'use one of them',
+    });
   }
-  return { ...resolveGuarantees({ survives, servesDuringMaintenance, recoveryPoint }, path), ...(delivery === undefined ? {} : { delivery }) };
+  return {
+    ...resolveGuarantees({ survives, servesDuringMaintenance, recoveryPoint }, path),
+    ...(delivery === undefined ? {} : { delivery }),
+  };
 }

@@ -1,5 +1,11 @@
 import { ApiObject, Duration } from 'cdk8s';
-import { INetworkPolicyPeer, IPodSelector, LabelSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
+import {
+  INetworkPolicyPeer,
+  IPodSelector,
+  LabelSelector,
+  NetworkPolicyPeerConfig,
+  PodSelectorConfig,
+} from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { connections } from './connections';
 import { checkLagAlert, maxLagOf } from './max-lag';
@@ -25,7 +31,8 @@ import { PlannedWorkload } from '../../render/planned-workload';
 import { Renderer } from '../../render/renderer';
 import { jobGrantee } from '../grantees/grantees';
 
-const EXAMPLE = "FlinkApplication.jar({ version: FlinkVersion.of('2.3.0'), image: 'registry.example.com/fraud:1', jar: 'local:///opt/flink/usrlib/fraud.jar', entryClass: 'shop.Fraud' })";
+const EXAMPLE =
+  "FlinkApplication.jar({ version: FlinkVersion.of('2.3.0'), image: 'registry.example.com/fraud:1', jar: 'local:///opt/flink/usrlib/fraud.jar', entryClass: 'shop.Fraud' })";
 
 /**
  * The core construct for a program that continuously reads records, keeps state and writes results. The application derives the settings from the declared guarantees, and
@@ -55,16 +62,29 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
     const promise = resolveStreamGuarantees(props.guarantees, path);
     const mechanism = mechanismOf(path, props, this.namespaceName, platform.toSite());
     const grantee = jobGrantee(this, this.namespaceName, this.processorName);
-    const declared = this.request(path, props, promise, platform.toSite(), { ...flowOptions, whenPlanned: grantee.whenPlanned });
+    const declared = this.request(path, props, promise, platform.toSite(), {
+      ...flowOptions,
+      whenPlanned: grantee.whenPlanned,
+    });
     const request = withResolvedTokens(this, declared);
     const plan = withSuspension(request, this.application.plan(request));
     checkLagAlert(request, plan);
-    const naming = { prop: `processorName '${this.processorName}'`, change: 'give one of them another processorName, or its chart another namespace' };
+    const naming = {
+      prop: `processorName '${this.processorName}'`,
+      change: 'give one of them another processorName, or its chart another namespace',
+    };
     this.workload = new PlannedWorkload(this, plan, mechanism, naming, props.pods);
     grantee.planned(this.workload);
     if (props.decision !== undefined) {
-      const scales = this.mechanism.operations.some(({ name, automation }) => name === 'autoscaling' && automation === Automation.AUTOMATIC);
-      declareDecision(this, props.decision, { kind: 'stream', plan, operator: props.operator, needs: scales ? ['autoscaling'] : [] });
+      const scales = this.mechanism.operations.some(
+        ({ name, automation }) => name === 'autoscaling' && automation === Automation.AUTOMATIC,
+      );
+      declareDecision(this, props.decision, {
+        kind: 'stream',
+        plan,
+        operator: props.operator,
+        needs: scales ? ['autoscaling'] : [],
+      });
     }
   }
 
@@ -103,17 +123,34 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
   }
 
   private request(
-    path: string, props: StreamProcessorProps, promise: PromisePlan, site: SitePlan, flowOptions: FlowOptions & Pick<FlowClient, 'whenPlanned'>,
+    path: string,
+    props: StreamProcessorProps,
+    promise: PromisePlan,
+    site: SitePlan,
+    flowOptions: FlowOptions & Pick<FlowClient, 'whenPlanned'>,
   ): StreamRequest {
     const { upgrade, restoreFrom, metrics } = props;
-    const state = props.state && required(path, 'state', props.state, 'toRequest', storeExample(site.platform)).toRequest();
+    const state =
+      props.state && required(path, 'state', props.state, 'toRequest', storeExample(site.platform)).toRequest();
     const stop = upgrade && required(path, 'upgrade', upgrade, 'toRequest', "Savepoint.to('r8')").toRequest();
-    const begin = restoreFrom && required(path, 'restoreFrom', restoreFrom, 'toRequest', "Savepoint.named('r8')").toRequest();
+    const begin =
+      restoreFrom && required(path, 'restoreFrom', restoreFrom, 'toRequest', "Savepoint.named('r8')").toRequest();
     if (stop?.path !== undefined) {
-      refuse({ path, what: 'upgrade', got: `the location ${stop.path}`, expected: 'only a name, because the location is derived from it', change: `write upgrade: Savepoint.to('${stop.name}')` });
+      refuse({
+        path,
+        what: 'upgrade',
+        got: `the location ${stop.path}`,
+        expected: 'only a name, because the location is derived from it',
+        change: `write upgrade: Savepoint.to('${stop.name}')`,
+      });
     }
     if (stop?.empty) {
-      refuse({ path, what: 'upgrade', problem: 'Savepoint.none starts a run, and stops none', change: `write upgrade: Savepoint.to('${stop.name}'), or move it to restoreFrom` });
+      refuse({
+        path,
+        what: 'upgrade',
+        problem: 'Savepoint.none starts a run, and stops none',
+        change: `write upgrade: Savepoint.to('${stop.name}'), or move it to restoreFrom`,
+      });
     }
     if (stop && stop.name === begin?.name) {
       refuse({
@@ -125,7 +162,13 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
       });
     }
     if (stop && !state) {
-      refuse({ path, what: 'upgrade', got: 'a savepoint without state', expected: 'no savepoint, because a processor without state can be changed directly', change: `remove upgrade, or write state: ${storeExample(site.platform)}` });
+      refuse({
+        path,
+        what: 'upgrade',
+        got: 'a savepoint without state',
+        expected: 'no savepoint, because a processor without state can be changed directly',
+        change: `remove upgrade, or write state: ${storeExample(site.platform)}`,
+      });
     }
     return {
       path,
@@ -149,7 +192,9 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
       site,
       ...(props.pods ? { pods: props.pods } : {}),
       imageRegistry: registryOf(path, props.imageRegistry),
-      ...(metrics ? { metrics: required(path, 'metrics', metrics, 'toRequest', 'Metrics.ofSystem()').toRequest() } : {}),
+      ...(metrics
+        ? { metrics: required(path, 'metrics', metrics, 'toRequest', 'Metrics.ofSystem()').toRequest() }
+        : {}),
       ...maxLagOf(path, props),
       acceptedRisks: acceptedRisks(path, props.acceptedRisks),
     };
@@ -157,7 +202,12 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
 }
 
 /** Returns the operator's renderer, or the renderer of built-in Kubernetes objects. */
-function mechanismOf(path: string, { operator }: StreamProcessorProps, namespaceName: string, site: SitePlan): Renderer {
+function mechanismOf(
+  path: string,
+  { operator }: StreamProcessorProps,
+  namespaceName: string,
+  site: SitePlan,
+): Renderer {
   if (operator === undefined) return BUILTIN;
   return checkedOperator(path, operator)._mechanism(path, namespaceName, site);
 }
@@ -166,15 +216,37 @@ const DEFAULT_CHECKPOINTS = Duration.minutes(1);
 /** One day. A longer interval is probably a mistake in the unit. */
 const LONGEST_SECONDS = 24 * 3600;
 
-function checkpoints(path: string, platform: string, { state, checkpointEvery }: StreamProcessorProps): { checkpointSeconds?: number } {
+function checkpoints(
+  path: string,
+  platform: string,
+  { state, checkpointEvery }: StreamProcessorProps,
+): { checkpointSeconds?: number } {
   if (state === undefined) {
     if (checkpointEvery === undefined) return {};
-    refuse({ path, what: 'checkpointEvery', got: 'an interval without state', expected: 'a store for the checkpoints', change: `remove checkpointEvery, or write state: ${storeExample(platform)}` });
+    refuse({
+      path,
+      what: 'checkpointEvery',
+      got: 'an interval without state',
+      expected: 'a store for the checkpoints',
+      change: `remove checkpointEvery, or write state: ${storeExample(platform)}`,
+    });
   }
-  const every = required(path, 'checkpointEvery', checkpointEvery ?? DEFAULT_CHECKPOINTS, 'toSeconds', 'Duration.minutes(1)');
+  const every = required(
+    path,
+    'checkpointEvery',
+    checkpointEvery ?? DEFAULT_CHECKPOINTS,
+    'toSeconds',
+    'Duration.minutes(1)',
+  );
   const seconds = every.toSeconds({ integral: false });
   if (!Number.isInteger(seconds) || seconds < 1 || seconds > LONGEST_SECONDS) {
-    refuse({ path, what: 'checkpointEvery', got: `${seconds} s`, expected: 'whole seconds, from 1 second to 1 day', change: 'write checkpointEvery: Duration.minutes(1)' });
+    refuse({
+      path,
+      what: 'checkpointEvery',
+      got: `${seconds} s`,
+      expected: 'whole seconds, from 1 second to 1 day',
+      change: 'write checkpointEvery: Duration.minutes(1)',
+    });
   }
   return { checkpointSeconds: seconds };
 }

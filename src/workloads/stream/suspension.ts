@@ -14,7 +14,8 @@ export function withSuspension({ path, suspended }: StreamRequest, plan: Workloa
       path,
       what: 'suspended',
       problem: `the application for ${plan.system} stops none of its components, so the processor would continue to run`,
-      change: 'remove suspended, or let plan() of the application copy request.suspended to suspended of its components',
+      change:
+        'remove suspended, or let plan() of the application copy request.suspended to suspended of its components',
     });
   }
   const { monitoring } = plan;

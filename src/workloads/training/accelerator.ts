@@ -56,7 +56,14 @@ export class Accelerator {
    */
   public static tpu(options: TpuOptions): Accelerator {
     chipsOf(options);
-    return new Accelerator('Accelerator.tpu', 'google.com/tpu', options.perWorker, options.model, options.topology, options.exclusivePool);
+    return new Accelerator(
+      'Accelerator.tpu',
+      'google.com/tpu',
+      options.perWorker,
+      options.model,
+      options.topology,
+      options.exclusivePool,
+    );
   }
 
   /** AWS Trainium and Inferentia, `aws.amazon.com/neuron`. EKS only. @throws if `perWorker` is less than 1 */
@@ -106,7 +113,10 @@ export class Accelerator {
       });
     }
     return {
-      nodeSelector: { ...this.label(path, site, 'model', this.model, here?.modelLabel), ...this.label(path, site, 'topology', this.topology, here?.topologyLabel) },
+      nodeSelector: {
+        ...this.label(path, site, 'model', this.model, here?.modelLabel),
+        ...this.label(path, site, 'topology', this.topology, here?.topologyLabel),
+      },
       tolerations: here?.taints ?? [],
     };
   }
@@ -123,7 +133,13 @@ export class Accelerator {
       });
     }
     if (!/^[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/.test(value)) {
-      refuse({ path: this.path, what, got: shown(value), expected: `a value of the node label ${label}`, change: `use a value that \`kubectl get nodes -L ${label}\` shows` });
+      refuse({
+        path: this.path,
+        what,
+        got: shown(value),
+        expected: `a value of the node label ${label}`,
+        change: `use a value that \`kubectl get nodes -L ${label}\` shows`,
+      });
     }
     return { [label!]: value };
   }
@@ -140,7 +156,13 @@ function chips(topology: string): number {
 function chipsOf({ topology, perWorker }: TpuOptions): void {
   const path = 'Accelerator.tpu';
   if (!TOPOLOGY.test(topology)) {
-    refuse({ path, what: 'topology', got: shown(topology), expected: 'two or three numbers with x between them', change: "write topology: '2x4'" });
+    refuse({
+      path,
+      what: 'topology',
+      got: shown(topology),
+      expected: 'two or three numbers with x between them',
+      change: "write topology: '2x4'",
+    });
   }
   wholeNumber(path, 'perWorker', perWorker, 1);
   const all = chips(topology);

@@ -19,7 +19,15 @@ export interface Earlier extends Awaited {
  */
 export function earlierPlace({ place }: RunFolder, mounted: Place[]): Place {
   const claimOf = ({ store: { volume }, madeClaim }: Place) => volume && (volume.claimName ?? madeClaim);
-  const { volume } = place.store, claimName = claimOf(place);
-  return mounted.find((each) => claimName !== undefined && claimOf(each) === claimName)
-    ?? { ...place, name: 'after', mount: '/after', readOnly: true, store: volume ? { volume: { claimName, access: volume.access } } : place.store };
+  const { volume } = place.store,
+    claimName = claimOf(place);
+  return (
+    mounted.find((each) => claimName !== undefined && claimOf(each) === claimName) ?? {
+      ...place,
+      name: 'after',
+      mount: '/after',
+      readOnly: true,
+      store: volume ? { volume: { claimName, access: volume.access } } : place.store,
+    }
+  );
 }

@@ -56,7 +56,11 @@ export class Checkpoints {
    * @throws if the size is less than 1 MiB or a duration is not valid
    */
   public static create(size: Size, options: CreatedCheckpointOptions): Checkpoints {
-    return new Checkpoints('Checkpoints.create', SharedVolume.create(size, { storageClass: options?.storageClass, access: options?.access }), options);
+    return new Checkpoints(
+      'Checkpoints.create',
+      SharedVolume.create(size, { storageClass: options?.storageClass, access: options?.access }),
+      options,
+    );
   }
 
   /**
@@ -95,6 +99,14 @@ export class Checkpoints {
 
 function seconds(path: string, what: string, duration: Duration): number {
   const got = required(path, what, duration, 'toSeconds', 'Duration.minutes(10)').toSeconds({ integral: false });
-  if (!(got >= 1)) refuse({ path, what, got: `${got} seconds`, expected: '1 second or more', change: `write ${what}: Duration.minutes(1)` });
+  if (!(got >= 1)) {
+    refuse({
+      path,
+      what,
+      got: `${got} seconds`,
+      expected: '1 second or more',
+      change: `write ${what}: Duration.minutes(1)`,
+    });
+  }
   return Math.ceil(got);
 }

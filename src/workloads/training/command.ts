@@ -4,7 +4,8 @@ import { shown } from '../../core/props/values';
 
 export const SHELL = /(^|\/)(ba|da|a|z)?sh$/;
 /** The variables of the library that users pass to a trainer. */
-const VARIABLE = '((?:AFTER_)?CHECKPOINT_\\w+|DATA_\\w+|OUTPUT_DIR|TRIAL_\\w+|PET_\\w+|RUN_ID|TRAINING_RUN|PROGRESS_FILE|METRICS_PORT|(?:NODE_)?RANK|WORLD_SIZE|MASTER_ADDR)\\b';
+const VARIABLE =
+  '((?:AFTER_)?CHECKPOINT_\\w+|DATA_\\w+|OUTPUT_DIR|TRIAL_\\w+|PET_\\w+|RUN_ID|TRAINING_RUN|PROGRESS_FILE|METRICS_PORT|(?:NODE_)?RANK|WORLD_SIZE|MASTER_ADDR)\\b';
 /** A reference to one of them, as Kubernetes or a shell writes it. */
 const REFERENCE = new RegExp(`\\$[({]?${VARIABLE}[)}]?`);
 /** Only the form of Kubernetes, which a shell takes for a command. */
@@ -13,7 +14,13 @@ const IN_PARENTHESES = new RegExp(`\\$\\(${VARIABLE}\\)`);
 /** Returns the command of a job. @throws if it is not a list of a program and its arguments */
 export function commandOf(path: string, { command, environment = {} }: TrainingJobProps): string[] {
   if (!Array.isArray(command) || command.length === 0 || command.some((each) => typeof each !== 'string')) {
-    refuse({ path, what: 'command', got: shown(command), expected: 'a list of strings with the program and its arguments', change: "write command: ['python', 'train.py']" });
+    refuse({
+      path,
+      what: 'command',
+      got: shown(command),
+      expected: 'a list of strings with the program and its arguments',
+      change: "write command: ['python', 'train.py']",
+    });
   }
   checkProgram(path, command);
   warnAboutReference(path, 'command', command, command.some((word) => SHELL.test(word)) ? IN_PARENTHESES : REFERENCE);
@@ -24,8 +31,15 @@ export function commandOf(path: string, { command, environment = {} }: TrainingJ
 /** The name of a program contains no spaces, but its path may. */
 function checkProgram(path: string, [program, ...rest]: string[]): void {
   if (!/\S\s+\S/.test(program)) return;
-  const words = /["'$&|;<>]/.test(program) ? ['sh', '-c', [program, ...rest].join(' ')] : [...program.trim().split(/\s+/), ...rest];
-  const complaint = { path, what: 'command', problem: `${shown(program)} is taken as the name of the program`, change: `write command: [${words.map(shown).join(', ')}]` };
+  const words = /["'$&|;<>]/.test(program)
+    ? ['sh', '-c', [program, ...rest].join(' ')]
+    : [...program.trim().split(/\s+/), ...rest];
+  const complaint = {
+    path,
+    what: 'command',
+    problem: `${shown(program)} is taken as the name of the program`,
+    change: `write command: [${words.map(shown).join(', ')}]`,
+  };
   if (/^[^/\s]+\s/.test(program)) refuse(complaint);
   warn(complaint);
 }

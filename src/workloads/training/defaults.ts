@@ -9,10 +9,24 @@ interface UserVariables {
 }
 
 /** Variables of the library that the job also works without, so the user may set them. */
-const DEFAULTS = ['AWS_DEFAULT_REGION', 'HOME', 'PET_RDZV_CONF', 'PYTHONUNBUFFERED', 'TORCH_ELASTIC_SHUTDOWN_TIMEOUT', 'USER', 'XDG_CACHE_HOME'];
+const DEFAULTS = [
+  'AWS_DEFAULT_REGION',
+  'HOME',
+  'PET_RDZV_CONF',
+  'PYTHONUNBUFFERED',
+  'TORCH_ELASTIC_SHUTDOWN_TIMEOUT',
+  'USER',
+  'XDG_CACHE_HOME',
+];
 
 /** Returns the variables without the defaults that the user overrides. */
 export function withoutOverridden(user: UserVariables, variables: Record<string, string>): Record<string, string> {
-  const set = [...variableNames(user.pods), ...Object.keys(user.environment ?? {}), ...(user.secretVariables ?? []).map(({ name }) => name)];
-  return Object.fromEntries(Object.entries(variables).filter(([name]) => !(DEFAULTS.includes(name) && set.includes(name))));
+  const set = [
+    ...variableNames(user.pods),
+    ...Object.keys(user.environment ?? {}),
+    ...(user.secretVariables ?? []).map(({ name }) => name),
+  ];
+  return Object.fromEntries(
+    Object.entries(variables).filter(([name]) => !(DEFAULTS.includes(name) && set.includes(name))),
+  );
 }

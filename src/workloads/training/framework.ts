@@ -1,6 +1,20 @@
 import {
-  AcceptedRiskPlan, ClaimPlan, FarewellPlan, IdentityPlan, ObjectStoreRequest, PodPlan, ProgressPlan, PromisePlan, QueuePlan, ResourcePlan,
-  SecretMountPlan, SecretVariablePlan, SharedVolumePlan, SitePlan, VolumePlan, WorkloadPlan,
+  AcceptedRiskPlan,
+  ClaimPlan,
+  FarewellPlan,
+  IdentityPlan,
+  ObjectStoreRequest,
+  PodPlan,
+  ProgressPlan,
+  PromisePlan,
+  QueuePlan,
+  ResourcePlan,
+  SecretMountPlan,
+  SecretVariablePlan,
+  SharedVolumePlan,
+  SitePlan,
+  VolumePlan,
+  WorkloadPlan,
 } from '../../core/plan';
 
 /**

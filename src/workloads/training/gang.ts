@@ -1,6 +1,15 @@
 import { TrainingRequest } from './framework';
 import { refuse } from '../../core/guarantees/message';
-import { Audience, ComponentLife, DoneWhen, LossEffect, RanksPlan, Takeover, UpdateOrder, WorkloadPlan } from '../../core/plan';
+import {
+  Audience,
+  ComponentLife,
+  DoneWhen,
+  LossEffect,
+  RanksPlan,
+  Takeover,
+  UpdateOrder,
+  WorkloadPlan,
+} from '../../core/plan';
 
 /** The values that a framework adds to a request. */
 export interface Gang {
@@ -26,9 +35,33 @@ const STOPPED = 143;
  * all.
  */
 export function gangPlan(request: TrainingRequest, gang: Gang): WorkloadPlan {
-  const { path, image, startOvers, deadlineSeconds, fatalExitCodes, suspended, progress, startedTogetherBy, ...rest } = request;
-  const { command, user, resources, environment, secretVariables, volumes, shared, interruptible, pods, farewell, identity, ...more } = rest;
-  const { podsWithoutDevices: _, slice, oneTemplate: __, startSeconds, temporaryBytes, secrets, stores, shell = true, ...workload } = more;
+  const { path, image, startOvers, deadlineSeconds, fatalExitCodes, suspended, progress, startedTogetherBy, ...rest } =
+    request;
+  const {
+    command,
+    user,
+    resources,
+    environment,
+    secretVariables,
+    volumes,
+    shared,
+    interruptible,
+    pods,
+    farewell,
+    identity,
+    ...more
+  } = rest;
+  const {
+    podsWithoutDevices: _,
+    slice,
+    oneTemplate: __,
+    startSeconds,
+    temporaryBytes,
+    secrets,
+    stores,
+    shell = true,
+    ...workload
+  } = more;
   const { component: name } = gang;
   const { elastic, roles } = gang.ranks;
   if (!shell && request.oneTemplate && roles.length > 1) {
@@ -40,7 +73,11 @@ export function gangPlan(request: TrainingRequest, gang: Gang): WorkloadPlan {
       change: 'add sh to the image and remove shell, or write operator: JobSetController.existing({ ... })',
     });
   }
-  const ranks: RanksPlan = { ...elastic ? { startPods: elastic.fewest } : {}, ...gang.ranks, ...shell ? { startSeconds } : {} };
+  const ranks: RanksPlan = {
+    ...(elastic ? { startPods: elastic.fewest } : {}),
+    ...gang.ranks,
+    ...(shell ? { startSeconds } : {}),
+  };
   const replicas = ranks.roles.reduce((sum, role) => sum + role.replicas, 0);
   const workers = ranks.roles.filter((role) => !role.resources).reduce((sum, role) => sum + role.replicas, 0);
   if (slice && workers !== slice.workers) {
@@ -56,55 +93,59 @@ export function gangPlan(request: TrainingRequest, gang: Gang): WorkloadPlan {
     ...workload,
     system: gang.system,
     version: image,
-    components: [{
-      name,
-      life: ComponentLife.RUN_TO_COMPLETION,
-      replicas,
-      image,
-      command,
-      user,
-      resources,
-      ports: [{ name: ranks.port, number: gang.port, audience: Audience.PEERS, peers: [name] }],
-      // collective operations choose their ports while they run
-      anyPortPeers: [name],
-      environment,
-      ...shell ? {} : { withoutShell: true },
-      ...shell && gang.copiedVariables ? { copiedVariables: gang.copiedVariables } : {},
-      ranks,
-      secretVariables,
-      ...secrets ? { secrets } : {},
-      volumes,
-      temporaryBytes,
-      shared,
-      ...identity ? { identity } : {},
-      stores,
-      interruptible,
-      farewell,
-      update: { order: UpdateOrder.REPLACE },
-      finish: {
-        doneWhen: gang.doneWhen,
-        // Kubernetes counts failed pods, and if one pod is lost, all of them fail
-        attempts: startOvers * replicas,
-        ...deadlineSeconds === undefined ? {} : { deadlineSeconds },
-        fatalExitCodes,
-        uncountedExitCodes: [STOPPED],
-        zeroWhenStopped: shell,
-        suspended,
+    components: [
+      {
+        name,
+        life: ComponentLife.RUN_TO_COMPLETION,
+        replicas,
+        image,
+        command,
+        user,
+        resources,
+        ports: [{ name: ranks.port, number: gang.port, audience: Audience.PEERS, peers: [name] }],
+        // collective operations choose their ports while they run
+        anyPortPeers: [name],
+        environment,
+        ...(shell ? {} : { withoutShell: true }),
+        ...(shell && gang.copiedVariables ? { copiedVariables: gang.copiedVariables } : {}),
+        ranks,
+        secretVariables,
+        ...(secrets ? { secrets } : {}),
+        volumes,
+        temporaryBytes,
+        shared,
+        ...(identity ? { identity } : {}),
+        stores,
+        interruptible,
+        farewell,
+        update: { order: UpdateOrder.REPLACE },
+        finish: {
+          doneWhen: gang.doneWhen,
+          // Kubernetes counts failed pods, and if one pod is lost, all of them fail
+          attempts: startOvers * replicas,
+          ...(deadlineSeconds === undefined ? {} : { deadlineSeconds }),
+          fatalExitCodes,
+          uncountedExitCodes: [STOPPED],
+          zeroWhenStopped: shell,
+          suspended,
+        },
+        pod: pods,
       },
-      pod: pods,
-    }],
-    groups: [{
-      name: 'gang',
-      components: [name],
-      copies: replicas,
-      servesWith: ranks.elastic?.fewest ?? replicas,
-      takeover: Takeover.NOT_NEEDED,
-      lossOfOne: LossEffect.START_OVER,
-      holdsState: false,
-      progress,
-      startOvers,
-      ...startedTogetherBy === undefined ? {} : { startedTogetherBy },
-    }],
+    ],
+    groups: [
+      {
+        name: 'gang',
+        components: [name],
+        copies: replicas,
+        servesWith: ranks.elastic?.fewest ?? replicas,
+        takeover: Takeover.NOT_NEEDED,
+        lossOfOne: LossEffect.START_OVER,
+        holdsState: false,
+        progress,
+        startOvers,
+        ...(startedTogetherBy === undefined ? {} : { startedTogetherBy }),
+      },
+    ],
     // Each eviction interrupts all pods. A budget would spread the evictions over time, so the work would be interrupted once for each node.
     budgets: [],
     endpoints: [],

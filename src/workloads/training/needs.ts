@@ -36,21 +36,45 @@ export function neededAbilities(component: ComponentPlan): [Ability, string, str
   const codes = finish?.fatalExitCodes ?? [];
   const apart = roles.find((role) => role.resources && sortedJson(role.resources) !== sortedJson(resources));
   return [
-    ...ranks?.elastic ? [[Ability.ELASTIC, 'elastic', `${ranks.elastic.fewest} to ${ranks.elastic.most} pods`] as [Ability, string, string]] : [],
-    ...codes.length > 0 ? [[Ability.FATAL_EXIT_CODES, 'fatalExitCodes', codes.join(', ')] as [Ability, string, string]] : [],
-    ...finish?.countsEvictions ? [[Ability.COUNT_EVICTIONS, 'countEvictions', 'true'] as [Ability, string, string]] : [],
-    ...finish?.deadlineSeconds !== undefined ? [[Ability.DEADLINE, 'deadline', `${finish.deadlineSeconds} seconds`] as [Ability, string, string]] : [],
-    ...finish?.suspended ? [[Ability.SUSPEND, 'suspended', 'true'] as [Ability, string, string]] : [],
-    ...finish?.doneWhen === DoneWhen.FIRST && roles.length > 1
-      ? [[Ability.CHIEF, 'framework', `success when the ${roles[0].name} is done`] as [Ability, string, string]] : [],
-    ...component.sweep ? [[Ability.SWEEP, 'sweep', `${component.sweep.trials.length} trials`] as [Ability, string, string]] : [],
-    ...finish?.after ? [[Ability.AFTER, 'after', finish.after.name] as [Ability, string, string]] : [],
-    ...finish?.schedule ? [[Ability.SCHEDULE, 'schedule', `'${finish.schedule.cron}'`] as [Ability, string, string]] : [],
-    ...apart ? [[Ability.ROLES, 'resources', `separate resources for the role ${apart.name}`] as [Ability, string, string]] : [],
+    ...(ranks?.elastic
+      ? [
+          [Ability.ELASTIC, 'elastic', `${ranks.elastic.fewest} to ${ranks.elastic.most} pods`] as [
+            Ability,
+            string,
+            string,
+          ],
+        ]
+      : []),
+    ...(codes.length > 0
+      ? [[Ability.FATAL_EXIT_CODES, 'fatalExitCodes', codes.join(', ')] as [Ability, string, string]]
+      : []),
+    ...(finish?.countsEvictions
+      ? [[Ability.COUNT_EVICTIONS, 'countEvictions', 'true'] as [Ability, string, string]]
+      : []),
+    ...(finish?.deadlineSeconds !== undefined
+      ? [[Ability.DEADLINE, 'deadline', `${finish.deadlineSeconds} seconds`] as [Ability, string, string]]
+      : []),
+    ...(finish?.suspended ? [[Ability.SUSPEND, 'suspended', 'true'] as [Ability, string, string]] : []),
+    ...(finish?.doneWhen === DoneWhen.FIRST && roles.length > 1
+      ? [[Ability.CHIEF, 'framework', `success when the ${roles[0].name} is done`] as [Ability, string, string]]
+      : []),
+    ...(component.sweep
+      ? [[Ability.SWEEP, 'sweep', `${component.sweep.trials.length} trials`] as [Ability, string, string]]
+      : []),
+    ...(finish?.after ? [[Ability.AFTER, 'after', finish.after.name] as [Ability, string, string]] : []),
+    ...(finish?.schedule
+      ? [[Ability.SCHEDULE, 'schedule', `'${finish.schedule.cron}'`] as [Ability, string, string]]
+      : []),
+    ...(apart
+      ? [[Ability.ROLES, 'resources', `separate resources for the role ${apart.name}`] as [Ability, string, string]]
+      : []),
   ];
 }
 
 /** The name of an ability in `needs` of `cdk8s-data decide`: `restart-all` for `Ability.RESTART_ALL`. */
 export function featureOf(ability: Ability): string {
-  return Object.entries(Ability).find(([, one]) => one === ability)![0].toLowerCase().replace(/_/g, '-');
+  return Object.entries(Ability)
+    .find(([, one]) => one === ability)![0]
+    .toLowerCase()
+    .replace(/_/g, '-');
 }

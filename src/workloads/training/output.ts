@@ -7,18 +7,29 @@ import { IStore, StoreRequest } from '../../core/store';
 
 /** The store to which a job writes its output, as other jobs read it. */
 class OutputStore implements IStore {
-  constructor(public readonly writer: Construct, public readonly scheduled: boolean, private readonly output: RunFolder) {}
+  constructor(
+    public readonly writer: Construct,
+    public readonly scheduled: boolean,
+    private readonly output: RunFolder,
+  ) {}
 
   public toRequest(): StoreRequest {
     const { store, madeClaim } = this.output.place;
-    return store.volume ? { volume: { claimName: store.volume.claimName ?? madeClaim, access: store.volume.access } } : store;
+    return store.volume
+      ? { volume: { claimName: store.volume.claimName ?? madeClaim, access: store.volume.access } }
+      : store;
   }
 }
 
 /** Returns the output of a job as the data of another one. */
 export function outputAsData(writer: Construct, scheduled: boolean, name: string, output?: RunFolder): DataSet {
   if (!output) {
-    return refuse({ path: writer.node.path, what: 'outputAs', problem: 'the job declares no output', change: "write output: SharedVolume.existing('results')" });
+    return refuse({
+      path: writer.node.path,
+      what: 'outputAs',
+      problem: 'the job declares no output',
+      change: "write output: SharedVolume.existing('results')",
+    });
   }
   return { name, store: new OutputStore(writer, scheduled, output), folder: output.folder };
 }
@@ -40,7 +51,11 @@ export function checkOutputsRead(reader: Construct, data: DataSet[], awaited: Co
     const plainData = `write data: [{ name: '${name}', store, folder: '${folder}' }] with its store`;
     if (store.scheduled) {
       const problem = `${writer.node.path} has a schedule, so the data has one folder for each start, and the newest can be incomplete`;
-      warn({ ...complaint, problem, change: `run both steps in the command of the scheduled job. If this job chooses a complete folder itself, ${plainData}` });
+      warn({
+        ...complaint,
+        problem,
+        change: `run both steps in the command of the scheduled job. If this job chooses a complete folder itself, ${plainData}`,
+      });
     } else {
       const problem = `the job does not wait for ${writer.node.path}, so it can read incomplete data`;
       warn({ ...complaint, problem, change: `write that job in after. If it has already ended, ${plainData}` });

@@ -1,4 +1,13 @@
-import { ClaimPlan, IdentityPlan, ObjectStoreKind, ObjectStoreRequest, SecretMountPlan, SecretVariablePlan, SharedVolumePlan, SitePlan } from '../../core/plan';
+import {
+  ClaimPlan,
+  IdentityPlan,
+  ObjectStoreKind,
+  ObjectStoreRequest,
+  SecretMountPlan,
+  SecretVariablePlan,
+  SharedVolumePlan,
+  SitePlan,
+} from '../../core/plan';
 import { StoreRequest } from '../../core/store';
 import { accessTo, agree } from '../../core/store/access';
 import { caFile, caMounts, commonKmsKey } from '../../core/store/encryption';
@@ -29,7 +38,8 @@ export interface Place {
 const SCHEMES: Record<ObjectStoreKind, (store: ObjectStoreRequest) => string> = {
   [ObjectStoreKind.S3]: ({ bucket }) => `s3://${bucket}`,
   [ObjectStoreKind.GCS]: ({ bucket }) => `gs://${bucket}`,
-  [ObjectStoreKind.ABFS]: ({ bucket, account, host = `${account}.dfs.core.windows.net` }) => `abfss://${bucket}@${host}`,
+  [ObjectStoreKind.ABFS]: ({ bucket, account, host = `${account}.dfs.core.windows.net` }) =>
+    `abfss://${bucket}@${host}`,
 };
 
 /** Returns the folder in the pods, or the address in the object store. */
@@ -43,16 +53,18 @@ export function addressOf({ store: { objects }, mount }: Place): string {
 function clientSettings({ kind, region, endpoint, account }: ObjectStoreRequest): Record<string, string> {
   return {
     // boto3 only reads AWS_DEFAULT_REGION: https://boto3.amazonaws.com/v1/documentation/api/latest/guide/configuration.html
-    ...region === undefined ? {} : { AWS_REGION: region, AWS_DEFAULT_REGION: region },
-    ...endpoint === undefined ? {} : { AWS_ENDPOINT_URL: endpoint },
-    ...kind === ObjectStoreKind.ABFS ? { AZURE_STORAGE_ACCOUNT_NAME: account! } : {},
+    ...(region === undefined ? {} : { AWS_REGION: region, AWS_DEFAULT_REGION: region }),
+    ...(endpoint === undefined ? {} : { AWS_ENDPOINT_URL: endpoint }),
+    ...(kind === ObjectStoreKind.ABFS ? { AZURE_STORAGE_ACCOUNT_NAME: account! } : {}),
   };
 }
 
 /** The AWS SDKs read one file with CAs. It replaces the public ones, which they don't need, because all stores have the same endpoint. */
 function caSettings(path: string, mounts: SecretMountPlan[]): Record<string, string> {
   const [first, ...others] = mounts;
-  for (const { secretName, key } of others) agree(path, 'caSecretName and caKey', `${first.secretName}/${first.key}`, `${secretName}/${key}`);
+  for (const { secretName, key } of others) {
+    agree(path, 'caSecretName and caKey', `${first.secretName}/${first.key}`, `${secretName}/${key}`);
+  }
   return first ? { AWS_CA_BUNDLE: caFile(first) } : {};
 }
 
@@ -61,27 +73,39 @@ function caSettings(path: string, mounts: SecretMountPlan[]): Record<string, str
  * The third is for s3fs: https://filesystem-spec.readthedocs.io/en/latest/features.html#configuration
  */
 function kmsSettings(path: string, places: Place[]): Record<string, string> {
-  const key = commonKmsKey(path, places.flatMap(({ store, readOnly }) => readOnly ? [] : store.objects ?? []));
-  return key === undefined ? {} : {
-    AWS_SERVER_SIDE_ENCRYPTION: 'aws:kms',
-    AWS_SSE_KMS_KEY_ID: key,
-    FSSPEC_S3: JSON.stringify({ s3_additional_kwargs: { ServerSideEncryption: 'aws:kms', SSEKMSKeyId: key } }),
-  };
+  const key = commonKmsKey(
+    path,
+    places.flatMap(({ store, readOnly }) => (readOnly ? [] : (store.objects ?? []))),
+  );
+  return key === undefined
+    ? {}
+    : {
+        AWS_SERVER_SIDE_ENCRYPTION: 'aws:kms',
+        AWS_SSE_KMS_KEY_ID: key,
+        FSSPEC_S3: JSON.stringify({ s3_additional_kwargs: { ServerSideEncryption: 'aws:kms', SSEKMSKeyId: key } }),
+      };
 }
 
 /** Combines the fields of all stores. @throws if two stores need different values in the same pods */
 export function placesOf(path: string, site: SitePlan, places: Place[]): Places {
-  const stores = places.flatMap(({ store: { objects } }) => objects ? [objects] : []);
+  const stores = places.flatMap(({ store: { objects } }) => (objects ? [objects] : []));
   const secrets = caMounts(stores);
   const environment = { ...caSettings(path, secrets), ...kmsSettings(path, places) };
   for (const [name, value] of stores.flatMap((store) => Object.entries(clientSettings(store)))) {
     agree(path, name, environment[name], value);
     environment[name] = value;
   }
-  const mounted = places.flatMap((place) => place.store.volume ? [{ ...place, volume: place.store.volume }] : []);
-  const shared = mounted.map(({ name, volume, mount, readOnly, madeClaim }) =>
-    ({ name, claim: volume.claimName ?? madeClaim, path: mount, ...readOnly ? { readOnly } : {} }));
-  const claims = mounted.map(({ volume: { claimName, ...volume }, madeClaim }): ClaimPlan => ({ name: claimName ?? madeClaim, ...volume }));
+  const mounted = places.flatMap((place) => (place.store.volume ? [{ ...place, volume: place.store.volume }] : []));
+  const shared = mounted.map(({ name, volume, mount, readOnly, madeClaim }) => ({
+    name,
+    claim: volume.claimName ?? madeClaim,
+    path: mount,
+    ...(readOnly ? { readOnly } : {}),
+  }));
+  const claims = mounted.map(({ volume: { claimName, ...volume }, madeClaim }): ClaimPlan => ({
+    name: claimName ?? madeClaim,
+    ...volume,
+  }));
   // One place can create the claim that another one names.
   const once = [...new Set(claims.map(({ name }) => name))].map((name) => {
     const uses = claims.filter((claim) => claim.name === name);

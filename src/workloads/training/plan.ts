@@ -14,7 +14,12 @@ import { checkedSchedule, intervalsOf } from '../../core/props/schedule';
 import { afterPlan, checkWaiting } from '../../render/after';
 
 /** Returns the plan of the framework, with the parts that are the same for all frameworks: sweep, slice, network, limits, start and metrics. */
-export function planOf(framework: ITrainingFramework, request: TrainingRequest, props: TrainingJobProps, earlier?: Earlier): WorkloadPlan {
+export function planOf(
+  framework: ITrainingFramework,
+  request: TrainingRequest,
+  props: TrainingJobProps,
+  earlier?: Earlier,
+): WorkloadPlan {
   const { path, site } = request;
   const planned = framework.plan(request);
   const [first, ...others] = planned.components;
@@ -27,20 +32,28 @@ export function planOf(framework: ITrainingFramework, request: TrainingRequest, 
 }
 
 /** Returns the component with its schedule, or the job that it waits for. */
-function withStart(request: TrainingRequest, component: ComponentPlan, props: TrainingJobProps, earlier?: Earlier): ComponentPlan {
+function withStart(
+  request: TrainingRequest,
+  component: ComponentPlan,
+  props: TrainingJobProps,
+  earlier?: Earlier,
+): ComponentPlan {
   const { path, namespaceName, deadlineSeconds, startSeconds } = request;
   // Two starts at the same time would share the headless Service.
   const schedule = checkedSchedule(path, { schedule: props.schedule, timeZone: props.timeZone });
   const finish = { doneWhen: DoneWhen.ALL, ...component.finish };
   if (!earlier) {
-    if (props.scriptImage !== undefined) refuse({ path, what: 'scriptImage', problem: 'it has no effect without after', change: 'remove scriptImage' });
+    if (props.scriptImage !== undefined) {
+      refuse({ path, what: 'scriptImage', problem: 'it has no effect without after', change: 'remove scriptImage' });
+    }
     if (!schedule) return component;
     if (deadlineSeconds === undefined) {
       refuse({
         path,
         what: 'schedule',
         problem: 'without a deadline, a start that hangs would keep its nodes and block all later starts',
-        change: 'write a deadline that is shorter than the time between two starts, such as deadline: Duration.hours(20)',
+        change:
+          'write a deadline that is shorter than the time between two starts, such as deadline: Duration.hours(20)',
       });
     }
     const interval = Math.min(...intervalsOf(path, 'schedule', schedule.cron));

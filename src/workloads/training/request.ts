@@ -62,7 +62,12 @@ function checkpointsOf(path: string, { checkpoints }: TrainingJobProps): Checkpo
 /** Returns the location of a run's checkpoints, if it has any. `id`: the job's name without its run. */
 export function runFolder(path: string, id: string, props: TrainingJobProps): RunFolder | undefined {
   const checkpoints = checkpointsOf(path, props);
-  return checkpoints && { place: place('checkpoints', checkpoints.store, '/checkpoints', false, `${id}-checkpoints`), folder: `${id}/${props.run}` };
+  return (
+    checkpoints && {
+      place: place('checkpoints', checkpoints.store, '/checkpoints', false, `${id}-checkpoints`),
+      folder: `${id}/${props.run}`,
+    }
+  );
 }
 
 /** Returns the location of a run's output, if it has any. `id`: the job's name without its run. */
@@ -73,20 +78,32 @@ export function outputFolder(path: string, id: string, { output, run }: Training
 }
 
 /** Returns the validated declaration with all defaults filled in. */
-export function requestOf({ path, id, name, namespaceName, site, mechanism, queue, earlier }: Declared, props: TrainingJobProps): TrainingRequest {
+export function requestOf(
+  { path, id, name, namespaceName, site, mechanism, queue, earlier }: Declared,
+  props: TrainingJobProps,
+): TrainingRequest {
   const checkpoints = checkpointsOf(path, props);
   const kept = runFolder(path, id, props);
   const output = outputFolder(path, id, props);
   const sets = dataSets(path, props.data).map((set) => dataPlace(path, set));
   checkMountedOnce(path, sets);
   const cache = props.cache && cachePlace(path, id, props.cache);
-  const own = [...kept ? [kept.place] : [], ...sets, ...cache ? [cache] : [], ...output ? [output.place] : []];
+  const own = [...(kept ? [kept.place] : []), ...sets, ...(cache ? [cache] : []), ...(output ? [output.place] : [])];
   const before = earlier && earlierPlace(earlier, own);
   const places = placesOf(path, site, before && !own.includes(before) ? [...own, before] : own);
   const start = props.schedule === undefined ? '' : `/${JOB_PLACEHOLDER}`;
   // Some controllers reject fatal exit codes, so with a controller there are none by default.
-  const { attempts = ATTEMPTS, fatalExitCodes = props.controller ? [] : FATAL_EXIT_CODES, suspended = false, spot = false, user = USER } = props;
-  const { interruptions = spot && attempts > 0 && !props.sweep ? INTERRUPTIONS : 0, startDeadline = spot ? START_ON_SPOT : START } = props;
+  const {
+    attempts = ATTEMPTS,
+    fatalExitCodes = props.controller ? [] : FATAL_EXIT_CODES,
+    suspended = false,
+    spot = false,
+    user = USER,
+  } = props;
+  const {
+    interruptions = spot && attempts > 0 && !props.sweep ? INTERRUPTIONS : 0,
+    startDeadline = spot ? START_ON_SPOT : START,
+  } = props;
   if (suspended && props.schedule === undefined && queue?.heldBackBy !== undefined) {
     refuse({
       path,
@@ -98,7 +115,11 @@ export function requestOf({ path, id, name, namespaceName, site, mechanism, queu
   }
   const resources = workerResources(path, props);
   const cheap = spot ? [spotNodes(path, site)] : [];
-  const startedTogetherBy = mechanism.startsTogether ? mechanism.name : queue?.startsTogether ? queue.keptBy : undefined;
+  const startedTogetherBy = mechanism.startsTogether
+    ? mechanism.name
+    : queue?.startsTogether
+      ? queue.keptBy
+      : undefined;
   return {
     path,
     name,
@@ -107,26 +128,31 @@ export function requestOf({ path, id, name, namespaceName, site, mechanism, queu
     command: commandOf(path, props),
     user: wholeNumber(path, 'user', user, 1),
     resources,
-    ...props.accelerators?._slice ? { slice: props.accelerators._slice } : {},
+    ...(props.accelerators?._slice ? { slice: props.accelerators._slice } : {}),
     oneTemplate: props.controller === undefined,
-    ...props.shell === false ? { shell: false } : {},
+    ...(props.shell === false ? { shell: false } : {}),
     environment: withoutOverridden(props, {
       ...places.environment,
       TRAINING_RUN: props.run,
       ...ACCOUNT,
       PYTHONUNBUFFERED: '1',
-      ...cache ? { XDG_CACHE_HOME: addressOf(cache) } : {},
-      ...before ? { AFTER_CHECKPOINT_DIR: `${addressOf(before)}/${earlier!.folder}` } : {},
-      ...kept ? { CHECKPOINT_DIR: `${addressOf(kept.place)}/${kept.folder}${start}`, CHECKPOINT_EVERY_SECONDS: String(checkpoints!.everySeconds) } : {},
-      ...output ? { OUTPUT_DIR: `${addressOf(output.place)}/${output.folder}${start}` } : {},
+      ...(cache ? { XDG_CACHE_HOME: addressOf(cache) } : {}),
+      ...(before ? { AFTER_CHECKPOINT_DIR: `${addressOf(before)}/${earlier!.folder}` } : {}),
+      ...(kept
+        ? {
+            CHECKPOINT_DIR: `${addressOf(kept.place)}/${kept.folder}${start}`,
+            CHECKPOINT_EVERY_SECONDS: String(checkpoints!.everySeconds),
+          }
+        : {}),
+      ...(output ? { OUTPUT_DIR: `${addressOf(output.place)}/${output.folder}${start}` } : {}),
       ...Object.fromEntries(sets.map((set, at) => dataVariable(path, props.data![at], set))),
     }),
-    secretVariables: [...props.secretVariables ?? [], ...places.secretVariables],
-    ...places.secrets.length > 0 ? { secrets: places.secrets } : {},
+    secretVariables: [...(props.secretVariables ?? []), ...places.secretVariables],
+    ...(places.secrets.length > 0 ? { secrets: places.secrets } : {}),
     volumes: [sharedMemory(path, props, resources)],
     shared: places.shared,
     claims: places.claims,
-    ...places.identity ? { identity: places.identity } : {},
+    ...(places.identity ? { identity: places.identity } : {}),
     stores: places.stores,
     interruptible: spot,
     pods: podsOf(site, props, [props.accelerators?._nodes(path, site) ?? {}, ...cheap]),
@@ -135,12 +161,17 @@ export function requestOf({ path, id, name, namespaceName, site, mechanism, queu
     startSeconds: wholeSeconds(path, 'startDeadline', startDeadline, 'Duration.hours(1)'),
     temporaryBytes: temporaryBytesOf(path, site, props, resources.diskBytes),
     startOvers: wholeNumber(path, 'attempts', attempts, 0) + wholeNumber(path, 'interruptions', interruptions, 0),
-    ...props.deadline === undefined ? {} : { deadlineSeconds: wholeSeconds(path, 'deadline', props.deadline, 'Duration.hours(24)') },
+    ...(props.deadline === undefined
+      ? {}
+      : { deadlineSeconds: wholeSeconds(path, 'deadline', props.deadline, 'Duration.hours(24)') }),
     fatalExitCodes,
     suspended,
-    progress: { keptOutside: checkpoints !== undefined, ...checkpoints ? { everySeconds: checkpoints.everySeconds } : {} },
-    ...startedTogetherBy === undefined ? {} : { startedTogetherBy },
-    ...queue ? { queue } : {},
+    progress: {
+      keptOutside: checkpoints !== undefined,
+      ...(checkpoints ? { everySeconds: checkpoints.everySeconds } : {}),
+    },
+    ...(startedTogetherBy === undefined ? {} : { startedTogetherBy }),
+    ...(queue ? { queue } : {}),
     // Lost pods and node drains interrupt the work. It continues after them, not during them.
     promise: { survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false },
     site,
@@ -159,13 +190,15 @@ function workerResources(path: string, { resources, accelerators }: TrainingJobP
       change: 'write resources: { memory: { limit: Size.gibibytes(64) } }',
     });
   }
-  const devices = accelerators && required(path, 'accelerators', accelerators, '_devices', 'Accelerator.nvidia({ perWorker: 1 })')._devices;
+  const devices =
+    accelerators &&
+    required(path, 'accelerators', accelerators, '_devices', 'Accelerator.nvidia({ perWorker: 1 })')._devices;
   return {
-    ...cpuMillis === undefined ? {} : { cpuMillis },
-    ...cpuLimitMillis === undefined ? {} : { cpuLimitMillis },
+    ...(cpuMillis === undefined ? {} : { cpuMillis }),
+    ...(cpuLimitMillis === undefined ? {} : { cpuLimitMillis }),
     memoryBytes: memoryBytes!,
-    ...diskBytes === undefined ? {} : { diskBytes },
-    ...devices ? { devices } : {},
+    ...(diskBytes === undefined ? {} : { diskBytes }),
+    ...(devices ? { devices } : {}),
   };
 }
 
@@ -173,7 +206,11 @@ function workerResources(path: string, { resources, accelerators }: TrainingJobP
  * Returns the volume for /dev/shm. In a container it has 64 MiB by default, and data loaders need more:
  * https://docs.pytorch.org/docs/stable/multiprocessing.html
  */
-function sharedMemory(path: string, { sharedMemory: size }: TrainingJobProps, { memoryBytes }: ResourcePlan): VolumePlan {
+function sharedMemory(
+  path: string,
+  { sharedMemory: size }: TrainingJobProps,
+  { memoryBytes }: ResourcePlan,
+): VolumePlan {
   const bytes = size && required(path, 'sharedMemory', size, 'toKibibytes', 'Size.gibibytes(8)').toKibibytes() * 1024;
   if (bytes !== undefined && bytes > memoryBytes) {
     refuse({
@@ -184,7 +221,7 @@ function sharedMemory(path: string, { sharedMemory: size }: TrainingJobProps, { 
       change: 'write a smaller size, or more resources.memory',
     });
   }
-  return { name: 'shm', path: '/dev/shm', durable: false, inMemory: true, ...bytes === undefined ? {} : { bytes } };
+  return { name: 'shm', path: '/dev/shm', durable: false, inMemory: true, ...(bytes === undefined ? {} : { bytes }) };
 }
 
 function place(name: string, store: Place['store'], mount: string, readOnly: boolean, madeClaim: string): Place {
@@ -194,15 +231,32 @@ function place(name: string, store: Place['store'], mount: string, readOnly: boo
 function dataSets(path: string, data: DataSet[] = []): DataSet[] {
   const declared = Array.isArray(data) ? data.map((set) => set?.store ?? set) : Object.values(Object(data));
   if (declared.some((value) => 'grantRead' in Object(value))) {
-    refuse({ path, what: 'data', problem: 'it lists stores with files, but not databases', change: 'remove the database from data, and call its grantRead(job)' });
+    refuse({
+      path,
+      what: 'data',
+      problem: 'it lists stores with files, but not databases',
+      change: 'remove the database from data, and call its grantRead(job)',
+    });
   }
   if (Array.isArray(data)) return data;
-  return refuse({ path, what: 'data', got: shown(data), expected: 'a list', change: "write data: [{ name: 'images', store: SharedVolume.existing('images') }]" });
+  return refuse({
+    path,
+    what: 'data',
+    got: shown(data),
+    expected: 'a list',
+    change: "write data: [{ name: 'images', store: SharedVolume.existing('images') }]",
+  });
 }
 
 function dataPlace(path: string, { name, store }: DataSet): Place {
   word(path, 'data.name', name, 'images');
-  const declared = required(path, `data.${name}.store`, store, 'toRequest', "SharedVolume.existing('images')").toRequest();
+  const declared = required(
+    path,
+    `data.${name}.store`,
+    store,
+    'toRequest',
+    "SharedVolume.existing('images')",
+  ).toRequest();
   if (declared.volume && declared.volume.claimName === undefined) {
     refuse({
       path,
@@ -218,7 +272,14 @@ function dataPlace(path: string, { name, store }: DataSet): Place {
 function checkMountedOnce(path: string, sets: Place[]): void {
   const mounts = sets.filter(({ store }) => store.volume).map(({ mount }) => mount);
   const twice = mounts.find((mount, at) => mounts.indexOf(mount) !== at);
-  if (twice !== undefined) refuse({ path, what: 'data', problem: `two entries would be mounted at ${twice}`, change: 'give one of them another name' });
+  if (twice !== undefined) {
+    refuse({
+      path,
+      what: 'data',
+      problem: `two entries would be mounted at ${twice}`,
+      change: 'give one of them another name',
+    });
+  }
 }
 
 /** Returns the name and the value of the variable with the location of the data. */
@@ -226,7 +287,13 @@ function dataVariable(path: string, { name, folder }: DataSet, where: Place): [s
   const variable = `DATA_${name.toUpperCase().replace(/-/g, '_')}`;
   if (folder === undefined) return [variable, addressOf(where)];
   if (typeof folder !== 'string' || folder.split('/').some((part) => ['', '.', '..'].includes(part))) {
-    refuse({ path, what: `data.${name}.folder`, got: shown(folder), expected: 'a path below the store, without a slash at either end', change: "write folder: 'datasets/images'" });
+    refuse({
+      path,
+      what: `data.${name}.folder`,
+      got: shown(folder),
+      expected: 'a path below the store, without a slash at either end',
+      change: "write folder: 'datasets/images'",
+    });
   }
   return [variable, `${addressOf(where)}/${folder}`];
 }
@@ -235,7 +302,13 @@ function dataVariable(path: string, { name, folder }: DataSet, where: Place): [s
 function cachePlace(path: string, id: string, store: IStore): Place {
   const declared = required(path, 'cache', store, 'toRequest', "SharedVolume.existing('cache')").toRequest();
   if (!declared.volume) {
-    refuse({ path, what: 'cache', got: 'an object store', expected: 'a shared volume, because caches are files', change: "write cache: SharedVolume.existing('cache')" });
+    refuse({
+      path,
+      what: 'cache',
+      got: 'an object store',
+      expected: 'a shared volume, because caches are files',
+      change: "write cache: SharedVolume.existing('cache')",
+    });
   }
   return place('cache', declared, '/cache', false, `${id}-cache`);
 }
@@ -243,13 +316,20 @@ function cachePlace(path: string, id: string, store: IStore): Place {
 /** Returns the user's additions to the pods, and those that the nodes need. */
 function podsOf(site: SitePlan, { pods = {}, environment, spot }: TrainingJobProps, added: PodPlan[]): PodPlan {
   // spot and accelerators are the job's own choice, so they win over the platform's selector
-  const own = Object.entries(pods.nodeSelector ?? {}).filter(([label, value]) => site.pods?.nodeSelector?.[label] !== value);
+  const own = Object.entries(pods.nodeSelector ?? {}).filter(
+    ([label, value]) => site.pods?.nodeSelector?.[label] !== value,
+  );
   return {
     ...pods,
-    annotations: { ...spot ? {} : STAYING, ...pods.annotations },
+    annotations: { ...(spot ? {} : STAYING), ...pods.annotations },
     environment: { ...pods.environment, ...environment },
-    nodeSelector: Object.assign({}, pods.nodeSelector, ...added.map(({ nodeSelector }) => nodeSelector), Object.fromEntries(own)),
-    tolerations: [...added.flatMap(({ tolerations }) => tolerations ?? []), ...pods.tolerations ?? []],
+    nodeSelector: Object.assign(
+      {},
+      pods.nodeSelector,
+      ...added.map(({ nodeSelector }) => nodeSelector),
+      Object.fromEntries(own),
+    ),
+    tolerations: [...added.flatMap(({ tolerations }) => tolerations ?? []), ...(pods.tolerations ?? [])],
   };
 }
 

@@ -18,15 +18,32 @@ export interface PodResources extends ResourceRequest {
 
 /** Converts the resources of a worker or of another role. `what`: the prop, for messages. */
 export function podResourcesOf(path: string, resources: ContainerResources | undefined, what: string): PodResources {
-  return { ...resourcesOf(path, { ...resources, ephemeralStorage: undefined }, what), diskBytes: diskBytesOf(path, resources, what) };
+  return {
+    ...resourcesOf(path, { ...resources, ephemeralStorage: undefined }, what),
+    diskBytes: diskBytesOf(path, resources, what),
+  };
 }
 
 /** Returns the limit of /tmp. `reserved`: the bytes of `resources.ephemeralStorage`. */
-export function temporaryBytesOf(path: string, site: SitePlan, { temporaryStorage, accelerators }: TrainingJobProps, reserved?: number): number {
-  if (temporaryStorage === undefined) return reserved ?? (accelerators ? TEMPORARY_BYTES : admittedVolumeBytes(site, TEMPORARY_BYTES));
+export function temporaryBytesOf(
+  path: string,
+  site: SitePlan,
+  { temporaryStorage, accelerators }: TrainingJobProps,
+  reserved?: number,
+): number {
+  if (temporaryStorage === undefined) {
+    return reserved ?? (accelerators ? TEMPORARY_BYTES : admittedVolumeBytes(site, TEMPORARY_BYTES));
+  }
   const what = 'temporaryStorage';
   const bytes = required(path, what, temporaryStorage, 'toKibibytes', 'Size.gibibytes(50)').toKibibytes() * 1024;
-  if (reserved !== undefined) refuse({ path, what, problem: 'resources.ephemeralStorage already sets the size of /tmp', change: 'remove temporaryStorage' });
+  if (reserved !== undefined) {
+    refuse({
+      path,
+      what,
+      problem: 'resources.ephemeralStorage already sets the size of /tmp',
+      change: 'remove temporaryStorage',
+    });
+  }
   if (bytes > TEMPORARY_BYTES) {
     warn({
       path,

@@ -6,7 +6,11 @@ import { ComponentPlan } from '../../core/plan';
 const GKE_POOL = 'cloud.google.com/gke-nodepool';
 
 /** Returns the component with the placement that keeps its workers in one slice. */
-export function withSlice(path: string, component: ComponentPlan, { accelerators, pods }: TrainingJobProps): ComponentPlan {
+export function withSlice(
+  path: string,
+  component: ComponentPlan,
+  { accelerators, pods }: TrainingJobProps,
+): ComponentPlan {
   const slice = accelerators?._slice;
   if (!slice) return component;
   if (accelerators._exclusivePool) return { ...component, exclusiveBy: GKE_POOL };
@@ -15,7 +19,8 @@ export function withSlice(path: string, component: ComponentPlan, { accelerators
       path,
       what: 'accelerators',
       problem: `if the cluster has several slices of ${slice.topology}, the ${slice.workers} workers can get nodes of different ones, and then wait for each other`,
-      change: 'write exclusivePool: true in Accelerator.tpu() with the next run, or exclusivePool: false if the cluster has only one such slice',
+      change:
+        'write exclusivePool: true in Accelerator.tpu() with the next run, or exclusivePool: false if the cluster has only one such slice',
     });
   }
   return component;

@@ -1,5 +1,11 @@
 import { ApiObject } from 'cdk8s';
-import { INetworkPolicyPeer, IPodSelector, LabelSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
+import {
+  INetworkPolicyPeer,
+  IPodSelector,
+  LabelSelector,
+  NetworkPolicyPeerConfig,
+  PodSelectorConfig,
+} from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { Earlier, RunFolder } from './after';
 import { lostNodeCost } from './cost';
@@ -52,20 +58,59 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
     const name = props.jobName ?? id;
     this.jobName = `${name}-${word(path, 'run', props.run, 'r7')}`;
     this.namespaceName = namespaceOf(this);
-    const site = required(path, 'platform', props.platform ?? Platform.of(this), 'toSite', 'Platform.onPrem()').toSite();
+    const site = required(
+      path,
+      'platform',
+      props.platform ?? Platform.of(this),
+      'toSite',
+      'Platform.onPrem()',
+    ).toSite();
     props.platform?.applyTo(this);
     props = { ...withDefaults(path, site, props), controller: renamed(path, props, 'operator', 'controller') };
     const mechanism = mechanismOf(path, props, this.namespaceName, site);
-    const queue = props.queue && required(path, 'queue', props.queue, '_queue', "Kueue.existing({ version: '0.19.2' }).queue('research')")._queue(path, this.namespaceName, site);
-    const framework = required(path, 'framework', props.framework ?? new SingleProcess(props), 'plan', 'TensorFlow.multiWorker({ workers: 4 })');
+    const queue =
+      props.queue &&
+      required(path, 'queue', props.queue, '_queue', "Kueue.existing({ version: '0.19.2' }).queue('research')")._queue(
+        path,
+        this.namespaceName,
+        site,
+      );
+    const framework = required(
+      path,
+      'framework',
+      props.framework ?? new SingleProcess(props),
+      'plan',
+      'TensorFlow.multiWorker({ workers: 4 })',
+    );
     const earlier = props.after?.asEarlier;
     if (props.after && !earlier) {
-      const got = Construct.isConstruct(props.after) ? `the ${Object(props.after).constructor.name} ${props.after.node.path}` : shown(props.after);
-      refuse({ path, what: 'after', got, expected: 'another TrainingJob', change: 'pass the result of new TrainingJob(), or remove after and apply this job later' });
+      const got = Construct.isConstruct(props.after)
+        ? `the ${Object(props.after).constructor.name} ${props.after.node.path}`
+        : shown(props.after);
+      refuse({
+        path,
+        what: 'after',
+        got,
+        expected: 'another TrainingJob',
+        change: 'pass the result of new TrainingJob(), or remove after and apply this job later',
+      });
     }
-    const declared = { path, id: name, name: this.jobName, namespaceName: this.namespaceName, site, mechanism, queue, earlier: earlier?.checkpoints };
+    const declared = {
+      path,
+      id: name,
+      name: this.jobName,
+      namespaceName: this.namespaceName,
+      site,
+      mechanism,
+      queue,
+      earlier: earlier?.checkpoints,
+    };
     const changes = props.checkpoints ? CHANGES : CHANGES_WITHOUT_CHECKPOINTS;
-    const plan: WorkloadPlan = { ...planOf(framework, requestOf(declared, props), props, earlier), workName: name, changes };
+    const plan: WorkloadPlan = {
+      ...planOf(framework, requestOf(declared, props), props, earlier),
+      workName: name,
+      changes,
+    };
     this.asEarlier = { construct: this, plan, checkpoints: runFolder(path, name, props) };
     this.output = outputFolder(path, name, props);
     this.awaited = props.after ? [props.after, ...props.after.awaited] : [];
@@ -76,9 +121,16 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
     if (props.decision !== undefined) {
       const [component] = plan.components;
       // The default exit codes don't apply with a controller.
-      const needs = neededAbilities(component).filter(([ability]) => ability !== Ability.FATAL_EXIT_CODES || props.fatalExitCodes)
+      const needs = neededAbilities(component)
+        .filter(([ability]) => ability !== Ability.FATAL_EXIT_CODES || props.fatalExitCodes)
         .map(([ability]) => featureOf(ability));
-      declareDecision(this, props.decision, { kind: 'training', plan, operator: props.controller, replicas: component.replicas, needs });
+      declareDecision(this, props.decision, {
+        kind: 'training',
+        plan,
+        operator: props.controller,
+        replicas: component.replicas,
+        needs,
+      });
     }
   }
 
@@ -134,10 +186,14 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
 
 /** Hints how to fix rule violations with the props of this construct. */
 const CHANGES: Record<string, string> = {
-  [Rule.GANG_ALL_OR_NOTHING.id]: "write queue: Kueue.existing({ version: '0.19.2' }).queue('research'), or operator: Volcano.existing({ ... }), or operator: TrainingOperator.existing({ volcano: true, ... })",
-  [Rule.CHECKPOINT_DURABLE.id]: "write checkpoints: Checkpoints.claim('<claim>', { every: Duration.minutes(10), takes: Duration.seconds(40) }), or use Checkpoints.create() or Checkpoints.store(). For a step that only prepares or evaluates data, declare output and no framework",
-  [Rule.CHECKPOINT_INTERRUPTIBLE.id]: 'make checkpoints faster and write the new time in takes, or write spot: false, or on GKE declare the spotNotice of your node pool',
-  [Rule.SHUTDOWN_DRAIN_LIMIT.id]: 'make checkpoints faster and write the new time in takes, or raise the limit in the cluster and write it in drainLimit of the platform',
+  [Rule.GANG_ALL_OR_NOTHING.id]:
+    "write queue: Kueue.existing({ version: '0.19.2' }).queue('research'), or operator: Volcano.existing({ ... }), or operator: TrainingOperator.existing({ volcano: true, ... })",
+  [Rule.CHECKPOINT_DURABLE.id]:
+    "write checkpoints: Checkpoints.claim('<claim>', { every: Duration.minutes(10), takes: Duration.seconds(40) }), or use Checkpoints.create() or Checkpoints.store(). For a step that only prepares or evaluates data, declare output and no framework",
+  [Rule.CHECKPOINT_INTERRUPTIBLE.id]:
+    'make checkpoints faster and write the new time in takes, or write spot: false, or on GKE declare the spotNotice of your node pool',
+  [Rule.SHUTDOWN_DRAIN_LIMIT.id]:
+    'make checkpoints faster and write the new time in takes, or raise the limit in the cluster and write it in drainLimit of the platform',
 };
 
 const CHANGES_WITHOUT_CHECKPOINTS: Record<string, string> = {
@@ -160,5 +216,11 @@ function namingOf(job: string, run: string): Naming {
 
 function mechanismOf(path: string, { controller }: TrainingJobProps, namespaceName: string, site: SitePlan): Renderer {
   if (controller === undefined) return BUILTIN;
-  return required(path, 'operator', controller, '_mechanism', "TrainingOperator.existing({ version: '1.9.4' })")._mechanism(path, namespaceName, site);
+  return required(
+    path,
+    'operator',
+    controller,
+    '_mechanism',
+    "TrainingOperator.existing({ version: '1.9.4' })",
+  )._mechanism(path, namespaceName, site);
 }

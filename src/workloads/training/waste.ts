@@ -8,25 +8,44 @@ import { wholeSeconds } from '../../core/props/values';
 const RENDEZVOUS_SECONDS = 1800;
 
 /** Returns the component with the limits for trainers that hang, and for nodes that are reclaimed again and again. */
-export function withWasteLimits(request: TrainingRequest, component: ComponentPlan, props: TrainingJobProps): ComponentPlan {
+export function withWasteLimits(
+  request: TrainingRequest,
+  component: ComponentPlan,
+  props: TrainingJobProps,
+): ComponentPlan {
   const { stalledAfter, countEvictions } = props;
   if (stalledAfter === undefined && !countEvictions) return component;
-  const seconds = stalledAfter === undefined ? undefined : wholeSeconds(request.path, 'stalledAfter', stalledAfter, 'Duration.minutes(30)');
+  const seconds =
+    stalledAfter === undefined
+      ? undefined
+      : wholeSeconds(request.path, 'stalledAfter', stalledAfter, 'Duration.minutes(30)');
   return {
     ...component,
     finish: {
       doneWhen: DoneWhen.ALL,
       ...component.finish,
-      ...seconds === undefined ? {} : { stall: stallOf(request, component, seconds) },
-      ...countEvictions ? { countsEvictions: true, uncountedExitCodes: [] } : {},
+      ...(seconds === undefined ? {} : { stall: stallOf(request, component, seconds) }),
+      ...(countEvictions ? { countsEvictions: true, uncountedExitCodes: [] } : {}),
     },
   };
 }
 
 function stallOf(request: TrainingRequest, { ranks, alive }: ComponentPlan, seconds: number): StallPlan {
-  const { path, shell, deadlineSeconds = Infinity, farewell: { stopSeconds } } = request;
+  const {
+    path,
+    shell,
+    deadlineSeconds = Infinity,
+    farewell: { stopSeconds },
+  } = request;
   const what = 'stalledAfter';
-  if (shell === false) refuse({ path, what, problem: 'it needs a shell, because a script checks the progress', change: 'add sh to the image and remove shell' });
+  if (shell === false) {
+    refuse({
+      path,
+      what,
+      problem: 'it needs a shell, because a script checks the progress',
+      change: 'add sh to the image and remove shell',
+    });
+  }
   if (alive) refuse({ path, what, problem: 'the framework has its own liveness probe', change: 'remove stalledAfter' });
   if (seconds <= stopSeconds) {
     refuse({
@@ -34,12 +53,24 @@ function stallOf(request: TrainingRequest, { ranks, alive }: ComponentPlan, seco
       what,
       got: `${seconds} s`,
       expected: `more than the ${stopSeconds} s of a checkpoint, which would otherwise stop the trainer`,
-      change: `write stalledAfter: Duration.minutes(${Math.max(30, Math.ceil(2 * stopSeconds / 60))})`,
+      change: `write stalledAfter: Duration.minutes(${Math.max(30, Math.ceil((2 * stopSeconds) / 60))})`,
     });
   }
-  if (seconds >= deadlineSeconds) warn({ path, what, problem: `the deadline of ${deadlineSeconds} s always ends the job first`, change: 'write a shorter time' });
+  if (seconds >= deadlineSeconds) {
+    warn({
+      path,
+      what,
+      problem: `the deadline of ${deadlineSeconds} s always ends the job first`,
+      change: 'write a shorter time',
+    });
+  }
   if (ranks?.elastic && seconds < RENDEZVOUS_SECONDS) {
-    warn({ path, what, problem: 'it also stops the remaining nodes while they wait for a replacement to reach minNodes', change: 'write Duration.minutes(30) or more' });
+    warn({
+      path,
+      what,
+      problem: 'it also stops the remaining nodes while they wait for a replacement to reach minNodes',
+      change: 'write Duration.minutes(30) or more',
+    });
   }
   // Some roles, such as parameter servers, never make a step.
   return { seconds, fromStart: (ranks?.roles.length ?? 1) === 1 };

@@ -41,33 +41,59 @@ interface Series {
 
 /** Returns the plan with the port, the alerts and the dashboard for the trainer's metrics. */
 export function withMetrics(path: string, plan: WorkloadPlan, declared: Metrics): WorkloadPlan {
-  const { image, scrape, collectorNamespace, dashboard, runbooks = RUNBOOKS } = required(path, 'metrics', declared, 'toRequest', 'Metrics.ofSystem()').toRequest();
+  const {
+    image,
+    scrape,
+    collectorNamespace,
+    dashboard,
+    runbooks = RUNBOOKS,
+  } = required(path, 'metrics', declared, 'toRequest', 'Metrics.ofSystem()').toRequest();
   if (image !== undefined) {
-    refuse({ path, what: 'metrics', problem: 'the trainer serves its metrics itself, without the JMX exporter', change: 'write metrics: Metrics.ofSystem()' });
+    refuse({
+      path,
+      what: 'metrics',
+      problem: 'the trainer serves its metrics itself, without the JMX exporter',
+      change: 'write metrics: Metrics.ofSystem()',
+    });
   }
   const [component, ...others] = plan.components;
   const series = seriesOf(plan);
   return {
     ...plan,
     components: [
-      { ...component, ports: [...component.ports, PORT], environment: { ...component.environment, METRICS_PORT: String(PORT.number) } },
+      {
+        ...component,
+        ports: [...component.ports, PORT],
+        environment: { ...component.environment, METRICS_PORT: String(PORT.number) },
+      },
       ...others,
     ],
     monitoring: {
       port: PORT.name,
       collectorNamespace,
       scrape,
-      alerts: alerts(plan, series).map((alert) => ({ ...alert, severity: AlertSeverity.WARNING, runbook: `${runbooks}#${alert.name.toLowerCase()}` })),
-      ...dashboard ? { dashboard: { title: `Training ${plan.namespaceName}/${plan.name}`, panels: panels(plan, series) } } : {},
+      alerts: alerts(plan, series).map((alert) => ({
+        ...alert,
+        severity: AlertSeverity.WARNING,
+        runbook: `${runbooks}#${alert.name.toLowerCase()}`,
+      })),
+      ...(dashboard
+        ? { dashboard: { title: `Training ${plan.namespaceName}/${plan.name}`, panels: panels(plan, series) } }
+        : {}),
     },
   };
 }
 
 function seriesOf({ name, namespaceName, components: [component] }: WorkloadPlan): Series {
   // Controllers name pods after their role, and PyTorchJob calls them master and worker.
-  const parts = [...new Set([component.name, ...component.ranks?.roles.map((role) => role.name) ?? [], 'master', 'worker'])];
+  const parts = [
+    ...new Set([component.name, ...(component.ranks?.roles.map((role) => role.name) ?? []), 'master', 'worker']),
+  ];
   const job = `${name}-${component.name}`;
-  const names = job.length > KEPT_CHARACTERS ? `${job.slice(0, Math.min(name.length + 1, KEPT_CHARACTERS))}.*` : `${name}-(${parts.join('|')})-[0-9].*`;
+  const names =
+    job.length > KEPT_CHARACTERS
+      ? `${job.slice(0, Math.min(name.length + 1, KEPT_CHARACTERS))}.*`
+      : `${name}-(${parts.join('|')})-[0-9].*`;
   const labels = (prefix = '') => `${prefix}namespace="${namespaceName}", ${prefix}pod=~"${names}"`;
   // Prometheus renames the labels of the exporter's series, unless it is configured to honor them.
   const gpus = `DCGM_FI_DEV_GPU_UTIL{${labels()}} or label_replace(DCGM_FI_DEV_GPU_UTIL{${labels('exported_')}}, "pod", "$1", "exported_pod", "(.*)")`;
@@ -82,9 +108,12 @@ function seriesOf({ name, namespaceName, components: [component] }: WorkloadPlan
 }
 
 function alerts(plan: WorkloadPlan, { gauge, pods, inPhase, utilization, max }: Series): Alert[] {
-  const { components: [{ sweep, replicas, ranks, farewell }], groups: [group] } = plan;
+  const {
+    components: [{ sweep, replicas, ranks, farewell }],
+    groups: [group],
+  } = plan;
   const every = group?.progress?.everySeconds;
-  const needed = sweep ? 1 : ranks?.elastic?.fewest ?? replicas;
+  const needed = sweep ? 1 : (ranks?.elastic?.fewest ?? replicas);
   // The second part ends the alert with the pod. The range is longer than two scrapes.
   const unchanged = (name: string) => `${max}(changes(${gauge(name)}[150s]) and ${gauge(name)}) == 0`;
   const of = sweep ? ' in {{ $labels.pod }}' : '';
@@ -100,9 +129,13 @@ function alerts(plan: WorkloadPlan, { gauge, pods, inPhase, utilization, max }: 
     {
       name: 'TrainingProgressMissing',
       rule: Rule.AVAILABILITY_PAUSE.id,
-      expression: sweep ? `${inPhase('Running')} == 1 unless on (pod) ${gauge('step')}` : `${pods('Running')} >= ${needed} unless count(${gauge('step')})`,
+      expression: sweep
+        ? `${inPhase('Running')} == 1 unless on (pod) ${gauge('step')}`
+        : `${pods('Running')} >= ${needed} unless count(${gauge('step')})`,
       forSeconds: HALF_AN_HOUR,
-      summary: sweep ? '{{ $labels.pod }} runs, but does not report training_step' : 'the pods run, but none reports training_step',
+      summary: sweep
+        ? '{{ $labels.pod }} runs, but does not report training_step'
+        : 'the pods run, but none reports training_step',
     },
     {
       name: 'TrainingNotStarting',
@@ -112,35 +145,50 @@ function alerts(plan: WorkloadPlan, { gauge, pods, inPhase, utilization, max }: 
       summary: 'pods have been pending for an hour, and none runs',
     },
     ...outcomes(plan),
-    ...every === undefined ? [] : [{
-      name: 'TrainingCheckpointStale',
-      rule: Rule.CHECKPOINT_DURABLE.id,
-      // a trainer that has not begun has no work to save
-      expression: `${unchanged('checkpoint_step')} and ${max}(${gauge('step')}) > ${max}(${gauge('checkpoint_step')})`,
-      forSeconds: stale,
-      summary: `no checkpoint in ${stale} s${of}, expected one every ${every} s`,
-    }],
-    ...needed < 2 ? [] : [{
-      name: 'TrainingGangIncomplete',
-      rule: Rule.GANG_ALL_OR_NOTHING.id,
-      expression: `0 < ${pods('Running')} < ${needed} and ${pods('Pending')} > 0`,
-      forSeconds: LONGER_THAN_A_START,
-      summary: `{{ $value }} of ${needed} pods run, and hold their nodes while the others are pending`,
-    }],
-    ...utilization === undefined ? [] : [{
-      name: 'TrainingAcceleratorsIdle',
-      rule: Rule.AVAILABILITY_PAUSE.id,
-      expression: `${utilization} < ${IDLE_PERCENT}`,
-      forSeconds: HALF_AN_HOUR,
-      summary: `a GPU of {{ $labels.pod }} was less than ${IDLE_PERCENT}% busy for 30 minutes`,
-    }],
+    ...(every === undefined
+      ? []
+      : [
+          {
+            name: 'TrainingCheckpointStale',
+            rule: Rule.CHECKPOINT_DURABLE.id,
+            // a trainer that has not begun has no work to save
+            expression: `${unchanged('checkpoint_step')} and ${max}(${gauge('step')}) > ${max}(${gauge('checkpoint_step')})`,
+            forSeconds: stale,
+            summary: `no checkpoint in ${stale} s${of}, expected one every ${every} s`,
+          },
+        ]),
+    ...(needed < 2
+      ? []
+      : [
+          {
+            name: 'TrainingGangIncomplete',
+            rule: Rule.GANG_ALL_OR_NOTHING.id,
+            expression: `0 < ${pods('Running')} < ${needed} and ${pods('Pending')} > 0`,
+            forSeconds: LONGER_THAN_A_START,
+            summary: `{{ $value }} of ${needed} pods run, and hold their nodes while the others are pending`,
+          },
+        ]),
+    ...(utilization === undefined
+      ? []
+      : [
+          {
+            name: 'TrainingAcceleratorsIdle',
+            rule: Rule.AVAILABILITY_PAUSE.id,
+            expression: `${utilization} < ${IDLE_PERCENT}`,
+            forSeconds: HALF_AN_HOUR,
+            summary: `a GPU of {{ $labels.pod }} was less than ${IDLE_PERCENT}% busy for 30 minutes`,
+          },
+        ]),
   ];
 }
 
 function outcomes({ name, namespaceName, components: [{ name: component, finish }] }: WorkloadPlan): Alert[] {
-  const job = `${name}-${component}`, common = { rule: Rule.AVAILABILITY_PAUSE.id, forSeconds: 5 * MINUTE };
+  const job = `${name}-${component}`,
+    common = { rule: Rule.AVAILABILITY_PAUSE.id, forSeconds: 5 * MINUTE };
   const failed = { ...common, name: 'TrainingFailed', summary: 'the Job {{ $labels.job_name }} has failed' };
-  if (!finish?.schedule) return [{ ...failed, expression: failedJobs(namespaceName, `${name}-(${component}(-0)?|wait)`) }];
+  if (!finish?.schedule) {
+    return [{ ...failed, expression: failedJobs(namespaceName, `${name}-(${component}(-0)?|wait)`) }];
+  }
   const { expression, seconds } = missedSchedule(namespaceName, job, finish.schedule, finish.deadlineSeconds);
   return [
     { ...failed, expression: failedStarts(namespaceName, job) },
@@ -150,17 +198,41 @@ function outcomes({ name, namespaceName, components: [{ name: component, finish 
 
 function panels(plan: WorkloadPlan, { gauge, pods, utilization, max }: Series): PanelPlan[] {
   const legend = plan.components[0].sweep ? '{{pod}}' : plan.name;
-  const panel = (kind: PanelKind, title: string, description: string, expression: string, unit = 'short', named = legend): PanelPlan =>
-    ({ kind, title, description, unit, queries: [{ expression, legend: named }] });
+  const panel = (
+    kind: PanelKind,
+    title: string,
+    description: string,
+    expression: string,
+    unit = 'short',
+    named = legend,
+  ): PanelPlan => ({ kind, title, description, unit, queries: [{ expression, legend: named }] });
   const { STAT, TIME_SERIES } = PanelKind;
   return [
     panel(STAT, 'Running pods', 'The pods that hold their resources.', pods('Running'), 'short', 'running'),
     panel(STAT, 'Pending pods', 'The pods that wait for a node or an image.', pods('Pending'), 'short', 'pending'),
-    panel(STAT, 'Steps without a checkpoint', `The steps that a failure would repeat; ${lostNodeCost(plan)}.`,
-      `max(${max}(${gauge('step')}) - ${max}(${gauge('checkpoint_step')}))`, 'short', 'steps'),
+    panel(
+      STAT,
+      'Steps without a checkpoint',
+      `The steps that a failure would repeat; ${lostNodeCost(plan)}.`,
+      `max(${max}(${gauge('step')}) - ${max}(${gauge('checkpoint_step')}))`,
+      'short',
+      'steps',
+    ),
     panel(TIME_SERIES, 'Loss', 'The loss that each pod reports.', gauge('loss'), 'short', '{{pod}}'),
-    panel(TIME_SERIES, 'Step', 'The completed steps. After a failure, they continue from the last checkpoint.', `${max}(${gauge('step')})`),
-    panel(TIME_SERIES, 'Steps per second', 'The speed over five minutes.', `${max}(clamp_min(deriv(${gauge('step')}[5m]), 0))`),
-    ...utilization === undefined ? [] : [panel(TIME_SERIES, 'GPU utilization', 'The least busy GPU of each pod.', utilization, 'percent', '{{pod}}')],
+    panel(
+      TIME_SERIES,
+      'Step',
+      'The completed steps. After a failure, they continue from the last checkpoint.',
+      `${max}(${gauge('step')})`,
+    ),
+    panel(
+      TIME_SERIES,
+      'Steps per second',
+      'The speed over five minutes.',
+      `${max}(clamp_min(deriv(${gauge('step')}[5m]), 0))`,
+    ),
+    ...(utilization === undefined
+      ? []
+      : [panel(TIME_SERIES, 'GPU utilization', 'The least busy GPU of each pod.', utilization, 'percent', '{{pod}}')]),
   ];
 }

@@ -4,12 +4,19 @@ import { claimTemplate, configMap, statefulSet } from './objects';
 import { readFolder } from '../../../src/core/manifests/read/folder';
 import { readManifests } from '../../../src/core/manifests/read/manifests';
 
-const sized = (name: string, data: string, log: string) => statefulSet({
-  name,
-  spec: { volumeClaimTemplates: [claimTemplate('data', { resources: { requests: { storage: data } } }), claimTemplate('log', { resources: { requests: { storage: log } } })] },
-});
+const sized = (name: string, data: string, log: string) =>
+  statefulSet({
+    name,
+    spec: {
+      volumeClaimTemplates: [
+        claimTemplate('data', { resources: { requests: { storage: data } } }),
+        claimTemplate('log', { resources: { requests: { storage: log } } }),
+      ],
+    },
+  });
 const FIELD = 'spec.volumeClaimTemplates[data].spec.resources.requests.storage';
-const entry = (more = '') => `- object: StatefulSet shop/store\n  rule: change/claim-templates\n  reason: the claims were enlarged by hand\n${more}`;
+const entry = (more = '') =>
+  `- object: StatefulSet shop/store\n  rule: change/claim-templates\n  reason: the claims were enlarged by hand\n${more}`;
 
 let folders: Folders;
 let file: string;
@@ -52,7 +59,9 @@ test.each([
 test('an entry without a finding is a warning', () => {
   const { exitCode, out } = check(entry(), sized('store', '10Gi', '10Gi'), sized('other', '10Gi', '10Gi'));
   expect(exitCode).toBe(0);
-  expect(out).toContain('accepted finding change/claim-templates of StatefulSet shop/store: no such change; remove the entry\n');
+  expect(out).toContain(
+    'accepted finding change/claim-templates of StatefulSet shop/store: no such change; remove the entry\n',
+  );
   expect(JSON.parse(folders.check('--accepted', file, '--json').out).warnings).toHaveLength(1);
 });
 
@@ -61,10 +70,16 @@ test('a file without entries accepts nothing', () => {
 });
 
 test.each([
-  ['- object: StatefulSet shop/store\n  rule: change/job\n', /accepted: entry 1: reason: got nothing, expected a text\. Write reason: /],
+  [
+    '- object: StatefulSet shop/store\n  rule: change/job\n',
+    /accepted: entry 1: reason: got nothing, expected a text\. Write reason: /,
+  ],
   ['- object: StatefulSet shop/store\n  rule: change/job\n  reason: " "\n', /reason: got " "/],
   ['- object: StatefulSet shop/store\n  rule: change/jobs\n  reason: x\n', /entry 1: rule: got 'change\/jobs'/],
-  [entry('  vaule: 20Gi\n'), /entry 1: accepted finding: got the key vaule, expected object, rule, reason, field, value, folder/],
+  [
+    entry('  vaule: 20Gi\n'),
+    /entry 1: accepted finding: got the key vaule, expected object, rule, reason, field, value, folder/,
+  ],
   ['- StatefulSet shop/store\n', /entry 1: accepted finding: got "StatefulSet shop\/store"/],
   ['object: StatefulSet shop/store\n', /accepted:1: accepted findings: got something else, expected one list/],
   ['- [a\n', /accepted:\d+: accepted findings: got .*expected YAML/],
@@ -74,7 +89,10 @@ test.each([
 
 test('a missing file is an error', () => {
   folders.write('new/all.yaml', configMap({}));
-  expect(folders.check('--accepted', '/nowhere')).toMatchObject({ exitCode: 2, err: expect.stringContaining('/nowhere: --accepted: got ENOENT') });
+  expect(folders.check('--accepted', '/nowhere')).toMatchObject({
+    exitCode: 2,
+    err: expect.stringContaining('/nowhere: --accepted: got ENOENT'),
+  });
 });
 
 test('the default file is read from the working directory and is no manifest', () => {

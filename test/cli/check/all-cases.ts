@@ -10,7 +10,16 @@ import { SUSPENSION_CASES } from './suspension-cases';
 /** The cases of each rule, from all files. */
 export const CASES: Record<string, Case[]> = {};
 
-const FILES = [FIRST_CASES, API_CASES, DATABASE_CASES, DEFINITION_CASES, INSIDE_CASES, REPORTED_CASES, SERVER_CASES, SUSPENSION_CASES];
+const FILES = [
+  FIRST_CASES,
+  API_CASES,
+  DATABASE_CASES,
+  DEFINITION_CASES,
+  INSIDE_CASES,
+  REPORTED_CASES,
+  SERVER_CASES,
+  SUSPENSION_CASES,
+];
 for (const [id, cases] of FILES.flatMap((file) => Object.entries(file))) {
-  CASES[id] = [...CASES[id] ?? [], ...cases];
+  CASES[id] = [...(CASES[id] ?? []), ...cases];
 }

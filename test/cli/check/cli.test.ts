@@ -10,13 +10,15 @@ import { failed } from '../../../src/cli/command/answer';
 
 let home: string;
 
-beforeEach(() => { home = mkdtempSync(join(tmpdir(), 'cdk8s-data-')); });
+beforeEach(() => {
+  home = mkdtempSync(join(tmpdir(), 'cdk8s-data-'));
+});
 afterEach(() => rmSync(home, { recursive: true }));
 
 function write(file: string, ...objects: any[]): string {
   const path = join(home, file);
   mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, objects.map((one) => typeof one === 'string' ? one : stringify(one)).join('---\n'));
+  writeFileSync(path, objects.map((one) => (typeof one === 'string' ? one : stringify(one))).join('---\n'));
   return path;
 }
 
@@ -71,12 +73,18 @@ describe('--allow', () => {
   });
 
   test('causes a warning if the rule has no finding', () => {
-    expect(check('--allow', 'change/removed-state', '--allow', 'change/job').out).toContain('--allow change/job: nothing to let through');
+    expect(check('--allow', 'change/removed-state', '--allow', 'change/job').out).toContain(
+      '--allow change/job: nothing to let through',
+    );
   });
 
   test('with an unknown rule is an error that lists the existing rules', () => {
     expect(check('--allow', 'change/everything')).toMatchObject({
-      exitCode: 2, out: '', err: expect.stringMatching(/^--allow: rule: got 'change\/everything', expected the id of a rule: change\/added, .*change\/version-step, change\/voters\. Copy the id/),
+      exitCode: 2,
+      out: '',
+      err: expect.stringMatching(
+        /^--allow: rule: got 'change\/everything', expected the id of a rule: change\/added, .*change\/version-step, change\/voters\. Copy the id/,
+      ),
     });
   });
 });
@@ -90,20 +98,33 @@ test('the JSON output has the format in docs/commands/check.md', () => {
     next: join(home, 'new'),
     exitCode: 1,
     worst: 'destroys data',
-    findings: [{
-      object: { apiVersion: 'apps/v1', kind: 'StatefulSet', namespace: 'shop', name: 'store' },
-      path: 'spec.replicas',
-      class: 'destroys data',
-      rule: 'change/scale-in',
-      was: 3,
-      is: 2,
-      todo: expect.stringContaining('draining: [2]'),
-      allowed: false,
-      judged: true,
-      file: join(home, 'new/a.yaml'),
-      line: expect.any(Number),
-    }, expect.objectContaining({ object: { apiVersion: 'cdk8s-data', kind: 'File', name: join(home, 'old/a.yaml') }, rule: 'change/skipped-file', judged: false })],
-    notes: [{ file: join(home, 'old/a.yaml'), line: expect.any(Number), text: 'no Kubernetes object: it has no apiVersion and kind' }],
+    findings: [
+      {
+        object: { apiVersion: 'apps/v1', kind: 'StatefulSet', namespace: 'shop', name: 'store' },
+        path: 'spec.replicas',
+        class: 'destroys data',
+        rule: 'change/scale-in',
+        was: 3,
+        is: 2,
+        todo: expect.stringContaining('draining: [2]'),
+        allowed: false,
+        judged: true,
+        file: join(home, 'new/a.yaml'),
+        line: expect.any(Number),
+      },
+      expect.objectContaining({
+        object: { apiVersion: 'cdk8s-data', kind: 'File', name: join(home, 'old/a.yaml') },
+        rule: 'change/skipped-file',
+        judged: false,
+      }),
+    ],
+    notes: [
+      {
+        file: join(home, 'old/a.yaml'),
+        line: expect.any(Number),
+        text: 'no Kubernetes object: it has no apiVersion and kind',
+      },
+    ],
     warnings: [],
   });
 });
@@ -129,12 +150,15 @@ describe('folders', () => {
   test('with previous manifests may be empty, so that every object is new', () => {
     mkdirSync(join(home, 'old'));
     write('new/a.yaml', configMap({}));
-    expect(check().out).toMatch(/^ConfigMap shop\/settings \(.*new\/a\.yaml:1\)\n {2}in place: added \(change\/added\)/);
+    expect(check().out).toMatch(
+      /^ConfigMap shop\/settings \(.*new\/a\.yaml:1\)\n {2}in place: added \(change\/added\)/,
+    );
   });
 });
 
 describe('the content of files', () => {
-  const claim = (size: string) => stringify(object('v1', 'PersistentVolumeClaim', 'data', { spec: { resources: { requests: { storage: size } } } }));
+  const claim = (size: string) =>
+    stringify(object('v1', 'PersistentVolumeClaim', 'data', { spec: { resources: { requests: { storage: size } } } }));
 
   test('can be in UTF-16, which PowerShell writes', () => {
     const [old, now] = ['2Gi', '1Gi'].map((size, i) => {
@@ -148,7 +172,10 @@ describe('the content of files', () => {
   test('in an encoding that kubectl refuses is an error', () => {
     const path = join(home, 'a.yaml');
     writeFileSync(path, claim('1Gi'), 'utf16le');
-    expect(run(['--previous', write('old.yaml', claim('1Gi')), path])).toMatchObject({ exitCode: 2, err: `${path}: encoding: got UTF-16 without a byte order mark, expected UTF-8, or UTF-16 with a byte order mark. Save the file as UTF-8\n` });
+    expect(run(['--previous', write('old.yaml', claim('1Gi')), path])).toMatchObject({
+      exitCode: 2,
+      err: `${path}: encoding: got UTF-16 without a byte order mark, expected UTF-8, or UTF-16 with a byte order mark. Save the file as UTF-8\n`,
+    });
   });
 
   test('with characters that are not UTF-8 causes a message', () => {
@@ -169,18 +196,30 @@ describe('the content of files', () => {
 
 describe('wrong usage', () => {
   test.each([
-    [[], 'got no --previous, expected the folder with the previous manifests. Write cdk8s-data check --previous <folder>'],
+    [
+      [],
+      'got no --previous, expected the folder with the previous manifests. Write cdk8s-data check --previous <folder>',
+    ],
     [['--previous'], 'got --previous without a value'],
     [['--previous', '--json'], 'got --previous without a value'],
     [['--previous', 'a', '--previous', 'b'], 'got --previous twice'],
     [['--previous', 'a', 'b', 'c'], 'got 2 folders with new manifests: b, c, expected one'],
-    [['--previous', 'a', '--alow', 'x'], 'got --alow, expected --previous, --base, --allow, --accepted, --strict, --json, --markdown, --github or --help'],
+    [
+      ['--previous', 'a', '--alow', 'x'],
+      'got --alow, expected --previous, --base, --allow, --accepted, --strict, --json, --markdown, --github or --help',
+    ],
     [['--previous', 'a', '--json=no'], 'got --json=no, expected --json without a value. Remove the value'],
     [['--previous', 'a', '--allow'], 'got --allow without a value, expected one. Write --allow <rule-id>'],
     [['--previous', 'a', '--accepted'], 'got --accepted without a value, expected one. Write --accepted <file>'],
-    [['--previous', 'a', '--json', '--markdown'], 'got --json and --markdown, expected one of them. Run the command once for each'],
+    [
+      ['--previous', 'a', '--json', '--markdown'],
+      'got --json and --markdown, expected one of them. Run the command once for each',
+    ],
     [['--previous', 'a', '--base', 'main'], 'got --previous and --base, expected one of them'],
-    [['--previous=/nowhere'], '/nowhere: --previous: got no file or folder with that name, expected a folder with manifests. Use an existing folder'],
+    [
+      ['--previous=/nowhere'],
+      '/nowhere: --previous: got no file or folder with that name, expected a folder with manifests. Use an existing folder',
+    ],
   ])('%j is an error', (words, error) => {
     const { exitCode, out, err } = run(words);
     expect([exitCode, out]).toEqual([2, '']);
@@ -191,22 +230,34 @@ describe('wrong usage', () => {
   test('an empty folder is an error', () => {
     write('old/a.yaml', configMap({}));
     mkdirSync(join(home, 'new'));
-    expect(check()).toMatchObject({ exitCode: 2, err: expect.stringContaining('got no Kubernetes object, expected the synthesized manifests. Run cdk8s synth first') });
+    expect(check()).toMatchObject({
+      exitCode: 2,
+      err: expect.stringContaining(
+        'got no Kubernetes object, expected the synthesized manifests. Run cdk8s synth first',
+      ),
+    });
   });
 
   test('a folder with YAML files that are not manifests is an error', () => {
     write('old/a.yaml', configMap({}));
     write('new/values.yaml', 'replicas: 1\n');
-    expect(check().err).toContain('values.yaml: no Kubernetes object: it has no apiVersion and kind, expected the synthesized manifests');
+    expect(check().err).toContain(
+      'values.yaml: no Kubernetes object: it has no apiVersion and kind, expected the synthesized manifests',
+    );
   });
 
   test('the same folder for both sets of manifests is an error, also through a symbolic link', () => {
     write('old/a.yaml', configMap({}));
     symlinkSync(join(home, 'old'), join(home, 'new'));
-    expect(check()).toMatchObject({ exitCode: 2, err: expect.stringContaining('new: new manifests: got the previous manifests, expected two sets of manifests. Use a copy') });
+    expect(check()).toMatchObject({
+      exitCode: 2,
+      err: expect.stringContaining(
+        'new: new manifests: got the previous manifests, expected two sets of manifests. Use a copy',
+      ),
+    });
   });
 
-  test('a file that can\'t be parsed is an error', () => {
+  test("a file that can't be parsed is an error", () => {
     write('old/a.yaml', configMap({}));
     const broken = write('new/a.yaml', 'a: [1\n');
     expect(check()).toMatchObject({ exitCode: 2, out: '', err: expect.stringContaining(`${broken}:`) });
@@ -214,10 +265,16 @@ describe('wrong usage', () => {
 });
 
 test('a bug in the command has the exit code 2', () => {
-  const broken = jest.spyOn(comparison, 'compareSides').mockImplementation(() => { throw new RangeError('too deep'); });
+  const broken = jest.spyOn(comparison, 'compareSides').mockImplementation(() => {
+    throw new RangeError('too deep');
+  });
   write('old/a.yaml', configMap({}));
   write('new/a.yaml', configMap({}));
-  expect(check()).toMatchObject({ exitCode: 2, out: '', err: expect.stringMatching(/^an error in cdk8s-data itself, please report it: RangeError: too deep\n/) });
+  expect(check()).toMatchObject({
+    exitCode: 2,
+    out: '',
+    err: expect.stringMatching(/^an error in cdk8s-data itself, please report it: RangeError: too deep\n/),
+  });
   broken.mockRestore();
 });
 

@@ -8,35 +8,53 @@ import { verdictOf } from '../../../src/cli/check/verdict';
 function found(...states: any[][]): [number, string[]][] {
   return states.slice(1).map((state, i) => {
     const { exitCode, findings } = verdictOf(compare(states[i], state), []);
-    return [exitCode, findings.filter(({ object }) => object.apiVersion === 'cdk8s-data').map(({ rule, path }) => `${rule} ${path}`)];
+    return [
+      exitCode,
+      findings.filter(({ object }) => object.apiVersion === 'cdk8s-data').map(({ rule, path }) => `${rule} ${path}`),
+    ];
   });
 }
 
 test('a stream is released twice, each time with a savepoint, and only its pauses are reported', () => {
   const { to, named } = Savepoint;
-  expect(found(
-    fraud(),
-    fraud({ upgrade: to('r2') }),
-    fraud({ image: '2.0', restoreFrom: named('r2') }),
-    fraud({ image: '2.0', restoreFrom: named('r2'), upgrade: to('r3') }),
-    fraud({ image: '3.0', restoreFrom: named('r3') }),
-  )).toEqual([[0, ['change/contents upgrade']], [0, []], [0, ['change/contents upgrade']], [0, []]]);
+  expect(
+    found(
+      fraud(),
+      fraud({ upgrade: to('r2') }),
+      fraud({ image: '2.0', restoreFrom: named('r2') }),
+      fraud({ image: '2.0', restoreFrom: named('r2'), upgrade: to('r3') }),
+      fraud({ image: '3.0', restoreFrom: named('r3') }),
+    ),
+  ).toEqual([
+    [0, ['change/contents upgrade']],
+    [0, []],
+    [0, ['change/contents upgrade']],
+    [0, []],
+  ]);
 });
 
 test('a stream gets metrics in one commit, if the commit names a new run', () => {
   const metrics = Metrics.ofSystem();
-  expect(found(synthesized(), synthesized({ metrics, restoreFrom: Savepoint.named('r2') }))).toEqual([[0, ['change/contents restoreFrom']]]);
+  expect(found(synthesized(), synthesized({ metrics, restoreFrom: Savepoint.named('r2') }))).toEqual([
+    [0, ['change/contents restoreFrom']],
+  ]);
   expect(found(synthesized(), synthesized({ metrics }))).toEqual([[1, []]]);
 });
 
 test('a Kafka cluster gets a topic, partitions, a user and a longer retention, and only the partitions are reported', () => {
   const config = { 'retention.ms': '1209600000' };
-  expect(found(
-    events(),
-    events({ topics: { orders: {}, clicks: {} } }),
-    events({ topics: { orders: { partitions: 24 }, clicks: {} } }),
-    events({ topics: { orders: { partitions: 24, config }, clicks: {} }, report: true }),
-  )).toEqual([[0, []], [0, ['change/contents partitions']], [0, []]]);
+  expect(
+    found(
+      events(),
+      events({ topics: { orders: {}, clicks: {} } }),
+      events({ topics: { orders: { partitions: 24 }, clicks: {} } }),
+      events({ topics: { orders: { partitions: 24, config }, clicks: {} }, report: true }),
+    ),
+  ).toEqual([
+    [0, []],
+    [0, ['change/contents partitions']],
+    [0, []],
+  ]);
 });
 
 test.each([
@@ -49,9 +67,12 @@ test.each([
 });
 
 test('a changed stream needs a new run even if Flux replaces its Job', () => {
-  const forced = (image: string) => synthesized({ image }).map((object) => {
-    object.metadata.annotations = { ...object.metadata.annotations, 'kustomize.toolkit.fluxcd.io/force': 'enabled' };
-    return object;
-  });
-  expect(compare(forced('1.0'), forced('2.0'))).toContainEqual(expect.objectContaining({ rule: 'change/job', todo: expect.stringContaining('with a new name') }));
+  const forced = (image: string) =>
+    synthesized({ image }).map((object) => {
+      object.metadata.annotations = { ...object.metadata.annotations, 'kustomize.toolkit.fluxcd.io/force': 'enabled' };
+      return object;
+    });
+  expect(compare(forced('1.0'), forced('2.0'))).toContainEqual(
+    expect.objectContaining({ rule: 'change/job', todo: expect.stringContaining('with a new name') }),
+  );
 });

@@ -1,6 +1,14 @@
 import { App, Chart, Size, Testing } from 'cdk8s';
 import { Deployment } from 'cdk8s-plus-27';
-import { DataStorage, KafkaAuthentication, KafkaCluster, KafkaTopic, KafkaTopicOptions, KafkaVersion, Platform } from '../../../src';
+import {
+  DataStorage,
+  KafkaAuthentication,
+  KafkaCluster,
+  KafkaTopic,
+  KafkaTopicOptions,
+  KafkaVersion,
+  Platform,
+} from '../../../src';
 
 export interface Events {
   /** The options of topics by name. @default - 12 partitions for each topic */
@@ -16,7 +24,14 @@ export interface Events {
 }
 
 /** Returns the manifests of a Kafka cluster with topics and users. */
-export function events({ topics = { orders: {} }, shopWrites = [], report, group = 'report', revoked = [], config }: Events = {}): any[] {
+export function events({
+  topics = { orders: {} },
+  shopWrites = [],
+  report,
+  group = 'report',
+  revoked = [],
+  config,
+}: Events = {}): any[] {
   const chart = new Chart(new App(), 'kafka', { namespace: 'orders' });
   const cluster = new KafkaCluster(chart, 'events', {
     version: KafkaVersion.V4_3_1,
@@ -26,7 +41,9 @@ export function events({ topics = { orders: {} }, shopWrites = [], report, group
     config,
   });
   const declared = new Map<string, KafkaTopic>();
-  for (const [name, options] of Object.entries(topics)) declared.set(name, cluster.addTopic(name, { partitions: 12, ...options }));
+  for (const [name, options] of Object.entries(topics)) {
+    declared.set(name, cluster.addTopic(name, { partitions: 12, ...options }));
+  }
   if (shopWrites.length > 0) {
     const shop = new Deployment(chart, 'shop', { containers: [{ image: 'registry.example.com/shop:1.0' }] });
     for (const name of shopWrites) declared.get(name)!.grantProduce(shop);

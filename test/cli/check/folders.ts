@@ -13,7 +13,7 @@ export class Folders {
   write(file: string, ...objects: any[]): string {
     const path = join(this.home, file);
     mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, objects.map((one) => typeof one === 'string' ? one : stringify(one)).join('---\n'));
+    writeFileSync(path, objects.map((one) => (typeof one === 'string' ? one : stringify(one))).join('---\n'));
     return path;
   }
 

@@ -8,7 +8,9 @@ expect.addSnapshotSerializer({ test: (value) => typeof value === 'string', print
 
 /** Returns the report without tasks, because each change of a script changes the hashes in their names and so their order. */
 function said(previous: any[], next: any[]): string {
-  const lasting = compare(previous, next).filter(({ rule, object }) => rule !== 'change/task' && !object.name.endsWith('-current'));
+  const lasting = compare(previous, next).filter(
+    ({ rule, object }) => rule !== 'change/task' && !object.name.endsWith('-current'),
+  );
   return text(verdictOf(lasting, []), []);
 }
 

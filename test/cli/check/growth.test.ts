@@ -6,27 +6,39 @@ function system(name: string, { replicas = 3, maxUnavailable = 1, image = 'store
   const labels = { team: 'shop', app: name };
   const selector = { matchLabels: labels };
   return [
-    ours({ name, spec: { replicas, selector, template: template({ containers: [{ name: 'store', image }] }, { labels }) } }),
+    ours({
+      name,
+      spec: { replicas, selector, template: template({ containers: [{ name: 'store', image }] }, { labels }) },
+    }),
     object('policy/v1', 'PodDisruptionBudget', name, { spec: { maxUnavailable, selector } }),
     object('v1', 'ConfigMap', name, { metadata: { name, annotations: { 'helm.sh/resource-policy': 'keep' } } }),
   ];
 }
 
-const exportedClaim = (set: string) => object('v1', 'PersistentVolumeClaim', set, { metadata: { name: `data-${set}-0`, namespace: 'shop', uid: set } });
+const exportedClaim = (set: string) =>
+  object('v1', 'PersistentVolumeClaim', set, { metadata: { name: `data-${set}-0`, namespace: 'shop', uid: set } });
 
-const topic = (name: string, partitions = 3) => [object('kafka.strimzi.io/v1', 'KafkaTopic', name, { spec: { partitions } })];
+const topic = (name: string, partitions = 3) => [
+  object('kafka.strimzi.io/v1', 'KafkaTopic', name, { spec: { partitions } }),
+];
 
 type Objects = (name: string) => any[];
 
 /** Counts how often the comparison reads a field of an object. Unlike time, the count is equal on all machines. */
 function reads(systems: number, before: Objects, after: Objects): number {
   let count = 0;
-  const counted = (objects: Objects) => Array.from({ length: systems }, (_, i) => objects(`store${i}`)).flat().map((one) => new Proxy(one, {
-    get: (target, key) => {
-      count++;
-      return target[key];
-    },
-  }));
+  const counted = (objects: Objects) =>
+    Array.from({ length: systems }, (_, i) => objects(`store${i}`))
+      .flat()
+      .map(
+        (one) =>
+          new Proxy(one, {
+            get: (target, key) => {
+              count++;
+              return target[key];
+            },
+          }),
+      );
   compare(counted(before), counted(after));
   return count;
 }

@@ -4,14 +4,29 @@ export function object(apiVersion: string, kind: string, name: string, rest: obj
   return { apiVersion, kind, metadata: { name, namespace: 'shop' }, ...rest };
 }
 
-export const OURS = { 'app.kubernetes.io/managed-by': 'cdk8s-data', 'app.kubernetes.io/name': 'kafka', 'app.kubernetes.io/component': 'broker' };
+export const OURS = {
+  'app.kubernetes.io/managed-by': 'cdk8s-data',
+  'app.kubernetes.io/name': 'kafka',
+  'app.kubernetes.io/component': 'broker',
+};
 
 export function claimTemplate(name: string, change: object = {}): any {
-  return { metadata: { name }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '10Gi' } }, storageClassName: 'fast', ...change } };
+  return {
+    metadata: { name },
+    spec: {
+      accessModes: ['ReadWriteOnce'],
+      resources: { requests: { storage: '10Gi' } },
+      storageClassName: 'fast',
+      ...change,
+    },
+  };
 }
 
 export function template(pod: object = {}, metadata: object = {}): any {
-  return { metadata: { labels: { app: 'store' }, ...metadata }, spec: { containers: [{ name: 'store', image: 'store:1' }], ...pod } };
+  return {
+    metadata: { labels: { app: 'store' }, ...metadata },
+    spec: { containers: [{ name: 'store', image: 'store:1' }], ...pod },
+  };
 }
 
 export function image(tag: string): any {
@@ -28,11 +43,17 @@ export interface SetChange {
 }
 
 /** Returns a StatefulSet of three members with a volume each, without the labels of this library. */
-export function statefulSet({ name = 'store', namespace = 'shop', labels = { app: 'store' }, annotations, spec }: SetChange = {}): any {
+export function statefulSet({
+  name = 'store',
+  namespace = 'shop',
+  labels = { app: 'store' },
+  annotations,
+  spec,
+}: SetChange = {}): any {
   return {
     apiVersion: 'apps/v1',
     kind: 'StatefulSet',
-    metadata: { name, namespace, labels, ...annotations ? { annotations } : {} },
+    metadata: { name, namespace, labels, ...(annotations ? { annotations } : {}) },
     spec: {
       replicas: 3,
       serviceName: 'store',
@@ -51,7 +72,13 @@ export function ours(change: SetChange = {}): any {
 
 /** Returns a StatefulSet of this library with the annotations for its versions. */
 export function remembering(version: string, stateVersion?: string, change: SetChange = {}): any {
-  return ours({ annotations: { 'cdk8s-data/version': version, ...stateVersion ? { 'cdk8s-data/state-version': stateVersion } : {} }, ...change });
+  return ours({
+    annotations: {
+      'cdk8s-data/version': version,
+      ...(stateVersion ? { 'cdk8s-data/state-version': stateVersion } : {}),
+    },
+    ...change,
+  });
 }
 
 export function draining(members: string, spec: object = {}): any {
@@ -59,11 +86,18 @@ export function draining(members: string, spec: object = {}): any {
 }
 
 export function deployment(spec: object = {}): any {
-  return object('apps/v1', 'Deployment', 'store', { spec: { replicas: 2, selector: { matchLabels: { app: 'store' } }, template: template(), ...spec } });
+  return object('apps/v1', 'Deployment', 'store', {
+    spec: { replicas: 2, selector: { matchLabels: { app: 'store' } }, template: template(), ...spec },
+  });
 }
 
 export function job(spec: object = {}, metadata: object = {}): any {
-  return { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'load', namespace: 'shop', ...metadata }, spec: { template: template(), ...spec } };
+  return {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: { name: 'load', namespace: 'shop', ...metadata },
+    spec: { template: template(), ...spec },
+  };
 }
 
 export function service(spec: object): any {
@@ -79,7 +113,10 @@ export function configMap(data: object, rest: object = {}): any {
 }
 
 export function reading(annotation: string): any {
-  return template({ volumes: [{ name: 'settings', configMap: { name: 'settings' } }] }, { annotations: { checksum: annotation } });
+  return template(
+    { volumes: [{ name: 'settings', configMap: { name: 'settings' } }] },
+    { annotations: { checksum: annotation } },
+  );
 }
 
 export function definition(versions: object[]): any {
@@ -97,8 +134,10 @@ const STRIMZI = 'kafka.strimzi.io/v1';
 export function kafka(change: object = {}, spec: object = {}, annotations?: object): any {
   const listeners = [{ name: 'clients', port: 9092, tls: true, type: 'internal', authentication: { type: 'tls' } }];
   return {
-    ...object(STRIMZI, 'Kafka', 'events', { spec: { kafka: { version: '4.3.1', metadataVersion: '4.3', listeners, ...change }, ...spec } }),
-    metadata: { name: 'events', namespace: 'shop', ...annotations ? { annotations } : {} },
+    ...object(STRIMZI, 'Kafka', 'events', {
+      spec: { kafka: { version: '4.3.1', metadataVersion: '4.3', listeners, ...change }, ...spec },
+    }),
+    metadata: { name: 'events', namespace: 'shop', ...(annotations ? { annotations } : {}) },
   };
 }
 
@@ -106,16 +145,34 @@ export const REBALANCING = { cruiseControl: { autoRebalance: [{ mode: 'add-broke
 
 /** Returns a custom resource that belongs to the Kafka cluster of `kafka()`. */
 export function ofEvents(kind: string, name: string, spec: object, annotations: object = {}): any {
-  return { apiVersion: STRIMZI, kind, metadata: { name, namespace: 'shop', labels: { 'strimzi.io/cluster': 'events' }, annotations }, spec };
+  return {
+    apiVersion: STRIMZI,
+    kind,
+    metadata: { name, namespace: 'shop', labels: { 'strimzi.io/cluster': 'events' }, annotations },
+    spec,
+  };
 }
 
 export function volume(change: object = {}): any {
-  return { id: 0, type: 'persistent-claim', size: '100Gi', class: 'fast', deleteClaim: false, kraftMetadata: 'shared', ...change };
+  return {
+    id: 0,
+    type: 'persistent-claim',
+    size: '100Gi',
+    class: 'fast',
+    deleteClaim: false,
+    kraftMetadata: 'shared',
+    ...change,
+  };
 }
 
 /** Returns a node pool of four brokers with a volume each. */
 export function pool(spec: object = {}, name = 'brokers'): any {
-  return ofEvents('KafkaNodePool', name, { replicas: 4, roles: ['broker'], storage: { type: 'jbod', volumes: [volume()] }, ...spec });
+  return ofEvents('KafkaNodePool', name, {
+    replicas: 4,
+    roles: ['broker'],
+    storage: { type: 'jbod', volumes: [volume()] },
+    ...spec,
+  });
 }
 
 export function voters(spec: object = {}, name = 'voters'): any {

@@ -8,7 +8,10 @@ import { readManifests } from '../../../src/core/manifests/read/manifests';
 /** Returns the findings as `class: object path`, the worst first. */
 function changes(before: string, after: string): string[] {
   const [was, is] = [before, after].map((text) => readManifests([{ name: 'a.yaml', text }]).objects);
-  return compare(was, is).map(({ class: of, object, path, rule }) => `${of}: ${object.kind} ${object.name}${path === '' ? '' : ` ${path}`} (${rule})`);
+  return compare(was, is).map(
+    ({ class: of, object, path, rule }) =>
+      `${of}: ${object.kind} ${object.name}${path === '' ? '' : ` ${path}`} (${rule})`,
+  );
 }
 
 /** Based on the Kubernetes tutorial on WordPress and MySQL: a Deployment with a claim, and a Secret. */
@@ -175,46 +178,133 @@ spec:
 
 const PROJECTS = { WORDPRESS, ZOOKEEPER, STRIMZI, PROMETHEUS };
 
-test.each(Object.entries(PROJECTS))('%s does not differ from itself, or from the same objects in a JSON list', (_, text) => {
-  const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: readManifests([{ name: 'a.yaml', text }]).objects });
-  expect(changes(text, text)).toEqual([]);
-  expect(changes(text, list)).toEqual([]);
-});
+test.each(Object.entries(PROJECTS))(
+  '%s does not differ from itself, or from the same objects in a JSON list',
+  (_, text) => {
+    const list = JSON.stringify({
+      apiVersion: 'v1',
+      kind: 'List',
+      items: readManifests([{ name: 'a.yaml', text }]).objects,
+    });
+    expect(changes(text, text)).toEqual([]);
+    expect(changes(text, list)).toEqual([]);
+  },
+);
 
 test.each<[string, string, [string | RegExp, string][], string[]]>([
-  ['a newer image of MySQL', WORDPRESS, [['mysql:8.0', 'mysql:8.4']], ['rolling restart: Deployment wordpress-mysql spec.template.spec.containers[mysql].image (change/pod-template)']],
-  ['another password', WORDPRESS, [['not-this-one', 'nor-this']], ['in place: Secret mysql-pass stringData.password (change/first-start)']],
-  ['a larger claim', WORDPRESS, [['20Gi', '30Gi']], ['in place: PersistentVolumeClaim mysql-pv-claim spec.resources.requests.storage (change/field)']],
-  ['a smaller claim', WORDPRESS, [['20Gi', '10Gi']], ['forbidden by Kubernetes: PersistentVolumeClaim mysql-pv-claim spec.resources.requests.storage (change/claim)']],
-  ['a renamed claim', WORDPRESS, [[/mysql-pv-claim/g, 'mysql-data']], [
-    'destroys data: PersistentVolumeClaim mysql-pv-claim (change/removed-state)',
-    'needs two steps: Deployment wordpress-mysql spec.template.spec.volumes[mysql-persistent-storage].persistentVolumeClaim.claimName (change/claim-reference)',
-    'in place: PersistentVolumeClaim mysql-data (change/added)',
-  ]],
-  ['a headless Service that gets an address', WORDPRESS, [['  clusterIP: None\n', '']], ['forbidden by Kubernetes: Service wordpress-mysql spec.clusterIP (change/service-address)']],
-  ['another label on all objects', WORDPRESS, [[/app: wordpress/g, 'app: blog']], [
-    'forbidden by Kubernetes: Deployment wordpress-mysql spec.selector.matchLabels.app (change/selector)',
-    'rolling restart: Deployment wordpress-mysql spec.template.metadata.labels.app (change/pod-template)',
-    'in place: Deployment wordpress-mysql metadata.labels.app (change/field)',
-    'in place: PersistentVolumeClaim mysql-pv-claim metadata.labels.app (change/field)',
-    'in place: Service wordpress-mysql metadata.labels.app (change/field)',
-    'in place: Service wordpress-mysql spec.selector.app (change/field)',
-  ]],
-  ['two more members of a StatefulSet', ZOOKEEPER, [['replicas: 3', 'replicas: 5'], ['--servers=3', '--servers=5']], [
-    'rolling restart: StatefulSet zk spec.template.spec.containers[kubernetes-zookeeper].command (change/pod-template)',
-    'in place: StatefulSet zk spec.replicas (change/replicas)',
-  ]],
-  ['two fewer members of a StatefulSet', ZOOKEEPER, [['replicas: 3', 'replicas: 1']], ['needs two steps: StatefulSet zk spec.replicas (change/scale-in-unknown)']],
-  ['another pod management policy', ZOOKEEPER, [['OrderedReady', 'Parallel']], ['forbidden by Kubernetes: StatefulSet zk spec.podManagementPolicy (change/immutable-field)']],
-  ['a renamed StatefulSet', ZOOKEEPER, [['  name: zk\nspec', '  name: zookeeper\nspec']], [
-    'destroys data: StatefulSet zk (change/removed-state)',
-    'in place: StatefulSet zookeeper (change/added)',
-  ]],
-  ['a budget that permits the loss of a quorum', ZOOKEEPER, [['maxUnavailable: 1', 'maxUnavailable: 2']], ['needs two steps: PodDisruptionBudget zk-pdb spec.maxUnavailable (change/budget)']],
-  ['a removed topic', STRIMZI, [[/---[^-]*KafkaTopic[\s\S]*/, '']], ['destroys data: KafkaTopic my-topic (change/removed-state)']],
-  ['fewer members of a pool', STRIMZI, [['replicas: 3', 'replicas: 2']], ['destroys data: KafkaNodePool dual-role spec.replicas (change/voters)']],
-  ['another version of Kafka in a custom resource', STRIMZI, [['4.1.0', '4.1.1']], ['rolling restart: Kafka my-cluster spec.kafka.version (change/version)']],
-  ['another alert', PROMETHEUS, [['< 15', '< 10']], ['in place: PrometheusRule node-exporter-rules spec.groups[node-exporter].rules[0].expr (change/unknown-kind)']],
+  [
+    'a newer image of MySQL',
+    WORDPRESS,
+    [['mysql:8.0', 'mysql:8.4']],
+    ['rolling restart: Deployment wordpress-mysql spec.template.spec.containers[mysql].image (change/pod-template)'],
+  ],
+  [
+    'another password',
+    WORDPRESS,
+    [['not-this-one', 'nor-this']],
+    ['in place: Secret mysql-pass stringData.password (change/first-start)'],
+  ],
+  [
+    'a larger claim',
+    WORDPRESS,
+    [['20Gi', '30Gi']],
+    ['in place: PersistentVolumeClaim mysql-pv-claim spec.resources.requests.storage (change/field)'],
+  ],
+  [
+    'a smaller claim',
+    WORDPRESS,
+    [['20Gi', '10Gi']],
+    ['forbidden by Kubernetes: PersistentVolumeClaim mysql-pv-claim spec.resources.requests.storage (change/claim)'],
+  ],
+  [
+    'a renamed claim',
+    WORDPRESS,
+    [[/mysql-pv-claim/g, 'mysql-data']],
+    [
+      'destroys data: PersistentVolumeClaim mysql-pv-claim (change/removed-state)',
+      'needs two steps: Deployment wordpress-mysql spec.template.spec.volumes[mysql-persistent-storage].persistentVolumeClaim.claimName (change/claim-reference)',
+      'in place: PersistentVolumeClaim mysql-data (change/added)',
+    ],
+  ],
+  [
+    'a headless Service that gets an address',
+    WORDPRESS,
+    [['  clusterIP: None\n', '']],
+    ['forbidden by Kubernetes: Service wordpress-mysql spec.clusterIP (change/service-address)'],
+  ],
+  [
+    'another label on all objects',
+    WORDPRESS,
+    [[/app: wordpress/g, 'app: blog']],
+    [
+      'forbidden by Kubernetes: Deployment wordpress-mysql spec.selector.matchLabels.app (change/selector)',
+      'rolling restart: Deployment wordpress-mysql spec.template.metadata.labels.app (change/pod-template)',
+      'in place: Deployment wordpress-mysql metadata.labels.app (change/field)',
+      'in place: PersistentVolumeClaim mysql-pv-claim metadata.labels.app (change/field)',
+      'in place: Service wordpress-mysql metadata.labels.app (change/field)',
+      'in place: Service wordpress-mysql spec.selector.app (change/field)',
+    ],
+  ],
+  [
+    'two more members of a StatefulSet',
+    ZOOKEEPER,
+    [
+      ['replicas: 3', 'replicas: 5'],
+      ['--servers=3', '--servers=5'],
+    ],
+    [
+      'rolling restart: StatefulSet zk spec.template.spec.containers[kubernetes-zookeeper].command (change/pod-template)',
+      'in place: StatefulSet zk spec.replicas (change/replicas)',
+    ],
+  ],
+  [
+    'two fewer members of a StatefulSet',
+    ZOOKEEPER,
+    [['replicas: 3', 'replicas: 1']],
+    ['needs two steps: StatefulSet zk spec.replicas (change/scale-in-unknown)'],
+  ],
+  [
+    'another pod management policy',
+    ZOOKEEPER,
+    [['OrderedReady', 'Parallel']],
+    ['forbidden by Kubernetes: StatefulSet zk spec.podManagementPolicy (change/immutable-field)'],
+  ],
+  [
+    'a renamed StatefulSet',
+    ZOOKEEPER,
+    [['  name: zk\nspec', '  name: zookeeper\nspec']],
+    ['destroys data: StatefulSet zk (change/removed-state)', 'in place: StatefulSet zookeeper (change/added)'],
+  ],
+  [
+    'a budget that permits the loss of a quorum',
+    ZOOKEEPER,
+    [['maxUnavailable: 1', 'maxUnavailable: 2']],
+    ['needs two steps: PodDisruptionBudget zk-pdb spec.maxUnavailable (change/budget)'],
+  ],
+  [
+    'a removed topic',
+    STRIMZI,
+    [[/---[^-]*KafkaTopic[\s\S]*/, '']],
+    ['destroys data: KafkaTopic my-topic (change/removed-state)'],
+  ],
+  [
+    'fewer members of a pool',
+    STRIMZI,
+    [['replicas: 3', 'replicas: 2']],
+    ['destroys data: KafkaNodePool dual-role spec.replicas (change/voters)'],
+  ],
+  [
+    'another version of Kafka in a custom resource',
+    STRIMZI,
+    [['4.1.0', '4.1.1']],
+    ['rolling restart: Kafka my-cluster spec.kafka.version (change/version)'],
+  ],
+  [
+    'another alert',
+    PROMETHEUS,
+    [['< 15', '< 10']],
+    ['in place: PrometheusRule node-exporter-rules spec.groups[node-exporter].rules[0].expr (change/unknown-kind)'],
+  ],
 ])('the findings for %s', (_, text, replacements, expected) => {
   const after = replacements.reduce((all, [from, to]) => all.replace(from, to), text);
   expect(after).not.toBe(text);
@@ -229,9 +319,17 @@ test('files of a Helm chart and of Kustomize are skipped with a note', () => {
       name: 'chart/templates/deployment.yaml',
       text: 'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: {{ include "store.fullname" . }}\n  labels:\n    {{- include "store.labels" . | nindent 4 }}\n',
     },
-    { name: 'kustomization.yaml', text: 'apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nresources:\n  - zookeeper.yaml\n' },
+    {
+      name: 'kustomization.yaml',
+      text: 'apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nresources:\n  - zookeeper.yaml\n',
+    },
     { name: 'zookeeper.yaml', text: ZOOKEEPER },
   ]);
   expect(objects).toHaveLength(3);
-  expect(notes.map(({ file }) => file)).toEqual(['chart/Chart.yaml', 'chart/values.yaml', 'chart/templates/deployment.yaml', 'kustomization.yaml']);
+  expect(notes.map(({ file }) => file)).toEqual([
+    'chart/Chart.yaml',
+    'chart/values.yaml',
+    'chart/templates/deployment.yaml',
+    'kustomization.yaml',
+  ]);
 });

@@ -6,11 +6,18 @@ import { parse } from 'yaml';
 
 /** The pipelines in docs/commands/check.md. The tests run them with stand-ins for the commands that they call. */
 const PAGE = readFileSync(join(__dirname, '../../../docs/commands/check.md'), 'utf8');
-const [github, gitlab] = [...PAGE.matchAll(/```yaml\n([\s\S]*?)```/g)].map(([, text]) => text).filter((text) => text.includes('npx'));
+const [github, gitlab] = [...PAGE.matchAll(/```yaml\n([\s\S]*?)```/g)]
+  .map(([, text]) => text)
+  .filter((text) => text.includes('npx'));
 const LOOP = /```sh\n(for dist [\s\S]*?)```/.exec(PAGE)![1];
 
 const SCRIPTS: [string, string][] = [
-  ['GitHub Actions', parse(github).jobs.changes.steps.flatMap((step: any) => step.run ?? []).join('\n')],
+  [
+    'GitHub Actions',
+    parse(github)
+      .jobs.changes.steps.flatMap((step: any) => step.run ?? [])
+      .join('\n'),
+  ],
   ['GitLab CI', parse(gitlab).changes.script.join('\n')],
 ];
 
@@ -22,7 +29,12 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(home, { recursive: true }));
 
-const git = (...words: string[]) => execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...words], { cwd: join(home, 'work'), encoding: 'utf8', stdio: 'pipe' }).trim();
+const git = (...words: string[]) =>
+  execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...words], {
+    cwd: join(home, 'work'),
+    encoding: 'utf8',
+    stdio: 'pipe',
+  }).trim();
 
 function commit(text: string): string {
   writeFileSync(join(home, 'work/dist/prod/all.yaml'), text);
@@ -44,7 +56,9 @@ function run(script: string, comment: string, exitCode: number, canComment = tru
     chmodSync(join(home, 'bin', name), 0o755);
   }
   const { status, stdout } = spawnSync('bash', ['-e', '-c', script.replaceAll('/tmp/before', join(home, 'before'))], {
-    cwd: join(home, 'work'), encoding: 'utf8', env: { PATH: `${home}/bin:${process.env.PATH}`, NUMBER: '7', CI_MERGE_REQUEST_DIFF_BASE_SHA: base },
+    cwd: join(home, 'work'),
+    encoding: 'utf8',
+    env: { PATH: `${home}/bin:${process.env.PATH}`, NUMBER: '7', CI_MERGE_REQUEST_DIFF_BASE_SHA: base },
   });
   return { status, sent: existsSync(join(home, 'sent')), stdout };
 }

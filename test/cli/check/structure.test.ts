@@ -3,15 +3,26 @@ import { join } from 'path';
 
 const SRC = join(__dirname, '../../../src');
 
-test.each(['cli/check', 'core/manifests', 'core/manifests/read', 'core/manifests/write'])('in src/%s, only the lists of known operators and systems contain names of systems', (room) => {
-  for (const file of readdirSync(join(SRC, room)).filter((name) => name.endsWith('.ts'))) {
-    expect([file, readFileSync(join(SRC, room, file), 'utf8')]).not.toEqual([file, expect.stringMatching(/kafka|cassandra|postgres|zookeeper|strimzi/i)]);
-  }
-});
+test.each(['cli/check', 'core/manifests', 'core/manifests/read', 'core/manifests/write'])(
+  'in src/%s, only the lists of known operators and systems contain names of systems',
+  (room) => {
+    for (const file of readdirSync(join(SRC, room)).filter((name) => name.endsWith('.ts'))) {
+      expect([file, readFileSync(join(SRC, room, file), 'utf8')]).not.toEqual([
+        file,
+        expect.stringMatching(/kafka|cassandra|postgres|zookeeper|strimzi/i),
+      ]);
+    }
+  },
+);
 
 test('src/cli/check uses jsonText, because JSON.stringify throws if a manifest has a number above 2^53', () => {
-  for (const file of readdirSync(join(SRC, 'cli/check'), { recursive: true }).map(String).filter((name) => name.endsWith('.ts'))) {
-    expect([file, readFileSync(join(SRC, 'cli/check', file), 'utf8')]).not.toEqual([file, expect.stringContaining('JSON.stringify')]);
+  for (const file of readdirSync(join(SRC, 'cli/check'), { recursive: true })
+    .map(String)
+    .filter((name) => name.endsWith('.ts'))) {
+    expect([file, readFileSync(join(SRC, 'cli/check', file), 'utf8')]).not.toEqual([
+      file,
+      expect.stringContaining('JSON.stringify'),
+    ]);
   }
 });
 

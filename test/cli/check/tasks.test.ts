@@ -2,7 +2,8 @@ import { events } from './events';
 import { released } from './released';
 import { compare } from '../../../src/cli/check/compare';
 
-const hintsFor = (previous: any[], next: any[]) => JSON.stringify(compare(previous, next).filter(({ rule }) => rule === 'change/task'));
+const hintsFor = (previous: any[], next: any[]) =>
+  JSON.stringify(compare(previous, next).filter(({ rule }) => rule === 'change/task'));
 
 test('a new setup Job needs no deletion by hand, because the previous one has deleted the finished Jobs', () => {
   const hints = hintsFor(events(), events({ topics: { orders: { partitions: 24 } } }));
@@ -12,6 +13,10 @@ test('a new setup Job needs no deletion by hand, because the previous one has de
 
 test('after a Job of an earlier release, a finished Job may be in the way', () => {
   const previous = released('quickstart');
-  const next = previous.map((object) => object.kind === 'Job' ? { ...object, metadata: { ...object.metadata, name: `${object.metadata.name.slice(0, -10)}0123456789` } } : object);
+  const next = previous.map((object) =>
+    object.kind === 'Job'
+      ? { ...object, metadata: { ...object.metadata, name: `${object.metadata.name.slice(0, -10)}0123456789` } }
+      : object,
+  );
   expect(hintsFor(previous, next)).toContain('delete it first');
 });

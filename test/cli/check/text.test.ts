@@ -9,7 +9,10 @@ function said(before: any[], after: any[], notes: Note[] = []): string[] {
 }
 
 test('the worst object comes first, and in it the worst finding', () => {
-  const lines = said([configMap({ a: '1' }), statefulSet()], [configMap({ a: '2' }), statefulSet({ spec: { replicas: 2, serviceName: 'shop' } })]);
+  const lines = said(
+    [configMap({ a: '1' }), statefulSet()],
+    [configMap({ a: '2' }), statefulSet({ spec: { replicas: 2, serviceName: 'shop' } })],
+  );
   expect(lines.filter((line) => /^\S|^ {2}\S/.test(line)).slice(0, 5)).toEqual([
     'StatefulSet shop/store',
     '  forbidden by Kubernetes (change/immutable-field)',
@@ -17,16 +20,26 @@ test('the worst object comes first, and in it the worst finding', () => {
     'ConfigMap shop/settings',
     '  in place (change/configuration)',
   ]);
-  expect(lines.slice(-3)).toEqual(['1 forbidden by Kubernetes, 1 needs two steps, 1 in place', 'must not be applied unchanged: forbidden by Kubernetes', '']);
+  expect(lines.slice(-3)).toEqual([
+    '1 forbidden by Kubernetes, 1 needs two steps, 1 in place',
+    'must not be applied unchanged: forbidden by Kubernetes',
+    '',
+  ]);
 });
 
 test('the last lines count objects, however many of their fields change', () => {
   const other = (value: string) => ({ ...configMap({ a: value }), metadata: { name: 'other', namespace: 'shop' } });
-  expect(said([configMap({ a: '1', b: '1', c: '1' }), other('1')], [configMap({ a: '2', b: '2', c: '2' }), other('2')]).slice(-3)).toEqual(['2 in place', 'can be applied', '']);
+  expect(
+    said(
+      [configMap({ a: '1', b: '1', c: '1' }), other('1')],
+      [configMap({ a: '2', b: '2', c: '2' }), other('2')],
+    ).slice(-3),
+  ).toEqual(['2 in place', 'can be applied', '']);
 });
 
 test('fields with the same advice are grouped, and only the first five are listed', () => {
-  const settings = (value: string) => Object.fromEntries(['a', 'b', 'c', 'd', 'e', 'f', 'g'].map((key) => [key, value]));
+  const settings = (value: string) =>
+    Object.fromEntries(['a', 'b', 'c', 'd', 'e', 'f', 'g'].map((key) => [key, value]));
   expect(said([configMap(settings('1'))], [configMap(settings('2'))]).slice(0, 8)).toEqual([
     'ConfigMap shop/settings',
     '  in place (change/configuration)',
@@ -47,7 +60,12 @@ test.each([
   ['a long value', 'x', 'y'.repeat(100), `x -> ${'y'.repeat(56)} ...`],
   ['removed lines', 'a\nb\nc\nd\n', 'd\n', 'without "a" and "b" and 1 more'],
   ['a changed line', 'a\nb\n', 'a\nc\n', 'without "b", with "c"'],
-  ['long values with the same beginning', `${'y'.repeat(100)}1`, `${'y'.repeat(100)}2`, `... ${'y'.repeat(30)}1 -> ... ${'y'.repeat(30)}2`],
+  [
+    'long values with the same beginning',
+    `${'y'.repeat(100)}1`,
+    `${'y'.repeat(100)}2`,
+    `... ${'y'.repeat(30)}1 -> ... ${'y'.repeat(30)}2`,
+  ],
   ['a repeated line', 'a\nb\n', 'a\nb\nb\n', 'its lines, repeated more or less often'],
   ['a removed last line break', 'a\nb\n', 'a\nb', 'only the line break at its end'],
   ['reordered lines', 'a\nb\n', 'b\na\n', 'its lines in another order'],

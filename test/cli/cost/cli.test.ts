@@ -14,9 +14,12 @@ test('--on chooses the clouds and their order', () => {
   expect(Object.keys(jsonOf([web()], '--on', 'azure,aws', '--on', 'azure').month)).toEqual(['azure', 'aws']);
 });
 
-test.each(['10MB/s', '10000kB/s', '36GB/h', '864 GB/day', '26.28TB/month', '9.5367431640625MiB/s'])('%s is the same rate', (rate) => {
-  expect(itemOf([kafka()], '--writes', `events=${rate}`).quantities.traffic).toBeCloseTo(87600);
-});
+test.each(['10MB/s', '10000kB/s', '36GB/h', '864 GB/day', '26.28TB/month', '9.5367431640625MiB/s'])(
+  '%s is the same rate',
+  (rate) => {
+    expect(itemOf([kafka()], '--writes', `events=${rate}`).quantities.traffic).toBeCloseTo(87600);
+  },
+);
 
 test.each([
   ['--writes evnts=1MB/s', "got --writes for 'evnts', expected the name of a data system. Use one of events"],
@@ -52,14 +55,20 @@ test('input without a workload is an error that names this command', () => {
 
 test('systems with one name are named by their namespace, or by their environment', () => {
   const two = ['dev', 'shop'].map((namespace) => postgres({}, { namespace }));
-  expect(jsonOf(two, '--writes', 'shop/db=3GB/month').items).toMatchObject([{ name: 'dev/db', quantities: { traffic: null } }, { name: 'shop/db', quantities: { traffic: 8 } }]);
+  expect(jsonOf(two, '--writes', 'shop/db=3GB/month').items).toMatchObject([
+    { name: 'dev/db', quantities: { traffic: null } },
+    { name: 'shop/db', quantities: { traffic: 8 } },
+  ]);
   expect(cost('--writes', 'db=1MB/s').err).toContain('Use one of dev/db, shop/db');
   write('stages/dev/all.yaml', postgres({ instances: 1 }));
   write('stages/prod/all.yaml', postgres());
-  expect(JSON.parse(cost('stages', '--json', '--writes', 'prod:db=3GB/month').out).items).toMatchObject([{ name: 'dev:db' }, { name: 'prod:db', quantities: { traffic: 8 } }]);
+  expect(JSON.parse(cost('stages', '--json', '--writes', 'prod:db=3GB/month').out).items).toMatchObject([
+    { name: 'dev:db' },
+    { name: 'prod:db', quantities: { traffic: 8 } },
+  ]);
 });
 
-test('names from the manifests can\'t add markup or control characters', () => {
+test("names from the manifests can't add markup or control characters", () => {
   const named = [web(1, {}, { name: 'a|b<img>@c\x1b[2J' })];
   expect(textOf(named, '--markdown')).toContain('**a\\|b&lt;img>\\@c [2J**');
   expect(textOf(named)).not.toContain('\x1b');
@@ -72,12 +81,26 @@ describe('--previous', () => {
     write('deployed/all.yaml', postgres(), kafka(), web(2, {}, { name: 'old' }));
     const next = [postgres({ instances: 2 }), kafka(), web(4)];
     const text = textOf(next, ...PREVIOUS, '--writes', 'events=10MB/s');
-    for (const part of ['db PostgreSQL, 2 instances -81.58', 'volumes 300 GiB -> 200 GiB -8.00', 'web added: Deployment, 4 pods +62.09', 'old removed:', 'total -50.54']) expect(text).toContain(part);
+    for (const part of [
+      'db PostgreSQL, 2 instances -81.58',
+      'volumes 300 GiB -> 200 GiB -8.00',
+      'web added: Deployment, 4 pods +62.09',
+      'old removed:',
+      'total -50.54',
+    ]) {
+      expect(text).toContain(part);
+    }
     expect(text).toContain('db: a claim that is no longer used costs money until it is deleted');
     expect(text).not.toContain('events');
     const { changes, month, previous } = jsonOf(next, ...PREVIOUS);
-    expect(changes.map(({ name, change }: any) => `${name} ${change}`)).toEqual(['db changed', 'web added', 'old removed']);
-    expect(changes.reduce((sum: number, { difference }: any) => sum + difference.aws, previous.month.aws.total)).toBeCloseTo(month.aws.total);
+    expect(changes.map(({ name, change }: any) => `${name} ${change}`)).toEqual([
+      'db changed',
+      'web added',
+      'old removed',
+    ]);
+    expect(
+      changes.reduce((sum: number, { difference }: any) => sum + difference.aws, previous.month.aws.total),
+    ).toBeCloseTo(month.aws.total);
   });
 
   test('a fact may name a system that is removed', () => {
@@ -89,13 +112,19 @@ describe('--previous', () => {
     write('deployed/all.yaml', postgres());
     expect(textOf([postgres({ description: 'new' })], ...PREVIOUS)).toMatch(/^Nothing that is counted changes/);
     expect(textOf([postgres({ description: 'new' })], ...PREVIOUS, '--markdown')).toBe('');
-    expect(textOf([postgres(), resource('example.com/v1/Cache', 'new', {})], ...PREVIOUS, '--markdown')).toContain('Cache/new');
+    expect(textOf([postgres(), resource('example.com/v1/Cache', 'new', {})], ...PREVIOUS, '--markdown')).toContain(
+      'Cache/new',
+    );
     expect(textOf([postgres({ backup: {} })], ...PREVIOUS, '--markdown')).toContain('stored backups');
   });
 
   test('--base takes the previous manifests from git', () => {
     write('dist/all.yaml', web(2));
-    for (const words of ['init', 'add .', 'commit -m a']) execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...words.split(' ')], { stdio: 'pipe' });
+    for (const words of ['init', 'add .', 'commit -m a']) {
+      execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...words.split(' ')], {
+        stdio: 'pipe',
+      });
+    }
     expect(textOf([web(4)], '--base', 'HEAD', '--on', 'aws')).toContain('cores 1 -> 2 +25.29');
   });
 });

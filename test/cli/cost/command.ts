@@ -44,16 +44,28 @@ export function textOf(objects: KubeObject[], ...words: string[]): string {
 
 export const requests = (cpu: unknown, memory: unknown, more: Fields = {}) => ({ requests: { cpu, memory, ...more } });
 export const claim = (storage: string, more: Fields = {}) => ({ resources: { requests: { storage } }, ...more });
-export const template = (resources: Fields, more: Fields = {}) => ({ spec: { containers: [{ name: 'main', image: 'example.com/app:1', resources }], ...more } });
+export const template = (resources: Fields, more: Fields = {}) => ({
+  spec: { containers: [{ name: 'main', image: 'example.com/app:1', resources }], ...more },
+});
 
 export const web = (replicas: unknown = 2, more: Fields = {}, metadata: Fields = {}) =>
   resource('apps/v1/Deployment', 'web', { replicas, template: template(requests('500m', '1Gi'), more) }, metadata);
 
 /** Three brokers with 2 cores and 8 GiB that keep three copies. By default they have no disks. */
-export const kafka = (options: WorkloadOptions = {}) => statefulSet('events', 'apache/kafka:4.1.0', {
-  replicas: 3, env: { KAFKA_DEFAULT_REPLICATION_FACTOR: '3' }, container: { resources: requests(2, '8Gi') }, volume: { emptyDir: {} }, ...options,
-});
+export const kafka = (options: WorkloadOptions = {}) =>
+  statefulSet('events', 'apache/kafka:4.1.0', {
+    replicas: 3,
+    env: { KAFKA_DEFAULT_REPLICATION_FACTOR: '3' },
+    container: { resources: requests(2, '8Gi') },
+    volume: { emptyDir: {} },
+    ...options,
+  });
 
 /** Three instances with 2 cores, 8 GiB and 100 GiB. */
 export const postgres = (spec: Fields = {}, metadata: Fields = {}) =>
-  resource('postgresql.cnpg.io/v1/Cluster', 'db', { instances: 3, resources: requests(2, '8Gi'), storage: { size: '100Gi' }, ...spec }, metadata);
+  resource(
+    'postgresql.cnpg.io/v1/Cluster',
+    'db',
+    { instances: 3, resources: requests(2, '8Gi'), storage: { size: '100Gi' }, ...spec },
+    metadata,
+  );

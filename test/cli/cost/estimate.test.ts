@@ -11,9 +11,19 @@ describe('not counted', () => {
     const missing = { traffic: null, backups: null };
     expect(itemOf(db)).toMatchObject({ quantities: missing, cost: { aws: { complete: false, amounts: missing } } });
     const text = textOf(db, '--on', 'aws');
-    for (const part of ['3 instances 245+', 'stored backups not counted', 'add --backups db=500GiB', 'add --writes db=10MB/s']) expect(text).toContain(part);
+    for (const part of [
+      '3 instances 245+',
+      'stored backups not counted',
+      'add --backups db=500GiB',
+      'add --writes db=10MB/s',
+    ]) {
+      expect(text).toContain(part);
+    }
     expect(whats(itemOf(db, '--writes', 'db=1MB/s', '--backups', 'db=1TiB'))).toEqual(['reads from other zones']);
-    expect(itemOf(db, '--writes', 'db=1MB/s', '--reads', 'db=1MB/s', '--backups', 'db=1TiB').cost.aws).toMatchObject({ complete: true, amounts: { backups: 23.552 } });
+    expect(itemOf(db, '--writes', 'db=1MB/s', '--reads', 'db=1MB/s', '--backups', 'db=1TiB').cost.aws).toMatchObject({
+      complete: true,
+      amounts: { backups: 23.552 },
+    });
   });
 
   test('pods without requests have no amount, and no comparison', () => {
@@ -25,13 +35,25 @@ describe('not counted', () => {
 
   test('an unknown resource makes the total incomplete', () => {
     expect(jsonOf([web()]).month.aws.complete).toBe(true);
-    const { month, unknown } = jsonOf([web(), resource('example.com/v1/Cache', 'sessions', {}), resource('cert-manager.io/v1/Certificate', 'tls', {})]);
+    const { month, unknown } = jsonOf([
+      web(),
+      resource('example.com/v1/Cache', 'sessions', {}),
+      resource('cert-manager.io/v1/Certificate', 'tls', {}),
+    ]);
     expect([month.aws.complete, unknown.map(({ name }: any) => name)]).toEqual([false, ['Cache/sessions']]);
   });
 
   test('accelerators need a model, and a cloud that has its price', () => {
-    const job = [resource('batch/v1/Job', 'train', { parallelism: 2, template: template({ ...requests(1, '1Gi'), limits: { 'nvidia.com/gpu': 4 } }) })];
-    expect(itemOf(job)).toMatchObject({ quantities: { accelerators: 8 }, cost: { aws: { complete: false, amounts: { accelerators: null } } } });
+    const job = [
+      resource('batch/v1/Job', 'train', {
+        parallelism: 2,
+        template: template({ ...requests(1, '1Gi'), limits: { 'nvidia.com/gpu': 4 } }),
+      }),
+    ];
+    expect(itemOf(job)).toMatchObject({
+      quantities: { accelerators: 8 },
+      cost: { aws: { complete: false, amounts: { accelerators: null } } },
+    });
     expect(textOf(job)).toContain('add --accelerator train=h100');
     const { aws, azure } = itemOf(job, '--accelerator', 'train=nvidia-l4').cost;
     expect([aws.amounts.accelerators, aws.complete]).toEqual([4.8256, true]);
@@ -40,8 +62,10 @@ describe('not counted', () => {
 });
 
 describe('traffic between zones', () => {
-  const crossings = (objects: any[], name: string, ...words: string[]) => itemOf(objects, '--writes', `${name}=1GB/month`, '--reads', `${name}=0`, ...words).quantities.traffic;
-  const copies = (number: number) => kafka({ env: { KAFKA_DEFAULT_REPLICATION_FACTOR: String(number), KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: '3' } });
+  const crossings = (objects: any[], name: string, ...words: string[]) =>
+    itemOf(objects, '--writes', `${name}=1GB/month`, '--reads', `${name}=0`, ...words).quantities.traffic;
+  const copies = (number: number) =>
+    kafka({ env: { KAFKA_DEFAULT_REPLICATION_FACTOR: String(number), KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: '3' } });
 
   test.each([
     ['one copy, although offsets have three', [copies(1)], 'events', 0],
@@ -51,7 +75,8 @@ describe('traffic between zones', () => {
     ['a quorum', [statefulSet('locks', 'quay.io/coreos/etcd:v3.6.4', { replicas: 3 })], 'locks', 2],
   ])('%s', (_, objects, name, ofCopies) => expect(crossings(objects, name)).toBeCloseTo(2 / 3 + ofCopies));
 
-  test('with two zones half of the clients and one copy are in the other', () => expect(crossings([kafka()], 'events', '--zones', '2')).toBe(1.5));
+  test('with two zones half of the clients and one copy are in the other', () =>
+    expect(crossings([kafka()], 'events', '--zones', '2')).toBe(1.5));
 
   test('with one zone there is none, and nothing is asked for', () => {
     expect(itemOf([kafka()], '--zones', '1')).toMatchObject({ quantities: { traffic: 0 }, notCounted: [] });
@@ -65,9 +90,15 @@ describe('traffic between zones', () => {
 });
 
 test('a managed service keeps the cost of the pooler and the backups', () => {
-  const pooler = resource('postgresql.cnpg.io/v1/Pooler', 'pool', { cluster: { name: 'db' }, instances: 2, template: template(requests(1, '1Gi')) });
+  const pooler = resource('postgresql.cnpg.io/v1/Pooler', 'pool', {
+    cluster: { name: 'db' },
+    instances: 2,
+    template: template(requests(1, '1Gi')),
+  });
   const saved = ({ total, managed }: any) => managed.total - total;
-  expect(saved(itemOf([postgres(), pooler], '--backups', 'db=1TB').cost.aws)).toBeCloseTo(saved(itemOf([postgres()]).cost.aws));
+  expect(saved(itemOf([postgres(), pooler], '--backups', 'db=1TB').cost.aws)).toBeCloseTo(
+    saved(itemOf([postgres()]).cost.aws),
+  );
 });
 
 test('a managed instance has at least the memory of a member', () => {
@@ -76,11 +107,22 @@ test('a managed instance has at least the memory of a member', () => {
 });
 
 test('only the two largest savings are named', () => {
-  const { savings } = jsonOf([kafka({ volume: undefined, claim: claim('1000Gi', { storageClassName: 'premium-rwo' }) })], '--on', 'gcp', '--writes', 'events=10MB/s');
-  expect(savings.map(({ change, amount }: any) => [change.slice(0, 22), Math.round(amount)])).toEqual([['use the standard class', 210], ['let consumers read fro', 175]]);
+  const { savings } = jsonOf(
+    [kafka({ volume: undefined, claim: claim('1000Gi', { storageClassName: 'premium-rwo' }) })],
+    '--on',
+    'gcp',
+    '--writes',
+    'events=10MB/s',
+  );
+  expect(savings.map(({ change, amount }: any) => [change.slice(0, 22), Math.round(amount)])).toEqual([
+    ['use the standard class', 210],
+    ['let consumers read fro', 175],
+  ]);
 });
 
 test('a shared file system does not get the price of a disk', () => {
-  const { aws, gcp } = itemOf([resource('v1/PersistentVolumeClaim', 'files', claim('100Gi', { accessModes: ['ReadWriteMany'] }))]).cost;
+  const { aws, gcp } = itemOf([
+    resource('v1/PersistentVolumeClaim', 'files', claim('100Gi', { accessModes: ['ReadWriteMany'] })),
+  ]).cost;
   expect([aws.total, gcp.total, gcp.missingRates]).toEqual([30, null, ['shared-volume']]);
 });

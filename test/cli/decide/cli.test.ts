@@ -15,14 +15,20 @@ test('a system is answered at once, with its reasons, flips, remaining risks and
 
 test.each(SYSTEMS.map(({ id }) => id))('the assumed answers of %s can be pasted into --set', (system) => {
   const { out } = decide(system);
-  const assumed = out.split(/^Assumed facts.*/m)[1].match(/\S+=\S+$/gm)!.join(' ');
+  const assumed = out
+    .split(/^Assumed facts.*/m)[1]
+    .match(/\S+=\S+$/gm)!
+    .join(' ');
   const [again] = decisions(system, '--set', assumed);
   expect(out).toContain(`: ${again.verdict}\n`);
   expect(new Set(Object.values(again.answers).map(({ origin }) => origin))).toEqual(new Set(['set']));
 });
 
 test.each([
-  ['Postgres', 'PostgreSQL'], ['redis', 'Valkey'], ['Apache Kafka', 'Kafka'], ['TensorFlow', 'TensorFlow'],
+  ['Postgres', 'PostgreSQL'],
+  ['redis', 'Valkey'],
+  ['Apache Kafka', 'Kafka'],
+  ['TensorFlow', 'TensorFlow'],
 ])('%s is a name of %s', (name, title) => {
   expect(decide(name).out).toMatch(new RegExp(`^${title}: `));
 });
@@ -79,9 +85,15 @@ test.each([
   expect(readdirSync('.')).toEqual([]);
 });
 
-test.each(UNKNOWN.map(({ names: [name], title }) => [name, title]))('%s is unknown by name, with the reason', (name, title) => {
-  expect(decide(name)).toMatchObject({ exitCode: 2, err: expect.stringMatching(new RegExp(`no answer for ${title}: .* no sourced table .* cdk8s-data survives`)) });
-});
+test.each(UNKNOWN.map(({ names: [name], title }) => [name, title]))(
+  '%s is unknown by name, with the reason',
+  (name, title) => {
+    expect(decide(name)).toMatchObject({
+      exitCode: 2,
+      err: expect.stringMatching(new RegExp(`no answer for ${title}: .* no sourced table .* cdk8s-data survives`)),
+    });
+  },
+);
 
 test('a folder with the name of a system needs ./', () => {
   mkdirSync('kafka');
@@ -91,7 +103,8 @@ test('a folder with the name of a system needs ./', () => {
 });
 
 test('the end of support and old facts become risks on their day, and never change the answer', () => {
-  const on = (today: string, ...words: string[]) => decisions(...words, '--set', 'mayInstallOperators=yes', '--today', today)[0];
+  const on = (today: string, ...words: string[]) =>
+    decisions(...words, '--set', 'mayInstallOperators=yes', '--today', today)[0];
   expect(ids(on('2027-02-28', 'postgresql').risks)).not.toContain('operator/support-ends');
   expect(ids(on('2027-03-01', 'postgresql').risks)).toContain('operator/support-ends');
   expect(ids(on('2027-05-17', 'kafka', '--set', 'grows=yes').risks)).not.toContain('operator/old-facts');
@@ -100,12 +113,20 @@ test('the end of support and old facts become risks on their day, and never chan
 });
 
 test('a YES names what is handled and its accepted gaps, and a flip the defaults that follow it', () => {
-  expect(decide('kafka', '--set', 'data=record accept=backup/none').out).toMatch(/^Kafka: YES, built-in objects, with 1 accepted gap\n[^]* no person is needed for taking over from a failed server, /);
-  expect(decide('postgresql').out.replace(/\s+(survives=none\s+)?/g, ' ')).toContain('(assuming then that it may pause during maintenance and it has 1 server)');
+  expect(decide('kafka', '--set', 'data=record accept=backup/none').out).toMatch(
+    /^Kafka: YES, built-in objects, with 1 accepted gap\n[^]* no person is needed for taking over from a failed server, /,
+  );
+  expect(decide('postgresql').out.replace(/\s+(survives=none\s+)?/g, ' ')).toContain(
+    '(assuming then that it may pause during maintenance and it has 1 server)',
+  );
 });
 
 test('--json has the documented fields', () => {
-  const { format, decisions: [one], warnings } = JSON.parse(decide('postgresql', '--set', 'mayInstallOperators=yes', '--write', '--json').out);
+  const {
+    format,
+    decisions: [one],
+    warnings,
+  } = JSON.parse(decide('postgresql', '--set', 'mayInstallOperators=yes', '--write', '--json').out);
   expect([format, warnings]).toEqual([1, []]);
   expect(one).toMatchObject({
     name: 'postgresql',
@@ -114,15 +135,28 @@ test('--json has the documented fields', () => {
     operator: 'cloudnative-pg',
     instead: null,
     answers: { mayInstallOperators: { value: 'yes', origin: 'set' }, data: { value: 'record', origin: 'assumed' } },
-    alternatives: [{ operator: 'built-in', gaps: [{ id: 'operation/failover', acceptable: false, source: expect.stringContaining('docs/') }] }, { gaps: [] }],
+    alternatives: [
+      {
+        operator: 'built-in',
+        gaps: [{ id: 'operation/failover', acceptable: false, source: expect.stringContaining('docs/') }],
+      },
+      { gaps: [] },
+    ],
     reviews: [{ from: '2027-03-01', id: 'operator/support-ends' }],
     record: { state: 'created', differences: [] },
   });
   expect(Object.keys(one.answers.data)).toEqual(['value', 'origin']);
-  expect(one.flips[0]).toMatchObject({ set: 'mayInstallOperators=no', answer: 'no', operator: null, instead: 'managed-service' });
+  expect(one.flips[0]).toMatchObject({
+    set: 'mayInstallOperators=no',
+    answer: 'no',
+    operator: null,
+    instead: 'managed-service',
+  });
 });
 
 test('--help names every system and every answer', () => {
   expect(decide('kafka', '--help')).toEqual({ exitCode: 0, out: USAGE, err: '' });
-  for (const word of [...SYSTEMS.map(({ id }) => id), ...QUESTION_NAMES.map((name) => `${name}=`)]) expect(USAGE).toContain(word);
+  for (const word of [...SYSTEMS.map(({ id }) => id), ...QUESTION_NAMES.map((name) => `${name}=`)]) {
+    expect(USAGE).toContain(word);
+  }
 });

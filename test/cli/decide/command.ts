@@ -42,7 +42,7 @@ export const ids = (findings: readonly JsonFinding[]) => findings.map(({ id }) =
 export function inEmptyFolder(): void {
   const before = process.cwd();
   let folder: string;
-  beforeEach(() => process.chdir(folder = mkdtempSync(join(tmpdir(), 'cdk8s-data-'))));
+  beforeEach(() => process.chdir((folder = mkdtempSync(join(tmpdir(), 'cdk8s-data-')))));
   afterEach(() => {
     process.chdir(before);
     rmSync(folder, { recursive: true });

@@ -10,7 +10,9 @@ import { isService } from '../../../src/cli/decide/system';
 import { SYSTEMS } from '../../../src/cli/decide/systems';
 import { DataRole } from '../../../src/core/props/decision';
 
-const MECHANISMS = SYSTEMS.flatMap((system) => system.mechanisms(withDefaults(system, {})).map((mechanism) => ({ system, mechanism })));
+const MECHANISMS = SYSTEMS.flatMap((system) =>
+  system.mechanisms(withDefaults(system, {})).map((mechanism) => ({ system, mechanism })),
+);
 
 test('the pages about deciding are up to date (npx tsx build/deciding-md.ts updates them)', () => {
   for (const [file, page] of Object.entries(decidingPages())) expect(readFileSync(file, 'utf8')).toBe(page);
@@ -18,39 +20,83 @@ test('the pages about deciding are up to date (npx tsx build/deciding-md.ts upda
 
 test('each cell and each risk has a source, and the pages of this library exist', () => {
   const sources = MECHANISMS.flatMap(({ mechanism: { operations, risks = [], projects } }) =>
-    [...operations, ...risks, ...projects, ...projects.flatMap(maturityRisks)].map(({ source }) => source));
+    [...operations, ...risks, ...projects, ...projects.flatMap(maturityRisks)].map(({ source }) => source),
+  );
   expect(sources.filter((source) => !/^(https:\/\/|docs\/)/.test(source ?? ''))).toEqual([]);
   for (const source of new Set(sources.filter((one) => one!.startsWith('docs/')))) {
     const [file, fragment] = source!.split('#');
     const headings = [...readFileSync(join(__dirname, '../../..', file), 'utf8').matchAll(/^#+ (.*)$/gm)];
-    if (fragment) expect(headings.map(([, heading]) => heading.toLowerCase().replace(/[^\w -]/g, '').replace(/ /g, '-'))).toContain(fragment);
+    if (fragment) {
+      expect(
+        headings.map(([, heading]) =>
+          heading
+            .toLowerCase()
+            .replace(/[^\w -]/g, '')
+            .replace(/ /g, '-'),
+        ),
+      ).toContain(fragment);
+    }
   }
 });
 
 test('each system that can get a YES has a suite in docs/reference/proof.md', () => {
   const proof = readFileSync(join(__dirname, '../../../docs/reference/proof.md'), 'utf8');
-  const suites: Record<string, string> = { 'pytorch': 'training', 'tensorflow': 'training', 'jax': 'training-everyday', 'single-process': 'training-everyday' };
+  const suites: Record<string, string> = {
+    'pytorch': 'training',
+    'tensorflow': 'training',
+    'jax': 'training-everyday',
+    'single-process': 'training-everyday',
+  };
   expect(SYSTEMS.map(({ id }) => suites[id] ?? id).filter((suite) => !proof.includes(`\n## ${suite}\n`))).toEqual([]);
 });
 
 test('an operator that no test ran has that risk', () => {
-  expect([STRIMZI, KUEUE].map((project) => maturityRisks(project).map(({ id }) => id))).toEqual([[], ['operator/not-run']]);
+  expect([STRIMZI, KUEUE].map((project) => maturityRisks(project).map(({ id }) => id))).toEqual([
+    [],
+    ['operator/not-run'],
+  ]);
 });
 
 // A need without a row is skipped, so a renamed row would turn a NO into a YES.
-test.each(MECHANISMS.map(({ system, mechanism }) => [system.id, mechanism.title, system, mechanism] as const))('%s on %s has the rows that a YES needs', (_, __, system, mechanism) => {
-  const answers = withDefaults(system, { data: DataRole.RECORD, grows: isService(system), needs: Object.keys(system.features ?? {}).filter((name) => name !== 'sweep') });
-  const found = needsOf(system, answers).filter((need) => mechanism.operations.some(({ name }) => need.operations.includes(name))).map(({ id }) => id.split('/')[1]);
-  expect(found).toEqual(expect.arrayContaining([...answers.needs, ...{
-    cluster: ['failover', 'zone-awareness', 'safe-restart', 'safe-drain', 'none', 'lost-disk', 'upgrade', 'certificates', 'larger-volumes'],
-    stream: ['lost-worker', 'lost-leader', 'upgrade', 'more-members', 'autoscaling'],
-    training: ['all-or-nothing', 'lost-node'],
-    batch: ['lost-worker', 'lost-leader'],
-  }[system.kind]]));
-});
+test.each(MECHANISMS.map(({ system, mechanism }) => [system.id, mechanism.title, system, mechanism] as const))(
+  '%s on %s has the rows that a YES needs',
+  (_, __, system, mechanism) => {
+    const answers = withDefaults(system, {
+      data: DataRole.RECORD,
+      grows: isService(system),
+      needs: Object.keys(system.features ?? {}).filter((name) => name !== 'sweep'),
+    });
+    const found = needsOf(system, answers)
+      .filter((need) => mechanism.operations.some(({ name }) => need.operations.includes(name)))
+      .map(({ id }) => id.split('/')[1]);
+    expect(found).toEqual(
+      expect.arrayContaining([
+        ...answers.needs,
+        ...{
+          cluster: [
+            'failover',
+            'zone-awareness',
+            'safe-restart',
+            'safe-drain',
+            'none',
+            'lost-disk',
+            'upgrade',
+            'certificates',
+            'larger-volumes',
+          ],
+          stream: ['lost-worker', 'lost-leader', 'upgrade', 'more-members', 'autoscaling'],
+          training: ['all-or-nothing', 'lost-node'],
+          batch: ['lost-worker', 'lost-leader'],
+        }[system.kind],
+      ]),
+    );
+  },
+);
 
 test('the facts about each operator describe the version and the API that the library was checked against', () => {
-  const projects = MECHANISMS.flatMap(({ mechanism }) => mechanism.projects).filter(({ partOf }) => partOf === undefined);
+  const projects = MECHANISMS.flatMap(({ mechanism }) => mechanism.projects).filter(
+    ({ partOf }) => partOf === undefined,
+  );
   for (const { id, version, api } of projects) {
     const { proven, writtenAs } = CATALOGUE.find(({ name }) => name === id)!;
     expect(proven.at(-1)!.replace(/\.\d+$/, '')).toBe(version);
@@ -65,8 +111,18 @@ test.each<[string, Partial<Project>, string[]]>([
   ['two authors with 79 % of the commits', { topTwoPercent: 79 }, []],
   ['two authors with 80 %', { topTwoPercent: 80 }, ['operator/single-maintainer']],
   ['no release for years', { released: '2023-05-01' }, ['operator/no-recent-release']],
-  ['a confirmed report of lost data', { lossReports: [{ text: 'a restart empties it', source: 'https://example.com', confirmed: true }] }, ['operator/lost-data']],
-  ['an unconfirmed one', { lossReports: [{ text: 'a restart empties it', source: 'https://example.com', confirmed: false }] }, []],
+  [
+    'a confirmed report of lost data',
+    { lossReports: [{ text: 'a restart empties it', source: 'https://example.com', confirmed: true }] },
+    ['operator/lost-data'],
+  ],
+  [
+    'an unconfirmed one',
+    { lossReports: [{ text: 'a restart empties it', source: 'https://example.com', confirmed: false }] },
+    [],
+  ],
 ])('the floor of maturity: %s', (_, facts, gaps) => {
-  expect(belowFloor({ ...STRIMZI, ...facts }).map(({ id, acceptedBy }) => [id, acceptedBy])).toEqual(gaps.map((id) => [id, [id]]));
+  expect(belowFloor({ ...STRIMZI, ...facts }).map(({ id, acceptedBy }) => [id, acceptedBy])).toEqual(
+    gaps.map((id) => [id, [id]]),
+  );
 });

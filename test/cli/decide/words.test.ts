@@ -8,24 +8,45 @@ import { operationInWords, timeInWords } from '../../../src/cli/decide/words';
 
 inEmptyFolder();
 
-const FACTS = ['zones=1', 'zones=2', 'grows=yes', 'data=record', 'onCall=none', 'knows=none', 'recoveryPoint=5m', 'recoveryTime=301s', 'replicas=2', 'mayBeManaged=no'];
+const FACTS = [
+  'zones=1',
+  'zones=2',
+  'grows=yes',
+  'data=record',
+  'onCall=none',
+  'knows=none',
+  'recoveryPoint=5m',
+  'recoveryTime=301s',
+  'replicas=2',
+  'mayBeManaged=no',
+];
 
 /** Returns the output and the record for a system, with and without operators, and with one more fact. */
-function texts(system: typeof SYSTEMS[number], facts: readonly string[]): { out: string; record: string }[] {
+function texts(system: (typeof SYSTEMS)[number], facts: readonly string[]): { out: string; record: string }[] {
   const relevant = facts.filter((fact) => questionsOf(system).some((name) => fact.startsWith(`${name}=`)));
-  return ['yes', 'no'].flatMap((operators) => relevant.flatMap((fact, i) => {
-    const name = `${operators}-${i}`;
-    const { out, err } = decide(system.id, '--set', `mayInstallOperators=${operators} ${fact}`, '--name', name, '--write');
-    expect(err).toBe('');
-    return { out, record: readFileSync(`decisions/${name}.md`, 'utf8') };
-  }));
+  return ['yes', 'no'].flatMap((operators) =>
+    relevant.flatMap((fact, i) => {
+      const name = `${operators}-${i}`;
+      const { out, err } = decide(
+        system.id,
+        '--set',
+        `mayInstallOperators=${operators} ${fact}`,
+        '--name',
+        name,
+        '--write',
+      );
+      expect(err).toBe('');
+      return { out, record: readFileSync(`decisions/${name}.md`, 'utf8') };
+    }),
+  );
 }
 
 describe.each(SYSTEMS.map((system) => [system.id, system] as const))('%s', (_, system) => {
   test('the chosen option comes first, and the sentences have no setting and no abbreviated time', () => {
     const names = QUESTION_NAMES.filter((name) => /[A-Z]/.test(name));
     for (const { out, record } of texts(system, FACTS)) {
-      const sentences = out.replace(/ {2}\S+=\S+$/gm, '') + record.replace(/```[^]*```|`[^`]*`|<!--.*-->|\(https:\S+/g, '');
+      const sentences =
+        out.replace(/ {2}\S+=\S+$/gm, '') + record.replace(/```[^]*```|`[^`]*`|<!--.*-->|\(https:\S+/g, '');
       expect(sentences).not.toMatch(new RegExp(`\\w[-+]?=\\w|\\b\\d+[smhd]\\b|${names.join('|')}`));
       if (out.includes('would have the same gaps')) continue;
       expect(out).toMatch(/^Options\n.*: chosen$/m);
@@ -34,18 +55,29 @@ describe.each(SYSTEMS.map((system) => [system.id, system] as const))('%s', (_, s
   });
 
   test('with one zone, nothing advises other zones', () => {
-    for (const { out, record } of texts(system, ['zones=1'])) expect(out.replace(/\s+/g, ' ') + record).not.toMatch(/(different|other|over the) zone/);
+    for (const { out, record } of texts(system, ['zones=1'])) {
+      expect(out.replace(/\s+/g, ' ') + record).not.toMatch(/(different|other|over the) zone/);
+    }
   });
 
   test('each operation that it can need has plain words', () => {
     const needs = Object.keys(system.features ?? {});
     const answers = withDefaults(system, { grows: true, servesDuringMaintenance: true, recoveryPoint: 60, needs });
-    expect(needsOf(system, answers).flatMap(({ operations }) => operations).filter((name) => operationInWords(name) === name)).toEqual([]);
+    expect(
+      needsOf(system, answers)
+        .flatMap(({ operations }) => operations)
+        .filter((name) => operationInWords(name) === name),
+    ).toEqual([]);
   });
 });
 
 test.each([
-  [0, '0 seconds'], [60, '1 minute'], [301, '5 minutes and 1 second'], [64 * 3600, '64 hours'], [3 * 86400, '3 days'], [86460, '1 day and 1 minute'],
+  [0, '0 seconds'],
+  [60, '1 minute'],
+  [301, '5 minutes and 1 second'],
+  [64 * 3600, '64 hours'],
+  [3 * 86400, '3 days'],
+  [86460, '1 day and 1 minute'],
 ])('%d seconds are %s', (seconds, words) => {
   expect(timeInWords(seconds)).toBe(words);
 });

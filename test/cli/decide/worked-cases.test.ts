@@ -8,7 +8,10 @@ inEmptyFolder();
 
 /** Returns the verdict, the gaps of each way (`all` has the common ones), the remaining risks, and the verdict after each flip. */
 function ask(system: string, answers = '') {
-  const [{ verdict, gaps, alternatives, risks, flips }] = decisions(system, ...answers === '' ? [] : ['--set', answers]);
+  const [{ verdict, gaps, alternatives, risks, flips }] = decisions(
+    system,
+    ...(answers === '' ? [] : ['--set', answers]),
+  );
   return {
     verdict,
     gaps: { all: ids(gaps), ...Object.fromEntries(alternatives.map((one) => [one.operator, ids(one.gaps)])) },
@@ -77,7 +80,10 @@ describe('PostgreSQL', () => {
   });
 
   test('NO: database administrators who have never used Kubernetes, on their own hardware', () => {
-    expect(ask('postgresql', 'knows=postgresql,restores mayBeManaged=no')).toMatchObject({ verdict: 'NO, use virtual machines', gaps: { all: ['skill/kubernetes'] } });
+    expect(ask('postgresql', 'knows=postgresql,restores mayBeManaged=no')).toMatchObject({
+      verdict: 'NO, use virtual machines',
+      gaps: { all: ['skill/kubernetes'] },
+    });
   });
 
   test('NO: the only copy of the data, and a team that has never restored a backup', () => {
@@ -94,17 +100,27 @@ describe('Kafka', () => {
 
   // docs/reference/proof.md#kafka: Kafka elects its leaders itself
   test('YES: three brokers that rarely change and a team that knows Kafka need no operator, even if one is allowed', () => {
-    expect(ask('kafka', 'mayInstallOperators=yes')).toMatchObject({ verdict: BUILT_IN, gaps: { strimzi: [] }, flips: { 'grows=yes': ON_STRIMZI } });
+    expect(ask('kafka', 'mayInstallOperators=yes')).toMatchObject({
+      verdict: BUILT_IN,
+      gaps: { strimzi: [] },
+      flips: { 'grows=yes': ON_STRIMZI },
+    });
   });
 
   // docs/kafka/strimzi.md#comparison-with-built-in-objects: only Strimzi enlarges volumes
   test('YES: a cluster that grows every month gets Strimzi', () => {
-    expect(ask('kafka', 'grows=yes mayInstallOperators=yes')).toMatchObject({ verdict: ON_STRIMZI, gaps: { confluent: ['operator/licence'] } });
+    expect(ask('kafka', 'grows=yes mayInstallOperators=yes')).toMatchObject({
+      verdict: ON_STRIMZI,
+      gaps: { confluent: ['operator/licence'] },
+    });
   });
 
   // docs/kafka/changes.md#enlarge-volumes
   test('YES: the same where operators are not allowed, because larger volumes can wait for a person', () => {
-    expect(ask('kafka', 'grows=yes')).toMatchObject({ verdict: BUILT_IN, risks: ['rollout/second-member', 'operation/lost-disk', 'operation/larger-volumes'] });
+    expect(ask('kafka', 'grows=yes')).toMatchObject({
+      verdict: BUILT_IN,
+      risks: ['rollout/second-member', 'operation/lost-disk', 'operation/larger-volumes'],
+    });
   });
 
   test('YES: a platform team that knows operators but not Kafka gets Strimzi, and a warning', () => {
@@ -124,31 +140,48 @@ describe('Kafka', () => {
 
   // docs/reference/rules.md#the-arithmetic: one of two zones has two of three controllers
   test('NO: two zones, whichever other risk is accepted', () => {
-    expect(ask('kafka', 'zones=2 accept=availability/single-point,placement/domains')).toMatchObject({ verdict: MANAGED, gaps: { all: ['size/zones'] } });
+    expect(ask('kafka', 'zones=2 accept=availability/single-point,placement/domains')).toMatchObject({
+      verdict: MANAGED,
+      gaps: { all: ['size/zones'] },
+    });
   });
 
   test('NO: a project has ended, and no team responds when its Kafka fails', () => {
-    expect(ask('kafka', 'onCall=none mayInstallOperators=yes')).toMatchObject({ verdict: MANAGED, gaps: { all: ['people/no-owner'] } });
+    expect(ask('kafka', 'onCall=none mayInstallOperators=yes')).toMatchObject({
+      verdict: MANAGED,
+      gaps: { all: ['people/no-owner'] },
+    });
   });
 });
 
 describe('Valkey', () => {
   // docs/reference/proof.md#valkey: `zone` and `kill` need no person
   test('YES: a cache of sessions, even without a team that responds', () => {
-    expect(ask('valkey', 'onCall=none')).toMatchObject({ verdict: BUILT_IN, risks: ['people/no-owner', 'rollout/second-member', 'operation/lost-disk'] });
+    expect(ask('valkey', 'onCall=none')).toMatchObject({
+      verdict: BUILT_IN,
+      risks: ['people/no-owner', 'rollout/second-member', 'operation/lost-disk'],
+    });
   });
 
   // docs/reference/proof.md#valkey: `partition` lost acknowledged writes
   test('NO: account balances in Valkey, which acknowledges a write before it is copied', () => {
-    expect(ask('valkey', 'data=record mayBeManaged=no')).toMatchObject({ verdict: NOWHERE, gaps: { 'all': ['system/asynchronous'], 'built-in': [] } });
-    expect(ask('valkey', 'data=record').verdict).toBe('NO, use another system, or a managed service that closes this gap');
+    expect(ask('valkey', 'data=record mayBeManaged=no')).toMatchObject({
+      verdict: NOWHERE,
+      gaps: { 'all': ['system/asynchronous'], 'built-in': [] },
+    });
+    expect(ask('valkey', 'data=record').verdict).toBe(
+      'NO, use another system, or a managed service that closes this gap',
+    );
   });
 });
 
 describe('Cassandra', () => {
   // docs/cassandra/README.md: Cassandra has no leader to replace, and schedules its repairs
   test('YES: a store of features that a batch job can fill again needs no operator', () => {
-    expect(ask('cassandra', 'data=rebuildable')).toMatchObject({ verdict: BUILT_IN, risks: ['rollout/second-member', 'operation/lost-disk'] });
+    expect(ask('cassandra', 'data=rebuildable')).toMatchObject({
+      verdict: BUILT_IN,
+      risks: ['rollout/second-member', 'operation/lost-disk'],
+    });
   });
 
   // k8ssandra-operator 1.32.5, apis/k8ssandra/v1alpha1; the git log of cass-operator
@@ -161,7 +194,9 @@ describe('Cassandra', () => {
 
   // docs/cassandra/k8ssandra.md#backups-and-restore
   test('YES: the same team accepts both risks', () => {
-    expect(ask('cassandra', 'mayInstallOperators=yes accept=operator/alpha-api,operator/single-maintainer')).toMatchObject({
+    expect(
+      ask('cassandra', 'mayInstallOperators=yes accept=operator/alpha-api,operator/single-maintainer'),
+    ).toMatchObject({
       verdict: 'YES, k8ssandra-operator 1.32',
       risks: ['operator/alpha-api', 'operator/single-maintainer', 'operator/single-replica', 'operation/lost-disk'],
     });
@@ -198,7 +233,10 @@ describe('Kafka Streams', () => {
 describe('Spark', () => {
   // docs/spark/README.md#run-on-a-schedule
   test('YES: a nightly report is a CronJob, and needs no operator', () => {
-    expect(ask('spark', 'needs=schedule,autoscaling mayInstallOperators=yes')).toMatchObject({ verdict: BUILT_IN, risks: ['operation/lost-node'] });
+    expect(ask('spark', 'needs=schedule,autoscaling mayInstallOperators=yes')).toMatchObject({
+      verdict: BUILT_IN,
+      risks: ['operation/lost-node'],
+    });
   });
 
   // spark-operator 2.5.2, internal/scheduler/volcano: a PodGroup for the driver and its executors
@@ -212,7 +250,11 @@ describe('Spark', () => {
 
   // docs/spark/streaming.md#failures
   test('NO: a stream must survive a lost zone, but has one driver and no standby, with or without the operator', () => {
-    expect(ask('spark-streaming', 'mayInstallOperators=yes')).toMatchObject({ verdict: MANAGED, gaps: { all: ['availability/single-point'] }, flips: { 'survives=node': BUILT_IN } });
+    expect(ask('spark-streaming', 'mayInstallOperators=yes')).toMatchObject({
+      verdict: MANAGED,
+      gaps: { all: ['availability/single-point'] },
+      flips: { 'survives=node': BUILT_IN },
+    });
   });
 });
 
@@ -232,7 +274,10 @@ describe('training', () => {
   });
 
   test('YES: one researcher fine-tunes on one node, and nobody is on call', () => {
-    expect(ask('pytorch', 'replicas=1 onCall=none')).toMatchObject({ verdict: BUILT_IN, risks: ['people/no-owner', 'operation/lost-node'] });
+    expect(ask('pytorch', 'replicas=1 onCall=none')).toMatchObject({
+      verdict: BUILT_IN,
+      risks: ['people/no-owner', 'operation/lost-node'],
+    });
   });
 
   // The READMEs of JobSet 0.12.0 ("respecting Kubernetes Deprecation Policy") and Trainer 2.3.0 ("alpha status, and APIs may change")
@@ -256,6 +301,9 @@ describe('training', () => {
   });
 
   test('YES: TensorFlow with parameter servers that need other resources than the workers', () => {
-    expect(ask('tensorflow', 'needs=roles,chief mayInstallOperators=yes')).toMatchObject({ verdict: 'YES, JobSet 0.12 with Kueue', gaps: { kueue: ['operation/roles'] } });
+    expect(ask('tensorflow', 'needs=roles,chief mayInstallOperators=yes')).toMatchObject({
+      verdict: 'YES, JobSet 0.12 with Kueue',
+      gaps: { kueue: ['operation/roles'] },
+    });
   });
 });

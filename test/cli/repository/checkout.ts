@@ -8,7 +8,11 @@ import * as survives from '../../../src/cli/survives/cli';
 import { Folders } from '../check/folders';
 
 /** The real tools of this machine. The stand-in for Helm is none. */
-export const TOOLS = Object.fromEntries(['git', 'helm', 'kubectl', 'kustomize'].map((name) => [name, installed(name)]).filter(([, path]) => path && !path.includes('stand-ins')));
+export const TOOLS = Object.fromEntries(
+  ['git', 'helm', 'kubectl', 'kustomize']
+    .map((name) => [name, installed(name)])
+    .filter(([, path]) => path && !path.includes('stand-ins')),
+);
 
 /** A git repository in the folder `repo`, with only the tools that a test installs. Outputs have paths relative to it. */
 export class Checkout {
@@ -41,11 +45,19 @@ export class Checkout {
   }
 
   public kustomization(folder: string, fields: object): void {
-    this.write(`${folder}/kustomization.yaml`, { apiVersion: 'kustomize.config.k8s.io/v1beta1', kind: 'Kustomization', ...fields });
+    this.write(`${folder}/kustomization.yaml`, {
+      apiVersion: 'kustomize.config.k8s.io/v1beta1',
+      kind: 'Kustomization',
+      ...fields,
+    });
   }
 
   public git(...words: string[]): string {
-    return execFileSync(TOOLS.git, ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...words], { cwd: this.root, encoding: 'utf8', stdio: 'pipe' }).trim();
+    return execFileSync(TOOLS.git, ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...words], {
+      cwd: this.root,
+      encoding: 'utf8',
+      stdio: 'pipe',
+    }).trim();
   }
 
   public commit(): string {
@@ -60,7 +72,9 @@ export class Checkout {
 
   /** Compares the working tree, or a folder of it, with the last commit. */
   public check(folder: string = '.', ...words: string[]): Answer {
-    return this.answer(() => check.run([...words.includes('--base') ? [] : ['--base', 'HEAD'], join(this.root, folder), ...words]));
+    return this.answer(() =>
+      check.run([...(words.includes('--base') ? [] : ['--base', 'HEAD']), join(this.root, folder), ...words]),
+    );
   }
 
   private answer(run: () => Answer): Answer {

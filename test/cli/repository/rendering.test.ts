@@ -5,19 +5,29 @@ import { Checkout, TOOLS } from './checkout';
 import { statefulSet, ZONED } from '../survives/manifests';
 
 let repo: Checkout;
-beforeEach(() => { repo = new Checkout(); });
+beforeEach(() => {
+  repo = new Checkout();
+});
 afterEach(() => repo.remove());
 
 const DB = statefulSet('db', 'etcd:3.6', ZONED);
 const report = () => JSON.parse(repo.survives('--json').out);
 const findings = () => JSON.parse(repo.check('.', '--json').out).findings;
-const patch = (replicas: number) => ({ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec: { replicas } });
-const withTool = (tool: string) => TOOLS[tool] ? describe : describe.skip;
+const patch = (replicas: number) => ({
+  apiVersion: 'apps/v1',
+  kind: 'StatefulSet',
+  metadata: { name: 'db' },
+  spec: { replicas },
+});
+const withTool = (tool: string) => (TOOLS[tool] ? describe : describe.skip);
 
 function overlays(): void {
   repo.write('base/db.yaml', DB);
   repo.kustomization('base', { resources: ['db.yaml'] });
-  for (const [name, replicas] of [['east', 1], ['west', 3]] as const) {
+  for (const [name, replicas] of [
+    ['east', 1],
+    ['west', 3],
+  ] as const) {
     repo.write(`${name}/size.yaml`, patch(replicas));
     repo.kustomization(name, { namespace: name, resources: ['../base'], patches: [{ path: 'size.yaml' }] });
   }
@@ -57,14 +67,25 @@ describe('kustomize is not started for a kustomization that', () => {
     ['has a remote file in a generator', { configMapGenerator: [{ name: 'a', files: [`a=${URL}`] }] }, 'it downloads'],
     ['has a remote schema', { openapi: { path: URL } }, 'it downloads'],
     ['has a remote patch in a built-in plugin', { transformers: [builtin] }, 'it downloads'],
-    ['runs a plugin', { generators: [stringify({ apiVersion: 'example.com/v1', kind: 'Decrypt' })] }, 'it runs the plugin Decrypt'],
+    [
+      'runs a plugin',
+      { generators: [stringify({ apiVersion: 'example.com/v1', kind: 'Decrypt' })] },
+      'it runs the plugin Decrypt',
+    ],
     ['inflates a chart', { helmCharts: [{ name: 'a' }] }, 'Helm chart'],
-    ['reads the configuration of git', { configMapGenerator: [{ name: 'a', files: ['../.git/config'] }] }, 'a file of git'],
+    [
+      'reads the configuration of git',
+      { configMapGenerator: [{ name: 'a', files: ['../.git/config'] }] },
+      'a file of git',
+    ],
   ])('%s, nor for its overlay', (_, fields, reason) => {
     const calls = repo.fake('kustomize', '');
     repo.kustomization('base', fields);
     repo.kustomization('overlay', { resources: ['../base'] });
-    expect(report().notJudged).toMatchObject([{ reason: expect.stringContaining(reason) }, { reason: expect.stringContaining(reason) }]);
+    expect(report().notJudged).toMatchObject([
+      { reason: expect.stringContaining(reason) },
+      { reason: expect.stringContaining(reason) },
+    ]);
     expect(calls()).toBe('');
   });
 });
@@ -75,7 +96,9 @@ test('a tool gets no credentials, plugins or network', () => {
   process.env.SOME_TOKEN = 'secret';
   expect(report().systems).toHaveLength(2);
   delete process.env.SOME_TOKEN;
-  for (const part of ['--skip-schema-validation', 'HELM_PLUGINS=', 'HTTPS_PROXY=', 'GIT_ALLOW_PROTOCOL=']) expect(calls()).toContain(part);
+  for (const part of ['--skip-schema-validation', 'HELM_PLUGINS=', 'HTTPS_PROXY=', 'GIT_ALLOW_PROTOCOL=']) {
+    expect(calls()).toContain(part);
+  }
   expect(calls()).not.toContain('SOME_TOKEN');
 });
 
@@ -83,7 +106,10 @@ test('helm is not started for a chart with a link out of the input', () => {
   const calls = repo.fake('helm', '');
   chart();
   symlinkSync(join(repo.root, '../calls'), join(repo.root, 'chart/file'));
-  expect([report().notJudged[0].reason, calls()]).toEqual([expect.stringContaining('file is a link to a file outside'), '']);
+  expect([report().notJudged[0].reason, calls()]).toEqual([
+    expect.stringContaining('file is a link to a file outside'),
+    '',
+  ]);
 });
 
 for (const tool of ['kustomize', 'kubectl']) {
@@ -97,7 +123,11 @@ for (const tool of ['kustomize', 'kubectl']) {
       expect(report()).toMatchObject({
         notJudged: [],
         systems: [
-          { environment: 'east', namespace: 'east', events: { 'node-loss': { verdict: 'pauses', file: 'east/size.yaml', line: 6 } } },
+          {
+            environment: 'east',
+            namespace: 'east',
+            events: { 'node-loss': { verdict: 'pauses', file: 'east/size.yaml', line: 6 } },
+          },
           { environment: 'west', namespace: 'west', events: { 'node-loss': { verdict: 'serves' } } },
         ],
       });
@@ -106,7 +136,9 @@ for (const tool of ['kustomize', 'kubectl']) {
     test('a change of a patch is judged as rendered', () => {
       repo.commit();
       repo.write('west/size.yaml', patch(2));
-      expect(JSON.parse(repo.check('west', '--json').out).findings).toMatchObject([{ object: { namespace: 'west' }, path: 'spec.replicas', file: 'west/size.yaml', line: 6 }]);
+      expect(JSON.parse(repo.check('west', '--json').out).findings).toMatchObject([
+        { object: { namespace: 'west' }, path: 'spec.replicas', file: 'west/size.yaml', line: 6 },
+      ]);
     });
   });
 }
@@ -124,8 +156,13 @@ withTool('kustomize')('an overlay', () => {
   });
 
   test('that can no longer be rendered is not judged', () => {
-    repo.kustomization('west', { resources: ['../base', 'https://example.invalid/a.yaml'], patches: [{ path: 'size.yaml' }] });
-    expect(findings()).toMatchObject([{ rule: 'change/skipped-file', file: 'west/kustomization.yaml', todo: expect.stringContaining('it downloads') }]);
+    repo.kustomization('west', {
+      resources: ['../base', 'https://example.invalid/a.yaml'],
+      patches: [{ path: 'size.yaml' }],
+    });
+    expect(findings()).toMatchObject([
+      { rule: 'change/skipped-file', file: 'west/kustomization.yaml', todo: expect.stringContaining('it downloads') },
+    ]);
   });
 });
 
@@ -143,14 +180,27 @@ withTool('helm')('with helm', () => {
   });
 
   test('a chart without its dependencies is listed', () => {
-    repo.write('chart/Chart.yaml', { apiVersion: 'v2', name: 'shop', version: '1.0.0', dependencies: [{ name: 'redis', version: '1.0.0', repository: 'https://example.invalid' }] });
-    expect(report().notJudged[0]).toMatchObject({ reason: expect.stringContaining('its dependencies'), next: 'run helm dependency build for it' });
+    repo.write('chart/Chart.yaml', {
+      apiVersion: 'v2',
+      name: 'shop',
+      version: '1.0.0',
+      dependencies: [{ name: 'redis', version: '1.0.0', repository: 'https://example.invalid' }],
+    });
+    expect(report().notJudged[0]).toMatchObject({
+      reason: expect.stringContaining('its dependencies'),
+      next: 'run helm dependency build for it',
+    });
   });
 
   test('a generated password is no change, but a value is', () => {
-    repo.write('chart/templates/secret.yaml', 'apiVersion: v1\nkind: Secret\nmetadata: { name: a }\nstringData:\n  password: {{ randAlpha 20 }}\n  note: {{ .Values.note }}\n');
+    repo.write(
+      'chart/templates/secret.yaml',
+      'apiVersion: v1\nkind: Secret\nmetadata: { name: a }\nstringData:\n  password: {{ randAlpha 20 }}\n  note: {{ .Values.note }}\n',
+    );
     repo.commit();
     repo.write('chart/values.yaml', { replicas: 1, note: 'b' });
-    expect(findings()).toMatchObject([{ path: 'stringData.note', environments: ['chart', 'chart/values-prod.yaml'], file: 'chart/values.yaml' }]);
+    expect(findings()).toMatchObject([
+      { path: 'stringData.note', environments: ['chart', 'chart/values-prod.yaml'], file: 'chart/values.yaml' },
+    ]);
   });
 });

@@ -3,11 +3,15 @@ import { CassandraClusterProps, Failure } from '../../../src';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { declare, NO_GUARANTEES, OPERATOR } from '../../systems/cassandra/k8ssandra/declare';
 
-const eventsOf = (props: Partial<CassandraClusterProps>) => systemOf(...declare(props).objects() as KubeObject[]).events;
+const eventsOf = (props: Partial<CassandraClusterProps>) =>
+  systemOf(...(declare(props).objects() as KubeObject[])).events;
 const verdicts = (props: Partial<CassandraClusterProps>) =>
   Object.fromEntries(Object.entries(eventsOf(props)).map(([event, { verdict }]) => [event, verdict]));
 
-describe.each([['built-in objects', undefined], ['k8ssandra-operator', OPERATOR]])('a ring of this library on %s', (_, operator) => {
+describe.each([
+  ['built-in objects', undefined],
+  ['k8ssandra-operator', OPERATOR],
+])('a ring of this library on %s', (_, operator) => {
   test('serves after each event if its zones are racks', () => {
     expect(new Set(Object.values(verdicts({ operator })))).toEqual(new Set(['serves']));
   });
@@ -19,7 +23,9 @@ describe.each([['built-in objects', undefined], ['k8ssandra-operator', OPERATOR]
   });
 
   test('may lose data with a volume if clients can write to one copy', () => {
-    expect(verdicts({ operator, guarantees: { survives: Failure.ZONE, keepsAcknowledgedWrites: false } })['volume-loss']).toBe('unknown');
+    expect(
+      verdicts({ operator, guarantees: { survives: Failure.ZONE, keepsAcknowledgedWrites: false } })['volume-loss'],
+    ).toBe('unknown');
   });
 
   test('loses its data with the volume of its only member', () => {

@@ -6,7 +6,9 @@ import { run } from '../../../src/cli/survives/cli';
 import { Folders } from '../check/folders';
 
 let folders: Folders;
-beforeEach(() => { folders = new Folders(); });
+beforeEach(() => {
+  folders = new Folders();
+});
 afterEach(() => folders.remove());
 
 function survives(...words: string[]): Answer {
@@ -17,7 +19,9 @@ function survives(...words: string[]): Answer {
   }
 }
 
-const REDIS = ['master', 'replica'].map((mode, i) => statefulSet(`shop-${mode}`, 'redis:7.4.1', { replicas: 1 + 2 * i, env: { REDIS_REPLICATION_MODE: mode } }));
+const REDIS = ['master', 'replica'].map((mode, i) =>
+  statefulSet(`shop-${mode}`, 'redis:7.4.1', { replicas: 1 + 2 * i, env: { REDIS_REPLICATION_MODE: mode } }),
+);
 const ETCD = statefulSet('db', 'etcd:3.6', { replicas: 3, pod: spread(ZONE, { app: 'db' }) });
 
 test('the text has a verdict for each event, and each change once with its fields', () => {
@@ -54,15 +58,35 @@ test('the JSON has the objects, the engine and the events of each system', () =>
   folders.write('in/all.yaml', ...REDIS, ETCD);
   const { systems, failures } = JSON.parse(survives('--json', '--require', 'volume').out);
   expect(systems).toMatchObject([
-    { name: 'shop', engine: 'redis', objects: ['StatefulSet/shop-master', 'StatefulSet/shop-replica'], events: { 'node-loss': { verdict: 'pauses', change: expect.stringContaining('Sentinel') } } },
-    { name: 'db', engine: 'etcd', objects: ['StatefulSet/db'], events: { 'zone-loss': { verdict: 'serves', reason: '2 of 3 members are left, which is a quorum', change: null } } },
+    {
+      name: 'shop',
+      engine: 'redis',
+      objects: ['StatefulSet/shop-master', 'StatefulSet/shop-replica'],
+      events: { 'node-loss': { verdict: 'pauses', change: expect.stringContaining('Sentinel') } },
+    },
+    {
+      name: 'db',
+      engine: 'etcd',
+      objects: ['StatefulSet/db'],
+      events: {
+        'zone-loss': { verdict: 'serves', reason: '2 of 3 members are left, which is a quorum', change: null },
+      },
+    },
   ]);
   expect(Object.keys(systems[0].events)).toEqual(['node-loss', 'zone-loss', 'drain', 'rolling-restart', 'volume-loss']);
   expect(failures).toEqual([{ system: 'shop', event: 'volume-loss', verdict: 'loses-data' }]);
 });
 
 test('the risks that a program accepted are listed', () => {
-  const risky = { ...ETCD, metadata: { name: 'db', annotations: { 'cdk8s-data/accepted-risks': '[{"rule":"storage/durable","reason":"rebuilt \\u001b[2Jin a minute"}]' } } };
+  const risky = {
+    ...ETCD,
+    metadata: {
+      name: 'db',
+      annotations: {
+        'cdk8s-data/accepted-risks': '[{"rule":"storage/durable","reason":"rebuilt \\u001b[2Jin a minute"}]',
+      },
+    },
+  };
   folders.write('in/all.yaml', risky);
   expect(survives().out).toContain('\n  accepted risk storage/durable: rebuilt  [2Jin a minute\n');
 });
@@ -73,34 +97,63 @@ test('--html writes the page, but not over a manifest', () => {
   expect(survives('--html', page).exitCode).toBe(0);
   expect(readFileSync(page, 'utf8')).toContain('etcd 3.6, 3 members');
   expect(survives('--html', manifest).err).toContain('got the name of a manifest');
-  expect(survives('--html', join(folders.home, 'absent/report.html')).err).toContain('Name a file in an existing folder');
+  expect(survives('--html', join(folders.home, 'absent/report.html')).err).toContain(
+    'Name a file in an existing folder',
+  );
 });
 
 describe('--require', () => {
   const accepted = (...entries: object[]) => ['--accepted', folders.write('accepted', entries)];
-  const entry = { system: 'shop', event: 'zone-loss', verdict: 'stops-until-repaired', reason: 'a cache, rebuilt in minutes' };
+  const entry = {
+    system: 'shop',
+    event: 'zone-loss',
+    verdict: 'stops-until-repaired',
+    reason: 'a cache, rebuilt in minutes',
+  };
   beforeEach(() => folders.write('in/all.yaml', ...REDIS, ETCD));
 
-  test.each([['node,zone', 1], ['node=pauses,drain=pauses', 0], ['node-loss=pauses,zone=pauses', 1], ['zone=stops-until-repaired', 0], ['all=stops-until-repaired', 1]])('%s exits with %i', (events, code) => {
+  test.each([
+    ['node,zone', 1],
+    ['node=pauses,drain=pauses', 0],
+    ['node-loss=pauses,zone=pauses', 1],
+    ['zone=stops-until-repaired', 0],
+    ['all=stops-until-repaired', 1],
+  ])('%s exits with %i', (events, code) => {
     expect(survives('--require', events).exitCode).toBe(code);
   });
 
-  test.each([['unknown', [statefulSet('db', 'cassandra', ZONED)]], ['a blocked drain', [ETCD, budget('db', { minAvailable: 3 })]]])('never lets %s pass', (_, objects) => {
+  test.each([
+    ['unknown', [statefulSet('db', 'cassandra', ZONED)]],
+    ['a blocked drain', [ETCD, budget('db', { minAvailable: 3 })]],
+  ])('never lets %s pass', (_, objects) => {
     folders.write('in/all.yaml', ...objects);
     expect(survives('--require', 'drain=stops-until-repaired').exitCode).toBe(1);
   });
 
   test('prints entries that pass as soon as they have a reason', () => {
-    const entries = survives('--require', 'all').out.split('\n').filter((line) => line.startsWith('- {')).join('\n');
-    expect(survives('--require', 'all', '--accepted', folders.write('accepted', entries)).err).toContain('entry 1: reason: got "", expected a text');
-    const { exitCode, out } = survives('--require', 'all', '--accepted', folders.write('accepted', entries.replaceAll('""', 'a cache')));
+    const entries = survives('--require', 'all')
+      .out.split('\n')
+      .filter((line) => line.startsWith('- {'))
+      .join('\n');
+    expect(survives('--require', 'all', '--accepted', folders.write('accepted', entries)).err).toContain(
+      'entry 1: reason: got "", expected a text',
+    );
+    const { exitCode, out } = survives(
+      '--require',
+      'all',
+      '--accepted',
+      folders.write('accepted', entries.replaceAll('""', 'a cache')),
+    );
     expect([exitCode, out.match(/accepted: a cache/g)?.length]).toEqual([0, 5]);
   });
 
   test('fails again when a finding becomes worse than the accepted one', () => {
     expect(survives('--require', 'zone', ...accepted(entry)).exitCode).toBe(0);
     const { exitCode, out } = survives('--require', 'zone', ...accepted({ ...entry, verdict: 'pauses' }));
-    expect([exitCode, out]).toEqual([1, expect.stringContaining('the accepted finding shop, zone-loss, pauses matches no finding')]);
+    expect([exitCode, out]).toEqual([
+      1,
+      expect.stringContaining('the accepted finding shop, zone-loss, pauses matches no finding'),
+    ]);
   });
 
   test.each([
@@ -108,16 +161,23 @@ describe('--require', () => {
     [{ verdict: undefined }, 'verdict: got nothing'],
     [{ why: 'cache' }, 'got the key why'],
   ])('refuses an entry with %j', (change, error) => {
-    expect(survives(...accepted({ ...entry, ...change }))).toMatchObject({ exitCode: 2, err: expect.stringContaining(error) });
+    expect(survives(...accepted({ ...entry, ...change }))).toMatchObject({
+      exitCode: 2,
+      err: expect.stringContaining(error),
+    });
   });
 });
 
 describe('what-ifs', () => {
   test('--without finds a zone by its number', () => {
     folders.write('in/all.yaml', ETCD, budget('db'));
-    expect(survives('--without', 'zone=2').out).toMatch(/zone zone-2 lost, in the worst permitted placement\n {2}serves .*\n +db-\d cannot start elsewhere\n$/);
+    expect(survives('--without', 'zone=2').out).toMatch(
+      /zone zone-2 lost, in the worst permitted placement\n {2}serves .*\n +db-\d cannot start elsewhere\n$/,
+    );
     expect(survives('--without', 'zone=2', '--draining', 'worker').out).toContain('drain blocked');
-    expect(JSON.parse(survives('--without', 'zone=1,zone=2', '--json').out).systems[0].whatIf.verdict).toBe('stops-until-repaired');
+    expect(JSON.parse(survives('--without', 'zone=1,zone=2', '--json').out).systems[0].whatIf.verdict).toBe(
+      'stops-until-repaired',
+    );
     expect(survives('--without', 'zone=1,zone=2').out).not.toContain('->');
   });
 
@@ -129,7 +189,12 @@ describe('what-ifs', () => {
 
   test('--draining uses the nodes of the Pods in the input', () => {
     const pods = ['a', 'a', 'b'].map((nodeName, i) => resource('v1/Pod', `db-${i}`, { nodeName }));
-    folders.write('in/all.yaml', ETCD, ...pods, ...['a', 'b'].map((name) => resource('v1/Node', name, {}, { labels: { [ZONE]: `west-${name}` } })));
+    folders.write(
+      'in/all.yaml',
+      ETCD,
+      ...pods,
+      ...['a', 'b'].map((name) => resource('v1/Node', name, {}, { labels: { [ZONE]: `west-${name}` } })),
+    );
     expect(survives('--draining', 'a').out).toContain('node a drained, in the running placement\n  pauses ');
     expect(survives('--draining', 'b').out).toContain('\n  serves ');
     expect(survives('--without', 'zone=west-a').out).toContain('\n  stops until repaired ');
@@ -138,23 +203,47 @@ describe('what-ifs', () => {
 });
 
 describe('a mistake names its cause:', () => {
-  const template = 'apiVersion: apps/v1\nkind: StatefulSet\nmetadata:\n  name: {{ include "name" . }}\n{{- if .Values.x }}\n';
+  const template =
+    'apiVersion: apps/v1\nkind: StatefulSet\nmetadata:\n  name: {{ include "name" . }}\n{{- if .Values.x }}\n';
 
   test('an empty folder', () => {
     mkdirSync(join(folders.home, 'in'));
-    expect(survives()).toMatchObject({ exitCode: 2, err: expect.stringContaining('the folder has no .yaml, .yml or .json file. Run cdk8s synth first') });
+    expect(survives()).toMatchObject({
+      exitCode: 2,
+      err: expect.stringContaining('the folder has no .yaml, .yml or .json file. Run cdk8s synth first'),
+    });
   });
 
   test.each<[string, Record<string, unknown>, string]>([
     ['an empty file', { 'a.yaml': '# nothing\n' }, 'the input is empty'],
-    ['values', { 'values.yaml': { replicaCount: 3 } }, 'values.yaml has no apiVersion and kind, so it looks like the values of a chart. Render the chart first: helm template'],
+    [
+      'values',
+      { 'values.yaml': { replicaCount: 3 } },
+      'values.yaml has no apiVersion and kind, so it looks like the values of a chart. Render the chart first: helm template',
+    ],
     ['the templates of a chart', { 'templates/set.yaml': template }, 'set.yaml is a template with {{ }}'],
-    ['a chart with one plain manifest', { 'a.yaml': configMap('a', {}), 'set.yaml': template }, 'set.yaml is a template with {{ }}'],
+    [
+      'a chart with one plain manifest',
+      { 'a.yaml': configMap('a', {}), 'set.yaml': template },
+      'set.yaml is a template with {{ }}',
+    ],
     ['a kubeconfig', { 'config.yaml': { apiVersion: 'v1', kind: 'Config', users: [] } }, 'config.yaml is a kubeconfig'],
-    ['a kustomization', { 'overlay.yaml': { apiVersion: 'kustomize.config.k8s.io/v1beta1', kind: 'Kustomization' } }, 'kustomize build'],
-    ['a release', { 'a.yaml': resource('helm.toolkit.fluxcd.io/v2/HelmRelease', 'db', {}) }, 'HelmRelease/db only names other manifests'],
+    [
+      'a kustomization',
+      { 'overlay.yaml': { apiVersion: 'kustomize.config.k8s.io/v1beta1', kind: 'Kustomization' } },
+      'kustomize build',
+    ],
+    [
+      'a release',
+      { 'a.yaml': resource('helm.toolkit.fluxcd.io/v2/HelmRelease', 'db', {}) },
+      'HelmRelease/db only names other manifests',
+    ],
     ['a broken file among good ones', { 'a.yaml': ETCD, 'b.yaml': 'a: 1\nb: [1\n' }, 'b.yaml:'],
-    ['no data system', { 'a.yaml': configMap('a', {}) }, 'found no data system in 1 object. Name manifests that run one of PostgreSQL'],
+    [
+      'no data system',
+      { 'a.yaml': configMap('a', {}) },
+      'found no data system in 1 object. Name manifests that run one of PostgreSQL',
+    ],
     ['an unknown system', { 'a.yaml': statefulSet('wiki', 'wiki') }, 'StatefulSet/wiki may hold data'],
   ])('%s', (_, files, error) => {
     for (const [name, content] of Object.entries(files)) folders.write(`in/${name}`, content);
@@ -164,8 +253,14 @@ describe('a mistake names its cause:', () => {
   test('a template among manifests is listed, and stops --require', () => {
     folders.write('in/a.yaml', ETCD);
     folders.write('in/b.yaml', template);
-    expect(survives()).toMatchObject({ exitCode: 0, out: expect.stringMatching(/not judged: a template\n.*b\.yaml\n/) });
-    expect(survives('--require', 'drain=pauses')).toMatchObject({ exitCode: 2, err: expect.stringMatching(/can't judge .*b\.yaml/) });
+    expect(survives()).toMatchObject({
+      exitCode: 0,
+      out: expect.stringMatching(/not judged: a template\n.*b\.yaml\n/),
+    });
+    expect(survives('--require', 'drain=pauses')).toMatchObject({
+      exitCode: 2,
+      err: expect.stringMatching(/can't judge .*b\.yaml/),
+    });
   });
 
   test.each([

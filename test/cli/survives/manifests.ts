@@ -46,14 +46,19 @@ export function statefulSet(name: string, image: string, options: WorkloadOption
     args,
     env: Object.entries(env).map(([key, value]) => ({ name: key, value })),
     readinessProbe: { exec: { command: ['ready'] } },
-    volumeMounts: [{ name: 'data', mountPath: options.mountPath ?? FOLDERS[image.replace(/.*\/|[:@].*/g, '')] ?? '/data' }],
+    volumeMounts: [
+      { name: 'data', mountPath: options.mountPath ?? FOLDERS[image.replace(/.*\/|[:@].*/g, '')] ?? '/data' },
+    ],
     ...options.container,
   };
-  const volumes = [...volume ? [{ name: 'data', ...volume }] : [], ...config ? [{ name: 'config', configMap: { name: config } }] : []];
+  const volumes = [
+    ...(volume ? [{ name: 'data', ...volume }] : []),
+    ...(config ? [{ name: 'config', configMap: { name: config } }] : []),
+  ];
   return resource('apps/v1/StatefulSet', name, {
     replicas,
     template: { metadata: { labels }, spec: { containers: [container, ...sidecars], volumes, ...options.pod } },
-    ...volume ? {} : { volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }] },
+    ...(volume ? {} : { volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }] }),
     ...options.spec,
   });
 }
@@ -79,12 +84,22 @@ export function budget(app: string, limit: Fields = { maxUnavailable: 1 }, name:
 
 /** Scheduling fields with a required anti-affinity. */
 export function apart(topologyKey: string, matchLabels: Fields): Fields {
-  return { affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey, labelSelector: { matchLabels } }] } } };
+  return {
+    affinity: {
+      podAntiAffinity: {
+        requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey, labelSelector: { matchLabels } }],
+      },
+    },
+  };
 }
 
 /** Scheduling fields with a required spread constraint. */
 export function spread(topologyKey: string, matchLabels: Fields, more: Fields = {}): Fields {
-  return { topologySpreadConstraints: [{ topologyKey, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule', labelSelector: { matchLabels }, ...more }] };
+  return {
+    topologySpreadConstraints: [
+      { topologyKey, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule', labelSelector: { matchLabels }, ...more },
+    ],
+  };
 }
 
 /** Options for three pods of `db`, one in each zone. */
@@ -100,7 +115,11 @@ export function systemOf(...objects: KubeObject[]): SystemReport {
   return systems[0];
 }
 
-const SHORT: Record<string, string> = { 'stops-until-repaired': 'stops', 'loses-data': 'loses', 'drain-blocked': 'blocked' };
+const SHORT: Record<string, string> = {
+  'stops-until-repaired': 'stops',
+  'loses-data': 'loses',
+  'drain-blocked': 'blocked',
+};
 
 /** The verdicts for a lost node, a lost zone, a drain, a rolling restart and a lost volume: `pauses stops pauses pauses loses`. */
 export function verdictsOf({ events }: SystemReport): string {

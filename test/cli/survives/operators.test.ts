@@ -8,11 +8,18 @@ test.each(OPERATOR_CASES)('%s: %s', (_, verdicts, objects) => {
 });
 
 test('each kind of custom resource has a case', () => {
-  expect([...new Set(OPERATOR_CASES.map(([, , [first]]) => kindOf(first)))].sort()).toEqual(OPERATORS.flatMap(({ kinds }) => kinds).sort());
+  expect([...new Set(OPERATOR_CASES.map(([, , [first]]) => kindOf(first)))].sort()).toEqual(
+    OPERATORS.flatMap(({ kinds }) => kinds).sort(),
+  );
 });
 
-test('a change names the operator\'s own field', () => {
-  const { events } = systemOf(resource('postgresql.cnpg.io/v1/Cluster', 'db', { instances: 3, postgresql: { synchronous: { number: 1, failoverQuorum: true } } }));
+test("a change names the operator's own field", () => {
+  const { events } = systemOf(
+    resource('postgresql.cnpg.io/v1/Cluster', 'db', {
+      instances: 3,
+      postgresql: { synchronous: { number: 1, failoverQuorum: true } },
+    }),
+  );
   expect(events['node-loss'].change).toBe('set affinity.podAntiAffinityType: required');
   expect(events['rolling-restart']).toMatchObject({
     change: 'set primaryUpdateMethod: switchover',
@@ -22,11 +29,21 @@ test('a change names the operator\'s own field', () => {
 
 test('Kafka with ZooKeeper is two systems', () => {
   const storage = { type: 'persistent-claim' };
-  const { systems } = reportOf(resource('kafka.strimzi.io/v1beta2/Kafka', 'db', { kafka: { replicas: 3, storage }, zookeeper: { replicas: 3, storage } }));
-  expect(systems.map((system) => [system.name, verdictsOf(system)])).toEqual([['db', 'pauses stops pauses pauses loses'], ['db-zookeeper', 'pauses stops serves serves serves']]);
+  const { systems } = reportOf(
+    resource('kafka.strimzi.io/v1beta2/Kafka', 'db', {
+      kafka: { replicas: 3, storage },
+      zookeeper: { replicas: 3, storage },
+    }),
+  );
+  expect(systems.map((system) => [system.name, verdictsOf(system)])).toEqual([
+    ['db', 'pauses stops pauses pauses loses'],
+    ['db-zookeeper', 'pauses stops serves serves serves'],
+  ]);
 });
 
 test('Kafka without its node pools is unknown', () => {
-  expect(systemOf(resource('kafka.strimzi.io/v1/Kafka', 'db', { kafka: {} })).events.drain)
-    .toMatchObject({ verdict: 'unknown', change: 'add the manifests of all its members to the input' });
+  expect(systemOf(resource('kafka.strimzi.io/v1/Kafka', 'db', { kafka: {} })).events.drain).toMatchObject({
+    verdict: 'unknown',
+    change: 'add the manifests of all its members to the input',
+  });
 });

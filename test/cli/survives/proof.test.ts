@@ -13,14 +13,20 @@ type Defect = (object: KubeObject) => unknown;
 /** `experiment` is `<suite>/<name>`. */
 type Row = [experiment: string, event: EventName, verdict: Verdict, example: string, defect?: Defect];
 
-const replaced = (text: string, by: string): Defect => (object) => JSON.parse(JSON.stringify(object).replaceAll(text, by));
+const replaced =
+  (text: string, by: string): Defect =>
+  (object) =>
+    JSON.parse(JSON.stringify(object).replaceAll(text, by));
 
 /** Changes the spec of the Cluster of CloudNativePG. */
-const cluster = (...changes: ((spec: KubeObject['spec']) => unknown)[]): Defect => (object) => {
-  if (object.kind === 'Cluster') for (const change of changes) change(object.spec);
-  return object;
-};
-const anywhere = (spec: KubeObject['spec']) => Object.assign(spec, { affinity: undefined, topologySpreadConstraints: undefined });
+const cluster =
+  (...changes: ((spec: KubeObject['spec']) => unknown)[]): Defect =>
+  (object) => {
+    if (object.kind === 'Cluster') for (const change of changes) change(object.spec);
+    return object;
+  };
+const anywhere = (spec: KubeObject['spec']) =>
+  Object.assign(spec, { affinity: undefined, topologySpreadConstraints: undefined });
 
 const ROWS: Row[] = [
   ['kafka/kill-broker', 'node-loss', 'serves', 'kafka'],
@@ -39,10 +45,18 @@ const ROWS: Row[] = [
   ['postgresql/drain', 'drain', 'pauses', 'postgresql'],
   ['postgresql/restart', 'rolling-restart', 'pauses', 'postgresql'],
   ['postgresql/empty-disk', 'volume-loss', 'loses-data', 'postgresql'],
-  ['postgresql-controls/asynchronous', 'node-loss', 'loses-data', 'postgresql', (object) => {
-    if (object.kind === 'StatefulSet') object.spec.template.spec.containers[0].command.push('--synchronous_commit=off');
-    return object;
-  }],
+  [
+    'postgresql-controls/asynchronous',
+    'node-loss',
+    'loses-data',
+    'postgresql',
+    (object) => {
+      if (object.kind === 'StatefulSet') {
+        object.spec.template.spec.containers[0].command.push('--synchronous_commit=off');
+      }
+      return object;
+    },
+  ],
 
   ['cloudnative-pg/node', 'node-loss', 'serves', 'postgresql-operator'],
   ['cloudnative-pg/zone', 'zone-loss', 'serves', 'postgresql-operator'],
@@ -50,8 +64,20 @@ const ROWS: Row[] = [
   ['cloudnative-pg/roll', 'rolling-restart', 'serves', 'postgresql-operator'],
   ['cloudnative-pg/lost-disk', 'volume-loss', 'serves', 'postgresql-operator'],
   ['cloudnative-pg-controls/shared-node', 'node-loss', 'pauses', 'postgresql-operator', cluster(anywhere)],
-  ['cloudnative-pg-controls/no-quorum', 'node-loss', 'loses-data', 'postgresql-operator', cluster(anywhere, (spec) => delete spec.postgresql.synchronous.failoverQuorum)],
-  ['cloudnative-pg-controls/asynchronous', 'node-loss', 'loses-data', 'postgresql-operator', cluster((spec) => delete spec.postgresql.synchronous)],
+  [
+    'cloudnative-pg-controls/no-quorum',
+    'node-loss',
+    'loses-data',
+    'postgresql-operator',
+    cluster(anywhere, (spec) => delete spec.postgresql.synchronous.failoverQuorum),
+  ],
+  [
+    'cloudnative-pg-controls/asynchronous',
+    'node-loss',
+    'loses-data',
+    'postgresql-operator',
+    cluster((spec) => delete spec.postgresql.synchronous),
+  ],
 
   ['cassandra/kill', 'node-loss', 'serves', 'cassandra'],
   ['cassandra/zone', 'zone-loss', 'serves', 'cassandra'],
@@ -78,18 +104,28 @@ function verdictOf([, event, , example, defect = (object) => object]: Row): Verd
   return systemOf(...objectsOf(example).map((object) => defect(object) as KubeObject)).events[event].verdict;
 }
 
-test.each(ROWS.map((row) => [row[0], row] as const))('%s', (experiment, row) => {
-  expect(CLAIMS.map((claim) => `${claim.suite}/${claim.experiment}`)).toContain(experiment);
-  expect(verdictOf(row)).toBe(row[2]);
-}, 120_000);
+test.each(ROWS.map((row) => [row[0], row] as const))(
+  '%s',
+  (experiment, row) => {
+    expect(CLAIMS.map((claim) => `${claim.suite}/${claim.experiment}`)).toContain(experiment);
+    expect(verdictOf(row)).toBe(row[2]);
+  },
+  120_000,
+);
 
 const PROOF = readProof();
 
-test.each(ROWS.filter(([experiment]) => experiment.split('/')[0] in PROOF).map((row) => [row[0], row] as const))('docs/reference/proof.json agrees in %s', (experiment, row) => {
-  const [suite, name] = experiment.split('/');
-  const { figures } = PROOF[suite].experiments[name];
-  // A control fails. Any other experiment counts the writes in `lost` only if it must keep all of them.
-  const measured = 'failed' in figures ? 'fails' : figures.lost === 0 ? 'keeps all writes' : 'may lose writes';
-  const verdict = verdictOf(row);
-  expect(measured).toBe(row[4] && verdict !== 'serves' ? 'fails' : verdict === 'loses-data' ? 'may lose writes' : 'keeps all writes');
-}, 120_000);
+test.each(ROWS.filter(([experiment]) => experiment.split('/')[0] in PROOF).map((row) => [row[0], row] as const))(
+  'docs/reference/proof.json agrees in %s',
+  (experiment, row) => {
+    const [suite, name] = experiment.split('/');
+    const { figures } = PROOF[suite].experiments[name];
+    // A control fails. Any other experiment counts the writes in `lost` only if it must keep all of them.
+    const measured = 'failed' in figures ? 'fails' : figures.lost === 0 ? 'keeps all writes' : 'may lose writes';
+    const verdict = verdictOf(row);
+    expect(measured).toBe(
+      row[4] && verdict !== 'serves' ? 'fails' : verdict === 'loses-data' ? 'may lose writes' : 'keeps all writes',
+    );
+  },
+  120_000,
+);

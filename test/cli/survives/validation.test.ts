@@ -3,7 +3,9 @@ import { Survives } from '../../../src/cli/survives/validation';
 import { Folders } from '../check/folders';
 
 let folders: Folders;
-beforeEach(() => { folders = new Folders(); });
+beforeEach(() => {
+  folders = new Folders();
+});
 afterEach(() => folders.remove());
 
 async function validate(properties: object) {
@@ -17,15 +19,30 @@ async function validate(properties: object) {
 test('a finding that is worse than required is a violation', async () => {
   expect(await validate({ require: ['node', 'drain=pauses'] })).toMatchObject({
     summary: ['failure', { Result: 'failed: 1 finding worse than required' }],
-    violations: [{ ruleName: 'db, node lost: pauses', violatingResources: [{ resourceName: 'db', manifestPath: expect.stringMatching(/a\.yaml$/) }] }],
+    violations: [
+      {
+        ruleName: 'db, node lost: pauses',
+        violatingResources: [{ resourceName: 'db', manifestPath: expect.stringMatching(/a\.yaml$/) }],
+      },
+    ],
   });
 });
 
 test('an object that was not judged is in the summary, and a violation with strict', async () => {
-  expect(await validate({ require: 'drain=pauses' })).toEqual({ summary: ['success', { Result: expect.stringContaining('was not judged') }], violations: [] });
-  expect(await validate({ require: 'drain=pauses', strict: true })).toMatchObject({ summary: ['failure', {}], violations: [{ ruleName: 'Deployment/notes: not judged' }] });
+  expect(await validate({ require: 'drain=pauses' })).toEqual({
+    summary: ['success', { Result: expect.stringContaining('was not judged') }],
+    violations: [],
+  });
+  expect(await validate({ require: 'drain=pauses', strict: true })).toMatchObject({
+    summary: ['failure', {}],
+    violations: [{ ruleName: 'Deployment/notes: not judged' }],
+  });
 });
 
-test.each([[{}, 'no require'], [{ requires: 'node' }, 'got requires'], [{ require: 'nodes' }, 'expected node, zone']])('the properties %j are refused', (properties, error) => {
+test.each([
+  [{}, 'no require'],
+  [{ requires: 'node' }, 'got requires'],
+  [{ require: 'nodes' }, 'expected node, zone'],
+])('the properties %j are refused', (properties, error) => {
   expect(() => new Survives(properties as object)).toThrow(error);
 });

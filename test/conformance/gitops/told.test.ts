@@ -18,7 +18,9 @@ test.each(tools)('the order, health checks and pruning are read from the objects
 
 test.each(tools)('a CRD that %s may prune is reported', (tool) => {
   const [[{ objects, saysItStays }]] = withRepository(tool, { unmarked: true }, orderOf).steps;
-  expect(objects.filter((object) => !saysItStays(object)).map(({ kind }) => kind)).toEqual(['CustomResourceDefinition']);
+  expect(objects.filter((object) => !saysItStays(object)).map(({ kind }) => kind)).toEqual([
+    'CustomResourceDefinition',
+  ]);
 });
 
 /** Returns the steps of a layout after a text in one of its files was replaced. */
@@ -33,10 +35,16 @@ function rewritten(tool: Tool, file: string, now: string, other: string): string
 }
 
 test('another sync wave of an Application changes the order', () => {
-  expect(rewritten('argo-cd', 'delivery.k8s.yaml', '"-1"', '"-3"')).toEqual([['delivery-cache-operator'], ['delivery-foundation'], ['delivery-shop']]);
+  expect(rewritten('argo-cd', 'delivery.k8s.yaml', '"-1"', '"-3"')).toEqual([
+    ['delivery-cache-operator'],
+    ['delivery-foundation'],
+    ['delivery-shop'],
+  ]);
 });
 
 test('Kustomizations that wait for each other are refused', () => {
   const file = 'delivery/Kustomization.delivery-cache-operator.k8s.yaml';
-  expect(() => rewritten('flux', file, '- name: delivery-foundation', '- name: delivery-shop')).toThrow(/wait for each other/);
+  expect(() => rewritten('flux', file, '- name: delivery-foundation', '- name: delivery-shop')).toThrow(
+    /wait for each other/,
+  );
 });

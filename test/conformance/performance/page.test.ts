@@ -8,7 +8,13 @@ const page = readFileSync(join(__dirname, '../../../docs/reference/performance.m
 const benchmark = { writesPerSecond: 50_000, readsPerSecond: 60_000, medianMicroseconds: 70, slowMicroseconds: 200 };
 const figures = {
   'install': { firstWrite: 20.4, startCpuSeconds: 9, startScriptCpuSeconds: 4 },
-  'idle': { idleMillicores: 30, idleScriptMillicores: 12, podScriptMillicores: 5, idleMebibytes: 1200, idleScriptMebibytes: 8 },
+  'idle': {
+    idleMillicores: 30,
+    idleScriptMillicores: 12,
+    podScriptMillicores: 5,
+    idleMebibytes: 1200,
+    idleScriptMebibytes: 8,
+  },
   'handover': { longestGap: 2.5 },
   'switch-over': { longestGap: 9 },
   'direct': benchmark,
@@ -24,11 +30,18 @@ const measured: SuiteProof = {
 };
 
 test('new proofs replace all rows that were measured on a cluster, each with the columns of its table', () => {
-  const proof = Object.fromEntries([...PERFORMANCE_SUITES.map(({ name }) => name), 'cloudnative-pg'].map((name) => [name, measured]));
-  const tables = withMeasuredRows(page, proof).split('\n\n').map((block) => block.split('\n')).filter(([header]) => header.endsWith('| load |'));
+  const proof = Object.fromEntries(
+    [...PERFORMANCE_SUITES.map(({ name }) => name), 'cloudnative-pg'].map((name) => [name, measured]),
+  );
+  const tables = withMeasuredRows(page, proof)
+    .split('\n\n')
+    .map((block) => block.split('\n'))
+    .filter(([header]) => header.endsWith('| load |'));
   expect(tables).toHaveLength(3);
   for (const [header, , ...rows] of tables) {
-    expect(rows.filter((row) => !row.endsWith('| 123.4 |') || row.split('|').length !== header.split('|').length)).toEqual([]);
+    expect(
+      rows.filter((row) => !row.endsWith('| 123.4 |') || row.split('|').length !== header.split('|').length),
+    ).toEqual([]);
   }
   expect(tables.flat()).toContain('| Valkey, 3 pods | 20 s | 9 (4) | 30 (12) | 5 | 1,200 (8) | 123.4 |');
 });

@@ -5,9 +5,16 @@ import { join } from 'path';
 import { changedSince, commitToProve } from '../../../conformance/proof/commit';
 
 let root: string;
-const git = (...args: string[]) => execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args], { cwd: root, encoding: 'utf8' });
+const git = (...args: string[]) =>
+  execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args], {
+    cwd: root,
+    encoding: 'utf8',
+  });
 const write = (file: string, text: string) => writeFileSync(join(root, file), text);
-const readme = (pause: string) => ['Kafka', 'PostgreSQL on CloudNativePG', 'Valkey', 'Cassandra'].map((system) => `| ${system} | ${pause} |\n`).join('');
+const readme = (pause: string) =>
+  ['Kafka', 'PostgreSQL on CloudNativePG', 'Valkey', 'Cassandra']
+    .map((system) => `| ${system} | ${pause} |\n`)
+    .join('');
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'proof-commit-'));

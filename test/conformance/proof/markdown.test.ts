@@ -12,7 +12,9 @@ test('docs/reference/proof.md is up to date with docs/reference/proof.json: npm 
 
 test('every measured experiment has a claim that it proves', () => {
   const claimed = new Set(CLAIMS.map((c) => `${c.suite}/${c.experiment}`));
-  const measured = Object.entries(readProof()).flatMap(([suite, proof]) => Object.keys(proof.experiments).map((e) => `${suite}/${e}`));
+  const measured = Object.entries(readProof()).flatMap(([suite, proof]) =>
+    Object.keys(proof.experiments).map((e) => `${suite}/${e}`),
+  );
   expect(measured.filter((m) => !claimed.has(m))).toEqual([]);
 });
 
@@ -22,23 +24,31 @@ test('every claim belongs to a suite', () => {
 });
 
 test('no experiment with a database claims a guarantee of delivery', () => {
-  const ofDatabases = CLAIMS.filter(({ suite, experiment }) => /postgresql|cloudnative-pg|valkey|cassandra/.test(`${suite}/${experiment}`));
+  const ofDatabases = CLAIMS.filter(({ suite, experiment }) =>
+    /postgresql|cloudnative-pg|valkey|cassandra/.test(`${suite}/${experiment}`),
+  );
   expect(ofDatabases.filter(({ guarantee }) => guarantee.includes(ONCE))).toEqual([]);
 });
 
 test('no experiment that must keep all acknowledged writes lost one', () => {
   const lost = Object.entries(readProof()).flatMap(([suite, { experiments }]) =>
-    Object.entries(experiments).filter(([, { figures }]) => (figures.lost ?? 0) > 0).map(([name]) => `${suite}/${name}`));
+    Object.entries(experiments)
+      .filter(([, { figures }]) => (figures.lost ?? 0) > 0)
+      .map(([name]) => `${suite}/${name}`),
+  );
   expect(lost).toEqual([]);
 });
 
 test('a suite names the load, and whether policies were enforced', () => {
-  const page = (policies: boolean) => proofMarkdown({ kafka: { ...readProof().kafka, load: { mean: 2.5, peak: 4 }, policies } });
+  const page = (policies: boolean) =>
+    proofMarkdown({ kafka: { ...readProof().kafka, load: { mean: 2.5, peak: 4 }, policies } });
   expect(page(true)).toContain('The load was 2.5 on average, and at most 4. Network policies were enforced.');
   expect(page(false)).toContain('Network policies were not enforced.');
 });
 
 test('a figure without a label is refused', () => {
   const experiments = { topics: { figures: { rawKey: 0 }, seconds: 1 } };
-  expect(() => proofMarkdown({ kafka: { ...readProof().kafka, experiments } })).toThrow('The figure rawKey has no label.');
+  expect(() => proofMarkdown({ kafka: { ...readProof().kafka, experiments } })).toThrow(
+    'The figure rawKey has no label.',
+  );
 });

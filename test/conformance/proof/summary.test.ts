@@ -1,9 +1,11 @@
 import { claim, KEEPS, ONCE } from '../../../conformance/harness/claim';
 import { summaryTable } from '../../../conformance/proof/summary';
 
-const crash = (guarantee: string) => claim('log', 'Log')('kill', guarantee, [], 'the leader is killed', 'a server crashes');
-const measured = (figures: Record<string, number>, outdated?: true) =>
-  ({ log: { key: '', commit: '', on: '', cluster: '', experiments: { kill: { figures, seconds: 1 } }, outdated } });
+const crash = (guarantee: string) =>
+  claim('log', 'Log')('kill', guarantee, [], 'the leader is killed', 'a server crashes');
+const measured = (figures: Record<string, number>, outdated?: true) => ({
+  log: { key: '', commit: '', on: '', cluster: '', experiments: { kill: { figures, seconds: 1 } }, outdated },
+});
 
 test.each([
   [KEEPS, { lost: 0, longestGap: 1.5 }, 'none | 1.5 s'],
@@ -11,11 +13,15 @@ test.each([
   [KEEPS, { lostSeconds: 40, promoted: 30 }, 'those of 40 s | 30 s'],
   [ONCE, { records: 10, running: 20 }, 'none | 20 s'],
 ])('an event with %s and %j has a row', (guarantee, figures, cells) => {
-  expect(summaryTable([crash(guarantee)], measured(figures)).slice(2)).toEqual([`| Log | [a server crashes](#log) | ${cells} |`]);
+  expect(summaryTable([crash(guarantee)], measured(figures)).slice(2)).toEqual([
+    `| Log | [a server crashes](#log) | ${cells} |`,
+  ]);
 });
 
 test('the row of an outdated proof is marked', () => {
-  expect(summaryTable([crash(KEEPS)], measured({ lost: 0, longestGap: 1 }, true))[2]).toContain('(#log) *(out of date)*');
+  expect(summaryTable([crash(KEEPS)], measured({ lost: 0, longestGap: 1 }, true))[2]).toContain(
+    '(#log) *(out of date)*',
+  );
 });
 
 test('an event that was not measured has no row', () => {

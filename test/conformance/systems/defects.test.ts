@@ -25,7 +25,10 @@ describe.each<[string, () => any[], ((objects: any[]) => any[])[]]>([
   ['Spark', () => declareBatch(RUNS.plain), Object.values(spark)],
   ['Valkey', () => valkeyWorlds.declare(valkeyWorlds.CACHE), Object.values(valkey)],
 ])('the manifests of %s', (_, declare, defects) => {
-  test.each(defects.map((defect, index) => [index, defect] as const))('are changed by the defect %d', (_index, defect) => {
-    expect(JSON.stringify(defect(declare()))).not.toBe(JSON.stringify(declare()));
-  });
+  test.each(defects.map((defect, index) => [index, defect] as const))(
+    'are changed by the defect %d',
+    (_index, defect) => {
+      expect(JSON.stringify(defect(declare()))).not.toBe(JSON.stringify(declare()));
+    },
+  );
 });

@@ -13,16 +13,34 @@ const BROKER: CertificatePlan = {
   unit: 'members',
   dnsNames: ['events.orders.svc', '*.events-broker.orders.svc.cluster.local'],
 };
-const ADMIN: CertificatePlan = { name: 'admin', secretName: 'events-admin-tls', commonName: 'admin', organization: 'events', dnsNames: [] };
+const ADMIN: CertificatePlan = {
+  name: 'admin',
+  secretName: 'events-admin-tls',
+  commonName: 'admin',
+  organization: 'events',
+  dnsNames: [],
+};
 
-function declare(certificates: Certificates, plans = [BROKER, ADMIN], labels: Record<string, string> = { app: 'events' }) {
+function declare(
+  certificates: Certificates,
+  plans = [BROKER, ADMIN],
+  labels: Record<string, string> = { app: 'events' },
+) {
   const chart = new Chart(new App(), 'events');
-  const made = new WorkloadCertificates(chart, 'certificates', { workload: 'events', namespaceName: 'orders', certificates, plans, labels });
+  const made = new WorkloadCertificates(chart, 'certificates', {
+    workload: 'events',
+    namespaceName: 'orders',
+    certificates,
+    plans,
+    labels,
+  });
   return { chart, made };
 }
 
-const rendered = (certificates: Certificates, plans?: CertificatePlan[]) => Testing.synth(declare(certificates, plans).chart);
-const named = (objects: any[], kind: string, name: string) => objects.find((object) => object.kind === kind && object.metadata.name === name);
+const rendered = (certificates: Certificates, plans?: CertificatePlan[]) =>
+  Testing.synth(declare(certificates, plans).chart);
+const named = (objects: any[], kind: string, name: string) =>
+  objects.find((object) => object.kind === kind && object.metadata.name === name);
 
 describe('Certificates.selfSigned()', () => {
   const objects = rendered(Certificates.selfSigned());
@@ -102,7 +120,10 @@ describe('Certificates.selfSigned()', () => {
 describe('Certificates.issuer()', () => {
   test('renders only certificates that refer to the existing issuer', () => {
     const objects = rendered(Certificates.issuer({ name: 'company' }));
-    expect(objects.map((object) => `${object.kind} ${object.metadata.name}`)).toEqual(['Certificate events-broker', 'Certificate events-admin']);
+    expect(objects.map((object) => `${object.kind} ${object.metadata.name}`)).toEqual([
+      'Certificate events-broker',
+      'Certificate events-admin',
+    ]);
     expect(objects[0].spec.issuerRef).toEqual({ group: 'cert-manager.io', kind: 'Issuer', name: 'company' });
   });
 
@@ -112,8 +133,17 @@ describe('Certificates.issuer()', () => {
   });
 
   test('accepts an external issuer', () => {
-    const [broker] = rendered(Certificates.issuer({ name: 'company', kind: IssuerKind.external('awspca.cert-manager.io', 'AWSPCAClusterIssuer') }));
-    expect(broker.spec.issuerRef).toEqual({ group: 'awspca.cert-manager.io', kind: 'AWSPCAClusterIssuer', name: 'company' });
+    const [broker] = rendered(
+      Certificates.issuer({
+        name: 'company',
+        kind: IssuerKind.external('awspca.cert-manager.io', 'AWSPCAClusterIssuer'),
+      }),
+    );
+    expect(broker.spec.issuerRef).toEqual({
+      group: 'awspca.cert-manager.io',
+      kind: 'AWSPCAClusterIssuer',
+      name: 'company',
+    });
   });
 
   test("accepts a certificate with the name 'ca', because the library creates no root", () => {
@@ -125,7 +155,9 @@ describe('Certificates.issuer()', () => {
   });
 
   test('refuses an invalid name of an issuer', () => {
-    expect(() => Certificates.issuer({ name: 'Company CA' })).toThrow("Certificates.issuer: name: got 'Company CA', expected the name of an issuer");
+    expect(() => Certificates.issuer({ name: 'Company CA' })).toThrow(
+      "Certificates.issuer: name: got 'Company CA', expected the name of an issuer",
+    );
   });
 });
 
@@ -154,7 +186,11 @@ describe('Certificates.secrets()', () => {
       return events.node.findChild('certificates').node.validate();
     };
     const errors = errorsWith({ broker: 'own' });
-    expect(errors).toEqual([expect.stringContaining("got Secrets for broker, expected also Secrets for 'controller', 'admin', 'shop-web', 'public'")]);
+    expect(errors).toEqual([
+      expect.stringContaining(
+        "got Secrets for broker, expected also Secrets for 'controller', 'admin', 'shop-web', 'public'",
+      ),
+    ]);
     const [added] = /\{.*\}/.exec(errors[0])!;
     expect(errorsWith({ broker: 'own', ...JSON.parse(added.replaceAll("'", '"')) })).toEqual([]);
   });
@@ -163,7 +199,11 @@ describe('Certificates.secrets()', () => {
     const app = new App();
     const chart = new Chart(app, 'orders');
     const made = new WorkloadCertificates(chart, 'certificates', {
-      workload: 'events', namespaceName: 'orders', certificates: Certificates.secrets({ broker: 'a', shop: 'b', brokr: 'c' }), plans: [BROKER], labels: {},
+      workload: 'events',
+      namespaceName: 'orders',
+      certificates: Certificates.secrets({ broker: 'a', shop: 'b', brokr: 'c' }),
+      plans: [BROKER],
+      labels: {},
     });
     made.add({ ...ADMIN, name: 'shop' });
     expect(made.node.validate()).toEqual([
@@ -172,20 +212,31 @@ describe('Certificates.secrets()', () => {
   });
 
   test('accepts the same Secret for two certificates', () => {
-    expect(() => declare(Certificates.secrets({ broker: 'all', admin: 'all' }), [
-      { ...BROKER, secretName: 'all' }, { ...ADMIN, secretName: 'all' },
-    ])).not.toThrow();
+    expect(() =>
+      declare(Certificates.secrets({ broker: 'all', admin: 'all' }), [
+        { ...BROKER, secretName: 'all' },
+        { ...ADMIN, secretName: 'all' },
+      ]),
+    ).not.toThrow();
   });
 
   test('refuses an invalid name of a Secret', () => {
-    expect(() => Certificates.secrets({ broker: '' })).toThrow("Certificates.secrets: broker: got '', expected the name of a Secret");
+    expect(() => Certificates.secrets({ broker: '' })).toThrow(
+      "Certificates.secrets: broker: got '', expected the name of a Secret",
+    );
   });
 });
 
 describe('a certificate that is added after the workload', () => {
   test('is rendered after the others', () => {
     const { chart, made } = declare(Certificates.selfSigned());
-    made.add({ name: 'user-shop', secretName: 'events-user-shop-tls', commonName: 'shop', organization: 'events', dnsNames: [] });
+    made.add({
+      name: 'user-shop',
+      secretName: 'events-user-shop-tls',
+      commonName: 'shop',
+      organization: 'events',
+      dnsNames: [],
+    });
     const last = Testing.synth(chart).at(-1);
     expect(last.metadata.name).toBe('events-user-shop');
     expect(last.spec.secretName).toBe('events-user-shop-tls');
@@ -194,7 +245,8 @@ describe('a certificate that is added after the workload', () => {
   test('is refused with the name of another certificate', () => {
     const { made } = declare(Certificates.selfSigned());
     expect(() => made.add({ ...ADMIN, secretName: 'other' })).toThrow(
-      "events: certificates: got 'admin' twice, expected a unique name for each certificate ('ca' is the root). Rename one of them");
+      "events: certificates: got 'admin' twice, expected a unique name for each certificate ('ca' is the root). Rename one of them",
+    );
   });
 
   test('is refused with the name of the root', () => {
@@ -205,12 +257,15 @@ describe('a certificate that is added after the workload', () => {
   test('is refused with the Secret of another certificate, because cert-manager would rewrite it endlessly', () => {
     const { made } = declare(Certificates.selfSigned());
     expect(() => made.add({ ...ADMIN, name: 'other' })).toThrow(
-      "events: secret of certificate 'other': got 'events-admin-tls', which is the Secret of 'admin', expected a separate Secret for each certificate");
+      "events: secret of certificate 'other': got 'events-admin-tls', which is the Secret of 'admin', expected a separate Secret for each certificate",
+    );
   });
 
   test('is refused with the Secret of the root', () => {
     const { made } = declare(Certificates.selfSigned());
-    expect(() => made.add({ ...ADMIN, name: 'other', secretName: 'events-ca-tls' })).toThrow("which is the Secret of 'ca'");
+    expect(() => made.add({ ...ADMIN, name: 'other', secretName: 'events-ca-tls' })).toThrow(
+      "which is the Secret of 'ca'",
+    );
   });
 });
 
@@ -223,8 +278,11 @@ describe('a subject', () => {
   });
 
   test.each([
-    ['a common name of 65 bytes', { commonName: 'x'.repeat(65) },
-      `events: common name of certificate 'admin': got '${'x'.repeat(65)}' (65 bytes), expected 1 to 64 bytes. Shorten the names that it consists of by 1`],
+    [
+      'a common name of 65 bytes',
+      { commonName: 'x'.repeat(65) },
+      `events: common name of certificate 'admin': got '${'x'.repeat(65)}' (65 bytes), expected 1 to 64 bytes. Shorten the names that it consists of by 1`,
+    ],
     ['a common name of 33 letters of two bytes', { commonName: 'ü'.repeat(33) }, '(66 bytes)'],
     ['an empty common name', { commonName: '' }, "common name of certificate 'admin': got '' (0 bytes)"],
     ['a long organization', { organization: 'x'.repeat(65) }, "organization of certificate 'admin'"],
@@ -236,9 +294,16 @@ describe('a subject', () => {
   test("a workload name that is too long for the root's common name is refused", () => {
     const chart = new Chart(new App(), 'events');
     const workload = 'x'.repeat(62);
-    expect(() => new WorkloadCertificates(chart, 'certificates', {
-      workload, namespaceName: 'orders', certificates: Certificates.selfSigned(), plans: [ADMIN], labels: {},
-    })).toThrow(`events: common name of the root: got '${workload}-ca' (65 bytes)`);
+    expect(
+      () =>
+        new WorkloadCertificates(chart, 'certificates', {
+          workload,
+          namespaceName: 'orders',
+          certificates: Certificates.selfSigned(),
+          plans: [ADMIN],
+          labels: {},
+        }),
+    ).toThrow(`events: common name of the root: got '${workload}-ca' (65 bytes)`);
   });
 });
 
@@ -246,17 +311,35 @@ describe('a lifetime', () => {
   test('ends with a renewal after half of the time, or at renewBefore', () => {
     const [half] = rendered(Certificates.issuer({ name: 'company', validFor: Duration.minutes(61) }), [ADMIN]);
     expect([half.spec.duration, half.spec.renewBefore]).toEqual(['61m', '30m']);
-    const [told] = rendered(Certificates.issuer({ name: 'company', validFor: Duration.days(90), renewBefore: Duration.days(80) }), [ADMIN]);
+    const [told] = rendered(
+      Certificates.issuer({ name: 'company', validFor: Duration.days(90), renewBefore: Duration.days(80) }),
+      [ADMIN],
+    );
     expect([told.spec.duration, told.spec.renewBefore]).toEqual(['2160h', '1920h']);
   });
 
   test.each([
-    ['under an hour', { validFor: Duration.minutes(59) }, 'validFor: got 59 minutes, expected a whole number of minutes, at least 60'],
+    [
+      'under an hour',
+      { validFor: Duration.minutes(59) },
+      'validFor: got 59 minutes, expected a whole number of minutes, at least 60',
+    ],
     ['with a fraction of a minute', { validFor: Duration.seconds(3630) }, 'validFor: got 60.5 minutes'],
-    ['with a renewal in the last minutes', { renewBefore: Duration.minutes(4) }, 'renewBefore: got 4 minutes, expected a whole number of minutes, at least 5'],
-    ['with a renewal before its start', { validFor: Duration.hours(2), renewBefore: Duration.hours(2) },
-      'renewBefore: got 120 minutes, expected less than the 120 minutes of validFor. Shorten renewBefore, or lengthen validFor'],
-    ['as long as that of the root', { validFor: Duration.days(3650) }, 'validFor: got 5256000 minutes, expected less than the 5256000 minutes (10 years) of the root'],
+    [
+      'with a renewal in the last minutes',
+      { renewBefore: Duration.minutes(4) },
+      'renewBefore: got 4 minutes, expected a whole number of minutes, at least 5',
+    ],
+    [
+      'with a renewal before its start',
+      { validFor: Duration.hours(2), renewBefore: Duration.hours(2) },
+      'renewBefore: got 120 minutes, expected less than the 120 minutes of validFor. Shorten renewBefore, or lengthen validFor',
+    ],
+    [
+      'as long as that of the root',
+      { validFor: Duration.days(3650) },
+      'validFor: got 5256000 minutes, expected less than the 5256000 minutes (10 years) of the root',
+    ],
   ])('%s is refused', (_, told, message) => {
     expect(() => Certificates.selfSigned(told)).toThrow(message);
   });
@@ -267,8 +350,14 @@ test('a second synthesis gives the same output', () => {
 });
 
 test('a certificate gets one file with key and chain, and Java keystores, only if its plan asks for them', () => {
-  const objects = rendered(Certificates.selfSigned(), [{ ...BROKER, combined: true }, { ...ADMIN, keystorePassword: 'changeit' }]);
+  const objects = rendered(Certificates.selfSigned(), [
+    { ...BROKER, combined: true },
+    { ...ADMIN, keystorePassword: 'changeit' },
+  ]);
   const [broker, admin] = ['events-broker', 'events-admin'].map((name) => named(objects, 'Certificate', name).spec);
   expect([broker.additionalOutputFormats, broker.keystores]).toEqual([[{ type: 'CombinedPEM' }], undefined]);
-  expect([admin.additionalOutputFormats, admin.keystores]).toEqual([undefined, { jks: { create: true, password: 'changeit' } }]);
+  expect([admin.additionalOutputFormats, admin.keystores]).toEqual([
+    undefined,
+    { jks: { create: true, password: 'changeit' } },
+  ]);
 });

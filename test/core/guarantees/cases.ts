@@ -1,7 +1,22 @@
 import { capped, copies, member, NOTHING_MUCH, plan, stateless, voters, ZONE } from './plans';
 import {
-  Audience, ClaimAccess, ComponentLife, Credentials, Delivery, Domain, Failure, FlowDirection, FlowEnd, FlowPlan, GroupPlan, LossEffect, ProgressPlan,
-  SitePlan, Takeover, UpdateOrder, WorkloadPlan,
+  Audience,
+  ClaimAccess,
+  ComponentLife,
+  Credentials,
+  Delivery,
+  Domain,
+  Failure,
+  FlowDirection,
+  FlowEnd,
+  FlowPlan,
+  GroupPlan,
+  LossEffect,
+  ProgressPlan,
+  SitePlan,
+  Takeover,
+  UpdateOrder,
+  WorkloadPlan,
 } from '../../../src/core/plan';
 
 const MEBI = 2 ** 20;
@@ -15,50 +30,99 @@ export interface Case {
 }
 
 const soft = [{ over: Domain.HOST, atMost: 1, hard: false }];
-const anyWillDo = copies({ copies: 1, servesWith: 1, acknowledgedBy: undefined, takeover: Takeover.NOT_NEEDED, holdsState: false });
+const anyWillDo = copies({
+  copies: 1,
+  servesWith: 1,
+  acknowledgedBy: undefined,
+  takeover: Takeover.NOT_NEEDED,
+  holdsState: false,
+});
 const pausing = { ...anyWillDo, lossOfOne: LossEffect.PAUSE };
 /** Returns a group that continues its work from a checkpoint. */
-const resuming = (change: Partial<GroupPlan> = {}): GroupPlan => ({ ...pausing, name: 'work', progress: { keptOutside: true, everySeconds: 60 }, ...change });
-const slow = (change: Partial<ProgressPlan> = {}) => resuming({
-  progress: { keptOutside: true, everySeconds: 60, takesSeconds: 600, takesSetting: 'checkpoint.timeout', resumesSeconds: 110, ...change },
+const resuming = (change: Partial<GroupPlan> = {}): GroupPlan => ({
+  ...pausing,
+  name: 'work',
+  progress: { keptOutside: true, everySeconds: 60 },
+  ...change,
 });
-const gang = (change: Partial<GroupPlan> = {}): GroupPlan => resuming({ name: 'gang', copies: 3, servesWith: 3, lossOfOne: LossEffect.START_OVER, ...change });
-const sized = (resources: { cpuMillis: number; memoryBytes: number }) => plan({
-  components: [member({ resources })],
-  site: { nodeSizes: [{ cpuMillis: 4000, memoryBytes: 4096 * MEBI }, { cpuMillis: 2000, memoryBytes: 8192 * MEBI }] },
-});
+const slow = (change: Partial<ProgressPlan> = {}) =>
+  resuming({
+    progress: {
+      keptOutside: true,
+      everySeconds: 60,
+      takesSeconds: 600,
+      takesSetting: 'checkpoint.timeout',
+      resumesSeconds: 110,
+      ...change,
+    },
+  });
+const gang = (change: Partial<GroupPlan> = {}): GroupPlan =>
+  resuming({ name: 'gang', copies: 3, servesWith: 3, lossOfOne: LossEffect.START_OVER, ...change });
+const sized = (resources: { cpuMillis: number; memoryBytes: number }) =>
+  plan({
+    components: [member({ resources })],
+    site: {
+      nodeSizes: [
+        { cpuMillis: 4000, memoryBytes: 4096 * MEBI },
+        { cpuMillis: 2000, memoryBytes: 8192 * MEBI },
+      ],
+    },
+  });
 const AT_REST = { servesDuringMaintenance: false };
 /** Returns a plan of work that makes a last checkpoint before it stops. */
-const learning = (change: { site?: Partial<SitePlan>; interruptible?: boolean } = {}) => plan({
-  promise: AT_REST,
-  components: [member({ interruptible: change.interruptible, farewell: { waitSeconds: 0, stopSeconds: 40, graceSeconds: 70 } })],
-  groups: [gang({ startedTogetherBy: 'kueue' })],
-  site: change.site,
-});
+const learning = (change: { site?: Partial<SitePlan>; interruptible?: boolean } = {}) =>
+  plan({
+    promise: AT_REST,
+    components: [
+      member({ interruptible: change.interruptible, farewell: { waitSeconds: 0, stopSeconds: 40, graceSeconds: 70 } }),
+    ],
+    groups: [gang({ startedTogetherBy: 'kueue' })],
+    site: change.site,
+  });
 const spot = (noticeSeconds?: number) => learning({ interruptible: true, site: { interruptible: { noticeSeconds } } });
 const orders: FlowPlan = { name: 'events/orders', direction: FlowDirection.IN, end: FlowEnd.REPLAYABLE };
 const alerts: FlowPlan = {
-  name: 'events/alerts', direction: FlowDirection.OUT, end: FlowEnd.TRANSACTIONAL, transactionSeconds: 900, longestTransactionSeconds: 900,
+  name: 'events/alerts',
+  direction: FlowDirection.OUT,
+  end: FlowEnd.TRANSACTIONAL,
+  transactionSeconds: 900,
+  longestTransactionSeconds: 900,
 };
 /** Returns a plan of a processor with a delivery guarantee. */
 const processor = (flows: FlowPlan[], group = resuming(), delivery = Delivery.EXACTLY_ONCE) =>
   plan({ promise: { ...AT_REST, delivery }, groups: [group], rest: { flows } });
 /** Returns a plan in which all pods of a component mount the same claim. */
-const sharing = (access: ClaimAccess, readOnly: boolean, replicas = 3) => plan({
-  promise: { survives: Failure.NONE, servesDuringMaintenance: false },
-  components: [member({ replicas, shared: [{ name: 'checkpoints', claim: 'store-checkpoints', path: '/checkpoints', readOnly }] })],
-  groups: [],
-  rest: { claims: [{ name: 'store-checkpoints', access, bytes: 2 ** 30 }] },
-});
+const sharing = (access: ClaimAccess, readOnly: boolean, replicas = 3) =>
+  plan({
+    promise: { survives: Failure.NONE, servesDuringMaintenance: false },
+    components: [
+      member({
+        replicas,
+        shared: [{ name: 'checkpoints', claim: 'store-checkpoints', path: '/checkpoints', readOnly }],
+      }),
+    ],
+    groups: [],
+    rest: { claims: [{ name: 'store-checkpoints', access, bytes: 2 ** 30 }] },
+  });
 /** Returns a plan with a claim that has a storage class, on a platform with known storage classes. */
-const classed = (storageClass?: string, access = ClaimAccess.MANY_NODES, platforms?: string) => plan({
-  promise: { survives: Failure.NONE, servesDuringMaintenance: false },
-  components: [member({ replicas: 1, shared: [{ name: 'checkpoints', claim: 'store-checkpoints', path: '/checkpoints' }] })],
-  groups: [],
-  site: { platform: 'any', storageClass: platforms, storage: { oneNode: ['disks'], manyNodes: "'files'" } },
-  rest: { claims: [{ name: 'store-checkpoints', access, bytes: 2 ** 30, ...storageClass === undefined ? {} : { storageClass } }] },
+const classed = (storageClass?: string, access = ClaimAccess.MANY_NODES, platforms?: string) =>
+  plan({
+    promise: { survives: Failure.NONE, servesDuringMaintenance: false },
+    components: [
+      member({ replicas: 1, shared: [{ name: 'checkpoints', claim: 'store-checkpoints', path: '/checkpoints' }] }),
+    ],
+    groups: [],
+    site: { platform: 'any', storageClass: platforms, storage: { oneNode: ['disks'], manyNodes: "'files'" } },
+    rest: {
+      claims: [
+        { name: 'store-checkpoints', access, bytes: 2 ** 30, ...(storageClass === undefined ? {} : { storageClass }) },
+      ],
+    },
+  });
+const onePod = plan({
+  components: [member({ replicas: 1 })],
+  groups: [copies({ copies: 1, servesWith: 1, acknowledgedBy: 1 })],
 });
-const onePod = plan({ components: [member({ replicas: 1 })], groups: [copies({ copies: 1, servesWith: 1, acknowledgedBy: 1 })] });
 const zones = (n: number) => ({ zones: ['a', 'b', 'c', 'd', 'e'].slice(0, n) });
 const split = [member({ name: 'left', replicas: 1 }), member({ name: 'right', replicas: 2 })];
 
@@ -68,8 +132,17 @@ export const CASES: Record<string, Case[]> = {
     { when: 'no setting contradicts a guarantee', plan: plan() },
     {
       when: 'a setting contradicts a guarantee',
-      plan: plan({ rest: { conflicts: [{ setting: "config['quorum.size']", got: '1', expected: '2 or more', guarantee: 'keepsAcknowledgedWrites' }] } }),
-      says: ["config['quorum.size'] is 1, but for keepsAcknowledgedWrites it must be 2 or more", 'Correct or remove the setting, or set keepsAcknowledgedWrites: false'],
+      plan: plan({
+        rest: {
+          conflicts: [
+            { setting: "config['quorum.size']", got: '1', expected: '2 or more', guarantee: 'keepsAcknowledgedWrites' },
+          ],
+        },
+      }),
+      says: [
+        "config['quorum.size'] is 1, but for keepsAcknowledgedWrites it must be 2 or more",
+        'Correct or remove the setting, or set keepsAcknowledgedWrites: false',
+      ],
     },
   ],
   'recovery/provided': [
@@ -77,69 +150,126 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'a recovery point is guaranteed',
       plan: plan({ promise: { recoveryPointSeconds: 300 } }),
-      says: ['recoveryPoint is 300 s, but that needs a backup or a mirror, which this workload does not have', 'Remove recoveryPoint, and back up by other means'],
+      says: [
+        'recoveryPoint is 300 s, but that needs a backup or a mirror, which this workload does not have',
+        'Remove recoveryPoint, and back up by other means',
+      ],
     },
-    { when: 'checkpoints are made as often as the recovery point needs', plan: plan({ promise: { ...AT_REST, recoveryPointSeconds: 60 }, groups: [resuming()] }) },
+    {
+      when: 'checkpoints are made as often as the recovery point needs',
+      plan: plan({ promise: { ...AT_REST, recoveryPointSeconds: 60 }, groups: [resuming()] }),
+    },
     {
       when: 'checkpoints are made less often',
       plan: plan({ promise: { ...AT_REST, recoveryPointSeconds: 30 }, groups: [resuming()] }),
-      says: ['recoveryPoint is 30 s, but checkpoints are made every 60 s', 'Make a checkpoint every 30 s or less, or raise recoveryPoint'],
+      says: [
+        'recoveryPoint is 30 s, but checkpoints are made every 60 s',
+        'Make a checkpoint every 30 s or less, or raise recoveryPoint',
+      ],
     },
     {
       when: 'a recovery point is guaranteed, but checkpoints are stored in the pods',
-      plan: plan({ promise: { ...AT_REST, recoveryPointSeconds: 60 }, groups: [resuming({ progress: { keptOutside: false, everySeconds: 60 } })] }),
+      plan: plan({
+        promise: { ...AT_REST, recoveryPointSeconds: 60 },
+        groups: [resuming({ progress: { keptOutside: false, everySeconds: 60 } })],
+      }),
       says: ['recoveryPoint is 60 s, but no checkpoints are stored outside of the pods', 'every 60 s or less'],
     },
-    { when: 'a recovery time is guaranteed', plan: plan({ promise: { recoveryTimeSeconds: 60 } }), says: ['recoveryTime is 60 s'] },
+    {
+      when: 'a recovery time is guaranteed',
+      plan: plan({ promise: { recoveryTimeSeconds: 60 } }),
+      says: ['recoveryTime is 60 s'],
+    },
   ],
   'delivery/end-to-end': [
     { when: 'there is no delivery guarantee', plan: plan({ rest: { flows: [{ ...alerts, end: FlowEnd.PLAIN }] } }) },
     { when: 'a replayable source, and transactions that outlast a checkpoint', plan: processor([orders, alerts]) },
-    { when: 'idempotent writes', plan: processor([orders, { name: 'table', direction: FlowDirection.OUT, end: FlowEnd.IDEMPOTENT }]) },
-    { when: 'records may be repeated', plan: processor([orders, { ...alerts, end: FlowEnd.PLAIN }], resuming(), Delivery.AT_LEAST_ONCE) },
     {
-      when: 'a source that can\'t be replayed',
+      when: 'idempotent writes',
+      plan: processor([orders, { name: 'table', direction: FlowDirection.OUT, end: FlowEnd.IDEMPOTENT }]),
+    },
+    {
+      when: 'records may be repeated',
+      plan: processor([orders, { ...alerts, end: FlowEnd.PLAIN }], resuming(), Delivery.AT_LEAST_ONCE),
+    },
+    {
+      when: "a source that can't be replayed",
       plan: processor([{ ...orders, end: FlowEnd.PLAIN }], resuming(), Delivery.AT_LEAST_ONCE),
-      says: ["the source events/orders can't be read again, so a failure loses the records since the last checkpoint", 'Read from a topic, or write Source.external(..., { replayable: true }) if the source can repeat its records'],
+      says: [
+        "the source events/orders can't be read again, so a failure loses the records since the last checkpoint",
+        'Read from a topic, or write Source.external(..., { replayable: true }) if the source can repeat its records',
+      ],
     },
     {
       when: 'checkpoints that are stored in the pods',
       plan: processor([orders, alerts], resuming({ progress: { keptOutside: false, everySeconds: 60 } })),
-      says: ['Delivery.EXACTLY_ONCE needs checkpoints in an object store or on a shared volume, but none are stored there', 'Declare a store for checkpoints (in a StreamProcessor, state: ObjectStore.s3({ ... }) or another store), or remove guarantees.delivery'],
+      says: [
+        'Delivery.EXACTLY_ONCE needs checkpoints in an object store or on a shared volume, but none are stored there',
+        'Declare a store for checkpoints (in a StreamProcessor, state: ObjectStore.s3({ ... }) or another store), or remove guarantees.delivery',
+      ],
     },
-    { when: 'no sink is declared', plan: processor([orders]), says: ['Delivery.EXACTLY_ONCE depends on the sinks, but none are declared', 'List all sinks in writes'] },
+    {
+      when: 'no sink is declared',
+      plan: processor([orders]),
+      says: ['Delivery.EXACTLY_ONCE depends on the sinks, but none are declared', 'List all sinks in writes'],
+    },
     {
       when: 'a timeout below a limit that is too short as well',
       plan: processor([orders, { ...alerts, transactionSeconds: 300 }], slow({ takesSeconds: 900 })),
-      says: ['Set the checkpoint timeout to 729 s', 'in both cases raise the transaction timeout to the limit of the sink'],
+      says: [
+        'Set the checkpoint timeout to 729 s',
+        'in both cases raise the transaction timeout to the limit of the sink',
+      ],
     },
     {
       when: 'a sink that stores repeated records',
       plan: processor([orders, { ...alerts, end: FlowEnd.PLAIN }]),
-      says: ['the sink events/alerts is neither transactional nor idempotent, so records can appear twice after a failure', 'Wrap it in Sink.transactional() or Sink.idempotent() if the program writes that way, or set delivery: Delivery.AT_LEAST_ONCE'],
+      says: [
+        'the sink events/alerts is neither transactional nor idempotent, so records can appear twice after a failure',
+        'Wrap it in Sink.transactional() or Sink.idempotent() if the program writes that way, or set delivery: Delivery.AT_LEAST_ONCE',
+      ],
     },
     {
       when: 'transactions that are longer than the sink allows',
       plan: processor([orders, { ...alerts, transactionSeconds: 3600 }]),
-      says: ['the sink events/alerts has a transaction timeout of 3600 s, but allows at most 900 s', 'Set the timeout to 900 s, or raise the limit of the sink'],
+      says: [
+        'the sink events/alerts has a transaction timeout of 3600 s, but allows at most 900 s',
+        'Set the timeout to 900 s, or raise the limit of the sink',
+      ],
     },
     {
       when: 'transactions that end before the next checkpoint',
       plan: processor([orders, { ...alerts, transactionSeconds: 60 }]),
-      says: ['the sink events/alerts can lose records, because its transactions time out after 60 s but may be open for 60 s (60 s between checkpoints)', 'Set the transaction timeout to 120 s'],
+      says: [
+        'the sink events/alerts can lose records, because its transactions time out after 60 s but may be open for 60 s (60 s between checkpoints)',
+        'Set the transaction timeout to 120 s',
+      ],
     },
     {
       when: 'transactions that may end before a slow checkpoint is complete and the work has restarted',
       plan: processor([orders, { ...alerts, transactionSeconds: 770 }], slow()),
-      says: ['the sink events/alerts can lose records, because its transactions time out after 770 s but may be open for 770 s (60 s between checkpoints, 600 s for a checkpoint, 110 s for a restart)', 'Set the transaction timeout to 780 s'],
+      says: [
+        'the sink events/alerts can lose records, because its transactions time out after 770 s but may be open for 770 s (60 s between checkpoints, 600 s for a checkpoint, 110 s for a restart)',
+        'Set the transaction timeout to 780 s',
+      ],
     },
-    { when: 'transactions that are longer than the interval, the checkpoint and the restart together', plan: processor([orders, { ...alerts, transactionSeconds: 771 }], slow()) },
+    {
+      when: 'transactions that are longer than the interval, the checkpoint and the restart together',
+      plan: processor([orders, { ...alerts, transactionSeconds: 771 }], slow()),
+    },
     {
       when: 'checkpoints that may take longer than the sink allows',
       plan: processor([orders, alerts], slow({ takesSeconds: 900 })),
-      says: ['the sink events/alerts can lose records, because its transactions time out after 900 s but may be open for 1070 s (60 s between checkpoints, 900 s for a checkpoint, 110 s for a restart)', 'Set the checkpoint timeout to 729 s (checkpoint.timeout), or raise the limit of the sink above 1070 s'],
+      says: [
+        'the sink events/alerts can lose records, because its transactions time out after 900 s but may be open for 1070 s (60 s between checkpoints, 900 s for a checkpoint, 110 s for a restart)',
+        'Set the checkpoint timeout to 729 s (checkpoint.timeout), or raise the limit of the sink above 1070 s',
+      ],
     },
-    { when: 'checkpoints that are further apart than the sink allows', plan: processor([orders, alerts], slow({ everySeconds: 900 })), says: ['Make checkpoints more often'] },
+    {
+      when: 'checkpoints that are further apart than the sink allows',
+      plan: processor([orders, alerts], slow({ everySeconds: 900 })),
+      says: ['Make checkpoints more often'],
+    },
   ],
   'checkpoint/durable': [
     { when: 'checkpoints in an object store', plan: plan({ promise: AT_REST, groups: [resuming()] }) },
@@ -147,65 +277,129 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'no checkpoints',
       plan: plan({ promise: AT_REST, groups: [resuming({ progress: { keptOutside: false } })] }),
-      says: ['the pods make no checkpoints, so the loss of one pod discards all work', 'Declare a store for checkpoints (in a StreamProcessor, state: ObjectStore.s3({ ... }) or another store)'],
+      says: [
+        'the pods make no checkpoints, so the loss of one pod discards all work',
+        'Declare a store for checkpoints (in a StreamProcessor, state: ObjectStore.s3({ ... }) or another store)',
+      ],
     },
     {
       when: 'checkpoints on the disks of the pods',
       plan: plan({ promise: AT_REST, groups: [resuming({ progress: { keptOutside: false, everySeconds: 60 } })] }),
-      says: ['the pods make a checkpoint every 60 s, but store it locally, so it is lost with them', 'Store checkpoints in an object store or on a shared volume'],
+      says: [
+        'the pods make a checkpoint every 60 s, but store it locally, so it is lost with them',
+        'Store checkpoints in an object store or on a shared volume',
+      ],
     },
   ],
   'checkpoint/interruptible': [
-    { when: 'spot nodes, and checkpoints', plan: plan({ promise: AT_REST, components: [member({ interruptible: true })], groups: [resuming()] }) },
-    { when: 'spot nodes, and work without state', plan: plan({ promise: AT_REST, components: [member({ interruptible: true })], groups: [pausing] }) },
+    {
+      when: 'spot nodes, and checkpoints',
+      plan: plan({ promise: AT_REST, components: [member({ interruptible: true })], groups: [resuming()] }),
+    },
+    {
+      when: 'spot nodes, and work without state',
+      plan: plan({ promise: AT_REST, components: [member({ interruptible: true })], groups: [pausing] }),
+    },
     {
       when: 'spot nodes, and no checkpoints',
-      plan: plan({ promise: AT_REST, components: [member({ interruptible: true })], groups: [resuming({ progress: { keptOutside: false } })] }),
-      says: ['the node pods run on interruptible nodes, but store no checkpoint in an object store or on a shared volume', 'Declare checkpoints, or run them on regular nodes'],
+      plan: plan({
+        promise: AT_REST,
+        components: [member({ interruptible: true })],
+        groups: [resuming({ progress: { keptOutside: false } })],
+      }),
+      says: [
+        'the node pods run on interruptible nodes, but store no checkpoint in an object store or on a shared volume',
+        'Declare checkpoints, or run them on regular nodes',
+      ],
     },
     { when: 'spot nodes with an unknown notice period', plan: spot(undefined) },
     { when: 'spot nodes with a notice period that is long enough for the last checkpoint', plan: spot(40) },
     {
       when: 'spot nodes with a notice period that is too short for the last checkpoint',
       plan: spot(30),
-      says: ['the node pods need 40 s for their last checkpoint, but lab removes the node after 30 s, so up to 60 s of work are lost each time', 'Make the checkpoint faster, or run them on regular nodes'],
+      says: [
+        'the node pods need 40 s for their last checkpoint, but lab removes the node after 30 s, so up to 60 s of work are lost each time',
+        'Make the checkpoint faster, or run them on regular nodes',
+      ],
     },
-    { when: 'spot nodes, and members that hold state', plan: plan({ components: [member({ interruptible: true })] }), says: ['the node pods run on interruptible nodes, but store no checkpoint in an object store or on a shared volume', 'Declare checkpoints, or run them on regular nodes'] },
+    {
+      when: 'spot nodes, and members that hold state',
+      plan: plan({ components: [member({ interruptible: true })] }),
+      says: [
+        'the node pods run on interruptible nodes, but store no checkpoint in an object store or on a shared volume',
+        'Declare checkpoints, or run them on regular nodes',
+      ],
+    },
   ],
   'gang/all-or-nothing': [
-    { when: 'a queue starts all members together', plan: plan({ promise: AT_REST, groups: [gang({ startedTogetherBy: 'kueue' })] }) },
-    { when: 'a gang has a single member', plan: plan({ promise: { ...NOTHING_MUCH }, components: [member({ replicas: 1 })], groups: [gang({ copies: 1, servesWith: 1 })] }) },
+    {
+      when: 'a queue starts all members together',
+      plan: plan({ promise: AT_REST, groups: [gang({ startedTogetherBy: 'kueue' })] }),
+    },
+    {
+      when: 'a gang has a single member',
+      plan: plan({
+        promise: { ...NOTHING_MUCH },
+        components: [member({ replicas: 1 })],
+        groups: [gang({ copies: 1, servesWith: 1 })],
+      }),
+    },
     { when: 'the workers are interchangeable', plan: plan({ promise: AT_REST, groups: [gang({ servesWith: 1 })] }) },
     {
       when: 'the members are not started together',
       plan: plan({ promise: AT_REST, groups: [gang()] }),
-      says: ['the 3 pods can only work together, but no queue or scheduler starts all of them or none', 'Declare a queue, or use an operator with gang scheduling'],
+      says: [
+        'the 3 pods can only work together, but no queue or scheduler starts all of them or none',
+        'Declare a queue, or use an operator with gang scheduling',
+      ],
     },
   ],
   'availability/single-point': [
     { when: 'three members can take over from each other', plan: plan() },
     { when: 'a single pod has no guarantees', plan: plan({ ...onePod, promise: NOTHING_MUCH }) },
-    { when: 'a single stateless worker only pauses', plan: plan({ components: [member({ replicas: 1 })], groups: [pausing] }) },
-    { when: 'a single pod must survive the loss of a node', plan: onePod, says: ['there is only 1 pod, so no other can take over while it is down', 'Run 3 pods, or lower the guarantees to survives: Failure.NONE, servesDuringMaintenance: false'] },
+    {
+      when: 'a single stateless worker only pauses',
+      plan: plan({ components: [member({ replicas: 1 })], groups: [pausing] }),
+    },
+    {
+      when: 'a single pod must survive the loss of a node',
+      plan: onePod,
+      says: [
+        'there is only 1 pod, so no other can take over while it is down',
+        'Run 3 pods, or lower the guarantees to survives: Failure.NONE, servesDuringMaintenance: false',
+      ],
+    },
     {
       when: 'a single stateless pod must survive the loss of a node',
       plan: plan({ components: [member({ replicas: 1 })], groups: [anyWillDo] }),
-      says: ['there is only 1 pod, so no other can take over while it is down', 'Run 2 pods, or lower the guarantees to survives: Failure.NONE, servesDuringMaintenance: false'],
+      says: [
+        'there is only 1 pod, so no other can take over while it is down',
+        'Run 2 pods, or lower the guarantees to survives: Failure.NONE, servesDuringMaintenance: false',
+      ],
     },
     {
       when: 'standbys exist, but none takes over',
       plan: plan({ groups: [copies({ servesWith: 1, takeover: Takeover.SAME_POD })] }),
-      says: ['none of the 3 pods takes over when another is lost, so the same pod must come back', 'Use an agent or an operator that promotes another member, or lower the guarantees to survives: Failure.NONE, servesDuringMaintenance: false'],
+      says: [
+        'none of the 3 pods takes over when another is lost, so the same pod must come back',
+        'Use an agent or an operator that promotes another member, or lower the guarantees to survives: Failure.NONE, servesDuringMaintenance: false',
+      ],
     },
     {
       when: 'every copy is needed during maintenance',
       plan: plan({ promise: { survives: Failure.NONE }, groups: [copies({ copies: 2 })] }),
-      says: ['the pods keep 2 copies of the data and need 2 to serve, so none of them can restart', 'Keep 3 copies, or lower the guarantees to servesDuringMaintenance: false'],
+      says: [
+        'the pods keep 2 copies of the data and need 2 to serve, so none of them can restart',
+        'Keep 3 copies, or lower the guarantees to servesDuringMaintenance: false',
+      ],
     },
   ],
   'availability/pause': [
     { when: 'work continues while one pod restarts', plan: plan() },
-    { when: 'work pauses, and maintenance may interrupt clients', plan: plan({ promise: { servesDuringMaintenance: false }, groups: [pausing] }) },
+    {
+      when: 'work pauses, and maintenance may interrupt clients',
+      plan: plan({ promise: { servesDuringMaintenance: false }, groups: [pausing] }),
+    },
     {
       when: 'work pauses, and maintenance must not interrupt clients',
       plan: plan({ groups: [pausing] }),
@@ -221,9 +415,16 @@ export const CASES: Record<string, Case[]> = {
     { when: 'a node takes one of three copies', plan: plan() },
     {
       when: 'a zone takes one of three copies that are spread over zones',
-      plan: plan({ promise: ZONE, components: [member({ replicas: 6, placement: capped(2) })], groups: [copies({ spreadOver: Domain.ZONE })] }),
+      plan: plan({
+        promise: ZONE,
+        components: [member({ replicas: 6, placement: capped(2) })],
+        groups: [copies({ spreadOver: Domain.ZONE })],
+      }),
     },
-    { when: 'all copies are needed and no failure must be survived', plan: plan({ promise: NOTHING_MUCH, groups: [copies({ copies: 2 })] }) },
+    {
+      when: 'all copies are needed and no failure must be survived',
+      plan: plan({ promise: NOTHING_MUCH, groups: [copies({ copies: 2 })] }),
+    },
     {
       when: 'a node takes one of two copies that are both needed',
       plan: plan({ groups: [copies({ copies: 2 })] }),
@@ -237,9 +438,15 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'three copies are in two zones',
       plan: plan({
-        promise: ZONE, site: zones(2), components: [member({ replicas: 4, placement: capped(2) })], groups: [copies({ spreadOver: Domain.ZONE })],
+        promise: ZONE,
+        site: zones(2),
+        components: [member({ replicas: 4, placement: capped(2) })],
+        groups: [copies({ spreadOver: Domain.ZONE })],
       }),
-      says: ['the loss of a zone may leave 1 of 3 copies of the data, but the pods need 2 to serve', 'Declare at least 3 zones in the platform instead of 2, or keep 4 copies'],
+      says: [
+        'the loss of a zone may leave 1 of 3 copies of the data, but the pods need 2 to serve',
+        'Declare at least 3 zones in the platform instead of 2, or keep 4 copies',
+      ],
     },
     {
       when: 'one of three zones may have three of five copies',
@@ -250,172 +457,389 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: ['the loss of a zone may leave 2 of 5 copies of the data, but the pods need 3 to serve', 'Keep 6 copies'],
     },
-    { when: 'there are more copies than members', plan: plan({ groups: [copies({ copies: 5 })] }), says: ['5 copies of the data need 5 pods, not 3', 'Run 5 pods, or keep 3 copies'] },
+    {
+      when: 'there are more copies than members',
+      plan: plan({ groups: [copies({ copies: 5 })] }),
+      says: ['5 copies of the data need 5 pods, not 3', 'Run 5 pods, or keep 3 copies'],
+    },
   ],
   'replication/acknowledged-copies': [
     { when: 'two copies acknowledge and a node takes one', plan: plan() },
-    { when: 'writes may be lost', plan: plan({ promise: { keepsAcknowledgedWrites: false }, groups: [copies({ acknowledgedBy: 1 })] }) },
+    {
+      when: 'writes may be lost',
+      plan: plan({ promise: { keepsAcknowledgedWrites: false }, groups: [copies({ acknowledgedBy: 1 })] }),
+    },
     { when: 'the group holds no state', plan: plan({ groups: [copies({ acknowledgedBy: 1, holdsState: false })] }) },
     {
       when: 'one copy acknowledges and a node may destroy it',
       plan: plan({ groups: [copies({ servesWith: 1, acknowledgedBy: 1 })] }),
-      says: ['a write is acknowledged when it is on 1 pod, so the loss of a node can destroy it', 'Make writes wait for 2 copies, or lower the guarantee to survives: Failure.NONE, or set keepsAcknowledgedWrites: false'],
+      says: [
+        'a write is acknowledged when it is on 1 pod, so the loss of a node can destroy it',
+        'Make writes wait for 2 copies, or lower the guarantee to survives: Failure.NONE, or set keepsAcknowledgedWrites: false',
+      ],
     },
-    { when: 'more copies must acknowledge than exist', plan: plan({ groups: [copies({ acknowledgedBy: 4 })] }), says: ['a write waits for 4 copies, but the pods keep only 3', 'Make writes wait for 3 copies, or keep 4 copies'] },
+    {
+      when: 'more copies must acknowledge than exist',
+      plan: plan({ groups: [copies({ acknowledgedBy: 4 })] }),
+      says: ['a write waits for 4 copies, but the pods keep only 3', 'Make writes wait for 3 copies, or keep 4 copies'],
+    },
   ],
   'quorum/majority': [
     { when: 'a node takes one of three voters', plan: plan({ groups: [voters(3)] }) },
-    { when: 'a zone takes two of five voters', plan: plan({ promise: ZONE, components: [member({ replicas: 5, placement: capped(2) })], groups: [voters(5)] }) },
+    {
+      when: 'a zone takes two of five voters',
+      plan: plan({ promise: ZONE, components: [member({ replicas: 5, placement: capped(2) })], groups: [voters(5)] }),
+    },
     {
       when: 'one of three voters decides',
       plan: plan({ groups: [voters(3, { servesWith: 1 })] }),
-      says: ['the pods decide with 1 of 3 votes, so two halves can decide differently', 'Require the majority, servesWith: 2'],
+      says: [
+        'the pods decide with 1 of 3 votes, so two halves can decide differently',
+        'Require the majority, servesWith: 2',
+      ],
     },
     {
       when: 'a node takes one of two voters',
       plan: plan({ components: [member({ replicas: 2 })], groups: [voters(2)] }),
-      says: ['the loss of a node may leave 1 of 2 voting pods, but a majority needs 2', 'Use 3 voters, or lower the guarantee to survives: Failure.NONE'],
+      says: [
+        'the loss of a node may leave 1 of 2 voting pods, but a majority needs 2',
+        'Use 3 voters, or lower the guarantee to survives: Failure.NONE',
+      ],
     },
     {
       when: 'three voters are in two zones',
-      plan: plan({ promise: ZONE, site: zones(2), components: [member({ placement: capped(2) })], groups: [voters(3)] }),
-      says: ['the loss of a zone may leave 1 of 3 voting pods, but a majority needs 2', 'Add a third zone, because one of two zones always holds half of the voters or more; or lower the guarantee to survives: Failure.NODE'],
+      plan: plan({
+        promise: ZONE,
+        site: zones(2),
+        components: [member({ placement: capped(2) })],
+        groups: [voters(3)],
+      }),
+      says: [
+        'the loss of a zone may leave 1 of 3 voting pods, but a majority needs 2',
+        'Add a third zone, because one of two zones always holds half of the voters or more; or lower the guarantee to survives: Failure.NODE',
+      ],
     },
     {
       when: 'one of three zones has two of four voters',
       plan: plan({ promise: ZONE, components: [member({ replicas: 4, placement: capped(2) })], groups: [voters(4)] }),
-      says: ['the loss of a zone may leave 2 of 4 voting pods, but a majority needs 3', 'Use 5 voters, or lower the guarantee to survives: Failure.NODE'],
+      says: [
+        'the loss of a zone may leave 2 of 4 voting pods, but a majority needs 3',
+        'Use 5 voters, or lower the guarantee to survives: Failure.NODE',
+      ],
     },
     {
       when: 'a zone may hold two of three voters',
       plan: plan({ promise: ZONE, components: [member({ placement: capped(2) })], groups: [voters(3)] }),
-      says: ['the loss of a zone may leave 1 of 3 voting pods, but a majority needs 2', 'Allow at most 1 of them on a zone (current limits: node 2)'],
+      says: [
+        'the loss of a zone may leave 1 of 3 voting pods, but a majority needs 2',
+        'Allow at most 1 of them on a zone (current limits: node 2)',
+      ],
     },
     {
       when: 'voters of two components may be in the same zone',
-      plan: plan({ promise: ZONE, components: split.map((c) => ({ ...c, placement: capped(1) })), groups: [voters(3, { components: ['left', 'right'] })] }),
-      says: ['the loss of a zone may leave 1 of 3 voting left and right pods, but a majority needs 2', 'Put all voters into one component, so that one limit applies to all of them (current limits: left 1, right 1)'],
+      plan: plan({
+        promise: ZONE,
+        components: split.map((c) => ({ ...c, placement: capped(1) })),
+        groups: [voters(3, { components: ['left', 'right'] })],
+      }),
+      says: [
+        'the loss of a zone may leave 1 of 3 voting left and right pods, but a majority needs 2',
+        'Put all voters into one component, so that one limit applies to all of them (current limits: left 1, right 1)',
+      ],
     },
     {
       when: 'the voters of each piece are not spread over zones',
       plan: plan({ promise: ZONE, components: [member({ replicas: 9, placement: capped(3) })], groups: [voters(3)] }),
-      says: ['the loss of a zone may leave 0 of 3 voting pods, but a majority needs 2', 'Configure the system to spread the 3 voters of each piece over zones, or lower the guarantee to survives: Failure.NODE'],
+      says: [
+        'the loss of a zone may leave 0 of 3 voting pods, but a majority needs 2',
+        'Configure the system to spread the 3 voters of each piece over zones, or lower the guarantee to survives: Failure.NODE',
+      ],
     },
   ],
   'quorum/odd-voters': [
     { when: 'there are three voters', plan: plan({ groups: [voters(3)] }) },
-    { when: 'there are two voters and no guarantees', plan: plan({ promise: NOTHING_MUCH, components: [member({ replicas: 2 })], groups: [voters(2)] }) },
+    {
+      when: 'there are two voters and no guarantees',
+      plan: plan({ promise: NOTHING_MUCH, components: [member({ replicas: 2 })], groups: [voters(2)] }),
+    },
     {
       when: 'there are four voters',
       plan: plan({ components: [member({ replicas: 4 })], groups: [voters(4)] }),
       says: ['4 voting pods tolerate no more failures than 3, so their number must be odd', 'Use 3 voters'],
     },
-    { when: 'there are two voters', plan: plan({ components: [member({ replicas: 2 })], groups: [voters(2)] }), says: ['Use 3 voters'] },
+    {
+      when: 'there are two voters',
+      plan: plan({ components: [member({ replicas: 2 })], groups: [voters(2)] }),
+      says: ['Use 3 voters'],
+    },
   ],
   'quorum/dedicated': [
     { when: 'voters hold all data', plan: plan({ groups: [voters(3)] }) },
-    { when: 'each piece of data has its own voters', plan: plan({ groups: [voters(3), voters(3, { name: 'pieces' })] }) },
-    { when: 'voters hold data and no failure must be survived', plan: plan({ promise: { survives: Failure.NONE }, groups: [voters(3), copies()] }) },
+    {
+      when: 'each piece of data has its own voters',
+      plan: plan({ groups: [voters(3), voters(3, { name: 'pieces' })] }),
+    },
+    {
+      when: 'voters hold data and no failure must be survived',
+      plan: plan({ promise: { survives: Failure.NONE }, groups: [voters(3), copies()] }),
+    },
     {
       when: 'voters hold data of a group that does not vote',
       plan: plan({ groups: [voters(3), copies()] }),
-      says: ['the node pods vote in the quorum and also store data, so their load or a full disk can cost the quorum a voter', 'Add a component for quorum, or lower the guarantee to survives: Failure.NONE'],
+      says: [
+        'the node pods vote in the quorum and also store data, so their load or a full disk can cost the quorum a voter',
+        'Add a component for quorum, or lower the guarantee to survives: Failure.NONE',
+      ],
     },
   ],
   'placement/domains': [
     { when: 'one member may run on a node', plan: plan() },
-    { when: 'no failure must be survived', plan: plan({ promise: NOTHING_MUCH, components: [member({ placement: [] })] }) },
-    { when: 'workers that only pause run anywhere', plan: plan({ components: [member({ placement: [] })], groups: [pausing] }) },
+    {
+      when: 'no failure must be survived',
+      plan: plan({ promise: NOTHING_MUCH, components: [member({ placement: [] })] }),
+    },
+    {
+      when: 'workers that only pause run anywhere',
+      plan: plan({ components: [member({ placement: [] })], groups: [pausing] }),
+    },
     {
       when: 'a soft placement may be ignored',
       plan: plan({ components: [member({ placement: soft })] }),
-      says: ['the limit per node is only a preference, so all 3 node pods may run on one node and fail together', 'Place node with { over: Domain.HOST, atMost: 1, hard: true }'],
+      says: [
+        'the limit per node is only a preference, so all 3 node pods may run on one node and fail together',
+        'Place node with { over: Domain.HOST, atMost: 1, hard: true }',
+      ],
     },
-    { when: 'there is no placement', plan: plan({ components: [member({ placement: undefined })] }), says: ['no limit per node'] },
+    {
+      when: 'there is no placement',
+      plan: plan({ components: [member({ placement: undefined })] }),
+      says: ['no limit per node'],
+    },
     {
       when: 'two members may run on a node',
       plan: plan({ components: [member({ placement: [{ over: Domain.HOST, atMost: 2, hard: true }] })] }),
-      says: ['up to 2 node pods may run on one node and fail together', 'Place node with { over: Domain.HOST, atMost: 1, hard: true }'],
+      says: [
+        'up to 2 node pods may run on one node and fail together',
+        'Place node with { over: Domain.HOST, atMost: 1, hard: true }',
+      ],
     },
     {
       when: 'all interchangeable pods may run on one node',
-      plan: plan({ components: [member({ placement: [{ over: Domain.HOST, atMost: 3, hard: true }] })], groups: [anyWillDo] }),
-      says: ['up to 3 node pods may run on one node and fail together', 'Place node with { over: Domain.HOST, atMost: 2, hard: true }'],
+      plan: plan({
+        components: [member({ placement: [{ over: Domain.HOST, atMost: 3, hard: true }] })],
+        groups: [anyWillDo],
+      }),
+      says: [
+        'up to 3 node pods may run on one node and fail together',
+        'Place node with { over: Domain.HOST, atMost: 2, hard: true }',
+      ],
     },
     {
       when: 'all interchangeable pods may run in one zone',
       plan: plan({ promise: ZONE, components: [member({ placement: capped(3) })], groups: [anyWillDo] }),
-      says: ['up to 3 node pods may run in one zone and fail together', 'Place node with { over: Domain.ZONE, atMost: 1, hard: true }'],
+      says: [
+        'up to 3 node pods may run in one zone and fail together',
+        'Place node with { over: Domain.ZONE, atMost: 1, hard: true }',
+      ],
     },
     {
       when: 'no placement limits a zone',
       plan: plan({ promise: ZONE, groups: [copies({ spreadOver: Domain.ZONE })] }),
-      says: ['there is no limit per zone, so all 3 node pods may run in one zone and fail together', 'Place node with { over: Domain.ZONE, atMost: 1, hard: true }'],
+      says: [
+        'there is no limit per zone, so all 3 node pods may run in one zone and fail together',
+        'Place node with { over: Domain.ZONE, atMost: 1, hard: true }',
+      ],
     },
     {
       when: 'the limit per zone is too low for all members',
-      plan: plan({ promise: ZONE, components: [member({ replicas: 6, placement: capped(1) })], groups: [copies({ spreadOver: Domain.ZONE })] }),
+      plan: plan({
+        promise: ZONE,
+        components: [member({ replicas: 6, placement: capped(1) })],
+        groups: [copies({ spreadOver: Domain.ZONE })],
+      }),
       says: ['only 3 of the 6 node pods can be scheduled (1 in each of 3 zones)', 'Allow 2 per zone'],
     },
-    { when: 'the zones are unknown', plan: plan({ promise: ZONE, site: zones(0), components: [member({ placement: capped(1) })] }), says: ['the zones of the platform are not declared'] },
-    { when: 'there is only one zone', plan: plan({ promise: ZONE, site: zones(1), components: [member({ placement: capped(3) })] }), says: ['only one zone, a'] },
+    {
+      when: 'the zones are unknown',
+      plan: plan({ promise: ZONE, site: zones(0), components: [member({ placement: capped(1) })] }),
+      says: ['the zones of the platform are not declared'],
+    },
+    {
+      when: 'there is only one zone',
+      plan: plan({ promise: ZONE, site: zones(1), components: [member({ placement: capped(3) })] }),
+      says: ['only one zone, a'],
+    },
   ],
   'placement/equal-zones': [
-    { when: 'six members are in three zones', plan: plan({ promise: ZONE, components: [member({ replicas: 6, placement: capped(2) })], groups: [copies({ spreadOver: Domain.ZONE })] }) },
-    { when: 'three members are in five zones', plan: plan({ promise: ZONE, site: zones(5), components: [member({ placement: capped(1) })], groups: [copies({ spreadOver: Domain.ZONE })] }) },
-    { when: 'five voters are in three zones', plan: plan({ promise: ZONE, components: [member({ replicas: 5, placement: capped(2) })], groups: [voters(5)] }) },
+    {
+      when: 'six members are in three zones',
+      plan: plan({
+        promise: ZONE,
+        components: [member({ replicas: 6, placement: capped(2) })],
+        groups: [copies({ spreadOver: Domain.ZONE })],
+      }),
+    },
+    {
+      when: 'three members are in five zones',
+      plan: plan({
+        promise: ZONE,
+        site: zones(5),
+        components: [member({ placement: capped(1) })],
+        groups: [copies({ spreadOver: Domain.ZONE })],
+      }),
+    },
+    {
+      when: 'five voters are in three zones',
+      plan: plan({ promise: ZONE, components: [member({ replicas: 5, placement: capped(2) })], groups: [voters(5)] }),
+    },
     {
       when: 'four members with copies are in three zones',
-      plan: plan({ promise: ZONE, components: [member({ replicas: 4, placement: capped(2) })], groups: [copies({ spreadOver: Domain.ZONE })] }),
-      says: ["4 node pods can't be spread evenly over 3 zones, so the disks of the smallest zone fill up first", 'Set replicas to 6 or 3'],
+      plan: plan({
+        promise: ZONE,
+        components: [member({ replicas: 4, placement: capped(2) })],
+        groups: [copies({ spreadOver: Domain.ZONE })],
+      }),
+      says: [
+        "4 node pods can't be spread evenly over 3 zones, so the disks of the smallest zone fill up first",
+        'Set replicas to 6 or 3',
+      ],
     },
   ],
   'disruption/budget': [
     { when: 'one of three members may be evicted at a time', plan: plan() },
-    { when: 'two of five voters may be evicted at a time', plan: plan({ components: [member({ replicas: 5 })], groups: [voters(5)], rest: { budgets: [{ components: ['node'], maxUnavailable: 2 }] } }) },
+    {
+      when: 'two of five voters may be evicted at a time',
+      plan: plan({
+        components: [member({ replicas: 5 })],
+        groups: [voters(5)],
+        rest: { budgets: [{ components: ['node'], maxUnavailable: 2 }] },
+      }),
+    },
     { when: 'a single pod has no budget', plan: { ...onePod, budgets: [] } },
-    { when: 'maintenance may interrupt clients, and there is no budget', plan: plan({ promise: { servesDuringMaintenance: false }, rest: { budgets: [] } }) },
+    {
+      when: 'maintenance may interrupt clients, and there is no budget',
+      plan: plan({ promise: { servesDuringMaintenance: false }, rest: { budgets: [] } }),
+    },
     {
       when: 'two of three may be evicted at a time',
       plan: plan({ rest: { budgets: [{ components: ['node'], maxUnavailable: 2 }] } }),
-      says: ['drains may evict 2 pods at once (2 of node), which leaves 1 of 3 copies, but serving needs 2', 'Set maxUnavailable: 1'],
+      says: [
+        'drains may evict 2 pods at once (2 of node), which leaves 1 of 3 copies, but serving needs 2',
+        'Set maxUnavailable: 1',
+      ],
     },
-    { when: 'there is no disruption budget', plan: plan({ rest: { budgets: [] } }), says: ['the node pods have no disruption budget, so drains may evict all 3 pods at once', 'Add a budget for node with maxUnavailable: 1'] },
+    {
+      when: 'there is no disruption budget',
+      plan: plan({ rest: { budgets: [] } }),
+      says: [
+        'the node pods have no disruption budget, so drains may evict all 3 pods at once',
+        'Add a budget for node with maxUnavailable: 1',
+      ],
+    },
     {
       when: 'a budget allows no evictions',
       plan: plan({ promise: NOTHING_MUCH, rest: { budgets: [{ components: ['node'], maxUnavailable: 0 }] } }),
-      says: ['the disruption budget of the node pods allows 0 evictions, so node drains never complete', 'Set maxUnavailable: 1'],
+      says: [
+        'the disruption budget of the node pods allows 0 evictions, so node drains never complete',
+        'Set maxUnavailable: 1',
+      ],
     },
     {
       when: 'a component is in two budgets',
-      plan: plan({ rest: { budgets: [{ components: ['node'], maxUnavailable: 1 }, { components: ['node'], maxUnavailable: 1 }] } }),
+      plan: plan({
+        rest: {
+          budgets: [
+            { components: ['node'], maxUnavailable: 1 },
+            { components: ['node'], maxUnavailable: 1 },
+          ],
+        },
+      }),
       says: ["the node pods are in 2 disruption budgets, so they can't be evicted", 'Keep node in only one of them'],
     },
     {
       when: 'two budgets each allow the eviction of one voter of the same quorum',
-      plan: plan({ components: split, groups: [voters(3, { components: ['left', 'right'] })], rest: { budgets: split.map((c) => ({ components: [c.name], maxUnavailable: 1 })) } }),
-      says: ['drains may evict 2 pods at once (1 of left + 1 of right), which leaves 1 of 3 copies, but serving needs 2', 'Count left and right in one budget with maxUnavailable: 1'],
+      plan: plan({
+        components: split,
+        groups: [voters(3, { components: ['left', 'right'] })],
+        rest: { budgets: split.map((c) => ({ components: [c.name], maxUnavailable: 1 })) },
+      }),
+      says: [
+        'drains may evict 2 pods at once (1 of left + 1 of right), which leaves 1 of 3 copies, but serving needs 2',
+        'Count left and right in one budget with maxUnavailable: 1',
+      ],
     },
-    { when: 'all interchangeable pods may be evicted', plan: plan({ groups: [anyWillDo], rest: { budgets: [{ components: ['node'], maxUnavailable: 3 }] } }), says: ['drains may evict 3 pods at once (3 of node), which leaves 0 of 3 pods, but serving needs 1', 'Set maxUnavailable: 2'] },
-    { when: 'every copy is needed to serve', plan: plan({ groups: [copies({ copies: 2 })] }), says: ['which leaves 1 of 2', 'Keep 3 copies'] },
+    {
+      when: 'all interchangeable pods may be evicted',
+      plan: plan({ groups: [anyWillDo], rest: { budgets: [{ components: ['node'], maxUnavailable: 3 }] } }),
+      says: [
+        'drains may evict 3 pods at once (3 of node), which leaves 0 of 3 pods, but serving needs 1',
+        'Set maxUnavailable: 2',
+      ],
+    },
+    {
+      when: 'every copy is needed to serve',
+      plan: plan({ groups: [copies({ copies: 2 })] }),
+      says: ['which leaves 1 of 2', 'Keep 3 copies'],
+    },
   ],
   'update/serial': [
     { when: 'members restart one after the other', plan: plan() },
-    { when: 'stateless pods are replaced by new ones first', plan: plan({ components: [stateless({ name: 'node' })], groups: [anyWillDo] }) },
-    { when: 'maintenance may interrupt clients', plan: plan({ promise: { servesDuringMaintenance: false }, components: [member({ update: { order: UpdateOrder.ALL_AT_ONCE } })] }) },
-    { when: 'a changed run-to-completion component starts a new run', plan: plan({ components: [member({ life: ComponentLife.RUN_TO_COMPLETION, update: { order: UpdateOrder.REPLACE } })] }) },
+    {
+      when: 'stateless pods are replaced by new ones first',
+      plan: plan({ components: [stateless({ name: 'node' })], groups: [anyWillDo] }),
+    },
+    {
+      when: 'maintenance may interrupt clients',
+      plan: plan({
+        promise: { servesDuringMaintenance: false },
+        components: [member({ update: { order: UpdateOrder.ALL_AT_ONCE } })],
+      }),
+    },
+    {
+      when: 'a changed run-to-completion component starts a new run',
+      plan: plan({
+        components: [member({ life: ComponentLife.RUN_TO_COMPLETION, update: { order: UpdateOrder.REPLACE } })],
+      }),
+    },
     {
       when: 'all members stop at once',
       plan: plan({ components: [member({ update: { order: UpdateOrder.ALL_AT_ONCE } })] }),
-      says: ["with UpdateOrder.ALL_AT_ONCE, the node pods don't restart one at a time", 'Set UpdateOrder.SERIAL, or set servesDuringMaintenance: false'],
+      says: [
+        "with UpdateOrder.ALL_AT_ONCE, the node pods don't restart one at a time",
+        'Set UpdateOrder.SERIAL, or set servesDuringMaintenance: false',
+      ],
     },
-    { when: 'members with state are replaced by new ones first', plan: plan({ components: [member({ update: { order: UpdateOrder.SURGE } })] }), says: ["with UpdateOrder.SURGE, the node pods don't restart one at a time", 'Set UpdateOrder.SERIAL, or set servesDuringMaintenance: false'] },
-    { when: 'there is no readiness probe', plan: plan({ components: [member({ gate: undefined })] }), says: ['the node pods have no readiness probe, so the next pod restarts before the previous one is ready', 'Add one (gate in the plan of node)'] },
-    { when: 'there is no preStop hook and no grace period', plan: plan({ components: [member({ farewell: undefined })] }), says: ['the node pods have no preStop hook and grace period, so they are killed after 30 seconds', 'Add both (farewell in the plan of node)'] },
+    {
+      when: 'members with state are replaced by new ones first',
+      plan: plan({ components: [member({ update: { order: UpdateOrder.SURGE } })] }),
+      says: [
+        "with UpdateOrder.SURGE, the node pods don't restart one at a time",
+        'Set UpdateOrder.SERIAL, or set servesDuringMaintenance: false',
+      ],
+    },
+    {
+      when: 'there is no readiness probe',
+      plan: plan({ components: [member({ gate: undefined })] }),
+      says: [
+        'the node pods have no readiness probe, so the next pod restarts before the previous one is ready',
+        'Add one (gate in the plan of node)',
+      ],
+    },
+    {
+      when: 'there is no preStop hook and no grace period',
+      plan: plan({ components: [member({ farewell: undefined })] }),
+      says: [
+        'the node pods have no preStop hook and grace period, so they are killed after 30 seconds',
+        'Add both (farewell in the plan of node)',
+      ],
+    },
     {
       when: 'two components of one quorum are updated at the same time',
       plan: plan({ components: split, groups: [voters(3, { components: ['left', 'right'] })] }),
-      says: ['the left and right pods restart at the same time, which leaves 1 of 3 copies, but serving needs 2', 'Merge left and right into one component'],
+      says: [
+        'the left and right pods restart at the same time, which leaves 1 of 3 copies, but serving needs 2',
+        'Merge left and right into one component',
+      ],
     },
   ],
   'shutdown/grace': [
@@ -423,77 +847,157 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'the grace period ends before the shutdown',
       plan: plan({ components: [member({ farewell: { waitSeconds: 60, stopSeconds: 300, graceSeconds: 300 } })] }),
-      says: ['the node pods have a grace period of 300 s, but need 60 s for the preStop hook and 300 s for the shutdown', 'Set the grace period to 360 s'],
+      says: [
+        'the node pods have a grace period of 300 s, but need 60 s for the preStop hook and 300 s for the shutdown',
+        'Set the grace period to 360 s',
+      ],
     },
   ],
   'shutdown/drain-limit': [
     { when: 'a drain has no limit', plan: plan() },
     { when: 'a drain waits long enough', plan: plan({ site: { drainSeconds: 120 } }) },
-    { when: 'maintenance may interrupt clients', plan: plan({ promise: { servesDuringMaintenance: false }, site: { drainSeconds: 60 } }) },
+    {
+      when: 'maintenance may interrupt clients',
+      plan: plan({ promise: { servesDuringMaintenance: false }, site: { drainSeconds: 60 } }),
+    },
     { when: 'a drain waits for the last checkpoint', plan: learning({ site: { drainSeconds: 70 } }) },
-    { when: 'a drain ends before the last checkpoint', plan: learning({ site: { drainSeconds: 60 } }), says: ['the node pods have a grace period of 70 s (40 s for their last checkpoint), but a node drain on lab waits only 60 s', 'Shorten the grace period to 60 s, or raise the limit in the cluster and write it in drainLimit of the platform'] },
-    { when: 'a drain ends before the shutdown', plan: plan({ site: { drainSeconds: 60 } }), says: ['the node pods have a grace period of 120 s, but a node drain on lab waits only 60 s', 'Shorten the grace period to 60 s, or raise the limit in the cluster and write it in drainLimit of the platform'] },
+    {
+      when: 'a drain ends before the last checkpoint',
+      plan: learning({ site: { drainSeconds: 60 } }),
+      says: [
+        'the node pods have a grace period of 70 s (40 s for their last checkpoint), but a node drain on lab waits only 60 s',
+        'Shorten the grace period to 60 s, or raise the limit in the cluster and write it in drainLimit of the platform',
+      ],
+    },
+    {
+      when: 'a drain ends before the shutdown',
+      plan: plan({ site: { drainSeconds: 60 } }),
+      says: [
+        'the node pods have a grace period of 120 s, but a node drain on lab waits only 60 s',
+        'Shorten the grace period to 60 s, or raise the limit in the cluster and write it in drainLimit of the platform',
+      ],
+    },
   ],
   'storage/durable': [
     { when: 'members store data on persistent volumes', plan: plan() },
     { when: 'members have no state', plan: plan({ components: [member({ volumes: [] })], groups: [anyWillDo] }) },
-    { when: 'writes may be lost', plan: plan({ promise: { keepsAcknowledgedWrites: false }, components: [member({ volumes: [] })] }) },
+    {
+      when: 'writes may be lost',
+      plan: plan({ promise: { keepsAcknowledgedWrites: false }, components: [member({ volumes: [] })] }),
+    },
     {
       when: 'data is deleted with the pod',
       plan: plan({ components: [member({ volumes: [{ name: 'data', path: '/data', durable: false }] })] }),
-      says: ['the node pods have no persistent volume, so their data is lost with them', 'Use DataStorage.persistent(), or set keepsAcknowledgedWrites: false'],
+      says: [
+        'the node pods have no persistent volume, so their data is lost with them',
+        'Use DataStorage.persistent(), or set keepsAcknowledgedWrites: false',
+      ],
     },
     {
       when: 'volumes are deleted with the workload',
-      plan: plan({ components: [member({ volumes: [{ name: 'data', path: '/data', bytes: MEBI, durable: true, retain: false }] })] }),
-      says: ["the volume 'data' of the node pods is deleted when they are removed", 'Remove retain: false, or set keepsAcknowledgedWrites: false'],
+      plan: plan({
+        components: [member({ volumes: [{ name: 'data', path: '/data', bytes: MEBI, durable: true, retain: false }] })],
+      }),
+      says: [
+        "the volume 'data' of the node pods is deleted when they are removed",
+        'Remove retain: false, or set keepsAcknowledgedWrites: false',
+      ],
     },
-    { when: 'stateless pods store data', plan: plan({ components: [stateless({ name: 'node' })] }), says: ["the node pods store data, but stateless pods can't have persistent volumes", 'Use ComponentLife.MEMBER for node, or set keepsAcknowledgedWrites: false'] },
+    {
+      when: 'stateless pods store data',
+      plan: plan({ components: [stateless({ name: 'node' })] }),
+      says: [
+        "the node pods store data, but stateless pods can't have persistent volumes",
+        'Use ComponentLife.MEMBER for node, or set keepsAcknowledgedWrites: false',
+      ],
+    },
   ],
   'storage/topology': [
     { when: 'volumes follow pods', plan: plan({ promise: ZONE }) },
-    { when: 'zones don\'t matter', plan: plan({ site: { volumesFollowPods: false } }) },
+    { when: "zones don't matter", plan: plan({ site: { volumesFollowPods: false } }) },
     {
       when: 'volumes are created before pods are placed by zone',
       plan: plan({ site: { volumesFollowPods: false }, components: [member({ placement: capped(1) })] }),
-      says: ['the volumes of the node pods are created before the pods are scheduled, so they may be in the wrong zone', 'Use a storage class with volumeBindingMode: WaitForFirstConsumer, and write volumesFollowPods: true on the platform'],
+      says: [
+        'the volumes of the node pods are created before the pods are scheduled, so they may be in the wrong zone',
+        'Use a storage class with volumeBindingMode: WaitForFirstConsumer, and write volumesFollowPods: true on the platform',
+      ],
     },
   ],
   'election/clean': [
     { when: 'only complete copies are elected', plan: plan() },
-    { when: 'a cache elects any copy', plan: plan({ groups: [copies({ holdsState: false, acknowledgedBy: undefined, electsStale: true })] }) },
+    {
+      when: 'a cache elects any copy',
+      plan: plan({ groups: [copies({ holdsState: false, acknowledgedBy: undefined, electsStale: true })] }),
+    },
     {
       when: 'an incomplete copy may be elected',
       plan: plan({ groups: [copies({ electsStale: true })] }),
-      says: ['the pods may elect a leader that lacks acknowledged writes, which are then lost', 'Disable unclean leader election, or set keepsAcknowledgedWrites: false'],
+      says: [
+        'the pods may elect a leader that lacks acknowledged writes, which are then lost',
+        'Disable unclean leader election, or set keepsAcknowledgedWrites: false',
+      ],
     },
   ],
   'placement/node-size': [
-    { when: 'the sizes of the nodes are unknown', plan: plan({ components: [member({ resources: { memoryBytes: 2 ** 20 * MEBI } })] }) },
+    {
+      when: 'the sizes of the nodes are unknown',
+      plan: plan({ components: [member({ resources: { memoryBytes: 2 ** 20 * MEBI } })] }),
+    },
     { when: 'a pod fills the larger node', plan: sized({ cpuMillis: 2000, memoryBytes: 8192 * MEBI }) },
     {
       when: 'one node has enough CPU, and the other enough memory',
       plan: sized({ cpuMillis: 3000, memoryBytes: 6144 * MEBI }),
-      says: ['each node pod requests 3 cores and 6 GiB, so it stays pending: the nodes have 4 cores and 4 GiB, or 2 cores and 8 GiB'],
+      says: [
+        'each node pod requests 3 cores and 6 GiB, so it stays pending: the nodes have 4 cores and 4 GiB, or 2 cores and 8 GiB',
+      ],
     },
   ],
   'memory/heap': [
-    { when: 'the heap leaves half of the memory to the page cache', plan: plan({ components: [member({ resources: { memoryBytes: 2048 * MEBI, heapBytes: 1024 * MEBI, usesPageCache: true } })] }) },
-    { when: 'the heap leaves a quarter of the memory', plan: plan({ components: [member({ resources: { memoryBytes: 2048 * MEBI, heapBytes: 1536 * MEBI } })] }) },
-    { when: 'there is no heap', plan: plan({ components: [member({ resources: { memoryBytes: MEBI, usesPageCache: true } })] }) },
+    {
+      when: 'the heap leaves half of the memory to the page cache',
+      plan: plan({
+        components: [member({ resources: { memoryBytes: 2048 * MEBI, heapBytes: 1024 * MEBI, usesPageCache: true } })],
+      }),
+    },
+    {
+      when: 'the heap leaves a quarter of the memory',
+      plan: plan({ components: [member({ resources: { memoryBytes: 2048 * MEBI, heapBytes: 1536 * MEBI } })] }),
+    },
+    {
+      when: 'there is no heap',
+      plan: plan({ components: [member({ resources: { memoryBytes: MEBI, usesPageCache: true } })] }),
+    },
     {
       when: 'the heap leaves too little memory to the page cache',
-      plan: plan({ components: [member({ resources: { memoryBytes: 2048 * MEBI, heapBytes: 1536 * MEBI, usesPageCache: true } })] }),
-      says: ['each node pod uses 1.5 GiB of its 2 GiB for the heap, but more than 1 GiB leaves too little for the page cache', 'Reduce the heap to 1 GiB, or raise the memory to 3 GiB'],
+      plan: plan({
+        components: [member({ resources: { memoryBytes: 2048 * MEBI, heapBytes: 1536 * MEBI, usesPageCache: true } })],
+      }),
+      says: [
+        'each node pod uses 1.5 GiB of its 2 GiB for the heap, but more than 1 GiB leaves too little for the page cache',
+        'Reduce the heap to 1 GiB, or raise the memory to 3 GiB',
+      ],
     },
-    { when: 'the heap uses all of the memory', plan: plan({ components: [member({ resources: { memoryBytes: 1024 * MEBI, heapBytes: 1024 * MEBI } })] }), says: ['each node pod uses 1 GiB of its 1 GiB for the heap, but more than 768 MiB leaves too little for the rest of the process', 'Reduce the heap to 768 MiB, or raise the memory to 1.33 GiB'] },
+    {
+      when: 'the heap uses all of the memory',
+      plan: plan({ components: [member({ resources: { memoryBytes: 1024 * MEBI, heapBytes: 1024 * MEBI } })] }),
+      says: [
+        'each node pod uses 1 GiB of its 1 GiB for the heap, but more than 768 MiB leaves too little for the rest of the process',
+        'Reduce the heap to 768 MiB, or raise the memory to 1.33 GiB',
+      ],
+    },
     {
       when: 'in-memory volumes use the memory that the heap leaves',
       plan: plan({
-        components: [member({
-          resources: { memoryBytes: 2048 * MEBI, heapBytes: 1536 * MEBI },
-          volumes: [...member().volumes!, { name: 'tmp', path: '/tmp', durable: false, inMemory: true, bytes: 64 * MEBI }],
-        })],
+        components: [
+          member({
+            resources: { memoryBytes: 2048 * MEBI, heapBytes: 1536 * MEBI },
+            volumes: [
+              ...member().volumes!,
+              { name: 'tmp', path: '/tmp', durable: false, inMemory: true, bytes: 64 * MEBI },
+            ],
+          }),
+        ],
       }),
       says: ['64 MiB for in-memory volumes', 'Reduce the heap to 1.44 GiB'],
     },
@@ -505,7 +1009,10 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'a claim for many nodes has a storage class for one node',
       plan: classed('disks'),
-      says: ['the claim store-checkpoints would stay pending, because the storage class disks does not support ReadWriteMany', "Write storageClass: 'files'"],
+      says: [
+        'the claim store-checkpoints would stay pending, because the storage class disks does not support ReadWriteMany',
+        "Write storageClass: 'files'",
+      ],
     },
     {
       when: 'a claim for many nodes would get the default storage class of the platform, which is for one node',
@@ -518,10 +1025,27 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'several pods share a claim for one node',
       plan: sharing(ClaimAccess.ONE_NODE, false),
-      says: ['only one node can mount the claim store-checkpoints (ClaimAccess.ONE_NODE), but 3 pods share it', 'Use a claim with ClaimAccess.MANY_NODES (NFS, Azure Files, EFS, Filestore), or an object store'],
+      says: [
+        'only one node can mount the claim store-checkpoints (ClaimAccess.ONE_NODE), but 3 pods share it',
+        'Use a claim with ClaimAccess.MANY_NODES (NFS, Azure Files, EFS, Filestore), or an object store',
+      ],
     },
-    { when: 'several readers share a claim for one node', plan: sharing(ClaimAccess.ONE_NODE, true), says: ['only one node can mount the claim store-checkpoints (ClaimAccess.ONE_NODE), but 3 pods share it', 'Use a claim with ClaimAccess.MANY_READERS or MANY_NODES (NFS, Azure Files, EFS, Filestore), or an object store'] },
-    { when: 'a pod writes to a claim for readers', plan: sharing(ClaimAccess.MANY_READERS, false, 1), says: ['the claim store-checkpoints is read-only (ClaimAccess.MANY_READERS), but the node pods write to it', 'Use a claim with ClaimAccess.MANY_NODES, or mount it read-only'] },
+    {
+      when: 'several readers share a claim for one node',
+      plan: sharing(ClaimAccess.ONE_NODE, true),
+      says: [
+        'only one node can mount the claim store-checkpoints (ClaimAccess.ONE_NODE), but 3 pods share it',
+        'Use a claim with ClaimAccess.MANY_READERS or MANY_NODES (NFS, Azure Files, EFS, Filestore), or an object store',
+      ],
+    },
+    {
+      when: 'a pod writes to a claim for readers',
+      plan: sharing(ClaimAccess.MANY_READERS, false, 1),
+      says: [
+        'the claim store-checkpoints is read-only (ClaimAccess.MANY_READERS), but the node pods write to it',
+        'Use a claim with ClaimAccess.MANY_NODES, or mount it read-only',
+      ],
+    },
   ],
   'security/encrypted': [
     {
@@ -543,7 +1067,10 @@ export const CASES: Record<string, Case[]> = {
     { when: 'clients have certificates', plan: plan() },
     {
       when: 'clients do not authenticate',
-      plan: plan({ promise: NOTHING_MUCH, rest: { endpoints: [{ ...plan().endpoints[0], credentials: Credentials.NONE }] } }),
+      plan: plan({
+        promise: NOTHING_MUCH,
+        rest: { endpoints: [{ ...plan().endpoints[0], credentials: Credentials.NONE }] },
+      }),
       says: ["the endpoint 'clients' accepts clients without credentials", 'Require a certificate or a password'],
     },
   ],

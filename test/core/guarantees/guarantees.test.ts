@@ -9,8 +9,9 @@ test('by default, a system survives the loss of a node, keeps acknowledged write
 });
 
 test('explicit guarantees are not changed', () => {
-  expect(resolveGuarantees({ survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false }))
-    .toEqual({ survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false });
+  expect(
+    resolveGuarantees({ survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false }),
+  ).toEqual({ survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false });
 });
 
 test('a recovery point is rounded down to whole seconds, which is the stronger guarantee', () => {

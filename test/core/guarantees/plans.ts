@@ -1,6 +1,20 @@
 import {
-  AcceptedRiskPlan, Audience, ComponentLife, ComponentPlan, Credentials, Domain, EndpointRole, Failure, GroupPlan, LossEffect, PromisePlan,
-  RoleTold, SitePlan, Takeover, UpdateOrder, WorkloadPlan,
+  AcceptedRiskPlan,
+  Audience,
+  ComponentLife,
+  ComponentPlan,
+  Credentials,
+  Domain,
+  EndpointRole,
+  Failure,
+  GroupPlan,
+  LossEffect,
+  PromisePlan,
+  RoleTold,
+  SitePlan,
+  Takeover,
+  UpdateOrder,
+  WorkloadPlan,
 } from '../../../src/core/plan';
 
 const MEBI = 2 ** 20;
@@ -74,7 +88,12 @@ export function plan(changes: Changes = {}): WorkloadPlan {
     namespaceName: 'shop',
     system: 'fixture',
     version: '1.0.0',
-    promise: { survives: Failure.NODE, keepsAcknowledgedWrites: true, servesDuringMaintenance: true, ...changes.promise },
+    promise: {
+      survives: Failure.NODE,
+      keepsAcknowledgedWrites: true,
+      servesDuringMaintenance: true,
+      ...changes.promise,
+    },
     site: {
       platform: 'lab',
       kubernetesMinor: 34,
@@ -87,15 +106,17 @@ export function plan(changes: Changes = {}): WorkloadPlan {
     components,
     groups: changes.groups ?? [copies()],
     budgets: components.filter((c) => c.replicas > 1).map((c) => ({ components: [c.name], maxUnavailable: 1 })),
-    endpoints: [{
-      name: 'clients',
-      component: components[0].name,
-      port: 'client',
-      role: EndpointRole.ANY,
-      told: RoleTold.ALL,
-      encrypted: true,
-      credentials: Credentials.CERTIFICATE,
-    }],
+    endpoints: [
+      {
+        name: 'clients',
+        component: components[0].name,
+        port: 'client',
+        role: EndpointRole.ANY,
+        told: RoleTold.ALL,
+        encrypted: true,
+        credentials: Credentials.CERTIFICATE,
+      },
+    ],
     certificates: [],
     tasks: [],
     acceptedRisks: changes.acceptedRisks ?? [],
@@ -106,7 +127,10 @@ export function plan(changes: Changes = {}): WorkloadPlan {
 
 /** Returns a placement with at most one member per node and `perZone` members per zone. */
 export function capped(perZone: number) {
-  return [{ over: Domain.HOST, atMost: 1, hard: true }, { over: Domain.ZONE, atMost: perZone, hard: true }];
+  return [
+    { over: Domain.HOST, atMost: 1, hard: true },
+    { over: Domain.ZONE, atMost: perZone, hard: true },
+  ];
 }
 
 export const ZONE = { survives: Failure.ZONE };
@@ -121,7 +145,10 @@ export const SYSTEMS: Record<string, WorkloadPlan> = {
       member({ name: 'broker', replicas: 6, placement: capped(2) }),
       member({ name: 'controller', placement: capped(1) }),
     ],
-    groups: [voters(3, { components: ['controller'] }), copies({ name: 'partitions', components: ['broker'], spreadOver: Domain.ZONE })],
+    groups: [
+      voters(3, { components: ['controller'] }),
+      copies({ name: 'partitions', components: ['broker'], spreadOver: Domain.ZONE }),
+    ],
   }),
   'a ring in three zones': plan({
     promise: ZONE,
@@ -132,7 +159,11 @@ export const SYSTEMS: Record<string, WorkloadPlan> = {
     components: [member({ name: 'instance' })],
     groups: [copies({ name: 'instances', components: ['instance'], servesWith: 1, takeover: Takeover.AGENT })],
   }),
-  'a quorum in three zones': plan({ promise: ZONE, components: [member({ replicas: 5, placement: capped(2) })], groups: [voters(5)] }),
+  'a quorum in three zones': plan({
+    promise: ZONE,
+    components: [member({ replicas: 5, placement: capped(2) })],
+    groups: [voters(5)],
+  }),
   'a system with separate voters for each piece of data': plan({
     promise: ZONE,
     components: [member({ replicas: 9, placement: capped(3) })],
@@ -140,13 +171,25 @@ export const SYSTEMS: Record<string, WorkloadPlan> = {
   }),
   'a cache of independent members': plan({
     components: [member({ volumes: [] })],
-    groups: [copies({ copies: 1, servesWith: 1, acknowledgedBy: undefined, takeover: Takeover.NOT_NEEDED, holdsState: false })],
+    groups: [
+      copies({ copies: 1, servesWith: 1, acknowledgedBy: undefined, takeover: Takeover.NOT_NEEDED, holdsState: false }),
+    ],
   }),
   'a leader with standbys and workers that pause': plan({
     promise: { servesDuringMaintenance: false },
-    components: [stateless({ name: 'leader', replicas: 2 }), stateless({ replicas: 4, placement: [], gate: undefined })],
+    components: [
+      stateless({ name: 'leader', replicas: 2 }),
+      stateless({ replicas: 4, placement: [], gate: undefined }),
+    ],
     groups: [
-      copies({ name: 'leaders', components: ['leader'], copies: 2, servesWith: 1, acknowledgedBy: undefined, holdsState: false }),
+      copies({
+        name: 'leaders',
+        components: ['leader'],
+        copies: 2,
+        servesWith: 1,
+        acknowledgedBy: undefined,
+        holdsState: false,
+      }),
       copies({
         name: 'workers',
         components: ['worker'],
@@ -161,20 +204,29 @@ export const SYSTEMS: Record<string, WorkloadPlan> = {
   }),
   'a gang that restarts together': plan({
     promise: { servesDuringMaintenance: false },
-    components: [member({
-      name: 'worker', life: ComponentLife.RUN_TO_COMPLETION, volumes: [], placement: [], gate: undefined, update: { order: UpdateOrder.REPLACE },
-    })],
-    groups: [copies({
-      name: 'gang',
-      startedTogetherBy: 'a queue',
-      components: ['worker'],
-      copies: 3,
-      servesWith: 3,
-      acknowledgedBy: undefined,
-      takeover: Takeover.NOT_NEEDED,
-      lossOfOne: LossEffect.START_OVER,
-      holdsState: false,
-    })],
+    components: [
+      member({
+        name: 'worker',
+        life: ComponentLife.RUN_TO_COMPLETION,
+        volumes: [],
+        placement: [],
+        gate: undefined,
+        update: { order: UpdateOrder.REPLACE },
+      }),
+    ],
+    groups: [
+      copies({
+        name: 'gang',
+        startedTogetherBy: 'a queue',
+        components: ['worker'],
+        copies: 3,
+        servesWith: 3,
+        acknowledgedBy: undefined,
+        takeover: Takeover.NOT_NEEDED,
+        lossOfOne: LossEffect.START_OVER,
+        holdsState: false,
+      }),
+    ],
   }),
   'a single member for development': plan({
     promise: NOTHING_MUCH,

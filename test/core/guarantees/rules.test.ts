@@ -20,8 +20,12 @@ describe.each(RULES.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
       return;
     }
     expect(complaints).toHaveLength(1);
-    for (const part of says) { expect(complaints[0]).toContain(part); }
-    expect(complaints[0]).toMatch(/^shop\/store: \S+: (?:(?!\. ).)+\. [A-Z].+, or accept the risk: acceptedRisks: \[Risk\.accept\(Rule\.[A-Z_]+, 'why'\)\]$/);
+    for (const part of says) {
+      expect(complaints[0]).toContain(part);
+    }
+    expect(complaints[0]).toMatch(
+      /^shop\/store: \S+: (?:(?!\. ).)+\. [A-Z].+, or accept the risk: acceptedRisks: \[Risk\.accept\(Rule\.[A-Z_]+, 'why'\)\]$/,
+    );
     expect(complaints[0]).not.toMatch(/undefined|NaN|Infinity|null|; expected |\bgroup /);
   });
 
@@ -42,7 +46,10 @@ describe.each(RULES.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
   });
 
   test('does not depend on the name of a system or a component', () => {
-    const code = readFileSync(join(FOLDER, `${id.replace('/', '-')}.ts`), 'utf8').replace(/(proves|source): [\s\S]*?,\n {2}check/, 'check');
+    const code = readFileSync(join(FOLDER, `${id.replace('/', '-')}.ts`), 'utf8').replace(
+      /(proves|source): [\s\S]*?,\n {2}check/,
+      'check',
+    );
     expect(code).not.toMatch(/\.system\b|kafka|cassandra|postgres|broker|controller/i);
   });
 
@@ -55,9 +62,13 @@ describe.each(RULES.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
 });
 
 test('every file in the folder and every constant belongs to a rule', () => {
-  const files = readdirSync(FOLDER).filter((file) => !['index.ts', 'rule-definition.ts'].includes(file)).map((file) => file.replace('.ts', ''));
+  const files = readdirSync(FOLDER)
+    .filter((file) => !['index.ts', 'rule-definition.ts'].includes(file))
+    .map((file) => file.replace('.ts', ''));
   expect(files.sort()).toEqual(RULES.map((rule) => rule.id.replace('/', '-')).sort());
-  const constants = Object.values(Rule).filter((value) => value instanceof Rule).map(String);
+  const constants = Object.values(Rule)
+    .filter((value) => value instanceof Rule)
+    .map(String);
   expect(constants.sort()).toEqual(RULES.map((rule) => rule.id).sort());
 });
 

@@ -5,13 +5,16 @@ const nothingDurable = { components: [member({ volumes: [] })] };
 
 test('an error contains the path, the rule, the problem, the fix and how to accept the risk', () => {
   expect(verify(plan(nothingDurable), 'orders/store').errors).toEqual([
-    'orders/store: storage/durable: the node pods have no persistent volume, so their data is lost with them. '
-    + 'Use DataStorage.persistent(), or set keepsAcknowledgedWrites: false, or accept the risk: acceptedRisks: [Risk.accept(Rule.STORAGE_DURABLE, \'why\')]',
+    'orders/store: storage/durable: the node pods have no persistent volume, so their data is lost with them. ' +
+      "Use DataStorage.persistent(), or set keepsAcknowledgedWrites: false, or accept the risk: acceptedRisks: [Risk.accept(Rule.STORAGE_DURABLE, 'why')]",
   ]);
 });
 
 test('an accepted risk disables its rule and no other', () => {
-  const broken = plan({ components: [member({ volumes: [], gate: undefined })], acceptedRisks: [{ rule: 'storage/durable', reason: 'rebuilt from the log' }] });
+  const broken = plan({
+    components: [member({ volumes: [], gate: undefined })],
+    acceptedRisks: [{ rule: 'storage/durable', reason: 'rebuilt from the log' }],
+  });
   const { errors, warnings } = verify(broken, 'orders/store');
   expect(errors).toHaveLength(1);
   expect(errors[0]).toContain('update/serial');
@@ -19,26 +22,41 @@ test('an accepted risk disables its rule and no other', () => {
 });
 
 test('an accepted risk that is not needed is a warning', () => {
-  const { errors, warnings } = verify(plan({ acceptedRisks: [{ rule: 'storage/durable', reason: 'rebuilt from the log' }] }), 'orders/store');
+  const { errors, warnings } = verify(
+    plan({ acceptedRisks: [{ rule: 'storage/durable', reason: 'rebuilt from the log' }] }),
+    'orders/store',
+  );
   expect(errors).toEqual([]);
   expect(warnings).toEqual([
-    "orders/store: acceptedRisks: the rule 'storage/durable' is not violated here. "
-    + 'Remove it, unless the same program needs it for another configuration',
+    "orders/store: acceptedRisks: the rule 'storage/durable' is not violated here. " +
+      'Remove it, unless the same program needs it for another configuration',
   ]);
 });
 
 test('an accepted risk with an unknown rule is an error that suggests the closest rule', () => {
-  const { errors } = verify(plan({ ...nothingDurable, acceptedRisks: [{ rule: 'storage/durabel', reason: 'rebuilt from the log' }] }), 'orders/store');
-  expect(errors[0]).toBe("orders/store: acceptedRisks: there is no rule 'storage/durabel'. Did you mean Rule.STORAGE_DURABLE, 'storage/durable'?");
+  const { errors } = verify(
+    plan({ ...nothingDurable, acceptedRisks: [{ rule: 'storage/durabel', reason: 'rebuilt from the log' }] }),
+    'orders/store',
+  );
+  expect(errors[0]).toBe(
+    "orders/store: acceptedRisks: there is no rule 'storage/durabel'. Did you mean Rule.STORAGE_DURABLE, 'storage/durable'?",
+  );
   expect(errors[1]).toContain('storage/durable: the node pods');
 });
 
 test('a custom rule is checked, named and accepted like any other', () => {
-  const own = { id: 'shop/two-copies', proves: '', source: '', check: () => [{ problem: 'there are 3 copies instead of 2', change: 'remove one' }] };
+  const own = {
+    id: 'shop/two-copies',
+    proves: '',
+    source: '',
+    check: () => [{ problem: 'there are 3 copies instead of 2', change: 'remove one' }],
+  };
   expect(verify(plan(), 'orders/store', [own]).errors).toEqual([
     "orders/store: shop/two-copies: there are 3 copies instead of 2. Remove one, or accept the risk: acceptedRisks: [Risk.accept(Rule.of('shop/two-copies'), 'why')]",
   ]);
-  expect(verify(plan({ acceptedRisks: [{ rule: 'shop/two-copies', reason: 'three are fine' }] }), 'orders/store', [own])).toEqual({ errors: [], warnings: [] });
+  expect(
+    verify(plan({ acceptedRisks: [{ rule: 'shop/two-copies', reason: 'three are fine' }] }), 'orders/store', [own]),
+  ).toEqual({ errors: [], warnings: [] });
 });
 
 test('a plan with an unknown component in a group is refused before the rules are checked', () => {
@@ -47,7 +65,13 @@ test('a plan with an unknown component in a group is refused before the rules ar
   ]);
 });
 
-test.each([[[]], [['a']]])('a cluster that must survive the loss of a zone and has the zones %j causes one error, not one per rule', (zones) => {
-  const { errors } = verify(plan({ promise: ZONE, site: { zones }, components: [member({ replicas: 3 })], groups: [copies()] }), 'orders/store');
-  expect(errors).toEqual([expect.stringContaining('placement/domains: ')]);
-});
+test.each([[[]], [['a']]])(
+  'a cluster that must survive the loss of a zone and has the zones %j causes one error, not one per rule',
+  (zones) => {
+    const { errors } = verify(
+      plan({ promise: ZONE, site: { zones }, components: [member({ replicas: 3 })], groups: [copies()] }),
+      'orders/store',
+    );
+    expect(errors).toEqual([expect.stringContaining('placement/domains: ')]);
+  },
+);

@@ -1,8 +1,20 @@
 import { Chart, Size } from 'cdk8s';
 import { chartOn, collectWarnings, flink, Kind, KINDS, manifestsOf, postgres, spark, training } from './stack';
 import {
-  CloudNativePg, DataStorage, JobSetController, KafkaCluster, KafkaStreamsApplication, KafkaStreamsVersion, KafkaVersion, Kueue, OperatorInstall,
-  Platform, PodPlan, StreamProcessor, StrimziOperator, VendoredOperator,
+  CloudNativePg,
+  DataStorage,
+  JobSetController,
+  KafkaCluster,
+  KafkaStreamsApplication,
+  KafkaStreamsVersion,
+  KafkaVersion,
+  Kueue,
+  OperatorInstall,
+  Platform,
+  PodPlan,
+  StreamProcessor,
+  StrimziOperator,
+  VendoredOperator,
 } from '../../../src';
 import { foundImages } from '../../../src/cli/images/found';
 import { run } from '../../../src/cli/main';
@@ -22,23 +34,35 @@ const templatesOf = (manifests: any[]) => podTemplates(manifests).map(({ templat
 test('all platforms take the defaults', () => {
   const defaults = { imageRegistry: MIRROR, pods: { labels: { team: 'a' } }, images: { 'a/b:1': 'c/b:1' } };
   for (const platform of [
-    Platform.eks({ region: 'eu-central-1', storageClass: 'gp3', ...defaults }), Platform.gke({ region: 'us-central1', ...defaults }),
-    Platform.aks({ region: 'eastus', ...defaults }), Platform.onPrem(defaults),
-  ]) expect(platform.toSite()).toMatchObject(defaults);
+    Platform.eks({ region: 'eu-central-1', storageClass: 'gp3', ...defaults }),
+    Platform.gke({ region: 'us-central1', ...defaults }),
+    Platform.aks({ region: 'eastus', ...defaults }),
+    Platform.onPrem(defaults),
+  ]) {
+    expect(platform.toSite()).toMatchObject(defaults);
+  }
 });
 
 describe.each(KINDS)('%s', (kind) => {
   test('takes its default images from the registry of the platform', () => {
     const images = imagesOf(manifestsOf(kind, { imageRegistry: MIRROR }));
-    expect(images.filter((image) => !image.startsWith(`${MIRROR}/`) && image !== 'registry.example.com/app:1.0')).toEqual([]);
+    expect(
+      images.filter((image) => !image.startsWith(`${MIRROR}/`) && image !== 'registry.example.com/app:1.0'),
+    ).toEqual([]);
   });
 
   test('can pin each listed image by digest, and its setup Jobs then get other names', () => {
     const before = manifestsOf(kind);
-    const after = manifestsOf(kind, { images: Object.fromEntries(imagesOf(before).map((image) => [image, image + DIGEST])) });
+    const after = manifestsOf(kind, {
+      images: Object.fromEntries(imagesOf(before).map((image) => [image, image + DIGEST])),
+    });
     expect(imagesOf(after)).toEqual(imagesOf(before).map((image) => image + DIGEST));
     expect(warnings()).not.toContain('images[');
-    const hashed = (manifests: any[]) => manifests.filter((object) => object.kind === 'Job').map(({ metadata }) => metadata.name).filter((name) => /-[\da-f]{6,}$/.test(name));
+    const hashed = (manifests: any[]) =>
+      manifests
+        .filter((object) => object.kind === 'Job')
+        .map(({ metadata }) => metadata.name)
+        .filter((name) => /-[\da-f]{6,}$/.test(name));
     expect(hashed(after).filter((name) => hashed(before).includes(name))).toEqual([]);
   });
 
@@ -55,7 +79,10 @@ test("a construct's own values win, and the other values of the platform stay", 
     imagePullSecrets: ['mirror'],
     environment: { TOKEN: 'none', TZ: 'UTC' },
     secretVariables: [{ ...TOKEN, name: 'LEVEL' }],
-    mounts: [{ path: '/mnt/a', secretName: 'all' }, { path: '/mnt/b', secretName: 'all' }],
+    mounts: [
+      { path: '/mnt/a', secretName: 'all' },
+      { path: '/mnt/b', secretName: 'all' },
+    ],
   };
   const pods: PodPlan = {
     labels: { team: 'own' },
@@ -71,11 +98,18 @@ test("a construct's own values win, and the other values of the platform stay", 
   expect(imagesOf(chart.toJson()).filter((image) => !image.startsWith('own.example.com/'))).toEqual([]);
   for (const { metadata, spec } of templatesOf(chart.toJson())) {
     expect(metadata.labels).toMatchObject({ team: 'own', tier: 'data' });
-    expect(spec).toMatchObject({ nodeSelector: { pool: 'fast', arch: 'arm64' }, priorityClassName: 'high', imagePullSecrets: [{ name: 'mirror' }, { name: 'own' }] });
+    expect(spec).toMatchObject({
+      nodeSelector: { pool: 'fast', arch: 'arm64' },
+      priorityClassName: 'high',
+      imagePullSecrets: [{ name: 'mirror' }, { name: 'own' }],
+    });
     const variables = spec.containers[0].env.filter(({ name }: any) => ['LEVEL', 'TOKEN', 'TZ'].includes(name));
-    expect(new Set(variables)).toEqual(new Set([{ name: 'LEVEL', value: 'debug' }, TOKEN_RENDERED, { name: 'TZ', value: 'UTC' }]));
+    expect(new Set(variables)).toEqual(
+      new Set([{ name: 'LEVEL', value: 'debug' }, TOKEN_RENDERED, { name: 'TZ', value: 'UTC' }]),
+    );
     expect(spec.volumes.slice(-2)).toEqual([
-      { name: 'pods-mount-0', secret: { secretName: 'all' } }, { name: 'pods-mount-1', configMap: { name: 'own', items: [{ key: 'x', path: 'x' }] } },
+      { name: 'pods-mount-0', secret: { secretName: 'all' } },
+      { name: 'pods-mount-1', configMap: { name: 'own', items: [{ key: 'x', path: 'x' }] } },
     ]);
   }
 });
@@ -93,7 +127,11 @@ test("spot of a training wins over the platform's node selector, which still pla
   const capacity = 'eks.amazonaws.com/capacityType';
   const chart = chartOn({ pods: { nodeSelector: { [capacity]: 'ON_DEMAND' } } });
   training(chart, 'tune', {}, { spot: true, after: training(chart, 'train', {}) });
-  expect(templatesOf(chart.toJson()).map(({ spec }) => spec.nodeSelector[capacity])).toEqual(['ON_DEMAND', 'SPOT', 'ON_DEMAND']);
+  expect(templatesOf(chart.toJson()).map(({ spec }) => spec.nodeSelector[capacity])).toEqual([
+    'ON_DEMAND',
+    'SPOT',
+    'ON_DEMAND',
+  ]);
 });
 
 describe('the resources of operators', () => {
@@ -105,17 +143,23 @@ describe('the resources of operators', () => {
   test("Strimzi's helpers get the variables and files of the platform, but not those for the brokers", () => {
     const manifests = manifestsOf('strimzi', { pods }, { pods: { environment: { KAFKA_OPTS: '-Da=b' } } });
     expect(find(manifests, 'KafkaNodePool').spec.template).toMatchObject({
-      pod: { volumes: [volume] }, kafkaContainer: { env: [{ name: 'KAFKA_OPTS' }, TOKEN_RENDERED], volumeMounts: [mount] },
+      pod: { volumes: [volume] },
+      kafkaContainer: { env: [{ name: 'KAFKA_OPTS' }, TOKEN_RENDERED], volumeMounts: [mount] },
     });
     const { entityOperator, cruiseControl } = find(manifests, 'Kafka').spec;
-    expect(entityOperator.template)
-      .toMatchObject({ pod: { volumes: [volume] }, topicOperatorContainer: container, userOperatorContainer: container });
+    expect(entityOperator.template).toMatchObject({
+      pod: { volumes: [volume] },
+      topicOperatorContainer: container,
+      userOperatorContainer: container,
+    });
     expect(cruiseControl.template).toMatchObject({ pod: { volumes: [volume] }, cruiseControlContainer: container });
   });
 
   test.each(['Kafka', 'KRaftController'])("Confluent's %s gets them", (kind) => {
-    expect(find(manifestsOf('confluent', { pods }), kind).spec)
-      .toMatchObject({ podTemplate: { envVars: [TOKEN_RENDERED] }, mountedVolumes: { volumes: [volume], volumeMounts: [mount] } });
+    expect(find(manifestsOf('confluent', { pods }), kind).spec).toMatchObject({
+      podTemplate: { envVars: [TOKEN_RENDERED] },
+      mountedVolumes: { volumes: [volume], volumeMounts: [mount] },
+    });
   });
 
   test('k8ssandra gets them, and Reaper the variables', () => {
@@ -126,55 +170,87 @@ describe('the resources of operators', () => {
   });
 
   test('CloudNativePG projects files, and warns of a folder of the platform that it cannot mount', () => {
-    const manifests = manifestsOf('cloudNativePg', { pods }, { pods: { mounts: [{ path: '/projected/ldap', secretName: 'ldap', keys: ['ca.crt'] }] } });
+    const manifests = manifestsOf(
+      'cloudNativePg',
+      { pods },
+      { pods: { mounts: [{ path: '/projected/ldap', secretName: 'ldap', keys: ['ca.crt'] }] } },
+    );
     expect(find(manifests, 'Cluster').spec).toMatchObject({
-      env: [TOKEN_RENDERED], projectedVolumeTemplate: { sources: [{ secret: { name: 'ldap', items: [{ key: 'ca.crt', path: 'ldap/ca.crt' }] } }] },
+      env: [TOKEN_RENDERED],
+      projectedVolumeTemplate: {
+        sources: [{ secret: { name: 'ldap', items: [{ key: 'ca.crt', path: 'ldap/ca.crt' }] } }],
+      },
     });
     expect(find(manifests, 'Pooler').spec.template.spec).toMatchObject({ containers: [container], volumes: [volume] });
     expect(warnings()).toContain('pods.mounts /mnt/ca: CloudNativePG mounts files only in /projected');
   });
 
-  test.each<Kind>(['strimzi', 'cloudNativePg'])('%s refuses a folder of the construct that it cannot mount, and accepts the fix', (kind) => {
-    const declare = (path: string) => manifestsOf(kind, {}, { pods: { mounts: [{ path, secretName: 'ca' }] } });
-    expect(() => declare('/etc/ca')).toThrow('pods.mounts /etc/ca');
-    const [, fixed] = /Write path: '(.*)'/.exec(errorOf(() => declare('/etc/ca')))!;
-    expect(JSON.stringify(declare(fixed))).toContain(fixed);
-  });
+  test.each<Kind>(['strimzi', 'cloudNativePg'])(
+    '%s refuses a folder of the construct that it cannot mount, and accepts the fix',
+    (kind) => {
+      const declare = (path: string) => manifestsOf(kind, {}, { pods: { mounts: [{ path, secretName: 'ca' }] } });
+      expect(() => declare('/etc/ca')).toThrow('pods.mounts /etc/ca');
+      const [, fixed] = /Write path: '(.*)'/.exec(errorOf(() => declare('/etc/ca')))!;
+      expect(JSON.stringify(declare(fixed))).toContain(fixed);
+    },
+  );
 });
 
 describe('installations of operators', () => {
-  const platform = { imageRegistry: MIRROR, pods: { labels: { team: 'a' }, tolerations: [{ key: 'company' }], secretVariables: [TOKEN] } };
+  const platform = {
+    imageRegistry: MIRROR,
+    pods: { labels: { team: 'a' }, tolerations: [{ key: 'company' }], secretVariables: [TOKEN] },
+  };
 
   test('a vendored release gets all defaults, and its images can be pinned', async () => {
     const install = OperatorInstall.vendored({ folder: await vendored({ 'strimzi@1.2.0': strimzi() }) });
     const declare = (images?: object) => {
-      const chart = chartOn({ ...platform, images, pods: { ...platform.pods, mounts: [{ path: '/mnt/ca', secretName: 'ca' }] } });
+      const chart = chartOn({
+        ...platform,
+        images,
+        pods: { ...platform.pods, mounts: [{ path: '/mnt/ca', secretName: 'ca' }] },
+      });
       new StrimziOperator(chart, 'strimzi', { version: '1.2.0', install });
       return chart.toJson();
     };
     const images = imagesOf(declare());
-    expect(images).toEqual(expect.arrayContaining([`${MIRROR}/strimzi/operator:1.2.0`, `${MIRROR}/strimzi/kafka:1.2.0-kafka-4.3.1`]));
-    expect(imagesOf(declare(Object.fromEntries(images.map((image) => [image, image + DIGEST]))))).toEqual(images.map((image) => image + DIGEST));
+    expect(images).toEqual(
+      expect.arrayContaining([`${MIRROR}/strimzi/operator:1.2.0`, `${MIRROR}/strimzi/kafka:1.2.0-kafka-4.3.1`]),
+    );
+    expect(imagesOf(declare(Object.fromEntries(images.map((image) => [image, image + DIGEST]))))).toEqual(
+      images.map((image) => image + DIGEST),
+    );
     const [{ metadata, spec }] = templatesOf(declare());
     expect(metadata.labels.team).toBe('a');
     expect(spec.containers[0].env).toContainEqual(TOKEN_RENDERED);
-    expect(spec.containers[0].volumeMounts).toContainEqual({ name: 'pods-mount-0', mountPath: '/mnt/ca', readOnly: true });
+    expect(spec.containers[0].volumeMounts).toContainEqual({
+      name: 'pods-mount-0',
+      mountPath: '/mnt/ca',
+      readOnly: true,
+    });
     expect(spec.volumes).toContainEqual({ name: 'pods-mount-0', secret: { secretName: 'ca' } });
   });
 
   test('an operator without a construct gets them', async () => {
     const folder = folderWith({});
-    expect((await run(['vendor', 'broom@2.0.0', '--from', folderWith({ 'all.yaml': broom() }), '--to', folder])).err).toBe('');
+    expect(
+      (await run(['vendor', 'broom@2.0.0', '--from', folderWith({ 'all.yaml': broom() }), '--to', folder])).err,
+    ).toBe('');
     const chart = chartOn(platform);
     new VendoredOperator(chart, 'broom', { operatorName: 'broom', version: '2.0.0', folder });
-    expect(templatesOf(chart.toJson())).toMatchObject([{ metadata: { labels: { team: 'a' } }, spec: { containers: [{ image: expect.stringContaining(MIRROR) }] } }]);
+    expect(templatesOf(chart.toJson())).toMatchObject([
+      { metadata: { labels: { team: 'a' } }, spec: { containers: [{ image: expect.stringContaining(MIRROR) }] } },
+    ]);
   });
 
   test('a chart gets them as values', () => {
     const chart = chartOn(platform);
     new CloudNativePg(chart, 'cnpg', { version: '1.30.2', chartVersion: '0.29.0', install: OperatorInstall.flux() });
-    expect(find(chart.toJson(), 'HelmRelease').spec.values)
-      .toMatchObject({ image: { repository: `${MIRROR}/cloudnative-pg/cloudnative-pg` }, podLabels: { team: 'a' }, additionalEnv: [TOKEN_RENDERED] });
+    expect(find(chart.toJson(), 'HelmRelease').spec.values).toMatchObject({
+      image: { repository: `${MIRROR}/cloudnative-pg/cloudnative-pg` },
+      podLabels: { team: 'a' },
+      additionalEnv: [TOKEN_RENDERED],
+    });
     expect(warnings()).toBe('');
   });
 
@@ -184,8 +260,18 @@ describe('installations of operators', () => {
     const values = JSON.stringify(find(chart.toJson(), 'HelmRelease').spec.values);
     expect(values).toContain(`${MIRROR}/kueue/kueue`);
     expect(values).toContain('"key":"company"');
-    expect(warnings()).toMatch(/kueue: pods.labels of the platform: it is not applied.*\n.*pods.secretVariables of the platform/);
-    expect(() => new Kueue(chartOn(platform), 'kueue', { version: '0.19.2', watchesAll: true, install: OperatorInstall.flux(), pods: { labels: { a: 'b' } } })).toThrow('pods.labels');
+    expect(warnings()).toMatch(
+      /kueue: pods.labels of the platform: it is not applied.*\n.*pods.secretVariables of the platform/,
+    );
+    expect(
+      () =>
+        new Kueue(chartOn(platform), 'kueue', {
+          version: '0.19.2',
+          watchesAll: true,
+          install: OperatorInstall.flux(),
+          pods: { labels: { a: 'b' } },
+        }),
+    ).toThrow('pods.labels');
   });
 });
 
@@ -193,7 +279,11 @@ describe('replaced images', () => {
   test('rclone and PgBouncer have props', () => {
     const [builtin, operated] = [chartOn(), chartOn()];
     postgres(builtin, {}, { rcloneImage: `own/rclone${DIGEST}` });
-    postgres(operated, {}, { operator: CloudNativePg.existing({ version: '1.30.2' }), pooler: { image: `own/pgbouncer${DIGEST}` } });
+    postgres(
+      operated,
+      {},
+      { operator: CloudNativePg.existing({ version: '1.30.2' }), pooler: { image: `own/pgbouncer${DIGEST}` } },
+    );
     expect(imagesOf(builtin.toJson()).filter((image) => image.includes('rclone'))).toEqual([`own/rclone${DIGEST}`]);
     expect(find(operated.toJson(), 'Pooler').spec.pgbouncer.image).toBe(`own/pgbouncer${DIGEST}`);
   });
@@ -214,19 +304,46 @@ describe('replaced images', () => {
 
 describe('one name for one idea', () => {
   const pods = { environment: { LEVEL: 'debug' }, secretVariables: [TOKEN] };
-  const streams = (chart: Chart, options: object, props: object = {}) => new StreamProcessor(chart, 'totals', {
-    application: KafkaStreamsApplication.image({ version: KafkaStreamsVersion.V4_3_1, image: 'registry.example.com/totals:1.0', ...options }),
-    parallelism: 2,
-    reads: [new KafkaCluster(chart, 'events', { version: KafkaVersion.V4_3_1, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(20)) }).addTopic('orders', { partitions: 4 })],
-    ...props,
-  });
+  const streams = (chart: Chart, options: object, props: object = {}) =>
+    new StreamProcessor(chart, 'totals', {
+      application: KafkaStreamsApplication.image({
+        version: KafkaStreamsVersion.V4_3_1,
+        image: 'registry.example.com/totals:1.0',
+        ...options,
+      }),
+      parallelism: 2,
+      reads: [
+        new KafkaCluster(chart, 'events', {
+          version: KafkaVersion.V4_3_1,
+          replicas: 3,
+          storage: DataStorage.persistent(Size.gibibytes(20)),
+        }).addTopic('orders', { partitions: 4 }),
+      ],
+      ...props,
+    });
   const jobSet = JobSetController.existing({ version: '0.12.0' });
 
   test.each<[string, (chart: Chart) => unknown, (chart: Chart) => unknown]>([
-    ['Flink', (chart) => flink(chart, {}, { environment: pods.environment, secretEnvironment: [TOKEN] }), (chart) => flink(chart, { pods })],
-    ['Spark', (chart) => spark(chart, {}, { environment: pods.environment, secretEnvironment: [TOKEN] }), (chart) => spark(chart, { pods })],
-    ['Kafka Streams', (chart) => streams(chart, { secretEnvironment: [TOKEN], javaOptions: ['-Da=b'] }), (chart) => streams(chart, { jvmOptions: ['-Da=b'] }, { pods: { secretVariables: [TOKEN] } })],
-    ['a training', (chart) => training(chart, 'train', {}, { ...pods, controller: jobSet }), (chart) => training(chart, 'train', { pods }, { operator: jobSet })],
+    [
+      'Flink',
+      (chart) => flink(chart, {}, { environment: pods.environment, secretEnvironment: [TOKEN] }),
+      (chart) => flink(chart, { pods }),
+    ],
+    [
+      'Spark',
+      (chart) => spark(chart, {}, { environment: pods.environment, secretEnvironment: [TOKEN] }),
+      (chart) => spark(chart, { pods }),
+    ],
+    [
+      'Kafka Streams',
+      (chart) => streams(chart, { secretEnvironment: [TOKEN], javaOptions: ['-Da=b'] }),
+      (chart) => streams(chart, { jvmOptions: ['-Da=b'] }, { pods: { secretVariables: [TOKEN] } }),
+    ],
+    [
+      'a training',
+      (chart) => training(chart, 'train', {}, { ...pods, controller: jobSet }),
+      (chart) => training(chart, 'train', { pods }, { operator: jobSet }),
+    ],
   ])('%s has the same manifests with the deprecated names and with the common ones', (_, deprecated, common) => {
     const [before, after] = [chartOn(), chartOn()];
     deprecated(before);
@@ -236,8 +353,12 @@ describe('one name for one idea', () => {
   });
 
   test('both names of a prop together are refused', () => {
-    expect(() => training(chartOn(), 'train', {}, { operator: jobSet, controller: jobSet })).toThrow('controller: it is the deprecated name of operator');
-    expect(() => streams(chartOn(), { jvmOptions: [], javaOptions: [] })).toThrow('javaOptions: it is the deprecated name of jvmOptions');
+    expect(() => training(chartOn(), 'train', {}, { operator: jobSet, controller: jobSet })).toThrow(
+      'controller: it is the deprecated name of operator',
+    );
+    expect(() => streams(chartOn(), { jvmOptions: [], javaOptions: [] })).toThrow(
+      'javaOptions: it is the deprecated name of jvmOptions',
+    );
   });
 });
 
@@ -251,13 +372,23 @@ describe('bad input', () => {
     [{ mounts: [{ path: '/a' }] }, 'either secretName or configMapName'],
     [{ mounts: [{ path: '/a', secretName: 'a', configMapName: 'a' }] }, 'either secretName or configMapName'],
     [{ mounts: [{ path: '/a', secretName: 'a', keys: ['../b'] }] }, 'one or more keys'],
-    [{ mounts: [{ path: '/a', secretName: 'a' }, { path: '/a', secretName: 'b' }] }, 'pods declares /a twice'],
+    [
+      {
+        mounts: [
+          { path: '/a', secretName: 'a' },
+          { path: '/a', secretName: 'b' },
+        ],
+      },
+      'pods declares /a twice',
+    ],
   ];
 
   test.each(BAD)('%j is refused by the platform and by all kinds of constructs', (pods, expected) => {
     expect(() => Platform.onPrem({ pods })).toThrow(expected);
     for (const platform of [{}, { pods: { labels: { a: 'b' } } }]) {
-      for (const kind of ['kafka', 'flink', 'spark', 'training'] as const) expect(() => manifestsOf(kind, platform, { pods })).toThrow(expected);
+      for (const kind of ['kafka', 'flink', 'spark', 'training'] as const) {
+        expect(() => manifestsOf(kind, platform, { pods })).toThrow(expected);
+      }
     }
   });
 
@@ -270,8 +401,12 @@ describe('bad input', () => {
   });
 
   test("a folder or a variable from a Secret can't replace one of the library", () => {
-    expect(() => manifestsOf('postgres', {}, { pods: { mounts: [{ path: '/tmp', secretName: 'a' }] } })).toThrow('/tmp twice');
-    expect(() => manifestsOf('postgres', {}, { pods: { secretVariables: [{ ...TOKEN, name: 'PGHOST' }] } })).toThrow('PGHOST');
+    expect(() => manifestsOf('postgres', {}, { pods: { mounts: [{ path: '/tmp', secretName: 'a' }] } })).toThrow(
+      '/tmp twice',
+    );
+    expect(() => manifestsOf('postgres', {}, { pods: { secretVariables: [{ ...TOKEN, name: 'PGHOST' }] } })).toThrow(
+      'PGHOST',
+    );
   });
 });
 

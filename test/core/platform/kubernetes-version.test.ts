@@ -14,21 +14,29 @@ describe('a Kubernetes version', () => {
     expect(kubernetesMinor(version, 'here')).toBe(minor);
   });
 
-  test.each([['1.36', 36], ['1.37', 37], ['1.52.0', 52]])('%s is accepted, although it is newer than all known versions', (version, minor) => {
+  test.each([
+    ['1.36', 36],
+    ['1.37', 37],
+    ['1.52.0', 52],
+  ])('%s is accepted, although it is newer than all known versions', (version, minor) => {
     expect(kubernetesMinor(version, 'here')).toBe(minor);
   });
 
   test.each(['', '1', '34', '2.0', '1.x', '1.34.', '1.340', 'latest', ' 1.34'])('%j is refused', (version) => {
     expect(() => kubernetesMinor(version, 'here')).toThrow(
-      `here: kubernetesVersion: got '${version}', expected a Kubernetes version, major and minor. Write kubernetesVersion: '1.34'`);
+      `here: kubernetesVersion: got '${version}', expected a Kubernetes version, major and minor. Write kubernetesVersion: '1.34'`,
+    );
   });
 
   test('1.26 is refused, because it is too old', () => {
     expect(() => kubernetesMinor('1.26', 'here')).toThrow(
-      "here: kubernetesVersion: got '1.26', expected 1.27 or later. Upgrade the cluster to 1.27 or later");
+      "here: kubernetesVersion: got '1.26', expected 1.27 or later. Upgrade the cluster to 1.27 or later",
+    );
   });
 
   test('1.3 is refused, because it is probably 1.30 after a conversion to a number', () => {
-    expect(() => kubernetesMinor('1.3', 'here')).toThrow("Write kubernetesVersion: '1.30' as text, because a number loses its last zero");
+    expect(() => kubernetesMinor('1.3', 'here')).toThrow(
+      "Write kubernetesVersion: '1.30' as text, because a number loses its last zero",
+    );
   });
 });

@@ -1,8 +1,31 @@
 import { App, AppProps, Chart, Duration, Size } from 'cdk8s';
 import {
-  BatchJob, CassandraCluster, CassandraVersion, Checkpoints, CloudNativePg, ConfluentOperator, DataStorage, Failure, FlinkApplication,
-  FlinkVersion, K8ssandraOperator, KafkaCluster, KafkaVersion, ObjectStore, Platform, PodPlan, PostgresCluster, PostgresVersion, PyTorch,
-  SparkApplication, SparkVersion, StreamProcessor, StrimziOperator, TrainingJob, ValkeyCluster, ValkeyVersion,
+  BatchJob,
+  CassandraCluster,
+  CassandraVersion,
+  Checkpoints,
+  CloudNativePg,
+  ConfluentOperator,
+  DataStorage,
+  Failure,
+  FlinkApplication,
+  FlinkVersion,
+  K8ssandraOperator,
+  KafkaCluster,
+  KafkaVersion,
+  ObjectStore,
+  Platform,
+  PodPlan,
+  PostgresCluster,
+  PostgresVersion,
+  PyTorch,
+  SparkApplication,
+  SparkVersion,
+  StreamProcessor,
+  StrimziOperator,
+  TrainingJob,
+  ValkeyCluster,
+  ValkeyVersion,
 } from '../../../src';
 
 /* Small declarations of all kinds of constructs, for features that cross them. */
@@ -18,7 +41,12 @@ const storage = DataStorage.persistent(Size.gibibytes(20));
 const IMAGE = 'registry.example.com/app:1.0';
 const STORE = ObjectStore.s3({ bucket: 'shop-data' });
 
-export function training(chart: Chart, id: string, { image = IMAGE, store = STORE, pods }: Values, more = {}): TrainingJob {
+export function training(
+  chart: Chart,
+  id: string,
+  { image = IMAGE, store = STORE, pods }: Values,
+  more = {},
+): TrainingJob {
   return new TrainingJob(chart, id, {
     run: 'r1',
     image,
@@ -32,26 +60,53 @@ export function training(chart: Chart, id: string, { image = IMAGE, store = STOR
 }
 
 export function flink(chart: Chart, { image = IMAGE, store = STORE, pods }: Values, options = {}): StreamProcessor {
-  const application = FlinkApplication.jar({ version: FlinkVersion.V2_3_0, image, jar: 'local:///opt/flink/usrlib/app.jar', ...options });
+  const application = FlinkApplication.jar({
+    version: FlinkVersion.V2_3_0,
+    image,
+    jar: 'local:///opt/flink/usrlib/app.jar',
+    ...options,
+  });
   return new StreamProcessor(chart, 'fraud', { application, parallelism: 2, state: store, pods });
 }
 
 export function spark(chart: Chart, { image = IMAGE, store = STORE, pods }: Values, options = {}): BatchJob {
-  const application = SparkApplication.python({ version: SparkVersion.V4_3_0, image, file: 'local:///app/report.py', ...options });
+  const application = SparkApplication.python({
+    version: SparkVersion.V4_3_0,
+    image,
+    file: 'local:///app/report.py',
+    ...options,
+  });
   return new BatchJob(chart, 'report', { application, run: 'r1', executors: 2, reads: [store], pods });
 }
 
 export function postgres(chart: Chart, { store = STORE, pods }: Values, more = {}): PostgresCluster {
   const guarantees = { survives: Failure.NONE, servesDuringMaintenance: false };
-  return new PostgresCluster(chart, 'db', { version: PostgresVersion.V17, replicas: 1, guarantees, storage, backup: { store }, pods, ...more });
+  return new PostgresCluster(chart, 'db', {
+    version: PostgresVersion.V17,
+    replicas: 1,
+    guarantees,
+    storage,
+    backup: { store },
+    pods,
+    ...more,
+  });
 }
 
 function kafka(chart: Chart, { pods }: Values, more = {}): void {
-  new KafkaCluster(chart, 'events', { version: KafkaVersion.V4_3_1, replicas: 3, storage, pods, ...more }).addTopic('orders', { partitions: 3 });
+  new KafkaCluster(chart, 'events', { version: KafkaVersion.V4_3_1, replicas: 3, storage, pods, ...more }).addTopic(
+    'orders',
+    { partitions: 3 },
+  );
 }
 
 function cassandra(chart: Chart, { pods }: Values, more = {}): void {
-  new CassandraCluster(chart, 'users', { version: CassandraVersion.V5_0_9, replicas: 3, storage, pods, ...more }).addKeyspace('profiles');
+  new CassandraCluster(chart, 'users', {
+    version: CassandraVersion.V5_0_9,
+    replicas: 3,
+    storage,
+    pods,
+    ...more,
+  }).addKeyspace('profiles');
 }
 
 export const DECLARATIONS = {
@@ -60,13 +115,21 @@ export const DECLARATIONS = {
   postgres,
   flink,
   spark,
-  valkey: (chart: Chart, { pods }: Values) => new ValkeyCluster(chart, 'cache', { version: ValkeyVersion.V8, replicas: 3, pods }),
-  training: (chart: Chart, values: Values) => training(chart, 'tune', values, { after: training(chart, 'train', values) }),
-  strimzi: (chart: Chart, values: Values) => kafka(chart, values, { operator: StrimziOperator.existing({ version: '1.2.0', watchesAll: true }) }),
-  confluent: (chart: Chart, values: Values) => kafka(chart, values, { operator: ConfluentOperator.existing({ version: '3.4.0', watchesAll: true }) }),
-  cloudNativePg: (chart: Chart, values: Values) => postgres(chart, values, { replicas: 3, pooler: {}, operator: CloudNativePg.existing({ version: '1.30.2' }) }),
+  valkey: (chart: Chart, { pods }: Values) =>
+    new ValkeyCluster(chart, 'cache', { version: ValkeyVersion.V8, replicas: 3, pods }),
+  training: (chart: Chart, values: Values) =>
+    training(chart, 'tune', values, { after: training(chart, 'train', values) }),
+  strimzi: (chart: Chart, values: Values) =>
+    kafka(chart, values, { operator: StrimziOperator.existing({ version: '1.2.0', watchesAll: true }) }),
+  confluent: (chart: Chart, values: Values) =>
+    kafka(chart, values, { operator: ConfluentOperator.existing({ version: '3.4.0', watchesAll: true }) }),
+  cloudNativePg: (chart: Chart, values: Values) =>
+    postgres(chart, values, { replicas: 3, pooler: {}, operator: CloudNativePg.existing({ version: '1.30.2' }) }),
   k8ssandra: (chart: Chart, values: Values) =>
-    cassandra(chart, values, { operator: K8ssandraOperator.existing({ version: '1.32.5', watchesAll: true }), backup: { store: values.store ?? STORE } }),
+    cassandra(chart, values, {
+      operator: K8ssandraOperator.existing({ version: '1.32.5', watchesAll: true }),
+      backup: { store: values.store ?? STORE },
+    }),
 };
 
 export type Kind = keyof typeof DECLARATIONS;
@@ -75,7 +138,13 @@ export const KINDS = Object.keys(DECLARATIONS) as Kind[];
 /** Returns a chart on EKS. */
 export function chartOn(options: object = {}, app: AppProps = {}): Chart {
   const root = new App(app);
-  Platform.eks({ region: 'eu-central-1', zones: ['a', 'b', 'c'], storageClass: 'gp3', kubernetesVersion: '1.34', ...options }).applyTo(root);
+  Platform.eks({
+    region: 'eu-central-1',
+    zones: ['a', 'b', 'c'],
+    storageClass: 'gp3',
+    kubernetesVersion: '1.34',
+    ...options,
+  }).applyTo(root);
   return new Chart(root, 'shop', { namespace: 'shop' });
 }
 

@@ -11,11 +11,26 @@ import { typeAt } from '../../../src/core/prop-typos/unknown-names';
 const ROOT = join(__dirname, '../../..');
 const compiled = jest.requireActual<typeof source>('../../../lib');
 const {
-  Checkpoints, DataStorage, Failure, KafkaAuthentication, KafkaCluster, KafkaExternalAccess, KafkaVersion, Kueue, Platform, Risk, Rule, Scrape,
+  Checkpoints,
+  DataStorage,
+  Failure,
+  KafkaAuthentication,
+  KafkaCluster,
+  KafkaExternalAccess,
+  KafkaVersion,
+  Kueue,
+  Platform,
+  Risk,
+  Rule,
+  Scrape,
 } = compiled;
 const shapes = jest.requireActual<Shapes>('../../../lib/core/prop-typos/shapes.json');
 
-const required = () => ({ version: KafkaVersion.V4_3_1, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(100)) });
+const required = () => ({
+  version: KafkaVersion.V4_3_1,
+  replicas: 3,
+  storage: DataStorage.persistent(Size.gibibytes(100)),
+});
 
 /** Props of a program that runs without type checks. */
 const unchecked = (props: object): any => props;
@@ -31,7 +46,8 @@ afterEach(() => printed.mockRestore());
 const warnings = () => printed.mock.calls.map(([text]) => text);
 
 describe('exports', () => {
-  const run = (script: string, ...options: string[]) => JSON.parse(execFileSync(process.execPath, [...options, '-e', script], { cwd: ROOT, encoding: 'utf8' }));
+  const run = (script: string, ...options: string[]) =>
+    JSON.parse(execFileSync(process.execPath, [...options, '-e', script], { cwd: ROOT, encoding: 'utf8' }));
 
   test('are the same as those of the source', () => {
     expect(Object.keys(compiled).sort()).toEqual(Object.keys(source).sort());
@@ -39,7 +55,8 @@ describe('exports', () => {
   });
 
   test('have names that ES modules can import', () => {
-    const script = "import { Failure, KafkaCluster } from './lib/index.js'; console.log(JSON.stringify([Failure.ZONE, KafkaCluster.name]));";
+    const script =
+      "import { Failure, KafkaCluster } from './lib/index.js'; console.log(JSON.stringify([Failure.ZONE, KafkaCluster.name]));";
     expect(run(script, '--input-type=module')).toEqual(['zone', 'KafkaCluster']);
   });
 
@@ -53,7 +70,9 @@ describe('exports', () => {
 
   test('can be exported again by another module', () => {
     const again = {} as typeof source;
-    for (const name of Object.keys(compiled)) Object.defineProperty(again, name, Object.getOwnPropertyDescriptor(compiled, name)!);
+    for (const name of Object.keys(compiled)) {
+      Object.defineProperty(again, name, Object.getOwnPropertyDescriptor(compiled, name)!);
+    }
     expect(again.KafkaCluster).toBe(compiled.KafkaCluster);
     expect(again.TrainingJob).toBe(compiled.TrainingJob);
   });
@@ -61,29 +80,64 @@ describe('exports', () => {
 
 describe('misspelled names', () => {
   test.each<[string, () => unknown, string]>([
-    ['in props of a constructor', () => new KafkaCluster(chart, 'events', unchecked({ ...required(), guarantees: { survive: 'zone' } })),
-      'orders/events: guarantees.survive: there is no such prop. Write survives: Failure.ZONE'],
-    ['that belong to an inner level', () => new KafkaCluster(chart, 'events', unchecked({ ...required(), nodeSelector: { disk: 'ssd' } })),
-      'orders/events: nodeSelector: this prop belongs in pods. Write pods: { nodeSelector: { ... } }'],
-    ['that belong to an outer level', () => new KafkaCluster(chart, 'events', unchecked({ ...required(), guarantees: { draining: [3] } })),
-      'orders/events: guarantees.draining: this prop belongs beside guarantees. Write draining: [...]'],
-    ['in a struct of cdk8s-plus', () => new KafkaCluster(chart, 'events', unchecked({ ...required(), resources: { memory: { limits: Size.gibibytes(4) } } })),
-      'orders/events: resources.memory.limits: there is no such prop. Write limit: ...'],
-    ['in options of a factory', () => Platform.aks(unchecked({ region: 'eastus', zone: ['1'] })),
-      'Platform.aks: zone: there is no such prop. Write zones: [...]'],
-    ['in options of a method', () => new KafkaCluster(chart, 'events', required()).addTopic('orders', unchecked({ partition: 12 })),
-      'orders/events: addTopic: partition: there is no such prop. Write partitions: 12'],
-    ['in options of an object that a method returned', () => new KafkaCluster(chart, 'events', required()).addTopic('orders', { partitions: 12 }).grantProduce(unchecked({}), unchecked({ usr: {} })),
-      'KafkaTopic.grantProduce: usr: there is no such prop. Write user: { ... }'],
-    ['in options of an interface', () => Kueue.existing({ version: '0.19.2', watchesAll: true }).queue('research', unchecked({ priorityclass: 'high' })),
-      "IKueue.queue: priorityclass: there is no such prop. Write priorityClass: 'high'"],
+    [
+      'in props of a constructor',
+      () => new KafkaCluster(chart, 'events', unchecked({ ...required(), guarantees: { survive: 'zone' } })),
+      'orders/events: guarantees.survive: there is no such prop. Write survives: Failure.ZONE',
+    ],
+    [
+      'that belong to an inner level',
+      () => new KafkaCluster(chart, 'events', unchecked({ ...required(), nodeSelector: { disk: 'ssd' } })),
+      'orders/events: nodeSelector: this prop belongs in pods. Write pods: { nodeSelector: { ... } }',
+    ],
+    [
+      'that belong to an outer level',
+      () => new KafkaCluster(chart, 'events', unchecked({ ...required(), guarantees: { draining: [3] } })),
+      'orders/events: guarantees.draining: this prop belongs beside guarantees. Write draining: [...]',
+    ],
+    [
+      'in a struct of cdk8s-plus',
+      () =>
+        new KafkaCluster(
+          chart,
+          'events',
+          unchecked({ ...required(), resources: { memory: { limits: Size.gibibytes(4) } } }),
+        ),
+      'orders/events: resources.memory.limits: there is no such prop. Write limit: ...',
+    ],
+    [
+      'in options of a factory',
+      () => Platform.aks(unchecked({ region: 'eastus', zone: ['1'] })),
+      'Platform.aks: zone: there is no such prop. Write zones: [...]',
+    ],
+    [
+      'in options of a method',
+      () => new KafkaCluster(chart, 'events', required()).addTopic('orders', unchecked({ partition: 12 })),
+      'orders/events: addTopic: partition: there is no such prop. Write partitions: 12',
+    ],
+    [
+      'in options of an object that a method returned',
+      () =>
+        new KafkaCluster(chart, 'events', required())
+          .addTopic('orders', { partitions: 12 })
+          .grantProduce(unchecked({}), unchecked({ usr: {} })),
+      'KafkaTopic.grantProduce: usr: there is no such prop. Write user: { ... }',
+    ],
+    [
+      'in options of an interface',
+      () =>
+        Kueue.existing({ version: '0.19.2', watchesAll: true }).queue('research', unchecked({ priorityclass: 'high' })),
+      "IKueue.queue: priorityclass: there is no such prop. Write priorityClass: 'high'",
+    ],
   ])('%s are refused', (_, declare, expected) => {
     expect(declare).toThrow(new Error(expected));
   });
 });
 
 test('other unknown names cause one warning per name', () => {
-  for (const id of ['events', 'logs']) new KafkaCluster(chart, id, unchecked({ ...required(), team: 'shop', partitions: 12 }));
+  for (const id of ['events', 'logs']) {
+    new KafkaCluster(chart, id, unchecked({ ...required(), team: 'shop', partitions: 12 }));
+  }
   expect(warnings()).toEqual([
     'warning: orders/events: team: KafkaClusterProps has no such prop, so it has no effect. Remove it\n',
     'warning: orders/events: partitions: KafkaClusterProps has no such prop, so it has no effect. Remove it, or write addTopic(..., { partitions })\n',
@@ -92,11 +146,36 @@ test('other unknown names cause one warning per name', () => {
 
 describe('names from Kubernetes and Helm', () => {
   test.each<[string, () => unknown, string]>([
-    ['limits', () => new KafkaCluster(chart, 'events', unchecked({ ...required(), resources: { limits: { memory: '8Gi' } } })), 'write resources: { memory: { limit: Size.gibibytes(8) } }'],
-    ['priorityClassName', () => new KafkaCluster(chart, 'events', unchecked({ ...required(), pods: { priorityClassName: 'high' } })), "write pods: { priorityClass: 'high' }"],
-    ['replicas of a topic', () => new KafkaCluster(chart, 'events', required()).addTopic('orders', unchecked({ partitions: 3, replicas: 2 })), 'write replicationFactor: 2'],
-    ['retention', () => new KafkaCluster(chart, 'events', required()).addTopic('orders', unchecked({ partitions: 3, retention: '7d' })), "write config: { 'retention.ms': '604800000' }"],
-    ['a setting of a topic', () => new KafkaCluster(chart, 'events', required()).addTopic('orders', unchecked({ partitions: 3, retentionMs: 1000 })), "write config: { 'retention.ms': '1000' }"],
+    [
+      'limits',
+      () => new KafkaCluster(chart, 'events', unchecked({ ...required(), resources: { limits: { memory: '8Gi' } } })),
+      'write resources: { memory: { limit: Size.gibibytes(8) } }',
+    ],
+    [
+      'priorityClassName',
+      () => new KafkaCluster(chart, 'events', unchecked({ ...required(), pods: { priorityClassName: 'high' } })),
+      "write pods: { priorityClass: 'high' }",
+    ],
+    [
+      'replicas of a topic',
+      () => new KafkaCluster(chart, 'events', required()).addTopic('orders', unchecked({ partitions: 3, replicas: 2 })),
+      'write replicationFactor: 2',
+    ],
+    [
+      'retention',
+      () =>
+        new KafkaCluster(chart, 'events', required()).addTopic('orders', unchecked({ partitions: 3, retention: '7d' })),
+      "write config: { 'retention.ms': '604800000' }",
+    ],
+    [
+      'a setting of a topic',
+      () =>
+        new KafkaCluster(chart, 'events', required()).addTopic(
+          'orders',
+          unchecked({ partitions: 3, retentionMs: 1000 }),
+        ),
+      "write config: { 'retention.ms': '1000' }",
+    ],
   ])('cause a warning with the correct name: %s', (_, declare, expected) => {
     declare();
     expect(warnings()).toEqual([expect.stringContaining(expected)]);
@@ -114,37 +193,101 @@ describe('names from Kubernetes and Helm', () => {
 
 describe('values of a wrong type', () => {
   test.each<[string, () => unknown, string]>([
-    ['a size instead of the resources for memory', () => new KafkaCluster(chart, 'events', unchecked({ ...required(), resources: { memory: Size.gibibytes(16) } })),
-      'orders/events: resources.memory: an instance of Size has no effect here, because the library reads an object with the props limit, request. Write resources: { memory: { request: Size.gibibytes(16) } }'],
-    ['an amount instead of the resources for CPUs', () => new KafkaCluster(chart, 'events', unchecked({ ...required(), resources: { cpu: Cpu.units(2) } })),
-      'Write resources: { cpu: { request: Cpu.units(2) } }'],
-    ['a failure instead of guarantees', () => new KafkaCluster(chart, 'events', unchecked({ ...required(), guarantees: Failure.ZONE })), 'Write guarantees: { survives: Failure.ZONE }'],
-    ['a string instead of a Secret', () => KafkaAuthentication.scram(unchecked({ secret: 'shop' } as object)), "Write secret: Secret.fromSecretName(chart, 'shop', 'shop')"],
-    ['a string instead of options', () => KafkaAuthentication.scram('shop' as any), "Write KafkaAuthentication.scram({ secret: Secret.fromSecretName(chart, 'shop', 'shop') })"],
-    ['the name of a factory', () => new KafkaCluster(chart, 'events', required()).addUser('shop', unchecked({ authentication: 'scram' })), 'Write authentication: KafkaAuthentication.scram()'],
-    ['a factory that is not called', () => new KafkaCluster(chart, 'logs', required()).addUser('shop', unchecked({ authentication: KafkaAuthentication.scram })),
-      'orders/logs: addUser: authentication: the function scram has no effect here, because the library reads a value of type KafkaAuthentication. Write authentication: KafkaAuthentication.scram()'],
+    [
+      'a size instead of the resources for memory',
+      () => new KafkaCluster(chart, 'events', unchecked({ ...required(), resources: { memory: Size.gibibytes(16) } })),
+      'orders/events: resources.memory: an instance of Size has no effect here, because the library reads an object with the props limit, request. Write resources: { memory: { request: Size.gibibytes(16) } }',
+    ],
+    [
+      'an amount instead of the resources for CPUs',
+      () => new KafkaCluster(chart, 'events', unchecked({ ...required(), resources: { cpu: Cpu.units(2) } })),
+      'Write resources: { cpu: { request: Cpu.units(2) } }',
+    ],
+    [
+      'a failure instead of guarantees',
+      () => new KafkaCluster(chart, 'events', unchecked({ ...required(), guarantees: Failure.ZONE })),
+      'Write guarantees: { survives: Failure.ZONE }',
+    ],
+    [
+      'a string instead of a Secret',
+      () => KafkaAuthentication.scram(unchecked({ secret: 'shop' } as object)),
+      "Write secret: Secret.fromSecretName(chart, 'shop', 'shop')",
+    ],
+    [
+      'a string instead of options',
+      () => KafkaAuthentication.scram('shop' as any),
+      "Write KafkaAuthentication.scram({ secret: Secret.fromSecretName(chart, 'shop', 'shop') })",
+    ],
+    [
+      'the name of a factory',
+      () => new KafkaCluster(chart, 'events', required()).addUser('shop', unchecked({ authentication: 'scram' })),
+      'Write authentication: KafkaAuthentication.scram()',
+    ],
+    [
+      'a factory that is not called',
+      () =>
+        new KafkaCluster(chart, 'logs', required()).addUser(
+          'shop',
+          unchecked({ authentication: KafkaAuthentication.scram }),
+        ),
+      'orders/logs: addUser: authentication: the function scram has no effect here, because the library reads a value of type KafkaAuthentication. Write authentication: KafkaAuthentication.scram()',
+    ],
   ])('%s causes a warning, because the call succeeds', (_, declare, expected) => {
     declare();
     expect(warnings()).toEqual([expect.stringContaining(expected)]);
   });
 
   test.each<[string, () => unknown, string]>([
-    ['a risk outside of a list', () => new KafkaCluster(chart, 'events', unchecked({ ...required(), acceptedRisks: Risk.accept(Rule.STORAGE_DURABLE, 'rebuilt from the log') })),
-      'orders/events: acceptedRisks: got an instance of Risk, expected a list of type Risk[]. Write acceptedRisks: [Risk.accept(...)]'],
-    ['a number outside of a list', () => new KafkaCluster(chart, 'events', unchecked({ ...required(), draining: 3 })), 'orders/events: draining: got 3, expected a list of type number[]. Write draining: [3]'],
-    ['a string outside of a list', () => KafkaExternalAccess.loadBalancer(unchecked({ bootstrapHost: 'kafka.example.com', brokerHost: 'broker-{ordinal}.example.com', allowedSourceRanges: '10.0.0.0/8' })),
-      "KafkaExternalAccess.loadBalancer: allowedSourceRanges: got '10.0.0.0/8', expected a list of type string[]. Write allowedSourceRanges: ['10.0.0.0/8']"],
-    ['numbers instead of strings', () => Platform.aks(unchecked({ region: 'eastus', zones: [1, 2, 3] })), "Platform.aks: zones: got [1, 2, 3], expected a list of type string[]. Write zones: ['1', '2', '3']"],
-    ['a number instead of a duration', () => Scrape.podMonitor(unchecked({ every: 30 })), 'Scrape.podMonitor: every: got 30, expected a value of type Duration. Write every: Duration.seconds(30)'],
-    ['missing options', () => (Checkpoints.claim as any)('models'),
-      "Checkpoints.claim: options: got nothing, expected an object with the props every, takes. Write Checkpoints.claim('models', { every: Duration.minutes(10), takes: Duration.minutes(10) })"],
+    [
+      'a risk outside of a list',
+      () =>
+        new KafkaCluster(
+          chart,
+          'events',
+          unchecked({ ...required(), acceptedRisks: Risk.accept(Rule.STORAGE_DURABLE, 'rebuilt from the log') }),
+        ),
+      'orders/events: acceptedRisks: got an instance of Risk, expected a list of type Risk[]. Write acceptedRisks: [Risk.accept(...)]',
+    ],
+    [
+      'a number outside of a list',
+      () => new KafkaCluster(chart, 'events', unchecked({ ...required(), draining: 3 })),
+      'orders/events: draining: got 3, expected a list of type number[]. Write draining: [3]',
+    ],
+    [
+      'a string outside of a list',
+      () =>
+        KafkaExternalAccess.loadBalancer(
+          unchecked({
+            bootstrapHost: 'kafka.example.com',
+            brokerHost: 'broker-{ordinal}.example.com',
+            allowedSourceRanges: '10.0.0.0/8',
+          }),
+        ),
+      "KafkaExternalAccess.loadBalancer: allowedSourceRanges: got '10.0.0.0/8', expected a list of type string[]. Write allowedSourceRanges: ['10.0.0.0/8']",
+    ],
+    [
+      'numbers instead of strings',
+      () => Platform.aks(unchecked({ region: 'eastus', zones: [1, 2, 3] })),
+      "Platform.aks: zones: got [1, 2, 3], expected a list of type string[]. Write zones: ['1', '2', '3']",
+    ],
+    [
+      'a number instead of a duration',
+      () => Scrape.podMonitor(unchecked({ every: 30 })),
+      'Scrape.podMonitor: every: got 30, expected a value of type Duration. Write every: Duration.seconds(30)',
+    ],
+    [
+      'missing options',
+      () => (Checkpoints.claim as any)('models'),
+      "Checkpoints.claim: options: got nothing, expected an object with the props every, takes. Write Checkpoints.claim('models', { every: Duration.minutes(10), takes: Duration.minutes(10) })",
+    ],
   ])('%s: the error names the prop', (_, declare, expected) => {
     expect(declare).toThrow(new Error(expected));
   });
 
   test('other errors are not changed', () => {
-    expect(() => new KafkaCluster(chart, 'events', unchecked({ ...required(), replicas: '3', guarantees: Failure.ZONE }))).toThrow('replicas: got \'3\'');
+    expect(
+      () => new KafkaCluster(chart, 'events', unchecked({ ...required(), replicas: '3', guarantees: Failure.ZONE })),
+    ).toThrow("replicas: got '3'");
     expect(warnings()).toEqual([]);
   });
 
@@ -169,7 +312,11 @@ describe('classes', () => {
   test('can be extended with props of the same names', () => {
     class Events extends KafkaCluster {
       public readonly team: string;
-      public constructor(scope: Chart, id: string, props: { team: string; labels: Record<string, string>; image?: string }) {
+      public constructor(
+        scope: Chart,
+        id: string,
+        props: { team: string; labels: Record<string, string>; image?: string },
+      ) {
         super(scope, id, { ...required(), ...props });
         this.team = props.team;
       }
@@ -186,7 +333,9 @@ describe('classes', () => {
   test('cause only a warning for a misspelled prop of a subclass, which may have its own props', () => {
     class Events extends KafkaCluster {}
     new Events(chart, 'events', unchecked({ ...required(), guarantes: { survives: Failure.NODE } }));
-    expect(warnings()).toEqual(['warning: orders/events: guarantes: there is no such prop. Write guarantees: { ... }\n']);
+    expect(warnings()).toEqual([
+      'warning: orders/events: guarantes: there is no such prop. Write guarantees: { ... }\n',
+    ]);
   });
 
   test('can be mocked', () => {
@@ -194,6 +343,8 @@ describe('classes', () => {
     Platform.aks({ region: 'eastus' });
     expect(Platform.aks).toHaveBeenCalledTimes(1);
     mocked.mockRestore();
-    expect(() => Platform.aks(unchecked({ regions: 'eastus' }))).toThrow("there is no such prop. Write region: 'eastus'");
+    expect(() => Platform.aks(unchecked({ regions: 'eastus' }))).toThrow(
+      "there is no such prop. Write region: 'eastus'",
+    );
   });
 });

@@ -9,7 +9,16 @@ class Disk {
 
 const shapes: Shapes = {
   structs: {
-    DatabaseProps: { replicas: 'number', disk: 'Disk', pods: 'Pods', settings: 'string{}', users: 'User[]', shards: 'Pods{}', anything: 'any', password: 'string' },
+    DatabaseProps: {
+      replicas: 'number',
+      disk: 'Disk',
+      pods: 'Pods',
+      settings: 'string{}',
+      users: 'User[]',
+      shards: 'Pods{}',
+      anything: 'any',
+      password: 'string',
+    },
     Pods: { nodeSelector: 'string{}', priorityClass: 'string', labels: 'string{}' },
     User: { userName: 'string', administrator: 'boolean' },
     DiskOptions: { storageClass: 'string' },
@@ -29,15 +38,24 @@ const shapes: Shapes = {
 };
 
 function find(declaration: unknown) {
-  return unknownNames(shapes, 'Database', 'DatabaseProps', declaration)
-    .map(({ at, meant, perhaps }) => `${at.join('.')} -> ${meant?.join('.') ?? `? ${perhaps().join(' | ')}`.trim()}`);
+  return unknownNames(shapes, 'Database', 'DatabaseProps', declaration).map(
+    ({ at, meant, perhaps }) => `${at.join('.')} -> ${meant?.join('.') ?? `? ${perhaps().join(' | ')}`.trim()}`,
+  );
 }
 
 test.each<[string, object, string]>([
   ['a missing letter', { replica: 3 }, 'replica -> replicas'],
   ['two swapped letters', { relpicas: 3 }, 'relpicas -> replicas'],
-  ['a name in the style of another language', { pods: { node_selector: {} } }, 'pods.node_selector -> pods.nodeSelector'],
-  ['a misspelled name in a list', { users: [{ userName: 'a' }, { usrName: 'b' }] }, 'users[1].usrName -> users[1].userName'],
+  [
+    'a name in the style of another language',
+    { pods: { node_selector: {} } },
+    'pods.node_selector -> pods.nodeSelector',
+  ],
+  [
+    'a misspelled name in a list',
+    { users: [{ userName: 'a' }, { usrName: 'b' }] },
+    'users[1].usrName -> users[1].userName',
+  ],
   ['a misspelled name in a map', { shards: { a: { label: {} } } }, 'shards[a].label -> shards[a].labels'],
   ['a name of an inner level', { nodeSelector: {} }, 'nodeSelector -> pods.nodeSelector'],
   ['a name of an outer level', { pods: { replicas: 3 } }, 'pods.replicas -> replicas'],
@@ -79,10 +97,13 @@ test('getters are not called', () => {
 });
 
 test('any name with a missing letter is corrected', () => {
-  fc.assert(fc.property(fc.constantFrom(...Object.keys(shapes.structs.Pods)), fc.nat(), (name, position) => {
-    const missing = position % name.length;
-    const value = shapes.structs.Pods[name] === 'string' ? 'a' : {};
-    const misspelled = name.slice(0, missing) + name.slice(missing + 1);
-    expect(find({ pods: { [misspelled]: value } })).toEqual([`pods.${misspelled} -> pods.${name}`]);
-  }), { seed: 1 });
+  fc.assert(
+    fc.property(fc.constantFrom(...Object.keys(shapes.structs.Pods)), fc.nat(), (name, position) => {
+      const missing = position % name.length;
+      const value = shapes.structs.Pods[name] === 'string' ? 'a' : {};
+      const misspelled = name.slice(0, missing) + name.slice(missing + 1);
+      expect(find({ pods: { [misspelled]: value } })).toEqual([`pods.${misspelled} -> pods.${name}`]);
+    }),
+    { seed: 1 },
+  );
 });

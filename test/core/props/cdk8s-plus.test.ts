@@ -7,7 +7,11 @@ type Plus = typeof plus27 | typeof plus33;
 
 function declare() {
   const chart = new Chart(new App(), 'shop', { namespace: 'orders' });
-  const cluster = new KafkaCluster(chart, 'events', { version: KafkaVersion.V4_3_1, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(1)) });
+  const cluster = new KafkaCluster(chart, 'events', {
+    version: KafkaVersion.V4_3_1,
+    replicas: 3,
+    storage: DataStorage.persistent(Size.gibibytes(1)),
+  });
   const objects = (): any[] => Testing.synth(chart);
   return { chart, cluster, orders: cluster.addTopic('orders', { partitions: 1 }), objects };
 }
@@ -19,10 +23,20 @@ function program(plus: Plus): any[] {
   const { chart, cluster, orders, objects } = declare();
   const web = new plus.Deployment(chart, 'web', { containers: [container, { ...container, name: 'proxy' }] });
   orders.grantProduce(web);
-  orders.grantConsume(new plus.StatefulSet(chart, 'totals', { containers: [container], service: new plus.Service(chart, 'service', { ports: [{ port: 80 }] }) as any }), { group: 'totals' });
+  orders.grantConsume(
+    new plus.StatefulSet(chart, 'totals', {
+      containers: [container],
+      service: new plus.Service(chart, 'service', { ports: [{ port: 80 }] }) as any,
+    }),
+    { group: 'totals' },
+  );
   orders.grantConsume(new plus.CronJob(chart, 'report', { containers: [container], schedule: Cron.daily() }), {
     group: 'report',
-    user: cluster.addUser('report', { authentication: KafkaAuthentication.scram({ secret: plus.Secret.fromSecretName(chart, 'password', 'report-password') }) }),
+    user: cluster.addUser('report', {
+      authentication: KafkaAuthentication.scram({
+        secret: plus.Secret.fromSecretName(chart, 'password', 'report-password'),
+      }),
+    }),
   });
   cluster.connect(new plus.Pod(chart, 'shell', { containers: [container] }), cluster.addUser('shell'));
   cluster.admit(plus.Namespaces.select(chart, 'finance', { names: ['finance'] }));
@@ -34,16 +48,22 @@ describe('a program with another version of cdk8s-plus than the library', () => 
   const [former, latter] = [plus27, plus33].map(program);
   const podOf = (o: any) => o.spec.jobTemplate?.spec.template.spec ?? o.spec.template?.spec ?? o.spec;
   const ofWorkloads = ['Deployment', 'StatefulSet', 'CronJob', 'Pod'];
-  const isWorkload = (o: any) => ofWorkloads.includes(o.kind) && o.metadata.labels?.['app.kubernetes.io/managed-by'] === undefined;
+  const isWorkload = (o: any) =>
+    ofWorkloads.includes(o.kind) && o.metadata.labels?.['app.kubernetes.io/managed-by'] === undefined;
 
   test('has the same objects, except for defaults of the workloads that cdk8s-plus itself changed', () => {
     expect(latter.filter((o) => !isWorkload(o))).toEqual(former.filter((o) => !isWorkload(o)));
-    expect(latter.map((o) => `${o.kind} ${o.metadata.name}`)).toEqual(former.map((o) => `${o.kind} ${o.metadata.name}`));
+    expect(latter.map((o) => `${o.kind} ${o.metadata.name}`)).toEqual(
+      former.map((o) => `${o.kind} ${o.metadata.name}`),
+    );
   });
 
   test.each(ofWorkloads)('mounts the same credentials into a %s', (kind) => {
-    const mounted = (objects: any[]) => objects.filter((o) => o.kind === kind && isWorkload(o)).map(podOf)
-      .map(({ volumes, containers }) => ({ volumes, mounts: containers.map((c: any) => c.volumeMounts) }));
+    const mounted = (objects: any[]) =>
+      objects
+        .filter((o) => o.kind === kind && isWorkload(o))
+        .map(podOf)
+        .map(({ volumes, containers }) => ({ volumes, mounts: containers.map((c: any) => c.volumeMounts) }));
     expect(mounted(former)).toHaveLength(1);
     expect(mounted(former)[0].volumes.length).toBeGreaterThanOrEqual(2);
     expect(mounted(latter)).toEqual(mounted(former));
@@ -54,7 +74,12 @@ describe('a program with another version of cdk8s-plus than the library', () => 
     const watches: OperatorController['watches'] = [plus33.ApiResource.CONFIG_MAPS];
     expect(watches).toHaveLength(1);
     const chart = new Chart(new App(), 'shop', { namespace: 'orders' });
-    new KafkaCluster(chart, 'events', { version: KafkaVersion.V4_3_1, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(1)), resources });
+    new KafkaCluster(chart, 'events', {
+      version: KafkaVersion.V4_3_1,
+      replicas: 3,
+      storage: DataStorage.persistent(Size.gibibytes(1)),
+      resources,
+    });
     const broker = Testing.synth(chart).find((o) => o.kind === 'StatefulSet' && o.metadata.name === 'events-broker');
     expect(broker.spec.template.spec.containers[0].resources.requests.cpu).toBe('500m');
   });
@@ -66,7 +91,10 @@ test('a sidecar gets credentials like any container, but a normal init container
   web.addInitContainer({ ...container, name: 'shipper', restartPolicy: plus33.ContainerRestartPolicy.ALWAYS });
   web.addInitContainer({ ...container, name: 'migration' });
   orders.grantProduce(web);
-  const { containers, initContainers: [shipper, migration] } = objects().find((o) => o.kind === 'Deployment').spec.template.spec;
+  const {
+    containers,
+    initContainers: [shipper, migration],
+  } = objects().find((o) => o.kind === 'Deployment').spec.template.spec;
   expect(shipper.volumeMounts).toEqual(containers[0].volumeMounts);
   expect(migration.volumeMounts).toBeUndefined();
 });
@@ -84,8 +112,14 @@ test('a normal init container can mount the credentials of another container', (
 test('constructs that are not a workload or a peer are refused with their path', () => {
   const { chart, cluster, orders } = declare();
   const config = new plus27.ConfigMap(chart, 'config');
-  expect(() => orders.grantProduce(config)).toThrow('grant(workload): got the ConfigMap shop/config, expected a workload of cdk8s-plus');
-  expect(() => cluster.connect(plus33.Pods.all(chart, 'pods'), cluster.addUser('web'))).toThrow('grant(workload): got the Pods shop/pods');
-  expect(() => cluster.admit(config)).toThrow('admit(peer): got the ConfigMap shop/config, expected a network policy peer of cdk8s-plus');
+  expect(() => orders.grantProduce(config)).toThrow(
+    'grant(workload): got the ConfigMap shop/config, expected a workload of cdk8s-plus',
+  );
+  expect(() => cluster.connect(plus33.Pods.all(chart, 'pods'), cluster.addUser('web'))).toThrow(
+    'grant(workload): got the Pods shop/pods',
+  );
+  expect(() => cluster.admit(config)).toThrow(
+    'admit(peer): got the ConfigMap shop/config, expected a network policy peer of cdk8s-plus',
+  );
   expect(() => cluster.admit(undefined as any)).toThrow('admit(peer): got nothing');
 });

@@ -11,13 +11,16 @@ const ROOT = join(__dirname, '../../..');
 const TABLE = Object.values<KnownImage>(IMAGES);
 const read = (file: string) => readFileSync(join(ROOT, file), 'utf8');
 const filesIn = (folder: string, ending: string) =>
-  readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith(ending)).map((file) => `${folder}/${file}`);
+  readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith(ending))
+    .map((file) => `${folder}/${file}`);
 
 collectWarnings();
 
 /** Returns the manifests of the systems that need an exporter. */
 function withMetrics(): any[] {
-  const chart = chartOn(), metrics = Metrics.ofSystem();
+  const chart = chartOn(),
+    metrics = Metrics.ofSystem();
   postgres(chart, {}, { metrics });
   new ValkeyCluster(chart, 'cache', { version: ValkeyVersion.V8, replicas: 3, metrics });
   DECLARATIONS.kafka(chart, {}, { metrics: Metrics.jmxExporter() });
@@ -35,15 +38,24 @@ test('the images that the constructs choose are exactly the defaults of the tabl
 
 test('no other code of a construct names a registry, apart from the releases of operators', () => {
   const code = (file: string) => read(file).replace(/\/\*[^]*?\*\/|^\s*\/\/.*/gm, '');
-  const files = ['core', 'render', 'systems', 'workloads'].flatMap((folder) => filesIn(`src/${folder}`, '.ts')).filter((file) => !file.endsWith('/release.ts'));
-  expect(files.filter((file) => /docker\.io|ghcr\.io|quay\.io|registry\.k8s\.io/.test(code(file)))).toEqual(['src/core/props/known-images.ts']);
+  const files = ['core', 'render', 'systems', 'workloads']
+    .flatMap((folder) => filesIn(`src/${folder}`, '.ts'))
+    .filter((file) => !file.endsWith('/release.ts'));
+  expect(files.filter((file) => /docker\.io|ghcr\.io|quay\.io|registry\.k8s\.io/.test(code(file)))).toEqual([
+    'src/core/props/known-images.ts',
+  ]);
 });
 
 test('docstrings and pages name the tags of the table', () => {
   const pages = filesIn('docs', '.md').filter((file) => !/^docs\/reference\/(api\/|proof)/.test(file));
   const mentions = [...filesIn('src', '.ts'), ...pages, 'README.md'].flatMap((file) =>
-    [...read(file).matchAll(/((?:docker|ghcr|quay)\.io\/[\w/-]+):(v?\d[\w.-]*\w)/g)].map(([name, repository]) => ({ file, name, repository })));
-  const isOutdated = ({ name, repository }: typeof mentions[0]) =>
+    [...read(file).matchAll(/((?:docker|ghcr|quay)\.io\/[\w/-]+):(v?\d[\w.-]*\w)/g)].map(([name, repository]) => ({
+      file,
+      name,
+      repository,
+    })),
+  );
+  const isOutdated = ({ name, repository }: (typeof mentions)[0]) =>
     TABLE.some((image) => `${image.registry}/${image.repository}` === repository && !namesOf(image).includes(name));
   expect(mentions.length).toBeGreaterThan(20);
   expect(mentions.filter(isOutdated)).toEqual([]);

@@ -8,7 +8,11 @@ test.each<[string, PodPlan, string]>([
   ['an annotation without a name', { annotations: { 'example.com/': 'x' } }, "pods.annotations: got 'example.com/'"],
   ['a node selector with two slashes', { nodeSelector: { 'a/b/c': 'x' } }, "pods.nodeSelector: got 'a/b/c'"],
   ['a variable with an equals sign', { environment: { 'A=B': 'x' } }, "pods.environment: got 'A=B'"],
-  ['an unknown effect', { tolerations: [{ key: 'a', effect: 'Evict' }] }, "pods.tolerations: got 'Evict', expected one of NoSchedule, PreferNoSchedule, NoExecute"],
+  [
+    'an unknown effect',
+    { tolerations: [{ key: 'a', effect: 'Evict' }] },
+    "pods.tolerations: got 'Evict', expected one of NoSchedule, PreferNoSchedule, NoExecute",
+  ],
   ['a Secret with capital letters', { imagePullSecrets: ['Pull'] }, "pods.imagePullSecrets: got 'Pull'"],
   ['an empty priority class', { priorityClass: '' }, "pods.priorityClass: got ''"],
 ])('%s is refused, because custom resources of operators may accept it', (_, pods, error) => {

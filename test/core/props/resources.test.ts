@@ -15,7 +15,15 @@ test.each([
 test('a broker with only a low CPU limit gets an equal request, because Kubernetes refuses a higher one', () => {
   const chart = new Chart(new App(), 'shop', { namespace: 'orders' });
   const resources = { cpu: { limit: Cpu.millis(500) } };
-  new KafkaCluster(chart, 'events', { version: KafkaVersion.V4_3_1, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(1)), resources });
+  new KafkaCluster(chart, 'events', {
+    version: KafkaVersion.V4_3_1,
+    replicas: 3,
+    storage: DataStorage.persistent(Size.gibibytes(1)),
+    resources,
+  });
   const broker = Testing.synth(chart).find((o) => o.kind === 'StatefulSet' && o.metadata.name === 'events-broker');
-  expect(broker.spec.template.spec.containers[0].resources).toMatchObject({ requests: { cpu: '500m' }, limits: { cpu: '500m' } });
+  expect(broker.spec.template.spec.containers[0].resources).toMatchObject({
+    requests: { cpu: '500m' },
+    limits: { cpu: '500m' },
+  });
 });

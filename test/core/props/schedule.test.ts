@@ -17,8 +17,22 @@ test.each([
   expect(longestInterval('db', 'schedule', schedule)).toBe(seconds);
 });
 
-test.each(['', '@daily', '0 3 * *', '0 0 3 * * *', '60 3 * * *', '0 3 * * 7', '0 5-3 * * *', '*/0 * * * *', '0 3 0 * *', '0 3 * * MON', 3])('%j is no schedule', (schedule) => {
-  expect(() => longestInterval('db', 'backup.schedule', schedule as string)).toThrow(/five fields.*Write backup: \{ schedule: '0 3 \* \* \*' \}/);
+test.each([
+  '',
+  '@daily',
+  '0 3 * *',
+  '0 0 3 * * *',
+  '60 3 * * *',
+  '0 3 * * 7',
+  '0 5-3 * * *',
+  '*/0 * * * *',
+  '0 3 0 * *',
+  '0 3 * * MON',
+  3,
+])('%j is no schedule', (schedule) => {
+  expect(() => longestInterval('db', 'backup.schedule', schedule as string)).toThrow(
+    /five fields.*Write backup: \{ schedule: '0 3 \* \* \*' \}/,
+  );
 });
 
 test('a schedule that never starts is refused', () => {
@@ -30,16 +44,30 @@ describe('the schedule of work', () => {
     expect(checkedSchedule('job', { schedule: '0 3 * * *' })).toEqual({ cron: '0 3 * * *', timeZone: 'Etc/UTC' });
   });
 
-  test.each(['Europe/Berlin', 'UTC', 'Etc/GMT+5', 'Asia/Kolkata', 'America/Argentina/Buenos_Aires'])('accepts the time zone %s', (timeZone) => {
-    expect(checkedSchedule('job', { schedule: '0 3 * * *', timeZone, concurrentRuns: true })).toEqual({ cron: '0 3 * * *', timeZone, concurrent: true });
-  });
+  test.each(['Europe/Berlin', 'UTC', 'Etc/GMT+5', 'Asia/Kolkata', 'America/Argentina/Buenos_Aires'])(
+    'accepts the time zone %s',
+    (timeZone) => {
+      expect(checkedSchedule('job', { schedule: '0 3 * * *', timeZone, concurrentRuns: true })).toEqual({
+        cron: '0 3 * * *',
+        timeZone,
+        concurrent: true,
+      });
+    },
+  );
 
-  test.each(['Europe/Berln', 'Europe/BERLIN', 'PST', '+01:00', 'Local', ''])("refuses the time zone '%s'", (timeZone) => {
-    expect(() => checkedSchedule('job', { schedule: '0 3 * * *', timeZone })).toThrow('expected a name from the IANA time zone database');
-  });
+  test.each(['Europe/Berln', 'Europe/BERLIN', 'PST', '+01:00', 'Local', ''])(
+    "refuses the time zone '%s'",
+    (timeZone) => {
+      expect(() => checkedSchedule('job', { schedule: '0 3 * * *', timeZone })).toThrow(
+        'expected a name from the IANA time zone database',
+      );
+    },
+  );
 
   test('refuses a time zone without a schedule', () => {
-    expect(() => checkedSchedule('job', { timeZone: 'UTC' })).toThrow('job: timeZone: it has no effect without a schedule');
+    expect(() => checkedSchedule('job', { timeZone: 'UTC' })).toThrow(
+      'job: timeZone: it has no effect without a schedule',
+    );
   });
 });
 

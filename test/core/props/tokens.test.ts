@@ -17,7 +17,13 @@ type Values = typeof DEPLOYED;
 function tokens(kind: 'Token' | 'TfToken', first = 20): Values {
   const token = (at: number) => `\${${kind}[TOKEN.${first + at}]}`;
   const imageRegistry = `${token(3)}.dkr.ecr.${token(2)}.amazonaws.com`;
-  return { bucket: token(0), roleArn: token(1), region: token(2), image: `${imageRegistry}/${token(4)}:1.0`, imageRegistry };
+  return {
+    bucket: token(0),
+    roleArn: token(1),
+    region: token(2),
+    image: `${imageRegistry}/${token(4)}:1.0`,
+    imageRegistry,
+  };
 }
 
 /** Like the resolvers for the AWS CDK and CDKTF, it resolves only the whole value of an output, and throws for other texts with tokens. */
@@ -32,14 +38,26 @@ function resolverOf(outputs: Values, valueOf = (name: keyof Values) => DEPLOYED[
   };
 }
 
-function declare(kind: Kind, { bucket, roleArn, region, image, imageRegistry }: Values, ...resolvers: IResolver[]): any[] {
-  return manifestsOf(kind, { region, imageRegistry }, { image, store: ObjectStore.s3({ bucket, roleArn, region }) }, { resolvers });
+function declare(
+  kind: Kind,
+  { bucket, roleArn, region, image, imageRegistry }: Values,
+  ...resolvers: IResolver[]
+): any[] {
+  return manifestsOf(
+    kind,
+    { region, imageRegistry },
+    { image, store: ObjectStore.s3({ bucket, roleArn, region }) },
+    { resolvers },
+  );
 }
 
 describe.each(KINDS)('%s', (kind) => {
-  test.each(['Token', 'TfToken'] as const)('with a resolver for %s has the manifests of the deployed values, including their hashes', (style) => {
-    expect(declare(kind, tokens(style), resolverOf(tokens(style)))).toEqual(declare(kind, DEPLOYED));
-  });
+  test.each(['Token', 'TfToken'] as const)(
+    'with a resolver for %s has the manifests of the deployed values, including their hashes',
+    (style) => {
+      expect(declare(kind, tokens(style), resolverOf(tokens(style)))).toEqual(declare(kind, DEPLOYED));
+    },
+  );
 
   test('without a resolver keeps the tokens, and its hashes do not depend on their numbers', () => {
     const [first, second] = [20, 70].map((number) => JSON.stringify(declare(kind, tokens('Token', number))));
@@ -48,7 +66,11 @@ describe.each(KINDS)('%s', (kind) => {
   });
 
   test('is synthesized with a warning before the stack is deployed', () => {
-    declare(kind, tokens('Token'), resolverOf(tokens('Token'), (name) => `Failed fetching value for output shop/${name}: Error: no stack`));
+    declare(
+      kind,
+      tokens('Token'),
+      resolverOf(tokens('Token'), (name) => `Failed fetching value for output shop/${name}: Error: no stack`),
+    );
     expect(warnings()).toContain('Deploy the stack, and synthesize again');
   });
 });
@@ -66,8 +88,12 @@ test('a value without an output is resolved by the outputs of its tokens', () =>
 });
 
 test('a missing output is named with its construct', () => {
-  flink(chartOn({}, { resolvers: [resolverOf(tokens('Token'))] }), { store: ObjectStore.s3({ bucket: '${Token[TOKEN.99]}' }) });
-  expect(warnings()).toMatch(/^warning: shop\/fraud: \$\{Token\[TOKEN.99\]\}: .*Declare a CfnOutput or TerraformOutput[^\n]*\n$/);
+  flink(chartOn({}, { resolvers: [resolverOf(tokens('Token'))] }), {
+    store: ObjectStore.s3({ bucket: '${Token[TOKEN.99]}' }),
+  });
+  expect(warnings()).toMatch(
+    /^warning: shop\/fraud: \$\{Token\[TOKEN.99\]\}: .*Declare a CfnOutput or TerraformOutput[^\n]*\n$/,
+  );
 });
 
 test('the region of a stack without an env gets another hint, because no output helps', () => {

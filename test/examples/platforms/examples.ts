@@ -21,17 +21,22 @@ export function describeExamplesOn(title: string, platform: Platform, tests: (ex
   Platform.prototype.toSite = function () {
     const own = toSite.call(this);
     // The checkpoints of an example are made for the notice of its own cloud.
-    const spot = interruptible ? { ...interruptible, noticeSeconds: own.interruptible?.noticeSeconds } : own.interruptible;
+    const spot = interruptible
+      ? { ...interruptible, noticeSeconds: own.interruptible?.noticeSeconds }
+      : own.interruptible;
     return { ...own, admission, steadyNodes, checkSharedVolumes, interruptible: spot };
   };
   let written: string[] = [];
   jest.spyOn(process.stderr, 'write').mockImplementation((text) => written.push(String(text)) > 0);
   describe.each(NAMES)(`example %s ${title}`, (name) => {
-    const own: string[] = written = [];
+    const own: string[] = (written = []);
     const apps = appsOf(name);
     const errors = apps.flatMap(({ node }) => node.findAll()).flatMap(({ node }) => node.validate());
-    const manifests = apps.flatMap(({ node }) => node.findAll()).filter(ApiObject.isApiObject)
-      .filter((object) => PlannedObject.prototype.isPrototypeOf(object)).map((object) => object.toJson())
+    const manifests = apps
+      .flatMap(({ node }) => node.findAll())
+      .filter(ApiObject.isApiObject)
+      .filter((object) => PlannedObject.prototype.isPrototypeOf(object))
+      .map((object) => object.toJson())
       .filter(({ kind }) => kind !== 'CustomResourceDefinition');
     test('keeps its guarantees', () => {
       expect(errors).toEqual([]);
@@ -42,18 +47,27 @@ export function describeExamplesOn(title: string, platform: Platform, tests: (ex
 
 function podsOf(manifest: any): Example['pods'] {
   const own = podTemplates(manifest).map(({ template }) => template);
-  const executors = own.flatMap(({ spec }) => spec.containers[0].env ?? []).filter(({ name }) => name === 'EXECUTOR_POD').map(({ value }) => parse(value));
-  return [...own, ...executors].map((template) => ({ ...template, owner: `${manifest.kind} ${manifest.metadata.name}` }));
+  const executors = own
+    .flatMap(({ spec }) => spec.containers[0].env ?? [])
+    .filter(({ name }) => name === 'EXECUTOR_POD')
+    .map(({ value }) => parse(value));
+  return [...own, ...executors].map((template) => ({
+    ...template,
+    owner: `${manifest.kind} ${manifest.metadata.name}`,
+  }));
 }
 
 /** Returns the values of all fields with a name, at any depth. */
 export function fieldsNamed(pattern: RegExp, value: any): any[] {
   if (value === null || typeof value !== 'object') return [];
-  return Object.entries(value).flatMap(([key, part]) => [...pattern.test(key) ? [part] : [], ...fieldsNamed(pattern, part)]);
+  return Object.entries(value).flatMap(([key, part]) => [
+    ...(pattern.test(key) ? [part] : []),
+    ...fieldsNamed(pattern, part),
+  ]);
 }
 
 export function containersOf({ spec }: Example['pods'][number]): any[] {
-  return [...spec.initContainers ?? [], ...spec.containers];
+  return [...(spec.initContainers ?? []), ...spec.containers];
 }
 
 /** Returns the keys of the node labels that pods select, in any notation. */

@@ -6,7 +6,11 @@ collectWarnings();
 function patched(declared: Kind, kind: string, patch: JsonPatch): () => unknown {
   const chart = chartOn();
   DECLARATIONS[declared](chart, {});
-  chart.node.findAll().filter(ApiObject.isApiObject).find((object) => object.kind === kind)!.addJsonPatch(patch);
+  chart.node
+    .findAll()
+    .filter(ApiObject.isApiObject)
+    .find((object) => object.kind === kind)!
+    .addJsonPatch(patch);
   return () => chart.toJson();
 }
 
@@ -24,13 +28,38 @@ test.each<[Kind, string, string, unknown]>([
 });
 
 test.each<[string, Kind, string, JsonPatch]>([
-  ['changes a label', 'confluent', 'Kafka', JsonPatch.replace('/spec/podTemplate/labels/app.kubernetes.io~1name', 'other')],
+  [
+    'changes a label',
+    'confluent',
+    'Kafka',
+    JsonPatch.replace('/spec/podTemplate/labels/app.kubernetes.io~1name', 'other'),
+  ],
   ['removes the labels', 'confluent', 'Kafka', JsonPatch.remove('/spec/podTemplate/labels')],
-  ['adds a label that selectors use', 'cloudNativePg', 'Cluster', JsonPatch.add('/spec/inheritedMetadata', { labels: { 'app.kubernetes.io/instance': 'other' } })],
-  ['adds an annotation that the operator reads', 'cloudNativePg', 'Cluster', JsonPatch.add('/spec/inheritedMetadata', { annotations: { 'cnpg.io/hibernation': 'on' } })],
-  ['narrows a selector', 'cloudNativePg', 'NetworkPolicy', JsonPatch.add('/spec/podSelector/matchLabels/team', 'checkout')],
+  [
+    'adds a label that selectors use',
+    'cloudNativePg',
+    'Cluster',
+    JsonPatch.add('/spec/inheritedMetadata', { labels: { 'app.kubernetes.io/instance': 'other' } }),
+  ],
+  [
+    'adds an annotation that the operator reads',
+    'cloudNativePg',
+    'Cluster',
+    JsonPatch.add('/spec/inheritedMetadata', { annotations: { 'cnpg.io/hibernation': 'on' } }),
+  ],
+  [
+    'narrows a selector',
+    'cloudNativePg',
+    'NetworkPolicy',
+    JsonPatch.add('/spec/podSelector/matchLabels/team', 'checkout'),
+  ],
   ['adds an empty feature', 'strimzi', 'Kafka', JsonPatch.add('/spec/kafkaExporter', {})],
-  ['adds a field beside a label', 'cloudNativePg', 'Pooler', JsonPatch.add('/spec/template/metadata', { labels: TEAM, name: 'other' })],
+  [
+    'adds a field beside a label',
+    'cloudNativePg',
+    'Pooler',
+    JsonPatch.add('/spec/template/metadata', { labels: TEAM, name: 'other' }),
+  ],
 ])('a patch that %s contradicts the guarantees', (_, declared, kind, patch) => {
   expect(patched(declared, kind, patch)).toThrow('guarantees/contradiction');
 });

@@ -29,9 +29,15 @@ test('on OpenShift, Flux removes them with values from a ConfigMap', () => {
 });
 
 test('a chart without resources gets both limits', () => {
-  const [{ spec }] = cloudNativePg(Platform.onPrem({ containerLimits: {}, kubernetesVersion: '1.34' }), OperatorInstall.argoCd());
+  const [{ spec }] = cloudNativePg(
+    Platform.onPrem({ containerLimits: {}, kubernetesVersion: '1.34' }),
+    OperatorInstall.argoCd(),
+  );
   expect(spec.source.helm.parameters).toBeUndefined();
-  expect(spec.source.helm.valuesObject.resources).toEqual({ limits: { 'cpu': '1', 'ephemeral-storage': '1Gi' }, requests: { 'cpu': '50m', 'ephemeral-storage': '1Gi' } });
+  expect(spec.source.helm.valuesObject.resources).toEqual({
+    limits: { 'cpu': '1', 'ephemeral-storage': '1Gi' },
+    requests: { 'cpu': '50m', 'ephemeral-storage': '1Gi' },
+  });
 });
 
 test('a chart with its own CPU limit keeps it', () => {
@@ -49,7 +55,8 @@ test('a vendored release loses its ids, and all its containers get limits', asyn
   await run(['vendor', 'broom@2.0.0', '--from', folderWith({ 'all.yaml': release }), '--to', folder]);
   const chart = chartOn(Platform.openShift({ containerLimits: {} }));
   new VendoredOperator(chart, 'broom', { operatorName: 'broom', version: '2.0.0', folder });
-  const { securityContext, initContainers, containers } = chart.toJson().find(({ kind }) => kind === 'Deployment').spec.template.spec;
+  const { securityContext, initContainers, containers } = chart.toJson().find(({ kind }) => kind === 'Deployment').spec
+    .template.spec;
   expect([securityContext, containers[0].securityContext]).toEqual([{ runAsNonRoot: true }, undefined]);
   expect([...initContainers, ...containers].map(({ resources }) => resources.limits.cpu)).toEqual(['1', '1']);
 });

@@ -10,23 +10,41 @@ function asked(props: Partial<KueueProps> = {}) {
   return chart;
 }
 
-const configuration = (props: Partial<KueueProps> = {}) => parse(valuesOf(asked(props)).managerConfig.controllerManagerConfigYaml);
+const configuration = (props: Partial<KueueProps> = {}) =>
+  parse(valuesOf(asked(props)).managerConfig.controllerManagerConfigYaml);
 const selector = (props: Partial<KueueProps>) => configuration(props).managedJobsNamespaceSelector.matchExpressions;
 
 test('the webhooks handle only the declared namespaces', () => {
-  expect(selector({ watches: ['research', 'adverts'] })).toEqual([{ key: 'kubernetes.io/metadata.name', operator: 'In', values: ['adverts', 'research'] }]);
+  expect(selector({ watches: ['research', 'adverts'] })).toEqual([
+    { key: 'kubernetes.io/metadata.name', operator: 'In', values: ['adverts', 'research'] },
+  ]);
 });
 
 test('with watchesAll, the webhooks exclude kube-system and the namespaces of Kueue and the GitOps tool', () => {
   const all = { watches: undefined, watchesAll: true };
-  expect(selector(all)).toEqual([{ key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: ['argocd', 'kube-system', 'kueue-system'] }]);
-  expect(selector({ ...all, install: OperatorInstall.argoCd({ namespaceName: 'delivery' }) })[0].values).toEqual(['delivery', 'kube-system', 'kueue-system']);
+  expect(selector(all)).toEqual([
+    { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: ['argocd', 'kube-system', 'kueue-system'] },
+  ]);
+  expect(selector({ ...all, install: OperatorInstall.argoCd({ namespaceName: 'delivery' }) })[0].values).toEqual([
+    'delivery',
+    'kube-system',
+    'kueue-system',
+  ]);
   expect(selector({ ...all, ...BY.flux })[0].values).toEqual(['flux-system', 'kube-system', 'kueue-system']);
-  expect(selector({ ...all, excludes: ['events', 'argocd'] })[0].values).toEqual(['argocd', 'events', 'kube-system', 'kueue-system']);
+  expect(selector({ ...all, excludes: ['events', 'argocd'] })[0].values).toEqual([
+    'argocd',
+    'events',
+    'kube-system',
+    'kueue-system',
+  ]);
 });
 
 test('Kueue suspends the declared kinds of work, by default those that are not deprecated', () => {
-  expect(configuration().integrations.frameworks).toEqual(['batch/job', 'jobset.x-k8s.io/jobset', 'trainer.kubeflow.org/trainjob']);
+  expect(configuration().integrations.frameworks).toEqual([
+    'batch/job',
+    'jobset.x-k8s.io/jobset',
+    'trainer.kubeflow.org/trainjob',
+  ]);
   expect(configuration({ frameworks: ['kubeflow.org/tfjob'] }).integrations.frameworks).toEqual(['kubeflow.org/tfjob']);
 });
 
@@ -37,26 +55,48 @@ test('the kinds of work that an existing Kueue suspends by default depend on its
 
 test('all props that the chart supports become its values', () => {
   const { labels: _, environment: __, ...pods } = EVERYTHING;
-  expect(valuesOf(asked({ ...BY.flux, replicas: 2, resources: { memory: { limit: Size.gibibytes(1) } }, imageRegistry: 'registry.example.com', pods }))).toMatchSnapshot();
+  expect(
+    valuesOf(
+      asked({
+        ...BY.flux,
+        replicas: 2,
+        resources: { memory: { limit: Size.gibibytes(1) } },
+        imageRegistry: 'registry.example.com',
+        pods,
+      }),
+    ),
+  ).toMatchSnapshot();
 });
 
 test('invalid props are refused', () => {
   expect(() => asked({ watches: undefined })).toThrow(
-    'operators/kueue: watches: got none, expected the namespaces with jobs, because no objects can be created in these namespaces while the webhooks are down. '
-    + "Write watches: ['research'], or watchesAll: true",
+    'operators/kueue: watches: got none, expected the namespaces with jobs, because no objects can be created in these namespaces while the webhooks are down. ' +
+      "Write watches: ['research'], or watchesAll: true",
   );
-  expect(() => asked({ excludes: ['events'] })).toThrow('operators/kueue: excludes: got events, together with watches, expected only one of them, because namespaces that are not listed in watches are excluded anyway. Remove excludes');
-  expect(() => asked({ watches: undefined, watchesAll: true, excludes: ['No'] })).toThrow("operators/kueue: excludes: got 'No', expected the name of a namespace");
+  expect(() => asked({ excludes: ['events'] })).toThrow(
+    'operators/kueue: excludes: got events, together with watches, expected only one of them, because namespaces that are not listed in watches are excluded anyway. Remove excludes',
+  );
+  expect(() => asked({ watches: undefined, watchesAll: true, excludes: ['No'] })).toThrow(
+    "operators/kueue: excludes: got 'No', expected the name of a namespace",
+  );
   expect(() => asked({ frameworks: ['ray.io/rayjob'] })).toThrow(
     "operators/kueue: frameworks: got 'ray.io/rayjob', expected some of batch/job, jobset.x-k8s.io/jobset, trainer.kubeflow.org/trainjob, kubeflow.org/tfjob, kubeflow.org/pytorchjob, sparkoperator.k8s.io/sparkapplication. Remove it",
   );
   expect(() => asked({ frameworks: [] })).toThrow('operators/kueue: frameworks: got none, expected at least one');
-  expect(() => asked({ pods: { environment: { A: 'b' } } })).toThrow('operators/kueue: pods.environment: got {"A":"b"}, expected none, because the chart does not support it');
+  expect(() => asked({ pods: { environment: { A: 'b' } } })).toThrow(
+    'operators/kueue: pods.environment: got {"A":"b"}, expected none, because the chart does not support it',
+  );
 });
 
 test('an existing Kueue has its default namespace and watches the declared namespaces or all', () => {
   const kueue = Kueue.existing({ version: '0.19.2', watches: ['research'] });
-  expect([kueue.operatorName, kueue.namespaceName, kueue.watchedNamespaces]).toEqual(['kueue', 'kueue-system', ['research']]);
+  expect([kueue.operatorName, kueue.namespaceName, kueue.watchedNamespaces]).toEqual([
+    'kueue',
+    'kueue-system',
+    ['research'],
+  ]);
   expect(Kueue.existing({ version: '0.18.6' }).watchedNamespaces).toBeUndefined();
-  expect(() => Kueue.existing({ version: '0.19.2', frameworks: ['pod'] })).toThrow("Kueue.existing: frameworks: got 'pod', expected some of");
+  expect(() => Kueue.existing({ version: '0.19.2', frameworks: ['pod'] })).toThrow(
+    "Kueue.existing: frameworks: got 'pod', expected some of",
+  );
 });

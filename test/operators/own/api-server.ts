@@ -29,13 +29,20 @@ export function wrong(schema: any, value: any, path = ''): string[] {
     return Number.isInteger(value) || (typeof value === 'string' && textFits(schema, value)) ? [] : [path];
   }
   switch (schema.type) {
-    case 'string': return typeof value === 'string' && textFits(schema, value) ? [] : [path];
-    case 'boolean': return typeof value === 'boolean' ? [] : [path];
-    case 'integer': return Number.isInteger(value) && inRange(schema, value) ? [] : [path];
-    case 'number': return typeof value === 'number' && inRange(schema, value) ? [] : [path];
-    case 'array': return Array.isArray(value) ? list(schema, value, path) : [path];
-    case 'object': return typeof value === 'object' && !Array.isArray(value) ? map(schema, value, path) : [path];
-    default: throw new Error(`not structural: ${JSON.stringify(schema)}`);
+    case 'string':
+      return typeof value === 'string' && textFits(schema, value) ? [] : [path];
+    case 'boolean':
+      return typeof value === 'boolean' ? [] : [path];
+    case 'integer':
+      return Number.isInteger(value) && inRange(schema, value) ? [] : [path];
+    case 'number':
+      return typeof value === 'number' && inRange(schema, value) ? [] : [path];
+    case 'array':
+      return Array.isArray(value) ? list(schema, value, path) : [path];
+    case 'object':
+      return typeof value === 'object' && !Array.isArray(value) ? map(schema, value, path) : [path];
+    default:
+      throw new Error(`not structural: ${JSON.stringify(schema)}`);
   }
 }
 
@@ -55,7 +62,7 @@ function list(schema: any, value: any[], path: string): string[] {
   const identities = value.map((item) => JSON.stringify(keys ? keys.map((key: string) => item?.[key]) : item));
   const different = schema['x-kubernetes-list-type'] === 'atomic' || new Set(identities).size === value.length;
   return [
-    ...value.length < minItems || value.length > maxItems || !different ? [path] : [],
+    ...(value.length < minItems || value.length > maxItems || !different ? [path] : []),
     ...value.flatMap((item, at) => wrong(schema.items, item, `${path}[${at}]`)),
   ];
 }
@@ -65,14 +72,17 @@ function map(schema: any, value: any, path: string): string[] {
   if (schema.additionalProperties) {
     const { minProperties = 0, maxProperties = Infinity } = schema;
     return [
-      ...names.length < minProperties || names.length > maxProperties ? [path] : [],
+      ...(names.length < minProperties || names.length > maxProperties ? [path] : []),
       ...names.flatMap((name) => wrong(schema.additionalProperties, value[name], `${path}.${name}`)),
     ];
   }
-  const alternatives = schema.oneOf?.filter(({ required }: any) => required.every((name: string) => name in value)).length ?? 1;
+  const alternatives =
+    schema.oneOf?.filter(({ required }: any) => required.every((name: string) => name in value)).length ?? 1;
   return [
-    ...alternatives === 1 ? [] : [path],
+    ...(alternatives === 1 ? [] : [path]),
     ...(schema.required ?? []).filter((name: string) => !(name in value)).map((name: string) => `${path}.${name}`),
-    ...names.flatMap((name) => schema.properties?.[name] ? wrong(schema.properties[name], value[name], `${path}.${name}`) : [`${path}.${name}`]),
+    ...names.flatMap((name) =>
+      schema.properties?.[name] ? wrong(schema.properties[name], value[name], `${path}.${name}`) : [`${path}.${name}`],
+    ),
   ];
 }

@@ -1,6 +1,16 @@
 import { App, Chart } from 'cdk8s';
 import { ApiResource } from 'cdk8s-plus-27';
-import { CustomResource, CustomResourceVersion, Operator, OperatorController, OperatorProps, PrinterColumnType, Platform, Schema, SchemaFormat } from '../../../src';
+import {
+  CustomResource,
+  CustomResourceVersion,
+  Operator,
+  OperatorController,
+  OperatorProps,
+  PrinterColumnType,
+  Platform,
+  Schema,
+  SchemaFormat,
+} from '../../../src';
 
 /** A spec with most kinds of fields and options. */
 export function cacheSpec(): Schema {
@@ -12,14 +22,25 @@ export function cacheSpec(): Schema {
     storageClass: Schema.string({ optional: true, immutable: true, maxLength: 253 }),
     password: Schema.reference({ kind: 'Secret', key: true, optional: true }),
     zones: Schema.set(Schema.string({ maxLength: 63 }), { maxItems: 8, optional: true }),
-    listeners: Schema.mapList(['name'], Schema.object({
-      name: Schema.string({ maxLength: 63 }),
-      port: Schema.integer({ minimum: 1, maximum: 65535 }),
-    }), { maxItems: 8, optional: true, rules: [{ rule: 'self.all(l, self.exists_one(m, m.port == l.port))', message: 'each port once' }] }),
-    warm: Schema.object({
-      from: Schema.string({ optional: true, format: SchemaFormat.URI }),
-      snapshot: Schema.reference({ optional: true }),
-    }, { exactlyOneOf: ['from', 'snapshot'], optional: true }),
+    listeners: Schema.mapList(
+      ['name'],
+      Schema.object({
+        name: Schema.string({ maxLength: 63 }),
+        port: Schema.integer({ minimum: 1, maximum: 65535 }),
+      }),
+      {
+        maxItems: 8,
+        optional: true,
+        rules: [{ rule: 'self.all(l, self.exists_one(m, m.port == l.port))', message: 'each port once' }],
+      },
+    ),
+    warm: Schema.object(
+      {
+        from: Schema.string({ optional: true, format: SchemaFormat.URI }),
+        snapshot: Schema.reference({ optional: true }),
+      },
+      { exactlyOneOf: ['from', 'snapshot'], optional: true },
+    ),
     maxUnavailable: Schema.intOrString({ default: '25%' }),
     labels: Schema.map(Schema.string(), { optional: true }),
     template: Schema.anything({ optional: true }),
@@ -40,7 +61,11 @@ export function cacheVersion(changes: Partial<CustomResourceVersion> = {}): Cust
       { name: 'Eviction', type: PrinterColumnType.STRING, jsonPath: '.spec.eviction', wide: true },
     ],
     selectableFields: ['.spec.eviction'],
-    scale: { specReplicasPath: '.spec.replicas', statusReplicasPath: '.status.replicas', labelSelectorPath: '.status.selector' },
+    scale: {
+      specReplicasPath: '.spec.replicas',
+      statusReplicasPath: '.status.replicas',
+      labelSelectorPath: '.status.selector',
+    },
     ...changes,
   };
 }
@@ -66,12 +91,20 @@ export function cacheChart(): Chart {
 }
 
 export function cacheOperator(changes: Partial<OperatorProps> = {}, chart: Chart = cacheChart()): Operator {
-  return new Operator(chart, 'cache-operator', { group: 'cache.example.com', resources: [cacheResource()], controller: cacheController(), ...changes });
+  return new Operator(chart, 'cache-operator', {
+    group: 'cache.example.com',
+    resources: [cacheResource()],
+    controller: cacheController(),
+    ...changes,
+  });
 }
 
 /** Creates an operator with the kind `Thing`, which has this spec in the version `v1`. */
 export function operatorOf(spec: Schema, version: Partial<CustomResourceVersion> = {}): Operator {
-  return cacheOperator({ resources: [{ kind: 'Thing', versions: [{ name: 'v1', spec, ...version }] }], controller: cacheController({ finalizes: [] }) });
+  return cacheOperator({
+    resources: [{ kind: 'Thing', versions: [{ name: 'v1', spec, ...version }] }],
+    controller: cacheController({ finalizes: [] }),
+  });
 }
 
 /** Returns the lines of the error message, or an empty list if the function does not throw. */

@@ -18,14 +18,21 @@ function warnings(controller: Partial<OperatorController>): string[] {
 test('a controller that owns Roles and bindings, but may not grant rights, causes a warning with both fixes', () => {
   const [roles, bindings, ...rest] = warnings(OWNS);
   expect(rest).toEqual([]);
-  expect(roles).toContain('controller.owns roles: got neither grants nor a permission to escalate, expected one of them');
-  expect(roles).toContain(`List these rights in grants, or let it grant any right with permissions: [{ apiGroup: '${RBAC}', resource: 'roles', verbs: ['escalate'], clusterWide: true }]`);
+  expect(roles).toContain(
+    'controller.owns roles: got neither grants nor a permission to escalate, expected one of them',
+  );
+  expect(roles).toContain(
+    `List these rights in grants, or let it grant any right with permissions: [{ apiGroup: '${RBAC}', resource: 'roles', verbs: ['escalate'], clusterWide: true }]`,
+  );
   expect(bindings).toContain('controller.owns rolebindings: got neither grants nor a permission to bind');
   expect(warnings({ ...OWNS, watchedNamespaces: ['shop'] })[0]).toContain("namespaces: ['shop'] }]");
 });
 
 test('a controller with one of the two fixes, or without owned Roles, causes no warning', () => {
-  const any = [['roles', 'escalate'], ['clusterroles', 'bind']].map(([resource, verb]) => ({ apiGroup: RBAC, resource, verbs: [verb], clusterWide: true }));
+  const any = [
+    ['roles', 'escalate'],
+    ['clusterroles', 'bind'],
+  ].map(([resource, verb]) => ({ apiGroup: RBAC, resource, verbs: [verb], clusterWide: true }));
   expect(warnings({ ...OWNS, permissions: any })).toEqual([]);
   expect(warnings({ ...OWNS, permissions: any.slice(0, 1) })).toHaveLength(1);
   expect(warnings({ ...OWNS, grants: [{ apiGroup: '', resource: 'configmaps', verbs: ['get'] }] })).toEqual([]);

@@ -2,7 +2,11 @@ import { Chart, JsonPatch, Testing } from 'cdk8s';
 import { cacheChart, cacheController, cacheOperator, cacheResource, cacheVersion, complaints } from './cache';
 import { CustomObjectOptions, OperatorProps, ResourceScope, Schema } from '../../../src';
 
-function create(options: CustomObjectOptions, changes: Partial<OperatorProps> = {}, namespace: string | undefined = 'shop') {
+function create(
+  options: CustomObjectOptions,
+  changes: Partial<OperatorProps> = {},
+  namespace: string | undefined = 'shop',
+) {
   const operator = cacheOperator(changes);
   const chart = new Chart(operator.node.root, 'shop', { namespace });
   const object = operator.resource('Cache').create(chart, 'sessions', options);
@@ -20,8 +24,8 @@ test('a custom resource is written as the API server stores it', () => {
 
 test('every error in a spec is reported with its path', () => {
   expect(complaints(() => create({ spec: { verison: '7.2', replicas: 0 } }))).toEqual([
-    'shop/sessions: spec.verison: got a field that the schema does not have, expected one of replicas, version, memory, eviction, storageClass, password, zones, '
-      + 'listeners, warm, maxUnavailable, labels, template. Did you mean version?',
+    'shop/sessions: spec.verison: got a field that the schema does not have, expected one of replicas, version, memory, eviction, storageClass, password, zones, ' +
+      'listeners, warm, maxUnavailable, labels, template. Did you mean version?',
     'shop/sessions: spec.replicas: got 0, expected 1 or more. Write 1',
     'shop/sessions: spec.version: got nothing, expected text. Write version',
   ]);
@@ -36,19 +40,32 @@ test('a patched spec is validated too', () => {
 });
 
 test('a custom resource has the storage version, or the requested version', () => {
-  const resources = [cacheResource({
-    versions: [
-      cacheVersion({ storage: true }), cacheVersion({ name: 'v2', spec: Schema.object({}), printerColumns: undefined, scale: undefined, selectableFields: undefined }),
-      cacheVersion({ name: 'v0', served: false }),
-    ],
-  })];
+  const resources = [
+    cacheResource({
+      versions: [
+        cacheVersion({ storage: true }),
+        cacheVersion({
+          name: 'v2',
+          spec: Schema.object({}),
+          printerColumns: undefined,
+          scale: undefined,
+          selectableFields: undefined,
+        }),
+        cacheVersion({ name: 'v0', served: false }),
+      ],
+    }),
+  ];
   expect(create({ spec: { version: '7.2' } }, { resources }).object.apiVersion).toBe('cache.example.com/v1');
   expect(create({ spec: {}, version: 'v2' }, { resources }).object.apiVersion).toBe('cache.example.com/v2');
-  expect(complaints(() => create({ spec: {}, version: 'v0' }, { resources }))).toEqual([expect.stringContaining("version: got 'v0', expected one that is served: v1, v2")]);
+  expect(complaints(() => create({ spec: {}, version: 'v0' }, { resources }))).toEqual([
+    expect.stringContaining("version: got 'v0', expected one that is served: v1, v2"),
+  ]);
 });
 
 test('a storage version that is not served is not used', () => {
-  const resources = [cacheResource({ versions: [cacheVersion({ storage: true, served: false }), cacheVersion({ name: 'v2' })] })];
+  const resources = [
+    cacheResource({ versions: [cacheVersion({ storage: true, served: false }), cacheVersion({ name: 'v2' })] }),
+  ];
   expect(create({ spec: { version: '7.2' } }, { resources }).object.apiVersion).toBe('cache.example.com/v2');
 });
 
@@ -57,7 +74,9 @@ test('a custom resource in a namespace that the controller does not watch is ref
   expect(complaints(() => create({ spec: { version: '7.2' } }, { controller }))).toEqual([
     "shop/sessions: namespace: got 'shop', which the controller does not watch, expected one of bank. Add 'shop' to watchedNamespaces",
   ]);
-  expect(complaints(() => create({ spec: { version: '7.2' } }, { controller }, ''))).toEqual([expect.stringContaining('namespace: got')]);
+  expect(complaints(() => create({ spec: { version: '7.2' } }, { controller }, ''))).toEqual([
+    expect.stringContaining('namespace: got'),
+  ]);
 });
 
 test('a cluster-scoped custom resource has no namespace', () => {
@@ -66,7 +85,9 @@ test('a cluster-scoped custom resource has no namespace', () => {
 });
 
 test('an invalid object name is refused', () => {
-  expect(complaints(() => create({ spec: { version: '7.2' }, objectName: 'My_Cache' }))).toEqual([expect.stringContaining("name: got 'My_Cache'")]);
+  expect(complaints(() => create({ spec: { version: '7.2' }, objectName: 'My_Cache' }))).toEqual([
+    expect.stringContaining("name: got 'My_Cache'"),
+  ]);
 });
 
 test('a null that would change the spec if it is omitted is refused, and other nulls are accepted', () => {
@@ -88,8 +109,12 @@ test('a null that would change the spec if it is omitted is refused, and other n
 test('two custom resources with the same name are refused at synth', () => {
   const operator = cacheOperator();
   const chart = cacheChart();
-  operator.resource('Cache').create(new Chart(operator.node.root, 'a', { namespace: 'shop' }), 'x', { spec: { version: '7.2' } });
-  operator.resource('Cache').create(new Chart(operator.node.root, 'b', { namespace: 'shop' }), 'x', { spec: { version: '7.2' } });
+  operator
+    .resource('Cache')
+    .create(new Chart(operator.node.root, 'a', { namespace: 'shop' }), 'x', { spec: { version: '7.2' } });
+  operator
+    .resource('Cache')
+    .create(new Chart(operator.node.root, 'b', { namespace: 'shop' }), 'x', { spec: { version: '7.2' } });
   expect(operator.node.root.node.validate().join()).toContain('Cache shop/x, which already exists as a/x');
   expect(chart.node.root.node.validate()).toEqual([]);
 });

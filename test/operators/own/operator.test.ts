@@ -1,7 +1,17 @@
 import { Chart, JsonPatch, Testing } from 'cdk8s';
 import { ApiResource } from 'cdk8s-plus-27';
 import { cacheChart, cacheController, cacheOperator, cacheResource, cacheVersion, complaints } from './cache';
-import { Certificates, CustomResource, Domain, OperatorController, OperatorProps, Platform, ResourceScope, Schema, Scrape } from '../../../src';
+import {
+  Certificates,
+  CustomResource,
+  Domain,
+  OperatorController,
+  OperatorProps,
+  Platform,
+  ResourceScope,
+  Schema,
+  Scrape,
+} from '../../../src';
 import { golden } from '../../render/builtin/golden';
 import { structuralFindings } from '../../render/builtin/structure';
 
@@ -13,7 +23,11 @@ function objectsOf(controller: Partial<OperatorController> = {}, chart: Chart = 
 }
 
 const CA = Buffer.from('-----BEGIN CERTIFICATE-----\nMII=\n-----END CERTIFICATE-----\n').toString('base64');
-const converting = () => cacheResource({ conversionWebhook: true, versions: [cacheVersion({ name: 'v1beta1' }), cacheVersion({ storage: true })] });
+const converting = () =>
+  cacheResource({
+    conversionWebhook: true,
+    versions: [cacheVersion({ name: 'v1beta1' }), cacheVersion({ storage: true })],
+  });
 
 test('the controller and its rights are rendered as in the snapshot', () => {
   expect(golden(objectsOf().filter(({ kind }) => kind !== 'CustomResourceDefinition'))).toMatchSnapshot();
@@ -27,7 +41,12 @@ describe.each<[string, Partial<OperatorController>]>([
   ['no leader election', { leaderElection: false }],
 ])('with %s', (_, controller) => {
   test('the objects are consistent', () => {
-    expect(structuralFindings(objectsOf(controller), { kubernetesMinor: 34, externalSecrets: ['cache-operator-webhook-tls'] })).toEqual([]);
+    expect(
+      structuralFindings(objectsOf(controller), {
+        kubernetesMinor: 34,
+        externalSecrets: ['cache-operator-webhook-tls'],
+      }),
+    ).toEqual([]);
   });
 
   test('the objects match the plan', () => {
@@ -35,7 +54,10 @@ describe.each<[string, Partial<OperatorController>]>([
     const [{ alive, gate, placement, replicas }] = (operator as any).workload.readBack().components;
     const [planned] = operator.plan.components;
     expect({ alive, gate, placement, replicas }).toEqual({
-      alive: planned.alive, gate: planned.gate, placement: planned.placement, replicas: planned.replicas,
+      alive: planned.alive,
+      gate: planned.gate,
+      placement: planned.placement,
+      replicas: planned.replicas,
     });
   });
 });
@@ -43,16 +65,23 @@ describe.each<[string, Partial<OperatorController>]>([
 test('two pods run on different nodes, and drains evict one at a time', () => {
   const objects = objectsOf({ replicas: 2 });
   const { spec } = objects.find(({ kind }) => kind === 'Deployment').spec.template;
-  expect(spec.topologySpreadConstraints).toMatchObject([{ maxSkew: 1, minDomains: 3, topologyKey: 'kubernetes.io/hostname', whenUnsatisfiable: 'DoNotSchedule' }]);
-  expect(objects.find(({ kind }) => kind === 'PodDisruptionBudget').spec).toMatchObject({ maxUnavailable: 1, unhealthyPodEvictionPolicy: 'AlwaysAllow' });
+  expect(spec.topologySpreadConstraints).toMatchObject([
+    { maxSkew: 1, minDomains: 3, topologyKey: 'kubernetes.io/hostname', whenUnsatisfiable: 'DoNotSchedule' },
+  ]);
+  expect(objects.find(({ kind }) => kind === 'PodDisruptionBudget').spec).toMatchObject({
+    maxUnavailable: 1,
+    unhealthyPodEvictionPolicy: 'AlwaysAllow',
+  });
 });
 
 test('two pods prefer different zones', () => {
   const chart = cacheChart();
   const other = new Chart(chart, 'zoned', { namespace: 'operators' });
   Platform.onPrem({ kubernetesVersion: '1.34', zones: ['a', 'b', 'c'] }).applyTo(other);
-  expect(cacheOperator({ controller: cacheController({ replicas: 2 }) }, other).plan.components[0].placement)
-    .toEqual([{ over: Domain.HOST, atMost: 1, hard: true }, { over: Domain.ZONE, atMost: 1, hard: false }]);
+  expect(cacheOperator({ controller: cacheController({ replicas: 2 }) }, other).plan.components[0].placement).toEqual([
+    { over: Domain.HOST, atMost: 1, hard: true },
+    { over: Domain.ZONE, atMost: 1, hard: false },
+  ]);
 });
 
 test('a single pod has no disruption budget, because it would have no effect', () => {
@@ -66,7 +95,9 @@ test('a controller without leader election stops before its replacement starts, 
 });
 
 test('the program is configured with environment variables', () => {
-  const [container] = objectsOf({ watchedNamespaces: ['shop', 'bank'], webhook: {} }).find(({ kind }) => kind === 'Deployment').spec.template.spec.containers;
+  const [container] = objectsOf({ watchedNamespaces: ['shop', 'bank'], webhook: {} }).find(
+    ({ kind }) => kind === 'Deployment',
+  ).spec.template.spec.containers;
   expect(Object.fromEntries(container.env.map(({ name, value }: any) => [name, value]))).toEqual({
     HEALTH_PORT: '8081',
     LEADER_ELECTION: 'true',
@@ -82,7 +113,10 @@ test('the program is configured with environment variables', () => {
 test('the network policy allows the metrics collector to read metrics, and all clients to call the webhook', () => {
   const { ingress } = objectsOf({ webhook: {} }).find(({ kind }) => kind === 'NetworkPolicy').spec;
   expect(ingress).toEqual([
-    { from: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'monitoring' } } }], ports: [{ port: 8080, protocol: 'TCP' }] },
+    {
+      from: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'monitoring' } } }],
+      ports: [{ port: 8080, protocol: 'TCP' }],
+    },
     { ports: [{ port: 9443, protocol: 'TCP' }] },
   ]);
 });
@@ -97,36 +131,57 @@ describe('a conversion webhook', () => {
   test('has a Service and a certificate, and cert-manager writes its certificate authority to the definition', () => {
     const objects = convertible({ webhook: {} });
     const { metadata, spec } = objects.find(({ kind }) => kind === 'CustomResourceDefinition');
-    const service = objects.find(({ kind, metadata: { name } }) => kind === 'Service' && name === 'cache-operator-webhook');
-    const certificate = objects.find(({ kind, metadata: { name } }) => kind === 'Certificate' && name === 'cache-operator-webhook');
+    const service = objects.find(
+      ({ kind, metadata: { name } }) => kind === 'Service' && name === 'cache-operator-webhook',
+    );
+    const certificate = objects.find(
+      ({ kind, metadata: { name } }) => kind === 'Certificate' && name === 'cache-operator-webhook',
+    );
     expect(spec.conversion).toEqual({
       strategy: 'Webhook',
       webhook: {
-        clientConfig: { service: { name: 'cache-operator-webhook', namespace: 'operators', path: '/convert', port: service.spec.ports[0].port } },
+        clientConfig: {
+          service: {
+            name: 'cache-operator-webhook',
+            namespace: 'operators',
+            path: '/convert',
+            port: service.spec.ports[0].port,
+          },
+        },
         conversionReviewVersions: ['v1'],
       },
     });
     expect(metadata.annotations['cert-manager.io/inject-ca-from']).toBe('operators/cache-operator-webhook');
     expect(certificate.spec.dnsNames).toContain('cache-operator-webhook.operators.svc');
     const { template } = objects.find(({ kind }) => kind === 'Deployment').spec;
-    expect(template.spec.volumes).toContainEqual({ name: 'webhook-certificate', secret: { defaultMode: 0o440, secretName: certificate.spec.secretName } });
+    expect(template.spec.volumes).toContainEqual({
+      name: 'webhook-certificate',
+      secret: { defaultMode: 0o440, secretName: certificate.spec.secretName },
+    });
   });
 
   test('can have its certificate authority in a Secret of the user', () => {
     const objects = convertible({ webhook: { certificates: Certificates.secrets({ webhook: 'my-tls' }) } });
-    expect(objects.find(({ kind }) => kind === 'CustomResourceDefinition').metadata.annotations['cert-manager.io/inject-ca-from-secret']).toBe('operators/my-tls');
+    expect(
+      objects.find(({ kind }) => kind === 'CustomResourceDefinition').metadata.annotations[
+        'cert-manager.io/inject-ca-from-secret'
+      ],
+    ).toBe('operators/my-tls');
     expect(objects.filter(({ kind }) => kind === 'Certificate')).toEqual([]);
   });
 
   test('keeps the certificate authority that the user declares', () => {
-    const { metadata, spec } = convertible({ webhook: { certificates: Certificates.secrets({ webhook: 'my-tls' }), caBundle: CA } })
-      .find(({ kind }) => kind === 'CustomResourceDefinition');
+    const { metadata, spec } = convertible({
+      webhook: { certificates: Certificates.secrets({ webhook: 'my-tls' }), caBundle: CA },
+    }).find(({ kind }) => kind === 'CustomResourceDefinition');
     expect(spec.conversion.webhook.clientConfig.caBundle).toBe(CA);
     expect(Object.keys(metadata.annotations).filter((key) => key.startsWith('cert-manager'))).toEqual([]);
   });
 
   test('is refused if the controller has no webhook', () => {
-    expect(complaints(() => convertible({}))).toEqual([expect.stringContaining('conversionWebhook of Cache: got true with a controller without a webhook')]);
+    expect(complaints(() => convertible({}))).toEqual([
+      expect.stringContaining('conversionWebhook of Cache: got true with a controller without a webhook'),
+    ]);
   });
 });
 
@@ -134,15 +189,31 @@ describe('the rights of users', () => {
   const roles = (changes: Parameters<typeof cacheOperator>[0] = {}) => {
     const chart = cacheChart();
     cacheOperator(changes, chart);
-    return Testing.synth(chart).filter(({ kind, metadata }) => kind === 'ClusterRole' && JSON.stringify(metadata.labels).includes('aggregate-to'));
+    return Testing.synth(chart).filter(
+      ({ kind, metadata }) => kind === 'ClusterRole' && JSON.stringify(metadata.labels).includes('aggregate-to'),
+    );
   };
 
   test('are added to the roles of Kubernetes, each of which includes the previous one', () => {
-    expect(roles().map(({ metadata: { name, labels }, rules }) => [
-      name, Object.keys(labels).filter((label) => label.includes('aggregate')).join(), rules.map(({ resources, verbs }: any) => `${resources}: ${verbs}`).join('; '),
-    ])).toEqual([
-      ['operators:cache-operator:view', 'rbac.authorization.k8s.io/aggregate-to-view', 'caches: get,list,watch; caches/scale: get'],
-      ['operators:cache-operator:edit', 'rbac.authorization.k8s.io/aggregate-to-edit', 'caches: create,delete,patch,update; caches/scale: patch,update'],
+    expect(
+      roles().map(({ metadata: { name, labels }, rules }) => [
+        name,
+        Object.keys(labels)
+          .filter((label) => label.includes('aggregate'))
+          .join(),
+        rules.map(({ resources, verbs }: any) => `${resources}: ${verbs}`).join('; '),
+      ]),
+    ).toEqual([
+      [
+        'operators:cache-operator:view',
+        'rbac.authorization.k8s.io/aggregate-to-view',
+        'caches: get,list,watch; caches/scale: get',
+      ],
+      [
+        'operators:cache-operator:edit',
+        'rbac.authorization.k8s.io/aggregate-to-edit',
+        'caches: create,delete,patch,update; caches/scale: patch,update',
+      ],
       ['operators:cache-operator:admin', 'rbac.authorization.k8s.io/aggregate-to-admin', 'caches: deletecollection'],
     ]);
   });
@@ -154,40 +225,104 @@ describe('the rights of users', () => {
 });
 
 test('the controller does not get the roles of users', () => {
-  const bound = objectsOf().filter(({ kind }) => kind === 'ClusterRoleBinding').map(({ roleRef }) => roleRef.name);
+  const bound = objectsOf()
+    .filter(({ kind }) => kind === 'ClusterRoleBinding')
+    .map(({ roleRef }) => roleRef.name);
   expect(bound).toEqual(['operators:cache-operator-controller']);
 });
 
 test('objects can be patched, and a patch that breaks a rule is refused', () => {
   const chart = cacheChart();
   const operator = cacheOperator({ controller: cacheController({ replicas: 2 }) }, chart);
-  operator.object('PodDisruptionBudget', 'cache-operator-controller').addJsonPatch(JsonPatch.replace('/spec/maxUnavailable', 2));
+  operator
+    .object('PodDisruptionBudget', 'cache-operator-controller')
+    .addJsonPatch(JsonPatch.replace('/spec/maxUnavailable', 2));
   expect(() => Testing.synth(chart)).toThrow('disruption/budget');
 });
 
 test.each<[string, () => unknown, string]>([
-  ['a second pod without leader election', () => objectsOf({ leaderElection: false, replicas: 2 }), 'controller.replicas: got 2 without leader election'],
-  ['a port that is already used', () => objectsOf({ healthPort: 8080 }), 'port metrics of the controller: got 8080, which is also the port health'],
+  [
+    'a second pod without leader election',
+    () => objectsOf({ leaderElection: false, replicas: 2 }),
+    'controller.replicas: got 2 without leader election',
+  ],
+  [
+    'a port that is already used',
+    () => objectsOf({ healthPort: 8080 }),
+    'port metrics of the controller: got 8080, which is also the port health',
+  ],
   ['an invalid port', () => objectsOf({ healthPort: 0 }), 'port health of the controller: got 0'],
-  ['an empty list of watched namespaces', () => objectsOf({ watchedNamespaces: [] }), 'controller.watchedNamespaces: got none'],
-  ['a repeated watched namespace', () => objectsOf({ watchedNamespaces: ['a', 'a'] }), "controller.watchedNamespaces: got 'a' twice"],
-  ['a pattern for watched namespaces', () => objectsOf({ watchedNamespaces: ['team-*'] }), "controller.watchedNamespaces: got 'team-*'"],
-  ['a finalizer on an unknown kind', () => objectsOf({ finalizes: ['Cahce'] }), "controller.finalizes: got 'Cahce', expected one of Cache. Did you mean Cache?"],
+  [
+    'an empty list of watched namespaces',
+    () => objectsOf({ watchedNamespaces: [] }),
+    'controller.watchedNamespaces: got none',
+  ],
+  [
+    'a repeated watched namespace',
+    () => objectsOf({ watchedNamespaces: ['a', 'a'] }),
+    "controller.watchedNamespaces: got 'a' twice",
+  ],
+  [
+    'a pattern for watched namespaces',
+    () => objectsOf({ watchedNamespaces: ['team-*'] }),
+    "controller.watchedNamespaces: got 'team-*'",
+  ],
+  [
+    'a finalizer on an unknown kind',
+    () => objectsOf({ finalizes: ['Cahce'] }),
+    "controller.finalizes: got 'Cahce', expected one of Cache. Did you mean Cache?",
+  ],
   ['an invalid image', () => objectsOf({ image: 'Not An Image' }), "controller.image: got the image 'Not An Image'"],
   ['the user root', () => objectsOf({ user: 0 }), 'user of controller: got 0'],
-  ['the variable WATCH_NAMESPACE', () => objectsOf({ environment: { WATCH_NAMESPACE: 'x' } }), 'environment variable WATCH_NAMESPACE of controller'],
+  [
+    'the variable WATCH_NAMESPACE',
+    () => objectsOf({ environment: { WATCH_NAMESPACE: 'x' } }),
+    'environment variable WATCH_NAMESPACE of controller',
+  ],
   ['an operator without custom resources', () => cacheOperator({ resources: [] }), 'resources: got none'],
   ['a chart without a namespace', () => cacheOperator({}, new Chart(cacheChart(), 'nowhere')), 'namespace: got none'],
-  ['an unknown kind', () => cacheOperator().resource('Cach'), "resource: got 'Cach', expected one of Cache. Did you mean Cache?"],
+  [
+    'an unknown kind',
+    () => cacheOperator().resource('Cach'),
+    "resource: got 'Cach', expected one of Cache. Did you mean Cache?",
+  ],
   ['an unknown object', () => cacheOperator().object('Service', 'x'), 'object: got Service x'],
   ['an invalid operator name', () => cacheOperator({ operatorName: 'Cache_Operator' }), 'name: got "Cache_Operator"'],
-  ['an invalid namespace of the metrics collector', () => objectsOf({ metrics: { collectorNamespace: 'Monitoring' } }), "controller.metrics.collectorNamespace: got 'Monitoring'"],
-  ['a relative path for certificates', () => objectsOf({ webhook: { certificatePath: 'certs' } }), "controller.webhook.certificatePath: got 'certs'"],
-  ['an authority without Base64', () => objectsOf({ webhook: { caBundle: '-----BEGIN CERTIFICATE-----' } }), 'controller.webhook.caBundle: got PEM without Base64'],
-  ['an authority that is not PEM', () => objectsOf({ webhook: { caBundle: 'Cg==' } }), 'controller.webhook.caBundle: got text that is not PEM in Base64'],
-  ['a right without verbs', () => objectsOf({ permissions: [{ apiGroup: '', resource: 'pods', verbs: [] }] }), 'controller.permissions on pods: got no verb'],
-  ['a declared schema for the conditions in the status', () => cacheOperator({ resources: [cacheResource({ versions: [cacheVersion({ status: Schema.object({ conditions: Schema.anything() }) })] })] }),
-    'status.conditions: got a schema of your own'],
+  [
+    'an invalid namespace of the metrics collector',
+    () => objectsOf({ metrics: { collectorNamespace: 'Monitoring' } }),
+    "controller.metrics.collectorNamespace: got 'Monitoring'",
+  ],
+  [
+    'a relative path for certificates',
+    () => objectsOf({ webhook: { certificatePath: 'certs' } }),
+    "controller.webhook.certificatePath: got 'certs'",
+  ],
+  [
+    'an authority without Base64',
+    () => objectsOf({ webhook: { caBundle: '-----BEGIN CERTIFICATE-----' } }),
+    'controller.webhook.caBundle: got PEM without Base64',
+  ],
+  [
+    'an authority that is not PEM',
+    () => objectsOf({ webhook: { caBundle: 'Cg==' } }),
+    'controller.webhook.caBundle: got text that is not PEM in Base64',
+  ],
+  [
+    'a right without verbs',
+    () => objectsOf({ permissions: [{ apiGroup: '', resource: 'pods', verbs: [] }] }),
+    'controller.permissions on pods: got no verb',
+  ],
+  [
+    'a declared schema for the conditions in the status',
+    () =>
+      cacheOperator({
+        resources: [
+          cacheResource({ versions: [cacheVersion({ status: Schema.object({ conditions: Schema.anything() }) })] }),
+        ],
+      }),
+    'status.conditions: got a schema of your own',
+  ],
 ])('%s is refused', (_, act, told) => {
   expect(complaints(act)).toEqual([expect.stringContaining(told)]);
 });
@@ -196,18 +331,46 @@ describe('two operators', () => {
   const second = (changes: Partial<OperatorProps>) => {
     const chart = cacheChart();
     cacheOperator({}, chart);
-    return complaints(() => cacheOperator({ operatorName: 'other', ...changes }, new Chart(chart, 'second', { namespace: 'second' })));
+    return complaints(() =>
+      cacheOperator({ operatorName: 'other', ...changes }, new Chart(chart, 'second', { namespace: 'second' })),
+    );
   };
-  const kind = (changes: Partial<CustomResource>) => [cacheResource({ kind: 'Cart', shortNames: [], categories: [], ...changes })];
+  const kind = (changes: Partial<CustomResource>) => [
+    cacheResource({ kind: 'Cart', shortNames: [], categories: [], ...changes }),
+  ];
   const other = { group: 'shop.example.com', controller: cacheController({ finalizes: [] }) };
 
   test.each<[string, Partial<OperatorProps>, string]>([
-    ['a kind', {}, "names of Cache.cache.example.com: got 'caches', which Cache.cache.example.com of operators/cache-operator has"],
-    ['a plural in the same group', { resources: kind({ plural: 'caches' }), controller: other.controller }, "names of Cart.cache.example.com: got 'caches', which Cache"],
-    ['a kind in the same group', { resources: kind({ kind: 'Cache', plural: 'stores', singular: 'store' }) }, "got 'Cache', which Cache"],
-    ['a short name, even in different groups', { ...other, resources: kind({ shortNames: ['ca'] }) }, "operators/second/cache-operator: names of Cart.shop.example.com: got the short name 'ca', which Cache.cache.example.com of operators/cache-operator has"],
-    ['a short name that is a category of the other', { ...other, resources: kind({ shortNames: ['all'] }) }, "got the short name 'all'"],
-    ['a category that is a short name of the other', { ...other, resources: kind({ categories: ['ca'] }) }, "got the short name 'ca'"],
+    [
+      'a kind',
+      {},
+      "names of Cache.cache.example.com: got 'caches', which Cache.cache.example.com of operators/cache-operator has",
+    ],
+    [
+      'a plural in the same group',
+      { resources: kind({ plural: 'caches' }), controller: other.controller },
+      "names of Cart.cache.example.com: got 'caches', which Cache",
+    ],
+    [
+      'a kind in the same group',
+      { resources: kind({ kind: 'Cache', plural: 'stores', singular: 'store' }) },
+      "got 'Cache', which Cache",
+    ],
+    [
+      'a short name, even in different groups',
+      { ...other, resources: kind({ shortNames: ['ca'] }) },
+      "operators/second/cache-operator: names of Cart.shop.example.com: got the short name 'ca', which Cache.cache.example.com of operators/cache-operator has",
+    ],
+    [
+      'a short name that is a category of the other',
+      { ...other, resources: kind({ shortNames: ['all'] }) },
+      "got the short name 'all'",
+    ],
+    [
+      'a category that is a short name of the other',
+      { ...other, resources: kind({ categories: ['ca'] }) },
+      "got the short name 'ca'",
+    ],
   ])('in one app may not share %s', (_, changes, told) => {
     expect(second(changes)).toEqual([expect.stringContaining(told)]);
   });
@@ -222,7 +385,12 @@ describe('two operators', () => {
 });
 
 test('a controller can own custom resources of another operator', () => {
-  const rules = objectsOf({ owns: [ApiResource.custom({ apiGroup: 'kafka.strimzi.io', resourceType: 'kafkas' })] })
-    .find(({ kind, metadata }) => kind === 'ClusterRole' && metadata.name === 'operators:cache-operator-controller').rules;
-  expect(rules.map(({ apiGroups, resources }: any) => `${apiGroups}/${resources}`)).toContain('kafka.strimzi.io/kafkas');
+  const rules = objectsOf({
+    owns: [ApiResource.custom({ apiGroup: 'kafka.strimzi.io', resourceType: 'kafkas' })],
+  }).find(
+    ({ kind, metadata }) => kind === 'ClusterRole' && metadata.name === 'operators:cache-operator-controller',
+  ).rules;
+  expect(rules.map(({ apiGroups, resources }: any) => `${apiGroups}/${resources}`)).toContain(
+    'kafka.strimzi.io/kafkas',
+  );
 });

@@ -6,9 +6,18 @@ import { permissionsOf, Reach } from '../../../src/operators/own/rights';
 
 function rights(changes: Partial<Reach>, scope?: ResourceScope): string[] {
   const resources = [resourceOf('path', 'cache.example.com', cacheResource({ scope }))];
-  return permissionsOf({ resources, owns: [], watches: [], finalizes: [], emitsEvents: false, home: 'operators', ...changes })
-    .map(({ apiGroup, resource, verbs, clusterWide, namespaces, resourceNames }) =>
-      `${apiGroup}/${resource}${resourceNames ? `(${resourceNames})` : ''} ${verbs} ${clusterWide ? 'everywhere' : namespaces?.join('+') ?? 'locally'}`);
+  return permissionsOf({
+    resources,
+    owns: [],
+    watches: [],
+    finalizes: [],
+    emitsEvents: false,
+    home: 'operators',
+    ...changes,
+  }).map(
+    ({ apiGroup, resource, verbs, clusterWide, namespaces, resourceNames }) =>
+      `${apiGroup}/${resource}${resourceNames ? `(${resourceNames})` : ''} ${verbs} ${clusterWide ? 'everywhere' : (namespaces?.join('+') ?? 'locally')}`,
+  );
 }
 
 test('a controller may read its custom resources and write their status', () => {
@@ -30,10 +39,9 @@ test('a controller may create, change and delete the kinds that it owns, and blo
 });
 
 test('a controller may read the kinds that it watches, and needs no additional right if it owns them', () => {
-  expect(rights({ owns: [ApiResource.SERVICES], watches: [ApiResource.SECRETS, ApiResource.SERVICES] }).slice(3)).toEqual([
-    '/services create,delete,get,list,patch,update,watch everywhere',
-    '/secrets get,list,watch everywhere',
-  ]);
+  expect(
+    rights({ owns: [ApiResource.SERVICES], watches: [ApiResource.SECRETS, ApiResource.SERVICES] }).slice(3),
+  ).toEqual(['/services create,delete,get,list,patch,update,watch everywhere', '/secrets get,list,watch everywhere']);
 });
 
 test('a controller that watches two namespaces has rights only in these, except on cluster-scoped kinds', () => {
@@ -46,7 +54,9 @@ test('a controller that watches two namespaces has rights only in these, except 
     '/events create,patch shop+bank',
     'events.k8s.io/events create,patch shop+bank',
   ]);
-  expect(rights({ watchedNamespaces }, ResourceScope.CLUSTER)[0]).toBe('cache.example.com/caches get,list,watch everywhere');
+  expect(rights({ watchedNamespaces }, ResourceScope.CLUSTER)[0]).toBe(
+    'cache.example.com/caches get,list,watch everywhere',
+  );
 });
 
 test('leader election needs one Lease in the namespace of the controller', () => {
@@ -57,7 +67,10 @@ test('leader election needs one Lease in the namespace of the controller', () =>
 });
 
 test('leader election needs Events in the namespace of the controller', () => {
-  const events = (watchedNamespaces?: string[]) => rights({ lease: 'cache-operator', emitsEvents: true, watchedNamespaces }).filter((each) => each.startsWith('/events'));
+  const events = (watchedNamespaces?: string[]) =>
+    rights({ lease: 'cache-operator', emitsEvents: true, watchedNamespaces }).filter((each) =>
+      each.startsWith('/events'),
+    );
   expect(events(['shop'])).toEqual(['/events create,patch shop+operators']);
   expect(events(['operators', 'shop'])).toEqual(['/events create,patch operators+shop']);
   expect(events()).toEqual(['/events create,patch everywhere']);

@@ -14,7 +14,15 @@ function render(plan: WorkloadPlan): { workload: BuiltinWorkload; objects: any[]
 }
 
 /** Secrets that the renderer does not create, such as those with certificates and passwords. */
-const SECRETS = ['events-controller-tls', 'events-broker-tls', 'events-admin-tls', 'profiles-node-tls', 'ledger-passwords', 'registry', 'model-registry'];
+const SECRETS = [
+  'events-controller-tls',
+  'events-broker-tls',
+  'events-admin-tls',
+  'profiles-node-tls',
+  'ledger-passwords',
+  'registry',
+  'model-registry',
+];
 
 describe.each([
   ['a log with two components, two quorums and zones that are read from the node', kafka],
@@ -32,16 +40,20 @@ describe.each([
   });
 
   test('has consistent objects', () => {
-    expect(structuralFindings(render(plan).objects, {
-      externalSecrets: SECRETS,
-      external: ['fraud-savepoint-r8', 'images'],
-      runtimeLabels: ['role'],
-      kubernetesMinor: plan.site.kubernetesMinor,
-    })).toEqual([]);
+    expect(
+      structuralFindings(render(plan).objects, {
+        externalSecrets: SECRETS,
+        external: ['fraud-savepoint-r8', 'images'],
+        runtimeLabels: ['role'],
+        kubernetesMinor: plan.site.kubernetesMinor,
+      }),
+    ).toEqual([]);
   });
 
   test('contains the name of the system only where the plan does', () => {
-    expect(JSON.stringify(render({ ...fixture(), system: 'thing' }).objects.map(({ kind, metadata }) => [kind, metadata]))).not.toContain(plan.system);
+    expect(
+      JSON.stringify(render({ ...fixture(), system: 'thing' }).objects.map(({ kind, metadata }) => [kind, metadata])),
+    ).not.toContain(plan.system);
   });
 
   test('gives the same plan when it is read back', () => {

@@ -2,13 +2,18 @@ import { fromLiteral, literal } from '../../../src/render/builtin/command';
 
 /** Expands a text as Kubernetes does, with B as the only variable: third_party/forked/golang/expansion/expand.go. */
 function expanded(text: string): string {
-  return text.replace(/\$\$|\$\(([^)]*)\)/g, (match, name) => match === '$$' ? '$' : name === 'B' ? 'value of B' : match);
+  return text.replace(/\$\$|\$\(([^)]*)\)/g, (match, name) =>
+    match === '$$' ? '$' : name === 'B' ? 'value of B' : match,
+  );
 }
 
-test.each(['plain', '$(B)', '$$(B)', '$$', '$$$', 'a$b', '$', '$$$$(B)', '$(X)', 'cost: 5$'])('%s reaches the container unchanged', (text) => {
-  expect(expanded(literal(text))).toBe(text);
-  expect(fromLiteral(literal(text))).toBe(text);
-});
+test.each(['plain', '$(B)', '$$(B)', '$$', '$$$', 'a$b', '$', '$$$$(B)', '$(X)', 'cost: 5$'])(
+  '%s reaches the container unchanged',
+  (text) => {
+    expect(expanded(literal(text))).toBe(text);
+    expect(fromLiteral(literal(text))).toBe(text);
+  },
+);
 
 test('without escaping, Kubernetes replaces a reference', () => {
   expect(expanded('$(B)')).toBe('value of B');

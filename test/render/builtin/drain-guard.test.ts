@@ -13,9 +13,13 @@ test('exists only with guards.scaleIn', () => {
 test('has the Job that drains as its only parameter, and the StatefulSet comes before it in the manifests', () => {
   const all = objects();
   const labels = Object.entries(object('ValidatingAdmissionPolicyBinding', NAME).spec.paramRef.selector.matchLabels);
-  const jobs = all.filter(({ kind, metadata }) => kind === 'Job' && labels.every(([key, value]) => metadata.labels[key] === value));
+  const jobs = all.filter(
+    ({ kind, metadata }) => kind === 'Job' && labels.every(([key, value]) => metadata.labels[key] === value),
+  );
   expect(jobs.map((job) => JSON.stringify(job).includes('DRAINING'))).toEqual([true]);
-  expect(all.findIndex(({ kind, metadata }) => kind === 'StatefulSet' && metadata.name === 'events-broker')).toBeLessThan(all.indexOf(jobs[0]));
+  expect(
+    all.findIndex(({ kind, metadata }) => kind === 'StatefulSet' && metadata.name === 'events-broker'),
+  ).toBeLessThan(all.indexOf(jobs[0]));
 });
 
 test.each<[string, number, object, boolean]>([
@@ -26,5 +30,7 @@ test.each<[string, number, object, boolean]>([
   ['more brokers while the Job runs', 9, {}, true],
 ])('%s', (_, replicas, status, accepted) => {
   const [{ expression }] = object('ValidatingAdmissionPolicy', NAME).spec.validations;
-  expect(evaluate(expression, { oldObject: { spec: { replicas: 6 } }, object: { spec: { replicas } }, params: { status } })).toBe(accepted);
+  expect(
+    evaluate(expression, { oldObject: { spec: { replicas: 6 } }, object: { spec: { replicas } }, params: { status } }),
+  ).toBe(accepted);
 });

@@ -6,15 +6,23 @@ const WIDTH = 170;
 
 /** Formats objects as YAML for readers: each value that fits on a line is written on one line. */
 export function golden(objects: any[]): string {
-  return objects.map((object) => {
-    const document = new YAML.Document(masked(object));
-    YAML.visit(document, {
-      Collection: (key, node) => {
-        if (key !== null && JSON.stringify(node.toJSON()).length <= WIDTH && !JSON.stringify(node.toJSON()).includes('\\n')) node.flow = true;
-      },
-    });
-    return document.toString({ lineWidth: 0 });
-  }).join('---\n');
+  return objects
+    .map((object) => {
+      const document = new YAML.Document(masked(object));
+      YAML.visit(document, {
+        Collection: (key, node) => {
+          if (
+            key !== null &&
+            JSON.stringify(node.toJSON()).length <= WIDTH &&
+            !JSON.stringify(node.toJSON()).includes('\\n')
+          ) {
+            node.flow = true;
+          }
+        },
+      });
+      return document.toString({ lineWidth: 0 });
+    })
+    .join('---\n');
 }
 
 function masked(object: any): any {

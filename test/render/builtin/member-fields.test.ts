@@ -11,7 +11,8 @@ function render(change: Partial<ComponentPlan>, plan: WorkloadPlan = cassandra()
   new BuiltinWorkload(chart, { ...plan, components: [{ ...plan.components[0], ...change }] });
   return chart.toJson();
 }
-const template = (...args: Parameters<typeof render>) => render(...args).find(({ kind }) => kind === 'StatefulSet').spec.template;
+const template = (...args: Parameters<typeof render>) =>
+  render(...args).find(({ kind }) => kind === 'StatefulSet').spec.template;
 const REPAIR = { name: 'repair', command: ['repair', '--host={member}'], memoryBytes: 2 ** 27 };
 
 describe('the placeholder for the name of a member', () => {
@@ -20,35 +21,66 @@ describe('the placeholder for the name of a member', () => {
     ['$(HOME) {member} {member}', '$$(HOME) $(POD_NAME) $(POD_NAME)'],
     ['${member}$', '$$$(POD_NAME)$'],
   ])('in %s becomes a reference to the first variable', (text, written) => {
-    const [{ command, env }] = template({ namePlaceholder: '{member}', command: ['serve', text], environment: { ADDRESS: text } }).spec.containers;
+    const [{ command, env }] = template({
+      namePlaceholder: '{member}',
+      command: ['serve', text],
+      environment: { ADDRESS: text },
+    }).spec.containers;
     expect(command).toEqual(['serve', written]);
-    expect(env).toEqual([{ name: 'POD_NAME', valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.name' } } }, { name: 'ADDRESS', value: written }]);
+    expect(env).toEqual([
+      { name: 'POD_NAME', valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.name' } } },
+      { name: 'ADDRESS', value: written },
+    ]);
   });
 
   test('stays in variables of the user', () => {
-    expect(template({ namePlaceholder: '{member}', pod: { environment: { FORMAT: '{member}' } } }).spec.containers[0].env).toContainEqual({ name: 'FORMAT', value: '{member}' });
+    expect(
+      template({ namePlaceholder: '{member}', pod: { environment: { FORMAT: '{member}' } } }).spec.containers[0].env,
+    ).toContainEqual({ name: 'FORMAT', value: '{member}' });
   });
 });
 
 describe('a companion', () => {
   test('has the image, environment, mounts and restrictions of the server, its own memory, and no probes', () => {
-    const [{ image, env, volumeMounts, securityContext }, repair] = template({ namePlaceholder: '{member}', companions: [REPAIR] }).spec.containers;
+    const [{ image, env, volumeMounts, securityContext }, repair] = template({
+      namePlaceholder: '{member}',
+      companions: [REPAIR],
+    }).spec.containers;
     const resources = { limits: { memory: '128Mi' }, requests: { memory: '128Mi' } };
-    expect(repair).toEqual({ name: 'repair', command: ['repair', '--host=$(POD_NAME)'], image, env, volumeMounts, securityContext, resources });
+    expect(repair).toEqual({
+      name: 'repair',
+      command: ['repair', '--host=$(POD_NAME)'],
+      image,
+      env,
+      volumeMounts,
+      securityContext,
+      resources,
+    });
   });
 
   test('is refused with the name of a sidecar, and in a Job', () => {
-    expect(() => render({ companions: [REPAIR], pod: { sidecars: [{ name: 'repair' }] } })).toThrow('got "repair", expected a name other than');
+    expect(() => render({ companions: [REPAIR], pod: { sidecars: [{ name: 'repair' }] } })).toThrow(
+      'got "repair", expected a name other than',
+    );
     expect(() => render({ companions: [REPAIR] }, training())).toThrow('the Job would never end');
   });
 });
 
 describe('a live file', () => {
-  const seeds = (content: string, live = true) => ({ runPath: '/run/member', files: [{ name: 'seeds', content, live }, { name: 'fixed', content: '' }] });
+  const seeds = (content: string, live = true) => ({
+    runPath: '/run/member',
+    files: [
+      { name: 'seeds', content, live },
+      { name: 'fixed', content: '' },
+    ],
+  });
 
   test('is mounted from the ConfigMap', () => {
     const { volumes, containers } = template(seeds('a')).spec;
-    expect(volumes).toContainEqual({ name: 'live', configMap: { name: 'profiles-node', items: [{ key: 'seeds', path: 'seeds' }] } });
+    expect(volumes).toContainEqual({
+      name: 'live',
+      configMap: { name: 'profiles-node', items: [{ key: 'seeds', path: 'seeds' }] },
+    });
     expect(containers[0].volumeMounts).toContainEqual({ name: 'live', mountPath: '/run/member/live', readOnly: true });
   });
 
@@ -70,25 +102,40 @@ test('a mount of one key hides the other keys of the Secret', () => {
 test('the image for scripts prepares members and creates passwords', () => {
   const plan = { ...cassandra(), scriptImage: 'tools:1' };
   const { initContainers, containers } = template({}, plan).spec;
-  expect([initContainers[0].image, passwordsTask(plan, ['a']).image, containers[0].image]).toEqual(['tools:1', 'tools:1', 'cassandra:5.0.9']);
+  expect([initContainers[0].image, passwordsTask(plan, ['a']).image, containers[0].image]).toEqual([
+    'tools:1',
+    'tools:1',
+    'cassandra:5.0.9',
+  ]);
 });
 
 describe('values that the volumes were created with', () => {
   test.each<[string, Partial<ComponentPlan>, Partial<ComponentPlan>]>([
     ['one rack instead of three', { fixedOnDisk: { racks: 'north south west' } }, { fixedOnDisk: { racks: 'north' } }],
-    ['a replaced zone', { prepare: { zones: ['north', 'south', 'west'] } }, { prepare: { zones: ['north', 'south', 'east'] } }],
+    [
+      'a replaced zone',
+      { prepare: { zones: ['north', 'south', 'west'] } },
+      { prepare: { zones: ['north', 'south', 'east'] } },
+    ],
   ])('make check stop %s', (_, before, after) => {
     const { exitCode, findings } = verdictOf(compare(render(before), render(after)), []);
     expect([exitCode, findings.map(({ rule }) => rule)]).toEqual([1, ['change/fixed-on-disk']]);
   });
 
   test('need names that fit into an annotation', () => {
-    expect(() => render({ fixedOnDisk: { 'data center': 'a' } })).toThrow("fixedOnDisk of node: got the name 'data center'");
+    expect(() => render({ fixedOnDisk: { 'data center': 'a' } })).toThrow(
+      "fixedOnDisk of node: got the name 'data center'",
+    );
   });
 });
 
 describe('files that are mounted directly', () => {
-  const direct = (content: string, live?: boolean) => ({ prepare: undefined, borrowed: [], filesPath: '/etc/ring', files: [{ name: 'ring.conf', content, live }] });
+  const direct = (content: string, live?: boolean) => ({
+    prepare: undefined,
+    borrowed: [],
+    filesPath: '/etc/ring',
+    files: [{ name: 'ring.conf', content, live }],
+  });
 
   test('need neither an init container nor its scripts', () => {
     const { initContainers, containers } = template(direct('a')).spec;

@@ -37,17 +37,22 @@ describe('reading back a patched StatefulSet', () => {
   test('a readiness probe with another command is in the plan and is a conflict', () => {
     const { gate, conflicts } = broker(replace(`${MAIN}/readinessProbe/exec/command`, ['true']));
     expect(gate!.command).toEqual(['true']);
-    expect(conflicts).toEqual([{
-      setting: 'StatefulSet events-broker: readinessProbe.exec.command',
-      got: '["true"]',
-      expected: '["bash","/run/member/files/ready.sh"], which passes when the pod is a full member again',
-      guarantee: 'servesDuringMaintenance',
-    }]);
+    expect(conflicts).toEqual([
+      {
+        setting: 'StatefulSet events-broker: readinessProbe.exec.command',
+        got: '["true"]',
+        expected: '["bash","/run/member/files/ready.sh"], which passes when the pod is a full member again',
+        guarantee: 'servesDuringMaintenance',
+      },
+    ]);
   });
 
   describe('with a readiness probe over HTTP', () => {
     const gate = { command: [], http: { port: 'cache', path: '/readyz' }, everySeconds: 10, timeoutSeconds: 1 };
-    const asking = (): WorkloadPlan => ({ ...cache(), components: cache().components.map((component) => ({ ...component, gate })) });
+    const asking = (): WorkloadPlan => ({
+      ...cache(),
+      components: cache().components.map((component) => ({ ...component, gate })),
+    });
     const read = (...patches: JsonPatch[]) => patched(asking(), 'StatefulSet', 'sessions-server', ...patches);
 
     test('the plan contains it', () => {
@@ -64,8 +69,10 @@ describe('reading back a patched StatefulSet', () => {
   });
 
   test('the plan contains the times of the readiness probe', () => {
-    expect(broker(replace(`${MAIN}/readinessProbe/timeoutSeconds`, 1), replace(`${MAIN}/readinessProbe/failureThreshold`, 9)).gate)
-      .toEqual({ ...was.gate, timeoutSeconds: 1, failures: 9 });
+    expect(
+      broker(replace(`${MAIN}/readinessProbe/timeoutSeconds`, 1), replace(`${MAIN}/readinessProbe/failureThreshold`, 9))
+        .gate,
+    ).toEqual({ ...was.gate, timeoutSeconds: 1, failures: 9 });
   });
 
   test('the plan lacks a removed liveness probe', () => {
@@ -73,27 +80,40 @@ describe('reading back a patched StatefulSet', () => {
   });
 
   test('the plan contains the grace period, which is 30 s by default', () => {
-    expect(broker(replace('/spec/template/spec/terminationGracePeriodSeconds', 30)).farewell).toEqual({ ...was.farewell, graceSeconds: 30 });
+    expect(broker(replace('/spec/template/spec/terminationGracePeriodSeconds', 30)).farewell).toEqual({
+      ...was.farewell,
+      graceSeconds: 30,
+    });
     expect(broker(remove('/spec/template/spec/terminationGracePeriodSeconds')).farewell!.graceSeconds).toBe(30);
   });
 
   test('the plan lacks a removed preStop hook, which is a conflict', () => {
     const { farewell, conflicts } = broker(remove(`${MAIN}/lifecycle`));
     expect(farewell).toEqual({ ...was.farewell, command: undefined, waitSeconds: 0 });
-    expect(conflicts.map(({ setting, got }) => [setting, got])).toEqual([['StatefulSet events-broker: lifecycle.preStop.exec.command', 'nothing']]);
+    expect(conflicts.map(({ setting, got }) => [setting, got])).toEqual([
+      ['StatefulSet events-broker: lifecycle.preStop.exec.command', 'nothing'],
+    ]);
   });
 
   test('the plan has no limit per node without anti-affinity', () => {
-    expect(broker(remove('/spec/template/spec/affinity/podAntiAffinity')).placement).toEqual([{ over: Domain.ZONE, atMost: 2, hard: true }]);
+    expect(broker(remove('/spec/template/spec/affinity/podAntiAffinity')).placement).toEqual([
+      { over: Domain.ZONE, atMost: 2, hard: true },
+    ]);
   });
 
   test('a soft constraint is a preference in the plan', () => {
-    expect(broker(replace('/spec/template/spec/topologySpreadConstraints/0/whenUnsatisfiable', 'ScheduleAnyway')).placement)
-      .toEqual([{ over: Domain.HOST, atMost: 1, hard: true }, { over: Domain.ZONE, atMost: 2, hard: false }]);
+    expect(
+      broker(replace('/spec/template/spec/topologySpreadConstraints/0/whenUnsatisfiable', 'ScheduleAnyway')).placement,
+    ).toEqual([
+      { over: Domain.HOST, atMost: 1, hard: true },
+      { over: Domain.ZONE, atMost: 2, hard: false },
+    ]);
   });
 
   test('a constraint with too few domains is no hard limit in the plan', () => {
-    expect(broker(replace('/spec/template/spec/topologySpreadConstraints/0/minDomains', 3)).placement![1].hard).toBe(false);
+    expect(broker(replace('/spec/template/spec/topologySpreadConstraints/0/minDomains', 3)).placement![1].hard).toBe(
+      false,
+    );
     expect(broker(remove('/spec/template/spec/topologySpreadConstraints/0/minDomains')).placement![1].hard).toBe(false);
   });
 
@@ -102,8 +122,11 @@ describe('reading back a patched StatefulSet', () => {
   });
 
   test('a constraint that counts other pods is ignored', () => {
-    expect(broker(replace('/spec/template/spec/topologySpreadConstraints/0/labelSelector', { matchLabels: { app: 'other' } })).placement)
-      .toEqual([{ over: Domain.HOST, atMost: 1, hard: true }]);
+    expect(
+      broker(
+        replace('/spec/template/spec/topologySpreadConstraints/0/labelSelector', { matchLabels: { app: 'other' } }),
+      ).placement,
+    ).toEqual([{ over: Domain.HOST, atMost: 1, hard: true }]);
   });
 
   test('an emptyDir instead of a claim is not persistent in the plan', () => {
@@ -115,19 +138,26 @@ describe('reading back a patched StatefulSet', () => {
   });
 
   test('the plan contains the retention of claims', () => {
-    expect(broker(replace('/spec/persistentVolumeClaimRetentionPolicy/whenScaled', 'Delete')).volumes![0].retain).toBe(false);
+    expect(broker(replace('/spec/persistentVolumeClaimRetentionPolicy/whenScaled', 'Delete')).volumes![0].retain).toBe(
+      false,
+    );
   });
 
   test('the plan contains the size and the class of claims', () => {
     const spec = '/spec/volumeClaimTemplates/0/spec';
-    expect(broker(replace(`${spec}/resources/requests/storage`, '1.5Ti'), replace(`${spec}/storageClassName`, 'slow')).volumes![0])
-      .toMatchObject({ bytes: 1.5 * 1024 ** 4, storageClass: 'slow' });
+    expect(
+      broker(replace(`${spec}/resources/requests/storage`, '1.5Ti'), replace(`${spec}/storageClassName`, 'slow'))
+        .volumes![0],
+    ).toMatchObject({ bytes: 1.5 * 1024 ** 4, storageClass: 'slow' });
   });
 
   test('the plan contains the memory limit, and another request is a conflict', () => {
     const { resources, conflicts } = broker(replace(`${MAIN}/resources/limits/memory`, '4000M'));
     expect(resources.memoryBytes).toBe(4e9);
-    expect(conflicts[0]).toMatchObject({ setting: 'StatefulSet events-broker: memory of the main container', got: 'request 8Gi, limit 4000M' });
+    expect(conflicts[0]).toMatchObject({
+      setting: 'StatefulSet events-broker: memory of the main container',
+      got: 'request 8Gi, limit 4000M',
+    });
   });
 
   test('the plan contains the memory request if there is no limit', () => {
@@ -152,37 +182,85 @@ describe('reading back a patched StatefulSet', () => {
   });
 
   test.each([
-    ['members that start one after the other', replace('/spec/podManagementPolicy', 'OrderedReady'), 'spec.podManagementPolicy', 'OrderedReady', 'survives'],
-    ['members that keep the old template', add('/spec/updateStrategy/rollingUpdate', { partition: 3 }), 'spec.updateStrategy.rollingUpdate.partition', '3', 'servesDuringMaintenance'],
-    ['members that restart at the same time', add('/spec/updateStrategy/rollingUpdate', { maxUnavailable: 2 }), 'spec.updateStrategy.rollingUpdate.maxUnavailable', '2', 'servesDuringMaintenance'],
-    ['a Service that does not name the members', replace('/spec/serviceName', 'other'), 'spec.serviceName', 'other', 'survives'],
-    ['pods that the selector does not match', remove('/spec/template/metadata/labels/app.kubernetes.io~1component'), 'spec.selector', undefined, 'survives'],
+    [
+      'members that start one after the other',
+      replace('/spec/podManagementPolicy', 'OrderedReady'),
+      'spec.podManagementPolicy',
+      'OrderedReady',
+      'survives',
+    ],
+    [
+      'members that keep the old template',
+      add('/spec/updateStrategy/rollingUpdate', { partition: 3 }),
+      'spec.updateStrategy.rollingUpdate.partition',
+      '3',
+      'servesDuringMaintenance',
+    ],
+    [
+      'members that restart at the same time',
+      add('/spec/updateStrategy/rollingUpdate', { maxUnavailable: 2 }),
+      'spec.updateStrategy.rollingUpdate.maxUnavailable',
+      '2',
+      'servesDuringMaintenance',
+    ],
+    [
+      'a Service that does not name the members',
+      replace('/spec/serviceName', 'other'),
+      'spec.serviceName',
+      'other',
+      'survives',
+    ],
+    [
+      'pods that the selector does not match',
+      remove('/spec/template/metadata/labels/app.kubernetes.io~1component'),
+      'spec.selector',
+      undefined,
+      'survives',
+    ],
   ])('a patch that a plan can not contain is a conflict: %s', (_, patch, field, got, guarantee) => {
     const { conflicts } = broker(patch);
-    expect(conflicts).toContainEqual(expect.objectContaining({ setting: `StatefulSet events-broker: ${field}`, guarantee, ...got && { got } }));
+    expect(conflicts).toContainEqual(
+      expect.objectContaining({ setting: `StatefulSet events-broker: ${field}`, guarantee, ...(got && { got }) }),
+    );
   });
 
   test('a headless Service without pods that are not ready is a conflict', () => {
     const { conflicts } = patched(kafka(), 'Service', 'events-broker', remove('/spec/publishNotReadyAddresses'));
-    expect(conflicts).toEqual([expect.objectContaining({ setting: 'Service events-broker: spec.publishNotReadyAddresses', got: 'false' })]);
+    expect(conflicts).toEqual([
+      expect.objectContaining({ setting: 'Service events-broker: spec.publishNotReadyAddresses', got: 'false' }),
+    ]);
   });
 
   test('an external address that does not lead to its member until that is ready is a conflict', () => {
-    const { conflicts } = patched(cassandra(), 'Service', 'profiles-node-3-outside', remove('/spec/publishNotReadyAddresses'));
-    expect(conflicts).toEqual([expect.objectContaining({
-      setting: 'Service profiles-node-3-outside: spec.publishNotReadyAddresses', got: 'false', guarantee: 'servesDuringMaintenance',
-    })]);
+    const { conflicts } = patched(
+      cassandra(),
+      'Service',
+      'profiles-node-3-outside',
+      remove('/spec/publishNotReadyAddresses'),
+    );
+    expect(conflicts).toEqual([
+      expect.objectContaining({
+        setting: 'Service profiles-node-3-outside: spec.publishNotReadyAddresses',
+        got: 'false',
+        guarantee: 'servesDuringMaintenance',
+      }),
+    ]);
   });
 
   test('a patch that breaks only a guarantee that was not given is no conflict', () => {
     const plan = { ...kafka(), promise: { ...kafka().promise, servesDuringMaintenance: false } };
-    expect(patched(plan, 'StatefulSet', 'events-broker', add('/spec/updateStrategy/rollingUpdate', { partition: 3 })).conflicts).toEqual([]);
+    expect(
+      patched(plan, 'StatefulSet', 'events-broker', add('/spec/updateStrategy/rollingUpdate', { partition: 3 }))
+        .conflicts,
+    ).toEqual([]);
   });
 
   test('ordered starts are no conflict if members have no readiness probe', () => {
     const plan = cache();
     const alone = { ...plan, components: plan.components.map((component) => ({ ...component, gate: undefined })) };
-    expect(patched(alone, 'StatefulSet', 'sessions-server', replace('/spec/podManagementPolicy', 'OrderedReady')).conflicts).toEqual([]);
+    expect(
+      patched(alone, 'StatefulSet', 'sessions-server', replace('/spec/podManagementPolicy', 'OrderedReady')).conflicts,
+    ).toEqual([]);
   });
 });
 
@@ -193,32 +271,63 @@ describe('reading back another patched object', () => {
     [{ type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: '0%' } }, UpdateOrder.SURGE],
     [{ type: 'RollingUpdate' }, UpdateOrder.ALL_AT_ONCE],
   ])('a Deployment with the strategy %j has the update order %s', (strategy, order) => {
-    expect(patched(flink(), 'Deployment', 'fraud-worker', replace('/spec/strategy', strategy)).components[1].update.order).toBe(order);
+    expect(
+      patched(flink(), 'Deployment', 'fraud-worker', replace('/spec/strategy', strategy)).components[1].update.order,
+    ).toBe(order);
   });
 
   test.each<[string, string, JsonPatch, string]>([
-    ['a Service that gives them no host names', 'Service', remove('/spec/clusterIP'), 'Service mnist-r7-worker: spec.clusterIP'],
-    ['a Service that gives them host names only when they are ready', 'Service', remove('/spec/publishNotReadyAddresses'), 'Service mnist-r7-worker: spec.publishNotReadyAddresses'],
-    ['host names of another Service', 'Job', replace('/spec/template/spec/subdomain', 'other'), 'Job mnist-r7-worker: host names'],
+    [
+      'a Service that gives them no host names',
+      'Service',
+      remove('/spec/clusterIP'),
+      'Service mnist-r7-worker: spec.clusterIP',
+    ],
+    [
+      'a Service that gives them host names only when they are ready',
+      'Service',
+      remove('/spec/publishNotReadyAddresses'),
+      'Service mnist-r7-worker: spec.publishNotReadyAddresses',
+    ],
+    [
+      'host names of another Service',
+      'Job',
+      replace('/spec/template/spec/subdomain', 'other'),
+      'Job mnist-r7-worker: host names',
+    ],
     ['no indexes', 'Job', replace('/spec/completionMode', 'NonIndexed'), 'Job mnist-r7-worker: completionMode'],
-    ['another index that defines the success', 'Job', replace('/spec/successPolicy/rules/0/succeededIndexes', '1'), 'Job mnist-r7-worker: successPolicy'],
+    [
+      'another index that defines the success',
+      'Job',
+      replace('/spec/successPolicy/rules/0/succeededIndexes', '1'),
+      'Job mnist-r7-worker: successPolicy',
+    ],
   ])('nodes of a training job with %s are a conflict', (_, kind, patch, setting) => {
-    expect(patched(training(), kind, 'mnist-r7-worker', patch).conflicts.map((conflict) => conflict.setting)).toEqual([setting]);
+    expect(patched(training(), kind, 'mnist-r7-worker', patch).conflicts.map((conflict) => conflict.setting)).toEqual([
+      setting,
+    ]);
   });
 
   test('the plan contains fewer workers of a gang', () => {
-    expect(patched(training(), 'Job', 'mnist-r7-worker', replace('/spec/parallelism', 2)).components[0].replicas).toBe(2);
+    expect(patched(training(), 'Job', 'mnist-r7-worker', replace('/spec/parallelism', 2)).components[0].replicas).toBe(
+      2,
+    );
   });
 });
 
 describe('reading back a patched budget', () => {
-  const spec = (patch: JsonPatch[], name = 'events-broker') => patched(kafka(), 'PodDisruptionBudget', name, ...patch).budgets;
+  const spec = (patch: JsonPatch[], name = 'events-broker') =>
+    patched(kafka(), 'PodDisruptionBudget', name, ...patch).budgets;
   const controllers = { components: ['controller'], maxUnavailable: 1 };
 
   test.each([
     ['maxUnavailable 0 allows no eviction', [replace('/spec/maxUnavailable', 0)], 0],
     ['maxUnavailable as a percentage is rounded up', [replace('/spec/maxUnavailable', '40%')], 3],
-    ['minAvailable allows the eviction of the other pods', [remove('/spec/maxUnavailable'), add('/spec/minAvailable', 4)], 2],
+    [
+      'minAvailable allows the eviction of the other pods',
+      [remove('/spec/maxUnavailable'), add('/spec/minAvailable', 4)],
+      2,
+    ],
     ['minAvailable 100% allows no eviction', [remove('/spec/maxUnavailable'), add('/spec/minAvailable', '100%')], 0],
     ['a budget without a limit allows no eviction', [remove('/spec/maxUnavailable')], 0],
   ])('%s', (_, patch, maxUnavailable) => {
@@ -226,14 +335,26 @@ describe('reading back a patched budget', () => {
   });
 
   test('a budget that selects no pods is a conflict', () => {
-    const plan = patched(kafka(), 'PodDisruptionBudget', 'events-broker', replace('/spec/selector', { matchLabels: { app: 'gone' } }));
+    const plan = patched(
+      kafka(),
+      'PodDisruptionBudget',
+      'events-broker',
+      replace('/spec/selector', { matchLabels: { app: 'gone' } }),
+    );
     expect(plan.budgets).toEqual([controllers]);
-    expect(plan.conflicts).toEqual([expect.objectContaining({ setting: 'PodDisruptionBudget events-broker: spec.selector', got: '{"matchLabels":{"app":"gone"}}' })]);
+    expect(plan.conflicts).toEqual([
+      expect.objectContaining({
+        setting: 'PodDisruptionBudget events-broker: spec.selector',
+        got: '{"matchLabels":{"app":"gone"}}',
+      }),
+    ]);
   });
 
   test('a budget that selects the pods of two components contains both', () => {
-    expect(spec([remove('/spec/selector/matchLabels/app.kubernetes.io~1component')]))
-      .toEqual([controllers, { components: ['controller', 'broker'], maxUnavailable: 1 }]);
+    expect(spec([remove('/spec/selector/matchLabels/app.kubernetes.io~1component')])).toEqual([
+      controllers,
+      { components: ['controller', 'broker'], maxUnavailable: 1 },
+    ]);
   });
 });
 

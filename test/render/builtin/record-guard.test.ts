@@ -5,22 +5,31 @@ const NAME = 'shop.users.node.record';
 const { find } = users({ replicas: 6, guards: { scaleIn: true } });
 const { spec } = find('ValidatingAdmissionPolicy', NAME);
 
-const set = (replicas: number, draining?: string) => ({ metadata: draining ? { annotations: { 'cdk8s-data/draining': draining } } : {}, spec: { replicas } });
-const ALL = [0, 1, 2, 3, 4, 5], FIRST = [0, 1, 2];
+const set = (replicas: number, draining?: string) => ({
+  metadata: draining ? { annotations: { 'cdk8s-data/draining': draining } } : {},
+  spec: { replicas },
+});
+const ALL = [0, 1, 2, 3, 4, 5],
+  FIRST = [0, 1, 2];
 
 /** The message of the refusal, if any. CEL's `filter` reads the keys of a map, so the record's data is a list of them. */
 function answer(owners: number[], oldObject: object, object: object): string | undefined {
   const variables: Record<string, unknown> = {};
   const params = owners.length > 0 ? { data: [...owners.map((ordinal) => `users-node-${ordinal}`), 'note'] } : {};
   const names = { oldObject, object, params, variables };
-  for (const { name, expression } of spec.variables) Object.defineProperty(variables, name, { get: () => evaluate(expression, names) });
+  for (const { name, expression } of spec.variables) {
+    Object.defineProperty(variables, name, { get: () => evaluate(expression, names) });
+  }
   const broken = spec.validations.find(({ expression }: any) => !evaluate(expression, names));
   return broken && evaluate(broken.messageExpression, names);
 }
 
 test('is rendered only with the guard of scale-ins, and reads the record of the ring', () => {
   expect(users().find('ValidatingAdmissionPolicy', NAME)).toBeUndefined();
-  expect(find('ValidatingAdmissionPolicyBinding', NAME).spec.paramRef).toMatchObject({ name: 'users-ring', namespace: 'shop' });
+  expect(find('ValidatingAdmissionPolicyBinding', NAME).spec.paramRef).toMatchObject({
+    name: 'users-ring',
+    namespace: 'shop',
+  });
 });
 
 test('lets the guard of scale-ins name the steps of the system', () => {
@@ -45,5 +54,7 @@ test.each([
   ['one of the declared members has data', [...FIRST, 3], set(6), set(6, '3,4,5'), '3'],
   ['a declared member has data when it is removed', [...FIRST, 4], set(6, '3,4,5'), set(3), '4'],
 ])('refuses the update if %s', (_, owners, before, after, members) => {
-  expect(answer(owners, before, after)).toContain(`users-ring lists these members as owners of data: ${members}. To remove members, run nodetool cleanup`);
+  expect(answer(owners, before, after)).toContain(
+    `users-ring lists these members as owners of data: ${members}. To remove members, run nodetool cleanup`,
+  );
 });

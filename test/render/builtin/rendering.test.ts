@@ -3,8 +3,20 @@ import * as path from 'path';
 import { App, Chart } from 'cdk8s';
 import { structuralFindings } from './structure';
 import {
-  Audience, ClaimAccess, ComponentLife, ComponentPlan, Credentials, Domain, DoneWhen, EndpointPlan, EndpointRole, PlacementPlan, RolePlan, RoleTold,
-  UpdateOrder, WorkloadPlan,
+  Audience,
+  ClaimAccess,
+  ComponentLife,
+  ComponentPlan,
+  Credentials,
+  Domain,
+  DoneWhen,
+  EndpointPlan,
+  EndpointRole,
+  PlacementPlan,
+  RolePlan,
+  RoleTold,
+  UpdateOrder,
+  WorkloadPlan,
 } from '../../../src/core/plan';
 import { BuiltinWorkload } from '../../../src/render/builtin/builtin-workload';
 import { cassandra, kafka, training } from '../../fixtures/plans';
@@ -26,7 +38,17 @@ function alone(change: Partial<ComponentPlan> = {}, plan: Partial<WorkloadPlan> 
     update: { order: UpdateOrder.SERIAL },
     ...change,
   };
-  return { ...base, name: 'thing', system: 'thing', components: [component], groups: [], budgets: [], endpoints: [], tasks: [], ...plan };
+  return {
+    ...base,
+    name: 'thing',
+    system: 'thing',
+    components: [component],
+    groups: [],
+    budgets: [],
+    endpoints: [],
+    tasks: [],
+    ...plan,
+  };
 }
 
 function render(plan: WorkloadPlan) {
@@ -40,13 +62,20 @@ function owner(plan: WorkloadPlan): any {
 }
 
 function fits(plan: WorkloadPlan) {
-  return structuralFindings(render(plan).objects, { externalSecrets: SECRETS, external: EXTERNAL, kubernetesMinor: plan.site.kubernetesMinor });
+  return structuralFindings(render(plan).objects, {
+    externalSecrets: SECRETS,
+    external: EXTERNAL,
+    kubernetesMinor: plan.site.kubernetesMinor,
+  });
 }
 
 test('the renderer names no engine', () => {
   const folder = path.join(__dirname, '../../../src/render/builtin');
   for (const file of readdirSync(folder).filter((name) => name.endsWith('.ts'))) {
-    expect([file, readFileSync(path.join(folder, file), 'utf8')]).not.toEqual([file, expect.stringMatching(/kafka|cassandra|postgres|etcd\b|zookeeper|valkey|redis|flink|spark|torch/i)]);
+    expect([file, readFileSync(path.join(folder, file), 'utf8')]).not.toEqual([
+      file,
+      expect.stringMatching(/kafka|cassandra|postgres|etcd\b|zookeeper|valkey|redis|flink|spark|torch/i),
+    ]);
   }
 });
 
@@ -55,12 +84,14 @@ test('a component with only the required fields is rendered with defaults', () =
   expect(fits(plan)).toEqual([]);
   expect(owner(plan).spec.template.spec).toEqual({
     automountServiceAccountToken: false,
-    containers: [expect.objectContaining({
-      name: 'member',
-      image: 'thing:1',
-      resources: { limits: { memory: '1Gi' }, requests: { memory: '1Gi' } },
-      volumeMounts: [{ name: 'tmp', mountPath: '/tmp' }],
-    })],
+    containers: [
+      expect.objectContaining({
+        name: 'member',
+        image: 'thing:1',
+        resources: { limits: { memory: '1Gi' }, requests: { memory: '1Gi' } },
+        volumeMounts: [{ name: 'tmp', mountPath: '/tmp' }],
+      }),
+    ],
     enableServiceLinks: false,
     securityContext: expect.anything(),
     serviceAccountName: 'thing-member',
@@ -70,17 +101,34 @@ test('a component with only the required fields is rendered with defaults', () =
 
 test('the error for an unknown object lists the existing objects', () => {
   expect(() => render(alone()).workload.object('Service', 'x')).toThrow(
-    'chart: object: got Service x, expected one of ServiceAccount thing-member, Service thing-member, NetworkPolicy thing-member, StatefulSet thing-member');
+    'chart: object: got Service x, expected one of ServiceAccount thing-member, Service thing-member, NetworkPolicy thing-member, StatefulSet thing-member',
+  );
 });
 
 test('objects are in the order in which they are needed', () => {
-  expect(render(kafka()).workload.objects.map(({ kind, name }) => `${kind} ${name.replace(/-[0-9a-f]{10}$/, '')}`)).toEqual([
-    'ServiceAccount events-controller', 'Role events-controller-founding', 'RoleBinding events-controller-founding', 'ConfigMap events-controller',
-    'Service events-controller', 'NetworkPolicy events-controller', 'StatefulSet events-controller',
-    'ServiceAccount events-broker', 'ClusterRole orders:events-broker:zone', 'ClusterRoleBinding orders:events-broker:zone', 'ConfigMap events-broker',
-    'Service events-broker', 'NetworkPolicy events-broker', 'StatefulSet events-broker',
-    'PodDisruptionBudget events-controller', 'PodDisruptionBudget events-broker', 'Service events',
-    'ServiceAccount events-topics', 'ConfigMap events-topics', 'Job events-topics',
+  expect(
+    render(kafka()).workload.objects.map(({ kind, name }) => `${kind} ${name.replace(/-[0-9a-f]{10}$/, '')}`),
+  ).toEqual([
+    'ServiceAccount events-controller',
+    'Role events-controller-founding',
+    'RoleBinding events-controller-founding',
+    'ConfigMap events-controller',
+    'Service events-controller',
+    'NetworkPolicy events-controller',
+    'StatefulSet events-controller',
+    'ServiceAccount events-broker',
+    'ClusterRole orders:events-broker:zone',
+    'ClusterRoleBinding orders:events-broker:zone',
+    'ConfigMap events-broker',
+    'Service events-broker',
+    'NetworkPolicy events-broker',
+    'StatefulSet events-broker',
+    'PodDisruptionBudget events-controller',
+    'PodDisruptionBudget events-broker',
+    'Service events',
+    'ServiceAccount events-topics',
+    'ConfigMap events-topics',
+    'Job events-topics',
   ]);
 });
 
@@ -100,7 +148,10 @@ describe('the zone is read', () => {
   const env = (plan: WorkloadPlan) => owner(plan).spec.template.spec.initContainers[0].env;
 
   test.each([27, 34])('from the node on Kubernetes 1.%d, which needs a permission', (minor) => {
-    expect(env(zones(minor))).toContainEqual({ name: 'NODE_NAME', valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: 'spec.nodeName' } } });
+    expect(env(zones(minor))).toContainEqual({
+      name: 'NODE_NAME',
+      valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: 'spec.nodeName' } },
+    });
     expect(render(zones(minor)).objects.filter(({ kind }) => kind === 'ClusterRole')).toHaveLength(1);
     expect(fits(zones(minor))).toEqual([]);
   });
@@ -122,7 +173,10 @@ describe('a token is mounted into', () => {
   const mounting = (plan: WorkloadPlan) => {
     const { containers, initContainers = [], volumes } = owner(plan).spec.template.spec;
     const has = (container: any) => container.volumeMounts?.some(({ name }: any) => name === 'api');
-    return { volume: volumes.some(({ name }: any) => name === 'api'), by: [...initContainers, ...containers].filter(has).map(({ name }: any) => name) };
+    return {
+      volume: volumes.some(({ name }: any) => name === 'api'),
+      by: [...initContainers, ...containers].filter(has).map(({ name }: any) => name),
+    };
   };
   const files = [{ name: 'a', content: 'b' }];
   const volumes = [{ name: 'data', path: '/data', bytes: 1024 ** 3, durable: true }];
@@ -133,7 +187,10 @@ describe('a token is mounted into', () => {
   });
 
   test('the init container that decides about the bootstrap', () => {
-    expect(mounting(alone({ volumes, runPath, prepare: { founderVolume: 'data' } }))).toEqual({ volume: true, by: ['prepare'] });
+    expect(mounting(alone({ volumes, runPath, prepare: { founderVolume: 'data' } }))).toEqual({
+      volume: true,
+      by: ['prepare'],
+    });
   });
 
   test('a component with permissions', () => {
@@ -152,19 +209,34 @@ describe('placement', () => {
     const hard = spec([{ over: Domain.HOST, atMost: 1, hard: true }]);
     expect(hard.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution).toHaveLength(1);
     expect(spec([{ over: Domain.HOST, atMost: 1, hard: false }]).affinity.podAntiAffinity).toEqual({
-      preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: expect.objectContaining({ topologyKey: 'kubernetes.io/hostname' }) }],
+      preferredDuringSchedulingIgnoredDuringExecution: [
+        { weight: 100, podAffinityTerm: expect.objectContaining({ topologyKey: 'kubernetes.io/hostname' }) },
+      ],
     });
   });
 
   test('a limit of two pods per node is a spread constraint with more domains than members', () => {
-    expect(spec([{ over: Domain.HOST, atMost: 2, hard: true }]).topologySpreadConstraints)
-      .toEqual([expect.objectContaining({ maxSkew: 2, minDomains: 4, topologyKey: 'kubernetes.io/hostname', whenUnsatisfiable: 'DoNotSchedule' })]);
+    expect(spec([{ over: Domain.HOST, atMost: 2, hard: true }]).topologySpreadConstraints).toEqual([
+      expect.objectContaining({
+        maxSkew: 2,
+        minDomains: 4,
+        topologyKey: 'kubernetes.io/hostname',
+        whenUnsatisfiable: 'DoNotSchedule',
+      }),
+    ]);
   });
 
   test('a limit per zone is a spread constraint with more domains than zones, and allows only the zones of the platform', () => {
     const hard = spec([{ over: Domain.ZONE, atMost: 1, hard: true }]);
-    expect(hard.topologySpreadConstraints[0]).toMatchObject({ maxSkew: 1, minDomains: 4, topologyKey: 'topology.kubernetes.io/zone' });
-    expect(hard.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[0].values).toEqual(['a', 'b', 'c']);
+    expect(hard.topologySpreadConstraints[0]).toMatchObject({
+      maxSkew: 1,
+      minDomains: 4,
+      topologyKey: 'topology.kubernetes.io/zone',
+    });
+    expect(
+      hard.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[0]
+        .values,
+    ).toEqual(['a', 'b', 'c']);
   });
 
   test('a limit per zone without known zones is a spread constraint with more domains than members, and allows all zones', () => {
@@ -174,13 +246,19 @@ describe('placement', () => {
   });
 
   test('a preference has no minDomains, which the API server would refuse', () => {
-    expect(spec([{ over: Domain.ZONE, atMost: 1, hard: false }]).topologySpreadConstraints[0]).not.toHaveProperty('minDomains');
+    expect(spec([{ over: Domain.ZONE, atMost: 1, hard: false }]).topologySpreadConstraints[0]).not.toHaveProperty(
+      'minDomains',
+    );
   });
 
   test('old and new pods of a Deployment are not counted together', () => {
     const surge = spec([{ over: Domain.HOST, atMost: 1, hard: true }], stateless);
     expect(surge.affinity).toBeUndefined();
-    expect(surge.topologySpreadConstraints[0]).toMatchObject({ matchLabelKeys: ['pod-template-hash'], maxSkew: 1, minDomains: 4 });
+    expect(surge.topologySpreadConstraints[0]).toMatchObject({
+      matchLabelKeys: ['pod-template-hash'],
+      maxSkew: 1,
+      minDomains: 4,
+    });
     expect(fits(alone({ placement: [{ over: Domain.HOST, atMost: 1, hard: true }], ...stateless }))).toEqual([]);
   });
 });
@@ -208,34 +286,73 @@ describe('updates', () => {
     [ComponentLife.STATELESS, UpdateOrder.REPLACE],
     [ComponentLife.RUN_TO_COMPLETION, UpdateOrder.SERIAL],
   ])('a %s component with the order %s is refused', (life, order) => {
-    expect(() => render(alone({ life, update: { order } }))).toThrow(`chart: update.order of member: got ${order}, expected`);
+    expect(() => render(alone({ life, update: { order } }))).toThrow(
+      `chart: update.order of member: got ${order}, expected`,
+    );
   });
 });
 
 describe('endpoints', () => {
   const endpoint = (change: Partial<EndpointPlan> = {}): EndpointPlan => ({
-    name: 'http', component: 'member', port: 'http', role: EndpointRole.ANY, told: RoleTold.ALL, encrypted: true, credentials: Credentials.NONE, ...change,
+    name: 'http',
+    component: 'member',
+    port: 'http',
+    role: EndpointRole.ANY,
+    told: RoleTold.ALL,
+    encrypted: true,
+    credentials: Credentials.NONE,
+    ...change,
   });
-  const ports = [{ name: 'http', number: 80, audience: Audience.CLIENTS }, { name: 'grpc', number: 90, audience: Audience.CLIENTS, appProtocol: 'grpc' }];
+  const ports = [
+    { name: 'http', number: 80, audience: Audience.CLIENTS },
+    { name: 'grpc', number: 90, audience: Audience.CLIENTS, appProtocol: 'grpc' },
+  ];
   const services = (...endpoints: EndpointPlan[]) =>
-    render(alone({ ports }, { endpoints })).objects.filter(({ kind, spec }) => kind === 'Service' && spec.clusterIP !== 'None');
+    render(alone({ ports }, { endpoints })).objects.filter(
+      ({ kind, spec }) => kind === 'Service' && spec.clusterIP !== 'None',
+    );
 
   test('with the same suffix share a Service, which lists each port once', () => {
-    const all = services(endpoint(), endpoint({ name: 'again' }), endpoint({ name: 'grpc', port: 'grpc' }), endpoint({ name: 'x', suffix: 'x' }));
-    expect(all.map(({ metadata, spec }) => [metadata.name, spec.ports.map((port: any) => port.name)])).toEqual([['thing', ['http', 'grpc']], ['thing-x', ['http']]]);
+    const all = services(
+      endpoint(),
+      endpoint({ name: 'again' }),
+      endpoint({ name: 'grpc', port: 'grpc' }),
+      endpoint({ name: 'x', suffix: 'x' }),
+    );
+    expect(all.map(({ metadata, spec }) => [metadata.name, spec.ports.map((port: any) => port.name)])).toEqual([
+      ['thing', ['http', 'grpc']],
+      ['thing-x', ['http']],
+    ]);
     expect(all[0].spec.ports[1].appProtocol).toBe('grpc');
   });
 
   test('can select the first member by its ordinal', () => {
-    expect(services(endpoint({ role: EndpointRole.PRIMARY, told: RoleTold.ORDINAL }))[0].spec.selector)
-      .toMatchObject({ 'statefulset.kubernetes.io/pod-name': 'thing-member-0' });
+    expect(services(endpoint({ role: EndpointRole.PRIMARY, told: RoleTold.ORDINAL }))[0].spec.selector).toMatchObject({
+      'statefulset.kubernetes.io/pod-name': 'thing-member-0',
+    });
   });
 
   test.each<[string, EndpointPlan[], string]>([
-    ['an endpoint for all members except the first', [endpoint({ role: EndpointRole.STANDBY, told: RoleTold.ORDINAL })], 'a Service can\'t select "all but the first"'],
-    ['a selection by label without a label', [endpoint({ told: RoleTold.LABEL })], 'role of endpoint http: got no label'],
-    ['different pods behind one Service', [endpoint(), endpoint({ name: 'rw', told: RoleTold.LABEL, label: { role: 'x' } })], 'endpoints http, rw: got one Service "thing" for different pods'],
-    ['an unknown port', [endpoint({ port: 'x' })], 'endpoint http: got port "x" of component "member", expected one of its ports: http, grpc'],
+    [
+      'an endpoint for all members except the first',
+      [endpoint({ role: EndpointRole.STANDBY, told: RoleTold.ORDINAL })],
+      'a Service can\'t select "all but the first"',
+    ],
+    [
+      'a selection by label without a label',
+      [endpoint({ told: RoleTold.LABEL })],
+      'role of endpoint http: got no label',
+    ],
+    [
+      'different pods behind one Service',
+      [endpoint(), endpoint({ name: 'rw', told: RoleTold.LABEL, label: { role: 'x' } })],
+      'endpoints http, rw: got one Service "thing" for different pods',
+    ],
+    [
+      'an unknown port',
+      [endpoint({ port: 'x' })],
+      'endpoint http: got port "x" of component "member", expected one of its ports: http, grpc',
+    ],
     ['an unknown component', [endpoint({ component: 'x' })], 'expected one of the components: member'],
     ['the name of a headless Service', [endpoint({ suffix: 'member' })], 'name of a Service: got "thing-member" twice'],
   ])('refused: %s', (_, endpoints, text) => {
@@ -246,7 +363,9 @@ describe('endpoints', () => {
 describe('a Job that ends', () => {
   test('when the first index is done needs Kubernetes 1.31', () => {
     const plan = training();
-    expect(() => render({ ...plan, site: { ...plan.site, kubernetesMinor: 30 } })).toThrow('finish.doneWhen of worker: got first on Kubernetes 1.30, expected Kubernetes 1.31');
+    expect(() => render({ ...plan, site: { ...plan.site, kubernetesMinor: 30 } })).toThrow(
+      'finish.doneWhen of worker: got first on Kubernetes 1.30, expected Kubernetes 1.31',
+    );
   });
 
   test('when all indexes are done needs no newer version', () => {
@@ -259,9 +378,16 @@ describe('a Job that ends', () => {
 });
 
 describe('a Job that ends when one of its pods succeeds', () => {
-  const job = (change: Partial<ComponentPlan> = {}) => owner(alone({
-    life: ComponentLife.RUN_TO_COMPLETION, update: { order: UpdateOrder.REPLACE }, replicas: 2, finish: { doneWhen: DoneWhen.ANY }, ...change,
-  }));
+  const job = (change: Partial<ComponentPlan> = {}) =>
+    owner(
+      alone({
+        life: ComponentLife.RUN_TO_COMPLETION,
+        update: { order: UpdateOrder.REPLACE },
+        replicas: 2,
+        finish: { doneWhen: DoneWhen.ANY },
+        ...change,
+      }),
+    );
 
   test('has no indexes and no number of completions', () => {
     expect(Object.keys(job().spec)).toEqual(['backoffLimit', 'parallelism', 'podFailurePolicy', 'template']);
@@ -269,34 +395,62 @@ describe('a Job that ends when one of its pods succeeds', () => {
   });
 
   test('has another name and an immutable ConfigMap for each run', () => {
-    const first = render(alone({
-      life: ComponentLife.RUN_TO_COMPLETION, update: { order: UpdateOrder.REPLACE }, run: 'r8', runPath: '/run/member', files: [{ name: 'x.sh', content: 'true' }],
-    }));
+    const first = render(
+      alone({
+        life: ComponentLife.RUN_TO_COMPLETION,
+        update: { order: UpdateOrder.REPLACE },
+        run: 'r8',
+        runPath: '/run/member',
+        files: [{ name: 'x.sh', content: 'true' }],
+      }),
+    );
     expect(first.objects.find(({ kind }) => kind === 'Job').metadata.name).toBe('thing-member-r8');
-    expect(first.objects.find(({ kind }) => kind === 'ConfigMap')).toMatchObject({ metadata: { name: 'thing-member-r8' }, immutable: true });
-    expect(first.objects.find(({ kind }) => kind === 'Job').spec.template.spec.volumes).toContainEqual({ name: 'config', configMap: { name: 'thing-member-r8' } });
+    expect(first.objects.find(({ kind }) => kind === 'ConfigMap')).toMatchObject({
+      metadata: { name: 'thing-member-r8' },
+      immutable: true,
+    });
+    expect(first.objects.find(({ kind }) => kind === 'Job').spec.template.spec.volumes).toContainEqual({
+      name: 'config',
+      configMap: { name: 'thing-member-r8' },
+    });
     expect(first.workload.readBack().components[0]).toMatchObject({ run: 'r8', replicas: 3 });
   });
 
   test('restarts failed containers in their pods with inPlace, which can not be combined with exit codes', () => {
     const spec = job({ finish: { doneWhen: DoneWhen.ANY, attempts: 9, inPlace: true } }).spec;
-    expect([spec.backoffLimit, spec.podFailurePolicy, spec.template.spec.restartPolicy]).toEqual([9, undefined, 'OnFailure']);
-    expect(() => job({ finish: { doneWhen: DoneWhen.ANY, inPlace: true, fatalExitCodes: [3] } })).toThrow('finish.inPlace of member: got true with the exit codes 3, expected no exit codes');
+    expect([spec.backoffLimit, spec.podFailurePolicy, spec.template.spec.restartPolicy]).toEqual([
+      9,
+      undefined,
+      'OnFailure',
+    ]);
+    expect(() => job({ finish: { doneWhen: DoneWhen.ANY, inPlace: true, fatalExitCodes: [3] } })).toThrow(
+      'finish.inPlace of member: got true with the exit codes 3, expected no exit codes',
+    );
   });
 
   test('can not have variables with an index', () => {
-    expect(() => job({ indexedEnvironment: { RANK: '{index}' } })).toThrow('indexedEnvironment of member: got RANK of a component without an index for each pod');
+    expect(() => job({ indexedEnvironment: { RANK: '{index}' } })).toThrow(
+      'indexedEnvironment of member: got RANK of a component without an index for each pod',
+    );
   });
 });
 
 describe('a Job whose pods find each other', () => {
-  const gang = (change: Partial<ComponentPlan> = {}, plan: Partial<WorkloadPlan> = {}) => alone({
-    life: ComponentLife.RUN_TO_COMPLETION,
-    update: { order: UpdateOrder.REPLACE },
-    command: ['train'],
-    ranks: { strategy: 'in-step', roles: [{ name: 'worker', replicas: 3, environment: { RANK: '{index}', FIRST: '{host:0}' } }], port: 'http' },
-    ...change,
-  }, plan);
+  const gang = (change: Partial<ComponentPlan> = {}, plan: Partial<WorkloadPlan> = {}) =>
+    alone(
+      {
+        life: ComponentLife.RUN_TO_COMPLETION,
+        update: { order: UpdateOrder.REPLACE },
+        command: ['train'],
+        ranks: {
+          strategy: 'in-step',
+          roles: [{ name: 'worker', replicas: 3, environment: { RANK: '{index}', FIRST: '{host:0}' } }],
+          port: 'http',
+        },
+        ...change,
+      },
+      plan,
+    );
   const roles = (...all: RolePlan[]) => ({ ranks: { strategy: 'led', roles: all, port: 'http' } });
   const container = (plan: WorkloadPlan) => owner(plan).spec.template.spec.containers[0];
 
@@ -311,36 +465,63 @@ describe('a Job whose pods find each other', () => {
   });
 
   test('has other host names for each run, behind the same Service', () => {
-    expect(container(gang({ run: 'r8' })).env).toContainEqual({ name: 'FIRST', value: 'thing-member-r8-0.thing-member' });
+    expect(container(gang({ run: 'r8' })).env).toContainEqual({
+      name: 'FIRST',
+      value: 'thing-member-r8-0.thing-member',
+    });
   });
 
   test('has with several roles a script that sets the variables of the role and then runs the command', () => {
-    const { command, env } = container(gang(roles({ name: 'chief', replicas: 1, environment: { ROLE: 'chief' } }, { name: 'worker', replicas: 2 })));
+    const { command, env } = container(
+      gang(roles({ name: 'chief', replicas: 1, environment: { ROLE: 'chief' } }, { name: 'worker', replicas: 2 })),
+    );
     expect(command).toEqual(['sh', '-c', expect.stringContaining('RANK_ROLES'), 'rank', 'train']);
     expect(env.slice(1)).toEqual([
-      { name: 'RANK_ROLES', value: 'chief:1 worker:2' }, { name: 'RANK_VARIABLES', value: 'ROLE' }, { name: 'ROLE_chief', value: 'chief' }, { name: 'ROLE_worker' },
+      { name: 'RANK_ROLES', value: 'chief:1 worker:2' },
+      { name: 'RANK_VARIABLES', value: 'ROLE' },
+      { name: 'ROLE_chief', value: 'chief' },
+      { name: 'ROLE_worker' },
     ]);
   });
 
   test('admits connections between its pods on any port', () => {
-    const { workload } = render(gang({ ports: [{ name: 'http', number: 8080, audience: Audience.PEERS, peers: ['member'] }], anyPortPeers: ['member'] }));
+    const { workload } = render(
+      gang({
+        ports: [{ name: 'http', number: 8080, audience: Audience.PEERS, peers: ['member'] }],
+        anyPortPeers: ['member'],
+      }),
+    );
     expect(workload.object('NetworkPolicy', 'thing-member').toJson().spec.ingress).toEqual([
-      { from: [{ podSelector: { matchLabels: expect.objectContaining({ 'app.kubernetes.io/component': 'member' }) } }] },
+      {
+        from: [{ podSelector: { matchLabels: expect.objectContaining({ 'app.kubernetes.io/component': 'member' }) } }],
+      },
     ]);
   });
 
   test('waits in its queue', () => {
-    const queue = { name: 'q', keptBy: 'line', startsTogether: true, kinds: ['batch/job'], labels: { line: 'q' }, podAnnotations: { pods: 'q' }, scheduler: 'line' };
+    const queue = {
+      name: 'q',
+      keptBy: 'line',
+      startsTogether: true,
+      kinds: ['batch/job'],
+      labels: { line: 'q' },
+      podAnnotations: { pods: 'q' },
+      scheduler: 'line',
+    };
     const job = owner(gang({}, { queue }));
     expect(job.metadata.labels.line).toBe('q');
     expect(job.spec.template.metadata.annotations.pods).toBe('q');
     expect(job.spec.template.spec.schedulerName).toBe('line');
     expect(() => owner(gang({}, { queue: { ...queue, kinds: ['jobset.x-k8s.io/jobset'] } }))).toThrow(
-      'queue: got batch/job in q, a queue of line, expected a kind that line can suspend: jobset.x-k8s.io/jobset');
+      'queue: got batch/job in q, a queue of line, expected a kind that line can suspend: jobset.x-k8s.io/jobset',
+    );
   });
 
   test('does not count pods that were stopped as failures', () => {
-    expect(owner(gang({ finish: { doneWhen: DoneWhen.ALL, uncountedExitCodes: [143], fatalExitCodes: [2] } })).spec.podFailurePolicy.rules).toEqual([
+    expect(
+      owner(gang({ finish: { doneWhen: DoneWhen.ALL, uncountedExitCodes: [143], fatalExitCodes: [2] } })).spec
+        .podFailurePolicy.rules,
+    ).toEqual([
       { action: 'Ignore', onPodConditions: [{ status: 'True', type: 'DisruptionTarget' }] },
       { action: 'Ignore', onExitCodes: { containerName: 'member', operator: 'In', values: [143] } },
       { action: 'FailJob', onExitCodes: { containerName: 'member', operator: 'In', values: [2] } },
@@ -348,14 +529,45 @@ describe('a Job whose pods find each other', () => {
   });
 
   test.each<[string, Partial<ComponentPlan>, string]>([
-    ['roles with another number of pods', roles({ name: 'worker', replicas: 4 }), 'ranks of member: got 4 in a component with 3 pods, expected one for each pod, and pods with an index'],
-    ['pods without an index', { finish: { doneWhen: DoneWhen.ANY }, ...roles({ name: 'worker', replicas: 3 }) }, 'ranks of member: got 3 in a component with 3 pods without indexes'],
-    ['a role twice', roles({ name: 'worker', replicas: 1 }, { name: 'worker', replicas: 2 }), 'role of member: got "worker", expected a unique name of lower case letters, digits and underscores'],
+    [
+      'roles with another number of pods',
+      roles({ name: 'worker', replicas: 4 }),
+      'ranks of member: got 4 in a component with 3 pods, expected one for each pod, and pods with an index',
+    ],
+    [
+      'pods without an index',
+      { finish: { doneWhen: DoneWhen.ANY }, ...roles({ name: 'worker', replicas: 3 }) },
+      'ranks of member: got 3 in a component with 3 pods without indexes',
+    ],
+    [
+      'a role twice',
+      roles({ name: 'worker', replicas: 1 }, { name: 'worker', replicas: 2 }),
+      'role of member: got "worker", expected a unique name of lower case letters, digits and underscores',
+    ],
     ['a role name that is not valid in a variable', roles({ name: 'a-b', replicas: 3 }), 'role of member: got "a-b"'],
-    ['several roles without a command', { command: undefined, ...roles({ name: 'chief', replicas: 1 }, { name: 'worker', replicas: 2 }) }, 'command of member: got none, expected a command, because a Job has one template for all roles'],
-    ['roles with different resources', roles({ name: 'chief', replicas: 1, resources: { memoryBytes: 1 } }, { name: 'worker', replicas: 2 }), 'resources of member: got different resources for the role chief, expected the same for all roles'],
-    ['a variable that a role sets too', { environment: { ROLE: 'x' }, ...roles({ name: 'a', replicas: 1, environment: { ROLE: 'a' } }, { name: 'b', replicas: 2 }) }, 'environment variable ROLE of member: the library already sets this variable in each pod. Remove ROLE from environment'],
-    ['an exit code that is both ignored and fatal', { finish: { doneWhen: DoneWhen.ALL, uncountedExitCodes: [143], fatalExitCodes: [143] } }, 'fatalExitCodes of member: got 143, which is also the exit code of pods that were stopped'],
+    [
+      'several roles without a command',
+      { command: undefined, ...roles({ name: 'chief', replicas: 1 }, { name: 'worker', replicas: 2 }) },
+      'command of member: got none, expected a command, because a Job has one template for all roles',
+    ],
+    [
+      'roles with different resources',
+      roles({ name: 'chief', replicas: 1, resources: { memoryBytes: 1 } }, { name: 'worker', replicas: 2 }),
+      'resources of member: got different resources for the role chief, expected the same for all roles',
+    ],
+    [
+      'a variable that a role sets too',
+      {
+        environment: { ROLE: 'x' },
+        ...roles({ name: 'a', replicas: 1, environment: { ROLE: 'a' } }, { name: 'b', replicas: 2 }),
+      },
+      'environment variable ROLE of member: the library already sets this variable in each pod. Remove ROLE from environment',
+    ],
+    [
+      'an exit code that is both ignored and fatal',
+      { finish: { doneWhen: DoneWhen.ALL, uncountedExitCodes: [143], fatalExitCodes: [143] } },
+      'fatalExitCodes of member: got 143, which is also the exit code of pods that were stopped',
+    ],
   ])('refused: %s', (_, change, text) => {
     expect(() => owner(gang(change))).toThrow(text);
   });
@@ -366,7 +578,13 @@ describe('variables', () => {
   const gang = { life: ComponentLife.RUN_TO_COMPLETION, update: { order: UpdateOrder.REPLACE } };
 
   test('the index comes before the variables that refer to it, and other references are not expanded', () => {
-    expect(variables({ ...gang, environment: { A: '$(HOME)' }, indexedEnvironment: { CONFIG: '{"index":{index},"home":"$(HOME)"}' } })).toEqual([
+    expect(
+      variables({
+        ...gang,
+        environment: { A: '$(HOME)' },
+        indexedEnvironment: { CONFIG: '{"index":{index},"home":"$(HOME)"}' },
+      }),
+    ).toEqual([
       { name: 'JOB_COMPLETION_INDEX', valueFrom: expect.anything() },
       { name: 'A', value: '$$(HOME)' },
       { name: 'CONFIG', value: '{"index":$(JOB_COMPLETION_INDEX),"home":"$$(HOME)"}' },
@@ -374,8 +592,16 @@ describe('variables', () => {
   });
 
   test.each<[string, Partial<ComponentPlan>, string]>([
-    ['a variable with a value and a Secret', { environment: { TOKEN: 'x' }, secretVariables: [{ name: 'TOKEN', secretName: 's', key: 'k' }] }, 'environment variable TOKEN of member: it is set twice, at least once from a Secret. Remove or rename a declaration of TOKEN in your program'],
-    ['a variable with the name of the index', { ...gang, environment: { JOB_COMPLETION_INDEX: '0' }, indexedEnvironment: { RANK: '{index}' } }, 'environment variable JOB_COMPLETION_INDEX of member: the library already sets this variable in each pod. Remove JOB_COMPLETION_INDEX from environment'],
+    [
+      'a variable with a value and a Secret',
+      { environment: { TOKEN: 'x' }, secretVariables: [{ name: 'TOKEN', secretName: 's', key: 'k' }] },
+      'environment variable TOKEN of member: it is set twice, at least once from a Secret. Remove or rename a declaration of TOKEN in your program',
+    ],
+    [
+      'a variable with the name of the index',
+      { ...gang, environment: { JOB_COMPLETION_INDEX: '0' }, indexedEnvironment: { RANK: '{index}' } },
+      'environment variable JOB_COMPLETION_INDEX of member: the library already sets this variable in each pod. Remove JOB_COMPLETION_INDEX from environment',
+    ],
   ])('refused: %s', (_, change, text) => {
     expect(() => owner(alone(change))).toThrow(text);
   });
@@ -383,24 +609,37 @@ describe('variables', () => {
 
 describe('a shared claim', () => {
   test('that exists is mounted and not created', () => {
-    const plan = alone({ shared: [{ name: 'images', claim: 'images', path: '/data' }] }, { claims: [{ name: 'images', access: ClaimAccess.MANY_NODES }] });
+    const plan = alone(
+      { shared: [{ name: 'images', claim: 'images', path: '/data' }] },
+      { claims: [{ name: 'images', access: ClaimAccess.MANY_NODES }] },
+    );
     expect(render(plan).objects.map(({ kind }) => kind)).not.toContain('PersistentVolumeClaim');
-    expect(owner(plan).spec.template.spec.volumes).toContainEqual({ name: 'images', persistentVolumeClaim: { claimName: 'images' } });
+    expect(owner(plan).spec.template.spec.volumes).toContainEqual({
+      name: 'images',
+      persistentVolumeClaim: { claimName: 'images' },
+    });
   });
 
   test('that is not in the plan is refused', () => {
     expect(() => render(alone({ shared: [{ name: 'images', claim: 'images', path: '/data' }] }))).toThrow(
-      'shared volume images of member: got claim "images", expected one of the plan\'s: it has none');
+      'shared volume images of member: got claim "images", expected one of the plan\'s: it has none',
+    );
   });
 });
 
 describe('budgets', () => {
   test('of a Job have minAvailable, because its owner has no scale', () => {
-    expect(render(training()).workload.object('PodDisruptionBudget', 'mnist-r7-worker').toJson().spec.minAvailable).toBe(3);
+    expect(
+      render(training()).workload.object('PodDisruptionBudget', 'mnist-r7-worker').toJson().spec.minAvailable,
+    ).toBe(3);
   });
 
   test('over several components count their pods together', () => {
-    const plan = { ...cassandra(), components: [...cassandra().components, { ...cassandra().components[0], name: 'seed' }], budgets: [{ components: ['node', 'seed'], maxUnavailable: 1 }] };
+    const plan = {
+      ...cassandra(),
+      components: [...cassandra().components, { ...cassandra().components[0], name: 'seed' }],
+      budgets: [{ components: ['node', 'seed'], maxUnavailable: 1 }],
+    };
     expect(render(plan).workload.object('PodDisruptionBudget', 'profiles-node').toJson().spec).toEqual({
       maxUnavailable: 1,
       selector: {
@@ -411,8 +650,19 @@ describe('budgets', () => {
   });
 
   test.each([
-    ['a component in two budgets', [{ components: ['member'], maxUnavailable: 1 }, { components: ['member'], maxUnavailable: 2 }], 'budgets: got component member in two budgets'],
-    ['an unknown component', [{ components: ['x'], maxUnavailable: 1 }], 'budget of x: got component "x", expected one of member'],
+    [
+      'a component in two budgets',
+      [
+        { components: ['member'], maxUnavailable: 1 },
+        { components: ['member'], maxUnavailable: 2 },
+      ],
+      'budgets: got component member in two budgets',
+    ],
+    [
+      'an unknown component',
+      [{ components: ['x'], maxUnavailable: 1 }],
+      'budget of x: got component "x", expected one of member',
+    ],
     ['no eviction', [{ components: ['member'], maxUnavailable: 0 }], 'budget of member: got 0 of 3 pods'],
     ['a budget without components', [{ components: [], maxUnavailable: 1 }], 'budget of nothing: got 1 of 0 pods'],
   ])('refused: %s', (_, budgets, text) => {
@@ -424,20 +674,44 @@ describe('names', () => {
   test('of StatefulSets have at most 52 characters', () => {
     expect(fits(alone({}, { name: 'n'.repeat(45) }))).toEqual([]);
     expect(() => render(alone({}, { name: 'n'.repeat(46) }))).toThrow(
-      `name of the StatefulSet: got "${'n'.repeat(46)}-member" with 53 characters, expected at most 52. Shorten "${'n'.repeat(46)}" to 45 characters or fewer`);
+      `name of the StatefulSet: got "${'n'.repeat(46)}-member" with 53 characters, expected at most 52. Shorten "${'n'.repeat(46)}" to 45 characters or fewer`,
+    );
   });
 
   test.each<[string, WorkloadPlan, string]>([
-    ['capitals', alone({}, { name: 'Thing' }), 'name: got "Thing", expected lower case letters, digits and hyphens, beginning with a letter and ending with a letter or a digit. Write "thing"'],
+    [
+      'capitals',
+      alone({}, { name: 'Thing' }),
+      'name: got "Thing", expected lower case letters, digits and hyphens, beginning with a letter and ending with a letter or a digit. Write "thing"',
+    ],
     ['a digit first', alone({}, { name: '9lives' }), 'Write "lives"'],
     ['an empty name', alone({}, { name: '' }), 'name: got "", expected'],
     ['a namespace with dots', alone({}, { namespaceName: 'a.b' }), 'namespace: got "a.b"'],
     ['a long namespace', alone({}, { namespaceName: 'n'.repeat(64) }), 'namespace: got'],
     ['a component with an underscore', alone({ name: 'a_b' }), 'component a_b: got "a_b"'],
-    ['a component twice', { ...alone(), components: [...alone().components, ...alone().components] }, 'component member: got the same name twice'],
-    ['a long port', alone({ ports: [{ name: 'a-port-with-a-name', number: 1, audience: Audience.PEERS }] }), 'port of component member: got "a-port-with-a-name"'],
-    ['a Job whose last pod has a name that is too long', alone({ life: ComponentLife.RUN_TO_COMPLETION, update: { order: UpdateOrder.REPLACE }, replicas: 1001 }, { name: 'n'.repeat(52) }), 'name of the last pod of the Job: got'],
-    ['a fraction of a member', alone({ replicas: 1.5 }), 'replicas of member: got 1.5, expected a whole number of 1 or more'],
+    [
+      'a component twice',
+      { ...alone(), components: [...alone().components, ...alone().components] },
+      'component member: got the same name twice',
+    ],
+    [
+      'a long port',
+      alone({ ports: [{ name: 'a-port-with-a-name', number: 1, audience: Audience.PEERS }] }),
+      'port of component member: got "a-port-with-a-name"',
+    ],
+    [
+      'a Job whose last pod has a name that is too long',
+      alone(
+        { life: ComponentLife.RUN_TO_COMPLETION, update: { order: UpdateOrder.REPLACE }, replicas: 1001 },
+        { name: 'n'.repeat(52) },
+      ),
+      'name of the last pod of the Job: got',
+    ],
+    [
+      'a fraction of a member',
+      alone({ replicas: 1.5 }),
+      'replicas of member: got 1.5, expected a whole number of 1 or more',
+    ],
   ])('refused: %s', (_, plan, text) => {
     expect(() => render(plan)).toThrow(text);
   });
@@ -447,21 +721,81 @@ describe('a component is refused with', () => {
   const volume = { name: 'data', path: '/data', bytes: 1024 ** 3, durable: true };
   test.each<[string, Partial<ComponentPlan>, string]>([
     ['the user root', { user: 0 }, 'user of member: got 0'],
-    ['files without runPath', { files: [{ name: 'a', content: '' }] }, 'runPath of member: got none, expected an absolute path'],
-    ['founderVolume without a persistent volume', { runPath: '/run/member', prepare: { founderVolume: 'data' } }, 'prepare.founderVolume of member: got "data", expected one of its persistent volumes: it has none'],
-    ['a persistent volume without a size', { volumes: [{ ...volume, bytes: undefined }] }, 'size of volume data of member: got none'],
-    ['volumes with different retention', { volumes: [volume, { ...volume, name: 'log', path: '/log', retain: false }] }, 'retain of the volumes of member: got true for data and false for log'],
-    ['a persistent volume for stateless pods', { life: ComponentLife.STATELESS, volumes: [volume] }, 'volume data of member: got a persistent volume'],
-    ['a persistent volume for a Job', { life: ComponentLife.RUN_TO_COMPLETION, update: { order: UpdateOrder.REPLACE }, volumes: [volume] }, 'volume data of member: got a persistent volume'],
-    ['a volume with a reserved name', { volumes: [{ ...volume, name: 'tmp' }] }, 'volume tmp of member: got the same name twice'],
-    ['two volumes at the same path', { volumes: [volume, { ...volume, name: 'x' }] }, 'mounts of member: got /data twice'],
-    ['a file with the name of a script of the library', { runPath: '/run/member', files: [{ name: 'prepare.sh', content: '' }] }, 'file prepare.sh of member: got the same name twice'],
-    ['files that are larger than a ConfigMap', { runPath: '/run/member', files: [{ name: 'a', content: 'x'.repeat(1024 * 1024) }] }, 'files of member: got'],
-    ['a label of the library', { pod: { labels: { 'app.kubernetes.io/component': 'x' } } }, 'label app.kubernetes.io/component of member: got "x"'],
-    ['an annotation of the library', { pod: { annotations: { 'cdk8s-data/files': 'x' } } }, 'annotation cdk8s-data/files of member: got "x"'],
-    ['another value for a variable of the engine', { environment: { A: '1' }, pod: { environment: { A: '2' } } }, 'environment variable A of member: got "2", expected "1"'],
-    ['a sidecar with the name of the component', { pod: { sidecars: [{ name: 'member' }] } }, 'sidecar of member: got "member"'],
-    ['a draining member that does not exist', { draining: [3] }, 'draining of member: got 3, expected ordinals of its members, 0 to 2'],
+    [
+      'files without runPath',
+      { files: [{ name: 'a', content: '' }] },
+      'runPath of member: got none, expected an absolute path',
+    ],
+    [
+      'founderVolume without a persistent volume',
+      { runPath: '/run/member', prepare: { founderVolume: 'data' } },
+      'prepare.founderVolume of member: got "data", expected one of its persistent volumes: it has none',
+    ],
+    [
+      'a persistent volume without a size',
+      { volumes: [{ ...volume, bytes: undefined }] },
+      'size of volume data of member: got none',
+    ],
+    [
+      'volumes with different retention',
+      { volumes: [volume, { ...volume, name: 'log', path: '/log', retain: false }] },
+      'retain of the volumes of member: got true for data and false for log',
+    ],
+    [
+      'a persistent volume for stateless pods',
+      { life: ComponentLife.STATELESS, volumes: [volume] },
+      'volume data of member: got a persistent volume',
+    ],
+    [
+      'a persistent volume for a Job',
+      { life: ComponentLife.RUN_TO_COMPLETION, update: { order: UpdateOrder.REPLACE }, volumes: [volume] },
+      'volume data of member: got a persistent volume',
+    ],
+    [
+      'a volume with a reserved name',
+      { volumes: [{ ...volume, name: 'tmp' }] },
+      'volume tmp of member: got the same name twice',
+    ],
+    [
+      'two volumes at the same path',
+      { volumes: [volume, { ...volume, name: 'x' }] },
+      'mounts of member: got /data twice',
+    ],
+    [
+      'a file with the name of a script of the library',
+      { runPath: '/run/member', files: [{ name: 'prepare.sh', content: '' }] },
+      'file prepare.sh of member: got the same name twice',
+    ],
+    [
+      'files that are larger than a ConfigMap',
+      { runPath: '/run/member', files: [{ name: 'a', content: 'x'.repeat(1024 * 1024) }] },
+      'files of member: got',
+    ],
+    [
+      'a label of the library',
+      { pod: { labels: { 'app.kubernetes.io/component': 'x' } } },
+      'label app.kubernetes.io/component of member: got "x"',
+    ],
+    [
+      'an annotation of the library',
+      { pod: { annotations: { 'cdk8s-data/files': 'x' } } },
+      'annotation cdk8s-data/files of member: got "x"',
+    ],
+    [
+      'another value for a variable of the engine',
+      { environment: { A: '1' }, pod: { environment: { A: '2' } } },
+      'environment variable A of member: got "2", expected "1"',
+    ],
+    [
+      'a sidecar with the name of the component',
+      { pod: { sidecars: [{ name: 'member' }] } },
+      'sidecar of member: got "member"',
+    ],
+    [
+      'a draining member that does not exist',
+      { draining: [3] },
+      'draining of member: got 3, expected ordinals of its members, 0 to 2',
+    ],
     ['a sidecar without a name', { pod: { sidecars: [{}] } }, 'sidecar of member: got no name'],
   ])('%s', (_, change, text) => {
     expect(() => render(alone(change))).toThrow(`chart: ${text}`);
@@ -475,19 +809,34 @@ test('a volume at /tmp replaces the default one', () => {
 });
 
 test('an init container requests no more than the pod', () => {
-  const small = alone({ runPath: '/run/member', files: [{ name: 'a', content: 'b' }], resources: { memoryBytes: 32 * 1024 ** 2, cpuMillis: 50, cpuLimitMillis: 50 } });
-  expect(owner(small).spec.template.spec.initContainers[0].resources).toEqual({ limits: { cpu: '50m', memory: '32Mi' }, requests: { cpu: '50m', memory: '32Mi' } });
+  const small = alone({
+    runPath: '/run/member',
+    files: [{ name: 'a', content: 'b' }],
+    resources: { memoryBytes: 32 * 1024 ** 2, cpuMillis: 50, cpuLimitMillis: 50 },
+  });
+  expect(owner(small).spec.template.spec.initContainers[0].resources).toEqual({
+    limits: { cpu: '50m', memory: '32Mi' },
+    requests: { cpu: '50m', memory: '32Mi' },
+  });
 });
 
 test('a changed file restarts the pods, but another number of replicas does not', () => {
   const hash = (content: string, change = {}) =>
-    owner(alone({ runPath: '/run/member', files: [{ name: 'a', content }], ...change })).spec.template.metadata.annotations['cdk8s-data/files'];
+    owner(alone({ runPath: '/run/member', files: [{ name: 'a', content }], ...change })).spec.template.metadata
+      .annotations['cdk8s-data/files'];
   expect(hash('1')).not.toBe(hash('2'));
   expect(hash('1', { replicas: 5 })).toBe(hash('1'));
 });
 
 test('a changed file with rolls: false does not restart the pods', () => {
-  const member = (content: string) => alone({ runPath: '/run/member', files: [{ name: 'a', content: '1' }, { name: 'b', content, rolls: false }] });
+  const member = (content: string) =>
+    alone({
+      runPath: '/run/member',
+      files: [
+        { name: 'a', content: '1' },
+        { name: 'b', content, rolls: false },
+      ],
+    });
   expect(owner(member('1'))).toEqual(owner(member('2')));
   expect(render(member('2')).objects.find((o: any) => o.kind === 'ConfigMap').data.b).toBe('2');
 });
@@ -503,7 +852,9 @@ describe('for the comparison of manifests, annotations of the StatefulSet contai
   const annotations = (plan: WorkloadPlan) => owner(plan).metadata.annotations;
 
   test('the version, and the version of the state if it has a separate one', () => {
-    expect(annotations(alone({}, { version: '1.2.3', stateVersion: undefined }))).toEqual({ 'cdk8s-data/version': '1.2.3' });
+    expect(annotations(alone({}, { version: '1.2.3', stateVersion: undefined }))).toEqual({
+      'cdk8s-data/version': '1.2.3',
+    });
     expect(annotations(kafka())).toEqual({ 'cdk8s-data/version': '4.3.1', 'cdk8s-data/state-version': '4.3' });
     expect(owner(kafka()).spec.template.metadata.annotations).not.toHaveProperty('cdk8s-data/version');
   });

@@ -35,8 +35,15 @@ interface Owner {
 }
 
 const CLUSTER_WIDE = [
-  'ClusterRole', 'ClusterRoleBinding', 'ClusterIssuer', 'CustomResourceDefinition', 'Namespace', 'PriorityClass', 'StorageClass',
-  'ValidatingAdmissionPolicy', 'ValidatingAdmissionPolicyBinding',
+  'ClusterRole',
+  'ClusterRoleBinding',
+  'ClusterIssuer',
+  'CustomResourceDefinition',
+  'Namespace',
+  'PriorityClass',
+  'StorageClass',
+  'ValidatingAdmissionPolicy',
+  'ValidatingAdmissionPolicyBinding',
 ];
 
 /** Returns all errors. Each begins with its class. */
@@ -47,12 +54,33 @@ export function structuralFindings(objects: any[], options: StructureOptions = {
     options,
     owners: objects.flatMap(owner),
     complain: (kind, object, text) => findings.push(`${kind}: ${object.kind} ${object.metadata?.name}: ${text}`),
-    find: (kind, namespace, name) => objects.find((object) =>
-      object.kind === kind && object.metadata?.name === name && (namespace === undefined || object.metadata?.namespace === namespace)),
+    find: (kind, namespace, name) =>
+      objects.find(
+        (object) =>
+          object.kind === kind &&
+          object.metadata?.name === name &&
+          (namespace === undefined || object.metadata?.namespace === namespace),
+      ),
   };
   for (const check of [
-    identities, names, labelsAndNamespaces, selectors, services, mounts, references, budgets, headless, bindings, empties, scripts, versions,
-    ports, quantities, security, tokens, jobs,
+    identities,
+    names,
+    labelsAndNamespaces,
+    selectors,
+    services,
+    mounts,
+    references,
+    budgets,
+    headless,
+    bindings,
+    empties,
+    scripts,
+    versions,
+    ports,
+    quantities,
+    security,
+    tokens,
+    jobs,
   ]) {
     check(world);
   }
@@ -63,42 +91,60 @@ function owner(object: any): Owner[] {
   const template = object.kind === 'CronJob' ? object.spec.jobTemplate.spec.template : object.spec?.template;
   if (!['StatefulSet', 'Deployment', 'Job', 'CronJob', 'DaemonSet'].includes(object.kind) || !template) return [];
   const job = object.kind === 'Job' || object.kind === 'CronJob';
-  return [{
-    object,
-    namespace: object.metadata.namespace,
-    labels: template.metadata?.labels ?? {},
-    spec: template.spec,
-    pods: object.kind === 'CronJob' ? undefined : job ? object.spec.parallelism : object.spec.replicas ?? 1,
-    claims: (object.spec.volumeClaimTemplates ?? []).map((claim: any) => claim.metadata.name),
-  }];
+  return [
+    {
+      object,
+      namespace: object.metadata.namespace,
+      labels: template.metadata?.labels ?? {},
+      spec: template.spec,
+      pods: object.kind === 'CronJob' ? undefined : job ? object.spec.parallelism : (object.spec.replicas ?? 1),
+      claims: (object.spec.volumeClaimTemplates ?? []).map((claim: any) => claim.metadata.name),
+    },
+  ];
 }
 
 function containers({ spec }: Owner): any[] {
-  return [...spec.initContainers ?? [], ...spec.containers];
+  return [...(spec.initContainers ?? []), ...spec.containers];
 }
 
 function selects(selector: any, labels: Record<string, string>, runtime: string[] = []): boolean {
-  const equal = Object.entries(selector?.matchLabels ?? {}).every(([key, value]) => runtime.includes(key) || labels[key] === value);
-  return equal && (selector?.matchExpressions ?? []).every(({ key, operator, values }: any) => {
-    if (runtime.includes(key)) return true;
-    if (operator === 'In') return values.includes(labels[key]);
-    if (operator === 'NotIn') return !values.includes(labels[key]);
-    return operator === 'Exists' ? key in labels : !(key in labels);
-  });
+  const equal = Object.entries(selector?.matchLabels ?? {}).every(
+    ([key, value]) => runtime.includes(key) || labels[key] === value,
+  );
+  return (
+    equal &&
+    (selector?.matchExpressions ?? []).every(({ key, operator, values }: any) => {
+      if (runtime.includes(key)) return true;
+      if (operator === 'In') return values.includes(labels[key]);
+      if (operator === 'NotIn') return !values.includes(labels[key]);
+      return operator === 'Exists' ? key in labels : !(key in labels);
+    })
+  );
 }
 
 /** Labels that Kubernetes adds to pods. */
-const GIVEN = ['statefulset.kubernetes.io/pod-name', 'apps.kubernetes.io/pod-index', 'batch.kubernetes.io/job-completion-index'];
+const GIVEN = [
+  'statefulset.kubernetes.io/pod-name',
+  'apps.kubernetes.io/pod-index',
+  'batch.kubernetes.io/job-completion-index',
+];
 
 function selected(world: World, namespace: string, selector: any): Owner[] {
-  const runtime = [...GIVEN, ...world.options.runtimeLabels ?? []];
-  return world.owners.filter((candidate) => candidate.namespace === namespace && selects(selector, candidate.labels, runtime));
+  const runtime = [...GIVEN, ...(world.options.runtimeLabels ?? [])];
+  return world.owners.filter(
+    (candidate) => candidate.namespace === namespace && selects(selector, candidate.labels, runtime),
+  );
 }
 
 function identities({ objects, complain }: World): void {
   const seen = new Set<string>();
   for (const object of objects) {
-    const identity = [object.apiVersion?.split('/')[0], object.kind, object.metadata?.namespace, object.metadata?.name].join(' ');
+    const identity = [
+      object.apiVersion?.split('/')[0],
+      object.kind,
+      object.metadata?.namespace,
+      object.metadata?.name,
+    ].join(' ');
     if (seen.has(identity)) complain('identity', object, 'another object has the same kind, namespace and name');
     seen.add(identity);
   }
@@ -121,17 +167,24 @@ function names({ objects, complain }: World): void {
     const name = String(object.metadata?.name);
     const last = (object.kind === 'Job' ? object.spec?.completions : object.spec?.replicas) ?? 1;
     if (!pattern(object).test(name)) complain('name', object, 'no valid name for its kind');
-    if (object.kind === 'StatefulSet' && name.length > 52) complain('name', object, 'too long for the label controller-revision-hash of its pods');
+    if (object.kind === 'StatefulSet' && name.length > 52) {
+      complain('name', object, 'too long for the label controller-revision-hash of its pods');
+    }
     if (object.kind === 'CronJob' && name.length > 52) complain('name', object, 'too long for its Jobs');
-    if (['StatefulSet', 'Job'].includes(object.kind) && !LABEL.test(`${name}-${last - 1}`)) complain('name', object, 'too long for the host name of its last pod');
+    if (['StatefulSet', 'Job'].includes(object.kind) && !LABEL.test(`${name}-${last - 1}`)) {
+      complain('name', object, 'too long for the host name of its last pod');
+    }
     if (object.kind === 'Deployment' && !LABEL.test(name)) complain('name', object, 'no valid host name');
   }
 }
 
 function labelsAndNamespaces({ objects, owners, complain }: World): void {
-  const bad = (labels: Record<string, string> = {}) => Object.entries(labels).find(([key, value]) =>
-    !/^([a-z0-9.-]{1,253}\/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/.test(key)
-    || !/^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$/.test(value));
+  const bad = (labels: Record<string, string> = {}) =>
+    Object.entries(labels).find(
+      ([key, value]) =>
+        !/^([a-z0-9.-]{1,253}\/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/.test(key) ||
+        !/^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$/.test(value),
+    );
   for (const object of objects) {
     const label = bad(object.metadata?.labels);
     if (label) complain('label', object, `${label.join(': ')} is no valid label`);
@@ -151,17 +204,28 @@ function selectors(world: World): void {
     if (['StatefulSet', 'Deployment', 'DaemonSet'].includes(object.kind) && !selects(object.spec.selector, labels)) {
       complain('selector', object, 'does not select its own pods');
     }
-    const others = owners.filter((candidate) => candidate.object !== object && candidate.namespace === object.metadata.namespace);
+    const others = owners.filter(
+      (candidate) => candidate.object !== object && candidate.namespace === object.metadata.namespace,
+    );
     if (object.spec.selector && others.some((candidate) => selects(object.spec.selector, candidate.labels))) {
       complain('selector', object, "selects another owner's pods");
     }
     for (const constraint of object.spec.template?.spec.topologySpreadConstraints ?? []) {
-      if (!selects(constraint.labelSelector, labels)) complain('selector', object, `its spread over ${constraint.topologyKey} does not count its own pods`);
+      if (!selects(constraint.labelSelector, labels)) {
+        complain('selector', object, `its spread over ${constraint.topologyKey} does not count its own pods`);
+      }
     }
   }
   for (const object of objects) {
-    const selector = object.kind === 'NetworkPolicy' ? object.spec.podSelector : object.kind === 'PodDisruptionBudget' ? object.spec.selector : undefined;
-    if (selector && selected(world, object.metadata.namespace, selector).length === 0) complain('selector', object, 'selects no pods');
+    const selector =
+      object.kind === 'NetworkPolicy'
+        ? object.spec.podSelector
+        : object.kind === 'PodDisruptionBudget'
+          ? object.spec.selector
+          : undefined;
+    if (selector && selected(world, object.metadata.namespace, selector).length === 0) {
+      complain('selector', object, 'selects no pods');
+    }
   }
 }
 
@@ -187,18 +251,30 @@ function mounts({ owners, options, complain }: World): void {
     const volumes: string[] = [...(spec.volumes ?? []).map((volume: any) => volume.name), ...claims];
     const twice = volumes.find((name, at) => volumes.indexOf(name) !== at);
     if (twice) complain('volume', object, `two volumes named ${twice}`);
-    const claimNames: string[] = (spec.volumes ?? []).flatMap((volume: any) => volume.persistentVolumeClaim?.claimName ?? []);
+    const claimNames: string[] = (spec.volumes ?? []).flatMap(
+      (volume: any) => volume.persistentVolumeClaim?.claimName ?? [],
+    );
     const repeated = claimNames.find((name, at) => claimNames.indexOf(name) !== at);
-    if (repeated && (options.kubernetesMinor ?? 0) < 35) complain('volume', object, `two volumes of the claim ${repeated}, which the kubelet never mounts`);
+    if (repeated && (options.kubernetesMinor ?? 0) < 35) {
+      complain('volume', object, `two volumes of the claim ${repeated}, which the kubelet never mounts`);
+    }
     for (const container of containers(pods)) {
       const paths = (container.volumeMounts ?? []).map((mount: any) => mount.mountPath);
       for (const mount of container.volumeMounts ?? []) {
-        if (!volumes.includes(mount.name)) complain('volume', object, `container ${container.name} mounts ${mount.name}, which is no volume`);
-        if (!mount.mountPath.startsWith('/')) complain('volume', object, `container ${container.name} mounts at ${mount.mountPath}, which is not absolute`);
+        if (!volumes.includes(mount.name)) {
+          complain('volume', object, `container ${container.name} mounts ${mount.name}, which is no volume`);
+        }
+        if (!mount.mountPath.startsWith('/')) {
+          complain('volume', object, `container ${container.name} mounts at ${mount.mountPath}, which is not absolute`);
+        }
       }
-      if (new Set(paths).size < paths.length) complain('volume', object, `container ${container.name} mounts twice at one path`);
+      if (new Set(paths).size < paths.length) {
+        complain('volume', object, `container ${container.name} mounts twice at one path`);
+      }
     }
-    const used = containers(pods).flatMap((container) => (container.volumeMounts ?? []).map((mount: any) => mount.name));
+    const used = containers(pods).flatMap((container) =>
+      (container.volumeMounts ?? []).map((mount: any) => mount.name),
+    );
     const idle = volumes.find((name) => !used.includes(name));
     if (idle) complain('volume', object, `no container mounts ${idle}`);
   }
@@ -206,12 +282,19 @@ function mounts({ owners, options, complain }: World): void {
 
 function references(world: World): void {
   const { objects, owners, options, complain } = world;
-  const certified = (namespace: string, name: string) => objects.some((object) =>
-    object.kind === 'Certificate' && object.metadata.namespace === namespace && object.spec.secretName === name);
+  const certified = (namespace: string, name: string) =>
+    objects.some(
+      (object) =>
+        object.kind === 'Certificate' && object.metadata.namespace === namespace && object.spec.secretName === name,
+    );
   for (const pods of owners) {
     const { object, namespace, spec } = pods;
     const secret = (name: string) => {
-      if (!certified(namespace, name) && !world.find('Secret', namespace, name) && !options.externalSecrets?.includes(name)) {
+      if (
+        !certified(namespace, name) &&
+        !world.find('Secret', namespace, name) &&
+        !options.externalSecrets?.includes(name)
+      ) {
         complain('reference', object, `there is no Secret ${name}`);
       }
     };
@@ -225,12 +308,14 @@ function references(world: World): void {
     };
     const keys = (source: any) => (source.items ?? []).map((item: any) => item.key);
     for (const volume of spec.volumes ?? []) {
-      for (const source of [volume, ...volume.projected?.sources ?? []]) {
+      for (const source of [volume, ...(volume.projected?.sources ?? [])]) {
         if (source.configMap) config(source.configMap.name, keys(source.configMap));
         if (source.secret) secret(source.secret.secretName ?? source.secret.name);
       }
       const claim = volume.persistentVolumeClaim?.claimName;
-      if (claim && !world.find('PersistentVolumeClaim', namespace, claim) && !options.external?.includes(claim)) complain('reference', object, `there is no PersistentVolumeClaim ${claim}`);
+      if (claim && !world.find('PersistentVolumeClaim', namespace, claim) && !options.external?.includes(claim)) {
+        complain('reference', object, `there is no PersistentVolumeClaim ${claim}`);
+      }
     }
     for (const container of containers(pods)) {
       for (const { valueFrom } of container.env ?? []) {
@@ -253,20 +338,26 @@ function budgets(world: World): void {
   const { objects, owners, complain } = world;
   const all = objects.filter((object) => object.kind === 'PodDisruptionBudget');
   for (const { object, namespace, labels } of owners) {
-    const over = all.filter((budget) => budget.metadata.namespace === namespace && selects(budget.spec.selector, labels));
+    const over = all.filter(
+      (budget) => budget.metadata.namespace === namespace && selects(budget.spec.selector, labels),
+    );
     if (over.length > 1) complain('budget', object, `its pods are in ${over.length} budgets, so they can't be evicted`);
   }
   for (const budget of all) {
     const behind = selected(world, budget.metadata.namespace, budget.spec.selector);
     const pods = behind.reduce((sum, candidate) => sum + (candidate.pods ?? 0), 0);
     const { maxUnavailable, minAvailable } = budget.spec;
-    if ((maxUnavailable === undefined) === (minAvailable === undefined)) complain('budget', budget, 'needs either maxUnavailable or minAvailable');
-    const percent = (value: unknown) => Math.ceil(parseFloat(String(value)) * pods / 100);
-    const number = (value: any) => typeof value === 'string' ? percent(value) : value;
+    if ((maxUnavailable === undefined) === (minAvailable === undefined)) {
+      complain('budget', budget, 'needs either maxUnavailable or minAvailable');
+    }
+    const percent = (value: unknown) => Math.ceil((parseFloat(String(value)) * pods) / 100);
+    const number = (value: any) => (typeof value === 'string' ? percent(value) : value);
     const allowed = maxUnavailable !== undefined ? number(maxUnavailable) : pods - number(minAvailable);
     if (allowed < 1) complain('budget', budget, 'allows no eviction, so drains never end');
     const scalable = behind.every((candidate) => ['StatefulSet', 'Deployment'].includes(candidate.object.kind));
-    if (!scalable && typeof minAvailable !== 'number') complain('budget', budget, 'its owner has no scale, so only an integer minAvailable works');
+    if (!scalable && typeof minAvailable !== 'number') {
+      complain('budget', budget, 'its owner has no scale, so only an integer minAvailable works');
+    }
   }
 }
 
@@ -275,7 +366,9 @@ function headless(world: World): void {
     const service = name === undefined ? undefined : world.find('Service', object.metadata.namespace, name);
     if (!service) return world.complain('headless', object, `there is no Service ${name}`);
     if (service.spec.clusterIP !== 'None') world.complain('headless', object, `Service ${name} is not headless`);
-    if (!selects({ matchLabels: service.spec.selector }, labels)) world.complain('headless', object, `Service ${name} does not select its pods`);
+    if (!selects({ matchLabels: service.spec.selector }, labels)) {
+      world.complain('headless', object, `Service ${name} does not select its pods`);
+    }
   };
   for (const { object, labels, spec } of world.owners) {
     if (object.kind === 'StatefulSet') check(object, object.spec.serviceName, labels);
@@ -287,7 +380,9 @@ function bindings(world: World): void {
   for (const object of world.objects.filter(({ kind }) => ['RoleBinding', 'ClusterRoleBinding'].includes(kind))) {
     const { roleRef, subjects = [] } = object;
     const namespace = roleRef?.kind === 'Role' ? object.metadata.namespace : undefined;
-    if (!world.find(roleRef?.kind, namespace, roleRef?.name)) world.complain('binding', object, `there is no ${roleRef?.kind} ${roleRef?.name}`);
+    if (!world.find(roleRef?.kind, namespace, roleRef?.name)) {
+      world.complain('binding', object, `there is no ${roleRef?.kind} ${roleRef?.name}`);
+    }
     for (const subject of subjects) {
       if (subject.kind === 'ServiceAccount' && !world.find('ServiceAccount', subject.namespace, subject.name)) {
         world.complain('binding', object, `there is no ServiceAccount ${subject.namespace}/${subject.name}`);
@@ -303,7 +398,9 @@ function empties({ objects, complain }: World): void {
   const walk = (object: any, value: any, at: string[]) => {
     if (value === null) return complain('empty', object, `${at.join('.')} is null`);
     if (typeof value !== 'object') return;
-    if (Object.keys(value).length === 0 && !MAY_BE_EMPTY.includes(at[at.length - 1])) complain('empty', object, `${at.join('.')} is empty`);
+    if (Object.keys(value).length === 0 && !MAY_BE_EMPTY.includes(at[at.length - 1])) {
+      complain('empty', object, `${at.join('.')} is empty`);
+    }
     for (const [key, child] of Object.entries(value)) walk(object, child, [...at, key]);
   };
   for (const object of objects) walk(object, object, []);
@@ -312,18 +409,24 @@ function empties({ objects, complain }: World): void {
 /** Returns the files of a volume's ConfigMaps. Of two files with the same name, the one of the later source counts. */
 function dataOf(spec: any, volumeName: string, find: (name: string) => any): Record<string, string> | undefined {
   const volume = (spec.volumes ?? []).find((candidate: any) => candidate.name === volumeName);
-  const sources = [volume, ...volume?.projected?.sources ?? []].filter((source) => source?.configMap);
-  return sources.length === 0 ? undefined : Object.assign({}, ...sources.map(({ configMap }) => find(configMap.name)?.data));
+  const sources = [volume, ...(volume?.projected?.sources ?? [])].filter((source) => source?.configMap);
+  return sources.length === 0
+    ? undefined
+    : Object.assign({}, ...sources.map(({ configMap }) => find(configMap.name)?.data));
 }
 
 /** Returns the files that the members of a StatefulSet start with. */
 export function filesOf(objects: any[], set: any): Record<string, string> {
-  return dataOf(set.spec.template.spec, 'config', (name) => objects.find((object) => object.kind === 'ConfigMap' && object.metadata.name === name))!;
+  return dataOf(set.spec.template.spec, 'config', (name) =>
+    objects.find((object) => object.kind === 'ConfigMap' && object.metadata.name === name),
+  )!;
 }
 
 /** Returns the settings file of Kafka that they start with. */
 export function serverProperties(objects: any[], set: any): string {
-  return filesOf(objects, set)[set.metadata.name.endsWith('-controller') ? 'controller.properties' : 'server.properties'];
+  return filesOf(objects, set)[
+    set.metadata.name.endsWith('-controller') ? 'controller.properties' : 'server.properties'
+  ];
 }
 
 /** Checks that the scripts which containers run exist, including those that `prepare.sh` copies. */
@@ -333,13 +436,22 @@ function scripts(world: World): void {
     const data = (volumeName: string) => {
       return dataOf(spec, volumeName, (name) => world.find('ConfigMap', namespace, name));
     };
-    const memberDir = containers(pods).flatMap((container) => container.env ?? []).find((variable: any) => variable.name === 'MEMBER_DIR')?.value;
+    const memberDir = containers(pods)
+      .flatMap((container) => container.env ?? [])
+      .find((variable: any) => variable.name === 'MEMBER_DIR')?.value;
     for (const container of containers(pods)) {
-      const folders: [string, any][] = (container.volumeMounts ?? []).map((mount: any) => [`${mount.mountPath}/`, data(mount.name)]);
+      const folders: [string, any][] = (container.volumeMounts ?? []).map((mount: any) => [
+        `${mount.mountPath}/`,
+        data(mount.name),
+      ]);
       if (memberDir) folders.push([`${memberDir}/files/`, data('config')]);
       const commands = [
-        container.command, container.args, container.readinessProbe?.exec?.command, container.livenessProbe?.exec?.command,
-        container.startupProbe?.exec?.command, container.lifecycle?.preStop?.exec?.command,
+        container.command,
+        container.args,
+        container.readinessProbe?.exec?.command,
+        container.livenessProbe?.exec?.command,
+        container.startupProbe?.exec?.command,
+        container.lifecycle?.preStop?.exec?.command,
       ];
       for (const word of commands.flatMap((command) => command ?? [])) {
         for (const [folder, files] of folders) {
@@ -378,10 +490,16 @@ function versions({ objects, options, complain }: World): void {
     const text = JSON.stringify(object.kind === 'ConfigMap' ? {} : object);
     for (const [minor, what] of SINCE) {
       const found = what.exec(text);
-      if (found && minor > options.kubernetesMinor) complain('version', object, `${found[0]} needs Kubernetes 1.${minor}`);
+      if (found && minor > options.kubernetesMinor) {
+        complain('version', object, `${found[0]} needs Kubernetes 1.${minor}`);
+      }
     }
-    const always = (object.spec?.template?.spec?.initContainers ?? []).find((container: any) => container.restartPolicy === 'Always');
-    if (always && options.kubernetesMinor < 29) complain('version', object, `sidecar ${always.name} as an init container needs Kubernetes 1.29`);
+    const always = (object.spec?.template?.spec?.initContainers ?? []).find(
+      (container: any) => container.restartPolicy === 'Always',
+    );
+    if (always && options.kubernetesMinor < 29) {
+      complain('version', object, `sidecar ${always.name} as an init container needs Kubernetes 1.29`);
+    }
   }
 }
 
@@ -395,7 +513,9 @@ function ports({ objects, owners, complain }: World): void {
     if (new Set(listed).size < listed.length) complain('port', object, 'two ports of a pod have one name');
     const numbers = open.map((port: any) => port.containerPort);
     if (new Set(numbers).size < numbers.length) complain('port', object, 'two ports of a pod have one number');
-    if (numbers.some((number: any) => !Number.isInteger(number) || number < 1 || number > 65535)) complain('port', object, 'a number is out of range');
+    if (numbers.some((number: any) => !Number.isInteger(number) || number < 1 || number > 65535)) {
+      complain('port', object, 'a number is out of range');
+    }
   }
   for (const object of objects.filter(({ kind }) => kind === 'Service')) {
     const listed = (object.spec.ports ?? []).map((port: any) => port.name);
@@ -408,7 +528,9 @@ function ports({ objects, owners, complain }: World): void {
 function quantities({ owners, complain }: World): void {
   const check = (object: any, what: string, quantity: unknown) => {
     const match = /^(\d+)(m|k|M|G|T|Ki|Mi|Gi|Ti|Pi)?$/.exec(String(quantity));
-    if (!match || typeof quantity !== 'string') return complain('quantity', object, `${what}: ${quantity} is not in canonical form`);
+    if (!match || typeof quantity !== 'string') {
+      return complain('quantity', object, `${what}: ${quantity} is not in canonical form`);
+    }
     const [, digits, unit = ''] = match;
     const step = unit.endsWith('i') ? 1024 : 1000;
     const reducible = unit !== '' && Number(digits) % step === 0 && digits !== '0' && unit !== 'Pi';
@@ -418,16 +540,23 @@ function quantities({ owners, complain }: World): void {
   };
   for (const pods of owners) {
     for (const container of containers(pods)) {
-      for (const [name, quantity] of [...Object.entries(container.resources?.limits ?? {}), ...Object.entries(container.resources?.requests ?? {})]) {
+      for (const [name, quantity] of [
+        ...Object.entries(container.resources?.limits ?? {}),
+        ...Object.entries(container.resources?.requests ?? {}),
+      ]) {
         check(pods.object, `${name} of ${container.name}`, quantity);
       }
     }
     for (const volume of pods.spec.volumes ?? []) {
-      if (volume.emptyDir?.sizeLimit !== undefined) check(pods.object, `volume ${volume.name}`, volume.emptyDir.sizeLimit);
+      if (volume.emptyDir?.sizeLimit !== undefined) {
+        check(pods.object, `volume ${volume.name}`, volume.emptyDir.sizeLimit);
+      }
     }
     for (const claim of pods.object.spec.volumeClaimTemplates ?? []) {
       check(pods.object, `claim ${claim.metadata.name}`, claim.spec.resources.requests.storage);
-      if (!claim.apiVersion || !claim.kind) complain('quantity', pods.object, `claim ${claim.metadata.name} lacks apiVersion or kind`);
+      if (!claim.apiVersion || !claim.kind) {
+        complain('quantity', pods.object, `claim ${claim.metadata.name} lacks apiVersion or kind`);
+      }
     }
   }
 }
@@ -437,44 +566,75 @@ function security({ owners, complain }: World): void {
   for (const pods of owners) {
     const { object, spec } = pods;
     const pod = spec.securityContext ?? {};
-    if (pod.runAsNonRoot !== true || !(pod.runAsUser > 0) || pod.seccompProfile?.type !== 'RuntimeDefault') complain('security', object, 'its pods are not restricted');
-    if (spec.hostNetwork || spec.hostPID || spec.hostIPC || (spec.volumes ?? []).some((volume: any) => volume.hostPath)) complain('security', object, 'its pods reach into the host');
-    for (const container of [...spec.initContainers ?? [], spec.containers[0]]) {
+    if (pod.runAsNonRoot !== true || !(pod.runAsUser > 0) || pod.seccompProfile?.type !== 'RuntimeDefault') {
+      complain('security', object, 'its pods are not restricted');
+    }
+    if (
+      spec.hostNetwork ||
+      spec.hostPID ||
+      spec.hostIPC ||
+      (spec.volumes ?? []).some((volume: any) => volume.hostPath)
+    ) {
+      complain('security', object, 'its pods reach into the host');
+    }
+    for (const container of [...(spec.initContainers ?? []), spec.containers[0]]) {
       const own = container.securityContext ?? {};
       if (own.allowPrivilegeEscalation !== false || !own.capabilities?.drop?.includes('ALL') || own.privileged) {
         complain('security', object, `container ${container.name} is not restricted`);
       }
     }
-    if (spec.enableServiceLinks !== false) complain('security', object, 'Services of the namespace set variables in its pods');
+    if (spec.enableServiceLinks !== false) {
+      complain('security', object, 'Services of the namespace set variables in its pods');
+    }
   }
 }
 
 /** Checks that only pods with permissions have a token, and that there are no permissions without a pod that has a token. */
 function tokens({ objects, owners, complain }: World): void {
-  const entitled = (namespace: string, account: string) => objects.some((object) =>
-    ['RoleBinding', 'ClusterRoleBinding'].includes(object.kind)
-    && object.subjects?.some((subject: any) => subject.name === account && subject.namespace === namespace));
-  const hasToken = ({ spec }: Owner) => (spec.volumes ?? [])
-    .some((volume: any) => volume.projected?.sources?.some((source: any) => source.serviceAccountToken));
+  const entitled = (namespace: string, account: string) =>
+    objects.some(
+      (object) =>
+        ['RoleBinding', 'ClusterRoleBinding'].includes(object.kind) &&
+        object.subjects?.some((subject: any) => subject.name === account && subject.namespace === namespace),
+    );
+  const hasToken = ({ spec }: Owner) =>
+    (spec.volumes ?? []).some((volume: any) =>
+      volume.projected?.sources?.some((source: any) => source.serviceAccountToken),
+    );
   const withToken = owners.filter(hasToken).map(({ namespace, spec }) => `${namespace} ${spec.serviceAccountName}`);
   for (const pods of owners) {
     const { object, namespace, spec } = pods;
     const mounted = hasToken(pods);
-    if (spec.automountServiceAccountToken !== false) complain('token', object, 'every container of its pods gets a token');
+    if (spec.automountServiceAccountToken !== false) {
+      complain('token', object, 'every container of its pods gets a token');
+    }
     if (mounted && !entitled(namespace, spec.serviceAccountName)) complain('token', object, 'has a token and no right');
-    if (!withToken.includes(`${namespace} ${spec.serviceAccountName}`) && entitled(namespace, spec.serviceAccountName)) complain('token', object, 'has a right and no token');
+    if (
+      !withToken.includes(`${namespace} ${spec.serviceAccountName}`) &&
+      entitled(namespace, spec.serviceAccountName)
+    ) {
+      complain('token', object, 'has a right and no token');
+    }
   }
 }
 
 function jobs({ objects, complain }: World): void {
   for (const object of objects.filter(({ kind }) => kind === 'Job' || kind === 'CronJob')) {
     const spec = object.kind === 'Job' ? object.spec : object.spec.jobTemplate.spec;
-    if (spec.podFailurePolicy && spec.template.spec.restartPolicy !== 'Never') complain('job', object, 'podFailurePolicy needs restartPolicy Never');
-    if (!['Never', 'OnFailure'].includes(spec.template.spec.restartPolicy)) complain('job', object, 'restarts its pods forever');
-    if (spec.ttlSecondsAfterFinished !== undefined) complain('job', object, 'is deleted when it is done, and a GitOps tool creates it again');
+    if (spec.podFailurePolicy && spec.template.spec.restartPolicy !== 'Never') {
+      complain('job', object, 'podFailurePolicy needs restartPolicy Never');
+    }
+    if (!['Never', 'OnFailure'].includes(spec.template.spec.restartPolicy)) {
+      complain('job', object, 'restarts its pods forever');
+    }
+    if (spec.ttlSecondsAfterFinished !== undefined) {
+      complain('job', object, 'is deleted when it is done, and a GitOps tool creates it again');
+    }
     for (const rule of spec.podFailurePolicy?.rules ?? []) {
       const container = rule.onExitCodes?.containerName;
-      if (container && !spec.template.spec.containers.some((candidate: any) => candidate.name === container)) complain('job', object, `no container ${container}`);
+      if (container && !spec.template.spec.containers.some((candidate: any) => candidate.name === container)) {
+        complain('job', object, `no container ${container}`);
+      }
     }
   }
 }

@@ -34,8 +34,15 @@ test('the name of a Job changes with everything that it does', () => {
   expect(name).toMatch(/^events-users-[0-9a-f]{10}$/);
   expect(jobName({})).toBe(name);
   const others = [
-    { image: 'apache/kafka:4.3.2' }, { command: ['true'] }, { environment: { A: '1' } }, { memoryBytes: 1024 ** 3 }, { attempts: 1 },
-    { files: [{ name: 'users.sh', content: 'false\n' }] }, { fatalExitCodes: [2] }, { user: 1001 }, { pod: { priorityClass: 'high' } },
+    { image: 'apache/kafka:4.3.2' },
+    { command: ['true'] },
+    { environment: { A: '1' } },
+    { memoryBytes: 1024 ** 3 },
+    { attempts: 1 },
+    { files: [{ name: 'users.sh', content: 'false\n' }] },
+    { fatalExitCodes: [2] },
+    { user: 1001 },
+    { pod: { priorityClass: 'high' } },
     { secrets: [{ name: 'tls', secretName: 'x', path: '/tls' }] },
   ].map(jobName);
   expect(new Set([name, ...others]).size).toBe(others.length + 1);
@@ -56,19 +63,31 @@ test('a patched Job has another name, because a Job can not be changed', () => {
 test('content that is added later is in the Job, its scripts and its name', () => {
   const { chart, workload } = setup();
   const lines: string[] = ['alice'];
-  const job = workload.addTask('users', () => task({ files: [...task().files, { name: 'users.txt', content: lines.join('\n') }] }));
+  const job = workload.addTask('users', () =>
+    task({ files: [...task().files, { name: 'users.txt', content: lines.join('\n') }] }),
+  );
   const early = job.name;
   lines.push('bob');
   const objects = chart.toJson();
   const scripts = objects.find(({ kind, data }: any) => kind === 'ConfigMap' && data['users.txt']);
   const made = objects.find(({ kind, metadata }: any) => kind === 'Job' && metadata.name === job.name);
   expect(job.name).not.toBe(early);
-  expect(scripts).toMatchObject({ immutable: true, data: { 'users.sh': 'true\n', 'users.txt': 'alice\nbob' }, metadata: { name: job.name } });
-  expect(made.spec.template.spec.volumes).toContainEqual({ name: 'files', configMap: { name: job.name, defaultMode: 0o555 } });
+  expect(scripts).toMatchObject({
+    immutable: true,
+    data: { 'users.sh': 'true\n', 'users.txt': 'alice\nbob' },
+    metadata: { name: job.name },
+  });
+  expect(made.spec.template.spec.volumes).toContainEqual({
+    name: 'files',
+    configMap: { name: job.name, defaultMode: 0o555 },
+  });
   expect(structuralFindings(objects, { externalSecrets: SECRETS })).toEqual([]);
 });
 
-test.each([['a separate Job', undefined], ['a shared Job', 'sync']])('%s follows changes inside of the objects of a task and of a patch', (_, shared) => {
+test.each([
+  ['a separate Job', undefined],
+  ['a shared Job', 'sync'],
+])('%s follows changes inside of the objects of a task and of a patch', (_, shared) => {
   function declare(environment: Record<string, string>, labels: Record<string, string>) {
     const declared = task({ job: shared, environment });
     const job = setup().workload.addTask('users', () => declared);
@@ -100,10 +119,15 @@ test('a task with permissions has a separate Role and a token, and trusts only t
   const { chart, workload } = setup();
   workload.addTask('users', () => task({ permissions: [{ apiGroup: '', resource: 'secrets', verbs: ['create'] }] }));
   const objects = chart.toJson();
-  expect(objects.find(({ kind, metadata }: any) => kind === 'Role' && metadata.name === 'events-users').rules)
-    .toEqual([{ apiGroups: [''], resources: ['secrets'], verbs: ['create'] }]);
-  expect(workload.object('Job', 'events-users').toJson().spec.template.spec.containers[0].volumeMounts)
-    .toContainEqual({ name: 'api', mountPath: '/etc/ssl/cert.pem', subPath: 'ca.crt', readOnly: true });
+  expect(objects.find(({ kind, metadata }: any) => kind === 'Role' && metadata.name === 'events-users').rules).toEqual([
+    { apiGroups: [''], resources: ['secrets'], verbs: ['create'] },
+  ]);
+  expect(workload.object('Job', 'events-users').toJson().spec.template.spec.containers[0].volumeMounts).toContainEqual({
+    name: 'api',
+    mountPath: '/etc/ssl/cert.pem',
+    subPath: 'ca.crt',
+    readOnly: true,
+  });
   expect(structuralFindings(objects, { externalSecrets: SECRETS })).toEqual([]);
 });
 
@@ -112,7 +136,10 @@ test('a scheduled task keeps its name, and the name of its ConfigMap depends on 
   const job = workload.addTask('users', () => task({ when: TaskWhen.SCHEDULE, schedule: '@hourly' }));
   const objects = chart.toJson();
   expect(job.name).toBe('events-users');
-  expect(objects.find(({ kind }: any) => kind === 'CronJob').spec).toMatchObject({ schedule: '@hourly', concurrencyPolicy: 'Forbid' });
+  expect(objects.find(({ kind }: any) => kind === 'CronJob').spec).toMatchObject({
+    schedule: '@hourly',
+    concurrencyPolicy: 'Forbid',
+  });
   expect(structuralFindings(objects, { externalSecrets: SECRETS })).toEqual([]);
 });
 
@@ -126,11 +153,17 @@ test('the network policy admits a task to the ports that it uses', () => {
   const { workload } = setup();
   workload.addTask('users', () => task({ uses: ['metrics'] }));
   expect(workload.object('NetworkPolicy', 'events-broker').toJson().spec.ingress[2]).toEqual({
-    from: [{
-      podSelector: {
-        matchLabels: { 'app.kubernetes.io/name': 'kafka', 'app.kubernetes.io/instance': 'events', 'app.kubernetes.io/component': 'users' },
+    from: [
+      {
+        podSelector: {
+          matchLabels: {
+            'app.kubernetes.io/name': 'kafka',
+            'app.kubernetes.io/instance': 'events',
+            'app.kubernetes.io/component': 'users',
+          },
+        },
       },
-    }],
+    ],
     ports: [{ port: 9404, protocol: 'TCP' }],
   });
 });
@@ -139,11 +172,32 @@ describe('a task is refused with', () => {
   test.each<[string, Partial<TaskPlan>, string]>([
     ['the user root', { user: 0 }, 'user of task users: got 0, expected a number of 1 or more'],
     ['no command', { command: [] }, 'command of task users: got none'],
-    ['0 as a fatal exit code', { fatalExitCodes: [0] }, 'fatalExitCodes of task users: got 0, expected whole numbers from 1 to 255'],
+    [
+      '0 as a fatal exit code',
+      { fatalExitCodes: [0] },
+      'fatalExitCodes of task users: got 0, expected whole numbers from 1 to 255',
+    ],
     ['a file in a folder', { files: [{ name: 'a/b', content: '' }] }, 'file of task users: got "a/b"'],
-    ['two files with the same name', { files: [{ name: 'a', content: '' }, { name: 'a', content: '' }] }, 'file a of task users: got the same name twice'],
-    ['another value for a variable of the engine', { environment: { A: '1' }, pod: { environment: { A: '2' } } }, 'environment variable A of task users: got "2", expected "1", which the system needs'],
-    ['two volumes with the same name', { secrets: [{ name: 'tmp', secretName: 'x', path: '/x' }] }, 'volume tmp of task users: got the same name twice'],
+    [
+      'two files with the same name',
+      {
+        files: [
+          { name: 'a', content: '' },
+          { name: 'a', content: '' },
+        ],
+      },
+      'file a of task users: got the same name twice',
+    ],
+    [
+      'another value for a variable of the engine',
+      { environment: { A: '1' }, pod: { environment: { A: '2' } } },
+      'environment variable A of task users: got "2", expected "1", which the system needs',
+    ],
+    [
+      'two volumes with the same name',
+      { secrets: [{ name: 'tmp', secretName: 'x', path: '/x' }] },
+      'volume tmp of task users: got the same name twice',
+    ],
   ])('%s', (_, change, text) => {
     const { chart, workload } = setup();
     expect(() => {
@@ -153,15 +207,21 @@ describe('a task is refused with', () => {
   });
 
   test('the name of a component', () => {
-    expect(() => setup().workload.addTask('broker', () => task({ name: 'broker' }))).toThrow('chart: name of task broker: got the name of a component');
+    expect(() => setup().workload.addTask('broker', () => task({ name: 'broker' }))).toThrow(
+      'chart: name of task broker: got the name of a component',
+    );
   });
 
   test('the name of another task', () => {
-    expect(() => setup().workload.addTask('topics', () => task({ name: 'topics' }))).toThrow('chart: name of a ConfigMap: got "events-topics" twice');
+    expect(() => setup().workload.addTask('topics', () => task({ name: 'topics' }))).toThrow(
+      'chart: name of a ConfigMap: got "events-topics" twice',
+    );
   });
 
   test('a name that is too long', () => {
-    expect(() => setup().workload.addTask('u'.repeat(50), () => task({ name: 'u'.repeat(50) }))).toThrow('name of the Job: got');
+    expect(() => setup().workload.addTask('u'.repeat(50), () => task({ name: 'u'.repeat(50) }))).toThrow(
+      'name of the Job: got',
+    );
   });
 
   test('another schedule at synthesis', () => {
@@ -169,14 +229,18 @@ describe('a task is refused with', () => {
     let when = TaskWhen.ONCE;
     workload.addTask('users', () => task({ when }));
     when = TaskWhen.SCHEDULE;
-    expect(() => chart.toJson()).toThrow('task users: got users: schedule, without rights, with files, expected users: once, without rights, with files');
+    expect(() => chart.toJson()).toThrow(
+      'task users: got users: schedule, without rights, with files, expected users: once, without rights, with files',
+    );
   });
 });
 
 test('each run of an exclusive task can read its own name and the name of the newest run, which changes while it runs', () => {
   const { chart, workload } = setup();
   const wanted = { brokers: '0 1 2' };
-  const job = workload.addTask('moves', () => task({ name: 'moves', exclusive: true, environment: { BROKERS: wanted.brokers } }));
+  const job = workload.addTask('moves', () =>
+    task({ name: 'moves', exclusive: true, environment: { BROKERS: wanted.brokers } }),
+  );
   const early = job.name;
   wanted.brokers = '0 1 2 3';
   const objects = chart.toJson();
@@ -187,16 +251,26 @@ test('each run of an exclusive task can read its own name and the name of the ne
   expect(newest.immutable).toBeUndefined();
   expect(at('ConfigMap', 'events-moves-current')).toBeLessThan(at('Job', job.name));
   const pod = objects[at('Job', job.name)].spec.template.spec;
-  expect(pod.volumes).toContainEqual({ name: 'current', configMap: { name: 'events-moves-current', defaultMode: 0o444 } });
-  expect(pod.containers[0].volumeMounts).toContainEqual({ name: 'current', mountPath: '/etc/task/current', readOnly: true });
-  expect(pod.containers[0].env).toContainEqual({ name: 'CURRENT_TASK', valueFrom: { fieldRef: { fieldPath: "metadata.labels['batch.kubernetes.io/job-name']" } } });
+  expect(pod.volumes).toContainEqual({
+    name: 'current',
+    configMap: { name: 'events-moves-current', defaultMode: 0o444 },
+  });
+  expect(pod.containers[0].volumeMounts).toContainEqual({
+    name: 'current',
+    mountPath: '/etc/task/current',
+    readOnly: true,
+  });
+  expect(pod.containers[0].env).toContainEqual({
+    name: 'CURRENT_TASK',
+    valueFrom: { fieldRef: { fieldPath: "metadata.labels['batch.kubernetes.io/job-name']" } },
+  });
   expect(structuralFindings(objects, { externalSecrets: SECRETS })).toEqual([]);
 });
 
 test.each<[string, Partial<TaskPlan>]>([
   ['the engine', { environment: { CURRENT_TASK: 'events-moves-1' } }],
   ['the user', { pod: { environment: { CURRENT_TASK: 'events-moves-1' } } }],
-])('%s can\'t change the name that an exclusive task reads', (_, change) => {
+])("%s can't change the name that an exclusive task reads", (_, change) => {
   const { chart, workload } = setup();
   expect(() => {
     workload.addTask('moves', () => task({ name: 'moves', exclusive: true, ...change }));
@@ -209,5 +283,7 @@ test('a task can not change at synthesis whether it is exclusive', () => {
   let exclusive = true;
   workload.addTask('moves', () => task({ name: 'moves', exclusive }));
   exclusive = false;
-  expect(() => chart.toJson()).toThrow('task moves: got moves: once, without rights, with files, expected moves: once, exclusive, without rights, with files');
+  expect(() => chart.toJson()).toThrow(
+    'task moves: got moves: once, without rights, with files, expected moves: once, exclusive, without rights, with files',
+  );
 });

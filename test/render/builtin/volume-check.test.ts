@@ -16,7 +16,9 @@ function checkOf(props: Partial<TrainingJobProps> = {}): any {
 
 describe('the check of a shared volume', () => {
   let volume: string;
-  beforeEach(() => { volume = mkdtempSync(join(tmpdir(), 'cdk8s-data-volume-')); });
+  beforeEach(() => {
+    volume = mkdtempSync(join(tmpdir(), 'cdk8s-data-volume-'));
+  });
   afterEach(() => {
     chmodSync(volume, 0o700);
     rmSync(volume, { recursive: true });
@@ -25,13 +27,21 @@ describe('the check of a shared volume', () => {
   /** Root can write anywhere, so it runs the check as another user. */
   function run(mode: number) {
     chmodSync(volume, mode);
-    const [program, ...words] = checkOf().command.map(fromLiteral).map((word: string) => word === '/checkpoints' ? volume : word);
-    return spawnSync(program, words, { encoding: 'utf8', ...process.getuid!() === 0 && { uid: NOBODY, gid: NOBODY } });
+    const [program, ...words] = checkOf()
+      .command.map(fromLiteral)
+      .map((word: string) => (word === '/checkpoints' ? volume : word));
+    return spawnSync(program, words, {
+      encoding: 'utf8',
+      ...(process.getuid!() === 0 && { uid: NOBODY, gid: NOBODY }),
+    });
   }
 
   test('fails with the cause if the user can only read it', () => {
     const { status, stderr } = run(0o555);
-    expect([status, stderr]).toEqual([1, expect.stringMatching(/can't write to the claim kept: dr-xr-xr-x.*ignores fsGroup/)]);
+    expect([status, stderr]).toEqual([
+      1,
+      expect.stringMatching(/can't write to the claim kept: dr-xr-xr-x.*ignores fsGroup/),
+    ]);
   });
 
   test('passes on a writable volume, and leaves no file', () => {
@@ -46,15 +56,29 @@ describe('the check of a shared volume', () => {
 });
 
 test('volumes that are only read are not checked', () => {
-  expect(checkOf({ data: [{ name: 'images', store: SharedVolume.existing('images') }] }).command.slice(4)).toEqual(['kept', '/checkpoints']);
+  expect(checkOf({ data: [{ name: 'images', store: SharedVolume.existing('images') }] }).command.slice(4)).toEqual([
+    'kept',
+    '/checkpoints',
+  ]);
 });
 
 test('nothing is checked without the option, or without a shell', () => {
-  expect([checkOf({ platform: Platform.onPrem({ kubernetesVersion: '1.34' }) }), checkOf({ shell: false })]).toEqual([undefined, undefined]);
+  expect([checkOf({ platform: Platform.onPrem({ kubernetesVersion: '1.34' }) }), checkOf({ shell: false })]).toEqual([
+    undefined,
+    undefined,
+  ]);
 });
 
-test.each([[undefined, true], [true, false], [false, false]])('a new claim on Filestore with checkSharedVolumes: %s gets a warning: %s', (checkSharedVolumes, warns) => {
+test.each([
+  [undefined, true],
+  [true, false],
+  [false, false],
+])('a new claim on Filestore with checkSharedVolumes: %s gets a warning: %s', (checkSharedVolumes, warns) => {
   const platform = Platform.gke({ region: 'us-central1', kubernetesVersion: '1.34', checkSharedVolumes });
   const checkpoints = Checkpoints.create(Size.gibibytes(1024), { ...TIMES, storageClass: 'standard-rwx' });
-  expect(warningsOf(() => App.of(declare({ platform, checkpoints })).synthYaml()).includes('standard-rwx may ignore fsGroup')).toBe(warns);
+  expect(
+    warningsOf(() => App.of(declare({ platform, checkpoints })).synthYaml()).includes(
+      'standard-rwx may ignore fsGroup',
+    ),
+  ).toBe(warns);
 });

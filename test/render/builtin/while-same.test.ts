@@ -17,7 +17,9 @@ test.each<[string, unknown, unknown]>([
   ['a list instead of a map', { a: 'b' }, ['a', 'b']],
 ])('input with %s is computed again', (_, first, second) => {
   const cached = whileSame(JSON.stringify);
-  expect([first, second, first].map((input) => cached(input))).toEqual([first, second, first].map((input) => JSON.stringify(input)));
+  expect([first, second, first].map((input) => cached(input))).toEqual(
+    [first, second, first].map((input) => JSON.stringify(input)),
+  );
 });
 
 test('a change inside of the same object is computed again', () => {

@@ -5,7 +5,9 @@ const contents = (use: Use) => JSON.parse(users({}, use).file('contents.json'));
 const TABLE = 'CREATE TABLE IF NOT EXISTS t (id int PRIMARY KEY)';
 
 test('a grant gives a workload all that a driver needs', () => {
-  const { variables, find } = users({ replicas: 6 }, (cluster, shop) => cluster.addKeyspace('profiles').grantReadWrite(shop));
+  const { variables, find } = users({ replicas: 6 }, (cluster, shop) =>
+    cluster.addKeyspace('profiles').grantReadWrite(shop),
+  );
   expect(variables('Deployment', 'shop')).toEqual({
     CASSANDRA_CONTACT_POINTS: 'users-node-0.shop.svc,users-node-1.shop.svc,users-node-2.shop.svc',
     CASSANDRA_PORT: '9042',
@@ -20,21 +22,27 @@ test('a grant gives a workload all that a driver needs', () => {
 });
 
 test('a user has the strongest of its grants on each keyspace', () => {
-  expect(contents((cluster, shop) => {
-    const [profiles, orders] = [cluster.addKeyspace('profiles'), cluster.addKeyspace('orders')];
-    profiles.grantReadWrite(shop);
-    profiles.grantRead(shop);
-    orders.grantRead(shop);
-    cluster.addUser('idle');
-  }).users).toEqual({ shop: ['orders_reader', 'profiles_writer'], idle: [] });
+  expect(
+    contents((cluster, shop) => {
+      const [profiles, orders] = [cluster.addKeyspace('profiles'), cluster.addKeyspace('orders')];
+      profiles.grantReadWrite(shop);
+      profiles.grantRead(shop);
+      orders.grantRead(shop);
+      cluster.addUser('idle');
+    }).users,
+  ).toEqual({ shop: ['orders_reader', 'profiles_writer'], idle: [] });
 });
 
 test('new keyspaces and users restart no member', () => {
-  expect(users({}, (cluster, shop) => cluster.addKeyspace('profiles', { schema: [TABLE] }).grantRead(shop)).template).toEqual(users().template);
+  expect(
+    users({}, (cluster, shop) => cluster.addKeyspace('profiles', { schema: [TABLE] }).grantRead(shop)).template,
+  ).toEqual(users().template);
 });
 
 test('a given password is mounted, and not created', () => {
-  const { objects } = users({}, (cluster, shop) => cluster.addUser('report', { passwordSecret: Secret.fromSecretName(shop, 'given', 'from-vault') }));
+  const { objects } = users({}, (cluster, shop) =>
+    cluster.addUser('report', { passwordSecret: Secret.fromSecretName(shop, 'given', 'from-vault') }),
+  );
   const [passwords, setup] = objects.filter(({ kind }) => kind === 'Job').map((job) => JSON.stringify(job));
   expect([passwords.includes('from-vault'), setup.includes('from-vault')]).toEqual([false, true]);
 });
@@ -46,32 +54,66 @@ test.each([
   'ALTER TABLE t ADD IF NOT EXISTS name text',
   'ALTER TABLE t WITH default_time_to_live = 60',
 ])('a schema may contain: %s', (statement) => {
-  expect(contents((cluster) => cluster.addKeyspace('k', { schema: [statement] })).keyspaces).toEqual({ k: [statement.replace(/;$/, '')] });
+  expect(contents((cluster) => cluster.addKeyspace('k', { schema: [statement] })).keyspaces).toEqual({
+    k: [statement.replace(/;$/, '')],
+  });
 });
 
 test.each<[string, object, RegExp]>([
-  ['SimpleStrategy as an option', { replication: { class: 'SimpleStrategy' } }, /SimpleStrategy may store all copies of a row in one zone. Remove replication/],
-  ['SimpleStrategy in a statement', { schema: ["ALTER KEYSPACE k WITH replication = {'class': 'SimpleStrategy'}"] }, /Remove 'ALTER KEYSPACE k ...' from schema/],
+  [
+    'SimpleStrategy as an option',
+    { replication: { class: 'SimpleStrategy' } },
+    /SimpleStrategy may store all copies of a row in one zone. Remove replication/,
+  ],
+  [
+    'SimpleStrategy in a statement',
+    { schema: ["ALTER KEYSPACE k WITH replication = {'class': 'SimpleStrategy'}"] },
+    /Remove 'ALTER KEYSPACE k ...' from schema/,
+  ],
   ['a table that can be created only once', { schema: ['CREATE TABLE t (id int PRIMARY KEY)'] }, /Add IF NOT EXISTS$/],
   ['a column that can be added only once', { schema: ['ALTER TABLE t ADD name text'] }, /Add IF NOT EXISTS$/],
   ['a statement that deletes data each time', { schema: ['TRUNCATE t'] }, /would run again with each change/],
   ['a dropped column', { schema: ['ALTER TABLE t DROP IF EXISTS name'] }, /would run again with each change/],
   ['two statements in one text', { schema: [`${TABLE}; DROP TABLE t`] }, /one whole statement in each element/],
-  ['a comment that would swallow the semicolon', { schema: [`${TABLE} -- done`] }, /one whole statement in each element/],
+  [
+    'a comment that would swallow the semicolon',
+    { schema: [`${TABLE} -- done`] },
+    /one whole statement in each element/,
+  ],
   ['a text instead of a list', { schema: TABLE }, /expected a list of CQL statements/],
 ])('a keyspace is refused: %s', (_, options, message) => {
   expect(() => users({}, (cluster) => cluster.addKeyspace('k', options))).toThrow(message);
 });
 
 test.each<[string, Use, RegExp]>([
-  ['a keyspace whose name needs quotes', (cluster) => cluster.addKeyspace('User-Profiles'), /Write addKeyspace\('user_profiles'\)$/],
+  [
+    'a keyspace whose name needs quotes',
+    (cluster) => cluster.addKeyspace('User-Profiles'),
+    /Write addKeyspace\('user_profiles'\)$/,
+  ],
   ['a keyspace of the system', (cluster) => cluster.addKeyspace('system_auth'), /use this name themselves/],
   ['the same keyspace twice', (cluster) => ['k', 'k'].map((name) => cluster.addKeyspace(name)), /the same name twice/],
   ['the default superuser', (cluster) => cluster.addUser('cassandra'), /which the cluster uses itself/],
-  ['a password as a text', (cluster) => cluster.addUser('report', { password: 'secret' } as object), /a password must be in a Secret/],
-  ['a grant to a user', (cluster) => cluster.addKeyspace('k').grantRead(cluster.addUser('report') as never), /Write allowRead\(user\)/],
-  ['a grant to a cluster', (cluster) => cluster.addKeyspace('k').grantRead(users().cluster), /got the CassandraCluster c\/users, expected a workload/],
-  ['a user of another cluster', (cluster) => cluster.addKeyspace('k').allowRead(users().cluster.addUser('report')), /of another cluster/],
+  [
+    'a password as a text',
+    (cluster) => cluster.addUser('report', { password: 'secret' } as object),
+    /a password must be in a Secret/,
+  ],
+  [
+    'a grant to a user',
+    (cluster) => cluster.addKeyspace('k').grantRead(cluster.addUser('report') as never),
+    /Write allowRead\(user\)/,
+  ],
+  [
+    'a grant to a cluster',
+    (cluster) => cluster.addKeyspace('k').grantRead(users().cluster),
+    /got the CassandraCluster c\/users, expected a workload/,
+  ],
+  [
+    'a user of another cluster',
+    (cluster) => cluster.addKeyspace('k').allowRead(users().cluster.addUser('report')),
+    /of another cluster/,
+  ],
 ])('refused: %s', (_, use, message) => {
   expect(() => users({}, use)).toThrow(message);
 });

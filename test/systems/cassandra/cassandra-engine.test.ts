@@ -12,7 +12,9 @@ describe('racks', () => {
   test('each zone is a rack with an equal share, also if only the loss of a node must be survived', () => {
     const { environment, template } = users({ replicas: 6 });
     expect(environment).toMatchObject({ RACKS: 'a b c', COPIES: '3' });
-    expect(template.spec.topologySpreadConstraints).toMatchObject([{ maxSkew: 2, minDomains: 4, whenUnsatisfiable: 'DoNotSchedule' }]);
+    expect(template.spec.topologySpreadConstraints).toMatchObject([
+      { maxSkew: 2, minDomains: 4, whenUnsatisfiable: 'DoNotSchedule' },
+    ]);
   });
 
   test.each([
@@ -22,20 +24,34 @@ describe('racks', () => {
   ])('there is one rack %s, and no member reads its pod or node', (_, props) => {
     const { environment, find, objects } = users(props);
     expect(environment.RACKS).toBe('rack1');
-    expect(find('Role', 'users-node').rules.flatMap(({ resources }: any) => resources)).toEqual(['configmaps', 'configmaps']);
+    expect(find('Role', 'users-node').rules.flatMap(({ resources }: any) => resources)).toEqual([
+      'configmaps',
+      'configmaps',
+    ]);
     expect(objects.map(({ kind }) => kind)).not.toContain('ClusterRole');
   });
 
-  test.each([['1.34', 'true', 1], ['1.35', undefined, 0]])('on Kubernetes %s, members read nodes only if their pods lack the zone', (version, reads, roles) => {
+  test.each([
+    ['1.34', 'true', 1],
+    ['1.35', undefined, 0],
+  ])('on Kubernetes %s, members read nodes only if their pods lack the zone', (version, reads, roles) => {
     const { environment, objects } = users(inZones(3, version));
-    expect([environment.READS_NODE, objects.filter(({ kind }) => kind === 'ClusterRole').length]).toEqual([reads, roles]);
+    expect([environment.READS_NODE, objects.filter(({ kind }) => kind === 'ClusterRole').length]).toEqual([
+      reads,
+      roles,
+    ]);
   });
 });
 
 describe('acknowledged writes', () => {
   test('are in the log of a quorum', () => {
-    expect(users().settings).toMatchObject({ commitlog_sync: 'batch', write_consistency_levels_disallowed: ['ANY', 'ONE', 'LOCAL_ONE'] });
-    expect(users({ ...inZones(5), replicas: 5, replicationFactor: 5 }).settings.write_consistency_levels_disallowed).toContain('TWO');
+    expect(users().settings).toMatchObject({
+      commitlog_sync: 'batch',
+      write_consistency_levels_disallowed: ['ANY', 'ONE', 'LOCAL_ONE'],
+    });
+    expect(
+      users({ ...inZones(5), replicas: 5, replicationFactor: 5 }).settings.write_consistency_levels_disallowed,
+    ).toContain('TWO');
   });
 
   test('may be on one member if it is the only one', () => {
@@ -49,20 +65,34 @@ describe('acknowledged writes', () => {
   });
 
   test('can be synced in groups, which need a window', () => {
-    expect(users({ config: { commitlog_sync: 'group' } }).settings).toMatchObject({ commitlog_sync: 'group', commitlog_sync_group_window: '15ms' });
+    expect(users({ config: { commitlog_sync: 'group' } }).settings).toMatchObject({
+      commitlog_sync: 'group',
+      commitlog_sync_group_window: '15ms',
+    });
   });
 });
 
 test('cassandra.yaml has only names that the server knows, and the values of config with their types', () => {
-  const config = { concurrent_reads: 64, trickle_fsync: true, compaction_throughput: '128MiB/s', heap_dump_path: 'a: #b', sstable: { selected_format: 'bti' } };
+  const config = {
+    concurrent_reads: 64,
+    trickle_fsync: true,
+    compaction_throughput: '128MiB/s',
+    heap_dump_path: 'a: #b',
+    sstable: { selected_format: 'bti' },
+  };
   const { settings } = users({ config });
   expect(settings).toMatchObject(config);
   expect(Object.keys(settings).filter((name) => !KNOWN_SETTINGS.includes(name))).toEqual([]);
 });
 
 test('settings of the repair are added to those that turn it on', () => {
-  const { settings } = users({ config: { auto_repair: { repair_type_overrides: { full: { parallel_repair_count: 3 } } } } });
-  expect(settings.auto_repair).toEqual({ enabled: true, repair_type_overrides: { full: { enabled: true, parallel_repair_count: 3 } } });
+  const { settings } = users({
+    config: { auto_repair: { repair_type_overrides: { full: { parallel_repair_count: 3 } } } },
+  });
+  expect(settings.auto_repair).toEqual({
+    enabled: true,
+    repair_type_overrides: { full: { enabled: true, parallel_repair_count: 3 } },
+  });
 });
 
 test('a ring without repairs gets a warning', () => {
@@ -84,10 +114,18 @@ test('a newer version may have settings that the library does not know, and a ne
 test.each([
   ['by default', {}, '4096M', 2],
   ['in the smallest container', memory(Size.gibibytes(1)), '256M', 2],
-  ['in a very large one', { resources: { memory: { limit: Size.gibibytes(128) }, cpu: { request: Cpu.millis(15500) } } }, '31744M', 16],
+  [
+    'in a very large one',
+    { resources: { memory: { limit: Size.gibibytes(128) }, cpu: { request: Cpu.millis(15500) } } },
+    '31744M',
+    16,
+  ],
   ['as declared', { heap: Size.gibibytes(3) }, '3072M', 2],
 ])('the heap and the threads follow the container and not the node: %s', (_, props, HEAP, cores) => {
-  expect(users(props).environment).toMatchObject({ HEAP, SERVER_OPTIONS: expect.stringContaining(`-XX:ParallelGCThreads=${cores} `) });
+  expect(users(props).environment).toMatchObject({
+    HEAP,
+    SERVER_OPTIONS: expect.stringContaining(`-XX:ParallelGCThreads=${cores} `),
+  });
 });
 
 test('no probe restarts a member, and a member drains before it stops', () => {
@@ -114,37 +152,97 @@ test('the engine alone creates the password that the members mount', () => {
 });
 
 test.each<[string, object, RegExp]>([
-  ['two zones for three copies', { ...inZones(2), replicas: 4 }, /platform: 2 zones can't hold 3 copies evenly.*Declare 3 zones, or write singleRack: true$/],
+  [
+    'two zones for three copies',
+    { ...inZones(2), replicas: 4 },
+    /platform: 2 zones can't hold 3 copies evenly.*Declare 3 zones, or write singleRack: true$/,
+  ],
   ['two zones that must survive the loss of one', { ...inZones(2), replicas: 4, ...zone }, /Declare 3 zones$/],
-  ['three zones for five copies', { replicas: 6, replicationFactor: 5, ...zone }, /Declare 5 zones, or write replicationFactor: 3$/],
-  ['unequal racks', { replicas: 4 }, /replicas: got 4, expected a multiple of the 3 zones.*Write replicas: 6 or 3, or write singleRack: true$/],
-  ['fewer members than copies', { replicas: 2 }, /replicas: 3 copies of each row need 3 members, not 2. Write replicas: 3$/],
+  [
+    'three zones for five copies',
+    { replicas: 6, replicationFactor: 5, ...zone },
+    /Declare 5 zones, or write replicationFactor: 3$/,
+  ],
+  [
+    'unequal racks',
+    { replicas: 4 },
+    /replicas: got 4, expected a multiple of the 3 zones.*Write replicas: 6 or 3, or write singleRack: true$/,
+  ],
+  [
+    'fewer members than copies',
+    { replicas: 2 },
+    /replicas: 3 copies of each row need 3 members, not 2. Write replicas: 3$/,
+  ],
   ['two copies', { replicationFactor: 2 }, /replication\/copies/],
   ['no copies', { replicationFactor: 0 }, /replicationFactor: got 0/],
-  ['one rack that must survive the loss of a zone', { singleRack: true, ...zone }, /singleRack: Cassandra may store all copies of a row in one zone/],
+  [
+    'one rack that must survive the loss of a zone',
+    { singleRack: true, ...zone },
+    /singleRack: Cassandra may store all copies of a row in one zone/,
+  ],
   ['SimpleStrategy', { config: { simplestrategy_enabled: true } }, /SimpleStrategy ignores zones/],
-  ['a heap over the limit', { ...memory(Size.gibibytes(4)), heap: Size.gibibytes(6) }, /heap: got 6 ?Gi.*less than the memory limit.*Remove heap/],
-  ['a heap over half of the limit', { ...memory(Size.gibibytes(4)), heap: Size.gibibytes(3) }, /memory\/heap.*reduce the heap to 2 ?Gi/is],
+  [
+    'a heap over the limit',
+    { ...memory(Size.gibibytes(4)), heap: Size.gibibytes(6) },
+    /heap: got 6 ?Gi.*less than the memory limit.*Remove heap/,
+  ],
+  [
+    'a heap over half of the limit',
+    { ...memory(Size.gibibytes(4)), heap: Size.gibibytes(3) },
+    /memory\/heap.*reduce the heap to 2 ?Gi/is,
+  ],
   ['a heap in the options of Java', { jvmOptions: ['-Xmx12g'] }, /jvmOptions '-Xmx12g'.*Write heap/],
   ['a heap as a text', { heap: '4G' }, /heap: .*Size.gibibytes/],
   ['a tiny heap', { heap: Size.mebibytes(64) }, /heap: got 64/],
   ['too little memory', memory(Size.mebibytes(512)), /resources.memory: got 512/],
   ['two options in one text', { jvmOptions: ['-Da=1 -Db=2'] }, /jvmOptions: got .*no blanks/],
-  ['a replacement for all members', { jvmOptions: ['-Dcassandra.replace_address=10.0.0.1'] }, /would apply to all members/],
-  ['new members without their data', { jvmOptions: ['-Dcassandra.auto_bootstrap=false'] }, /would apply to all members/],
+  [
+    'a replacement for all members',
+    { jvmOptions: ['-Dcassandra.replace_address=10.0.0.1'] },
+    /would apply to all members/,
+  ],
+  [
+    'new members without their data',
+    { jvmOptions: ['-Dcassandra.auto_bootstrap=false'] },
+    /would apply to all members/,
+  ],
   ['buffers beyond the memory', { jvmOptions: ['-XX:MaxDirectMemorySize=32G'] }, /Write heap/],
   ['two garbage collectors', { jvmOptions: ['-XX:+UseZGC'] }, /Add '-XX:-UseG1GC'$/],
-  ['a log that may fail', { config: { commit_failure_policy: 'ignore' } }, /for keepsAcknowledgedWrites it must be die/],
+  [
+    'a log that may fail',
+    { config: { commit_failure_policy: 'ignore' } },
+    /for keepsAcknowledgedWrites it must be die/,
+  ],
   ['an image of another version', { image: 'cassandra:4.1.9' }, /expected Cassandra 5.0, as in version/],
-  ['no persistent storage', { storage: DataStorage.ephemeral(Size.gibibytes(10)) }, /storage: .*Write storage: DataStorage.persistent/],
+  [
+    'no persistent storage',
+    { storage: DataStorage.ephemeral(Size.gibibytes(10)) },
+    /storage: .*Write storage: DataStorage.persistent/,
+  ],
   ['a misspelled setting', { config: { concurent_reads: 64 } }, /no setting of this name. Write 'concurrent_reads'$/],
-  ['a setting of Cassandra 3', { config: { read_request_timeout_in_ms: 500 } }, /Write 'read_request_timeout', with a unit/],
+  [
+    'a setting of Cassandra 3',
+    { config: { read_request_timeout_in_ms: 500 } },
+    /Write 'read_request_timeout', with a unit/,
+  ],
   ['seeds of its own', { config: { seed_provider: [] } }, /the ring depends on it/],
   ['no authentication', { config: { authenticator: 'AllowAllAuthenticator' } }, /the grants depend on it/],
   ['an interval of another mode', { config: { commitlog_sync_period: '1s' } }, /it needs commitlog_sync: 'periodic'/],
-  ['a log that is synced later', { config: { commitlog_sync: 'periodic' } }, /is periodic, but for keepsAcknowledgedWrites it must be batch or group/],
-  ['writes to one member', { config: { write_consistency_levels_disallowed: ['ANY'] } }, /for keepsAcknowledgedWrites it must be/],
-  ['members that should drain by themselves', { replicas: 6, draining: [3, 4, 5] }, /draining: fewer members need a controller.*operator: K8ssandra/],
+  [
+    'a log that is synced later',
+    { config: { commitlog_sync: 'periodic' } },
+    /is periodic, but for keepsAcknowledgedWrites it must be batch or group/,
+  ],
+  [
+    'writes to one member',
+    { config: { write_consistency_levels_disallowed: ['ANY'] } },
+    /for keepsAcknowledgedWrites it must be/,
+  ],
+  [
+    'members that should drain by themselves',
+    { replicas: 6, draining: [3, 4, 5] },
+    /draining: fewer members need a controller.*operator: K8ssandra/,
+  ],
   ['decommissioned members in the middle', { replicas: 6, decommissioned: [1] }, /Write decommissioned: \[5\]$/],
   ['too many decommissioned members', { decommissioned: [2] }, /2 members can't hold 3 copies/],
   ['the image of Bitnami', { image: 'docker.io/bitnami/cassandra:5.0.5' }, /another user and other folders/],
@@ -154,5 +252,7 @@ test.each<[string, object, RegExp]>([
 });
 
 test.each(['4.1.12', '5.0.7'])('version %s is refused, because it does not repair', (version) => {
-  expect(() => CassandraVersion.of(version)).toThrow(/5.0.8 or later, because older versions have no scheduler for repairs/);
+  expect(() => CassandraVersion.of(version)).toThrow(
+    /5.0.8 or later, because older versions have no scheduler for repairs/,
+  );
 });

@@ -9,7 +9,9 @@ const { alerts, dashboard } = cluster.plan.monitoring!;
 const { rules } = parse(file('jmx-exporter.yaml'));
 
 test('only the server loads the agent, with its rules', () => {
-  expect(environment.SERVER_OPTIONS).toMatch(/ -javaagent:\/opt\/jmx-exporter\/agent.jar=9404:\/etc\/member\/jmx-exporter.yaml$/);
+  expect(environment.SERVER_OPTIONS).toMatch(
+    / -javaagent:\/opt\/jmx-exporter\/agent.jar=9404:\/etc\/member\/jmx-exporter.yaml$/,
+  );
 });
 
 test('alerts and panels use exactly the exported metrics', () => {
@@ -19,7 +21,8 @@ test('alerts and panels use exactly the exported metrics', () => {
 
 test('a request is counted once, and not again for its consistency level', () => {
   const pattern = new RegExp(rules.find(({ name }: any) => name === 'cassandra_unavailable_requests_total').pattern);
-  const matches = (scope: string) => pattern.test(`org.apache.cassandra.metrics<type=ClientRequest, scope=${scope}, name=Unavailables><>Count: 1`);
+  const matches = (scope: string) =>
+    pattern.test(`org.apache.cassandra.metrics<type=ClientRequest, scope=${scope}, name=Unavailables><>Count: 1`);
   expect(['Write', 'Write-QUORUM'].map(matches)).toEqual([true, false]);
 });
 

@@ -1,7 +1,21 @@
 import { App, Chart, Size, Testing } from 'cdk8s';
 import {
-  DataStorage, Delivery, FlinkApplication, FlinkJarOptions, FlinkOperator, FlinkStateBackend, FlinkVersion, KafkaCluster, KafkaVersion, Metrics,
-  ObjectStore, Platform, Savepoint, SharedVolume, StreamProcessor, StreamProcessorProps,
+  DataStorage,
+  Delivery,
+  FlinkApplication,
+  FlinkJarOptions,
+  FlinkOperator,
+  FlinkStateBackend,
+  FlinkVersion,
+  KafkaCluster,
+  KafkaVersion,
+  Metrics,
+  ObjectStore,
+  Platform,
+  Savepoint,
+  SharedVolume,
+  StreamProcessor,
+  StreamProcessorProps,
 } from '../../../src';
 import { compare } from '../../../src/cli/check/compare';
 import { verdictOf } from '../../../src/cli/check/verdict';
@@ -10,7 +24,10 @@ import { jar } from '../../workloads/stream/declare';
 
 // Each change that docs/flink/README.md and docs/flink/operator.md describe, with the verdict that they state.
 
-interface Program extends Partial<Omit<StreamProcessorProps, 'application' | 'reads' | 'writes' | 'operator'>>, Partial<Omit<FlinkJarOptions, 'version'>> {
+interface Program
+  extends
+    Partial<Omit<StreamProcessorProps, 'application' | 'reads' | 'writes' | 'operator'>>,
+    Partial<Omit<FlinkJarOptions, 'version'>> {
   readonly id?: string;
   readonly version?: string;
   readonly operator?: 'native' | 'standalone';
@@ -21,22 +38,47 @@ interface Program extends Partial<Omit<StreamProcessorProps, 'application' | 're
 
 function manifests(program: Program): any[] {
   const { id = 'fraud', version = '2.2.1', operator, reads = [], writes = [], ...rest } = program;
-  const { image = 'fraud:1', maxParallelism, stateBackend, config, ignoreUnclaimedState, localRecovery, workerResources, ...props } = rest;
+  const {
+    image = 'fraud:1',
+    maxParallelism,
+    stateBackend,
+    config,
+    ignoreUnclaimedState,
+    localRecovery,
+    workerResources,
+    ...props
+  } = rest;
   const app = new App();
   Platform.onPrem({ zones: ['a', 'b', 'c'], kubernetesVersion: '1.34' }).applyTo(app);
   const chart = new Chart(app, 'streams', { namespace: 'streams' });
-  const clusters = new Map([...new Set([...reads, ...writes])].map((name) => [
-    name, new KafkaCluster(chart, name, { version: KafkaVersion.V4_3_1, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(10)) }),
-  ]));
+  const clusters = new Map(
+    [...new Set([...reads, ...writes])].map((name) => [
+      name,
+      new KafkaCluster(chart, name, {
+        version: KafkaVersion.V4_3_1,
+        replicas: 3,
+        storage: DataStorage.persistent(Size.gibibytes(10)),
+      }),
+    ]),
+  );
   new StreamProcessor(chart, id, {
     application: jar({
-      version: FlinkVersion.of(version), image, maxParallelism, stateBackend, config, ignoreUnclaimedState, localRecovery, workerResources,
+      version: FlinkVersion.of(version),
+      image,
+      maxParallelism,
+      stateBackend,
+      config,
+      ignoreUnclaimedState,
+      localRecovery,
+      workerResources,
     }),
     parallelism: 2,
     state: ObjectStore.s3({ bucket: 'shop-flink' }),
     reads: reads.map((name) => clusters.get(name)!.addTopic('orders', { partitions: 6 })),
     writes: writes.map((name) => clusters.get(name)!.addTopic('alerts', { partitions: 6 })),
-    operator: operator && FlinkOperator.existing({ version: '1.15.0', watches: ['streams'], standalone: operator === 'standalone' }),
+    operator:
+      operator &&
+      FlinkOperator.existing({ version: '1.15.0', watches: ['streams'], standalone: operator === 'standalone' }),
     ...props,
   });
   return Testing.synth(chart).filter(({ metadata }) => metadata.labels?.['app.kubernetes.io/name'] === 'flink');
@@ -52,14 +94,16 @@ function formerly(program: Program): any[] {
 }
 
 function check(was: Program | any[], is: Program | any[]) {
-  const [previous, next] = [was, is].map((side) => Array.isArray(side) ? side : manifests(side));
+  const [previous, next] = [was, is].map((side) => (Array.isArray(side) ? side : manifests(side)));
   const { exitCode, findings } = verdictOf(compare(previous, next), []);
   return { exitCode, says: findings.map(({ todo }) => todo ?? '').join('\n') };
 }
 
 const { at, named, none, to } = Savepoint;
 const PATH = 's3://shop-flink/streams/fraud/savepoints/savepoint-5c8a1e';
-const R8 = { restoreFrom: named('r8') }, R9 = { restoreFrom: named('r9') }, ROLLBACK = { restoreFrom: named('r8', 'r9') };
+const R8 = { restoreFrom: named('r8') },
+  R9 = { restoreFrom: named('r9') },
+  ROLLBACK = { restoreFrom: named('r8', 'r9') };
 const UNALIGNED = { config: { 'execution.checkpointing.unaligned.enabled': 'true' } };
 const ONCE = { reads: ['events'], writes: ['events'], guarantees: { delivery: Delivery.EXACTLY_ONCE } };
 const VOLUME = { state: SharedVolume.existing('states') };
@@ -67,76 +111,210 @@ const LOCAL = { localRecovery: { size: Size.gibibytes(10) } };
 
 type Case = [when: string, was: Program, is: Program, says: string];
 
-const passes = (...cases: Case[]) => test.each(cases)('check passes if %s', (_, was, is, says) => {
-  expect(check(was, is)).toEqual({ exitCode: 0, says: expect.stringContaining(says) });
-});
-const stops = (...cases: Case[]) => test.each(cases)('check stops if %s', (_, was, is, says) => {
-  expect(check(was, is)).toEqual({ exitCode: 1, says: expect.stringContaining(says) });
-});
+const passes = (...cases: Case[]) =>
+  test.each(cases)('check passes if %s', (_, was, is, says) => {
+    expect(check(was, is)).toEqual({ exitCode: 0, says: expect.stringContaining(says) });
+  });
+const stops = (...cases: Case[]) =>
+  test.each(cases)('check stops if %s', (_, was, is, says) => {
+    expect(check(was, is)).toEqual({ exitCode: 1, says: expect.stringContaining(says) });
+  });
 
 describe('on built-in objects', () => {
   passes(
-    ['a release changes the program and the parallelism', R8, { ...R9, image: 'fraud:2', parallelism: 3 }, 'starts from the last checkpoint'],
+    [
+      'a release changes the program and the parallelism',
+      R8,
+      { ...R9, image: 'fraud:2', parallelism: 3 },
+      'starts from the last checkpoint',
+    ],
     ['a release has a later minor version', R8, { ...R9, version: '2.3.0' }, 'starts from the last checkpoint'],
     ['a release has an earlier patch version', R8, { ...R9, version: '2.2.0' }, 'starts from the last checkpoint'],
     ['a release adds metrics', R8, { ...R9, metrics: Metrics.ofSystem() }, 'starts from the last checkpoint'],
     ['a release drops unclaimed state', R8, { ...R9, ignoreUnclaimedState: true }, 'starts from the last checkpoint'],
-    ['a release has fewer workers with volumes', { ...R8, ...LOCAL }, { ...R9, ...LOCAL, parallelism: 1 }, 'starts from the last checkpoint'],
+    [
+      'a release has fewer workers with volumes',
+      { ...R8, ...LOCAL },
+      { ...R9, ...LOCAL, parallelism: 1 },
+      'starts from the last checkpoint',
+    ],
     ['only the workers get more memory', R8, { ...R8, workerResources: { memory: { limit: Size.gibibytes(8) } } }, ''],
-    ['a release follows the first run', {}, R8, "If no worker of the first run has ever started, as with a wrong image, write restoreFrom: Savepoint.none('r8')"],
-    ['the state backend changes after a savepoint', { ...R8, upgrade: to('r9') }, { ...R9, stateBackend: FlinkStateBackend.HASHMAP }, ''],
+    [
+      'a release follows the first run',
+      {},
+      R8,
+      "If no worker of the first run has ever started, as with a wrong image, write restoreFrom: Savepoint.none('r8')",
+    ],
+    [
+      'the state backend changes after a savepoint',
+      { ...R8, upgrade: to('r9') },
+      { ...R9, stateBackend: FlinkStateBackend.HASHMAP },
+      '',
+    ],
     ['a run goes back', R8, ROLLBACK, 'goes back to the savepoint r8'],
-    ['a run goes back to the start of a rollback', ROLLBACK, { restoreFrom: named('r9', 'r10') }, 'goes back to the savepoint r9'],
-    ['a run goes back to the version of its state', { ...R8, version: '2.3.0' }, ROLLBACK, 'must be from a run with this value too'],
-    ['a run goes back to a state with another maxParallelism', { restoreFrom: none('r9'), maxParallelism: 120 }, { restoreFrom: named('r8', 'r10') },
-      'only starts if run r8 had the maxParallelism 720 too'],
-    ['upgrade has a name without an order', { restoreFrom: named('a1f') }, { restoreFrom: named('a1f'), upgrade: to('c0d') }, 'if an earlier run had the name c0d'],
-    ['a release follows a rollback', ROLLBACK, { restoreFrom: named('r10') }, "write restoreFrom: Savepoint.named('r8', 'r10') instead"],
-    ['a run starts without state, with changes that no state allows', { ...R8, version: '1.20.3', reads: ['events'] },
-      { restoreFrom: none('r9'), maxParallelism: 1440, reads: ['events2'] }, 'starts without state'],
+    [
+      'a run goes back to the start of a rollback',
+      ROLLBACK,
+      { restoreFrom: named('r9', 'r10') },
+      'goes back to the savepoint r9',
+    ],
+    [
+      'a run goes back to the version of its state',
+      { ...R8, version: '2.3.0' },
+      ROLLBACK,
+      'must be from a run with this value too',
+    ],
+    [
+      'a run goes back to a state with another maxParallelism',
+      { restoreFrom: none('r9'), maxParallelism: 120 },
+      { restoreFrom: named('r8', 'r10') },
+      'only starts if run r8 had the maxParallelism 720 too',
+    ],
+    [
+      'upgrade has a name without an order',
+      { restoreFrom: named('a1f') },
+      { restoreFrom: named('a1f'), upgrade: to('c0d') },
+      'if an earlier run had the name c0d',
+    ],
+    [
+      'a release follows a rollback',
+      ROLLBACK,
+      { restoreFrom: named('r10') },
+      "write restoreFrom: Savepoint.named('r8', 'r10') instead",
+    ],
+    [
+      'a run starts without state, with changes that no state allows',
+      { ...R8, version: '1.20.3', reads: ['events'] },
+      { restoreFrom: none('r9'), maxParallelism: 1440, reads: ['events2'] },
+      'starts without state',
+    ],
     ['it reads a second cluster', { ...R8, reads: ['events'] }, { ...R9, reads: ['events', 'events2'] }, ''],
-    ['it writes to another cluster', { ...R8, reads: ['events'], writes: ['out'] }, { ...R9, reads: ['events'], writes: ['out2'] }, ''],
+    [
+      'it writes to another cluster',
+      { ...R8, reads: ['events'], writes: ['out'] },
+      { ...R9, reads: ['events'], writes: ['out2'] },
+      '',
+    ],
     ['it is suspended', R8, { ...R8, suspended: true }, 'continues from its last checkpoint'],
-    ['it is suspended with transactions', ONCE, { ...ONCE, suspended: true }, "loses their records: for such a pause, apply upgrade: Savepoint.to('r2') first"],
+    [
+      'it is suspended with transactions',
+      ONCE,
+      { ...ONCE, suspended: true },
+      "loses their records: for such a pause, apply upgrade: Savepoint.to('r2') first",
+    ],
     ['workers with volumes are suspended', LOCAL, { ...LOCAL, suspended: true }, ''],
     ['it is suspended after a savepoint', { upgrade: to('r2') }, { upgrade: to('r2'), suspended: true }, ''],
     ['it is resumed', { ...R8, suspended: true }, R8, ''],
-    ['it is resumed with a release', { ...R8, suspended: true }, { ...R9, image: 'fraud:2' }, 'starts from the last checkpoint'],
+    [
+      'it is resumed with a release',
+      { ...R8, suspended: true },
+      { ...R9, image: 'fraud:2' },
+      'starts from the last checkpoint',
+    ],
   );
 
   stops(
     ['a release is reverted', R9, R8, "Write restoreFrom: Savepoint.named('r9') again"],
-    ['a run without state is reverted', { restoreFrom: none('r9') }, R8, "Write restoreFrom: Savepoint.none('r9') again"],
-    ['a release is reverted to a run from a path', R9, { restoreFrom: at(PATH, 'r8') }, "Write restoreFrom: Savepoint.named('r9') again"],
-    ['a stopped job is reverted to a run from a path', { ...R9, upgrade: to('r10') }, { restoreFrom: at(PATH, 'r8') }, "Write restoreFrom: Savepoint.named('r10')"],
+    [
+      'a run without state is reverted',
+      { restoreFrom: none('r9') },
+      R8,
+      "Write restoreFrom: Savepoint.none('r9') again",
+    ],
+    [
+      'a release is reverted to a run from a path',
+      R9,
+      { restoreFrom: at(PATH, 'r8') },
+      "Write restoreFrom: Savepoint.named('r9') again",
+    ],
+    [
+      'a stopped job is reverted to a run from a path',
+      { ...R9, upgrade: to('r10') },
+      { restoreFrom: at(PATH, 'r8') },
+      "Write restoreFrom: Savepoint.named('r10')",
+    ],
     ['restoreFrom is removed', R8, {}, "Write restoreFrom: Savepoint.named('r8') again"],
     ['the program changes without a new name', R8, { ...R8, image: 'fraud:2' }, 'with a new name'],
-    ['the program changes together with upgrade', R8, { ...R8, image: 'fraud:2', upgrade: to('r9') }, 'with a new name'],
-    ['upgrade is removed', { ...R8, upgrade: to('r9') }, R8, "Write restoreFrom: Savepoint.named('r9') instead of upgrade"],
-    ['only suspended is removed from a stopped job', { upgrade: to('r9'), suspended: true }, { upgrade: to('r9') }, "Write restoreFrom: Savepoint.named('r9') instead of upgrade"],
-    ['maxParallelism changes in a rollback to the start of the run', R8, { ...ROLLBACK, maxParallelism: 1440 }, 'Write maxParallelism: 720'],
+    [
+      'the program changes together with upgrade',
+      R8,
+      { ...R8, image: 'fraud:2', upgrade: to('r9') },
+      'with a new name',
+    ],
+    [
+      'upgrade is removed',
+      { ...R8, upgrade: to('r9') },
+      R8,
+      "Write restoreFrom: Savepoint.named('r9') instead of upgrade",
+    ],
+    [
+      'only suspended is removed from a stopped job',
+      { upgrade: to('r9'), suspended: true },
+      { upgrade: to('r9') },
+      "Write restoreFrom: Savepoint.named('r9') instead of upgrade",
+    ],
+    [
+      'maxParallelism changes in a rollback to the start of the run',
+      R8,
+      { ...ROLLBACK, maxParallelism: 1440 },
+      'Write maxParallelism: 720',
+    ],
     ['upgrade has the name of an earlier run', R9, { ...R9, upgrade: to('r8') }, "Write upgrade: Savepoint.to('r10')"],
-    ['upgrade is added to a suspended job', { suspended: true }, { suspended: true, upgrade: to('r2') }, 'Remove suspended'],
+    [
+      'upgrade is added to a suspended job',
+      { suspended: true },
+      { suspended: true, upgrade: to('r2') },
+      'Remove suspended',
+    ],
     ['the construct gets another id', {}, { id: 'frauds' }, "processorName: 'fraud'"],
     ['maxParallelism changes', R8, { ...R9, maxParallelism: 1440 }, 'Write maxParallelism: 720'],
-    ['the state backend changes without a savepoint', R8, { ...R9, stateBackend: FlinkStateBackend.HASHMAP }, "upgrade: Savepoint.to('r9')"],
+    [
+      'the state backend changes without a savepoint',
+      R8,
+      { ...R9, stateBackend: FlinkStateBackend.HASHMAP },
+      "upgrade: Savepoint.to('r9')",
+    ],
     ['the store changes without a savepoint', R8, { ...R9, ...VOLUME }, "upgrade: Savepoint.to('r9')"],
-    ['another program would read an unaligned checkpoint', { ...R8, ...UNALIGNED }, { ...R9, ...UNALIGNED, image: 'fraud:2' }, "upgrade: Savepoint.to('r9')"],
+    [
+      'another program would read an unaligned checkpoint',
+      { ...R8, ...UNALIGNED },
+      { ...R9, ...UNALIGNED, image: 'fraud:2' },
+      "upgrade: Savepoint.to('r9')",
+    ],
     ['a running job would start from a path', R8, { restoreFrom: at(PATH, 'r9') }, 'the job is not stopped first'],
     ['Flink 1.20 becomes 2.2', { ...R8, version: '1.20.3' }, R9, "doesn't guarantee that 2.x reads the state of 1.x"],
     ['Flink 1.20 becomes 2.2 after a savepoint', { version: '1.20.3', upgrade: to('r9') }, R9, "Savepoint.none('r9')"],
-    ['Flink gets an earlier minor version', { ...R8, ...VOLUME, version: '2.3.0' }, { ...R9, ...VOLUME }, 'an older version reads the state of 2.3.0'],
-    ['it reads another Kafka cluster', { ...R8, reads: ['events'] }, { ...R9, reads: ['events2'] }, 'offsets of the cluster events,'],
-    ['it reads the cluster that it wrote to', { ...R8, reads: ['events'], writes: ['out'] }, { ...R9, reads: ['out'], writes: ['events'] }, 'offsets of the cluster events,'],
+    [
+      'Flink gets an earlier minor version',
+      { ...R8, ...VOLUME, version: '2.3.0' },
+      { ...R9, ...VOLUME },
+      'an older version reads the state of 2.3.0',
+    ],
+    [
+      'it reads another Kafka cluster',
+      { ...R8, reads: ['events'] },
+      { ...R9, reads: ['events2'] },
+      'offsets of the cluster events,',
+    ],
+    [
+      'it reads the cluster that it wrote to',
+      { ...R8, reads: ['events'], writes: ['out'] },
+      { ...R9, reads: ['out'], writes: ['events'] },
+      'offsets of the cluster events,',
+    ],
     ['operator is added', R8, { operator: 'native' }, 'the operator starts a new job without the state'],
   );
 
   test('check stops if other SQL would read an unaligned checkpoint', () => {
     const sql = (statements: string, run: Program): any => ({
-      ...run, application: FlinkApplication.sql({ version: FlinkVersion.V2_3_0, image: 'flink:1', statements, ...UNALIGNED }),
+      ...run,
+      application: FlinkApplication.sql({ version: FlinkVersion.V2_3_0, image: 'flink:1', statements, ...UNALIGNED }),
     });
     const [all, some] = ['INSERT INTO a SELECT * FROM b;', 'INSERT INTO a SELECT DISTINCT * FROM b;'];
-    expect(check(sql(all, R8), sql(some, R9))).toEqual({ exitCode: 1, says: expect.stringContaining("upgrade: Savepoint.to('r9')") });
+    expect(check(sql(all, R8), sql(some, R9))).toEqual({
+      exitCode: 1,
+      says: expect.stringContaining("upgrade: Savepoint.to('r9')"),
+    });
     expect(check(sql(all, R8), sql(all, R9)).exitCode).toBe(0);
   });
 
@@ -155,16 +333,25 @@ describe('after manifests of 622ad5b', () => {
     ['a rollback', ROLLBACK, "Write restoreFrom: Savepoint.named('r8', 'r10')"],
     ['a run from a path', { restoreFrom: at(PATH, 'r9') }, `Write restoreFrom: Savepoint.at('${PATH}', 'r10')`],
   ])('check stops a run that goes back to the start of %s, which is not recorded', (_, was, says) => {
-    expect(check(formerly(was), { restoreFrom: named('r9', 'r10') })).toEqual({ exitCode: 1, says: expect.stringContaining(says) });
+    expect(check(formerly(was), { restoreFrom: named('r9', 'r10') })).toEqual({
+      exitCode: 1,
+      says: expect.stringContaining(says),
+    });
   });
 
   test('a release after a rollback gets a hint', () => {
-    expect(check(formerly(ROLLBACK), { restoreFrom: named('r10') }).says).toContain('If run r9 has never completed a checkpoint');
+    expect(check(formerly(ROLLBACK), { restoreFrom: named('r10') }).says).toContain(
+      'If run r9 has never completed a checkpoint',
+    );
   });
 
   test.each<[string, Program, Program]>([
     ['another Kafka cluster', { reads: ['events'] }, { ...R8, reads: ['events2'] }],
-    ['another Kafka cluster on the operator', { operator: 'native', reads: ['events'] }, { operator: 'native', reads: ['events2'] }],
+    [
+      'another Kafka cluster on the operator',
+      { operator: 'native', reads: ['events'] },
+      { operator: 'native', reads: ['events2'] },
+    ],
     ['another major version', { ...VOLUME, version: '1.20.3' }, { ...R8, ...VOLUME }],
     ['an earlier minor version', { version: '2.3.0' }, R8],
   ])('check stops %s', (_, was, is) => {
@@ -172,8 +359,13 @@ describe('after manifests of 622ad5b', () => {
   });
 
   test('the update of a FlinkDeployment restarts the job with its state', () => {
-    const { findings } = verdictOf(compare(released('flink-operator'), manifests({ operator: 'native', version: '1.20.3' })), []);
-    expect(findings.filter(({ path }) => path.includes('initContainers'))).toEqual([expect.objectContaining({ todo: expect.stringContaining('with a savepoint') })]);
+    const { findings } = verdictOf(
+      compare(released('flink-operator'), manifests({ operator: 'native', version: '1.20.3' })),
+      [],
+    );
+    expect(findings.filter(({ path }) => path.includes('initContainers'))).toEqual([
+      expect.objectContaining({ todo: expect.stringContaining('with a savepoint') }),
+    ]);
   });
 });
 
@@ -186,38 +378,102 @@ test('workers compare the image of the leaders with the one that the platform ha
 });
 
 describe('on the operator', () => {
-  const on = (cases: Case[]) => cases.map(([when, was, is, says]): Case => [when, { operator: 'native', ...was }, { operator: 'native', ...is }, says]);
+  const on = (cases: Case[]) =>
+    cases.map(([when, was, is, says]): Case => [
+      when,
+      { operator: 'native', ...was },
+      { operator: 'native', ...is },
+      says,
+    ]);
   const back = (name: string, path = PATH) => ({ restoreFrom: at(path, name, { redeploy: true }) });
 
-  passes(...on([
-    ['the program changes', {}, { image: 'fraud:2', parallelism: 3 }, 'stops the job with a savepoint'],
-    ['Flink gets a later minor version', { version: '2.1.0' }, {}, 'stops the job with a savepoint'],
-    ['the state backend changes', {}, { stateBackend: FlinkStateBackend.HASHMAP }, 'stops the job with a savepoint'],
-    ['the store changes', {}, { state: ObjectStore.s3({ bucket: 'new-flink' }) }, 'Its pods must be able to read that folder'],
-    ['the job goes back to a path', {}, back('r2'), `cancels the job and starts it from ${PATH}`],
-    ['the job goes back to the same path again', back('r2'), back('r3'), `cancels the job and starts it from ${PATH}`],
-    ['the job goes back to the version of its state', {}, { ...back('r2'), version: '1.20.3' }, 'cancels the job'],
-    ['a release follows a rollback', back('r2'), { ...back('r2'), image: 'fraud:2' }, 'stops the job with a savepoint'],
-    ['a path without redeploy is removed', { restoreFrom: at(PATH, 'r2') }, {}, 'the job keeps its state'],
-    ['the job goes back to a state with another maxParallelism', { restoreFrom: none('r2'), maxParallelism: 120 }, back('r3'), 'has the maximum parallelism 720 too'],
-    ['it starts without state, with changes that no state allows', { version: '1.20.3', reads: ['events'] },
-      { restoreFrom: none('r2'), maxParallelism: 1440, reads: ['events2'] }, 'starts it without state'],
-    ['it is suspended', {}, { suspended: true }, 'keeps the job stopped'],
-    ['it is resumed', { suspended: true }, {}, 'starts the job from its last state'],
-  ]));
+  passes(
+    ...on([
+      ['the program changes', {}, { image: 'fraud:2', parallelism: 3 }, 'stops the job with a savepoint'],
+      ['Flink gets a later minor version', { version: '2.1.0' }, {}, 'stops the job with a savepoint'],
+      ['the state backend changes', {}, { stateBackend: FlinkStateBackend.HASHMAP }, 'stops the job with a savepoint'],
+      [
+        'the store changes',
+        {},
+        { state: ObjectStore.s3({ bucket: 'new-flink' }) },
+        'Its pods must be able to read that folder',
+      ],
+      ['the job goes back to a path', {}, back('r2'), `cancels the job and starts it from ${PATH}`],
+      [
+        'the job goes back to the same path again',
+        back('r2'),
+        back('r3'),
+        `cancels the job and starts it from ${PATH}`,
+      ],
+      ['the job goes back to the version of its state', {}, { ...back('r2'), version: '1.20.3' }, 'cancels the job'],
+      [
+        'a release follows a rollback',
+        back('r2'),
+        { ...back('r2'), image: 'fraud:2' },
+        'stops the job with a savepoint',
+      ],
+      ['a path without redeploy is removed', { restoreFrom: at(PATH, 'r2') }, {}, 'the job keeps its state'],
+      [
+        'the job goes back to a state with another maxParallelism',
+        { restoreFrom: none('r2'), maxParallelism: 120 },
+        back('r3'),
+        'has the maximum parallelism 720 too',
+      ],
+      [
+        'it starts without state, with changes that no state allows',
+        { version: '1.20.3', reads: ['events'] },
+        { restoreFrom: none('r2'), maxParallelism: 1440, reads: ['events2'] },
+        'starts it without state',
+      ],
+      ['it is suspended', {}, { suspended: true }, 'keeps the job stopped'],
+      ['it is resumed', { suspended: true }, {}, 'starts the job from its last state'],
+    ]),
+  );
 
-  stops(...on([
-    ['a path is added that the operator would ignore', {}, { restoreFrom: at(PATH, 'r2') }, `Savepoint.at('${PATH}', '<new name>', { redeploy: true })`],
-    ['the restoreFrom of a rollback is removed', back('r2'), {}, 'a revert of this change would cancel it'],
-    ['a rollback is reverted to an earlier one', back('r3'), back('r2', `${PATH}0`), `Write restoreFrom: Savepoint.at('${PATH}', 'r3', { redeploy: true }) again`],
-    ['Flink 1.20 becomes 2.2', { version: '1.20.3' }, {}, "doesn't guarantee that 2.x reads the state of 1.x"],
-    ['Flink 2.2 becomes 1.20', {}, { version: '1.20.3' }, 'an older version reads the state of 2.2'],
-    ['Flink 2.2 becomes 2.1', {}, { version: '2.1.0' }, 'an older version reads the state of 2.2'],
-    ['it reads another Kafka cluster', { reads: ['events'] }, { reads: ['events2'] }, 'offsets of the cluster events,'],
-    ['maxParallelism changes', {}, { maxParallelism: 1440 }, 'write 720 again'],
-    ['standalone is switched on', { version: '1.20.3' }, { version: '1.20.3', operator: 'standalone' }, 'rejects another mode'],
-    ['standalone is switched off', { version: '1.20.3', operator: 'standalone' }, { version: '1.20.3' }, 'standalone: true'],
-    ['the construct gets another id', {}, { id: 'frauds' }, 'keep it'],
-    ['operator is removed', {}, { operator: undefined }, "Then write restoreFrom: Savepoint.named('<new name>') without operator"],
-  ]));
+  stops(
+    ...on([
+      [
+        'a path is added that the operator would ignore',
+        {},
+        { restoreFrom: at(PATH, 'r2') },
+        `Savepoint.at('${PATH}', '<new name>', { redeploy: true })`,
+      ],
+      ['the restoreFrom of a rollback is removed', back('r2'), {}, 'a revert of this change would cancel it'],
+      [
+        'a rollback is reverted to an earlier one',
+        back('r3'),
+        back('r2', `${PATH}0`),
+        `Write restoreFrom: Savepoint.at('${PATH}', 'r3', { redeploy: true }) again`,
+      ],
+      ['Flink 1.20 becomes 2.2', { version: '1.20.3' }, {}, "doesn't guarantee that 2.x reads the state of 1.x"],
+      ['Flink 2.2 becomes 1.20', {}, { version: '1.20.3' }, 'an older version reads the state of 2.2'],
+      ['Flink 2.2 becomes 2.1', {}, { version: '2.1.0' }, 'an older version reads the state of 2.2'],
+      [
+        'it reads another Kafka cluster',
+        { reads: ['events'] },
+        { reads: ['events2'] },
+        'offsets of the cluster events,',
+      ],
+      ['maxParallelism changes', {}, { maxParallelism: 1440 }, 'write 720 again'],
+      [
+        'standalone is switched on',
+        { version: '1.20.3' },
+        { version: '1.20.3', operator: 'standalone' },
+        'rejects another mode',
+      ],
+      [
+        'standalone is switched off',
+        { version: '1.20.3', operator: 'standalone' },
+        { version: '1.20.3' },
+        'standalone: true',
+      ],
+      ['the construct gets another id', {}, { id: 'frauds' }, 'keep it'],
+      [
+        'operator is removed',
+        {},
+        { operator: undefined },
+        "Then write restoreFrom: Savepoint.named('<new name>') without operator",
+      ],
+    ]),
+  );
 });

@@ -20,16 +20,26 @@ describe('the identity of a stream processor on Flink never changes', () => {
   });
 
   test('IDs by which a run finds its metadata in the API server', () => {
-    const ids = ({ find }: typeof first, leader: string) => [leader, 'fraud-worker'].map((name) => {
-      const { 'kubernetes.cluster-id': cluster, 'high-availability.cluster-id': folder } = configuration(find, name);
-      return [cluster, folder];
-    });
-    expect(ids(first, 'fraud-leader')).toEqual([['fraud', '/streams/fraud'], ['fraud', '/streams/fraud']]);
-    expect(ids(next, 'fraud-leader-r8')).toEqual([['fraud.r8', '/streams/fraud.r8'], ['fraud.r8', '/streams/fraud.r8']]);
+    const ids = ({ find }: typeof first, leader: string) =>
+      [leader, 'fraud-worker'].map((name) => {
+        const { 'kubernetes.cluster-id': cluster, 'high-availability.cluster-id': folder } = configuration(find, name);
+        return [cluster, folder];
+      });
+    expect(ids(first, 'fraud-leader')).toEqual([
+      ['fraud', '/streams/fraud'],
+      ['fraud', '/streams/fraud'],
+    ]);
+    expect(ids(next, 'fraud-leader-r8')).toEqual([
+      ['fraud.r8', '/streams/fraud.r8'],
+      ['fraud.r8', '/streams/fraud.r8'],
+    ]);
   });
 
   // Seen on Flink 2.3.0: conformance/systems/flink/seen.md.
-  test.each([['/default', '000000006e6b13320000000000000000'], ['kept-r1', 'ffffffffcef3f54e0000000000000000']])('the ID of the job for %s', (id, job) => expect(jobIdOf(id)).toBe(job));
+  test.each([
+    ['/default', '000000006e6b13320000000000000000'],
+    ['kept-r1', 'ffffffffcef3f54e0000000000000000'],
+  ])('the ID of the job for %s', (id, job) => expect(jobIdOf(id)).toBe(job));
 
   test('the ID of a run never equals the name of another processor', () => {
     const dotted = () => synth({ processorName: 'fraud.r8' });
@@ -46,11 +56,20 @@ describe('the identity of a stream processor on Flink never changes', () => {
       'execution.checkpointing.savepoint-dir': 's3://shop-flink/streams/fraud/savepoints',
       'high-availability.storageDir': 's3://shop-flink/streams/fraud/ha',
     });
-    const environment = Object.fromEntries(first.find('Job', 'fraud-savepoint').spec.template.spec.containers[0].env.map((e: any) => [e.name, e.value]));
-    expect(environment).toMatchObject({ RECORD: 'fraud-savepoint-r8', TARGET: 's3://shop-flink/streams/fraud/savepoints/r8' });
+    const environment = Object.fromEntries(
+      first.find('Job', 'fraud-savepoint').spec.template.spec.containers[0].env.map((e: any) => [e.name, e.value]),
+    );
+    expect(environment).toMatchObject({
+      RECORD: 'fraud-savepoint-r8',
+      TARGET: 's3://shop-flink/streams/fraud/savepoints/r8',
+    });
     const { volumes, containers } = next.find('Job', 'fraud-leader-r8').spec.template.spec;
     expect(volumes).toContainEqual({ name: 'savepoint', configMap: { name: 'fraud-savepoint-r8' } });
-    expect(containers[0].volumeMounts).toContainEqual({ name: 'savepoint', mountPath: '/etc/flink/savepoint', readOnly: true });
+    expect(containers[0].volumeMounts).toContainEqual({
+      name: 'savepoint',
+      mountPath: '/etc/flink/savepoint',
+      readOnly: true,
+    });
   });
 
   test('the number of key groups', () => {
@@ -58,7 +77,8 @@ describe('the identity of a stream processor on Flink never changes', () => {
   });
 
   test('ports', () => {
-    const ports = (object: any) => object.spec.template.spec.containers[0].ports.map((p: any) => `${p.name} ${p.containerPort}`);
+    const ports = (object: any) =>
+      object.spec.template.spec.containers[0].ports.map((p: any) => `${p.name} ${p.containerPort}`);
     expect(ports(first.find('Job', 'fraud-leader'))).toEqual(['rpc 6123', 'blob 6124', 'rest 8081', 'query 6125']);
     expect(ports(first.find('Deployment', 'fraud-worker'))).toEqual(['data 6121', 'rpc 6122', 'query 6125']);
   });

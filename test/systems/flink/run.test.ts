@@ -4,24 +4,38 @@ import { complaint, synth } from '../../workloads/stream/declare';
 
 const PATH = 's3://shop-flink/streams/fraud/savepoints/savepoint-5c8a1e';
 const UNCLAIMED = 'execution.state-recovery.ignore-unclaimed-state';
-const STATELESS = { state: undefined, acceptedRisks: [Rule.CHECKPOINT_DURABLE, Rule.AVAILABILITY_SINGLE_POINT].map((rule) => Risk.accept(rule, 'a trial without state')) };
+const STATELESS = {
+  state: undefined,
+  acceptedRisks: [Rule.CHECKPOINT_DURABLE, Rule.AVAILABILITY_SINGLE_POINT].map((rule) =>
+    Risk.accept(rule, 'a trial without state'),
+  ),
+};
 
 function onOperator(props: Partial<StreamProcessorProps>, options = {}) {
   const operator = FlinkOperator.existing({ version: '1.15.0', watches: ['streams'] });
   return synth({ operator, ...props }, { version: FlinkVersion.of('2.2.1'), ...options });
 }
 
-const specOf = (props: Partial<StreamProcessorProps>, options = {}) => onOperator(props, options).find('FlinkDeployment', 'fraud').spec;
+const specOf = (props: Partial<StreamProcessorProps>, options = {}) =>
+  onOperator(props, options).find('FlinkDeployment', 'fraud').spec;
 
-test.each([['built-in objects', () => synth()], ['the operator', () => onOperator({})]])('a run on %s that does not start blocks no drain', (_, rendered) => {
+test.each([
+  ['built-in objects', () => synth()],
+  ['the operator', () => onOperator({})],
+])('a run on %s that does not start blocks no drain', (_, rendered) => {
   const { find } = rendered();
-  for (const name of ['fraud-leader', 'fraud-worker']) expect(find('PodDisruptionBudget', name).spec.unhealthyPodEvictionPolicy).toBe('AlwaysAllow');
+  for (const name of ['fraud-leader', 'fraud-worker']) {
+    expect(find('PodDisruptionBudget', name).spec.unhealthyPodEvictionPolicy).toBe('AlwaysAllow');
+  }
 });
 
 describe('a suspended processor', () => {
   test('has no pods, and keeps the template of its leaders', () => {
     const [running, suspended] = [synth(), synth({ suspended: true })];
-    expect(suspended.find('Job', 'fraud-leader').spec).toEqual({ ...running.find('Job', 'fraud-leader').spec, suspend: true });
+    expect(suspended.find('Job', 'fraud-leader').spec).toEqual({
+      ...running.find('Job', 'fraud-leader').spec,
+      suspend: true,
+    });
     expect(suspended.find('Deployment', 'fraud-worker').spec.replicas).toBe(0);
   });
 
@@ -48,8 +62,16 @@ describe('Savepoint.none', () => {
 
   test('redeploys the job of an operator from the savepoint that the guard writes', () => {
     const { job, jobManager } = specOf({ restoreFrom: Savepoint.none('r2') });
-    expect(job).toMatchObject({ initialSavepointPath: 's3://shop-flink/streams/fraud/runs/empty', savepointRedeployNonce: expect.any(Number) });
-    expect(jobManager.podTemplate.spec.initContainers[0].command.slice(2)).toEqual(['s3://shop-flink/streams/fraud', 'fraud', job.initialSavepointPath, 'r2']);
+    expect(job).toMatchObject({
+      initialSavepointPath: 's3://shop-flink/streams/fraud/runs/empty',
+      savepointRedeployNonce: expect.any(Number),
+    });
+    expect(jobManager.podTemplate.spec.initContainers[0].command.slice(2)).toEqual([
+      's3://shop-flink/streams/fraud',
+      'fraud',
+      job.initialSavepointPath,
+      'r2',
+    ]);
   });
 });
 
@@ -59,13 +81,18 @@ describe('Savepoint.at on the operator', () => {
   });
 
   test('with redeploy has a nonce that never changes between releases of this library', () => {
-    expect(specOf({ restoreFrom: Savepoint.at(PATH, 'r2', { redeploy: true }) }).job.savepointRedeployNonce).toBe(1323962734);
+    expect(specOf({ restoreFrom: Savepoint.at(PATH, 'r2', { redeploy: true }) }).job.savepointRedeployNonce).toBe(
+      1323962734,
+    );
   });
 });
 
 test('the guard of a JobManager has all scripts that it loads, and a processor without state has none', () => {
   const { data } = onOperator({}).find('ConfigMap', 'fraud-guard');
-  const loaded = /for part in (.*); do/.exec(data['guard-leader.sh'])![1].split(' ').map((name) => `${name}.sh`);
+  const loaded = /for part in (.*); do/
+    .exec(data['guard-leader.sh'])![1]
+    .split(' ')
+    .map((name) => `${name}.sh`);
   expect(Object.keys(data)).toEqual(expect.arrayContaining(loaded));
   expect(specOf(STATELESS).jobManager.podTemplate.spec.initContainers).toBeUndefined();
 });
@@ -80,7 +107,9 @@ describe('ignoreUnclaimedState', () => {
     try {
       pod.write('savepoint/path', PATH);
       pod.script('ignore-unclaimed', words);
-      expect(pod.started().join(' ')).toContain(`--fromSavepoint ${PATH} --allowNonRestoredState --jars local:///opt/flink/usrlib/fraud.jar --`);
+      expect(pod.started().join(' ')).toContain(
+        `--fromSavepoint ${PATH} --allowNonRestoredState --jars local:///opt/flink/usrlib/fraud.jar --`,
+      );
     } finally {
       pod.remove();
     }

@@ -2,7 +2,8 @@ import { FlinkVersion, Metrics } from '../../../src';
 import { complaint, configuration, declare, synth } from '../../workloads/stream/declare';
 
 /** Returns the whole configuration, which the snapshots of the examples omit. */
-const file = (name: string, change = {}, options = {}) => synth({ metrics: Metrics.ofSystem(), ...change }, options).find('ConfigMap', name).data;
+const file = (name: string, change = {}, options = {}) =>
+  synth({ metrics: Metrics.ofSystem(), ...change }, options).find('ConfigMap', name).data;
 
 test('the configuration of a worker contains all derived settings', () => {
   expect(file('fraud-worker')['config.yaml']).toMatchInlineSnapshot(`
@@ -57,7 +58,14 @@ test('the configurations of leaders and workers differ only in the memory', () =
 });
 
 test.each([
-  ['plain', 'plain'], ['file:///a/b', 'file:///a/b'], ['10 min', '10 min'], ['a: b', '"a: b"'], ['a #b', '"a #b"'], ['*a', '"*a"'], ['null', '"null"'], ['"x"', '"\\"x\\""'],
+  ['plain', 'plain'],
+  ['file:///a/b', 'file:///a/b'],
+  ['10 min', '10 min'],
+  ['a: b', '"a: b"'],
+  ['a #b', '"a #b"'],
+  ['*a', '"*a"'],
+  ['null', '"null"'],
+  ['"x"', '"\\"x\\""'],
 ])('YAML: %s is written as %s', (value, written) => {
   expect(file('fraud-leader', {}, { config: { 'a.b': value } })['config.yaml']).toContain(`a.b: ${written}\n`);
 });
@@ -69,35 +77,73 @@ test('values for Flink 1.x are written without quotes', () => {
 
 test('the work only needs the workers that the parallelism fills, and additional workers are standbys', () => {
   const { groups } = declare({ parallelism: 7 }, { slotsPerWorker: 2, workers: 6 }).processor.plan;
-  expect(groups.map(({ name, copies, servesWith }) => [name, copies, servesWith])).toEqual([['leadership', 2, 1], ['work', 6, 4]]);
+  expect(groups.map(({ name, copies, servesWith }) => [name, copies, servesWith])).toEqual([
+    ['leadership', 2, 1],
+    ['work', 6, 4],
+  ]);
 });
 
 const refusal = (key: string, props = {}) => complaint(() => declare(props, { config: { [key]: 'x' } }));
 
 test('all derived settings are refused in config', () => {
-  const derived = new Set(['leader', 'worker'].flatMap((component) => Object.keys(configuration(synth({ metrics: Metrics.ofSystem() }).find, `fraud-${component}`))));
+  const derived = new Set(
+    ['leader', 'worker'].flatMap((component) =>
+      Object.keys(configuration(synth({ metrics: Metrics.ofSystem() }).find, `fraud-${component}`)),
+    ),
+  );
   // Users may change how the pods access the store.
-  for (const key of [...derived].filter((name) => !name.startsWith('fs.'))) expect(refusal(key)).toContain('because the library derives it');
+  for (const key of [...derived].filter((name) => !name.startsWith('fs.'))) {
+    expect(refusal(key)).toContain('because the library derives it');
+  }
 });
 
 /** Deprecated names of derived settings that Flink 2.3.0 still accepts. Flink 1.20 accepts more. */
 test.each([
-  'high-availability', 'recovery.mode', 'high-availability.zookeeper.path.namespace', 'recovery.zookeeper.storageDir', 'recovery.jobmanager.port', 'restart-strategy',
-  'state.backend', 'state.backend.incremental', 'state.backend.local-recovery', 'state.backend.fs.checkpointdir', 'state.checkpoint-storage', 'state.checkpoints.dir',
-  'savepoints.state.backend.fs.dir', 'state.savepoints.dir', 'execution.savepoint.path', 'taskmanager.network.memory.max', 'taskmanager.tmp.dirs', 'web.address',
-  'taskmanager.state.local.root-dirs', 'jobmanager.web.port', 'jobmanager.web.submit.enable', 'cluster.id', 'jobmanager.heap.size', 'taskmanager.heap.size',
-])('the deprecated name %s of a derived setting is refused', (key) => expect(refusal(key)).toContain('because the library derives it'));
+  'high-availability',
+  'recovery.mode',
+  'high-availability.zookeeper.path.namespace',
+  'recovery.zookeeper.storageDir',
+  'recovery.jobmanager.port',
+  'restart-strategy',
+  'state.backend',
+  'state.backend.incremental',
+  'state.backend.local-recovery',
+  'state.backend.fs.checkpointdir',
+  'state.checkpoint-storage',
+  'state.checkpoints.dir',
+  'savepoints.state.backend.fs.dir',
+  'state.savepoints.dir',
+  'execution.savepoint.path',
+  'taskmanager.network.memory.max',
+  'taskmanager.tmp.dirs',
+  'web.address',
+  'taskmanager.state.local.root-dirs',
+  'jobmanager.web.port',
+  'jobmanager.web.submit.enable',
+  'cluster.id',
+  'jobmanager.heap.size',
+  'taskmanager.heap.size',
+])('the deprecated name %s of a derived setting is refused', (key) =>
+  expect(refusal(key)).toContain('because the library derives it'),
+);
 
 test.each([
-  's3.access-key', 's3.secret-key', 'fs.azure.account.key.shop.dfs.core.windows.net', 'fs.azure.account.oauth2.client.secret', 'fs.s3a.session.token',
-  'security.ssl.rest.keystore-password', 'fs.oss.accessKeySecret', 'fs.gs.auth.service.account.private.key',
+  's3.access-key',
+  's3.secret-key',
+  'fs.azure.account.key.shop.dfs.core.windows.net',
+  'fs.azure.account.oauth2.client.secret',
+  'fs.s3a.session.token',
+  'security.ssl.rest.keystore-password',
+  'fs.oss.accessKeySecret',
+  'fs.gs.auth.service.account.private.key',
 ])('the secret %s is refused in config', (key) => expect(refusal(key)).toContain('got a value, expected no secret'));
 
 test('settings for tuning are accepted', () => {
   const config = {
     'execution.checkpointing.mode': 'AT_LEAST_ONCE',
     'execution.checkpointing.unaligned.enabled': 'true',
-    'fs.azure.account.keyprovider.shop.dfs.core.windows.net': 'org.apache.flink.fs.azurefs.EnvironmentVariableKeyProvider',
+    'fs.azure.account.keyprovider.shop.dfs.core.windows.net':
+      'org.apache.flink.fs.azurefs.EnvironmentVariableKeyProvider',
     'high-availability.kubernetes.leader-election.lease-duration': '6 s',
     'restart-strategy.exponential-delay.max-backoff': '10 s',
     'security.delegation.tokens.enabled': 'false',

@@ -4,10 +4,13 @@ import { declare, synth, warnings } from './declare';
 import { settingNames } from '../../../build/kafka-streams-settings';
 import { isKnown } from '../../../src/systems/kafka-streams/known-settings';
 
-const warningsOf = (...keys: string[]) => warnings(() => declare({ options: { config: Object.fromEntries(keys.map((key) => [key, '1'])) } }));
+const warningsOf = (...keys: string[]) =>
+  warnings(() => declare({ options: { config: Object.fromEntries(keys.map((key) => [key, '1'])) } }));
 
 test('the list of names is the recorded one; run `npx tsx build/kafka-streams-settings.ts`', () => {
-  expect(readFileSync(join(__dirname, '../../../src/systems/kafka-streams/setting-names.ts'), 'utf8')).toBe(settingNames());
+  expect(readFileSync(join(__dirname, '../../../src/systems/kafka-streams/setting-names.ts'), 'utf8')).toBe(
+    settingNames(),
+  );
 });
 
 test.each([
@@ -41,14 +44,35 @@ test.each([
 });
 
 test('settings of Kafka Streams, also of version 3, get no warning', () => {
-  expect(warningsOf('poll.ms', 'linger.ms', 'global.consumer.fetch.min.bytes', 'topic.segment.ms', 'client.tag.k', 'auto.include.jmx.reporter')).toEqual([]);
+  expect(
+    warningsOf(
+      'poll.ms',
+      'linger.ms',
+      'global.consumer.fetch.min.bytes',
+      'topic.segment.ms',
+      'client.tag.k',
+      'auto.include.jmx.reporter',
+    ),
+  ).toEqual([]);
 });
 
 test('settings of serdes and of the program get no warning', () => {
-  expect(warningsOf('schema.registry.url', 'specific.avro.reader', 'consumer.schema.registry.url', 'input.topic', 'application.name', 'tasks')).toEqual([]);
+  expect(
+    warningsOf(
+      'schema.registry.url',
+      'specific.avro.reader',
+      'consumer.schema.registry.url',
+      'input.topic',
+      'application.name',
+      'tasks',
+    ),
+  ).toEqual([]);
 });
 
 test('Kafka Streams has each setting that the library generates', () => {
   const { settings } = synth({ options: { http: { port: 8080 } } });
-  expect(Object.keys(settings).filter((key) => !isKnown(key))).toEqual(['config.providers.directory.class', 'config.providers.env.class']);
+  expect(Object.keys(settings).filter((key) => !isKnown(key))).toEqual([
+    'config.providers.directory.class',
+    'config.providers.env.class',
+  ]);
 });

@@ -15,30 +15,48 @@ const EVENTS: Watched = {
   name: 'events',
   namespaceName: 'orders',
   claimPrefix: 'data-events-',
-  members: [{ component: 'controller', replicas: 3, durable: true }, { component: 'broker', replicas: 6, durable: true }],
+  members: [
+    { component: 'controller', replicas: 3, durable: true },
+    { component: 'broker', replicas: 6, durable: true },
+  ],
 };
 const all = alerts(EVENTS);
 
 /** Returns the names of the series in an expression, without the label of the cluster. */
 function series(expression: string): string[] {
-  return [...expression.matchAll(/\b(kafka|kubelet|certmanager|kube_job)_\w+/g)].map(([name]) => name).filter((name) => name !== CLUSTER_LABEL);
+  return [...expression.matchAll(/\b(kafka|kubelet|certmanager|kube_job)_\w+/g)]
+    .map(([name]) => name)
+    .filter((name) => name !== CLUSTER_LABEL);
 }
 
 const EXPRESSIONS: [string, string][] = [
   ...all.map(({ name, expression }): [string, string] => [name, expression]),
-  ...dashboard(EVENTS).panels.flatMap(({ title, queries }) => queries.map(({ expression }): [string, string] => [`panel ${title}`, expression])),
+  ...dashboard(EVENTS).panels.flatMap(({ title, queries }) =>
+    queries.map(({ expression }): [string, string] => [`panel ${title}`, expression]),
+  ),
 ];
 
 describe.each(EXPRESSIONS)('%s', (_, expression) => {
-  test('uses only series of the exporter\'s rules, the kubelet, cert-manager or kube-state-metrics', () => {
-    const known = [...EXPORTED.map(({ name }) => name), 'kubelet_volume_stats_available_bytes', 'kubelet_volume_stats_capacity_bytes', CERTIFICATE_START, CERTIFICATE_END,
-      'certmanager_certificate_renewal_timestamp_seconds', 'kube_job_failed'];
+  test("uses only series of the exporter's rules, the kubelet, cert-manager or kube-state-metrics", () => {
+    const known = [
+      ...EXPORTED.map(({ name }) => name),
+      'kubelet_volume_stats_available_bytes',
+      'kubelet_volume_stats_capacity_bytes',
+      CERTIFICATE_START,
+      CERTIFICATE_END,
+      'certmanager_certificate_renewal_timestamp_seconds',
+      'kube_job_failed',
+    ];
     expect(series(expression).filter((name) => !known.includes(name))).toEqual([]);
     expect(series(expression)).not.toEqual([]);
   });
 
   test('selects only the series of this cluster', () => {
-    expect(series(expression)).toHaveLength(expression.split(/kafka_cluster="orders\/events"|namespace="orders", (?:persistentvolumeclaim=~"data-events-|name=~"events-|job_name=~"events-)/).length - 1);
+    expect(series(expression)).toHaveLength(
+      expression.split(
+        /kafka_cluster="orders\/events"|namespace="orders", (?:persistentvolumeclaim=~"data-events-|name=~"events-|job_name=~"events-)/,
+      ).length - 1,
+    );
   });
 });
 
@@ -66,13 +84,18 @@ test('every section of docs/kafka/operations.md belongs to an alert', () => {
 
 test('docs/kafka/operations.md is up to date (npx tsx build/operations-md.ts updates it)', () => {
   expect(operationsMarkdown(OPERATIONS_PAGE)).toBe(OPERATIONS_PAGE);
-  const stale = OPERATIONS_PAGE.replace(/<!-- made -->[^]*<!-- \/made -->/, '<!-- made -->\n\n<!-- /made -->').replace(/^> (critical|warning).*$/gm, '> of yesterday');
+  const stale = OPERATIONS_PAGE.replace(/<!-- made -->[^]*<!-- \/made -->/, '<!-- made -->\n\n<!-- /made -->').replace(
+    /^> (critical|warning).*$/gm,
+    '> of yesterday',
+  );
   expect(stale).not.toBe(OPERATIONS_PAGE);
   expect(operationsMarkdown(stale)).toBe(OPERATIONS_PAGE);
 });
 
 test('operations refer to existing alerts, and each alert belongs to an operation', () => {
-  expect([...new Set(OPERATIONS.flatMap(({ watched }) => watched))].sort()).toEqual(ALERTS.map(({ name }) => name).sort());
+  expect([...new Set(OPERATIONS.flatMap(({ watched }) => watched))].sort()).toEqual(
+    ALERTS.map(({ name }) => name).sort(),
+  );
 });
 
 test('alerts that must not fire during maintenance have a delay that is longer than the longest grace period', () => {
@@ -95,24 +118,38 @@ test('KafkaMembersSilent fires if fewer members than declared export metrics', (
 });
 
 test('alerts on free disk space select only the claims of components with persistent volumes', () => {
-  const claims = (members: Watched['members']) => alerts({ ...EVENTS, members }).filter(({ expression }) => expression.includes('kubelet_')).map(({ expression }) => /"data-[^"]*"/.exec(expression)![0]);
+  const claims = (members: Watched['members']) =>
+    alerts({ ...EVENTS, members })
+      .filter(({ expression }) => expression.includes('kubelet_'))
+      .map(({ expression }) => /"data-[^"]*"/.exec(expression)![0]);
   const [controllers, brokers] = EVENTS.members;
-  expect(claims([controllers, { ...brokers, durable: false }])).toEqual(['"data-events-(controller)-[0-9]+"', '"data-events-(controller)-[0-9]+"']);
+  expect(claims([controllers, { ...brokers, durable: false }])).toEqual([
+    '"data-events-(controller)-[0-9]+"',
+    '"data-events-(controller)-[0-9]+"',
+  ]);
   expect(claims([{ ...brokers, durable: false }])).toEqual([]);
 });
 
 test('the address of the runbooks can be replaced', () => {
-  expect(alerts(EVENTS, 'https://wiki.example.com/kafka')[0].runbook).toBe('https://wiki.example.com/kafka#kafkaactivecontroller');
+  expect(alerts(EVENTS, 'https://wiki.example.com/kafka')[0].runbook).toBe(
+    'https://wiki.example.com/kafka#kafkaactivecontroller',
+  );
 });
 
 test('KafkaJobFailed matches every Job of a cluster, and none of another one', () => {
   const chart = new Chart(new App(), 'c', { namespace: 'orders' });
   for (const name of ['events', 'events-eu']) {
-    const kafka = new KafkaCluster(chart, name, { version: KafkaVersion.V4_3_1, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(1)) });
+    const kafka = new KafkaCluster(chart, name, {
+      version: KafkaVersion.V4_3_1,
+      replicas: 3,
+      storage: DataStorage.persistent(Size.gibibytes(1)),
+    });
     kafka.addTopic('orders', { partitions: 1 });
     kafka.addUser('report', { authentication: KafkaAuthentication.scram() });
   }
-  const jobs: string[] = Testing.synth(chart).filter(({ kind }: any) => kind === 'Job').map(({ metadata }: any) => metadata.name);
+  const jobs: string[] = Testing.synth(chart)
+    .filter(({ kind }: any) => kind === 'Job')
+    .map(({ metadata }: any) => metadata.name);
   const pattern = /job_name=~"([^"]+)"/.exec(all.find(({ name }) => name === 'KafkaJobFailed')!.expression)![1];
   const matched = jobs.filter((name) => new RegExp(`^(?:${pattern})$`).test(name));
   expect(matched).toEqual(jobs.filter((name) => !name.startsWith('events-eu-')));

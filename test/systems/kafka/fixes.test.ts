@@ -28,7 +28,11 @@ test.each<[Props, string, Props]>([
   [{ plaintext: true }, 'Remove plaintext', { plaintext: undefined }],
   [{ config: { 'min.insync.replicas': '1' } }, "config['min.insync.replicas']", { config: {} }],
   [{ config: { 'default.replication.factor': '2' } }, "config['default.replication.factor']", { config: {} }],
-  [{ config: { 'unclean.leader.election.enable': 'true' } }, "config['unclean.leader.election.enable']", { config: {} }],
+  [
+    { config: { 'unclean.leader.election.enable': 'true' } },
+    "config['unclean.leader.election.enable']",
+    { config: {} },
+  ],
 ])('each error for %j appears once and says "%s", which fixes it', (props, fix, fixed) => {
   const errors = errorsOf(props);
   expect(errors).not.toEqual([]);
@@ -37,15 +41,20 @@ test.each<[Props, string, Props]>([
 });
 
 test('an error names the kind of pods', () => {
-  expect(errorsOf({ replicas: 2 }).join()).toContain('a write is acknowledged when it is on 1 broker pod, so the loss of a node can destroy it');
+  expect(errorsOf({ replicas: 2 }).join()).toContain(
+    'a write is acknowledged when it is on 1 broker pod, so the loss of a node can destroy it',
+  );
 });
 
 test('more copies are not suggested for uneven zones, because they do not satisfy the rule', () => {
   expect(errorsOf({ replicas: 4, ...ZONE }).join()).not.toContain('4 copies');
-  expect(errorsOf({ replicas: 4, ...ZONE, config: { 'default.replication.factor': '4' } }).join()).toContain('replication/copies');
+  expect(errorsOf({ replicas: 4, ...ZONE, config: { 'default.replication.factor': '4' } }).join()).toContain(
+    'replication/copies',
+  );
 });
 
 test('fewer replicas are not suggested for more copies than brokers', () => {
-  expect(errorsOf({ config: { 'default.replication.factor': '4' } }).join())
-    .toContain('is 4, but must be a whole number from 1 to 3, the number of brokers. Correct or remove the setting, or accept');
+  expect(errorsOf({ config: { 'default.replication.factor': '4' } }).join()).toContain(
+    'is 4, but must be a whole number from 1 to 3, the number of brokers. Correct or remove the setting, or accept',
+  );
 });

@@ -6,7 +6,12 @@ function declare(image: string): string {
   const written = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
   try {
     const chart = new Chart(new App(), 'shop', { namespace: 'orders' });
-    new KafkaCluster(chart, 'events', { version: KafkaVersion.V4_3_1, image, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(1)) });
+    new KafkaCluster(chart, 'events', {
+      version: KafkaVersion.V4_3_1,
+      image,
+      replicas: 3,
+      storage: DataStorage.persistent(Size.gibibytes(1)),
+    });
     return written.mock.calls.flat().join('');
   } finally {
     written.mockRestore();
@@ -25,9 +30,16 @@ test.each([
 });
 
 test('the official image of another supported minor version gets a warning, because its members run', () => {
-  expect(declare('apache/kafka:4.2.0')).toContain("warning: shop/events: image: 'apache/kafka:4.2.0' contains Kafka 4.2.0, but version is 4.3.1");
+  expect(declare('apache/kafka:4.2.0')).toContain(
+    "warning: shop/events: image: 'apache/kafka:4.2.0' contains Kafka 4.2.0, but version is 4.3.1",
+  );
 });
 
-test.each(['docker.io/apache/kafka:4.3.1', 'apache/kafka:4.3.0', 'apache/kafka:latest', 'registry.example.com:5000/kafka:1.0.0'])('%s is accepted', (image) => {
+test.each([
+  'docker.io/apache/kafka:4.3.1',
+  'apache/kafka:4.3.0',
+  'apache/kafka:latest',
+  'registry.example.com:5000/kafka:1.0.0',
+])('%s is accepted', (image) => {
   expect(declare(image)).toBe('');
 });

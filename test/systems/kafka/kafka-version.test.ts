@@ -4,7 +4,12 @@ import { filesOf } from '../../render/builtin/structure';
 
 function synth(version: KafkaVersion, metadataVersion?: string): any[] {
   const chart = new Chart(new App(), 'shop', { namespace: 'orders' });
-  new KafkaCluster(chart, 'events', { version, metadataVersion, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(1)) });
+  new KafkaCluster(chart, 'events', {
+    version,
+    metadataVersion,
+    replicas: 3,
+    storage: DataStorage.persistent(Size.gibibytes(1)),
+  });
   return Testing.synth(chart);
 }
 const broker = (objects: any[]) => objects.find((o) => o.kind === 'StatefulSet' && o.metadata.name === 'events-broker');
@@ -15,17 +20,23 @@ test('a newer patch release of a tested minor version counts as tested', () => {
 
 test('a newer minor version is accepted with a warning that it is not tested', () => {
   const written = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
-  expect(broker(synth(KafkaVersion.of('4.9.0'))).metadata.annotations).toMatchObject({ 'cdk8s-data/unproven': 'kafka 4.9' });
-  expect(written.mock.calls.flat().join('')).toContain("warning: shop/events: version: kafka 4.9 is not covered by this library's tests");
+  expect(broker(synth(KafkaVersion.of('4.9.0'))).metadata.annotations).toMatchObject({
+    'cdk8s-data/unproven': 'kafka 4.9',
+  });
+  expect(written.mock.calls.flat().join('')).toContain(
+    "warning: shop/events: version: kafka 4.9 is not covered by this library's tests",
+  );
   written.mockRestore();
 });
 
 describe('the metadata version', () => {
-  const named = (objects: any[], kind: string, name: string) => objects.find((o) => o.kind === kind && o.metadata.name.startsWith(name));
+  const named = (objects: any[], kind: string, name: string) =>
+    objects.find((o) => o.kind === kind && o.metadata.name.startsWith(name));
   const cluster = (metadataVersion?: string) => synth(KafkaVersion.V4_3_1, metadataVersion);
 
   test('of a new cluster is that of the binaries, or the declared one', () => {
-    const founded = (objects: any[]) => filesOf(objects, named(objects, 'StatefulSet', 'events-controller'))['metadata-version'];
+    const founded = (objects: any[]) =>
+      filesOf(objects, named(objects, 'StatefulSet', 'events-controller'))['metadata-version'];
     expect(founded(cluster())).toBe('4.3\n');
     expect(founded(cluster('4.2'))).toBe('4.2\n');
   });
@@ -34,7 +45,9 @@ describe('the metadata version', () => {
     const raised = (objects: any[]) => named(objects, 'Job', 'events-sync-').spec.template.spec.containers[0].env;
     expect(raised(cluster())).toContainEqual({ name: 'METADATA_VERSION', value: '4.3' });
     expect(raised(cluster('4.2'))).toContainEqual({ name: 'METADATA_VERSION', value: '4.2' });
-    expect(named(cluster(), 'ConfigMap', 'events-features-current').data.name).not.toBe(named(cluster('4.2'), 'ConfigMap', 'events-features-current').data.name);
+    expect(named(cluster(), 'ConfigMap', 'events-features-current').data.name).not.toBe(
+      named(cluster('4.2'), 'ConfigMap', 'events-features-current').data.name,
+    );
   });
 
   test.each([
@@ -42,7 +55,9 @@ describe('the metadata version', () => {
     ['not the version of a release', '3.10'],
     ['too old for controllers to join automatically', '3.8'],
   ])('is refused if it is %s', (_, version) => {
-    expect(() => cluster(version)).toThrow(`metadataVersion: got '${version}', expected 3.9, the oldest version with which controllers can join automatically, or 4.0 to 4.3`);
+    expect(() => cluster(version)).toThrow(
+      `metadataVersion: got '${version}', expected 3.9, the oldest version with which controllers can join automatically, or 4.0 to 4.3`,
+    );
     expect(() => cluster('3.9')).not.toThrow();
   });
 

@@ -19,21 +19,29 @@ function chosen(name: string, pattern: string): boolean {
  * https://prometheus.github.io/jmx_exporter/configuration/rules. The conformance tests run the real exporter.
  */
 function exported(): string[] {
-  return MBEANS.filter(({ name }) => rules.includeObjectNames.some((pattern) => chosen(name, pattern))).flatMap(({ name, attributes }) => {
-    const [domain, properties] = name.split(':');
-    return Object.entries(attributes).flatMap(([attribute, value]) => {
-      const text = `${domain}<${properties.split(',').join(', ')}><>${attribute}: ${value}`;
-      const rule = rules.rules.find(({ pattern }) => new RegExp(pattern).test(text));
-      if (!rule) return [];
-      const found = new RegExp(rule.pattern).exec(text)!;
-      const labels = Object.entries(rule.labels).map(([key, label]) => `${key}="${label.replace(/\$(\d)/g, (_, n) => found[Number(n)])}"`).sort();
-      return [`${rule.name}{${labels.join()}} ${value}`];
-    });
-  }).sort();
+  return MBEANS.filter(({ name }) => rules.includeObjectNames.some((pattern) => chosen(name, pattern)))
+    .flatMap(({ name, attributes }) => {
+      const [domain, properties] = name.split(':');
+      return Object.entries(attributes).flatMap(([attribute, value]) => {
+        const text = `${domain}<${properties.split(',').join(', ')}><>${attribute}: ${value}`;
+        const rule = rules.rules.find(({ pattern }) => new RegExp(pattern).test(text));
+        if (!rule) return [];
+        const found = new RegExp(rule.pattern).exec(text)!;
+        const labels = Object.entries(rule.labels)
+          .map(([key, label]) => `${key}="${label.replace(/\$(\d)/g, (_, n) => found[Number(n)])}"`)
+          .sort();
+        return [`${rule.name}{${labels.join()}} ${value}`];
+      });
+    })
+    .sort();
 }
 
-test('the exporter yields exactly the expected series from Kafka\'s beans', () => {
-  expect(exported().map((series) => series.replace(`${CLUSTER_LABEL}="orders/events"`, '').replace('{,', '{').replace('{}', ''))).toEqual([...SERIES].sort());
+test("the exporter yields exactly the expected series from Kafka's beans", () => {
+  expect(
+    exported().map((series) =>
+      series.replace(`${CLUSTER_LABEL}="orders/events"`, '').replace('{,', '{').replace('{}', ''),
+    ),
+  ).toEqual([...SERIES].sort());
 });
 
 test('every rule matches a bean of a real Kafka', () => {

@@ -14,18 +14,24 @@ test.each([
 
 describe('explicit settings', () => {
   const of = (config: Record<string, string>, promised = promise) =>
-    replicationConflicts(derivedReplication(3), promised, 3, config).map((c) => `${c.setting} = ${c.got}: ${c.expected} (${c.guarantee})`);
+    replicationConflicts(derivedReplication(3), promised, 3, config).map(
+      (c) => `${c.setting} = ${c.got}: ${c.expected} (${c.guarantee})`,
+    );
 
   test('that equal the derived ones are accepted', () => {
     expect(of({ 'default.replication.factor': '3', 'min.insync.replicas': '2' })).toEqual([]);
   });
 
   test('with fewer replicas contradict the failure to survive', () => {
-    expect(of({ 'offsets.topic.replication.factor': '1' })).toEqual(["config['offsets.topic.replication.factor'] = 1: 3 or more (survives: Failure.NODE)"]);
+    expect(of({ 'offsets.topic.replication.factor': '1' })).toEqual([
+      "config['offsets.topic.replication.factor'] = 1: 3 or more (survives: Failure.NODE)",
+    ]);
   });
 
   test('with more replicas than brokers are refused', () => {
-    expect(of({ 'default.replication.factor': '5' })).toEqual(["config['default.replication.factor'] = 5: a whole number from 1 to 3, the number of brokers (replicas)"]);
+    expect(of({ 'default.replication.factor': '5' })).toEqual([
+      "config['default.replication.factor'] = 5: a whole number from 1 to 3, the number of brokers (replicas)",
+    ]);
   });
 
   test('that require all replicas in sync are refused, because each restart would stop writes', () => {
@@ -35,12 +41,20 @@ describe('explicit settings', () => {
   });
 
   test('that allow unclean elections contradict keepsAcknowledgedWrites', () => {
-    expect(of({ 'unclean.leader.election.enable': 'true' })).toEqual(["config['unclean.leader.election.enable'] = true: 'false' (keepsAcknowledgedWrites)"]);
-    expect(of({ 'unclean.leader.election.enable': 'true' }, { ...promise, keepsAcknowledgedWrites: false })).toEqual([]);
+    expect(of({ 'unclean.leader.election.enable': 'true' })).toEqual([
+      "config['unclean.leader.election.enable'] = true: 'false' (keepsAcknowledgedWrites)",
+    ]);
+    expect(of({ 'unclean.leader.election.enable': 'true' }, { ...promise, keepsAcknowledgedWrites: false })).toEqual(
+      [],
+    );
   });
 
   test('replace the derived ones in the rules, which use the weakest value', () => {
-    expect(declaredReplication(derivedReplication(3), { 'transaction.state.log.min.isr': '1', 'offsets.topic.replication.factor': '2' }))
-      .toEqual({ factor: 2, minInSync: 1, unclean: false });
+    expect(
+      declaredReplication(derivedReplication(3), {
+        'transaction.state.log.min.isr': '1',
+        'offsets.topic.replication.factor': '2',
+      }),
+    ).toEqual({ factor: 2, minInSync: 1, unclean: false });
   });
 });

@@ -4,11 +4,19 @@ import { DataStorage, KafkaAuthentication, KafkaCluster, KafkaClusterProps, Kafk
 
 function declare(props: Partial<KafkaClusterProps> = {}) {
   const chart = new Chart(new App(), 'shop', { namespace: 'orders' });
-  const cluster = new KafkaCluster(chart, 'events', { version: KafkaVersion.V4_3_1, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(1)), ...props });
-  const workload = (id: string) => new Deployment(chart, id, { metadata: { name: id }, containers: [{ name: 'main', image: 'x' }] });
+  const cluster = new KafkaCluster(chart, 'events', {
+    version: KafkaVersion.V4_3_1,
+    replicas: 3,
+    storage: DataStorage.persistent(Size.gibibytes(1)),
+    ...props,
+  });
+  const workload = (id: string) =>
+    new Deployment(chart, id, { metadata: { name: id }, containers: [{ name: 'main', image: 'x' }] });
   const objects = (): any[] => Testing.synth(chart);
-  const job = (name = 'sync') => objects().find((o) => o.kind === 'Job' && o.metadata.name.startsWith(`events-${name}-`));
-  const environment = (name?: string) => Object.fromEntries(job(name).spec.template.spec.containers[0].env.map((e: any) => [e.name, e.value]));
+  const job = (name = 'sync') =>
+    objects().find((o) => o.kind === 'Job' && o.metadata.name.startsWith(`events-${name}-`));
+  const environment = (name?: string) =>
+    Object.fromEntries(job(name).spec.template.spec.containers[0].env.map((e: any) => [e.name, e.value]));
   return { chart, cluster, workload, objects, job, environment };
 }
 
@@ -16,11 +24,15 @@ describe('topics', () => {
   test('are passed to a single Job, one per line', () => {
     const { cluster, environment } = declare();
     cluster.addTopic('orders', { partitions: 12 });
-    cluster.addTopic('invoices', { partitions: 3, replicationFactor: 3, config: { 'retention.ms': '-1', 'cleanup.policy': 'compact,delete' } });
+    cluster.addTopic('invoices', {
+      partitions: 3,
+      replicationFactor: 3,
+      config: { 'retention.ms': '-1', 'cleanup.policy': 'compact,delete' },
+    });
     expect(environment().TOPICS).toBe('orders 12 3\ninvoices 3 3 cleanup.policy=compact,delete retention.ms=-1\n');
   });
 
-  test('get a Job with a new name when one is added, because a Job can\'t be changed', () => {
+  test("get a Job with a new name when one is added, because a Job can't be changed", () => {
     const name = (...topics: string[]) => {
       const { cluster, job } = declare();
       topics.forEach((topic) => cluster.addTopic(topic, { partitions: 1 }));
@@ -33,13 +45,28 @@ describe('topics', () => {
   test('fail their Job at once after a refused change, without a retry', () => {
     const { cluster, job } = declare();
     cluster.addTopic('a', { partitions: 1 });
-    expect(job().spec.podFailurePolicy.rules).toContainEqual({ action: 'FailJob', onExitCodes: { containerName: 'task', operator: 'In', values: [3] } });
+    expect(job().spec.podFailurePolicy.rules).toContainEqual({
+      action: 'FailJob',
+      onExitCodes: { containerName: 'task', operator: 'In', values: [3] },
+    });
   });
 
   test.each([
-    ['a replication factor of 2', { partitions: 1, replicationFactor: 2 }, "addTopic('a').replicationFactor is 2, but for survives: Failure.NODE it must be 3 or more"],
-    ['a minimum of one in-sync replica', { partitions: 1, config: { 'min.insync.replicas': '1' } }, "addTopic('a').config['min.insync.replicas'] is 1, but for keepsAcknowledgedWrites it must be 2 or more"],
-    ['allowing unclean elections', { partitions: 1, config: { 'unclean.leader.election.enable': 'true' } }, "addTopic('a').config['unclean.leader.election.enable'] is true, but for keepsAcknowledgedWrites it must be 'false'"],
+    [
+      'a replication factor of 2',
+      { partitions: 1, replicationFactor: 2 },
+      "addTopic('a').replicationFactor is 2, but for survives: Failure.NODE it must be 3 or more",
+    ],
+    [
+      'a minimum of one in-sync replica',
+      { partitions: 1, config: { 'min.insync.replicas': '1' } },
+      "addTopic('a').config['min.insync.replicas'] is 1, but for keepsAcknowledgedWrites it must be 2 or more",
+    ],
+    [
+      'allowing unclean elections',
+      { partitions: 1, config: { 'unclean.leader.election.enable': 'true' } },
+      "addTopic('a').config['unclean.leader.election.enable'] is true, but for keepsAcknowledgedWrites it must be 'false'",
+    ],
   ])('are refused if %s breaks the guarantees', (_, options, expected) => {
     const { cluster, objects } = declare();
     cluster.addTopic('a', options as any);
@@ -51,9 +78,14 @@ describe('a workload with access to a topic', () => {
   test('gets its own user with a certificate, and only the ACLs for writing', () => {
     const { cluster, workload, objects, environment } = declare();
     cluster.addTopic('orders', { partitions: 1 }).grantProduce(workload('web'));
-    expect(environment().ACLS).toBe('DESCRIBE TOPIC LITERAL orders User:CN=web,OU=events,O=orders\nWRITE TOPIC LITERAL orders User:CN=web,OU=events,O=orders\n');
+    expect(environment().ACLS).toBe(
+      'DESCRIBE TOPIC LITERAL orders User:CN=web,OU=events,O=orders\nWRITE TOPIC LITERAL orders User:CN=web,OU=events,O=orders\n',
+    );
     expect(objects().find((o) => o.kind === 'Certificate' && o.metadata.name === 'events-web').spec).toMatchObject({
-      commonName: 'web', secretName: 'events-web-tls', subject: { organizations: ['orders'], organizationalUnits: ['events'] }, usages: ['digital signature', 'client auth'],
+      commonName: 'web',
+      secretName: 'events-web-tls',
+      subject: { organizations: ['orders'], organizationalUnits: ['events'] },
+      usages: ['digital signature', 'client auth'],
     });
   });
 
@@ -61,9 +93,16 @@ describe('a workload with access to a topic', () => {
     const { cluster, workload, objects } = declare();
     cluster.addTopic('orders', { partitions: 1 }).grantProduce(workload('web'));
     const { spec } = objects().find((o) => o.kind === 'Deployment').spec.template;
-    expect(spec.containers[0].volumeMounts.map((m: any) => m.mountPath)).toEqual(['/etc/kafka/events/config', '/etc/kafka/events/user']);
-    expect(spec.volumes.map((v: any) => v.configMap?.name ?? v.secret.secretName)).toEqual(['events-web-client', 'events-web-tls']);
-    expect(objects().find((o) => o.metadata.name === 'events-web-client').data['client.properties']).toMatchInlineSnapshot(`
+    expect(spec.containers[0].volumeMounts.map((m: any) => m.mountPath)).toEqual([
+      '/etc/kafka/events/config',
+      '/etc/kafka/events/user',
+    ]);
+    expect(spec.volumes.map((v: any) => v.configMap?.name ?? v.secret.secretName)).toEqual([
+      'events-web-client',
+      'events-web-tls',
+    ]);
+    expect(objects().find((o) => o.metadata.name === 'events-web-client').data['client.properties'])
+      .toMatchInlineSnapshot(`
 "acks=all
 bootstrap.servers=events.orders.svc:9092
 config.providers=directory
@@ -95,10 +134,22 @@ ssl.truststore.type=PEM
     const web = workload('web');
     orders.grantConsume(web, { group: 'web' });
     invoices.grantProduce(web, { transactionalIdPrefix: 'web-' });
-    expect(objects().filter((o) => o.kind === 'NetworkPolicy' && o.metadata.name.startsWith('events-client-'))).toHaveLength(1);
-    expect(environment().ACLS.split('\n').map((line: string) => line.replace(/ User:.*/, ''))).toEqual([
-      'READ GROUP LITERAL web', 'DESCRIBE TOPIC LITERAL invoices', 'WRITE TOPIC LITERAL invoices', 'DESCRIBE TOPIC LITERAL orders', 'READ TOPIC LITERAL orders',
-      'DESCRIBE TRANSACTIONAL_ID PREFIXED web-', 'WRITE TRANSACTIONAL_ID PREFIXED web-', '',
+    expect(
+      objects().filter((o) => o.kind === 'NetworkPolicy' && o.metadata.name.startsWith('events-client-')),
+    ).toHaveLength(1);
+    expect(
+      environment()
+        .ACLS.split('\n')
+        .map((line: string) => line.replace(/ User:.*/, '')),
+    ).toEqual([
+      'READ GROUP LITERAL web',
+      'DESCRIBE TOPIC LITERAL invoices',
+      'WRITE TOPIC LITERAL invoices',
+      'DESCRIBE TOPIC LITERAL orders',
+      'READ TOPIC LITERAL orders',
+      'DESCRIBE TRANSACTIONAL_ID PREFIXED web-',
+      'WRITE TRANSACTIONAL_ID PREFIXED web-',
+      '',
     ]);
   });
 
@@ -107,12 +158,21 @@ ssl.truststore.type=PEM
     const orders = cluster.addTopic('orders', { partitions: 1 });
     const user = orders.grantProduce(workload('web'));
     orders.grantProduce(workload('batch'), { user });
-    expect(objects().filter((o) => o.kind === 'NetworkPolicy').map((o) => o.metadata.name)).toEqual(expect.arrayContaining(['events-client-web', 'events-client-web-2']));
+    expect(
+      objects()
+        .filter((o) => o.kind === 'NetworkPolicy')
+        .map((o) => o.metadata.name),
+    ).toEqual(expect.arrayContaining(['events-client-web', 'events-client-web-2']));
   });
 
   test('gets credentials in all its containers', () => {
     const { chart, cluster, objects } = declare();
-    const web = new Deployment(chart, 'web', { containers: [{ name: 'main', image: 'x' }, { name: 'proxy', image: 'y' }] });
+    const web = new Deployment(chart, 'web', {
+      containers: [
+        { name: 'main', image: 'x' },
+        { name: 'proxy', image: 'y' },
+      ],
+    });
     cluster.addTopic('orders', { partitions: 1 }).grantProduce(web);
     const { containers } = objects().find((o) => o.kind === 'Deployment').spec.template.spec;
     expect(containers.map((c: any) => c.volumeMounts.length)).toEqual([2, 2]);
@@ -122,29 +182,46 @@ ssl.truststore.type=PEM
   test('can be in another chart with the same namespace', () => {
     const { chart, cluster, objects } = declare();
     const other = new Chart(App.of(chart), 'web', { namespace: 'orders' });
-    cluster.addTopic('orders', { partitions: 1 }).grantProduce(new Deployment(other, 'web', { containers: [{ image: 'x' }] }));
-    const [{ spec: { template } }] = Testing.synth(other);
-    expect(template.spec.volumes.map((v: any) => v.configMap?.name ?? v.secret.secretName)).toEqual(['events-web-client', 'events-web-tls']);
+    cluster
+      .addTopic('orders', { partitions: 1 })
+      .grantProduce(new Deployment(other, 'web', { containers: [{ image: 'x' }] }));
+    const [
+      {
+        spec: { template },
+      },
+    ] = Testing.synth(other);
+    expect(template.spec.volumes.map((v: any) => v.configMap?.name ?? v.secret.secretName)).toEqual([
+      'events-web-client',
+      'events-web-tls',
+    ]);
     expect(objects().find((o) => o.metadata.name === 'events-client-web').spec.ingress[0].from).toEqual([
-      { podSelector: { matchLabels: template.metadata.labels }, namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'orders' } } },
+      {
+        podSelector: { matchLabels: template.metadata.labels },
+        namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'orders' } },
+      },
     ]);
   });
 
-  test('in another namespace can\'t mount the Secret without secretSync, but can be admitted', () => {
+  test("in another namespace can't mount the Secret without secretSync, but can be admitted", () => {
     const { chart, cluster, objects } = declare();
-    const report = new Deployment(new Chart(App.of(chart), 'finance', { namespace: 'finance' }), 'report', { containers: [{ image: 'x' }] });
+    const report = new Deployment(new Chart(App.of(chart), 'finance', { namespace: 'finance' }), 'report', {
+      containers: [{ image: 'x' }],
+    });
     const user = cluster.addUser('finance');
     expect(() => cluster.connect(report, user)).toThrow('Write secretSync: SecretSync.externalSecrets()');
     cluster.admit(report, user);
     expect(objects().find((o) => o.metadata.name === 'events-admitted-1').spec.ingress[0]).toMatchObject({
-      from: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'finance' } } }], ports: [{ port: 9092 }],
+      from: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'finance' } } }],
+      ports: [{ port: 9092 }],
     });
   });
 });
 
 describe('removing one of several clients', () => {
-  const named = (objects: any[], kind: string) => Object.fromEntries(objects.filter((o) => o.kind === kind).map((o) => [o.metadata.name, o]));
-  const admittedBy = (policy: any) => (policy.spec.ingress ?? []).flatMap(({ from }: any) => from.map((peer: any) => JSON.stringify(peer)));
+  const named = (objects: any[], kind: string) =>
+    Object.fromEntries(objects.filter((o) => o.kind === kind).map((o) => [o.metadata.name, o]));
+  const admittedBy = (policy: any) =>
+    (policy.spec.ingress ?? []).flatMap(({ from }: any) => from.map((peer: any) => JSON.stringify(peer)));
 
   const sharing = (...ids: string[]) => {
     const declared = declare();
@@ -155,18 +232,28 @@ describe('removing one of several clients', () => {
   };
   const admitting = (...cidrs: string[]) => {
     const declared = declare();
-    for (const cidr of cidrs) declared.cluster.admit(NetworkPolicyIpBlock.ipv4(declared.chart, cidr.replace(/\W/g, '-'), cidr));
+    for (const cidr of cidrs) {
+      declared.cluster.admit(NetworkPolicyIpBlock.ipv4(declared.chart, cidr.replace(/\W/g, '-'), cidr));
+    }
     return declared.objects();
   };
 
   // a tool may delete old objects before it applies new ones: in between, only policies that exist in both states remain
   test.each<[string, any[], any[]]>([
     ['a workload that shares its user', sharing('a', 'b', 'c'), sharing('b', 'c')],
-    ['an admitted peer', admitting('10.1.0.0/16', '10.2.0.0/16', '10.3.0.0/16'), admitting('10.2.0.0/16', '10.3.0.0/16')],
+    [
+      'an admitted peer',
+      admitting('10.1.0.0/16', '10.2.0.0/16', '10.3.0.0/16'),
+      admitting('10.2.0.0/16', '10.3.0.0/16'),
+    ],
   ])('%s never blocks the others, in any order of apply and delete', (_, before, after) => {
     const [former, next] = [before, after].map((objects) => named(objects, 'NetworkPolicy'));
-    const between = Object.entries(former).filter(([name]) => name in next).flatMap(([, policy]) => admittedBy(policy));
-    const clients = Object.entries(next).filter(([name]) => /client|admitted/.test(name)).flatMap(([, policy]) => admittedBy(policy));
+    const between = Object.entries(former)
+      .filter(([name]) => name in next)
+      .flatMap(([, policy]) => admittedBy(policy));
+    const clients = Object.entries(next)
+      .filter(([name]) => /client|admitted/.test(name))
+      .flatMap(([, policy]) => admittedBy(policy));
     expect(clients.length).toBeGreaterThan(0);
     expect(between).toEqual(expect.arrayContaining(clients));
   });
@@ -176,14 +263,20 @@ describe('removing one of several clients', () => {
     expect(after).toEqual({ b: before.b, c: before.c });
   });
 
-  test('keeps the numbered names in existing clusters and the volumes of a Job, which can\'t be changed', () => {
+  test("keeps the numbered names in existing clusters and the volumes of a Job, which can't be changed", () => {
     const { chart, cluster, workload, objects } = declare();
     const orders = cluster.addTopic('orders', { partitions: 1 });
     const user = orders.grantProduce(workload('web'));
     orders.grantProduce(new Job(chart, 'batch', { containers: [{ image: 'x' }] }), { user });
-    expect(Object.keys(named(objects(), 'ConfigMap'))).toEqual(expect.arrayContaining(['events-web-client', 'events-web-client-2']));
-    expect(Object.keys(named(objects(), 'NetworkPolicy'))).toEqual(expect.arrayContaining(['events-client-web', 'events-client-web-2']));
-    const batch = objects().find((o) => o.kind === 'Job' && o.spec.template.spec.volumes.some((v: any) => v.name === 'kafka-events-config'));
+    expect(Object.keys(named(objects(), 'ConfigMap'))).toEqual(
+      expect.arrayContaining(['events-web-client', 'events-web-client-2']),
+    );
+    expect(Object.keys(named(objects(), 'NetworkPolicy'))).toEqual(
+      expect.arrayContaining(['events-client-web', 'events-client-web-2']),
+    );
+    const batch = objects().find(
+      (o) => o.kind === 'Job' && o.spec.template.spec.volumes.some((v: any) => v.name === 'kafka-events-config'),
+    );
     expect(batch.spec.template.spec.volumes[0].configMap.name).toBe('events-web-client-2');
   });
 });
@@ -191,7 +284,11 @@ describe('removing one of several clients', () => {
 test.each([
   ['with two brokers', { replicas: 2 }, 'replication/acknowledged-copies'],
   ['with one broker', { replicas: 1 }, 'availability/single-point'],
-  ['with a default replication factor that is too low', { config: { 'default.replication.factor': '2' } }, "config['default.replication.factor'] is 2, but for survives: Failure.NODE it must be 3 or more"],
+  [
+    'with a default replication factor that is too low',
+    { config: { 'default.replication.factor': '2' } },
+    "config['default.replication.factor'] is 2, but for survives: Failure.NODE it must be 3 or more",
+  ],
 ])('%s, the error names the cause and not the topic, which sets no replication factor', (_, props, cause) => {
   const { cluster, objects } = declare(props);
   cluster.addTopic('orders', { partitions: 1 });
@@ -203,12 +300,20 @@ describe('a user with a password', () => {
   test('gets a random password that a Job generates in the cluster, so no manifest contains it', () => {
     const { cluster, workload, objects, environment, job } = declare();
     const orders = cluster.addTopic('orders', { partitions: 1 });
-    orders.grantConsume(workload('report'), { group: 'report', user: cluster.addUser('report', { authentication: KafkaAuthentication.scram() }) });
+    orders.grantConsume(workload('report'), {
+      group: 'report',
+      user: cluster.addUser('report', { authentication: KafkaAuthentication.scram() }),
+    });
     expect(environment('passwords').SECRETS).toBe('events-report-password\n');
     expect(environment()).toMatchObject({ SCRAM_USERS: 'report\n', PRINCIPALS: 'User:report\n' });
-    expect(job().spec.template.spec.volumes).toContainEqual({ name: 'user-report', secret: { secretName: 'events-report-password', defaultMode: 0o440 } });
+    expect(job().spec.template.spec.volumes).toContainEqual({
+      name: 'user-report',
+      secret: { secretName: 'events-report-password', defaultMode: 0o440 },
+    });
     expect(objects().some((o) => o.kind === 'Secret')).toBe(false);
-    expect(objects().find((o) => o.metadata.name === 'events-report-client').data['client.properties']).toContain('password="${directory:/etc/kafka/events/user:password}"');
+    expect(objects().find((o) => o.metadata.name === 'events-report-client').data['client.properties']).toContain(
+      'password="${directory:/etc/kafka/events/user:password}"',
+    );
   });
 
   test('can use a password from an existing Secret', () => {
@@ -224,7 +329,10 @@ describe('a user with a password', () => {
     const user = cluster.addUser('report', { authentication: KafkaAuthentication.scram() });
     cluster.addTopic('orders', { partitions: 1 }).grantConsume(workload('report'), { group: 'g', user });
     const { volumes } = objects().find((o) => o.kind === 'Deployment').spec.template.spec;
-    expect(volumes).toContainEqual({ name: 'kafka-events-trust', secret: { secretName: 'events-broker-tls', items: [{ key: 'ca.crt', path: 'ca.crt' }] } });
+    expect(volumes).toContainEqual({
+      name: 'kafka-events-trust',
+      secret: { secretName: 'events-broker-tls', items: [{ key: 'ca.crt', path: 'ca.crt' }] },
+    });
   });
 });
 
@@ -237,8 +345,18 @@ describe('a user with successorOf', () => {
     report.allowConsume('orders', 'report');
     const next = cluster.addUser('report-2', { ...scram, successorOf: report });
     next.allowProduce('reports');
-    const rights = (user: string) => environment().ACLS.split('\n').filter((line: string) => line.endsWith(` ${user}`)).map((line: string) => line.replace(` ${user}`, ''));
-    expect(rights('User:report')).toEqual(['READ GROUP LITERAL report', 'DESCRIBE TOPIC LITERAL orders', 'READ TOPIC LITERAL orders', 'DESCRIBE TOPIC LITERAL reports', 'WRITE TOPIC LITERAL reports']);
+    const rights = (user: string) =>
+      environment()
+        .ACLS.split('\n')
+        .filter((line: string) => line.endsWith(` ${user}`))
+        .map((line: string) => line.replace(` ${user}`, ''));
+    expect(rights('User:report')).toEqual([
+      'READ GROUP LITERAL report',
+      'DESCRIBE TOPIC LITERAL orders',
+      'READ TOPIC LITERAL orders',
+      'DESCRIBE TOPIC LITERAL reports',
+      'WRITE TOPIC LITERAL reports',
+    ]);
     expect(rights('User:report-2')).toEqual(rights('User:report'));
     expect(environment('passwords').SECRETS).toBe('events-report-password\nevents-report-2-password\n');
     expect(environment().SCRAM_USERS).toBe('report\nreport-2\n');
@@ -248,14 +366,20 @@ describe('a user with successorOf', () => {
     const { cluster, workload, environment } = declare();
     const next = cluster.addUser('report-2', { ...scram, successorOf: cluster.addUser('report', scram) });
     cluster.addTopic('orders', { partitions: 1 }).grantConsume(workload('billing'), { group: 'billing', user: next });
-    for (const user of ['report', 'report-2']) expect(environment().ACLS).toContain(`READ TOPIC LITERAL orders User:${user}\n`);
+    for (const user of ['report', 'report-2']) {
+      expect(environment().ACLS).toContain(`READ TOPIC LITERAL orders User:${user}\n`);
+    }
   });
 
   test('can only succeed a user of the same cluster', () => {
     const [one, other] = [declare().cluster, declare().cluster];
     const report = other.addUser('report');
-    expect(() => one.addUser('report-2', { successorOf: report })).toThrow("addUser('report-2').successorOf: the user 'report' belongs to another cluster");
-    expect(() => one.addUser('report-2', { successorOf: 'report' as any })).toThrow("addUser('report-2').successorOf: got 'report', expected a value such as cluster.addUser('orders')");
+    expect(() => one.addUser('report-2', { successorOf: report })).toThrow(
+      "addUser('report-2').successorOf: the user 'report' belongs to another cluster",
+    );
+    expect(() => one.addUser('report-2', { successorOf: 'report' as any })).toThrow(
+      "addUser('report-2').successorOf: got 'report', expected a value such as cluster.addUser('orders')",
+    );
   });
 });
 
@@ -265,7 +389,12 @@ test('admit() opens the port for the authentication method of the user to pods o
   cluster.admit(Namespaces.select(chart, 'finance', { names: ['finance'] }), report);
   expect(objects().find((o) => o.metadata.name === 'events-admitted-1').spec).toMatchObject({
     podSelector: { matchLabels: { 'app.kubernetes.io/component': 'broker' } },
-    ingress: [{ ports: [{ port: 9094 }], from: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'finance' } } }] }],
+    ingress: [
+      {
+        ports: [{ port: 9094 }],
+        from: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'finance' } } }],
+      },
+    ],
   });
 });
 

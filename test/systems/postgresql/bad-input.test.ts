@@ -1,6 +1,15 @@
 import { Duration, Size } from 'cdk8s';
 import { declare, OPERATED, STORE } from './declare';
-import { Certificates, DataStorage, Failure, IssuerKind, Metrics, PostgresVersion, SharedVolume, StrimziOperator } from '../../../src';
+import {
+  Certificates,
+  DataStorage,
+  Failure,
+  IssuerKind,
+  Metrics,
+  PostgresVersion,
+  SharedVolume,
+  StrimziOperator,
+} from '../../../src';
 
 const OPERATOR = "operator: CloudNativePg.existing({ version: '1.30.2', watches: ['shop'] })";
 const NONE = { survives: Failure.NONE, servesDuringMaintenance: false };
@@ -17,14 +26,49 @@ function errorOf(action: () => unknown): string {
 
 test.each<[string, any, ...string[]]>([
   ['three instances without an operator', { replicas: 3 }, 'nothing promotes a standby', OPERATOR],
-  ['the default guarantees without an operator', { guarantees: undefined }, 'Failure.NODE, the default, needs an operator', OPERATOR, 'survives: Failure.NONE'],
+  [
+    'the default guarantees without an operator',
+    { guarantees: undefined },
+    'Failure.NODE, the default, needs an operator',
+    OPERATOR,
+    'survives: Failure.NONE',
+  ],
   ['a lost zone without an operator', { guarantees: { survives: Failure.ZONE } }, 'Failure.ZONE needs an operator'],
-  ['maintenance with one instance', { guarantees: { survives: Failure.NONE } }, 'availability/single-point', 'servesDuringMaintenance: false', OPERATOR],
-  ['one instance that survives a node, with the operator', { ...OPERATED, replicas: 1 }, 'availability/single-point', 'write replicas: 3,'],
+  [
+    'maintenance with one instance',
+    { guarantees: { survives: Failure.NONE } },
+    'availability/single-point',
+    'servesDuringMaintenance: false',
+    OPERATOR,
+  ],
+  [
+    'one instance that survives a node, with the operator',
+    { ...OPERATED, replicas: 1 },
+    'availability/single-point',
+    'write replicas: 3,',
+  ],
   ['two synchronous instances', { ...OPERATED, replicas: 2 }, 'stops all writes', 'Write replicas: 3'],
-  ['four instances in three zones', { ...OPERATED, replicas: 4, guarantees: { survives: Failure.ZONE } }, 'replication/copies', '3, 5 or more'],
-  ['the operator of Kafka', { ...OPERATED, operator: StrimziOperator.existing({ version: '1.2.0', watches: ['shop'] }) }, 'strimzi does not run PostgreSQL', OPERATOR],
-  ['a lost zone with pods in one zone', { ...OPERATED, guarantees: { survives: Failure.ZONE }, pods: { nodeSelector: { 'topology.kubernetes.io/zone': 'a' } } }, 'only 1 of the 3'],
+  [
+    'four instances in three zones',
+    { ...OPERATED, replicas: 4, guarantees: { survives: Failure.ZONE } },
+    'replication/copies',
+    '3, 5 or more',
+  ],
+  [
+    'the operator of Kafka',
+    { ...OPERATED, operator: StrimziOperator.existing({ version: '1.2.0', watches: ['shop'] }) },
+    'strimzi does not run PostgreSQL',
+    OPERATOR,
+  ],
+  [
+    'a lost zone with pods in one zone',
+    {
+      ...OPERATED,
+      guarantees: { survives: Failure.ZONE },
+      pods: { nodeSelector: { 'topology.kubernetes.io/zone': 'a' } },
+    },
+    'only 1 of the 3',
+  ],
   ['the official image with the operator', { ...OPERATED, image: 'postgres:17' }, 'other users and programs'],
   ['a misspelled choice', { config: { wal_level: 'logicl' } }, "wal_level: 'logical'"],
   ['a version as a text', { version: '17' }, 'PostgresVersion.V17'],
@@ -32,7 +76,11 @@ test.each<[string, any, ...string[]]>([
   ['too little memory for the operator', { ...OPERATED, ...memory(128) }, 'Size.mebibytes(256)'],
   ['a local disk', { storage: DataStorage.ephemeral(Size.gibibytes(1)) }, 'DataStorage.persistent'],
   ['a volume that the log would fill', { storage: DataStorage.persistent(Size.mebibytes(100)) }, '512 MiB or more'],
-  ['binaries of 17 for data of 18', { version: PostgresVersion.of('18.6'), image: 'postgres:17.12' }, "contains PostgreSQL 17, which can't read the data of version 18"],
+  [
+    'binaries of 17 for data of 18',
+    { version: PostgresVersion.of('18.6'), image: 'postgres:17.12' },
+    "contains PostgreSQL 17, which can't read the data of version 18",
+  ],
   ['pgvector for another major version', { image: 'pgvector/pgvector:0.8.0-pg16' }, 'contains PostgreSQL 16'],
   ['an image of Alpine', { image: 'postgres:17-alpine' }, 'other users and programs'],
   ['an image of Bitnami', { image: 'bitnamilegacy/postgresql:17.6.0' }, 'other users and programs'],
@@ -43,38 +91,99 @@ test.each<[string, any, ...string[]]>([
   ['a word for a number', { config: { max_connections: 'many' } }, 'expected a number'],
   ['an unknown unit of time', { config: { statement_timeout: '30sec' } }, 'us, ms, s, min, h and d'],
   ['a word for a flag', { config: { jit: 'disabled' } }, 'on or off'],
-  ['the quotes of postgresql.conf', { config: { shared_preload_libraries: "'pg_stat_statements'" } }, 'without the quotes'],
-  ['a library that the image lacks', { config: { shared_preload_libraries: 'auto_explain, timescaledb' } }, "does not contain 'timescaledb'"],
+  [
+    'the quotes of postgresql.conf',
+    { config: { shared_preload_libraries: "'pg_stat_statements'" } },
+    'without the quotes',
+  ],
+  [
+    'a library that the image lacks',
+    { config: { shared_preload_libraries: 'auto_explain, timescaledb' } },
+    "does not contain 'timescaledb'",
+  ],
   ['a minimal log with senders', { config: { wal_level: 'minimal' } }, 'max_wal_senders'],
   ['the tag latest', { image: 'postgres:latest' }, 'names no version'],
   ['an image without a tag', { image: 'registry.example.com:5000/postgres' }, 'names no version'],
-  ["the operator's image without the operator", { image: 'ghcr.io/cloudnative-pg/postgresql:17.12' }, 'other users and programs'],
+  [
+    "the operator's image without the operator",
+    { image: 'ghcr.io/cloudnative-pg/postgresql:17.12' },
+    'other users and programs',
+  ],
   ['shared buffers with a fraction', { ...memory(2048), config: { shared_buffers: '1.9GB' } }, 'three quarters'],
-  ['shared buffers above the limit', { ...memory(1024), config: { shared_buffers: '1GB' } }, 'three quarters of the memory limit of 1024 MiB'],
-  ['commits that are not flushed', { config: { synchronous_commit: 'off' } }, 'guarantees/contradiction', 'keepsAcknowledgedWrites'],
-  ['commits that skip the standbys', { ...OPERATED, config: { synchronous_commit: 'local' } }, 'guarantees/contradiction'],
+  [
+    'shared buffers above the limit',
+    { ...memory(1024), config: { shared_buffers: '1GB' } },
+    'three quarters of the memory limit of 1024 MiB',
+  ],
+  [
+    'commits that are not flushed',
+    { config: { synchronous_commit: 'off' } },
+    'guarantees/contradiction',
+    'keepsAcknowledgedWrites',
+  ],
+  [
+    'commits that skip the standbys',
+    { ...OPERATED, config: { synchronous_commit: 'local' } },
+    'guarantees/contradiction',
+  ],
   ['a pooler without an operator', { pooler: {} }, 'Remove pooler', OPERATOR],
   ['the exporter for Java', { ...OPERATED, metrics: Metrics.jmxExporter() }, 'Metrics.ofSystem()'],
   ['one pooler that must survive a node', { ...OPERATED, pooler: { replicas: 1 } }, 'availability/single-point'],
   ['initializeAgain as a flag', { initializeAgain: true }, "initializeAgain: 'lost-2026-12'"],
   ['initializeAgain with an operator', { ...OPERATED, initializeAgain: 'lost' }, 'Remove initializeAgain'],
-  ['a recovery point without backups', { guarantees: { ...NONE, recoveryPoint: Duration.days(1) } }, 'recovery/provided', 'Write backup: { store:'],
-  ['a recovery time without backups', { ...OPERATED, guarantees: { recoveryTime: Duration.hours(1) } }, 'recovery/provided', 'Write backup: { store:'],
-  ['a recovery point that dumps can not provide', { backup: { store: STORE }, guarantees: { ...NONE, recoveryPoint: Duration.minutes(5) } }, 'can lose the writes of 2048 s', 'backup.speed'],
-  ['a recovery point below the schedule', { backup: { store: STORE, schedule: '0 3 * * 0' }, guarantees: { ...NONE, recoveryPoint: Duration.days(2) } }, 'make backups more often'],
-  ['a recovery time below the restore', { backup: { store: STORE }, guarantees: { ...NONE, recoveryTime: Duration.minutes(10) } }, 'takes 1324 s', 'backup.speed'],
+  [
+    'a recovery point without backups',
+    { guarantees: { ...NONE, recoveryPoint: Duration.days(1) } },
+    'recovery/provided',
+    'Write backup: { store:',
+  ],
+  [
+    'a recovery time without backups',
+    { ...OPERATED, guarantees: { recoveryTime: Duration.hours(1) } },
+    'recovery/provided',
+    'Write backup: { store:',
+  ],
+  [
+    'a recovery point that dumps can not provide',
+    { backup: { store: STORE }, guarantees: { ...NONE, recoveryPoint: Duration.minutes(5) } },
+    'can lose the writes of 2048 s',
+    'backup.speed',
+  ],
+  [
+    'a recovery point below the schedule',
+    { backup: { store: STORE, schedule: '0 3 * * 0' }, guarantees: { ...NONE, recoveryPoint: Duration.days(2) } },
+    'make backups more often',
+  ],
+  [
+    'a recovery time below the restore',
+    { backup: { store: STORE }, guarantees: { ...NONE, recoveryTime: Duration.minutes(10) } },
+    'takes 1324 s',
+    'backup.speed',
+  ],
   ['backups on a volume', { backup: { store: SharedVolume.existing('backups') } }, 'expected an object store'],
   ['a schedule with seconds', { backup: { store: STORE, schedule: '0 0 3 * * *' } }, 'five fields'],
   ['backups that are kept for hours', { backup: { store: STORE, keep: Duration.hours(6) } }, 'Duration.days(1)'],
   ['a restore without a source', { restore: { store: STORE } }, 'restore.clusterName'],
-  ['a restore to a local time', { restore: { store: STORE, clusterName: 'old', before: '2026-12-25 10:00' } }, 'a time in UTC'],
-  ['a restore to a date that does not exist', { restore: { store: STORE, clusterName: 'old', before: '2026-02-30T10:00:00Z' } }, 'a time in UTC'],
+  [
+    'a restore to a local time',
+    { restore: { store: STORE, clusterName: 'old', before: '2026-12-25 10:00' } },
+    'a time in UTC',
+  ],
+  [
+    'a restore to a date that does not exist',
+    { restore: { store: STORE, clusterName: 'old', before: '2026-02-30T10:00:00Z' } },
+    'a time in UTC',
+  ],
 ])('%s is refused with the fix', (_, props, ...parts) => {
   const error = errorOf(() => declare(props).app.synthYaml());
   for (const part of ['c/db', ...parts]) expect(error).toContain(part);
 });
 
-test.each([['17', 'major.minor'], ['17.1.0', 'major.minor'], ['14.9', '15.0 or later']])('the version %s is refused', (version, part) => {
+test.each([
+  ['17', 'major.minor'],
+  ['17.1.0', 'major.minor'],
+  ['14.9', '15.0 or later'],
+])('the version %s is refused', (version, part) => {
   expect(() => PostgresVersion.of(version)).toThrow(part);
 });
 
@@ -96,19 +205,63 @@ test.each([
 
 test.each<[string, (declared: ReturnType<typeof declare>) => unknown, string]>([
   ['a database twice', ({ db }) => [db.addDatabase('orders'), db.addDatabase('orders')], 'the same name twice'],
-  ['a workload whose id is a key word', ({ db, workload }) => db.addDatabase('orders').grantRead(workload('user')), "addUser('app-user')"],
+  [
+    'a workload whose id is a key word',
+    ({ db, workload }) => db.addDatabase('orders').grantRead(workload('user')),
+    "addUser('app-user')",
+  ],
   ['the superuser as a user', ({ db }) => db.addUser('postgres'), 'uses such names'],
-  ['a user with the name of a group', ({ db }) => [db.addDatabase('orders'), db.addUser('orders-owner')], 'is a group of the database orders'],
-  ['a group with the name of a user', ({ db }) => [db.addUser('orders-reader'), db.addDatabase('orders')], 'is a group of the database orders'],
-  ['a user of another cluster', ({ db }) => db.addDatabase('orders').allowRead(declare().db.addUser('report')), 'of another cluster'],
-  ['pgvector on the official image', ({ db }) => db.addDatabase('orders', { extensions: ['vector'] }), "image: 'docker.io/pgvector/pgvector:0.8.7-pg17-trixie'"],
-  ['PostGIS on the official image', ({ db }) => db.addDatabase('orders', { extensions: ['postgis'] }), 'FROM postgres:17.12-trixie that installs the package postgresql-17-postgis-3'],
-  ['a grant for data beside a user with the name of its group', ({ db }) => db.addDatabase('orders').allowReadWriteData(db.addUser('orders-writer')), 'is a group of the database orders'],
-  ['a user with the name of the group for data', ({ db }) => [db.addDatabase('orders').allowReadWriteData(db.addUser('shop')), db.addUser('orders-writer')], 'is a group of'],
+  [
+    'a user with the name of a group',
+    ({ db }) => [db.addDatabase('orders'), db.addUser('orders-owner')],
+    'is a group of the database orders',
+  ],
+  [
+    'a group with the name of a user',
+    ({ db }) => [db.addUser('orders-reader'), db.addDatabase('orders')],
+    'is a group of the database orders',
+  ],
+  [
+    'a user of another cluster',
+    ({ db }) => db.addDatabase('orders').allowRead(declare().db.addUser('report')),
+    'of another cluster',
+  ],
+  [
+    'pgvector on the official image',
+    ({ db }) => db.addDatabase('orders', { extensions: ['vector'] }),
+    "image: 'docker.io/pgvector/pgvector:0.8.7-pg17-trixie'",
+  ],
+  [
+    'PostGIS on the official image',
+    ({ db }) => db.addDatabase('orders', { extensions: ['postgis'] }),
+    'FROM postgres:17.12-trixie that installs the package postgresql-17-postgis-3',
+  ],
+  [
+    'a grant for data beside a user with the name of its group',
+    ({ db }) => db.addDatabase('orders').allowReadWriteData(db.addUser('orders-writer')),
+    'is a group of the database orders',
+  ],
+  [
+    'a user with the name of the group for data',
+    ({ db }) => [db.addDatabase('orders').allowReadWriteData(db.addUser('shop')), db.addUser('orders-writer')],
+    'is a group of',
+  ],
   ["pgvector's project name", ({ db }) => db.addDatabase('orders', { extensions: ['pgvector'] }), "['vector']"],
-  ['a misspelled extension', ({ db }) => db.addDatabase('orders', { extensions: ['uuid_ossp'] }), "does not contain 'uuid_ossp'"],
-  ['a locale that the image lacks', ({ db }) => db.addDatabase('orders', { locale: 'de_DE.utf8' }), 'C.UTF-8, C or en_US.utf8'],
-  ['a user instead of a workload', ({ db }) => db.addDatabase('orders').grantRead(db.addUser('bi') as any), 'Write allowRead(user)'],
+  [
+    'a misspelled extension',
+    ({ db }) => db.addDatabase('orders', { extensions: ['uuid_ossp'] }),
+    "does not contain 'uuid_ossp'",
+  ],
+  [
+    'a locale that the image lacks',
+    ({ db }) => db.addDatabase('orders', { locale: 'de_DE.utf8' }),
+    'C.UTF-8, C or en_US.utf8',
+  ],
+  [
+    'a user instead of a workload',
+    ({ db }) => db.addDatabase('orders').grantRead(db.addUser('bi') as any),
+    'Write allowRead(user)',
+  ],
   ['SQL that is no list', ({ db }) => db.addDatabase('orders', { initSql: 'SELECT 1' as any }), 'a list of SQL texts'],
   ['a quote in a locale', ({ db }) => db.addDatabase('orders', { locale: "C'" }), 'the name of a locale'],
 ])('%s is refused', (_, action, part) => {
@@ -119,7 +272,10 @@ test.each<[string, () => unknown]>([
   ['a password prop', () => declare().db.addUser('shop', { password: 'hunter2' } as any)],
   ['a password for the cluster', () => declare({ postgresPassword: 'hunter2' } as any)],
   ['a text instead of a Secret', () => declare().db.addUser('shop', { passwordSecret: 'hunter2' as any })],
-  ['a password in SQL', () => declare().db.addDatabase('orders', { initSql: ["create role bi login password 'hunter2'"] })],
+  [
+    'a password in SQL',
+    () => declare().db.addDatabase('orders', { initSql: ["create role bi login password 'hunter2'"] }),
+  ],
   ['the variable of the official image', () => declare({ pods: { environment: { POSTGRES_PASSWORD: 'hunter2' } } })],
 ])('%s is refused without printing it', (_, action) => {
   const error = errorOf(action);
@@ -128,13 +284,41 @@ test.each<[string, () => unknown]>([
 });
 
 test.each<[string, any, RegExp[]]>([
-  ['valid settings', { config: { 'pg_stat_statements.max': '100', 'timezone': 'UTC', 'lock_timeout': '1.5 min', 'jit': 'of', 'temp_file_limit': '-1' } }, []],
-  ['an unknown setting in another image', { image: 'example.com/pg:17', config: { max_conections: '200' } }, [/Did you mean 'max_connections'/]],
-  ['sizes that can exhaust memory and volume', { config: { work_mem: '4GB', max_wal_size: '50GB' } }, [/work_mem.*memory limit/, /max_wal_size.*volume/]],
+  [
+    'valid settings',
+    {
+      config: {
+        'pg_stat_statements.max': '100',
+        'timezone': 'UTC',
+        'lock_timeout': '1.5 min',
+        'jit': 'of',
+        'temp_file_limit': '-1',
+      },
+    },
+    [],
+  ],
+  [
+    'an unknown setting in another image',
+    { image: 'example.com/pg:17', config: { max_conections: '200' } },
+    [/Did you mean 'max_connections'/],
+  ],
+  [
+    'sizes that can exhaust memory and volume',
+    { config: { work_mem: '4GB', max_wal_size: '50GB' } },
+    [/work_mem.*memory limit/, /max_wal_size.*volume/],
+  ],
   ["PostGIS's image with an old C library", { image: 'postgis/postgis:17-3.5' }, [/bullseye.*corrupts indexes/]],
-  ['pgvector with known bugs', { image: 'pgvector/pgvector:0.8.0-pg17' }, [/corrupt HNSW indexes.*0\.8\.7-pg17-trixie/]],
+  [
+    'pgvector with known bugs',
+    { image: 'pgvector/pgvector:0.8.0-pg17' },
+    [/corrupt HNSW indexes.*0\.8\.7-pg17-trixie/],
+  ],
   ['the recommended pgvector', { image: 'docker.io/pgvector/pgvector:0.8.7-pg17-trixie' }, []],
-  ['an issuer of the whole Kubernetes cluster', { certificates: Certificates.issuer({ name: 'company', kind: IssuerKind.CLUSTER_ISSUER }) }, [/can log in as the superuser/]],
+  [
+    'an issuer of the whole Kubernetes cluster',
+    { certificates: Certificates.issuer({ name: 'company', kind: IssuerKind.CLUSTER_ISSUER }) },
+    [/can log in as the superuser/],
+  ],
 ])('warnings for %s', (_, props, warnings) => {
   const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
   declare(props).app.synthYaml();
@@ -143,9 +327,14 @@ test.each<[string, any, RegExp[]]>([
   expect(written).toEqual(warnings.map((warning) => expect.stringMatching(warning)));
 });
 
-test.each([['auto_explain', 1], ['auto_explain, pg_stat_statements', 0]])('pg_stat_statements with the declared libraries %s gives %i warnings', (libraries, count) => {
+test.each([
+  ['auto_explain', 1],
+  ['auto_explain, pg_stat_statements', 0],
+])('pg_stat_statements with the declared libraries %s gives %i warnings', (libraries, count) => {
   const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
-  declare({ config: { shared_preload_libraries: libraries } }).db.addDatabase('orders', { extensions: ['pg_stat_statements'] });
+  declare({ config: { shared_preload_libraries: libraries } }).db.addDatabase('orders', {
+    extensions: ['pg_stat_statements'],
+  });
   const written = write.mock.calls.map(([text]) => text);
   write.mockRestore();
   expect(written).toEqual(Array(count).fill(expect.stringContaining('fails at each query')));

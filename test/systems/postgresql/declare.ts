@@ -1,9 +1,22 @@
 import { App, Chart, Size, Testing } from 'cdk8s';
 import { Deployment } from 'cdk8s-plus-27';
-import { CloudNativePg, DataStorage, Failure, ObjectStore, Platform, PostgresCluster, PostgresClusterProps, PostgresVersion } from '../../../src';
+import {
+  CloudNativePg,
+  DataStorage,
+  Failure,
+  ObjectStore,
+  Platform,
+  PostgresCluster,
+  PostgresClusterProps,
+  PostgresVersion,
+} from '../../../src';
 
 export const STORE = ObjectStore.s3({ bucket: 'shop-backups' });
-export const OPERATED = { replicas: 3, guarantees: {}, operator: CloudNativePg.existing({ version: '1.30.2', watches: ['shop'] }) };
+export const OPERATED = {
+  replicas: 3,
+  guarantees: {},
+  operator: CloudNativePg.existing({ version: '1.30.2', watches: ['shop'] }),
+};
 
 /** One instance without an operator, in three zones, unless the props say otherwise. */
 export function declare(props: Partial<PostgresClusterProps> = {}, zones = ['a', 'b', 'c']) {
@@ -18,8 +31,10 @@ export function declare(props: Partial<PostgresClusterProps> = {}, zones = ['a',
     ...props,
   });
   const objects = (): any[] => Testing.synth(chart);
-  const find = (kind: string, name = '') => objects().find((object) => object.kind === kind && object.metadata.name.startsWith(name));
-  const workload = (id: string, scope = chart) => new Deployment(scope, id, { metadata: { name: id }, containers: [{ image: id }] });
+  const find = (kind: string, name = '') =>
+    objects().find((object) => object.kind === kind && object.metadata.name.startsWith(name));
+  const workload = (id: string, scope = chart) =>
+    new Deployment(scope, id, { metadata: { name: id }, containers: [{ image: id }] });
   return { app, chart, db, objects, find, workload };
 }
 

@@ -6,15 +6,24 @@ describe('these parts of a PostgreSQL cluster never change', () => {
     const set = declare().find('StatefulSet');
     expect(set.metadata.name).toBe('db-server');
     expect(set.spec.serviceName).toBe('db-server');
-    expect(set.spec.selector.matchLabels).toEqual({ 'app.kubernetes.io/name': 'postgresql', 'app.kubernetes.io/instance': 'db', 'app.kubernetes.io/component': 'server' });
+    expect(set.spec.selector.matchLabels).toEqual({
+      'app.kubernetes.io/name': 'postgresql',
+      'app.kubernetes.io/instance': 'db',
+      'app.kubernetes.io/component': 'server',
+    });
     expect(set.spec.volumeClaimTemplates.map(({ metadata }: any) => metadata.name)).toEqual(['data']);
     expect(containerOf(set).volumeMounts).toContainEqual({ name: 'data', mountPath: '/var/lib/postgresql/data' });
     expect(variables(containerOf(set)).PGDATA).toBe('/var/lib/postgresql/data/pgdata');
   });
 
-  test.each([[undefined, 'db-initialized'], ['lost', 'db-initialized-lost']])('with initializeAgain %s, server and Job use the Secret %s', (initializeAgain, name) => {
+  test.each([
+    [undefined, 'db-initialized'],
+    ['lost', 'db-initialized-lost'],
+  ])('with initializeAgain %s, server and Job use the Secret %s', (initializeAgain, name) => {
     const { find } = declare({ initializeAgain });
-    expect(find('StatefulSet').spec.template.spec.volumes.find((volume: any) => volume.name === 'initialized').secret).toMatchObject({ secretName: name, optional: true });
+    expect(
+      find('StatefulSet').spec.template.spec.volumes.find((volume: any) => volume.name === 'initialized').secret,
+    ).toMatchObject({ secretName: name, optional: true });
     expect(variables(containerOf(find('Job'))).INITIALIZED).toBe(name);
   });
 
@@ -24,20 +33,51 @@ describe('these parts of a PostgreSQL cluster never change', () => {
     expect(job.spec.jobTemplate.spec.template.spec.serviceAccountName).toBe('db-backup');
   });
 
-  test.each([['without', {}], ['with', OPERATED]])('the address, roles and Secrets %s an operator', (_, props) => {
+  test.each([
+    ['without', {}],
+    ['with', OPERATED],
+  ])('the address, roles and Secrets %s an operator', (_, props) => {
     const { db, workload } = declare(props);
     const orders = db.addDatabase('orders');
     const { roleName, secretName } = orders.grantReadWrite(workload('web-shop'));
-    expect([db.host, db.port, roleName, secretName]).toEqual(['db-rw.shop.svc', 5432, 'web_shop', 'db-web-shop-password']);
-    expect(db.plan.principals!.filter(({ credentials }) => credentials === 'none').map(({ name }) => name)).toEqual(['cdk8s_data_users', 'orders_owner', 'orders_reader']);
-    expect(db.plan.certificates.map((certificate) => certificate.secretName)).toEqual(['db-server-tls', ...props === OPERATED ? [] : ['db-postgres-tls']]);
+    expect([db.host, db.port, roleName, secretName]).toEqual([
+      'db-rw.shop.svc',
+      5432,
+      'web_shop',
+      'db-web-shop-password',
+    ]);
+    expect(db.plan.principals!.filter(({ credentials }) => credentials === 'none').map(({ name }) => name)).toEqual([
+      'cdk8s_data_users',
+      'orders_owner',
+      'orders_reader',
+    ]);
+    expect(db.plan.certificates.map((certificate) => certificate.secretName)).toEqual([
+      'db-server-tls',
+      ...(props === OPERATED ? [] : ['db-postgres-tls']),
+    ]);
   });
 
   test('the custom resources of the operator', () => {
-    const { db, objects } = declare({ ...OPERATED, backup: { store: STORE }, restore: { store: STORE, clusterName: 'old' }, pooler: {} });
+    const { db, objects } = declare({
+      ...OPERATED,
+      backup: { store: STORE },
+      restore: { store: STORE, clusterName: 'old' },
+      pooler: {},
+    });
     db.addDatabase('open_orders');
-    expect(objects().filter(({ apiVersion }) => apiVersion.includes('cnpg.io')).map(({ kind, metadata }) => `${kind} ${metadata.name}`).sort())
-      .toEqual(['Cluster db', 'Database db-open-orders', 'ObjectStore db-backups', 'ObjectStore db-restore', 'Pooler db-pooler', 'ScheduledBackup db']);
+    expect(
+      objects()
+        .filter(({ apiVersion }) => apiVersion.includes('cnpg.io'))
+        .map(({ kind, metadata }) => `${kind} ${metadata.name}`)
+        .sort(),
+    ).toEqual([
+      'Cluster db',
+      'Database db-open-orders',
+      'ObjectStore db-backups',
+      'ObjectStore db-restore',
+      'Pooler db-pooler',
+      'ScheduledBackup db',
+    ]);
     expect(objects().find(({ kind }) => kind === 'Cluster').spec.plugins[0].parameters.serverName).toBe('db-17');
   });
 });

@@ -1,14 +1,28 @@
 import { App, Chart, Size, Testing } from 'cdk8s';
 import { Secret } from 'cdk8s-plus-27';
 import { containerOf, declare, OPERATED, STORE, variables } from './declare';
-import { Certificates, DataCluster, DataEngine, DataStorage, Failure, PostgresCluster, PostgresVersion, SecretSync } from '../../../src';
+import {
+  Certificates,
+  DataCluster,
+  DataEngine,
+  DataStorage,
+  Failure,
+  PostgresCluster,
+  PostgresVersion,
+  SecretSync,
+} from '../../../src';
 import { compare } from '../../../src/cli/check/compare';
 
 const ONE = {
-  replicas: 1, storage: DataStorage.persistent(Size.gibibytes(1)), guarantees: { survives: Failure.NONE, servesDuringMaintenance: false },
+  replicas: 1,
+  storage: DataStorage.persistent(Size.gibibytes(1)),
+  guarantees: { survives: Failure.NONE, servesDuringMaintenance: false },
 };
 
-describe.each([['without an operator', {}], ['with the operator', OPERATED]])('a grant %s', (_, props) => {
+describe.each([
+  ['without an operator', {}],
+  ['with the operator', OPERATED],
+])('a grant %s', (_, props) => {
   test('sets the variables of libpq, and mounts only the authority of the server', () => {
     const { db, workload, find } = declare(props);
     db.addDatabase('orders').grantReadWrite(workload('shop'));
@@ -21,8 +35,9 @@ describe.each([['without an operator', {}], ['with the operator', OPERATED]])('a
       PGSSLMODE: 'verify-full',
       PGSSLROOTCERT: '/etc/postgresql/db/trust/ca.crt',
     });
-    expect(find('Deployment').spec.template.spec.volumes.find(({ name }: any) => name.endsWith('trust')).secret)
-      .toEqual({ secretName: 'db-server-tls', items: [{ key: 'ca.crt', path: 'ca.crt' }] });
+    expect(
+      find('Deployment').spec.template.spec.volumes.find(({ name }: any) => name.endsWith('trust')).secret,
+    ).toEqual({ secretName: 'db-server-tls', items: [{ key: 'ca.crt', path: 'ca.crt' }] });
     expect(find('Certificate', 'db-server').spec.dnsNames).toContain('db-rw.shop.svc');
   });
 
@@ -31,7 +46,10 @@ describe.each([['without an operator', {}], ['with the operator', OPERATED]])('a
     const other = new Chart(app, 'finance', { namespace: 'finance' });
     db.addDatabase('orders').grantRead(workload('report', other));
     expect(find('Role', 'report').rules[0].resourceNames).toEqual(['db-report-password', 'db-report-tls']);
-    expect(variables(containerOf(Testing.synth(other).find(({ kind }) => kind === 'Deployment'))).PGPASSWORD.secretKeyRef.name).toBe('report.db.shop');
+    expect(
+      variables(containerOf(Testing.synth(other).find(({ kind }) => kind === 'Deployment'))).PGPASSWORD.secretKeyRef
+        .name,
+    ).toBe('report.db.shop');
   });
 
   test('for reading does not take away the right to write', () => {
@@ -40,7 +58,11 @@ describe.each([['without an operator', {}], ['with the operator', OPERATED]])('a
     orders.grantReadWrite(shop);
     orders.grantRead(shop);
     stock.grantRead(shop);
-    expect(db.plan.principals!.find(({ name }) => name === 'shop')!.memberOf).toEqual(['cdk8s_data_users', 'orders_owner', 'stock_reader']);
+    expect(db.plan.principals!.find(({ name }) => name === 'shop')!.memberOf).toEqual([
+      'cdk8s_data_users',
+      'orders_owner',
+      'stock_reader',
+    ]);
   });
 
   test('for data ranks between reading and owning, and only then creates its group', () => {
@@ -51,9 +73,16 @@ describe.each([['without an operator', {}], ['with the operator', OPERATED]])('a
     orders.grantRead(shop);
     stock.grantReadWrite(shop);
     stock.grantReadWriteData(shop);
-    expect(db.plan.principals!.find(({ name }) => name === 'shop')!.memberOf).toEqual(['cdk8s_data_users', 'orders_writer', 'stock_owner']);
-    expect(db.plan.principals!.filter(({ name }) => name.endsWith('_writer')).map(({ name, credentials }) => `${name} ${credentials}`))
-      .toEqual(['notes_writer password', 'orders_writer none', 'stock_writer none']);
+    expect(db.plan.principals!.find(({ name }) => name === 'shop')!.memberOf).toEqual([
+      'cdk8s_data_users',
+      'orders_writer',
+      'stock_owner',
+    ]);
+    expect(
+      db.plan
+        .principals!.filter(({ name }) => name.endsWith('_writer'))
+        .map(({ name, credentials }) => `${name} ${credentials}`),
+    ).toEqual(['notes_writer password', 'orders_writer none', 'stock_writer none']);
   });
 
   test('creates no password for a user with its own Secret', () => {
@@ -64,22 +93,31 @@ describe.each([['without an operator', {}], ['with the operator', OPERATED]])('a
   });
 });
 
-describe.each([['without an operator', {}], ['with the operator', OPERATED]])('caSecretName %s', (_, props) => {
+describe.each([
+  ['without an operator', {}],
+  ['with the operator', OPERATED],
+])('caSecretName %s', (_, props) => {
   test("names a Secret of the server's issuer whose key is no server's, and which exists only if the program asks for it", () => {
     expect(declare(props).find('Certificate', 'db-public')).toBeUndefined();
     const { db, find } = declare(props);
     expect([db.caSecretName, db.caSecretName]).toEqual(['db-public-tls', 'db-public-tls']);
     const { spec } = find('Certificate', 'db-public');
-    expect(spec).toMatchObject({ secretName: 'db-public-tls', issuerRef: find('Certificate', 'db-server').spec.issuerRef, commonName: 'db-public' });
+    expect(spec).toMatchObject({
+      secretName: 'db-public-tls',
+      issuerRef: find('Certificate', 'db-server').spec.issuerRef,
+      commonName: 'db-public',
+    });
     expect(spec.usages).not.toContain('server auth');
   });
 
   test("never falls back to the server's existing Secret", () => {
-    const given = { server: 'own', ...props === OPERATED ? {} : { postgres: 'admin' } };
+    const given = { server: 'own', ...(props === OPERATED ? {} : { postgres: 'admin' }) };
     const { db } = declare({ ...props, certificates: Certificates.secrets(given) });
     expect(db.caSecretName).not.toBe('own');
     expect(() => Chart.of(db).toJson()).toThrow("also a Secret for 'public'");
-    expect(declare({ ...props, certificates: Certificates.secrets({ ...given, public: 'authority' }) }).db.caSecretName).toBe('authority');
+    expect(
+      declare({ ...props, certificates: Certificates.secrets({ ...given, public: 'authority' }) }).db.caSecretName,
+    ).toBe('authority');
   });
 });
 
@@ -103,22 +141,37 @@ test('with the operator, a test runner may create databases from the database po
   const { db, find } = declare(OPERATED);
   db.addUser('shop');
   db.addUser('tests', { createsDatabases: true });
-  const { managed: { roles }, postgresql: { pg_hba: rules } } = find('Cluster').spec;
+  const {
+    managed: { roles },
+    postgresql: { pg_hba: rules },
+  } = find('Cluster').spec;
   expect(roles.filter(({ createdb }: any) => createdb).map(({ name }: any) => name)).toEqual(['tests']);
-  expect(rules.filter((rule: string) => rule.startsWith('hostssl postgres'))).toEqual(['hostssl postgres tests all scram-sha-256', expect.stringMatching(/reject$/)]);
+  expect(rules.filter((rule: string) => rule.startsWith('hostssl postgres'))).toEqual([
+    'hostssl postgres tests all scram-sha-256',
+    expect.stringMatching(/reject$/),
+  ]);
 });
 
-test.each([[[], undefined], [['pg_stat_statements'], 'top']])('with the extensions %j, the operator gets the setting that loads pg_stat_statements: %s', (extensions, track) => {
+test.each([
+  [[], undefined],
+  [['pg_stat_statements'], 'top'],
+])('with the extensions %j, the operator gets the setting that loads pg_stat_statements: %s', (extensions, track) => {
   const { db, find } = declare(OPERATED);
   db.addDatabase('orders', { extensions });
   expect(find('Cluster').spec.postgresql.parameters['pg_stat_statements.track']).toBe(track);
 });
 
-test.each([['16.15', undefined, undefined], ['17.12', 'builtin', 'libc']])('with the operator, version %s has the locale provider %s, and a language %s', (version, own, language) => {
+test.each([
+  ['16.15', undefined, undefined],
+  ['17.12', 'builtin', 'libc'],
+])('with the operator, version %s has the locale provider %s, and a language %s', (version, own, language) => {
   const { db, find } = declare({ ...OPERATED, version: PostgresVersion.of(version) });
   db.addDatabase('orders', { locale: 'en_US.utf8' });
   const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
-  expect([find('Cluster').spec.bootstrap.initdb.localeProvider, find('Database').spec.localeProvider]).toEqual([own, language]);
+  expect([find('Cluster').spec.bootstrap.initdb.localeProvider, find('Database').spec.localeProvider]).toEqual([
+    own,
+    language,
+  ]);
   write.mockRestore();
 });
 
@@ -128,11 +181,19 @@ test('a workload of two clusters needs a prefix, and keeps the variables that it
   shop.containers[0].env.addVariable('PGSSLMODE', { value: 'verify-ca' } as any);
   db.addDatabase('orders').grantReadWrite(shop);
   db.addDatabase('stock').grantRead(shop);
-  const invoices = new PostgresCluster(chart, 'billing', { version: PostgresVersion.V17, ...ONE }).addDatabase('invoices');
-  expect(() => invoices.grantRead(shop)).toThrow("a grant of c/db has already set the variable PGHOST. Write { variablePrefix: 'BILLING_' }");
+  const invoices = new PostgresCluster(chart, 'billing', { version: PostgresVersion.V17, ...ONE }).addDatabase(
+    'invoices',
+  );
+  expect(() => invoices.grantRead(shop)).toThrow(
+    "a grant of c/db has already set the variable PGHOST. Write { variablePrefix: 'BILLING_' }",
+  );
   invoices.grantRead(shop, { variablePrefix: 'BILLING_' });
-  expect(variables(containerOf(find('Deployment'))))
-    .toMatchObject({ PGDATABASE: 'orders', PGSSLMODE: 'verify-ca', BILLING_PGDATABASE: 'invoices', BILLING_PGHOST: 'billing-rw.shop.svc' });
+  expect(variables(containerOf(find('Deployment')))).toMatchObject({
+    PGDATABASE: 'orders',
+    PGSSLMODE: 'verify-ca',
+    BILLING_PGDATABASE: 'invoices',
+    BILLING_PGHOST: 'billing-rw.shop.svc',
+  });
 });
 
 test('clients of a cluster with a pooler connect to it, and the certificate names it', () => {
@@ -150,10 +211,19 @@ test('a new database and a new grant run a new Job, and do not restart the serve
 });
 
 test('settings follow the memory and the volume, unless they are declared', () => {
-  const { find } = declare({ resources: { memory: { limit: Size.gibibytes(8) } }, config: { max_connections: '200', max_wal_size: '2GB' } });
+  const { find } = declare({
+    resources: { memory: { limit: Size.gibibytes(8) } },
+    config: { max_connections: '200', max_wal_size: '2GB' },
+  });
   expect(containerOf(find('StatefulSet')).command.slice(2)).toEqual([
-    '--shared_buffers=2048MB', '--effective_cache_size=6144MB', '--work_mem=10MB', '--maintenance_work_mem=512MB', '--max_wal_size=2GB',
-    '--max_slot_wal_keep_size=2560MB', '--temp_file_limit=2560MB', '--max_connections=200',
+    '--shared_buffers=2048MB',
+    '--effective_cache_size=6144MB',
+    '--work_mem=10MB',
+    '--maintenance_work_mem=512MB',
+    '--max_wal_size=2GB',
+    '--max_slot_wal_keep_size=2560MB',
+    '--temp_file_limit=2560MB',
+    '--max_connections=200',
   ]);
 });
 
@@ -162,11 +232,14 @@ test.each([
   [3, Failure.ZONE, ['a', 'b', 'c'], 2],
   [5, Failure.NODE, ['a', 'b', 'c'], 2],
   [5, Failure.ZONE, ['a', 'b', 'c'], 3],
-])('with %i instances that survive a %s in the zones %j, a commit is on %i of them', (replicas, survives, zones, copies) => {
-  const { app, db } = declare({ ...OPERATED, replicas, guarantees: { survives } }, zones);
-  app.synthYaml();
-  expect(db.plan.groups[0].acknowledgedBy).toBe(copies);
-});
+])(
+  'with %i instances that survive a %s in the zones %j, a commit is on %i of them',
+  (replicas, survives, zones, copies) => {
+    const { app, db } = declare({ ...OPERATED, replicas, guarantees: { survives } }, zones);
+    app.synthYaml();
+    expect(db.plan.groups[0].acknowledgedBy).toBe(copies);
+  },
+);
 
 test('two instances replicate asynchronously if commits may be lost', () => {
   const { app, find } = declare({ ...OPERATED, replicas: 2, guarantees: { keepsAcknowledgedWrites: false } });
@@ -177,18 +250,28 @@ test('two instances replicate asynchronously if commits may be lost', () => {
 test('the engine alone also records that the volume has data', () => {
   const chart = new Chart(new App(), 'c', { namespace: 'shop' });
   new DataCluster(chart, 'db', { engine: DataEngine.postgresql({ version: PostgresVersion.V17 }), ...ONE });
-  expect(variables(containerOf(Testing.synth(chart).find(({ kind }) => kind === 'Job'))).INITIALIZED).toBe('db-initialized');
+  expect(variables(containerOf(Testing.synth(chart).find(({ kind }) => kind === 'Job'))).INITIALIZED).toBe(
+    'db-initialized',
+  );
 });
 
-describe.each([['without an operator', {}], ['with the operator', OPERATED]])('check %s', (_, props) => {
+describe.each([
+  ['without an operator', {}],
+  ['with the operator', OPERATED],
+])('check %s', (_, props) => {
   const findings = (from: string, to: string) => {
     const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
-    const [before, after] = [from, to].map((version) => declare({ ...props, version: PostgresVersion.of(version) }).objects());
+    const [before, after] = [from, to].map((version) =>
+      declare({ ...props, version: PostgresVersion.of(version) }).objects(),
+    );
     write.mockRestore();
     return JSON.stringify(compare(before, after));
   };
 
-  test.each([['17.12', '18.6'], ['18.6', '17.12']])('says that the step from %s to %s needs a migration', (from, to) => {
+  test.each([
+    ['17.12', '18.6'],
+    ['18.6', '17.12'],
+  ])('says that the step from %s to %s needs a migration', (from, to) => {
     expect(findings(from, to)).toMatch(/another major version/);
   });
 
@@ -197,6 +280,11 @@ describe.each([['without an operator', {}], ['with the operator', OPERATED]])('c
   });
 });
 
-test.each([['adding', {}, OPERATED], ['removing', OPERATED, {}]])('check stops %s the operator, because the new cluster would be empty', (_, before, after) => {
-  expect(compare(declare(before).objects(), declare(after).objects()).map(({ rule }) => rule)).toContain('change/removed-state');
+test.each([
+  ['adding', {}, OPERATED],
+  ['removing', OPERATED, {}],
+])('check stops %s the operator, because the new cluster would be empty', (_, before, after) => {
+  expect(compare(declare(before).objects(), declare(after).objects()).map(({ rule }) => rule)).toContain(
+    'change/removed-state',
+  );
 });

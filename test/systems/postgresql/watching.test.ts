@@ -10,12 +10,19 @@ function rulesOf(props: Partial<PostgresClusterProps>): any[] {
 }
 
 test('adding metrics changes nothing that the server runs with', () => {
-  const [before, after] = [{}, { metrics }].map((props) => ['StatefulSet', 'ConfigMap'].map((kind) => declare(props).find(kind, 'db-server')));
+  const [before, after] = [{}, { metrics }].map((props) =>
+    ['StatefulSet', 'ConfigMap'].map((kind) => declare(props).find(kind, 'db-server')),
+  );
   expect(after).toEqual(before);
 });
 
 test('the exporter gets its own password and the authority, but no key and none of the additions for the server', () => {
-  const pods = { nodeSelector: { pool: 'data' }, environment: { TZ: 'UTC' }, mounts: [{ path: '/keys', secretName: 'keys' }], sidecars: [{ name: 'agent', image: 'agent:1' }] };
+  const pods = {
+    nodeSelector: { pool: 'data' },
+    environment: { TZ: 'UTC' },
+    mounts: [{ path: '/keys', secretName: 'keys' }],
+    sidecars: [{ name: 'agent', image: 'agent:1' }],
+  };
   const exporter = declare({ metrics, pods }).find('Deployment', 'db-metrics');
   const { containers, volumes, nodeSelector } = exporter.spec.template.spec;
   expect([containers.length, nodeSelector]).toEqual([1, { pool: 'data' }]);
@@ -24,20 +31,27 @@ test('the exporter gets its own password and the authority, but no key and none 
     DATA_SOURCE_USER: 'cdk8s_data_metrics',
     DATA_SOURCE_PASS: { secretKeyRef: { name: 'db-metrics-login', key: 'password' } },
   });
-  expect(volumes.flatMap(({ secret }: any) => secret?.items ?? secret ?? [])).toEqual([{ key: 'ca.crt', path: 'ca.crt' }]);
+  expect(volumes.flatMap(({ secret }: any) => secret?.items ?? secret ?? [])).toEqual([
+    { key: 'ca.crt', path: 'ca.crt' },
+  ]);
 });
 
 test('a user with the name metrics has another password than the exporter', () => {
   const { db, find } = declare({ metrics });
   db.addUser('metrics');
-  expect(variables(containerOf(find('Job', 'db-setup'))).GENERATED).toBe('metrics=db-metrics-password cdk8s_data_metrics=db-metrics-login');
+  expect(variables(containerOf(find('Job', 'db-setup'))).GENERATED).toBe(
+    'metrics=db-metrics-password cdk8s_data_metrics=db-metrics-login',
+  );
 });
 
 test('the collector may only connect to the exporter, and the exporter to the server', () => {
   const { find } = declare({ metrics });
   const sources = (name: string) => JSON.stringify(find('NetworkPolicy', name).spec.ingress);
   expect(find('NetworkPolicy', 'db-metrics').spec.ingress).toEqual([
-    { from: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'watch' } } }], ports: [{ port: 9187, protocol: 'TCP' }] },
+    {
+      from: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'watch' } } }],
+      ports: [{ port: 9187, protocol: 'TCP' }],
+    },
   ]);
   expect(sources('db-server')).toContain('"app.kubernetes.io/component":"metrics"');
   expect(sources('db-server')).not.toContain('watch');
@@ -52,11 +66,15 @@ test.each([
 });
 
 test('the operator needs no exporter and no role for it', () => {
-  expect(JSON.stringify(declare({ ...OPERATED, metrics }).objects())).not.toMatch(/postgres-exporter|cdk8s_data_metrics/);
+  expect(JSON.stringify(declare({ ...OPERATED, metrics }).objects())).not.toMatch(
+    /postgres-exporter|cdk8s_data_metrics/,
+  );
 });
 
 test('only a cluster with backups has alerts for them', () => {
-  const [without, backedUp] = [{}, { backup: { store: STORE } }].map((props) => rulesOf(props).map(({ alert }) => alert));
+  const [without, backedUp] = [{}, { backup: { store: STORE } }].map((props) =>
+    rulesOf(props).map(({ alert }) => alert),
+  );
   expect(backedUp.filter((name) => !without.includes(name))).toEqual(['PostgresBackupFailed', 'PostgresBackupOld']);
 });
 
@@ -64,7 +82,10 @@ test.each([
   ['recoveryPoint, and critical', Duration.hours(30), 30 * 3600, 'critical'],
   ['the schedule and the time of a copy without recoveryPoint, and a warning', undefined, 24 * 3600 + 1024, 'warning'],
 ])('the limit for the age of a backup is %s', (_, recoveryPoint, seconds, severity) => {
-  const rules = rulesOf({ backup: { store: STORE, speed: Size.mebibytes(10) }, guarantees: { ...SINGLE, recoveryPoint } });
+  const rules = rulesOf({
+    backup: { store: STORE, speed: Size.mebibytes(10) },
+    guarantees: { ...SINGLE, recoveryPoint },
+  });
   const { expr, labels } = rules.find(({ alert }) => alert === 'PostgresBackupOld');
   expect([expr.split(' > ').at(-1), labels.severity]).toEqual([String(seconds), severity]);
 });
@@ -73,7 +94,9 @@ test('the alert for failed Jobs matches those of the cluster, and not those of a
   const { objects, find } = declare({ metrics, backup: { store: STORE } });
   const { expr } = find('PrometheusRule').spec.groups[0].rules.find(({ alert }: any) => alert === 'PostgresJobFailed');
   const names = new RegExp(`^${/job_name=~"([^"]+)"/.exec(expr)![1]}$`);
-  const jobs = objects().filter(({ kind }) => kind === 'Job').map(({ metadata }) => metadata.name);
+  const jobs = objects()
+    .filter(({ kind }) => kind === 'Job')
+    .map(({ metadata }) => metadata.name);
   expect(jobs.filter((name) => names.test(name))).toHaveLength(2);
   expect(jobs.filter((name) => names.test(name.replace('db', 'db-two')))).toEqual([]);
 });

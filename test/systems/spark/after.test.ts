@@ -8,16 +8,30 @@ function second(props: Partial<BatchJobProps> = {}, first: Partial<BatchJobProps
 }
 
 const variablesOf = (job: BatchJob, name: string) =>
-  Object.fromEntries(find(job, 'Job', name).spec.template.spec.containers[0].env.map((variable: Record<string, string>) => [variable.name, variable.value]));
+  Object.fromEntries(
+    find(job, 'Job', name).spec.template.spec.containers[0].env.map((variable: Record<string, string>) => [
+      variable.name,
+      variable.value,
+    ]),
+  );
 
 test('of a backfill of 30 days, only the first day starts a driver', () => {
   const chart = shop();
   let after: BatchJob | undefined;
-  for (let day = 1; day <= 30; day++) after = report({ jobName: 'report', run: `2026-03-${day}`, after }, chart, `day-${day}`);
-  const drivers = manifestsOf(after!).filter(({ kind, metadata }) => /Job$/.test(kind) && metadata.name?.endsWith('-driver'));
-  expect(drivers.map(({ kind, spec }) => kind === 'CronJob' && Object(spec).suspend ? 'template' : kind)).toEqual(['Job', ...Array(29).fill('template')]);
+  for (let day = 1; day <= 30; day++) {
+    after = report({ jobName: 'report', run: `2026-03-${day}`, after }, chart, `day-${day}`);
+  }
+  const drivers = manifestsOf(after!).filter(
+    ({ kind, metadata }) => /Job$/.test(kind) && metadata.name?.endsWith('-driver'),
+  );
+  expect(drivers.map(({ kind, spec }) => (kind === 'CronJob' && Object(spec).suspend ? 'template' : kind))).toEqual([
+    'Job',
+    ...Array(29).fill('template'),
+  ]);
   expect(variablesOf(after!, 'report-2026-03-30-wait')).toMatchObject({
-    AFTER: '/apis/batch/v1/namespaces/shop/jobs/report-2026-03-29-driver', AFTER_STARTER: 'report-2026-03-29-wait', JOB: 'report-2026-03-30-driver',
+    AFTER: '/apis/batch/v1/namespaces/shop/jobs/report-2026-03-29-driver',
+    AFTER_STARTER: 'report-2026-03-29-wait',
+    JOB: 'report-2026-03-30-driver',
   });
 });
 
@@ -26,7 +40,10 @@ test('the driver is the same as that of a run that starts immediately', () => {
 });
 
 test('the pod that waits can have another image', () => {
-  expect(find(second({ scriptImage: 'registry.example.com/bash:5' }), 'Job', 'report-r3-wait').spec.template.spec.containers[0].image).toBe('registry.example.com/bash:5');
+  expect(
+    find(second({ scriptImage: 'registry.example.com/bash:5' }), 'Job', 'report-r3-wait').spec.template.spec
+      .containers[0].image,
+  ).toBe('registry.example.com/bash:5');
 });
 
 test('the alert of a failed run also covers a run that never starts', () => {
@@ -35,7 +52,11 @@ test('the alert of a failed run also covers a run that never starts', () => {
 });
 
 test.each<[string, () => unknown, string]>([
-  ['a job of another namespace', () => report({ after: report({}, new Chart(new App(), 'other', { namespace: 'other' })) }), 'is in the namespace other'],
+  [
+    'a job of another namespace',
+    () => report({ after: report({}, new Chart(new App(), 'other', { namespace: 'other' })) }),
+    'is in the namespace other',
+  ],
   ['a job with a schedule', () => second({}, { schedule: '0 3 * * *' }), 'has a schedule, so it never ends'],
   ['a job on the operator', () => second({}, { operator: OPERATOR }), 'Remove the controller or operator of that job'],
   ['a name', () => report({ after: 'clean' as never }), "after: got 'clean'"],
@@ -43,6 +64,14 @@ test.each<[string, () => unknown, string]>([
   ['a job and on a schedule', () => second({ schedule: '0 3 * * *' }), 'either after another one or on a schedule'],
   ['a job while suspended', () => second({ suspended: true }), 'Remove suspended'],
   ['a job, on the operator', () => second({ operator: OPERATOR }), 'Remove operator, or remove after'],
-  ['a job, by an application that ignores it', () => second({ application: { system: 'spark', planBatch: () => report().plan } }), 'would start immediately'],
-  ['nothing, with an image for it', () => report({ scriptImage: 'registry.example.com/bash:5' }), 'no effect without after'],
+  [
+    'a job, by an application that ignores it',
+    () => second({ application: { system: 'spark', planBatch: () => report().plan } }),
+    'would start immediately',
+  ],
+  [
+    'nothing, with an image for it',
+    () => report({ scriptImage: 'registry.example.com/bash:5' }),
+    'no effect without after',
+  ],
 ])('a start after %s is refused', (_, declare, says) => expect(declare).toThrow(says));

@@ -1,7 +1,17 @@
 import { App, Chart, Size, Testing } from 'cdk8s';
 import { EKS, manifestsOf, OPERATOR, python, report, sessions, shop } from './declare';
 import {
-  BatchJob, BatchJobProps, DataStorage, Failure, KafkaCluster, KafkaVersion, ObjectStore, Platform, SharedVolume, SparkVersion, StreamProcessor,
+  BatchJob,
+  BatchJobProps,
+  DataStorage,
+  Failure,
+  KafkaCluster,
+  KafkaVersion,
+  ObjectStore,
+  Platform,
+  SharedVolume,
+  SparkVersion,
+  StreamProcessor,
 } from '../../../src';
 import { compare } from '../../../src/cli/check/compare';
 import { verdictOf } from '../../../src/cli/check/verdict';
@@ -22,27 +32,57 @@ function moved(way: object, was: [reads: string[], writes: string], is: typeof w
     Platform.eks(EKS).applyTo(app);
     const chart = new Chart(app, 'shop', { namespace: 'shop' });
     const storage = DataStorage.persistent(Size.gibibytes(10));
-    const topics = Object.fromEntries(['events', 'archive'].map((id) => {
-      const cluster = new KafkaCluster(chart, id, { version: KafkaVersion.V4_3_1, replicas: 3, storage, guarantees: { survives: Failure.NODE } });
-      return [id, cluster.addTopic('orders', { partitions: 6 })];
-    }));
+    const topics = Object.fromEntries(
+      ['events', 'archive'].map((id) => {
+        const cluster = new KafkaCluster(chart, id, {
+          version: KafkaVersion.V4_3_1,
+          replicas: 3,
+          storage,
+          guarantees: { survives: Failure.NODE },
+        });
+        return [id, cluster.addTopic('orders', { partitions: 6 })];
+      }),
+    );
     sessions({ ...way, reads: reads.map((id) => topics[id]), writes: [topics[writes]] }, chart);
     return Testing.synth(chart);
   });
-  return compare(before, after).filter(({ object }) => object.kind === 'StreamProcessor').map((finding) => `${finding.class}: ${finding.todo}`);
+  return compare(before, after)
+    .filter(({ object }) => object.kind === 'StreamProcessor')
+    .map((finding) => `${finding.class}: ${finding.todo}`);
 }
 
-describe.each([['built-in objects', {}], ['the operator', { operator: OPERATOR }]])('on %s', (_, way) => {
+describe.each([
+  ['built-in objects', {}],
+  ['the operator', { operator: OPERATOR }],
+])('on %s', (_, way) => {
   test.each([
     ['a new image', { application }, 'rolling restart', ''],
     ['more parallelism', { parallelism: 4 }, 'rolling restart', ''],
     ['a pause', { suspended: true }, 'rolling restart', ''],
-    ['another bucket', { state: ObjectStore.s3({ bucket: 'other' }) }, 'destroys data', 'the new location has no checkpoint'],
+    [
+      'another bucket',
+      { state: ObjectStore.s3({ bucket: 'other' }) },
+      'destroys data',
+      'the new location has no checkpoint',
+    ],
     ['another name', { processorName: 'visits' }, 'destroys data', 'visits seems to be its new name'],
-    ['an older Spark', { application: python({ version: SparkVersion.of('4.1.2') }) }, 'needs two steps', 'an older Spark may be unable to read the checkpoint'],
-    ['other state partitions', { application: python({ config: { 'spark.sql.shuffle.partitions': '8' } }) }, 'needs two steps', 'a query keeps the number of partitions'],
+    [
+      'an older Spark',
+      { application: python({ version: SparkVersion.of('4.1.2') }) },
+      'needs two steps',
+      'an older Spark may be unable to read the checkpoint',
+    ],
+    [
+      'other state partitions',
+      { application: python({ config: { 'spark.sql.shuffle.partitions': '8' } }) },
+      'needs two steps',
+      'a query keeps the number of partitions',
+    ],
   ])('a stream with %s', (__, props, worst, says) => {
-    expect(judged(sessions(way), sessions({ ...way, ...props }))).toEqual({ worst, text: expect.stringContaining(says) });
+    expect(judged(sessions(way), sessions({ ...way, ...props }))).toEqual({
+      worst,
+      text: expect.stringContaining(says),
+    });
   });
 
   test('a stream that is resumed restarts', () => {
@@ -50,11 +90,15 @@ describe.each([['built-in objects', {}], ['the operator', { operator: OPERATOR }
   });
 
   test('a stream that reads another Kafka cluster would use its old offsets', () => {
-    expect(moved(way, [['events'], 'events'], [['archive'], 'events'])).toEqual([expect.stringMatching(/^destroys data: the offsets of events.* used for archive/)]);
+    expect(moved(way, [['events'], 'events'], [['archive'], 'events'])).toEqual([
+      expect.stringMatching(/^destroys data: the offsets of events.* used for archive/),
+    ]);
   });
 
   test('a stream that reads a further Kafka cluster is stopped', () => {
-    expect(moved(way, [['events'], 'events'], [['events', 'archive'], 'events'])).toEqual([expect.stringMatching(/^needs two steps: .* with other sources/)]);
+    expect(moved(way, [['events'], 'events'], [['events', 'archive'], 'events'])).toEqual([
+      expect.stringMatching(/^needs two steps: .* with other sources/),
+    ]);
   });
 
   test('a stream that only writes to another Kafka cluster keeps its checkpoint', () => {
@@ -62,12 +106,17 @@ describe.each([['built-in objects', {}], ['the operator', { operator: OPERATOR }
   });
 
   test('a stream with an older patch version can read its checkpoint', () => {
-    const [was, is] = ['4.1.2', '4.1.1'].map((version) => sessions({ ...way, application: python({ version: SparkVersion.of(version) }) }));
+    const [was, is] = ['4.1.2', '4.1.1'].map((version) =>
+      sessions({ ...way, application: python({ version: SparkVersion.of(version) }) }),
+    );
     expect(judged(was, is).worst).toMatch(/in place|rolling restart/);
   });
 
   test('a new run must wait for the end of the previous one', () => {
-    expect(judged(report(way), report({ ...way, run: 'r4' }))).toEqual({ worst: 'in place', text: expect.stringContaining('apply it when r3 has ended') });
+    expect(judged(report(way), report({ ...way, run: 'r4' }))).toEqual({
+      worst: 'in place',
+      text: expect.stringContaining('apply it when r3 has ended'),
+    });
   });
 
   test('a stream with another claim at the same path loses its checkpoint', () => {
@@ -82,8 +131,10 @@ describe.each([['built-in objects', {}], ['the operator', { operator: OPERATOR }
   });
 
   test('a reverted release is stopped, because its run would start again', () => {
-    expect(judged(report({ ...way, run: 'r10' }), report({ ...way, run: 'r9' })))
-      .toEqual({ worst: 'needs two steps', text: expect.stringContaining('overwrites the output of r10') });
+    expect(judged(report({ ...way, run: 'r10' }), report({ ...way, run: 'r9' }))).toEqual({
+      worst: 'needs two steps',
+      text: expect.stringContaining('overwrites the output of r10'),
+    });
   });
 
   test.each([
@@ -98,23 +149,35 @@ describe.each([['built-in objects', {}], ['the operator', { operator: OPERATOR }
 
 test('a stream in another namespace loses its checkpoint', () => {
   const elsewhere = new Chart(shop().node.root, 'other', { namespace: 'other' });
-  expect(judged(sessions(), sessions({}, elsewhere))).toEqual({ worst: 'destroys data', text: expect.stringContaining('keep the old name and namespace') });
+  expect(judged(sessions(), sessions({}, elsewhere))).toEqual({
+    worst: 'destroys data',
+    text: expect.stringContaining('keep the old name and namespace'),
+  });
 });
 
-describe.each([['to', {}, { operator: OPERATOR }], ['from', { operator: OPERATOR }, {}]])('a move %s the operator', (_, was, is) => {
+describe.each([
+  ['to', {}, { operator: OPERATOR }],
+  ['from', { operator: OPERATOR }, {}],
+])('a move %s the operator', (_, was, is) => {
   const nightly = { schedule: '0 4 * * *' };
 
   test.each<[string, (props: object) => BatchJob | StreamProcessor, string]>([
     ['a stream', sessions, 'two drivers would write the same checkpoint'],
     ['a schedule', (props) => report({ ...nightly, ...props }), 'both would start each run'],
   ])('of %s needs a pause first', (__, declare, says) => {
-    expect(judged(declare(was), declare(is))).toEqual({ worst: 'needs two steps', text: expect.stringContaining(says) });
+    expect(judged(declare(was), declare(is))).toEqual({
+      worst: 'needs two steps',
+      text: expect.stringContaining(says),
+    });
     expect(judged(declare(was), declare({ ...was, suspended: true })).worst).toMatch(/in place|rolling restart/);
     expect(judged(declare({ ...was, suspended: true }), declare(is)).worst).toBe('in place');
   });
 
   test('of a single run is stopped, because it runs again', () => {
-    expect(judged(report(was), report(is))).toEqual({ worst: 'needs two steps', text: expect.stringContaining('even if it has already succeeded') });
+    expect(judged(report(was), report(is))).toEqual({
+      worst: 'needs two steps',
+      text: expect.stringContaining('even if it has already succeeded'),
+    });
   });
 });
 

@@ -1,7 +1,8 @@
 import { python, report } from './declare';
 import { warnings } from '../kafka-streams/declare';
 
-const withCredential = (value: string) => warnings(() => report({ application: python({ config: { 'spark.sql.catalog.lake.credential': value } }) }));
+const withCredential = (value: string) =>
+  warnings(() => report({ application: python({ config: { 'spark.sql.catalog.lake.credential': value } }) }));
 
 test('a literal credential of a catalog gets a warning that does not repeat it', () => {
   const printed = withCredential('client:hunter2');

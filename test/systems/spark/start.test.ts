@@ -11,12 +11,26 @@ function start(work: BatchJob | StreamProcessor, environment: Record<string, str
   const root = mkdtempSync(join(tmpdir(), 'spark-'));
   try {
     writeFileSync(join(root, 'token'), 'secret');
-    writeFileSync(join(root, 'wget'), `#!/bin/bash\nprintf '%s\\n' "$@" >${root}/request\nexit ${wgetCode}\n`, { mode: 0o755 });
-    writeFileSync(join(root, 'entrypoint.sh'), '#!/bin/bash\nprintf \'%s\\n\' "time=$SCHEDULED_TIME" "$@"\n', { mode: 0o755 });
+    writeFileSync(join(root, 'wget'), `#!/bin/bash\nprintf '%s\\n' "$@" >${root}/request\nexit ${wgetCode}\n`, {
+      mode: 0o755,
+    });
+    writeFileSync(join(root, 'entrypoint.sh'), '#!/bin/bash\nprintf \'%s\\n\' "time=$SCHEDULED_TIME" "$@"\n', {
+      mode: 0o755,
+    });
     const { command, variables } = driverOf(work);
     const [shell, flag, script, ...words] = command.map(fromLiteral);
-    const moved = script.replace(/\/var\/run\/secrets\/kubernetes.io\/serviceaccount|\/opt(?=\/entrypoint)|(?<=>)\/tmp/g, root);
-    const env = { ...variables, PATH: `${root}:${process.env.PATH}`, POD_NAME: 'pod-1', SPARK_DRIVER_BIND_ADDRESS: '10.0.0.7', RUN_ID: '', ...environment };
+    const moved = script.replace(
+      /\/var\/run\/secrets\/kubernetes.io\/serviceaccount|\/opt(?=\/entrypoint)|(?<=>)\/tmp/g,
+      root,
+    );
+    const env = {
+      ...variables,
+      PATH: `${root}:${process.env.PATH}`,
+      POD_NAME: 'pod-1',
+      SPARK_DRIVER_BIND_ADDRESS: '10.0.0.7',
+      RUN_ID: '',
+      ...environment,
+    };
     const { stdout } = spawnSync(shell, [flag, moved, ...words], { env, encoding: 'utf8' });
     const [request, template] = ['request', 'executor.yaml'].map((name) => readFileSync(join(root, name), 'utf8'));
     return { words: stdout.split('\n'), request, template, variables };
@@ -27,18 +41,26 @@ function start(work: BatchJob | StreamProcessor, environment: Record<string, str
 
 test('the driver starts with its address, its name and the template of its executors', () => {
   const { words, template, variables } = start(report());
-  expect(words.slice(1, 4)).toEqual(['driver', '--conf=spark.driver.host=10.0.0.7', '--conf=spark.kubernetes.driver.pod.name=pod-1']);
+  expect(words.slice(1, 4)).toEqual([
+    'driver',
+    '--conf=spark.driver.host=10.0.0.7',
+    '--conf=spark.kubernetes.driver.pod.name=pod-1',
+  ]);
   expect(template).toBe(variables.EXECUTOR_POD);
 });
 
 test('an IPv6 address gets brackets', () => {
-  expect(start(report(), { SPARK_DRIVER_BIND_ADDRESS: 'fd00::7' }).words).toContain('--conf=spark.driver.host=[fd00::7]');
+  expect(start(report(), { SPARK_DRIVER_BIND_ADDRESS: 'fd00::7' }).words).toContain(
+    '--conf=spark.driver.host=[fd00::7]',
+  );
 });
 
 test('the driver of a schedule deletes only executors that have ended, because another run may be active', () => {
   const { request } = start(report({ schedule: '0 4 * * *' }));
   expect(request).toContain('Authorization: Bearer secret');
-  expect(request).toMatch(/namespaces\/shop\/pods\?labelSelector=.*instance=report,.*component=executor&fieldSelector=status.phase!=Pending,status.phase!=Running\n/);
+  expect(request).toMatch(
+    /namespaces\/shop\/pods\?labelSelector=.*instance=report,.*component=executor&fieldSelector=status.phase!=Pending,status.phase!=Running\n/,
+  );
 });
 
 test('the driver of a stream or a single run deletes all its earlier executors', () => {

@@ -1,23 +1,45 @@
 import { Duration, Size } from 'cdk8s';
 import { driverOf, events, find, manifestsOf, python, sessions, shop } from './declare';
-import { Delivery, Failure, Platform, Risk, Rule, Savepoint, SharedVolume, Sink, StreamProcessorProps } from '../../../src';
+import {
+  Delivery,
+  Failure,
+  Platform,
+  Risk,
+  Rule,
+  Savepoint,
+  SharedVolume,
+  Sink,
+  StreamProcessorProps,
+} from '../../../src';
 
 test('the driver is the only pod of a StatefulSet, with a checkpoint folder of its own', () => {
   const stream = sessions({ checkpointEvery: Duration.seconds(10) });
   const { settings, variables } = driverOf(stream);
   expect(find(stream, 'StatefulSet', 'sessions-driver').spec.replicas).toBe(1);
   expect(settings['spark.sql.streaming.checkpointLocation']).toBe('s3a://shop-spark/shop/sessions/checkpoints');
-  expect(variables).toMatchObject({ CHECKPOINT_DIR: 's3a://shop-spark/shop/sessions/checkpoints', CHECKPOINT_EVERY_SECONDS: '10' });
+  expect(variables).toMatchObject({
+    CHECKPOINT_DIR: 's3a://shop-spark/shop/sessions/checkpoints',
+    CHECKPOINT_EVERY_SECONDS: '10',
+  });
 });
 
 test('the executors have enough cores for the parallelism', () => {
-  expect(driverOf(sessions({ parallelism: 9, application: python({ coresPerExecutor: 4 }) })).settings['spark.executor.instances']).toBe('3');
+  expect(
+    driverOf(sessions({ parallelism: 9, application: python({ coresPerExecutor: 4 }) })).settings[
+      'spark.executor.instances'
+    ],
+  ).toBe('3');
 });
 
 test('the executors mount the volume with the checkpoints, to which they write their state', () => {
-  const { settings, executor } = driverOf(sessions({ state: SharedVolume.create(Size.gibibytes(5), { storageClass: 'efs' }) }));
+  const { settings, executor } = driverOf(
+    sessions({ state: SharedVolume.create(Size.gibibytes(5), { storageClass: 'efs' }) }),
+  );
   expect(settings['spark.sql.streaming.checkpointLocation']).toBe('file:///checkpoints/shop/sessions/checkpoints');
-  expect(executor.spec.volumes).toContainEqual({ name: 'shared-0', persistentVolumeClaim: { claimName: 'sessions-state' } });
+  expect(executor.spec.volumes).toContainEqual({
+    name: 'shared-0',
+    persistentVolumeClaim: { claimName: 'sessions-state' },
+  });
 });
 
 describe('exactly-once delivery to a topic', () => {
@@ -25,7 +47,10 @@ describe('exactly-once delivery to a topic', () => {
     const chart = shop();
     const cluster = events(chart);
     const [orders, counts] = ['orders', 'counts'].map((name) => cluster.addTopic(name, { partitions: 3 }));
-    return sessions({ reads: [orders], writes: [sink(counts as never)], guarantees: { delivery: Delivery.EXACTLY_ONCE } }, chart);
+    return sessions(
+      { reads: [orders], writes: [sink(counts as never)], guarantees: { delivery: Delivery.EXACTLY_ONCE } },
+      chart,
+    );
   }
 
   test('holds with keyed updates', () => {
@@ -33,7 +58,9 @@ describe('exactly-once delivery to a topic', () => {
   });
 
   test('is refused with transactions, and the error names the systems that have them', () => {
-    expect(() => between((topic) => topic)).toThrow(/Spark can't write to events\/counts in transactions.*Flink and Kafka Streams/);
+    expect(() => between((topic) => topic)).toThrow(
+      /Spark can't write to events\/counts in transactions.*Flink and Kafka Streams/,
+    );
   });
 
   test('is an error with plain writes', () => {
@@ -44,11 +71,16 @@ describe('exactly-once delivery to a topic', () => {
 test.each([
   ['a node on premises', Platform.onPrem(), Failure.NODE],
   ['a zone', Platform.aks({ region: 'eastus', zones: ['1', '2', '3'] }), Failure.ZONE],
-])('surviving %s needs an accepted risk, because the driver waits for its node to be deleted', (_, platform, survives) => {
-  expect(() => manifestsOf(sessions({ guarantees: { survives } }, shop(platform)))).toThrow('availability/single-point: there is only 1 driver pod');
-  const acceptedRisks = [Risk.accept(Rule.AVAILABILITY_SINGLE_POINT, 'lost nodes are deleted')];
-  expect(sessions({ guarantees: { survives }, acceptedRisks }, shop(platform)).node.validate()).toEqual([]);
-});
+])(
+  'surviving %s needs an accepted risk, because the driver waits for its node to be deleted',
+  (_, platform, survives) => {
+    expect(() => manifestsOf(sessions({ guarantees: { survives } }, shop(platform)))).toThrow(
+      'availability/single-point: there is only 1 driver pod',
+    );
+    const acceptedRisks = [Risk.accept(Rule.AVAILABILITY_SINGLE_POINT, 'lost nodes are deleted')];
+    expect(sessions({ guarantees: { survives }, acceptedRisks }, shop(platform)).node.validate()).toEqual([]);
+  },
+);
 
 test.each<[string, Partial<StreamProcessorProps>, string]>([
   ['no state', { state: undefined }, 'state: Structured Streaming keeps its offsets in a checkpoint'],

@@ -7,7 +7,9 @@ test('a suspended stream has no driver, and the same one when it is resumed', ()
 });
 
 test('on the operator, a pause changes only the field that does not submit the application again', () => {
-  const [running, paused] = [false, true].map((suspended) => find(sessions({ operator: OPERATOR, suspended }), 'SparkApplication').spec);
+  const [running, paused] = [false, true].map(
+    (suspended) => find(sessions({ operator: OPERATOR, suspended }), 'SparkApplication').spec,
+  );
   expect(running.suspend).toBeUndefined();
   expect(paused).toEqual({ ...running, suspend: true });
 });

@@ -1,5 +1,14 @@
 import { Duration, Size, Testing } from 'cdk8s';
-import { Checkpoints, Metrics, Platform, PyTorch, SharedVolume, Sweep, TensorFlow, TrainingJobProps } from '../../../src';
+import {
+  Checkpoints,
+  Metrics,
+  Platform,
+  PyTorch,
+  SharedVolume,
+  Sweep,
+  TensorFlow,
+  TrainingJobProps,
+} from '../../../src';
 import { compare } from '../../../src/cli/check/compare';
 import { verdictOf } from '../../../src/cli/check/verdict';
 import { CONTROLLERS, declare, gang, research, TIMES } from '../../workloads/training/declare';
@@ -8,7 +17,8 @@ import { CONTROLLERS, declare, gang, research, TIMES } from '../../workloads/tra
 
 type Props = Partial<TrainingJobProps>;
 
-const created = (gibibytes: number, storageClass?: string) => Checkpoints.create(Size.gibibytes(gibibytes), { ...TIMES, storageClass });
+const created = (gibibytes: number, storageClass?: string) =>
+  Checkpoints.create(Size.gibibytes(gibibytes), { ...TIMES, storageClass });
 const COMMON: Props = { ...gang(2), framework: PyTorch.distributed({ nodes: 2 }), run: 'r7' };
 const NIGHTLY: Props = { schedule: '0 3 * * *', deadline: Duration.hours(20) };
 const [, [, OPERATOR], , [, JOB_SETS]] = CONTROLLERS;
@@ -31,15 +41,22 @@ const stopped = (advice: string | RegExp) => ({ exitCode: 1, said: expect.string
 const passed = (hint: string | RegExp = '') => ({ exitCode: 0, said: expect.stringMatching(hint) });
 
 describe.each(CONTROLLERS)('a %s', (kind, controller) => {
-  const changed = (change: Props, common: Props = {}) => check(manifests({ controller, ...common }), manifests({ controller, ...common, ...change }));
+  const changed = (change: Props, common: Props = {}) =>
+    check(manifests({ controller, ...common }), manifests({ controller, ...common, ...change }));
 
   test.each<[string, Props]>([
     ['another image', { image: 'words:2' }],
     ['another command', { command: ['python', 'other.py'] }],
     ['more nodes', { framework: PyTorch.distributed({ nodes: 3 }) }],
     ['more memory', { resources: { memory: { limit: Size.gibibytes(2) } } }],
-    ['scratch space', { resources: { memory: { limit: Size.gibibytes(1) }, ephemeralStorage: { limit: Size.gibibytes(100) } } }],
-    ['another time between checkpoints', { checkpoints: Checkpoints.claim('kept', { ...TIMES, every: Duration.minutes(5) }) }],
+    [
+      'scratch space',
+      { resources: { memory: { limit: Size.gibibytes(1) }, ephemeralStorage: { limit: Size.gibibytes(100) } } },
+    ],
+    [
+      'another time between checkpoints',
+      { checkpoints: Checkpoints.claim('kept', { ...TIMES, every: Duration.minutes(5) }) },
+    ],
     ['another claim', { checkpoints: Checkpoints.claim('other', TIMES) }],
     ['a token', { secretVariables: [{ name: 'HF_TOKEN', secretName: 'hugging-face', key: 'token' }] }],
     ['metrics', { metrics: Metrics.ofSystem() }],
@@ -61,8 +78,12 @@ describe.each(CONTROLLERS)('a %s', (kind, controller) => {
   });
 
   test('can have a second run beside it', () => {
-    expect(check(manifests({ controller }), [...manifests({ controller }), ...manifests({ controller, run: 'r6' }).filter((object) => object.kind !== 'ServiceAccount')]))
-      .toEqual({ exitCode: 0, said: expect.not.stringContaining('pruning') });
+    expect(
+      check(manifests({ controller }), [
+        ...manifests({ controller }),
+        ...manifests({ controller, run: 'r6' }).filter((object) => object.kind !== 'ServiceAccount'),
+      ]),
+    ).toEqual({ exitCode: 0, said: expect.not.stringContaining('pruning') });
   });
 
   test(`${controller ? 'needs another run for' : 'can get'} more attempts`, () => {
@@ -77,7 +98,11 @@ describe.each(CONTROLLERS)('a %s', (kind, controller) => {
 });
 
 test('a Kubernetes Job can get another deadline, and a sweep more trials at once', () => {
-  const sweep = (atOnce: number): Props => ({ framework: undefined, acceptedRisks: [], sweep: Sweep.numbered(4, { atOnce }) });
+  const sweep = (atOnce: number): Props => ({
+    framework: undefined,
+    acceptedRisks: [],
+    sweep: Sweep.numbered(4, { atOnce }),
+  });
   expect(check(manifests({}), manifests({ deadline: Duration.hours(1) }))).toEqual(passed());
   expect(check(manifests(sweep(1)), manifests(sweep(2)))).toEqual(passed());
 });
@@ -103,7 +128,8 @@ test('runs without a number have no order', () => {
 });
 
 test('a job that mounts one claim twice needs another run when the declared Kubernetes version reaches 1.35', () => {
-  const on = (kubernetesVersion: string) => manifests({ cache: SharedVolume.existing('kept'), platform: Platform.onPrem({ kubernetesVersion }) });
+  const on = (kubernetesVersion: string) =>
+    manifests({ cache: SharedVolume.existing('kept'), platform: Platform.onPrem({ kubernetesVersion }) });
   expect(check(on('1.34'), on('1.35'))).toEqual(stopped('another run'));
 });
 
@@ -114,7 +140,9 @@ describe('a job after another', () => {
   });
 
   test('needs another run for another template, which would have no effect on its Job', () => {
-    expect(check(manifests({}, {}), manifests({}, { image: 'words:2' }))).toEqual(stopped('no effect once the Job exists'));
+    expect(check(manifests({}, {}), manifests({}, { image: 'words:2' }))).toEqual(
+      stopped('no effect once the Job exists'),
+    );
     expect(check(manifests({}, {}), manifests({}, { image: 'words:2', run: 'r2' }))).toEqual(passed());
   });
 
@@ -140,7 +168,9 @@ describe('a schedule', () => {
   });
 
   test('is stopped if it leaves a claim', () => {
-    expect(check(manifests(NIGHTLY), manifests({ ...NIGHTLY, checkpoints: Checkpoints.claim('other', TIMES) }))).toEqual(stopped('no longer use claim kept'));
+    expect(
+      check(manifests(NIGHTLY), manifests({ ...NIGHTLY, checkpoints: Checkpoints.claim('other', TIMES) })),
+    ).toEqual(stopped('no longer use claim kept'));
   });
 });
 
@@ -155,7 +185,7 @@ describe('a claim that the job creates', () => {
   });
 
   test('can neither shrink nor change its class', () => {
-    expect(changed({ checkpoints: created(5) })).toEqual(stopped('can\'t shrink'));
+    expect(changed({ checkpoints: created(5) })).toEqual(stopped("can't shrink"));
     expect(changed({ checkpoints: created(10, 'fast') })).toEqual(stopped('forbidden by Kubernetes'));
   });
 

@@ -1,7 +1,19 @@
 import { App, Chart, Size, Testing } from 'cdk8s';
-import { Accelerator, ITrainingFramework, Platform, Risk, Rule, TensorFlow, TrainingJob, TrainingRequest } from '../../../src';
+import {
+  Accelerator,
+  ITrainingFramework,
+  Platform,
+  Risk,
+  Rule,
+  TensorFlow,
+  TrainingJob,
+  TrainingRequest,
+} from '../../../src';
 
-const RISKS = [Risk.accept(Rule.GANG_ALL_OR_NOTHING, 'a test of ten'), Risk.accept(Rule.CHECKPOINT_DURABLE, 'a test of ten')];
+const RISKS = [
+  Risk.accept(Rule.GANG_ALL_OR_NOTHING, 'a test of ten'),
+  Risk.accept(Rule.CHECKPOINT_DURABLE, 'a test of ten'),
+];
 
 function job(framework: ITrainingFramework, kubernetesVersion = '1.34', accelerators?: Accelerator): any {
   const chart = new Chart(new App(), 'training', { namespace: 'research' });
@@ -18,12 +30,18 @@ function job(framework: ITrainingFramework, kubernetesVersion = '1.34', accelera
   return Testing.synth(chart).find(({ kind }) => kind === 'Job');
 }
 
-const variable = (made: any, name: string) => made.spec.template.spec.containers[0].env.find((each: any) => each.name === name)?.value;
+const variable = (made: any, name: string) =>
+  made.spec.template.spec.containers[0].env.find((each: any) => each.name === name)?.value;
 
 describe('synchronous workers', () => {
   test('get the addresses of all workers and their own index in TF_CONFIG', () => {
-    expect(JSON.parse(variable(job(TensorFlow.multiWorker({ workers: 2 })), 'TF_CONFIG').replace('$(JOB_COMPLETION_INDEX)', '1'))).toEqual({
-      cluster: { worker: ['mnist-r7-task-0.mnist-r7-task:2222', 'mnist-r7-task-1.mnist-r7-task:2222'] }, task: { type: 'worker', index: 1 },
+    expect(
+      JSON.parse(
+        variable(job(TensorFlow.multiWorker({ workers: 2 })), 'TF_CONFIG').replace('$(JOB_COMPLETION_INDEX)', '1'),
+      ),
+    ).toEqual({
+      cluster: { worker: ['mnist-r7-task-0.mnist-r7-task:2222', 'mnist-r7-task-1.mnist-r7-task:2222'] },
+      task: { type: 'worker', index: 1 },
     });
   });
 
@@ -46,7 +64,10 @@ describe('parameter servers', () => {
       ps: ['mnist-r7-task-3.mnist-r7-task:2222'],
     };
     for (const type of ['chief', 'worker', 'ps', 'evaluator']) {
-      expect(JSON.parse(variable(made, `TF_CONFIG_${type}`).replace('{index}', '0'))).toEqual({ cluster, task: { type, index: 0 } });
+      expect(JSON.parse(variable(made, `TF_CONFIG_${type}`).replace('{index}', '0'))).toEqual({
+        cluster,
+        task: { type, index: 0 },
+      });
     }
   });
 
@@ -55,35 +76,62 @@ describe('parameter servers', () => {
   });
 
   test('need Kubernetes 1.31, because older versions would not stop them', () => {
-    expect(() => job(framework, '1.30')).toThrow('got first on Kubernetes 1.30, expected Kubernetes 1.31 or later, which can stop a Job when index 0 is done');
+    expect(() => job(framework, '1.30')).toThrow(
+      'got first on Kubernetes 1.30, expected Kubernetes 1.31 or later, which can stop a Job when index 0 is done',
+    );
   });
 
   test('with accelerators are refused in a Job, unless all roles have them', () => {
     const nvidia = Accelerator.nvidia({ perWorker: 1 });
     expect(() => job(framework, '1.34', nvidia)).toThrow(
-      'training/mnist: framework: got different resources for the role chief, which has no accelerators, expected the same resources for all roles');
+      'training/mnist: framework: got different resources for the role chief, which has no accelerators, expected the same resources for all roles',
+    );
     expect(() => job(framework, '1.34', nvidia)).toThrow('Write alike: true in TensorFlow.parameterServer({ ... })');
     const alike = TensorFlow.parameterServer({ workers: 1, parameterServers: 1, alike: true });
     expect(job(alike, '1.34', nvidia).spec.template.spec.containers[0].resources.limits['nvidia.com/gpu']).toBe('1');
   });
 
   test('with different resources are refused in a Job, but the plan contains them for controllers', () => {
-    const big = TensorFlow.parameterServer({ workers: 1, parameterServers: 1, parameterServerResources: { memory: { limit: Size.gibibytes(8) } } });
-    expect(() => job(big)).toThrow('framework: got different resources for the role ps, expected the same resources for all roles');
+    const big = TensorFlow.parameterServer({
+      workers: 1,
+      parameterServers: 1,
+      parameterServerResources: { memory: { limit: Size.gibibytes(8) } },
+    });
+    expect(() => job(big)).toThrow(
+      'framework: got different resources for the role ps, expected the same resources for all roles',
+    );
     const resources = { memoryBytes: 1024, cpuMillis: 500, devices: { 'nvidia.com/gpu': '1' } };
     const { roles } = big.plan({ resources, startOvers: 1 } as unknown as TrainingRequest).components[0].ranks!;
     expect(roles.map((role) => [role.name, role.resources])).toEqual([
-      ['chief', { memoryBytes: 1024, cpuMillis: 500 }], ['worker', undefined], ['ps', { memoryBytes: 8 * 2 ** 30, cpuMillis: 500 }],
+      ['chief', { memoryBytes: 1024, cpuMillis: 500 }],
+      ['worker', undefined],
+      ['ps', { memoryBytes: 8 * 2 ** 30, cpuMillis: 500 }],
     ]);
   });
 });
 
 test.each<[string, () => unknown, string]>([
-  ['no workers', () => TensorFlow.multiWorker({ workers: 0 }), 'TensorFlow.multiWorker: workers: got 0, expected a whole number of 1 or more'],
+  [
+    'no workers',
+    () => TensorFlow.multiWorker({ workers: 0 }),
+    'TensorFlow.multiWorker: workers: got 0, expected a whole number of 1 or more',
+  ],
   ['a fraction of a worker', () => TensorFlow.multiWorker({ workers: 1.5 }), 'workers: got 1.5'],
-  ['parameter servers without workers', () => TensorFlow.parameterServer({ workers: 0, parameterServers: 1 }), 'TensorFlow.parameterServer: workers: got 0'],
-  ['equal resources and the resources of a role', () => TensorFlow.parameterServer({ workers: 1, parameterServers: 1, alike: true, chiefResources: {} }), 'alike: got true and the resources of a role'],
-  ['workers without parameter servers', () => TensorFlow.parameterServer({ workers: 1, parameterServers: 0 }), 'parameterServers: got 0'],
+  [
+    'parameter servers without workers',
+    () => TensorFlow.parameterServer({ workers: 0, parameterServers: 1 }),
+    'TensorFlow.parameterServer: workers: got 0',
+  ],
+  [
+    'equal resources and the resources of a role',
+    () => TensorFlow.parameterServer({ workers: 1, parameterServers: 1, alike: true, chiefResources: {} }),
+    'alike: got true and the resources of a role',
+  ],
+  [
+    'workers without parameter servers',
+    () => TensorFlow.parameterServer({ workers: 1, parameterServers: 0 }),
+    'parameterServers: got 0',
+  ],
 ])('refused: %s', (_, declare, text) => {
   expect(declare).toThrow(text);
 });

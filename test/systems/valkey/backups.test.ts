@@ -11,19 +11,32 @@ const storage = DataStorage.persistent(Size.gibibytes(8));
 const BACKED_UP: Props = { storage, backup: { store } };
 const restore = { store, clusterName: 'sessions' };
 
-const cronJob = (props: Props, name = 'sessions-backup'): any => sessions({ ...BACKED_UP, ...props }).find('CronJob', name);
-const variablesOf = ({ env }: any) => Object.fromEntries(env.map(({ name, value, valueFrom }: any) => [name, value ?? valueFrom.secretKeyRef.name]));
+const cronJob = (props: Props, name = 'sessions-backup'): any =>
+  sessions({ ...BACKED_UP, ...props }).find('CronJob', name);
+const variablesOf = ({ env }: any) =>
+  Object.fromEntries(env.map(({ name, value, valueFrom }: any) => [name, value ?? valueFrom.secretKeyRef.name]));
 const taskOf = (of: any) => of.spec.jobTemplate.spec.template.spec.containers[0];
 
-test.each([[undefined, '0 3 * * *'], [120, '0 * * * *'], [62, '0 * * * *'], [60, '*/30 * * * *']])('a recoveryPoint of %s minutes chooses the schedule', (minutes, schedule) => {
-  expect(cronJob({ guarantees: { recoveryPoint: minutes === undefined ? undefined : Duration.minutes(minutes) } }).spec.schedule).toBe(schedule);
+test.each([
+  [undefined, '0 3 * * *'],
+  [120, '0 * * * *'],
+  [62, '0 * * * *'],
+  [60, '*/30 * * * *'],
+])('a recoveryPoint of %s minutes chooses the schedule', (minutes, schedule) => {
+  expect(
+    cronJob({ guarantees: { recoveryPoint: minutes === undefined ? undefined : Duration.minutes(minutes) } }).spec
+      .schedule,
+  ).toBe(schedule);
 });
 
 test('recoveryTime includes the copy to the replicas', () => {
   const guarantees = { recoveryTime: Duration.seconds(400) };
   expect(() => sessions({ ...BACKED_UP, guarantees })).toThrow(/takes 420 s/);
   expect(() => sessions({ ...BACKED_UP, guarantees, replicas: 1 })).not.toThrow();
-  const drill = cronJob({ backup: { store, drill: {} }, guarantees: { recoveryTime: Duration.seconds(500) } }, 'sessions-drill');
+  const drill = cronJob(
+    { backup: { store, drill: {} }, guarantees: { recoveryTime: Duration.seconds(500) } },
+    'sessions-drill',
+  );
   expect(variablesOf(taskOf(drill)).LONGEST_SECONDS).toBe('100');
 });
 
@@ -32,36 +45,73 @@ test('the backup logs in as a user that can change no key, and has no key of a c
   const backup: any = find('CronJob', 'sessions-backup');
   expect(file('users')).toBe('cdk8s-data-backup -@all +info +sync +replconf +function|list +function|load\n');
   expect(variablesOf(taskOf(backup)).REDISCLI_AUTH).toBe('sessions-cdk8s-data-backup-password');
-  expect(backup.spec.jobTemplate.spec.template.spec.volumes.find(({ secret }: any) => secret).secret.items).toEqual([{ key: 'ca.crt', path: 'ca.crt' }]);
+  expect(backup.spec.jobTemplate.spec.template.spec.volumes.find(({ secret }: any) => secret).secret.items).toEqual([
+    { key: 'ca.crt', path: 'ca.crt' },
+  ]);
 });
 
-test.each([[1, [6379]], [3, [6380, 6379]]])('with %s pods, the policy admits the backups to the server and to the port of the Service', (replicas, ports) => {
+test.each([
+  [1, [6379]],
+  [3, [6380, 6379]],
+])('with %s pods, the policy admits the backups to the server and to the port of the Service', (replicas, ports) => {
   const { spec }: any = sessions({ ...BACKED_UP, replicas }).find('NetworkPolicy', 'sessions-server');
-  expect(spec.ingress.filter((rule: any) => JSON.stringify(rule.from).includes('backup')).map((rule: any) => rule.ports[0].port)).toEqual(ports);
+  expect(
+    spec.ingress
+      .filter((rule: any) => JSON.stringify(rule.from).includes('backup'))
+      .map((rule: any) => rule.ports[0].port),
+  ).toEqual(ports);
 });
 
 test('only a restore gives the servers access to a store, and they keep their password', () => {
-  const keyed = ObjectStore.s3Compatible({ bucket: 'backups', endpoint: 'https://s3.example.com', secretName: 'keys', caSecretName: 'store-ca' });
+  const keyed = ObjectStore.s3Compatible({
+    bucket: 'backups',
+    endpoint: 'https://s3.example.com',
+    secretName: 'keys',
+    caSecretName: 'store-ca',
+  });
   const pod = (props: Props) => (sessions({ storage, ...props }).template as any).spec;
   expect(JSON.stringify(pod({ backup: { store: keyed } }))).not.toMatch(/AWS_|rclone/);
   const restoring = pod({ restore: { store: keyed, clusterName: 'old', before: '2026-12-25T10:00:00Z' } });
-  expect(variablesOf(restoring.containers[0])).toMatchObject({ AWS_ACCESS_KEY_ID: 'keys', REDISCLI_AUTH: 'sessions-admin-password', BEFORE: '20261225T100000Z' });
-  expect(restoring.volumes.flatMap(({ secret }: any) => secret?.secretName ?? [])).toEqual(['sessions-server-tls', 'store-ca']);
+  expect(variablesOf(restoring.containers[0])).toMatchObject({
+    AWS_ACCESS_KEY_ID: 'keys',
+    REDISCLI_AUTH: 'sessions-admin-password',
+    BEFORE: '20261225T100000Z',
+  });
+  expect(restoring.volumes.flatMap(({ secret }: any) => secret?.secretName ?? [])).toEqual([
+    'sessions-server-tls',
+    'store-ca',
+  ]);
 });
 
 test('a new word, another store and a drill restart no pod', () => {
-  const changed = sessions({ storage, backup: { store: ObjectStore.s3({ bucket: 'other' }), drill: {} }, initializeAgain: 'lost' });
+  const changed = sessions({
+    storage,
+    backup: { store: ObjectStore.s3({ bucket: 'other' }), drill: {} },
+    initializeAgain: 'lost',
+  });
   expect(changed.template).toEqual(sessions(BACKED_UP).template);
   expect(changed.file('backup-question')).toMatch(/^newest-[0-9a-f]{10} initialized-lost\n$/);
 });
 
 test.each<[string, Props, RegExp]>([
-  ['a backup of a cache', { backup: { store } }, /backup: the cluster is a cache.*Write storage: DataStorage.persistent\(Size.gibibytes\(3\)\)/],
+  [
+    'a backup of a cache',
+    { backup: { store } },
+    /backup: the cluster is a cache.*Write storage: DataStorage.persistent\(Size.gibibytes\(3\)\)/,
+  ],
   ['a restore into a cache', { restore }, /restore: the cluster is a cache/],
   ['a word without backups', { storage, initializeAgain: 'lost' }, /initializeAgain: .*Remove initializeAgain/],
   ['a word with a slash', { ...BACKED_UP, initializeAgain: 'a/b' }, /initializeAgain: .*lower-case/],
-  ['a recoveryPoint without backups', { storage, guarantees: { recoveryPoint: Duration.hours(1) } }, /Write backup: \{ store/],
-  ['a schedule that is too rare', { storage, backup: { store, schedule: '0 3 * * *' }, guarantees: { recoveryPoint: Duration.hours(1) } }, /can lose the writes of 86460 s/],
+  [
+    'a recoveryPoint without backups',
+    { storage, guarantees: { recoveryPoint: Duration.hours(1) } },
+    /Write backup: \{ store/,
+  ],
+  [
+    'a schedule that is too rare',
+    { storage, backup: { store, schedule: '0 3 * * *' }, guarantees: { recoveryPoint: Duration.hours(1) } },
+    /can lose the writes of 86460 s/,
+  ],
 ])('%s is refused', (_, props, error) => {
   expect(() => sessions(props)).toThrow(error);
 });
@@ -70,12 +120,27 @@ test.each<[string, Props, Props, number, RegExp]>([
   ['backups are added', { storage }, BACKED_UP, 0, /rolling restart/],
   ['a drill is added', BACKED_UP, { storage, backup: { store, drill: {} } }, 0, /^(?!.*restart)/s],
   ['backups are removed', BACKED_UP, { storage }, 1, /no more backups are made/],
-  ['the store changes', BACKED_UP, { storage, backup: { store: ObjectStore.s3({ bucket: 'other' }) } }, 1, /the new place has no backup/],
-  ['backups are kept for less time', BACKED_UP, { storage, backup: { store, keep: Duration.days(2) } }, 1, /older than 2 days/],
+  [
+    'the store changes',
+    BACKED_UP,
+    { storage, backup: { store: ObjectStore.s3({ bucket: 'other' }) } },
+    1,
+    /the new place has no backup/,
+  ],
+  [
+    'backups are kept for less time',
+    BACKED_UP,
+    { storage, backup: { store, keep: Duration.days(2) } },
+    1,
+    /older than 2 days/,
+  ],
   ['a restore is added', BACKED_UP, { ...BACKED_UP, restore }, 0, /only an empty volume is filled/],
   ['a new word is added', BACKED_UP, { ...BACKED_UP, initializeAgain: 'lost' }, 0, /the primary starts without data/],
 ])('check: %s', (_, was, is, code, text) => {
   const { exitCode, findings } = verdictOf(compare(sessions(was).objects, sessions(is).objects), []);
-  expect({ exitCode, text: findings.map((finding) => `${finding.class}: ${finding.todo}`).join('\n') }).toEqual({ exitCode: code, text: expect.stringMatching(text) });
+  expect({ exitCode, text: findings.map((finding) => `${finding.class}: ${finding.todo}`).join('\n') }).toEqual({
+    exitCode: code,
+    text: expect.stringMatching(text),
+  });
   expect(findings.filter(({ judged, object }) => !judged && object.kind !== 'NetworkPolicy')).toEqual([]);
 });

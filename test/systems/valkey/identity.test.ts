@@ -10,7 +10,13 @@ describe('these parts of a Valkey cluster never change', () => {
     expect(find('StatefulSet', 'sessions-server')).toMatchObject({
       spec: {
         serviceName: 'sessions-server',
-        selector: { matchLabels: { 'app.kubernetes.io/name': 'valkey', 'app.kubernetes.io/instance': 'sessions', 'app.kubernetes.io/component': 'server' } },
+        selector: {
+          matchLabels: {
+            'app.kubernetes.io/name': 'valkey',
+            'app.kubernetes.io/instance': 'sessions',
+            'app.kubernetes.io/component': 'server',
+          },
+        },
         volumeClaimTemplates: [{ metadata: { name: 'data' } }],
       },
     });
@@ -18,14 +24,24 @@ describe('these parts of a Valkey cluster never change', () => {
   });
 
   test('the addresses', () => {
-    expect(find('Service', 'sessions')).toMatchObject({ spec: { ports: [{ name: 'client', port: 6379, targetPort: 'client' }] } });
-    expect(find('Service', 'sessions-server')).toMatchObject({ spec: { ports: [{ port: 6380 }, { port: 6379 }, { port: 26379 }] } });
-    expect([cache.sentinels[2], cache.sentinelService]).toEqual(['sessions-server-2.sessions-server.shop.svc:26379', 'primary']);
+    expect(find('Service', 'sessions')).toMatchObject({
+      spec: { ports: [{ name: 'client', port: 6379, targetPort: 'client' }] },
+    });
+    expect(find('Service', 'sessions-server')).toMatchObject({
+      spec: { ports: [{ port: 6380 }, { port: 6379 }, { port: 26379 }] },
+    });
+    expect([cache.sentinels[2], cache.sentinelService]).toEqual([
+      'sessions-server-2.sessions-server.shop.svc:26379',
+      'primary',
+    ]);
     expect(file('sentinel.sh')).toContain('monitor primary ');
   });
 
   test('the Secrets', () => {
-    expect(JSON.stringify(template).match(/sessions-[a-z]+-(tls|password)/g)).toEqual([...Array(3).fill('sessions-admin-password'), 'sessions-server-tls']);
+    expect(JSON.stringify(template).match(/sessions-[a-z]+-(tls|password)/g)).toEqual([
+      ...Array(3).fill('sessions-admin-password'),
+      'sessions-server-tls',
+    ]);
     expect(cache.addUser('report').secretName).toBe('sessions-report-password');
   });
 });

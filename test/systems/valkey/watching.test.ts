@@ -7,15 +7,28 @@ const storage = DataStorage.persistent(Size.gibibytes(4));
 
 const alertsOf = (props: Partial<ValkeyClusterProps>) => sessions({ metrics, ...props }).cache.plan.monitoring!.alerts;
 
-test.each([1, 3])('with %d pods, the exporter gets its own password and the authority, and nothing else of the pod', (replicas) => {
-  const { containers, volumes } = (sessions({ metrics, replicas, storage }).template as any).spec;
-  const { env, volumeMounts } = containers.find(({ name }: any) => name === 'metrics');
-  expect(env).toEqual([{ name: 'REDIS_PASSWORD', valueFrom: { secretKeyRef: { name: 'sessions-cdk8s-data-metrics-password', key: 'password' } } }]);
-  expect(volumeMounts.map((mount: any) => volumes.find(({ name }: any) => name === mount.name).secret?.items)).toEqual([[{ key: 'ca.crt', path: 'ca.crt' }]]);
-});
+test.each([1, 3])(
+  'with %d pods, the exporter gets its own password and the authority, and nothing else of the pod',
+  (replicas) => {
+    const { containers, volumes } = (sessions({ metrics, replicas, storage }).template as any).spec;
+    const { env, volumeMounts } = containers.find(({ name }: any) => name === 'metrics');
+    expect(env).toEqual([
+      {
+        name: 'REDIS_PASSWORD',
+        valueFrom: { secretKeyRef: { name: 'sessions-cdk8s-data-metrics-password', key: 'password' } },
+      },
+    ]);
+    expect(
+      volumeMounts.map((mount: any) => volumes.find(({ name }: any) => name === mount.name).secret?.items),
+    ).toEqual([[{ key: 'ca.crt', path: 'ca.crt' }]]);
+  },
+);
 
 test('the user of the exporter can only run INFO, and only exists with metrics', () => {
-  expect([{ metrics }, {}].map((props) => sessions(props).file('users'))).toEqual(['cdk8s-data-metrics -@all +info\n', '']);
+  expect([{ metrics }, {}].map((props) => sessions(props).file('users'))).toEqual([
+    'cdk8s-data-metrics -@all +info\n',
+    '',
+  ]);
 });
 
 test('no other user can have that name', () => {
@@ -26,7 +39,10 @@ test('the collector may only connect to the exporter, and clients may not', () =
   const { objects } = sessions({ metrics }, (cache, shop) => cache.grantFullAccess(shop));
   const rules = objects.filter(({ kind }) => kind === 'NetworkPolicy').flatMap(({ spec }: any) => spec.ingress ?? []);
   expect(rules.filter((rule) => /watch|9121/.test(JSON.stringify(rule)))).toEqual([
-    { from: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'watch' } } }], ports: [{ port: 9121, protocol: 'TCP' }] },
+    {
+      from: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'watch' } } }],
+      ports: [{ port: 9121, protocol: 'TCP' }],
+    },
   ]);
 });
 
@@ -37,7 +53,11 @@ test.each<[string, Partial<ValkeyClusterProps>, string[]]>([
   ['a single server with a volume', { replicas: 1, storage }, ['ValkeyMemoryFilling', 'ValkeyVolumeFilling']],
 ])('%s has only the alerts that can apply to it', (_, props, own) => {
   const common = ['ValkeyNoPrimary', 'ValkeyWritesRefused', 'ValkeyConnectionsNearLimit', 'ValkeyJobFailed'];
-  expect(alertsOf(props).map(({ name }) => name).sort()).toEqual([...common, ...own].sort());
+  expect(
+    alertsOf(props)
+      .map(({ name }) => name)
+      .sort(),
+  ).toEqual([...common, ...own].sort());
 });
 
 test('a cluster with backups has an alert for a backup of its CronJob that is older than recoveryPoint', () => {
@@ -50,10 +70,15 @@ test('a cluster with backups has an alert for a backup of its CronJob that is ol
 
 test('with two ports behind the proxies, the alert for connections fires before one port has used its half', () => {
   const plaintext = { acceptsPlaintext: true, acceptedRisks: [Risk.accept(Rule.SECURITY_ENCRYPTED, 'an old client')] };
-  const limit = (props: Partial<ValkeyClusterProps>) => alertsOf(props).find(({ name }) => name === 'ValkeyConnectionsNearLimit')!.expression.split(' > ')[1];
+  const limit = (props: Partial<ValkeyClusterProps>) =>
+    alertsOf(props)
+      .find(({ name }) => name === 'ValkeyConnectionsNearLimit')!
+      .expression.split(' > ')[1];
   expect([{}, plaintext, { ...plaintext, replicas: 1 }].map(limit)).toEqual(['0.8', '0.4', '0.8']);
 });
 
 test('the exporter for Java is refused', () => {
-  expect(() => sessions({ metrics: Metrics.jmxExporter() })).toThrow('metrics: Valkey does not run on Java. Write metrics: Metrics.ofSystem()');
+  expect(() => sessions({ metrics: Metrics.jmxExporter() })).toThrow(
+    'metrics: Valkey does not run on Java. Write metrics: Metrics.ofSystem()',
+  );
 });

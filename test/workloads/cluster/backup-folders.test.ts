@@ -1,7 +1,17 @@
 import { App, Chart, Size } from 'cdk8s';
 import {
-  CassandraCluster, CassandraVersion, CloudNativePg, DataStorage, Failure, K8ssandraOperator, ObjectStore, Platform,
-  PostgresCluster, PostgresVersion, ValkeyCluster, ValkeyVersion,
+  CassandraCluster,
+  CassandraVersion,
+  CloudNativePg,
+  DataStorage,
+  Failure,
+  K8ssandraOperator,
+  ObjectStore,
+  Platform,
+  PostgresCluster,
+  PostgresVersion,
+  ValkeyCluster,
+  ValkeyVersion,
 } from '../../../src';
 
 const storage = DataStorage.persistent(Size.gibibytes(10));
@@ -10,24 +20,32 @@ const at = (endpoint: string) => ObjectStore.s3Compatible({ bucket: 'backups', e
 
 type Cluster = (chart: Chart) => unknown;
 
-const valkey = (store = STORE, name = 'db'): Cluster => (chart) =>
-  new ValkeyCluster(chart, name, { version: ValkeyVersion.V8, replicas: 3, storage, backup: { store } });
-const postgres = (props = {}): Cluster => (chart) => new PostgresCluster(chart, 'db', {
-  version: PostgresVersion.V17,
-  replicas: 1,
-  storage,
-  guarantees: { survives: Failure.NONE, servesDuringMaintenance: false },
-  backup: { store: STORE },
-  ...props,
-});
+const valkey =
+  (store = STORE, name = 'db'): Cluster =>
+  (chart) =>
+    new ValkeyCluster(chart, name, { version: ValkeyVersion.V8, replicas: 3, storage, backup: { store } });
+const postgres =
+  (props = {}): Cluster =>
+  (chart) =>
+    new PostgresCluster(chart, 'db', {
+      version: PostgresVersion.V17,
+      replicas: 1,
+      storage,
+      guarantees: { survives: Failure.NONE, servesDuringMaintenance: false },
+      backup: { store: STORE },
+      ...props,
+    });
 const operated = postgres({ operator: CloudNativePg.existing({ version: '1.30.2' }) });
-const cassandra = (path?: string): Cluster => (chart) => new CassandraCluster(chart, 'db', {
-  version: CassandraVersion.V5_0_9,
-  replicas: 3,
-  storage,
-  operator: K8ssandraOperator.existing({ version: '1.32.5', watches: [chart.namespace!] }),
-  backup: { store: ObjectStore.s3({ bucket: 'backups', region: 'eu-west-1', path }) },
-});
+const cassandra =
+  (path?: string): Cluster =>
+  (chart) =>
+    new CassandraCluster(chart, 'db', {
+      version: CassandraVersion.V5_0_9,
+      replicas: 3,
+      storage,
+      operator: K8ssandraOperator.existing({ version: '1.32.5', watches: [chart.namespace!] }),
+      backup: { store: ObjectStore.s3({ bucket: 'backups', region: 'eu-west-1', path }) },
+    });
 
 /** Declares the clusters in two namespaces, and returns how a shared folder is reported. */
 function report(clusters: Cluster[], { platformEach = false } = {}): string {
@@ -50,8 +68,10 @@ function report(clusters: Cluster[], { platformEach = false } = {}): string {
 }
 
 test('the error names both clusters, the folder and a fix that works', () => {
-  expect(report([valkey(), valkey()])).toBe('error: c1/db: backup.store: c0/db writes its backups into the same folder, backups/db, so a restore could return the data of '
-    + "the other cluster. Give the store of one of them another path, such as path: 'team-1'");
+  expect(report([valkey(), valkey()])).toBe(
+    'error: c1/db: backup.store: c0/db writes its backups into the same folder, backups/db, so a restore could return the data of ' +
+      "the other cluster. Give the store of one of them another path, such as path: 'team-1'",
+  );
   expect(report([valkey(), valkey(ObjectStore.s3({ bucket: 'backups', path: 'team-1' }))])).toBe('nothing');
 });
 
@@ -59,7 +79,11 @@ test.each<[string, Cluster[], RegExp]>([
   ['two systems', [valkey(), postgres()], /^error.*same folder/],
   ['a cluster with a drill', [postgres(), postgres({ backup: { store: STORE, drill: {} } })], /^error.*same folder/],
   ['a name that equals the folder of an operator', [operated, valkey(STORE, 'db-17')], /^error.*backups\/db-17/],
-  ['two names of one Service', [valkey(at('https://s3.store.svc:9000')), valkey(at('https://s3.store.svc.cluster.local:9000'))], /^error.*same folder/],
+  [
+    'two names of one Service',
+    [valkey(at('https://s3.store.svc:9000')), valkey(at('https://s3.store.svc.cluster.local:9000'))],
+    /^error.*same folder/,
+  ],
   ['declarations of a release', [postgres(), postgres()], /^warning/],
   ['two clusters of an operator', [operated, operated], /^warning/],
   ['two rings with one path', [cassandra('ring'), cassandra('ring')], /^warning/],

@@ -2,8 +2,19 @@
 import { ApiObject, App, Chart, Size, Testing } from 'cdk8s';
 import { Construct } from 'constructs';
 import {
-  CassandraCluster, CassandraVersion, DataStorage, Failure, KafkaCluster, KafkaVersion, Platform, PostgresCluster, PostgresClusterProps,
-  PostgresVersion, ValkeyCluster, ValkeyClusterProps, ValkeyVersion,
+  CassandraCluster,
+  CassandraVersion,
+  DataStorage,
+  Failure,
+  KafkaCluster,
+  KafkaVersion,
+  Platform,
+  PostgresCluster,
+  PostgresClusterProps,
+  PostgresVersion,
+  ValkeyCluster,
+  ValkeyClusterProps,
+  ValkeyVersion,
 } from '../../../src';
 
 const storage = DataStorage.persistent(Size.gibibytes(10));
@@ -58,10 +69,12 @@ export function find(chart: Chart, kind: string, name = ''): any {
 
 /** Returns the variables of a container by name: texts, and `<Secret>/<key>`. */
 export function variables({ env = [] }: any): Record<string, string> {
-  return Object.fromEntries(env.map(({ name, value, valueFrom }: any) => {
-    const reference = valueFrom?.secretKeyRef;
-    return [name, reference ? `${reference.name}/${reference.key}` : value];
-  }));
+  return Object.fromEntries(
+    env.map(({ name, value, valueFrom }: any) => {
+      const reference = valueFrom?.secretKeyRef;
+      return [name, reference ? `${reference.name}/${reference.key}` : value];
+    }),
+  );
 }
 
 export function mountPaths({ volumeMounts = [] }: any): string[] {

@@ -8,11 +8,23 @@ const SYNTH = 'Validation failed with the following errors:\n';
 /** Returns the problems of an error message about a user's mistake. A clear message names the place, the value and the fix. */
 export function unclear(error: unknown, id: string): string[] {
   if (!(error instanceof Error)) return [`not an error: ${String(error)}`];
-  if (Object.getPrototypeOf(error) !== Error.prototype) return [`a ${error.constructor.name}, so the value was not checked: ${error.stack}`];
+  if (Object.getPrototypeOf(error) !== Error.prototype) {
+    return [`a ${error.constructor.name}, so the value was not checked: ${error.stack}`];
+  }
   const { message } = error;
-  if (!message.startsWith(SYNTH)) return unclearLine(message, (line) => FACTORIES.test(line) || line.startsWith(`${CHART}/${id}: `));
+  if (!message.startsWith(SYNTH)) {
+    return unclearLine(message, (line) => FACTORIES.test(line) || line.startsWith(`${CHART}/${id}: `));
+  }
   // [chart/events] what: got ...
-  return message.slice(SYNTH.length).split('\n').flatMap((line) => unclearLine(line, () => line.startsWith(`  [${CHART}/${id}`) || line.startsWith('  [] ') || line.startsWith(`  [${CHART}]`)));
+  return message
+    .slice(SYNTH.length)
+    .split('\n')
+    .flatMap((line) =>
+      unclearLine(
+        line,
+        () => line.startsWith(`  [${CHART}/${id}`) || line.startsWith('  [] ') || line.startsWith(`  [${CHART}]`),
+      ),
+    );
 }
 
 function unclearLine(line: string, says: (line: string) => boolean): string[] {

@@ -2,8 +2,20 @@ import { App, Chart, Duration, Size } from 'cdk8s';
 import { Cpu, Deployment, Secret } from 'cdk8s-plus-27';
 import * as fc from 'fast-check';
 import {
-  Certificates, DataStorage, Failure, KafkaAuthentication, KafkaCluster, KafkaClusterProps, KafkaExternalAccess, KafkaUser, KafkaVersion, OnPremProps,
-  Platform, PodPlan, Risk, Rule,
+  Certificates,
+  DataStorage,
+  Failure,
+  KafkaAuthentication,
+  KafkaCluster,
+  KafkaClusterProps,
+  KafkaExternalAccess,
+  KafkaUser,
+  KafkaVersion,
+  OnPremProps,
+  Platform,
+  PodPlan,
+  Risk,
+  Rule,
 } from '../../../src';
 
 /**
@@ -105,16 +117,22 @@ export interface GrantDeclaration {
 // ---- creates constructs from the data
 
 /** The IDs of all rules. */
-const RULE_IDS = Object.values(Rule).filter((rule): rule is Rule => rule instanceof Rule).map((rule) => rule.id);
+const RULE_IDS = Object.values(Rule)
+  .filter((rule): rule is Rule => rule instanceof Rule)
+  .map((rule) => rule.id);
 
 function platform({ kind, drainSeconds, ...told }: PlatformDeclaration): Platform {
   const drainLimit = drainSeconds === undefined ? undefined : Duration.seconds(drainSeconds);
   const common: OnPremProps = { ...told, drainLimit };
   switch (kind) {
-    case 'aks': return Platform.aks({ region: 'eastus', ...common });
-    case 'eks': return Platform.eks({ region: 'us-east-1', ...common, storageClass: common.storageClass ?? 'gp3' });
-    case 'gke': return Platform.gke({ region: 'us-central1', ...common });
-    case 'on-prem': return Platform.onPrem(common);
+    case 'aks':
+      return Platform.aks({ region: 'eastus', ...common });
+    case 'eks':
+      return Platform.eks({ region: 'us-east-1', ...common, storageClass: common.storageClass ?? 'gp3' });
+    case 'gke':
+      return Platform.gke({ region: 'us-central1', ...common });
+    case 'on-prem':
+      return Platform.onPrem(common);
   }
 }
 
@@ -122,10 +140,18 @@ function storage({ durable, kib, ...options }: StorageDeclaration): DataStorage 
   return durable ? DataStorage.persistent(Size.kibibytes(kib), options) : DataStorage.ephemeral(Size.kibibytes(kib));
 }
 
-function resources({ requestMib, limitMib, cpuMillis, cpuLimitMillis }: ResourcesDeclaration): KafkaClusterProps['resources'] {
-  const size = (mib?: number) => mib === undefined ? undefined : Size.mebibytes(mib);
-  const cpu = (millis?: number) => millis === undefined ? undefined : Cpu.millis(millis);
-  return { memory: { request: size(requestMib), limit: size(limitMib) }, cpu: { request: cpu(cpuMillis), limit: cpu(cpuLimitMillis) } };
+function resources({
+  requestMib,
+  limitMib,
+  cpuMillis,
+  cpuLimitMillis,
+}: ResourcesDeclaration): KafkaClusterProps['resources'] {
+  const size = (mib?: number) => (mib === undefined ? undefined : Size.mebibytes(mib));
+  const cpu = (millis?: number) => (millis === undefined ? undefined : Cpu.millis(millis));
+  return {
+    memory: { request: size(requestMib), limit: size(limitMib) },
+    cpu: { request: cpu(cpuMillis), limit: cpu(cpuLimitMillis) },
+  };
 }
 
 function certificates(told: NonNullable<Declaration['certificates']>): Certificates {
@@ -172,17 +198,24 @@ function props(told: Declaration): KafkaClusterProps {
   };
 }
 
-function addTopicsAndUsers(chart: Chart, cluster: KafkaCluster, { topics = [], users = [], grants = [] }: Declaration): void {
+function addTopicsAndUsers(
+  chart: Chart,
+  cluster: KafkaCluster,
+  { topics = [], users = [], grants = [] }: Declaration,
+): void {
   const declared = topics.map(({ name, ...options }) => cluster.addTopic(name, options));
   const known: KafkaUser[] = users.map(({ name: called, password, secret }, i) => {
     const given = secret === undefined ? undefined : Secret.fromSecretName(chart, `secret-${i}`, secret);
     return cluster.addUser(called, password ? { authentication: KafkaAuthentication.scram({ secret: given }) } : {});
   });
-  const pick = <T>(list: T[], at?: number) => at === undefined || list.length === 0 ? undefined : list[at % list.length];
+  const pick = <T>(list: T[], at?: number) =>
+    at === undefined || list.length === 0 ? undefined : list[at % list.length];
   for (const { workload: id, topic, user, group, transactionalIdPrefix } of grants) {
     const granted = pick(declared, topic);
     if (!granted) continue;
-    const workload = chart.node.tryFindChild(id) as Deployment ?? new Deployment(chart, id, { containers: [{ image: 'registry.example.com/app:1' }] });
+    const workload =
+      (chart.node.tryFindChild(id) as Deployment) ??
+      new Deployment(chart, id, { containers: [{ image: 'registry.example.com/app:1' }] });
     if (group === undefined) granted.grantProduce(workload, { user: pick(known, user), transactionalIdPrefix });
     else granted.grantConsume(workload, { user: pick(known, user), group });
   }
@@ -200,7 +233,11 @@ export function declare(told: Declaration): Chart {
 /** Returns the Secrets that must exist before the cluster is deployed. */
 export function externalSecrets(told: Declaration): string[] {
   const given = typeof told.certificates === 'object' ? Object.values(told.certificates) : [];
-  return [...given, ...told.pods?.imagePullSecrets ?? [], ...(told.users ?? []).flatMap(({ secret }) => secret ?? [])];
+  return [
+    ...given,
+    ...(told.pods?.imagePullSecrets ?? []),
+    ...(told.users ?? []).flatMap(({ secret }) => secret ?? []),
+  ];
 }
 
 // ---- plausible values
@@ -210,23 +247,31 @@ const few = (least: number, most: number) => fc.integer({ min: least, max: most 
 
 const name = fc.constantFrom('events', 'a', 'e-1', 'orders-of-the-shop', 'k'.repeat(40));
 const zonesOf: Record<PlatformDeclaration['kind'], string[]> = {
-  'aks': ['1', '2', '3', '4', '5'], 'eks': ['a', 'b', 'c', 'd', 'e'], 'gke': ['a', 'b', 'c', 'd', 'e'], 'on-prem': ['rack-1', 'rack-2', 'rack-3', 'R.4', '5'],
+  'aks': ['1', '2', '3', '4', '5'],
+  'eks': ['a', 'b', 'c', 'd', 'e'],
+  'gke': ['a', 'b', 'c', 'd', 'e'],
+  'on-prem': ['rack-1', 'rack-2', 'rack-3', 'R.4', '5'],
 };
 
-export const platforms: fc.Arbitrary<PlatformDeclaration> = fc.record({
-  kind: fc.constantFrom('aks' as const, 'eks' as const, 'gke' as const, 'on-prem' as const),
-  count: fc.oneof(fc.constant(3), few(0, 5)),
-  kubernetesVersion: optional(few(27, 37).map((minor) => `1.${minor}`)),
-  storageClass: optional(fc.constantFrom('fast', 'premium.ssd-2')),
-  drainSeconds: optional(fc.constantFrom(600, 900, 3600)),
-  volumesFollowPods: fc.constantFrom(undefined, true),
-}).map(({ count, ...rest }) => ({ ...rest, zones: zonesOf[rest.kind].slice(0, count) }));
+export const platforms: fc.Arbitrary<PlatformDeclaration> = fc
+  .record({
+    kind: fc.constantFrom('aks' as const, 'eks' as const, 'gke' as const, 'on-prem' as const),
+    count: fc.oneof(fc.constant(3), few(0, 5)),
+    kubernetesVersion: optional(few(27, 37).map((minor) => `1.${minor}`)),
+    storageClass: optional(fc.constantFrom('fast', 'premium.ssd-2')),
+    drainSeconds: optional(fc.constantFrom(600, 900, 3600)),
+    volumesFollowPods: fc.constantFrom(undefined, true),
+  })
+  .map(({ count, ...rest }) => ({ ...rest, zones: zonesOf[rest.kind].slice(0, count) }));
 
 const GIB_IN_KIB = 1024 * 1024;
 
 const durable: fc.Arbitrary<StorageDeclaration> = fc.record({
   durable: fc.constant(true),
-  kib: fc.oneof(few(1024, 10 * GIB_IN_KIB), few(1, 2000).map((gib) => gib * GIB_IN_KIB)),
+  kib: fc.oneof(
+    few(1024, 10 * GIB_IN_KIB),
+    few(1, 2000).map((gib) => gib * GIB_IN_KIB),
+  ),
   retain: fc.constantFrom(undefined, true),
   storageClass: optional(fc.constantFrom('fast', 'local')),
 });
@@ -239,24 +284,40 @@ const sound: fc.Arbitrary<ResourcesDeclaration> = fc.record({
 
 const text = fc.string({ minLength: 1, maxLength: 12 });
 
-const pods: fc.Arbitrary<PodPlan> = fc.record({
-  labels: fc.constantFrom<Record<string, string>[]>({ team: 'shop' }, { 'example.com/tier': 'data', 'x': '' }),
-  annotations: fc.dictionary(fc.constantFrom('example.com/a', 'b'), text),
-  nodeSelector: fc.constant({ 'node.example.com/disk': 'ssd' }),
-  tolerations: fc.array(fc.record({
-    key: fc.constantFrom('dedicated', 'spot'), value: optional(fc.constant('kafka')), effect: optional(fc.constant('NoSchedule')),
-  }, { requiredKeys: ['key'] }), { maxLength: 2 }),
-  priorityClass: fc.constant('high'),
-  imagePullSecrets: fc.constant(['pull']),
-  environment: fc.dictionary(fc.constantFrom('A', 'KAFKA_OPTS', 'B_1'), text),
-  sidecars: fc.constant([{ name: 'logs', image: 'registry.example.com/logs:1' }]),
-}, { requiredKeys: [] });
+const pods: fc.Arbitrary<PodPlan> = fc.record(
+  {
+    labels: fc.constantFrom<Record<string, string>[]>({ team: 'shop' }, { 'example.com/tier': 'data', 'x': '' }),
+    annotations: fc.dictionary(fc.constantFrom('example.com/a', 'b'), text),
+    nodeSelector: fc.constant({ 'node.example.com/disk': 'ssd' }),
+    tolerations: fc.array(
+      fc.record(
+        {
+          key: fc.constantFrom('dedicated', 'spot'),
+          value: optional(fc.constant('kafka')),
+          effect: optional(fc.constant('NoSchedule')),
+        },
+        { requiredKeys: ['key'] },
+      ),
+      { maxLength: 2 },
+    ),
+    priorityClass: fc.constant('high'),
+    imagePullSecrets: fc.constant(['pull']),
+    environment: fc.dictionary(fc.constantFrom('A', 'KAFKA_OPTS', 'B_1'), text),
+    sidecars: fc.constant([{ name: 'logs', image: 'registry.example.com/logs:1' }]),
+  },
+  { requiredKeys: [] },
+);
 
 const topic: fc.Arbitrary<TopicDeclaration> = fc.record({
   name: fc.stringMatching(/^[a-zA-Z0-9.-][a-zA-Z0-9._-]{2,20}$/),
   partitions: few(1, 500),
   replicationFactor: optional(few(1, 3)),
-  config: optional(fc.dictionary(fc.constantFrom('retention.ms', 'cleanup.policy', 'min.insync.replicas'), fc.constantFrom('1', '2', '604800000'))),
+  config: optional(
+    fc.dictionary(
+      fc.constantFrom('retention.ms', 'cleanup.policy', 'min.insync.replicas'),
+      fc.constantFrom('1', '2', '604800000'),
+    ),
+  ),
 });
 
 const user: fc.Arbitrary<UserDeclaration> = fc.record({
@@ -284,50 +345,95 @@ const wayIn: fc.Arbitrary<OutsideDeclaration> = fc.record({
 });
 
 const config = fc.dictionary(
-  fc.constantFrom('log.retention.hours', 'num.io.threads', 'compression.type', 'default.replication.factor', 'min.insync.replicas', 'offsets.topic.replication.factor'),
-  fc.constantFrom('1', '2', '3', 'zstd', 'a\\b = #c'), { maxKeys: 3 });
+  fc.constantFrom(
+    'log.retention.hours',
+    'num.io.threads',
+    'compression.type',
+    'default.replication.factor',
+    'min.insync.replicas',
+    'offsets.topic.replication.factor',
+  ),
+  fc.constantFrom('1', '2', '3', 'zstd', 'a\\b = #c'),
+  { maxKeys: 3 },
+);
 
 /** Declarations with plausible values. Their guarantees may still contradict the configuration. */
-export const plausible: fc.Arbitrary<Declaration> = fc.record({
-  id: name,
-  namespace: fc.constantFrom('orders', 'a', 'n'.repeat(63)),
-  version: fc.constantFrom('4.3.1', '4.2.0', '4.9.0', '5.0.1'),
-  metadataVersion: optional(fc.constant('4.2')),
-  replicas: fc.oneof(fc.constant(3), few(1, 9)),
-  controllers: optional(few(1, 5)),
-  combined: fc.constantFrom(undefined, false, true),
-  plaintext: fc.constantFrom(undefined, undefined, undefined, true),
-  survives: fc.constantFrom(undefined, Failure.NONE, Failure.NODE, Failure.ZONE),
-  keepsAcknowledgedWrites: optional(fc.boolean()),
-  servesDuringMaintenance: optional(fc.boolean()),
-  platform: platforms,
-  storage: durable,
-  controllerStorage: durable,
-  resources: sound,
-  controllerResources: sound,
-  config,
-  pods,
-  imageRegistry: fc.constant('registry.example.com:5000/mirror'),
-  certificates: fc.constantFrom('self-signed' as const, 'issuer' as const, { broker: 'b-tls', controller: 'c-tls', admin: 'a-tls' }),
-  outside: wayIn,
-  accepted: fc.constantFrom<Declaration['accepted'][]>(undefined, 'all', 'all', 'all', ['storage/durable']),
-  topics: fc.uniqueArray(topic, { maxLength: 3, selector: ({ name: of }) => of }),
-  users: fc.uniqueArray(user, { maxLength: 3, selector: ({ name: of }) => of }),
-  grants: fc.array(grant, { maxLength: 3 }),
-}, { requiredKeys: ['id', 'namespace', 'version', 'replicas', 'storage'] }).map(({ topics, users, grants, ...rest }) => ({
-  ...rest,
-  ...(topics && {
-    topics: topics.map((of) => ({ ...of, ...(of.replicationFactor && { replicationFactor: Math.min(of.replicationFactor, rest.replicas) }) })),
-  }),
-  ...(rest.plaintext ? { outside: undefined } : { users, grants }),
-}));
+export const plausible: fc.Arbitrary<Declaration> = fc
+  .record(
+    {
+      id: name,
+      namespace: fc.constantFrom('orders', 'a', 'n'.repeat(63)),
+      version: fc.constantFrom('4.3.1', '4.2.0', '4.9.0', '5.0.1'),
+      metadataVersion: optional(fc.constant('4.2')),
+      replicas: fc.oneof(fc.constant(3), few(1, 9)),
+      controllers: optional(few(1, 5)),
+      combined: fc.constantFrom(undefined, false, true),
+      plaintext: fc.constantFrom(undefined, undefined, undefined, true),
+      survives: fc.constantFrom(undefined, Failure.NONE, Failure.NODE, Failure.ZONE),
+      keepsAcknowledgedWrites: optional(fc.boolean()),
+      servesDuringMaintenance: optional(fc.boolean()),
+      platform: platforms,
+      storage: durable,
+      controllerStorage: durable,
+      resources: sound,
+      controllerResources: sound,
+      config,
+      pods,
+      imageRegistry: fc.constant('registry.example.com:5000/mirror'),
+      certificates: fc.constantFrom('self-signed' as const, 'issuer' as const, {
+        broker: 'b-tls',
+        controller: 'c-tls',
+        admin: 'a-tls',
+      }),
+      outside: wayIn,
+      accepted: fc.constantFrom<Declaration['accepted'][]>(undefined, 'all', 'all', 'all', ['storage/durable']),
+      topics: fc.uniqueArray(topic, { maxLength: 3, selector: ({ name: of }) => of }),
+      users: fc.uniqueArray(user, { maxLength: 3, selector: ({ name: of }) => of }),
+      grants: fc.array(grant, { maxLength: 3 }),
+    },
+    { requiredKeys: ['id', 'namespace', 'version', 'replicas', 'storage'] },
+  )
+  .map(({ topics, users, grants, ...rest }) => ({
+    ...rest,
+    ...(topics && {
+      topics: topics.map((of) => ({
+        ...of,
+        ...(of.replicationFactor && { replicationFactor: Math.min(of.replicationFactor, rest.replicas) }),
+      })),
+    }),
+    ...(rest.plaintext ? { outside: undefined } : { users, grants }),
+  }));
 
 // ---- mistakes
 
 const oddNumber = fc.constantFrom(0, -1, 2.5, NaN, Infinity, 1e9, 1001);
 const oddText = fc.oneof(
-  fc.constantFrom('', ' ', '-', 'A', 'a_b', 'a.b', '..', '__a', 'a b', 'é', '日本', 'x'.repeat(70), 'x'.repeat(300), '$(A)', '${B}', '"', "'", '\\', '# x', 'null', 'yes', '{{ .Values }}'),
-  text);
+  fc.constantFrom(
+    '',
+    ' ',
+    '-',
+    'A',
+    'a_b',
+    'a.b',
+    '..',
+    '__a',
+    'a b',
+    'é',
+    '日本',
+    'x'.repeat(70),
+    'x'.repeat(300),
+    '$(A)',
+    '${B}',
+    '"',
+    "'",
+    '\\',
+    '# x',
+    'null',
+    'yes',
+    '{{ .Values }}',
+  ),
+  text,
+);
 const oddStorage: fc.Arbitrary<StorageDeclaration> = fc.record({
   durable: fc.boolean(),
   kib: fc.constantFrom(0, 1, 1023, GIB_IN_KIB),
@@ -355,38 +461,78 @@ const oddPods = fc.constantFrom<PodPlan[]>(
   { sidecars: [{ name: 'broker', image: 'x' }] },
   { sidecars: [{ image: 'x' }] },
   { sidecars: [null] },
-  { sidecars: [{ name: 'a', image: 'x' }, { name: 'a', image: 'y' }] },
-  { sidecars: [], tolerations: [], imagePullSecrets: [], labels: {}, annotations: {}, environment: {}, nodeSelector: {} },
+  {
+    sidecars: [
+      { name: 'a', image: 'x' },
+      { name: 'a', image: 'y' },
+    ],
+  },
+  {
+    sidecars: [],
+    tolerations: [],
+    imagePullSecrets: [],
+    labels: {},
+    annotations: {},
+    environment: {},
+    nodeSelector: {},
+  },
   { tolerations: [{}] },
 );
 
 const oddConfig = fc.dictionary(
   fc.oneof(
-    fc.constantFrom('listeners', 'node.id', 'log.dirs', 'min.insync.replicas', 'unclean.leader.election.enable', 'default.replication.factor'),
-    oddText),
-  fc.oneof(fc.constantFrom('true', '9', '0', '1.5'), oddText), { maxKeys: 3 });
-const oddTopics: fc.Arbitrary<TopicDeclaration[]> = fc.array(fc.record({
-  name: oddText,
-  partitions: fc.oneof(few(1, 3), oddNumber),
-  replicationFactor: optional(fc.oneof(few(1, 9), oddNumber)),
-  config: optional(fc.dictionary(oddText, oddText, { maxKeys: 2 })),
-}), { maxLength: 2 });
-const oddUsers: fc.Arbitrary<UserDeclaration[]> = fc.array(fc.record({
-  name: fc.oneof(fc.constantFrom('broker', 'ca', 'shop'), oddText),
-  password: fc.boolean(),
-  secret: optional(fc.constant('given')),
-}), { maxLength: 2 });
-const oddGrants: fc.Arbitrary<GrantDeclaration[]> = fc.array(fc.record({
-  workload: fc.constantFrom('Web', 'w'.repeat(70), 'admin', 'a.b'), topic: fc.constant(0), group: optional(oddText), transactionalIdPrefix: optional(oddText),
-}), { minLength: 1, maxLength: 2 });
+    fc.constantFrom(
+      'listeners',
+      'node.id',
+      'log.dirs',
+      'min.insync.replicas',
+      'unclean.leader.election.enable',
+      'default.replication.factor',
+    ),
+    oddText,
+  ),
+  fc.oneof(fc.constantFrom('true', '9', '0', '1.5'), oddText),
+  { maxKeys: 3 },
+);
+const oddTopics: fc.Arbitrary<TopicDeclaration[]> = fc.array(
+  fc.record({
+    name: oddText,
+    partitions: fc.oneof(few(1, 3), oddNumber),
+    replicationFactor: optional(fc.oneof(few(1, 9), oddNumber)),
+    config: optional(fc.dictionary(oddText, oddText, { maxKeys: 2 })),
+  }),
+  { maxLength: 2 },
+);
+const oddUsers: fc.Arbitrary<UserDeclaration[]> = fc.array(
+  fc.record({
+    name: fc.oneof(fc.constantFrom('broker', 'ca', 'shop'), oddText),
+    password: fc.boolean(),
+    secret: optional(fc.constant('given')),
+  }),
+  { maxLength: 2 },
+);
+const oddGrants: fc.Arbitrary<GrantDeclaration[]> = fc.array(
+  fc.record({
+    workload: fc.constantFrom('Web', 'w'.repeat(70), 'admin', 'a.b'),
+    topic: fc.constant(0),
+    group: optional(oddText),
+    transactionalIdPrefix: optional(oddText),
+  }),
+  { minLength: 1, maxLength: 2 },
+);
 const oddWayIn: fc.Arbitrary<OutsideDeclaration> = fc.record({
   host: fc.oneof(fc.constantFrom('kafka.example.com', '10.0.0.1', 'broker-1.example.com'), oddText),
   brokerHost: fc.oneof(fc.constantFrom('broker-{ordinal}.example.com', 'broker.example.com'), oddText),
   password: fc.boolean(),
   firstNodePort: optional(fc.oneof(fc.constantFrom(30000, 32766, 9094), oddNumber)),
-  ranges: optional(fc.array(fc.oneof(fc.constantFrom('10.0.0.0/8', '10.0.0.0', '10.0.0.0/33'), oddText), { maxLength: 2 })),
+  ranges: optional(
+    fc.array(fc.oneof(fc.constantFrom('10.0.0.0/8', '10.0.0.0', '10.0.0.0/33'), oddText), { maxLength: 2 }),
+  ),
 });
-const oddSecrets = fc.dictionary(fc.constantFrom('broker', 'controller', 'admin', 'shop', 'typo'), fc.oneof(fc.constantFrom('a-tls', 'b-tls'), oddText));
+const oddSecrets = fc.dictionary(
+  fc.constantFrom('broker', 'controller', 'admin', 'shop', 'typo'),
+  fc.oneof(fc.constantFrom('a-tls', 'b-tls'), oddText),
+);
 
 /** A single mistake. */
 const mistake: fc.Arbitrary<Partial<Declaration>> = fc.oneof<fc.Arbitrary<Partial<Declaration>>[]>(
@@ -410,7 +556,9 @@ const mistake: fc.Arbitrary<Partial<Declaration>> = fc.oneof<fc.Arbitrary<Partia
   fc.record({ clusterId: fc.oneof(fc.constant('A'.repeat(22)), oddText) }),
   fc.record({ certificates: oddSecrets }),
   fc.record({ outside: oddWayIn }),
-  fc.record({ accepted: fc.array(fc.oneof(fc.constantFrom(...RULE_IDS, 'storage/durabel', 'x/y'), oddText), { maxLength: 3 }) }),
+  fc.record({
+    accepted: fc.array(fc.oneof(fc.constantFrom(...RULE_IDS, 'storage/durabel', 'x/y'), oddText), { maxLength: 3 }),
+  }),
   fc.record({ topics: oddTopics }),
   fc.record({ users: oddUsers }),
   fc.record({ topics: fc.constant<TopicDeclaration[]>([{ name: 'orders', partitions: 1 }]), grants: oddGrants }),

@@ -47,37 +47,54 @@ function matches(selector: any, labels: Record<string, string>): boolean {
 }
 
 function readPods(objects: any[]): Pods[] {
-  return objects.filter(({ kind }) => kind === 'StatefulSet').map((set) => {
-    const { metadata, spec } = set;
-    const { labels } = spec.template.metadata;
-    const pod = spec.template.spec;
-    const settings = readProperties(serverProperties(objects, set));
-    const roles = settings['process.roles'].split(',');
-    const apart: any[] = pod.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
-    const spread: any[] = pod.topologySpreadConstraints ?? [];
-    const allowed: string[] | undefined = pod.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
-      ?.nodeSelectorTerms[0].matchExpressions.find((expression: any) => expression.key === ZONE && expression.operator === 'In')?.values;
-    // if minDomains is larger than the number of domains, the skew is counted from 0 and limits the pods of each domain
-    const cap = (key: string, domains: number) => Math.min(
-      ...apart.filter((term) => term.topologyKey === key && matches(term.labelSelector, labels)).map(() => 1),
-      ...spread.filter((c) => c.topologyKey === key && c.whenUnsatisfiable === 'DoNotSchedule' && matches(c.labelSelector, labels) && (c.minDomains ?? 1) > domains)
-        .map((c) => c.maxSkew),
-    );
-    const finite = (n: number) => Number.isFinite(n) ? n : undefined;
-    const budgets = objects.filter(({ kind, spec: own }) => kind === 'PodDisruptionBudget' && matches(own.selector, labels));
-    return {
-      name: metadata.name,
-      count: spec.replicas,
-      perNode: finite(cap(NODE, spec.replicas)),
-      perZone: allowed && finite(cap(ZONE, allowed.length)),
-      zones: allowed?.length,
-      broker: roles.includes('broker'),
-      voter: roles.includes('controller'),
-      knowsRack: pod.initContainers.some((container: any) => container.env.some((variable: any) => variable.name === 'ZONES')),
-      evictions: budgets.length === 0 ? spec.replicas : Math.min(...budgets.map(({ spec: own }) => own.maxUnavailable)),
-      settings,
-    };
-  });
+  return objects
+    .filter(({ kind }) => kind === 'StatefulSet')
+    .map((set) => {
+      const { metadata, spec } = set;
+      const { labels } = spec.template.metadata;
+      const pod = spec.template.spec;
+      const settings = readProperties(serverProperties(objects, set));
+      const roles = settings['process.roles'].split(',');
+      const apart: any[] = pod.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+      const spread: any[] = pod.topologySpreadConstraints ?? [];
+      const allowed: string[] | undefined =
+        pod.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms[0].matchExpressions.find(
+          (expression: any) => expression.key === ZONE && expression.operator === 'In',
+        )?.values;
+      // if minDomains is larger than the number of domains, the skew is counted from 0 and limits the pods of each domain
+      const cap = (key: string, domains: number) =>
+        Math.min(
+          ...apart.filter((term) => term.topologyKey === key && matches(term.labelSelector, labels)).map(() => 1),
+          ...spread
+            .filter(
+              (c) =>
+                c.topologyKey === key &&
+                c.whenUnsatisfiable === 'DoNotSchedule' &&
+                matches(c.labelSelector, labels) &&
+                (c.minDomains ?? 1) > domains,
+            )
+            .map((c) => c.maxSkew),
+        );
+      const finite = (n: number) => (Number.isFinite(n) ? n : undefined);
+      const budgets = objects.filter(
+        ({ kind, spec: own }) => kind === 'PodDisruptionBudget' && matches(own.selector, labels),
+      );
+      return {
+        name: metadata.name,
+        count: spec.replicas,
+        perNode: finite(cap(NODE, spec.replicas)),
+        perZone: allowed && finite(cap(ZONE, allowed.length)),
+        zones: allowed?.length,
+        broker: roles.includes('broker'),
+        voter: roles.includes('controller'),
+        knowsRack: pod.initContainers.some((container: any) =>
+          container.env.some((variable: any) => variable.name === 'ZONES'),
+        ),
+        evictions:
+          budgets.length === 0 ? spec.replicas : Math.min(...budgets.map(({ spec: own }) => own.maxUnavailable)),
+        settings,
+      };
+    });
 }
 
 /** Returns the replication of topics with default settings, of Kafka's internal topics and of the declared topics. */
@@ -88,11 +105,17 @@ function readPieces(objects: any[], settings: Record<string, string>): Piece[] {
   };
   const needs = number('min.insync.replicas');
   const jobs = objects.filter(({ kind }) => kind === 'Job').flatMap(({ spec }) => spec.template.spec.containers[0].env);
-  const declared: string[] = jobs.filter(({ name }: any) => name === 'TOPICS').flatMap(({ value }: any) => value.trim().split('\n'));
+  const declared: string[] = jobs
+    .filter(({ name }: any) => name === 'TOPICS')
+    .flatMap(({ value }: any) => value.trim().split('\n'));
   return [
     { what: 'default', copies: number('default.replication.factor'), needs },
     { what: 'offsets', copies: number('offsets.topic.replication.factor'), needs },
-    { what: 'transactions', copies: number('transaction.state.log.replication.factor'), needs: number('transaction.state.log.min.isr') },
+    {
+      what: 'transactions',
+      copies: number('transaction.state.log.replication.factor'),
+      needs: number('transaction.state.log.min.isr'),
+    },
     ...declared.map((record) => {
       const [topic, , copies, ...config] = record.split(' ');
       const own = config.find((setting) => setting.startsWith('min.insync.replicas='));
@@ -134,26 +157,34 @@ export function broken(objects: any[], promised: Promised): string[] {
   for (const pods of all) {
     const zone = promised.loses === 'zone';
     if (zone && pods.zones === undefined) found.add(`${pods.name}: the zones of the pods are not restricted`);
-    const domains = zone ? pods.zones ?? 1 : pods.count;
+    const domains = zone ? (pods.zones ?? 1) : pods.count;
     const cap = (zone ? pods.perZone : pods.perNode) ?? pods.count;
     const ways = placements(pods.count, domains, cap);
     if (ways.length === 0) found.add(`${pods.name}: no placement is possible for ${pods.count} pods`);
     for (const place of ways) {
       for (let lost = 0; lost < domains; lost++) {
         const left = pods.count - place[lost];
-        if (pods.voter && left * 2 <= pods.count) found.add(`${pods.name} [${place}]: ${left} of ${pods.count} voters are left`);
+        if (pods.voter && left * 2 <= pods.count) {
+          found.add(`${pods.name} [${place}]: ${left} of ${pods.count} voters are left`);
+        }
         if (!pods.broker) continue;
         for (const { what, copies, needs } of pieces) {
           for (const set of copySets(place, copies, zone && pods.knowsRack)) {
             const gone = set.filter((domain) => domain === lost).length;
-            if (copies - gone < needs) found.add(`${pods.name} [${place}]: ${what}: ${copies - gone} copies are left, writes need ${needs}`);
-            if (promised.keepsAcknowledgedWrites && gone >= needs) found.add(`${pods.name} [${place}]: ${what}: all ${needs} copies that acknowledged are gone`);
+            if (copies - gone < needs) {
+              found.add(`${pods.name} [${place}]: ${what}: ${copies - gone} copies are left, writes need ${needs}`);
+            }
+            if (promised.keepsAcknowledgedWrites && gone >= needs) {
+              found.add(`${pods.name} [${place}]: ${what}: all ${needs} copies that acknowledged are gone`);
+            }
           }
         }
       }
     }
     if (promised.servesDuringMaintenance) {
-      if (pods.voter && (pods.count - pods.evictions) * 2 <= pods.count) found.add(`${pods.name}: a drain takes the majority`);
+      if (pods.voter && (pods.count - pods.evictions) * 2 <= pods.count) {
+        found.add(`${pods.name}: a drain takes the majority`);
+      }
       for (const { what, copies, needs } of pods.broker ? pieces : []) {
         if (copies - pods.evictions < needs) found.add(`${pods.name}: ${what}: a drain stops writes`);
       }
@@ -161,7 +192,11 @@ export function broken(objects: any[], promised: Promised): string[] {
     if (pods.evictions < 1) found.add(`${pods.name}: a drain never ends`);
   }
   const voters = all.filter((pods) => pods.voter).reduce((sum, pods) => sum + pods.count, 0);
-  if (brokers.settings['controller.quorum.bootstrap.servers'].split(',').length !== voters) found.add('brokers have a different number of voters');
-  if (promised.keepsAcknowledgedWrites && brokers.settings['unclean.leader.election.enable'] !== 'false') found.add('an out-of-sync replica may become the leader');
+  if (brokers.settings['controller.quorum.bootstrap.servers'].split(',').length !== voters) {
+    found.add('brokers have a different number of voters');
+  }
+  if (promised.keepsAcknowledgedWrites && brokers.settings['unclean.leader.election.enable'] !== 'false') {
+    found.add('an out-of-sync replica may become the leader');
+  }
   return [...found];
 }

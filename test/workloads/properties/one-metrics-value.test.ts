@@ -3,10 +3,40 @@ import { readFileSync } from 'fs';
 import { join } from 'path';
 import { App, Chart, Duration, Size, Testing } from 'cdk8s';
 import {
-  BatchJob, CassandraCluster, CassandraVersion, Checkpoints, CloudNativePg, ConfluentOperator, DataStorage, Failure, FlinkApplication, FlinkOperator,
-  FlinkVersion, JobSetController, K8ssandraOperator, KafkaCluster, KafkaStreamsApplication, KafkaStreamsVersion, KafkaVersion, KubeflowTrainer,
-  Metrics, ObjectStore, Platform, PostgresCluster, PostgresVersion, PyTorch, SparkApplication, SparkOperator, SparkVersion, StreamProcessor,
-  StrimziOperator, TrainingJob, TrainingOperator, ValkeyCluster, ValkeyVersion, Volcano,
+  BatchJob,
+  CassandraCluster,
+  CassandraVersion,
+  Checkpoints,
+  CloudNativePg,
+  ConfluentOperator,
+  DataStorage,
+  Failure,
+  FlinkApplication,
+  FlinkOperator,
+  FlinkVersion,
+  JobSetController,
+  K8ssandraOperator,
+  KafkaCluster,
+  KafkaStreamsApplication,
+  KafkaStreamsVersion,
+  KafkaVersion,
+  KubeflowTrainer,
+  Metrics,
+  ObjectStore,
+  Platform,
+  PostgresCluster,
+  PostgresVersion,
+  PyTorch,
+  SparkApplication,
+  SparkOperator,
+  SparkVersion,
+  StreamProcessor,
+  StrimziOperator,
+  TrainingJob,
+  TrainingOperator,
+  ValkeyCluster,
+  ValkeyVersion,
+  Volcano,
 } from '../../../src';
 
 const metrics = Metrics.ofSystem({ dashboard: true });
@@ -16,66 +46,144 @@ const store = ObjectStore.s3({ bucket: 'shop', region: 'eu-central-1' });
 const watches = ['shop'];
 const zones = ['eu-central-1a', 'eu-central-1b', 'eu-central-1c'];
 const spark = SparkApplication.python({ version: SparkVersion.V4_3_0, image, file: 'local:///app/work.py' });
-const flink = FlinkApplication.jar({ version: FlinkVersion.of('1.20.3'), image, jar: 'local:///opt/flink/usrlib/work.jar', entryClass: 'shop.Work' });
+const flink = FlinkApplication.jar({
+  version: FlinkVersion.of('1.20.3'),
+  image,
+  jar: 'local:///opt/flink/usrlib/work.jar',
+  entryClass: 'shop.Work',
+});
 const sparkOperator = SparkOperator.existing({ version: '2.5.2', watches });
 
 type Declare = (chart: Chart, props: object) => unknown;
 
-const kafka = (chart: Chart, props: object, id = 'work') => new KafkaCluster(chart, id, { version: KafkaVersion.V4_3_1, replicas: 3, storage, ...props });
+const kafka = (chart: Chart, props: object, id = 'work') =>
+  new KafkaCluster(chart, id, { version: KafkaVersion.V4_3_1, replicas: 3, storage, ...props });
 const single = { replicas: 1, guarantees: { survives: Failure.NONE, servesDuringMaintenance: false } };
 
 /** Each system with its operators, and whether it has a dashboard on built-in objects and with them. */
 const SYSTEMS: [string, Declare, object[], [boolean, boolean?]][] = [
-  ['Kafka', kafka, [StrimziOperator.existing({ version: '1.2.0', watches }), ConfluentOperator.existing({ version: '3.4.0', watches })], [true, true]],
-  ['PostgreSQL', (chart, props) => new PostgresCluster(chart, 'work', { version: PostgresVersion.V17, storage, backup: { store }, ...single, ...props }),
-    [CloudNativePg.existing({ version: '1.30.2', watches })], [true, true]],
-  ['Valkey', (chart, props) => new ValkeyCluster(chart, 'work', { version: ValkeyVersion.V8, replicas: 3, storage, ...props }), [], [true]],
-  ['Cassandra', (chart, props) => new CassandraCluster(chart, 'work', { version: CassandraVersion.V5_0_9, replicas: 3, storage, ...props }),
-    [K8ssandraOperator.existing({ version: '1.32.5', watches })], [true, false]],
-  ['Flink', (chart, props) => new StreamProcessor(chart, 'work', { application: flink, parallelism: 2, state: store, ...props }),
-    [FlinkOperator.existing({ version: '1.15.0', watches })], [false, false]],
-  ['Kafka Streams', (chart, props) => new StreamProcessor(chart, 'work', {
-    application: KafkaStreamsApplication.image({ version: KafkaStreamsVersion.V4_3_1, image }),
-    parallelism: 3,
-    reads: [kafka(chart, {}, 'events').addTopic('orders', { partitions: 6 })],
-    ...props,
-  }), [], [false]],
-  ['a stream of Spark', (chart, props) => new StreamProcessor(chart, 'work', { application: spark, parallelism: 2, state: store, ...props }), [sparkOperator], [false, false]],
-  ['a batch job of Spark', (chart, props) => new BatchJob(chart, 'work', { application: spark, executors: 2, run: 'r1', ...props }), [sparkOperator], [false, false]],
-  ['training', (chart, props) => new TrainingJob(chart, 'work', {
-    run: 'r1',
-    framework: PyTorch.distributed({ nodes: 1 }),
-    image,
-    command: ['torchrun', 'train.py'],
-    resources: { memory: { limit: Size.gibibytes(32) } },
-    checkpoints: Checkpoints.store(store, { every: Duration.minutes(10), takes: Duration.seconds(20) }),
-    ...props,
-  }), [
-    TrainingOperator.existing({ version: '1.9.4' }), KubeflowTrainer.existing({ version: '2.3.0' }), JobSetController.existing({ version: '0.12.0' }),
-    Volcano.existing({ version: '1.15.1' }),
-  ], [true, true]],
+  [
+    'Kafka',
+    kafka,
+    [
+      StrimziOperator.existing({ version: '1.2.0', watches }),
+      ConfluentOperator.existing({ version: '3.4.0', watches }),
+    ],
+    [true, true],
+  ],
+  [
+    'PostgreSQL',
+    (chart, props) =>
+      new PostgresCluster(chart, 'work', {
+        version: PostgresVersion.V17,
+        storage,
+        backup: { store },
+        ...single,
+        ...props,
+      }),
+    [CloudNativePg.existing({ version: '1.30.2', watches })],
+    [true, true],
+  ],
+  [
+    'Valkey',
+    (chart, props) => new ValkeyCluster(chart, 'work', { version: ValkeyVersion.V8, replicas: 3, storage, ...props }),
+    [],
+    [true],
+  ],
+  [
+    'Cassandra',
+    (chart, props) =>
+      new CassandraCluster(chart, 'work', { version: CassandraVersion.V5_0_9, replicas: 3, storage, ...props }),
+    [K8ssandraOperator.existing({ version: '1.32.5', watches })],
+    [true, false],
+  ],
+  [
+    'Flink',
+    (chart, props) =>
+      new StreamProcessor(chart, 'work', { application: flink, parallelism: 2, state: store, ...props }),
+    [FlinkOperator.existing({ version: '1.15.0', watches })],
+    [false, false],
+  ],
+  [
+    'Kafka Streams',
+    (chart, props) =>
+      new StreamProcessor(chart, 'work', {
+        application: KafkaStreamsApplication.image({ version: KafkaStreamsVersion.V4_3_1, image }),
+        parallelism: 3,
+        reads: [kafka(chart, {}, 'events').addTopic('orders', { partitions: 6 })],
+        ...props,
+      }),
+    [],
+    [false],
+  ],
+  [
+    'a stream of Spark',
+    (chart, props) =>
+      new StreamProcessor(chart, 'work', { application: spark, parallelism: 2, state: store, ...props }),
+    [sparkOperator],
+    [false, false],
+  ],
+  [
+    'a batch job of Spark',
+    (chart, props) => new BatchJob(chart, 'work', { application: spark, executors: 2, run: 'r1', ...props }),
+    [sparkOperator],
+    [false, false],
+  ],
+  [
+    'training',
+    (chart, props) =>
+      new TrainingJob(chart, 'work', {
+        run: 'r1',
+        framework: PyTorch.distributed({ nodes: 1 }),
+        image,
+        command: ['torchrun', 'train.py'],
+        resources: { memory: { limit: Size.gibibytes(32) } },
+        checkpoints: Checkpoints.store(store, { every: Duration.minutes(10), takes: Duration.seconds(20) }),
+        ...props,
+      }),
+    [
+      TrainingOperator.existing({ version: '1.9.4' }),
+      KubeflowTrainer.existing({ version: '2.3.0' }),
+      JobSetController.existing({ version: '0.12.0' }),
+      Volcano.existing({ version: '1.15.1' }),
+    ],
+    [true, true],
+  ],
 ];
 
-const CASES = SYSTEMS.flatMap(([system, declare, operators, dashboards]) => [undefined, ...operators].map((operator) =>
-  ({ system, way: operator?.constructor.name ?? 'built-in objects', declare, operator, hasDashboard: dashboards[operator ? 1 : 0] })));
+const CASES = SYSTEMS.flatMap(([system, declare, operators, dashboards]) =>
+  [undefined, ...operators].map((operator) => ({
+    system,
+    way: operator?.constructor.name ?? 'built-in objects',
+    declare,
+    operator,
+    hasDashboard: dashboards[operator ? 1 : 0],
+  })),
+);
 
 afterEach(() => jest.restoreAllMocks());
 
-test.each(CASES)('$system on $way gets scraping and alerts with runbooks, and a dashboard or a warning', ({ declare, operator, hasDashboard }) => {
-  const stderr = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
-  const app = new App();
-  Platform.eks({ region: 'eu-central-1', zones, storageClass: 'gp3', kubernetesVersion: '1.34' }).applyTo(app);
-  const chart = new Chart(app, 'shop', { namespace: 'shop' });
-  declare(chart, { metrics, operator });
-  const objects = Testing.synth(chart);
+test.each(CASES)(
+  '$system on $way gets scraping and alerts with runbooks, and a dashboard or a warning',
+  ({ declare, operator, hasDashboard }) => {
+    const stderr = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
+    const app = new App();
+    Platform.eks({ region: 'eu-central-1', zones, storageClass: 'gp3', kubernetesVersion: '1.34' }).applyTo(app);
+    const chart = new Chart(app, 'shop', { namespace: 'shop' });
+    declare(chart, { metrics, operator });
+    const objects = Testing.synth(chart);
 
-  expect(objects.some(({ kind }) => kind === 'PodMonitor')).toBe(true);
-  const { rules } = objects.find(({ kind }) => kind === 'PrometheusRule').spec.groups[0];
-  for (const { alert, annotations } of rules) {
-    const [page, anchor] = annotations.runbook_url.split('/docs/')[1].split('#');
-    expect(anchor).toBe(alert.toLowerCase());
-    expect(readFileSync(join(__dirname, '../../../docs', page), 'utf8')).toMatch(new RegExp(`^#+ ${alert}$`, 'm'));
-  }
-  const warned = stderr.mock.calls.some(([text]) => String(text).includes('there is no dashboard'));
-  expect([objects.some(({ metadata }) => metadata.labels?.grafana_dashboard), warned]).toEqual([hasDashboard, !hasDashboard]);
-});
+    expect(objects.some(({ kind }) => kind === 'PodMonitor')).toBe(true);
+    const { rules } = objects.find(({ kind }) => kind === 'PrometheusRule').spec.groups[0];
+    for (const { alert, annotations } of rules) {
+      const [page, anchor] = annotations.runbook_url.split('/docs/')[1].split('#');
+      expect(anchor).toBe(alert.toLowerCase());
+      expect(readFileSync(join(__dirname, '../../../docs', page), 'utf8')).toMatch(new RegExp(`^#+ ${alert}$`, 'm'));
+    }
+    const warned = stderr.mock.calls.some(([text]) => String(text).includes('there is no dashboard'));
+    expect([objects.some(({ metadata }) => metadata.labels?.grafana_dashboard), warned]).toEqual([
+      hasDashboard,
+      !hasDashboard,
+    ]);
+  },
+);

@@ -3,15 +3,28 @@ import { ApiObject, App, Chart, Size } from 'cdk8s';
 import { compiled, library, structs, thrownBy, WRONG_VALUES } from './printed-code';
 import { deploymentManifest } from '../grantees/shop';
 
-const { CassandraVersion, DataStorage, Failure, KafkaAuthentication, KafkaVersion, ObjectStore, Platform, PostgresVersion, ValkeyVersion } = library;
+const {
+  CassandraVersion,
+  DataStorage,
+  Failure,
+  KafkaAuthentication,
+  KafkaVersion,
+  ObjectStore,
+  Platform,
+  PostgresVersion,
+  ValkeyVersion,
+} = library;
 
 const storage = DataStorage.persistent(Size.gibibytes(100));
 const alone = { survives: Failure.NONE, servesDuringMaintenance: false };
 
-const kafka = (chart: Chart) => new library.KafkaCluster(chart, 'events', { version: KafkaVersion.V4_3_1, replicas: 3, storage });
-const postgres = (chart: Chart) => new library.PostgresCluster(chart, 'db', { version: PostgresVersion.V17, replicas: 1, storage, guarantees: alone });
+const kafka = (chart: Chart) =>
+  new library.KafkaCluster(chart, 'events', { version: KafkaVersion.V4_3_1, replicas: 3, storage });
+const postgres = (chart: Chart) =>
+  new library.PostgresCluster(chart, 'db', { version: PostgresVersion.V17, replicas: 1, storage, guarantees: alone });
 const valkey = (chart: Chart) => new library.ValkeyCluster(chart, 'cache', { version: ValkeyVersion.V8, replicas: 3 });
-const cassandra = (chart: Chart) => new library.CassandraCluster(chart, 'users', { version: CassandraVersion.V5_0_9, replicas: 3, storage });
+const cassandra = (chart: Chart) =>
+  new library.CassandraCluster(chart, 'users', { version: CassandraVersion.V5_0_9, replicas: 3, storage });
 const wiki = (chart: Chart) => new ApiObject(chart, 'wiki', deploymentManifest('wiki'));
 
 function consume(chart: Chart, options: any) {
@@ -25,11 +38,19 @@ const CALLS: [string, object, (chart: Chart, options: any) => unknown][] = [
   ['KafkaTopicOptions', { partitions: 12 }, (chart, options) => kafka(chart).addTopic('edits', options)],
   ['KafkaConsumeOptions', { group: 'wiki' }, consume],
   ['PostgresUserOptions', {}, (chart, options) => postgres(chart).addUser('wiki', options)],
-  ['PostgresGrantOptions', {}, (chart, options) => postgres(chart).addDatabase('pages').grantRead(wiki(chart), options)],
+  [
+    'PostgresGrantOptions',
+    {},
+    (chart, options) => postgres(chart).addDatabase('pages').grantRead(wiki(chart), options),
+  ],
   ['ValkeyUserOptions', {}, (chart, options) => valkey(chart).addUser('wiki', options)],
   ['ValkeyGrantOptions', { keys: 'page:*' }, (chart, options) => valkey(chart).grantRead(wiki(chart), options)],
   ['CassandraUserOptions', {}, (chart, options) => cassandra(chart).addUser('wiki', options)],
-  ['CassandraGrantOptions', {}, (chart, options) => cassandra(chart).addKeyspace('pages').grantRead(wiki(chart), options)],
+  [
+    'CassandraGrantOptions',
+    {},
+    (chart, options) => cassandra(chart).addKeyspace('pages').grantRead(wiki(chart), options),
+  ],
   ['EksProps', { region: 'eu-central-1', storageClass: 'gp3' }, (_, options) => Platform.eks(options)],
   ['GkeProps', { region: 'us-central1' }, (_, options) => Platform.gke(options)],
   ['AksProps', { region: 'eastus' }, (_, options) => Platform.aks(options)],
@@ -47,7 +68,18 @@ const NAMED: [string, (chart: Chart, name: string) => unknown][] = [
   ['a user of Cassandra', (chart, name) => cassandra(chart).addUser(name)],
 ];
 
-const WRONG_NAMES = ['Two Words', '__hidden', '9-lives', 'a'.repeat(300), 'admin', 'Admin', 'postgres', 'pg_own', 'system', 'default'];
+const WRONG_NAMES = [
+  'Two Words',
+  '__hidden',
+  '9-lives',
+  'a'.repeat(300),
+  'admin',
+  'Admin',
+  'postgres',
+  'pg_own',
+  'system',
+  'default',
+];
 
 const newChart = () => new Chart(new App(), 'shop', { namespace: 'shop' });
 
@@ -55,17 +87,22 @@ beforeEach(() => jest.spyOn(process.stderr, 'write').mockReturnValue(true));
 afterEach(() => jest.restoreAllMocks());
 
 test.each(CALLS)('the code that the errors about %s print is accepted', (struct, valid, call) => {
-  const errorOf = (options: (chart: Chart) => object) => thrownBy(() => {
-    const chart = newChart();
-    call(chart, { ...valid, ...options(chart) });
-  });
+  const errorOf = (options: (chart: Chart) => object) =>
+    thrownBy(() => {
+      const chart = newChart();
+      call(chart, { ...valid, ...options(chart) });
+    });
   expect(errorOf(() => ({}))).toBeUndefined();
-  const results = Object.keys(structs[struct]).flatMap((option) => WRONG_VALUES.flatMap((wrong) => {
-    const printed = /(?:\. W|, or w)rite (.*)$/.exec(errorOf(() => ({ [option]: wrong })) ?? '')?.[1] ?? '';
-    const fix = printed.replace(/^\{ (.*) \}$/, '$1');
-    const evaluate = compiled(fix);
-    return evaluate && fix.startsWith(`${option}: `) && !fix.includes(String(wrong)) ? [{ fix, error: errorOf(evaluate) }] : [];
-  }));
+  const results = Object.keys(structs[struct]).flatMap((option) =>
+    WRONG_VALUES.flatMap((wrong) => {
+      const printed = /(?:\. W|, or w)rite (.*)$/.exec(errorOf(() => ({ [option]: wrong })) ?? '')?.[1] ?? '';
+      const fix = printed.replace(/^\{ (.*) \}$/, '$1');
+      const evaluate = compiled(fix);
+      return evaluate && fix.startsWith(`${option}: `) && !fix.includes(String(wrong))
+        ? [{ fix, error: errorOf(evaluate) }]
+        : [];
+    }),
+  );
 
   expect(results).not.toEqual([]);
   expect(results.filter(({ error }) => error !== undefined)).toEqual([]);

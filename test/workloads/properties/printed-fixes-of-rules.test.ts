@@ -19,12 +19,20 @@ const evaluated = (code: string) => compiled(code)!(undefined as any);
 
 /** The forms of alternatives, and what a reader does with each. */
 const READINGS: [RegExp, (declared: Declaration, text: string) => Declaration][] = [
-  [/^(?:write replicas:|set replicas to|run) (\d+)/i, (declared, replicas) => withProps(declared, { replicas: Number(replicas) })],
-  [/^(?:lower the guarantees? to|set) (\w+: .*)/i,
-    (declared, code) => withProps(declared, { guarantees: { ...declared.props.guarantees, ...evaluated(code) } })],
+  [
+    /^(?:write replicas:|set replicas to|run) (\d+)/i,
+    (declared, replicas) => withProps(declared, { replicas: Number(replicas) }),
+  ],
+  [
+    /^(?:lower the guarantees? to|set) (\w+: .*)/i,
+    (declared, code) => withProps(declared, { guarantees: { ...declared.props.guarantees, ...evaluated(code) } }),
+  ],
   [/^accept the risk: (.*)/, (declared, code) => withProps(declared, evaluated(code.replace('why', 'only a test')))],
   [/^use DataStorage\.persistent/i, (declared) => withProps(declared, { storage: persistent })],
-  [/^(?:add a third zone|declare at least 3 zones|write Platform\.onPrem)/i, (declared) => ({ ...declared, zones: ZONES })],
+  [
+    /^(?:add a third zone|declare at least 3 zones|write Platform\.onPrem)/i,
+    (declared) => ({ ...declared, zones: ZONES }),
+  ],
 ];
 
 /** Returns the errors of rules, each as its problem and its alternatives. */
@@ -35,7 +43,10 @@ function brokenRules(construct: string, { zones, props }: Declaration): { proble
     const cluster = new (library as any)[construct](new Chart(app, 'shop', { namespace: 'shop' }), 'work', props);
     throw new Error(cluster.node.validate().join('\n'));
   })!;
-  return [...error.matchAll(/^(?!shop\/)([a-z]+\/[a-z-]+: .*?)\. ([A-Z].*)$/gm)].map(([, problem, fix]) => ({ problem, alternatives: fix.split(/[,;] or /) }));
+  return [...error.matchAll(/^(?!shop\/)([a-z]+\/[a-z-]+: .*?)\. ([A-Z].*)$/gm)].map(([, problem, fix]) => ({
+    problem,
+    alternatives: fix.split(/[,;] or /),
+  }));
 }
 
 function followed(declared: Declaration, alternative: string): Declaration {
@@ -47,8 +58,16 @@ function followed(declared: Declaration, alternative: string): Declaration {
 
 function declarations(version: unknown): Declaration[] {
   const storages = [persistent, DataStorage.ephemeral(Size.gibibytes(10))];
-  return [1, 2, 3, 4].flatMap((replicas) => [0, 2, 3].flatMap((zones) => [Failure.NODE, Failure.ZONE].flatMap((survives) =>
-    storages.map((storage) => ({ zones: ZONES.slice(0, zones), props: { version, replicas, storage, guarantees: { survives } } })))));
+  return [1, 2, 3, 4].flatMap((replicas) =>
+    [0, 2, 3].flatMap((zones) =>
+      [Failure.NODE, Failure.ZONE].flatMap((survives) =>
+        storages.map((storage) => ({
+          zones: ZONES.slice(0, zones),
+          props: { version, replicas, storage, guarantees: { survives } },
+        })),
+      ),
+    ),
+  );
 }
 
 beforeEach(() => jest.spyOn(process.stderr, 'write').mockReturnValue(true));
@@ -60,11 +79,18 @@ describe.each([
   ['CassandraCluster', CassandraVersion.V5_0_9],
 ])('an error about the guarantees of a %s', (construct, version) => {
   test('is not repeated after any of its alternatives', () => {
-    const results = declarations(version).flatMap((declared) => brokenRules(construct, declared).flatMap(({ problem, alternatives }) =>
-      alternatives.map((alternative) => {
-        const left = brokenRules(construct, followed(declared, alternative));
-        return { problem, alternative, repeated: left.some((rule) => rule.problem === problem && rule.alternatives.includes(alternative)) };
-      })));
+    const results = declarations(version).flatMap((declared) =>
+      brokenRules(construct, declared).flatMap(({ problem, alternatives }) =>
+        alternatives.map((alternative) => {
+          const left = brokenRules(construct, followed(declared, alternative));
+          return {
+            problem,
+            alternative,
+            repeated: left.some((rule) => rule.problem === problem && rule.alternatives.includes(alternative)),
+          };
+        }),
+      ),
+    );
 
     expect(results.length).toBeGreaterThan(20);
     expect(results.filter(({ repeated }) => repeated)).toEqual([]);

@@ -4,8 +4,20 @@ import { compiled, library, structs, thrownBy, WRONG_VALUES } from './printed-co
 
 const { App, Chart, Duration, Size } = cdk8s;
 const {
-  CassandraVersion, Checkpoints, DataStorage, Failure, FlinkApplication, FlinkVersion, KafkaVersion, ObjectStore, Platform, PostgresVersion, PyTorch,
-  SparkApplication, SparkVersion, ValkeyVersion,
+  CassandraVersion,
+  Checkpoints,
+  DataStorage,
+  Failure,
+  FlinkApplication,
+  FlinkVersion,
+  KafkaVersion,
+  ObjectStore,
+  Platform,
+  PostgresVersion,
+  PyTorch,
+  SparkApplication,
+  SparkVersion,
+  ValkeyVersion,
 } = library;
 
 const image = 'registry.example.com/work:1';
@@ -15,15 +27,29 @@ const memory = (gibibytes: number) => ({ memory: { limit: Size.gibibytes(gibibyt
 
 const VALID_PROPS: Record<string, any> = {
   KafkaCluster: { version: KafkaVersion.V4_3_1, replicas: 3, storage },
-  PostgresCluster: { version: PostgresVersion.V17, replicas: 1, storage, guarantees: { survives: Failure.NONE, servesDuringMaintenance: false } },
+  PostgresCluster: {
+    version: PostgresVersion.V17,
+    replicas: 1,
+    storage,
+    guarantees: { survives: Failure.NONE, servesDuringMaintenance: false },
+  },
   ValkeyCluster: { version: ValkeyVersion.V8, replicas: 3, resources: memory(16) },
   CassandraCluster: { version: CassandraVersion.V5_0_9, replicas: 3, storage },
   StreamProcessor: {
-    application: FlinkApplication.jar({ version: FlinkVersion.of('1.20.3'), image, jar: 'local:///opt/flink/usrlib/work.jar', entryClass: 'shop.Work' }),
+    application: FlinkApplication.jar({
+      version: FlinkVersion.of('1.20.3'),
+      image,
+      jar: 'local:///opt/flink/usrlib/work.jar',
+      entryClass: 'shop.Work',
+    }),
     parallelism: 2,
     state: store,
   },
-  BatchJob: { application: SparkApplication.python({ version: SparkVersion.V4_3_0, image, file: 'local:///app/work.py' }), executors: 2, run: 'r1' },
+  BatchJob: {
+    application: SparkApplication.python({ version: SparkVersion.V4_3_0, image, file: 'local:///app/work.py' }),
+    executors: 2,
+    run: 'r1',
+  },
   TrainingJob: {
     run: 'r1',
     framework: PyTorch.distributed({ nodes: 1 }),
@@ -54,13 +80,16 @@ function errorOf(construct: string, props: (chart: cdk8s.Chart) => object): stri
 
 /** Returns the props of a construct, and the props in those that are structs. */
 function placesOf(construct: string): { prop: string; inner?: string }[] {
-  return Object.entries(structs[`${construct}Props`]).flatMap(([prop, type]) => [{ prop }, ...Object.keys(structs[type] ?? {}).map((inner) => ({ prop, inner }))]);
+  return Object.entries(structs[`${construct}Props`]).flatMap(([prop, type]) => [
+    { prop },
+    ...Object.keys(structs[type] ?? {}).map((inner) => ({ prop, inner })),
+  ]);
 }
 
 /** Replaces the wrong value. A fix names either the whole path of a prop, or only its last part. */
 function pasted(valid: any, prop: string, inner: string | undefined, fix: any): object {
   if (inner === undefined) return { ...valid, ...fix };
-  return { ...valid, [prop]: { ...valid[prop], ...fix[prop] ?? fix } };
+  return { ...valid, [prop]: { ...valid[prop], ...(fix[prop] ?? fix) } };
 }
 
 describe.each(Object.keys(VALID_PROPS))('%s', (construct) => {
@@ -68,14 +97,16 @@ describe.each(Object.keys(VALID_PROPS))('%s', (construct) => {
 
   test('accepts the code that its errors print', () => {
     expect(errorOf(construct, () => valid)).toBeUndefined();
-    const results = placesOf(construct).flatMap(({ prop, inner }) => WRONG_VALUES.flatMap((wrong) => {
-      const error = errorOf(construct, () => pasted(valid, prop, inner, { [inner ?? prop]: wrong }));
-      const fix = /\. Write (.*)$/.exec(error ?? '')?.[1] ?? '';
-      const evaluate = compiled(fix);
-      // A fix that only gives the wrong value another type can't make it right. One that names another prop is an addition, not a replacement.
-      if (evaluate === undefined || fix.includes(String(wrong)) || !fix.includes(`${inner ?? prop}: `)) return [];
-      return [{ fix, error: errorOf(construct, (chart) => pasted(valid, prop, inner, evaluate(chart))) }];
-    }));
+    const results = placesOf(construct).flatMap(({ prop, inner }) =>
+      WRONG_VALUES.flatMap((wrong) => {
+        const error = errorOf(construct, () => pasted(valid, prop, inner, { [inner ?? prop]: wrong }));
+        const fix = /\. Write (.*)$/.exec(error ?? '')?.[1] ?? '';
+        const evaluate = compiled(fix);
+        // A fix that only gives the wrong value another type can't make it right. One that names another prop is an addition, not a replacement.
+        if (evaluate === undefined || fix.includes(String(wrong)) || !fix.includes(`${inner ?? prop}: `)) return [];
+        return [{ fix, error: errorOf(construct, (chart) => pasted(valid, prop, inner, evaluate(chart))) }];
+      }),
+    );
 
     expect(results.length).toBeGreaterThan(15);
     const refused = results.filter(({ error }) => error !== undefined);

@@ -1,7 +1,19 @@
 import { App, Chart, Duration, Size } from 'cdk8s';
 import * as fc from 'fast-check';
 import { CHART } from './declarations';
-import { Accelerator, Checkpoints, ITrainingFramework, ObjectStore, Platform, PyTorch, Risk, Rule, SharedVolume, TensorFlow, TrainingJob } from '../../../src';
+import {
+  Accelerator,
+  Checkpoints,
+  ITrainingFramework,
+  ObjectStore,
+  Platform,
+  PyTorch,
+  Risk,
+  Rule,
+  SharedVolume,
+  TensorFlow,
+  TrainingJob,
+} from '../../../src';
 
 /**
  * A training job as plain data, so that a counterexample is printed in a form similar to a user's program.
@@ -29,11 +41,17 @@ export interface TrainingDeclaration {
 }
 
 const word = fc.oneof(fc.constantFrom('r7', 'mnist', 'a', 'x-1'), fc.stringMatching(/^[a-z0-9-]{0,40}$/));
-const few = fc.oneof({ weight: 4, arbitrary: fc.integer({ min: 1, max: 12 }) }, { weight: 1, arbitrary: fc.constantFrom(0, -1, 1.5, 200) });
+const few = fc.oneof(
+  { weight: 4, arbitrary: fc.integer({ min: 1, max: 12 }) },
+  { weight: 1, arbitrary: fc.constantFrom(0, -1, 1.5, 200) },
+);
 
 /** Declarations with any values that the types allow. */
 export const trainingDeclarations: fc.Arbitrary<TrainingDeclaration> = fc.record({
-  id: fc.oneof(fc.constant('mnist'), word.filter((id) => id !== '')),
+  id: fc.oneof(
+    fc.constant('mnist'),
+    word.filter((id) => id !== ''),
+  ),
   run: word,
   kind: fc.constantFrom('multi-worker', 'parameter-server', 'distributed'),
   workers: few,
@@ -57,7 +75,7 @@ export const trainingDeclarations: fc.Arbitrary<TrainingDeclaration> = fc.record
 /** Declarations with plausible values. */
 export const plausibleTraining = trainingDeclarations.map((told): TrainingDeclaration => {
   const pods = (got: number) => Math.min(12, Math.max(1, Math.round(got)));
-  const maybe = (got?: number) => got === undefined ? undefined : pods(got);
+  const maybe = (got?: number) => (got === undefined ? undefined : pods(got));
   return {
     ...told,
     id: 'mnist',
@@ -80,29 +98,53 @@ export const plausibleTraining = trainingDeclarations.map((told): TrainingDeclar
 function platform({ platform: kind, minor }: TrainingDeclaration): Platform | undefined {
   const kubernetesVersion = `1.${minor}`;
   switch (kind) {
-    case 'aks': return Platform.aks({ region: 'eastus', kubernetesVersion });
-    case 'eks': return Platform.eks({ region: 'us-east-1', storageClass: 'gp3', kubernetesVersion });
-    case 'gke': return Platform.gke({ region: 'us-central1', kubernetesVersion });
-    case 'on-prem': return Platform.onPrem({ kubernetesVersion });
-    default: return undefined;
+    case 'aks':
+      return Platform.aks({ region: 'eastus', kubernetesVersion });
+    case 'eks':
+      return Platform.eks({ region: 'us-east-1', storageClass: 'gp3', kubernetesVersion });
+    case 'gke':
+      return Platform.gke({ region: 'us-central1', kubernetesVersion });
+    case 'on-prem':
+      return Platform.onPrem({ kubernetesVersion });
+    default:
+      return undefined;
   }
 }
 
-function framework({ kind, workers, servers, evaluator, alike, processes, minNodes }: TrainingDeclaration): ITrainingFramework {
+function framework({
+  kind,
+  workers,
+  servers,
+  evaluator,
+  alike,
+  processes,
+  minNodes,
+}: TrainingDeclaration): ITrainingFramework {
   switch (kind) {
-    case 'multi-worker': return TensorFlow.multiWorker({ workers });
-    case 'parameter-server': return TensorFlow.parameterServer({ workers, parameterServers: servers, evaluator, alike });
-    case 'distributed': return PyTorch.distributed({ nodes: workers, processesPerNode: processes, ...minNodes === undefined ? {} : { elastic: { minNodes } } });
+    case 'multi-worker':
+      return TensorFlow.multiWorker({ workers });
+    case 'parameter-server':
+      return TensorFlow.parameterServer({ workers, parameterServers: servers, evaluator, alike });
+    case 'distributed':
+      return PyTorch.distributed({
+        nodes: workers,
+        processesPerNode: processes,
+        ...(minNodes === undefined ? {} : { elastic: { minNodes } }),
+      });
   }
 }
 
 function checkpoints({ checkpoints: where, everySeconds, takesSeconds }: TrainingDeclaration): Checkpoints | undefined {
   const times = { every: Duration.seconds(everySeconds), takes: Duration.seconds(takesSeconds) };
   switch (where) {
-    case 'claim': return Checkpoints.claim('kept', times);
-    case 'new': return Checkpoints.create(Size.gibibytes(1), { ...times, storageClass: 'files' });
-    case 's3': return Checkpoints.store(ObjectStore.s3({ bucket: 'models', region: 'us-east-1' }), times);
-    default: return undefined;
+    case 'claim':
+      return Checkpoints.claim('kept', times);
+    case 'new':
+      return Checkpoints.create(Size.gibibytes(1), { ...times, storageClass: 'files' });
+    case 's3':
+      return Checkpoints.store(ObjectStore.s3({ bucket: 'models', region: 'us-east-1' }), times);
+    default:
+      return undefined;
   }
 }
 
@@ -121,7 +163,11 @@ export function declareTraining(told: TrainingDeclaration): { chart: Chart; job:
     spot: told.spot,
     attempts: told.attempts,
     platform: platform(told),
-    acceptedRisks: told.accepted ? [Rule.GANG_ALL_OR_NOTHING, Rule.CHECKPOINT_DURABLE, Rule.CHECKPOINT_INTERRUPTIBLE].map((rule) => Risk.accept(rule, 'said by a test')) : [],
+    acceptedRisks: told.accepted
+      ? [Rule.GANG_ALL_OR_NOTHING, Rule.CHECKPOINT_DURABLE, Rule.CHECKPOINT_INTERRUPTIBLE].map((rule) =>
+          Risk.accept(rule, 'said by a test'),
+        )
+      : [],
   });
   return { chart, job };
 }

@@ -1,8 +1,20 @@
 import { App, Chart, Testing } from 'cdk8s';
-import { FlinkApplication, FlinkJarOptions, FlinkVersion, ObjectStore, Platform, StreamProcessor, StreamProcessorProps } from '../../../src';
+import {
+  FlinkApplication,
+  FlinkJarOptions,
+  FlinkVersion,
+  ObjectStore,
+  Platform,
+  StreamProcessor,
+  StreamProcessorProps,
+} from '../../../src';
 
 /** Declares a processor with a jar and with state in an object store. The arguments override its props and options. */
-export function declare(change: Partial<StreamProcessorProps> = {}, options: Partial<FlinkJarOptions> = {}, id = 'fraud') {
+export function declare(
+  change: Partial<StreamProcessorProps> = {},
+  options: Partial<FlinkJarOptions> = {},
+  id = 'fraud',
+) {
   const chart = new Chart(new App(), 'shop', { namespace: 'streams' });
   const processor = new StreamProcessor(chart, id, {
     application: jar(options),
@@ -15,20 +27,35 @@ export function declare(change: Partial<StreamProcessorProps> = {}, options: Par
 }
 
 export function jar(options: Partial<FlinkJarOptions> = {}): FlinkApplication {
-  return FlinkApplication.jar({ version: FlinkVersion.V2_3_0, image: 'registry.example.com/fraud:1', jar: 'local:///opt/flink/usrlib/fraud.jar', ...options });
+  return FlinkApplication.jar({
+    version: FlinkVersion.V2_3_0,
+    image: 'registry.example.com/fraud:1',
+    jar: 'local:///opt/flink/usrlib/fraud.jar',
+    ...options,
+  });
 }
 
 /** Returns the objects of the processor, and a function that finds one by its kind and its name without a hash. */
 export function synth(change: Partial<StreamProcessorProps> = {}, options: Partial<FlinkJarOptions> = {}) {
   const objects: any[] = Testing.synth(declare(change, options).chart);
-  const find = (kind: string, name: string) => objects.find((o) => o.kind === kind && o.metadata.name.replace(/-[0-9a-f]{10}$/, '') === name);
+  const find = (kind: string, name: string) =>
+    objects.find((o) => o.kind === kind && o.metadata.name.replace(/-[0-9a-f]{10}$/, '') === name);
   return { objects, find };
 }
 
 /** Returns the configuration of a component, by key. */
-export function configuration(find: (kind: string, name: string) => any, name: string, file = 'config.yaml'): Record<string, string> {
+export function configuration(
+  find: (kind: string, name: string) => any,
+  name: string,
+  file = 'config.yaml',
+): Record<string, string> {
   const lines: string[] = find('ConfigMap', name).data[file].trim().split('\n');
-  return Object.fromEntries(lines.map((line) => [line.slice(0, line.indexOf(': ')), line.slice(line.indexOf(': ') + 2).replace(/^"(.*)"$/, '$1')]));
+  return Object.fromEntries(
+    lines.map((line) => [
+      line.slice(0, line.indexOf(': ')),
+      line.slice(line.indexOf(': ') + 2).replace(/^"(.*)"$/, '$1'),
+    ]),
+  );
 }
 
 /** Returns the message of the error that a declaration or its synthesis throws. */

@@ -1,33 +1,69 @@
 import { App, Chart, Duration, Testing } from 'cdk8s';
-import { ComponentLife, IStreamApplication, Metrics, StreamProcessor, StreamRequest, UpdateOrder, WorkloadPlan } from '../../../src';
+import {
+  ComponentLife,
+  IStreamApplication,
+  Metrics,
+  StreamProcessor,
+  StreamRequest,
+  UpdateOrder,
+  WorkloadPlan,
+} from '../../../src';
 import { application, synth } from '../../systems/kafka-streams/declare';
 import { find, OPERATOR, sessions } from '../../systems/spark/declare';
 
 /** Declares a processor with a custom application, which changes the request for a built-in one, and its plan. */
-function custom(props: object, requestOf: (given: StreamRequest) => StreamRequest, planOf = (plan: WorkloadPlan) => plan): StreamProcessor {
+function custom(
+  props: object,
+  requestOf: (given: StreamRequest) => StreamRequest,
+  planOf = (plan: WorkloadPlan) => plan,
+): StreamProcessor {
   const inner = application({ stateStores: 0, config: { 'bootstrap.servers': 'kafka:9092' } });
   const own: IStreamApplication = { system: inner.system, plan: (request) => planOf(inner.plan(requestOf(request))) };
-  return new StreamProcessor(new Chart(new App(), 'shop', { namespace: 'shop' }), 'totals', { application: own, parallelism: 2, ...props });
+  return new StreamProcessor(new Chart(new App(), 'shop', { namespace: 'shop' }), 'totals', {
+    application: own,
+    parallelism: 2,
+    ...props,
+  });
 }
 
 test('an application that ignores suspended is refused', () => {
-  expect(() => custom({ suspended: true }, (request) => ({ ...request, suspended: undefined }))).toThrow(/shop\/totals: suspended: .*would continue to run/);
+  expect(() => custom({ suspended: true }, (request) => ({ ...request, suspended: undefined }))).toThrow(
+    /shop\/totals: suspended: .*would continue to run/,
+  );
 });
 
 test('a custom application can suspend a Deployment', () => {
-  const stateless = (plan: WorkloadPlan): WorkloadPlan =>
-    ({ ...plan, components: [{ ...plan.components[0], life: ComponentLife.STATELESS, update: { order: UpdateOrder.ALL_AT_ONCE } }] });
+  const stateless = (plan: WorkloadPlan): WorkloadPlan => ({
+    ...plan,
+    components: [{ ...plan.components[0], life: ComponentLife.STATELESS, update: { order: UpdateOrder.ALL_AT_ONCE } }],
+  });
   const objects = Testing.synth(Chart.of(custom({ suspended: true }, (request) => request, stateless)));
   expect(objects.find(({ kind }) => kind === 'Deployment').spec.replicas).toBe(0);
 });
 
 test.each([
-  ['Kafka Streams', () => synth({ props: { suspended: true, metrics: Metrics.jmxExporter() } }).find('PrometheusRule', 'totals'), 'kafka-streams.md'],
-  ['Spark', () => find(sessions({ suspended: true, metrics: Metrics.ofSystem() }), 'PrometheusRule'), 'spark-alerts.md'],
-  ['Spark on the operator', () => find(sessions({ suspended: true, metrics: Metrics.ofSystem(), operator: OPERATOR }), 'PrometheusRule'), 'spark-alerts.md'],
+  [
+    'Kafka Streams',
+    () => synth({ props: { suspended: true, metrics: Metrics.jmxExporter() } }).find('PrometheusRule', 'totals'),
+    'kafka-streams.md',
+  ],
+  [
+    'Spark',
+    () => find(sessions({ suspended: true, metrics: Metrics.ofSystem() }), 'PrometheusRule'),
+    'spark-alerts.md',
+  ],
+  [
+    'Spark on the operator',
+    () => find(sessions({ suspended: true, metrics: Metrics.ofSystem(), operator: OPERATOR }), 'PrometheusRule'),
+    'spark-alerts.md',
+  ],
 ])('a pause of %s replaces the alerts with one warning', (_, rulesOf, page) => {
   expect(rulesOf().spec.groups[0].rules).toMatchObject([
-    { alert: 'StreamSuspended', labels: { severity: 'warning' }, annotations: { runbook_url: expect.stringContaining(`/${page}#streamsuspended`) } },
+    {
+      alert: 'StreamSuspended',
+      labels: { severity: 'warning' },
+      annotations: { runbook_url: expect.stringContaining(`/${page}#streamsuspended`) },
+    },
   ]);
 });
 
@@ -37,7 +73,11 @@ describe('maxLag', () => {
   test.each<[string, () => unknown, string]>([
     ['without metrics', () => sessions({ maxLag: watched.maxLag }), 'maxLag: it is the threshold of an alert'],
     ['as a number', () => sessions({ maxLag: 1000 as never, metrics: Metrics.ofSystem() }), 'Duration.minutes(10)'],
-    ['with an application that ignores it', () => custom(watched, (request) => ({ ...request, maxLagSeconds: undefined })), 'has no alert for it'],
+    [
+      'with an application that ignores it',
+      () => custom(watched, (request) => ({ ...request, maxLagSeconds: undefined })),
+      'has no alert for it',
+    ],
   ])('is refused %s', (_, declare, says) => expect(declare).toThrow(says));
 
   test('can stay while the processor is suspended', () => {

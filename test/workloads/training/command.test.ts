@@ -12,31 +12,88 @@ function warnings(change: Partial<TrainingJobProps>): string {
   }
 }
 
-const OVER_RDMA = { ...gang(2), accelerators: Accelerator.nvidia({ perWorker: 8 }), network: Network.rdma({ resource: 'rdma/ib', perWorker: 1 }) };
-const ELASTIC = { framework: PyTorch.distributed({ nodes: 3, elastic: { minNodes: 2 } }), command: ['torchrun', 'train.py'] };
+const OVER_RDMA = {
+  ...gang(2),
+  accelerators: Accelerator.nvidia({ perWorker: 8 }),
+  network: Network.rdma({ resource: 'rdma/ib', perWorker: 1 }),
+};
+const ELASTIC = {
+  framework: PyTorch.distributed({ nodes: 3, elastic: { minNodes: 2 } }),
+  command: ['torchrun', 'train.py'],
+};
 const sweep = Sweep.grid({ lr: ['0.1', '0.01'] });
 
 test('a command in one string is refused with the list to write, and a script gets a shell', () => {
-  expect(() => declare({ command: ['python train.py', '--fast'] })).toThrow("Write command: ['python', 'train.py', '--fast']");
-  expect(() => declare({ command: ['python a.py && python b.py'] })).toThrow("Write command: ['sh', '-c', 'python a.py && python b.py']");
+  expect(() => declare({ command: ['python train.py', '--fast'] })).toThrow(
+    "Write command: ['python', 'train.py', '--fast']",
+  );
+  expect(() => declare({ command: ['python a.py && python b.py'] })).toThrow(
+    "Write command: ['sh', '-c', 'python a.py && python b.py']",
+  );
 });
 
 test.each<[string, Partial<TrainingJobProps>, string]>([
-  ['a reference of Kubernetes in an argument', { command: ['python', 'train.py', '--out=$(CHECKPOINT_DIR)'] }, 'command: nothing replaces $(CHECKPOINT_DIR) with'],
-  ['such a reference in a script', { command: ['sh', '-c', 'python train.py --rank $(RANK)'] }, 'nothing replaces $(RANK) with'],
-  ['a path with arguments in one string', { command: ['./train.sh --fast'] }, "Write command: ['./train.sh', '--fast']"],
-  ['a reference of a shell without one', { command: ['python', 'train.py', '$DATA_IMAGES/a'] }, 'Read DATA_IMAGES in the trainer'],
-  ['a reference in a variable', { environment: { LOGS: '${CHECKPOINT_DIR}/logs' } }, 'environment: nothing replaces ${CHECKPOINT_DIR} with'],
-  ['a placeholder in a variable', { sweep, environment: { NAME: 'lr-{lr}' } }, 'environment.NAME: all trials get the text {lr}'],
-  ['a variable that turns the network off', { ...OVER_RDMA, environment: { NCCL_IB_DISABLE: '1' } }, 'forbids NCCL to use the declared network'],
-  ['a deadline beyond the next start', { schedule: '0 3 * * 1-5', deadline: Duration.hours(40) }, 'the next one is due after 86400 s'],
-  ['a pause beyond the deadline', { stalledAfter: Duration.hours(5), deadline: Duration.hours(1) }, 'always ends the job first'],
-  ['a short pause in an elastic job', { ...ELASTIC, stalledAfter: Duration.minutes(5) }, 'while they wait for a replacement'],
+  [
+    'a reference of Kubernetes in an argument',
+    { command: ['python', 'train.py', '--out=$(CHECKPOINT_DIR)'] },
+    'command: nothing replaces $(CHECKPOINT_DIR) with',
+  ],
+  [
+    'such a reference in a script',
+    { command: ['sh', '-c', 'python train.py --rank $(RANK)'] },
+    'nothing replaces $(RANK) with',
+  ],
+  [
+    'a path with arguments in one string',
+    { command: ['./train.sh --fast'] },
+    "Write command: ['./train.sh', '--fast']",
+  ],
+  [
+    'a reference of a shell without one',
+    { command: ['python', 'train.py', '$DATA_IMAGES/a'] },
+    'Read DATA_IMAGES in the trainer',
+  ],
+  [
+    'a reference in a variable',
+    { environment: { LOGS: '${CHECKPOINT_DIR}/logs' } },
+    'environment: nothing replaces ${CHECKPOINT_DIR} with',
+  ],
+  [
+    'a placeholder in a variable',
+    { sweep, environment: { NAME: 'lr-{lr}' } },
+    'environment.NAME: all trials get the text {lr}',
+  ],
+  [
+    'a variable that turns the network off',
+    { ...OVER_RDMA, environment: { NCCL_IB_DISABLE: '1' } },
+    'forbids NCCL to use the declared network',
+  ],
+  [
+    'a deadline beyond the next start',
+    { schedule: '0 3 * * 1-5', deadline: Duration.hours(40) },
+    'the next one is due after 86400 s',
+  ],
+  [
+    'a pause beyond the deadline',
+    { stalledAfter: Duration.hours(5), deadline: Duration.hours(1) },
+    'always ends the job first',
+  ],
+  [
+    'a short pause in an elastic job',
+    { ...ELASTIC, stalledAfter: Duration.minutes(5) },
+    'while they wait for a replacement',
+  ],
 ])('%s gets a warning', (_, change, warning) => expect(warnings(change)).toContain(warning));
 
 test.each<[string, Partial<TrainingJobProps>]>([
-  ['a reference that a shell replaces', { command: ['/bin/ash', '-c', 'exec python train.py --out "$CHECKPOINT_DIR"'] }],
-  ['other braces and dollar signs', { sweep, command: ['python', 'train.py', 'dir=${hydra.run}'], environment: { NAME: 'epoch-{epoch}' } }],
+  [
+    'a reference that a shell replaces',
+    { command: ['/bin/ash', '-c', 'exec python train.py --out "$CHECKPOINT_DIR"'] },
+  ],
+  [
+    'other braces and dollar signs',
+    { sweep, command: ['python', 'train.py', 'dir=${hydra.run}'], environment: { NAME: 'epoch-{epoch}' } },
+  ],
   ['a network with other variables', { ...OVER_RDMA, environment: { NCCL_IB_DISABLE: '0' } }],
   ['a deadline of one interval', { schedule: '0 3 * * *', deadline: Duration.hours(24) }],
 ])('%s gets no warning', (_, change) => expect(warnings(change)).toBe(''));

@@ -1,14 +1,26 @@
 import { App, Chart, Duration, Size, Testing } from 'cdk8s';
 import {
-  Checkpoints, ITrainingController, Jax, JobSetController, KubeflowTrainer, Platform, Risk, Rule, TrainingJob, TrainingJobProps, TrainingOperator,
+  Checkpoints,
+  ITrainingController,
+  Jax,
+  JobSetController,
+  KubeflowTrainer,
+  Platform,
+  Risk,
+  Rule,
+  TrainingJob,
+  TrainingJobProps,
+  TrainingOperator,
   Volcano,
 } from '../../../src';
 
 export const TIMES = { every: Duration.minutes(10), takes: Duration.seconds(20) };
 
 /** The props of a job with several nodes. */
-export const gang = (nodes: number): Partial<TrainingJobProps> =>
-  ({ framework: Jax.distributed({ nodes }), acceptedRisks: [Risk.accept(Rule.GANG_ALL_OR_NOTHING, 'nothing else runs here')] });
+export const gang = (nodes: number): Partial<TrainingJobProps> => ({
+  framework: Jax.distributed({ nodes }),
+  acceptedRisks: [Risk.accept(Rule.GANG_ALL_OR_NOTHING, 'nothing else runs here')],
+});
 
 export const research = (app = new App(), namespace = 'research') => new Chart(app, namespace, { namespace });
 
@@ -28,7 +40,9 @@ export function declare(change: Partial<TrainingJobProps> = {}, chart = research
 
 /** Returns the object of a kind, by default the first one, from the chart of a job. */
 export function objectOf(job: TrainingJob, kind: string, name?: string) {
-  return Testing.synth(Chart.of(job)).find((object) => object.kind === kind && (name === undefined || object.metadata.name === name));
+  return Testing.synth(Chart.of(job)).find(
+    (object) => object.kind === kind && (name === undefined || object.metadata.name === name),
+  );
 }
 
 interface Template {
@@ -60,8 +74,10 @@ export function templatesOf(job: TrainingJob): { metadata: { labels: Record<stri
     if (typeof value !== 'object' || value === null) return [];
     return value.spec?.containers ? [value] : Object.values(value).flatMap(find);
   };
-  const found = find(Testing.synth(Chart.of(job))).filter(({ metadata: { labels } }) =>
-    labels['app.kubernetes.io/instance'] === job.jobName && labels['app.kubernetes.io/component'] !== 'wait');
+  const found = find(Testing.synth(Chart.of(job))).filter(
+    ({ metadata: { labels } }) =>
+      labels['app.kubernetes.io/instance'] === job.jobName && labels['app.kubernetes.io/component'] !== 'wait',
+  );
   expect(found.length).toBeGreaterThan(0);
   return found;
 }

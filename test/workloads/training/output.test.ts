@@ -11,7 +11,8 @@ const preparation = (output: IStore, chart = research(), props: Partial<Training
 const variables = (job: TrainingJob) => variablesOf(templatesOf(job)[0]);
 
 test('each run, trial and start has its own folder for the output', () => {
-  const folderWith = (props: Partial<TrainingJobProps>) => variables(preparation(RESULTS, research(), props)).OUTPUT_DIR;
+  const folderWith = (props: Partial<TrainingJobProps>) =>
+    variables(preparation(RESULTS, research(), props)).OUTPUT_DIR;
   expect(folderWith({})).toBe('/output/prepare/r1');
   expect(folderWith({ sweep: Sweep.numbered(2) })).toBe('/output/prepare/r1/trial-$(JOB_COMPLETION_INDEX)');
   expect(folderWith({ schedule: '0 3 * * *', deadline: Duration.hours(1) })).toBe('/output/prepare/r1/$(RUN_ID)');
@@ -24,26 +25,34 @@ test.each<[string, IStore, string]>([
   const chart = research();
   const first = preparation(output, chart);
   const data = [first.outputAs('tokens')];
-  expect(warningsOf(() => {
-    const training = declare({ after: first, data }, chart);
-    const evaluation = declare({ after: training, data }, chart, 'evaluate');
-    expect([training, evaluation].map((job) => variables(job).DATA_TOKENS)).toEqual([location, location]);
-    expect(variables(evaluation).AFTER_CHECKPOINT_DIR).toBe('/checkpoints/words/r1');
-  })).toBe('');
+  expect(
+    warningsOf(() => {
+      const training = declare({ after: first, data }, chart);
+      const evaluation = declare({ after: training, data }, chart, 'evaluate');
+      expect([training, evaluation].map((job) => variables(job).DATA_TOKENS)).toEqual([location, location]);
+      expect(variables(evaluation).AFTER_CHECKPOINT_DIR).toBe('/checkpoints/words/r1');
+    }),
+  ).toBe('');
   expect(structuralFindings(Testing.synth(chart), { external: ['kept'], kubernetesMinor: 34 })).toEqual([]);
 });
 
 test('a reader that does not wait for the writer gets a warning, whose declaration reads the same folder', () => {
   const chart = research();
   const data = [preparation(RESULTS, chart).outputAs('tokens')];
-  expect(warningsOf(() => declare({ data }, chart))).toMatch(/does not wait for research\/prepare.*folder: 'prepare\/r1'/);
-  expect(variables(declare({ data: [{ name: 'tokens', store: RESULTS, folder: 'prepare/r1' }] })).DATA_TOKENS).toBe('/data/tokens/prepare/r1');
+  expect(warningsOf(() => declare({ data }, chart))).toMatch(
+    /does not wait for research\/prepare.*folder: 'prepare\/r1'/,
+  );
+  expect(variables(declare({ data: [{ name: 'tokens', store: RESULTS, folder: 'prepare/r1' }] })).DATA_TOKENS).toBe(
+    '/data/tokens/prepare/r1',
+  );
 });
 
 test('a reader of a scheduled writer is not told to wait for it', () => {
   const chart = research();
   const data = [preparation(RESULTS, chart, { schedule: '0 3 * * *', deadline: Duration.hours(1) }).outputAs('tokens')];
-  expect(warningsOf(() => declare({ data }, chart))).toMatch(/research\/prepare has a schedule, so the data has one folder for each start/);
+  expect(warningsOf(() => declare({ data }, chart))).toMatch(
+    /research\/prepare has a schedule, so the data has one folder for each start/,
+  );
 });
 
 test('a claim of another namespace is refused', () => {
@@ -61,6 +70,8 @@ test.each(['', '/images', 'images/', '../other'])('the folder "%s" is refused', 
 });
 
 test('a new claim is created even if the data names it', () => {
-  const job = preparation(SharedVolume.create(Size.gibibytes(1)), research(), { data: [{ name: 'before', store: SharedVolume.existing('prepare-output') }] });
+  const job = preparation(SharedVolume.create(Size.gibibytes(1)), research(), {
+    data: [{ name: 'before', store: SharedVolume.existing('prepare-output') }],
+  });
   expect(objectOf(job, 'PersistentVolumeClaim').metadata.name).toBe('prepare-output');
 });

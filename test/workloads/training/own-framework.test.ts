@@ -18,10 +18,12 @@ test('a custom framework only needs the public types of the plan', () => {
   expect(structuralFindings(objects, { external: ['words'], kubernetesMinor: 27 })).toEqual([]);
   const { spec } = objects.find(({ kind }) => kind === 'Job');
   expect(spec).toMatchObject({ completions: 3, backoffLimit: 9 });
-  expect(spec.template.spec.containers[0].env).toEqual(expect.arrayContaining([
-    { name: 'JAX_COORDINATOR_ADDRESS', value: 'words-r1-process-0.words-r1-process:1234' },
-    { name: 'JAX_NUM_PROCESSES', value: '3' },
-    { name: 'JAX_PROCESS_ID', value: '$(JOB_COMPLETION_INDEX)' },
-    { name: 'CHECKPOINT_DIR', value: '/checkpoints/words/r1' },
-  ]));
+  expect(spec.template.spec.containers[0].env).toEqual(
+    expect.arrayContaining([
+      { name: 'JAX_COORDINATOR_ADDRESS', value: 'words-r1-process-0.words-r1-process:1234' },
+      { name: 'JAX_NUM_PROCESSES', value: '3' },
+      { name: 'JAX_PROCESS_ID', value: '$(JOB_COMPLETION_INDEX)' },
+      { name: 'CHECKPOINT_DIR', value: '/checkpoints/words/r1' },
+    ]),
+  );
 });

@@ -1,19 +1,38 @@
 import { Duration } from 'cdk8s';
 import { declare, gang, objectOf, variablesOf } from './declare';
-import { JobSetController, PyTorch, Sweep, TensorFlow, TrainingJobProps, TrainingOperator, Volcano } from '../../../src';
+import {
+  JobSetController,
+  PyTorch,
+  Sweep,
+  TensorFlow,
+  TrainingJobProps,
+  TrainingOperator,
+  Volcano,
+} from '../../../src';
 
 const stalledAfter = Duration.minutes(30);
 const jobOf = (change: Partial<TrainingJobProps>) => objectOf(declare(change), 'Job').spec;
 const mainOf = (change: Partial<TrainingJobProps>) => jobOf(change).template.spec.containers[0];
 const jobSet = () => JobSetController.existing({ version: '0.12.0' });
-const operator = () => ({ framework: PyTorch.distributed({ nodes: 1 }), controller: TrainingOperator.existing({ version: '1.9.4' }) });
+const operator = () => ({
+  framework: PyTorch.distributed({ nodes: 1 }),
+  controller: TrainingOperator.existing({ version: '1.9.4' }),
+});
 
 describe('stalledAfter', () => {
   test('a liveness probe watches the file from the start of the trainer, after the pods have waited for each other', () => {
     const { template } = jobOf({ ...gang(4), stalledAfter });
     const [{ livenessProbe, command }] = template.spec.containers;
-    expect(livenessProbe).toMatchObject({ periodSeconds: 20, failureThreshold: 3, exec: { command: ['sh', '-c', expect.stringContaining('progress.sh')] } });
-    expect(variablesOf(template)).toMatchObject({ PROGRESS_FILE: '/tmp/progress', RUN_STALLED_SECONDS: '1800', RUN_STALLED_FROM_START: 'yes' });
+    expect(livenessProbe).toMatchObject({
+      periodSeconds: 20,
+      failureThreshold: 3,
+      exec: { command: ['sh', '-c', expect.stringContaining('progress.sh')] },
+    });
+    expect(variablesOf(template)).toMatchObject({
+      PROGRESS_FILE: '/tmp/progress',
+      RUN_STALLED_SECONDS: '1800',
+      RUN_STALLED_FROM_START: 'yes',
+    });
     expect(command[2].match(/[-a-z]+\.sh/g)).toEqual(['wait-for-pods.sh', 'stalled.sh', 'run.sh']);
   });
 
@@ -28,12 +47,16 @@ describe('stalledAfter', () => {
   test('trials and the pods of controllers get the same probe and script', () => {
     const pods = [
       jobOf({ stalledAfter, sweep: Sweep.numbered(3) }).template,
-      objectOf(declare({ ...gang(4), stalledAfter, controller: jobSet() }), 'JobSet').spec.replicatedJobs[0].template.spec.template,
+      objectOf(declare({ ...gang(4), stalledAfter, controller: jobSet() }), 'JobSet').spec.replicatedJobs[0].template
+        .spec.template,
       objectOf(declare({ stalledAfter, ...operator() }), 'PyTorchJob').spec.pytorchReplicaSpecs.Master.template,
     ];
     for (const pod of pods) {
       const [{ livenessProbe, command }] = pod.spec.containers;
-      expect([livenessProbe, variablesOf(pod).RUN_STALLED_FROM_START]).toEqual([mainOf({ stalledAfter }).livenessProbe, 'yes']);
+      expect([livenessProbe, variablesOf(pod).RUN_STALLED_FROM_START]).toEqual([
+        mainOf({ stalledAfter }).livenessProbe,
+        'yes',
+      ]);
       expect(command[2]).toContain('stalled.sh');
     }
   });
@@ -41,7 +64,8 @@ describe('stalledAfter', () => {
 
 describe('countEvictions', () => {
   const counted = { spot: false, interruptions: 5, countEvictions: true };
-  const actions = ({ podFailurePolicy }: { podFailurePolicy: { rules: { action: string }[] } }) => podFailurePolicy.rules.map(({ action }) => action);
+  const actions = ({ podFailurePolicy }: { podFailurePolicy: { rules: { action: string }[] } }) =>
+    podFailurePolicy.rules.map(({ action }) => action);
 
   test('no failure is ignored, so that attempts and interruptions limit all restarts', () => {
     expect(actions(jobOf({ interruptions: 5 }))).toEqual(['Count', 'Ignore', 'Ignore', 'FailJob']);
@@ -51,14 +75,25 @@ describe('countEvictions', () => {
 
   test('a JobSet counts a restart for an eviction, and Volcano does so anyway', () => {
     const { spec } = objectOf(declare({ ...gang(4), ...counted, controller: jobSet() }), 'JobSet');
-    expect([spec.failurePolicy.maxRestarts, actions(spec.replicatedJobs[0].template.spec)]).toEqual([8, ['Count', 'Count', 'FailJob']]);
+    expect([spec.failurePolicy.maxRestarts, actions(spec.replicatedJobs[0].template.spec)]).toEqual([
+      8,
+      ['Count', 'Count', 'FailJob'],
+    ]);
     expect(jobOf({ ...counted, controller: Volcano.existing({ version: '1.15.1' }) }).maxRetry).toBe(8);
   });
 });
 
 test.each<[string, () => Partial<TrainingJobProps>, RegExp]>([
   ['a number instead of a duration', () => ({ stalledAfter: 1800 as never }), /stalledAfter: .*Duration.minutes\(30\)/],
-  ['a pause that a checkpoint exceeds', () => ({ stalledAfter: Duration.seconds(20) }), /stalledAfter: got 20 s, expected more than the 20 s of a checkpoint/],
+  [
+    'a pause that a checkpoint exceeds',
+    () => ({ stalledAfter: Duration.seconds(20) }),
+    /stalledAfter: got 20 s, expected more than the 20 s of a checkpoint/,
+  ],
   ['a watch without a shell', () => ({ stalledAfter, shell: false }), /stalledAfter: it needs a shell/],
-  ['counted evictions with the training-operator', () => ({ countEvictions: true, ...operator() }), /countEvictions: .*JobSetController.*without counting it/],
+  [
+    'counted evictions with the training-operator',
+    () => ({ countEvictions: true, ...operator() }),
+    /countEvictions: .*JobSetController.*without counting it/,
+  ],
 ])('%s is refused', (_, change, error) => expect(() => declare(change())).toThrow(error));

@@ -10,36 +10,53 @@ import { lasting, Sample, scrape, valuesOf } from '../../../harness/watching/scr
 import { declare, MEMBER } from '../declaration';
 import { CassandraWorld } from '../world';
 
-const PORT = 9404, UP = 'cassandra_up_members';
+const PORT = 9404,
+  UP = 'cassandra_up_members';
 
-const rulesOf = (world: CassandraWorld) => declare(world.declaration).find(({ kind }) => kind === 'PrometheusRule')!.spec as Rules;
+const rulesOf = (world: CassandraWorld) =>
+  declare(world.declaration).find(({ kind }) => kind === 'PrometheusRule')!.spec as Rules;
 
 /** Waits until each of these members counts exactly these as up, and returns their metrics. */
 function scraped(world: CassandraWorld, pods: readonly KubeObject[]): Promise<Sample[]> {
   return world.eventually(`the metrics show ${pods.length} members up`, async () => {
-    const seen = await scrape(world.api, world.namespace, 'cassandra', PORT, pods.map(({ metadata }) => ({ pod: metadata.name, container: MEMBER })));
+    const seen = await scrape(
+      world.api,
+      world.namespace,
+      'cassandra',
+      PORT,
+      pods.map(({ metadata }) => ({ pod: metadata.name, container: MEMBER })),
+    );
     return valuesOf(seen, UP).every((value) => value === pods.length) && seen;
   });
 }
 
 async function onlyFiring(rules: Rules, what: string, seen: readonly Sample[], firing: Firing[]): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'conformance-alerts-'));
-  await tryMoments(folder, rules, [{ what, series: lasting(seen), at: '100m', firing }]).finally(() => rmSync(folder, { recursive: true }));
+  await tryMoments(folder, rules, [{ what, series: lasting(seen), at: '100m', firing }]).finally(() =>
+    rmSync(folder, { recursive: true }),
+  );
 }
 
 /** A healthy ring serves all metrics that the alerts and the dashboard need, and no alert fires. */
 export async function silent(world: CassandraWorld): Promise<Figures> {
-  const seen = await scraped(world, await world.settled()), rules = rulesOf(world);
+  const seen = await scraped(world, await world.settled()),
+    rules = rulesOf(world);
   const needed = new Set(JSON.stringify(declare(world.declaration)).match(/\bcassandra_\w+(?=\{)/g));
   const missing = [...needed].filter((metric) => valuesOf(seen, metric).length === 0);
-  expected(needed.size > 0 && missing.length === 0, `the alerts or the dashboard need metrics that are not exported: ${missing}`);
+  expected(
+    needed.size > 0 && missing.length === 0,
+    `the alerts or the dashboard need metrics that are not exported: ${missing}`,
+  );
   await onlyFiring(rules, 'a healthy ring', seen, []);
   return { series: seen.length, alerts: rules.groups.flatMap((group) => group.rules).length };
 }
 
 /** While one member is down, the metrics of the others must fire exactly the alert for it. */
 export async function warnsOfOne(world: CassandraWorld, others: readonly KubeObject[]): Promise<void> {
-  const rules = rulesOf(world), alert = 'CassandraMemberDown';
+  const rules = rulesOf(world),
+    alert = 'CassandraMemberDown';
   const { summary } = rules.groups.flatMap((group) => group.rules).find((rule) => rule.alert === alert)!.annotations;
-  await onlyFiring(rules, 'one member is down', await scraped(world, others), [{ alert, summary: summary.replace('{{ $value }}', `${others.length}`) }]);
+  await onlyFiring(rules, 'one member is down', await scraped(world, others), [
+    { alert, summary: summary.replace('{{ $value }}', `${others.length}`) },
+  ]);
 }

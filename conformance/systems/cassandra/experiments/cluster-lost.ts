@@ -13,17 +13,23 @@ import { CassandraWorld } from '../world';
 const FIRST = `${MEMBERS}-0`;
 
 function moveFiles(from: string, to: string): void {
-  for (const name of fs.readdirSync(from)) { fs.renameSync(path.join(from, name), path.join(to, name)); }
+  for (const name of fs.readdirSync(from)) {
+    fs.renameSync(path.join(from, name), path.join(to, name));
+  }
 }
 
 /** Starts only the first pod, with an empty volume, as if the snapshots of the others took longer. Returns its log when it has decided. */
 async function startAloneAndEmpty(world: CassandraWorld, objects: KubeObject[]): Promise<string> {
   const { api, namespace, cluster } = world;
-  const volume = volumeFolder(cluster.parts.folder, (await api.get('v1', 'PersistentVolumeClaim', `data-${FIRST}`, namespace))!);
+  const volume = volumeFolder(
+    cluster.parts.folder,
+    (await api.get('v1', 'PersistentVolumeClaim', `data-${FIRST}`, namespace))!,
+  );
   const aside = fs.mkdtempSync(`${volume}-aside-`);
   moveFiles(volume, aside);
-  const alone = objects.filter(({ kind }) => kind !== 'Deployment')
-    .map((object) => object.kind === 'StatefulSet' ? { ...object, spec: { ...object.spec, replicas: 1 } } : object);
+  const alone = objects
+    .filter(({ kind }) => kind !== 'Deployment')
+    .map((object) => (object.kind === 'StatefulSet' ? { ...object, spec: { ...object.spec, replicas: 1 } } : object));
   await api.applyAll(alone);
   const log = await world.eventually(`${FIRST} has decided`, async () => {
     const text = await api.logs(namespace, FIRST, MEMBER);
@@ -36,11 +42,18 @@ async function startAloneAndEmpty(world: CassandraWorld, objects: KubeObject[]):
 
 /** An empty pod must not found a second ring. With the volumes and the Secret of the superuser, the ring must have all rows. */
 export async function loseCluster(world: CassandraWorld): Promise<Figures> {
-  const { api, namespace } = world, objects = declare(world.declaration);
+  const { api, namespace } = world,
+    objects = declare(world.declaration);
   const before = await stored(world);
-  const { metadata: { name }, data } = (await api.get('v1', 'Secret', `${CLUSTER}-admin-password`, namespace))!;
+  const {
+    metadata: { name },
+    data,
+  } = (await api.get('v1', 'Secret', `${CLUSTER}-admin-password`, namespace))!;
   await loseObjects(api, namespace, objects);
-  expected(!(await startAloneAndEmpty(world, objects)).includes('founding the ring'), 'a pod with an empty volume founds a second ring');
+  expected(
+    !(await startAloneAndEmpty(world, objects)).includes('founding the ring'),
+    'a pod with an empty volume founds a second ring',
+  );
 
   await api.apply({ apiVersion: 'v1', kind: 'Secret', metadata: { name, namespace }, data });
   const ready = await seconds(() => world.apply().then(() => world.settled()));

@@ -23,9 +23,13 @@ export const inNewPod: Loss = async (world, pod) => {
 /** The same, and the replacement is killed after it has announced itself to the others, before it has copied their data. */
 export const withInterruption: Loss = async (world, pod) => {
   await inNewPod(world, pod);
-  const { name, uid } = pod.metadata, isNew = ({ metadata, status }: KubeObject) => metadata.name === name && metadata.uid !== uid && status.phase === 'Running';
+  const { name, uid } = pod.metadata,
+    isNew = ({ metadata, status }: KubeObject) =>
+      metadata.name === name && metadata.uid !== uid && status.phase === 'Running';
   const replacement = (await world.members('have a new pod', (pods) => pods.some(isNew))).find(isNew)!;
-  await world.eventually('the replacement has begun', async () => /for pending range setup/.test(await world.api.logs(world.namespace, name, MEMBER)));
+  await world.eventually('the replacement has begun', async () =>
+    /for pending range setup/.test(await world.api.logs(world.namespace, name, MEMBER)),
+  );
   world.cluster.killContainer(replacement, MEMBER);
 };
 
@@ -37,21 +41,33 @@ async function complete(world: CassandraWorld, ordinal: number, lostAt: number):
 
 /** The member must come back by itself, while writes continue. They pause while a replacement is down, because they need its acknowledgement too. */
 export function loseDisk(world: CassandraWorld, ordinal: number, loss: Loss): Promise<Figures> {
-  return survived(world, async (pods) => {
-    const pod = pods[ordinal], lostAt = Date.now();
-    world.cluster.killContainer(pod, MEMBER);
-    await loss(world, pod);
-    await world.settled([pod]);
-    const heal = secondsSince(lostAt);
-    await complete(world, ordinal, lostAt);
-    return { heal };
-  }, loss === withInterruption);
+  return survived(
+    world,
+    async (pods) => {
+      const pod = pods[ordinal],
+        lostAt = Date.now();
+      world.cluster.killContainer(pod, MEMBER);
+      await loss(world, pod);
+      await world.settled([pod]);
+      const heal = secondsSince(lostAt);
+      await complete(world, ordinal, lostAt);
+      return { heal };
+    },
+    loss === withInterruption,
+  );
 }
 
 /** All members crash, and one of them comes back with a new claim. */
 export async function loseClaimWhileStopped(world: CassandraWorld, ordinal: number): Promise<Figures> {
-  const lostAt = Date.now(), { api, namespace } = world;
-  const figures = await stopAll(world, (pods) => api.delete({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: claimOf(pods[ordinal]), namespace } }));
+  const lostAt = Date.now(),
+    { api, namespace } = world;
+  const figures = await stopAll(world, (pods) =>
+    api.delete({
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata: { name: claimOf(pods[ordinal]), namespace },
+    }),
+  );
   await complete(world, ordinal, lostAt);
   return figures;
 }

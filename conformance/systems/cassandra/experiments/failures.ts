@@ -15,7 +15,9 @@ export function kill(world: CassandraWorld): Promise<Figures> {
 /** The zone of the first member is lost. Writes must continue, a new client must log in, and a quorum must return all rows before the zone is back. */
 export function loseZone(world: CassandraWorld): Promise<Figures> {
   return survived(world, async ([pod, ...others]) => {
-    const { cluster } = world, zone = cluster.zoneOfNode(pod.spec.nodeName), began = Date.now();
+    const { cluster } = world,
+      zone = cluster.zoneOfNode(pod.spec.nodeName),
+      began = Date.now();
     await cluster.loseZone(zone);
     let gapWithoutZone: number;
     try {
@@ -31,7 +33,10 @@ export function loseZone(world: CassandraWorld): Promise<Figures> {
 }
 
 /** All members are killed at the same time, and come back in new pods with new addresses. `meanwhile` runs before the pods are deleted. */
-export async function stopAll(world: CassandraWorld, meanwhile?: (pods: KubeObject[]) => Promise<void>): Promise<Figures> {
+export async function stopAll(
+  world: CassandraWorld,
+  meanwhile?: (pods: KubeObject[]) => Promise<void>,
+): Promise<Figures> {
   const pods = await world.settled();
   await writesContinue(world);
   const began = Date.now();
@@ -40,5 +45,5 @@ export async function stopAll(world: CassandraWorld, meanwhile?: (pods: KubeObje
   await Promise.all(pods.map((pod) => world.api.delete(pod, { gracePeriodSeconds: 1 })));
   const heal = await seconds(() => world.settled(pods));
   await oneRing(world, await world.members());
-  return { ...await nothingLost(world, began), heal };
+  return { ...(await nothingLost(world, began)), heal };
 }

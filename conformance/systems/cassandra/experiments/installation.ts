@@ -28,9 +28,11 @@ export async function installWithoutZone(world: CassandraWorld, zone: string): P
   } finally {
     await world.cluster.regainZone(zone);
   }
-  const back = Date.now(), pods = await world.settled(), readyAfterZone = secondsSince(back);
+  const back = Date.now(),
+    pods = await world.settled(),
+    readyAfterZone = secondsSince(back);
   await oneRing(world, pods);
-  return { ...await nothingLost(world, back), readyWithoutZone, readyAfterZone };
+  return { ...(await nothingLost(world, back)), readyWithoutZone, readyAfterZone };
 }
 
 /**

@@ -6,7 +6,8 @@ import { CassandraDeclaration, KEYSPACE, TABLE } from '../declaration';
 import { CassandraWorld } from '../world';
 
 const OWN = `${KEYSPACE}."Notes"`;
-const WRITE = `INSERT INTO ${OWN} (id) VALUES (1)`, alter = (table: string) => `ALTER TABLE ${table} WITH comment = 'migrated'`;
+const WRITE = `INSERT INTO ${OWN} (id) VALUES (1)`,
+  alter = (table: string) => `ALTER TABLE ${table} WITH comment = 'migrated'`;
 
 async function change(world: CassandraWorld, changes: Partial<CassandraDeclaration>): Promise<void> {
   await world.apply(changes);
@@ -23,17 +24,24 @@ export async function reduceGrant(world: CassandraWorld): Promise<Figures> {
   await world.query({ cql: WRITE }, READER);
   await change(world, { readerWrites: false });
   // the members cache permissions for some seconds
-  await world.eventually('the reader can\'t write to its own table', () => isRefused(world, WRITE));
+  await world.eventually("the reader can't write to its own table", () => isRefused(world, WRITE));
   const forbidden = [`TRUNCATE ${OWN}`, alter(OWN), `DROP TABLE ${OWN}`, `GRANT MODIFY ON ${OWN} TO ${READER}`];
-  for (const cql of forbidden) { expected(await isRefused(world, cql), `${cql} is accepted from a reader`); }
-  expected((await world.query({ cql: `SELECT id FROM ${OWN}` }, READER)).length === 1, 'the reader finds no row in its own table');
+  for (const cql of forbidden) {
+    expected(await isRefused(world, cql), `${cql} is accepted from a reader`);
+  }
+  expected(
+    (await world.query({ cql: `SELECT id FROM ${OWN}` }, READER)).length === 1,
+    'the reader finds no row in its own table',
+  );
   return { rejected: forbidden.length + 1 };
 }
 
 /** The user is removed, and declared again as a writer. It can alter its own table, but no other. */
 export async function restoreGrant(world: CassandraWorld): Promise<Figures> {
   await change(world, { withoutReader: true });
-  await world.eventually('the user is dropped', async () => /AuthenticationFailed/.test((await world.attempt({ cql: WRITE }, READER)).error ?? ''));
+  await world.eventually('the user is dropped', async () =>
+    /AuthenticationFailed/.test((await world.attempt({ cql: WRITE }, READER)).error ?? ''),
+  );
   await change(world, { withoutReader: false, readerWrites: true });
   await world.query({ cql: alter(OWN) }, READER);
   expected(await isRefused(world, alter(TABLE)), 'a writer can alter a table of the declared schema');

@@ -15,8 +15,15 @@ export async function revertGrant(world: CassandraWorld): Promise<Figures> {
   await world.apply({ readerWrites: false });
   await world.setUp();
   // the members cache permissions for some seconds
-  await world.eventually('the reader has lost the right to write', async () => /Unauthorized/.test((await world.attempt(WRITE, READER)).error ?? ''));
-  const jobs = await world.api.list({ apiVersion: 'batch/v1', kind: 'Job', namespace: world.namespace, labels: 'app.kubernetes.io/component=setup' });
+  await world.eventually('the reader has lost the right to write', async () =>
+    /Unauthorized/.test((await world.attempt(WRITE, READER)).error ?? ''),
+  );
+  const jobs = await world.api.list({
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    namespace: world.namespace,
+    labels: 'app.kubernetes.io/component=setup',
+  });
   expected(jobs.length === 1, `${jobs.length} setup Jobs remain, expected 1`);
   return {};
 }

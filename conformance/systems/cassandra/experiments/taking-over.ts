@@ -16,8 +16,11 @@ export function releasedRing(): KubeObject[] {
 
 /** The witness keeps its pod, and so the password that it started with. */
 export async function takeOver(world: CassandraWorld): Promise<Figures> {
-  const clients = async () => (await world.api.list({ apiVersion: 'v1', kind: 'Pod', namespace: world.namespace, labels: 'conformance/client' }))
-    .map(({ metadata }) => metadata.uid).sort().join();
+  const clients = async () =>
+    (await world.api.list({ apiVersion: 'v1', kind: 'Pod', namespace: world.namespace, labels: 'conformance/client' }))
+      .map(({ metadata }) => metadata.uid)
+      .sort()
+      .join();
   await world.apply({}, releasedRing());
   await world.settled();
   await world.setUp();
@@ -27,6 +30,6 @@ export async function takeOver(world: CassandraWorld): Promise<Figures> {
     await world.settled(pods);
     await world.setUp();
   });
-  expected(await clients() === before, 'the pods of the clients were replaced');
+  expected((await clients()) === before, 'the pods of the clients were replaced');
   return figures;
 }

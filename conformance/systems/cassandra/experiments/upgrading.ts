@@ -13,8 +13,13 @@ async function versions(world: CassandraWorld): Promise<string> {
 /** Only `version` changes. Each write must find a quorum, and the setup Job must succeed with the new image. */
 export async function upgrade(world: CassandraWorld, version: string): Promise<Figures> {
   const before = await versions(world);
-  expected(before === world.declaration.version && before !== version, `the members run ${before} before the upgrade to ${version}`);
-  const figures = await survived(world, async (pods) => ({ ready: await seconds(() => world.apply({ version }).then(() => world.settled(pods))) }));
+  expected(
+    before === world.declaration.version && before !== version,
+    `the members run ${before} before the upgrade to ${version}`,
+  );
+  const figures = await survived(world, async (pods) => ({
+    ready: await seconds(() => world.apply({ version }).then(() => world.settled(pods))),
+  }));
   await world.setUp();
   const after = await versions(world);
   expected(after === version, `the members run ${after}, expected ${version}`);

@@ -15,20 +15,30 @@ import { withWorld } from '../world';
 const mustFail = mustFailWith(recorder('cassandra-controls', false), Broken);
 let cluster: LocalCluster;
 
-beforeAll(async () => { cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!); });
+beforeAll(async () => {
+  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
+});
 afterAll(() => cluster?.api.close());
 
-const foundSeveralRings = () => withWorld(cluster, { ...FAULTY, namespace: 'cassandra-seeds' }, [ownSeeds],
-  (world) => mustFail('own-seeds', /not exactly one ring: .* has 1 members/, () => install(world)));
+const foundSeveralRings = () =>
+  withWorld(cluster, { ...FAULTY, namespace: 'cassandra-seeds' }, [ownSeeds], (world) =>
+    mustFail('own-seeds', /not exactly one ring: .* has 1 members/, () => install(world)),
+  );
 
-test('each missing precaution breaks its guarantee', () => withWorld(cluster, FAULTY, CARELESS, async (world) => {
-  await Promise.all([install(world), foundSeveralRings()]); // at the same time, because an installation mostly waits
-  await mustFail('default-login', /cassandra\/cassandra is accepted/, () => noDefaultLogin(world));
-  await mustFail('plaintext', /without TLS is accepted/, () => noPlaintext(world));
-  await mustFail('no-repair', /no repair: .* still lacks (\d+) of \1 rows/, () => repair(world, 120));
-  await mustFail('no-streaming', /acknowledged rows are lost/, () => loseDisk(world, 0, inNewPod));
+test(
+  'each missing precaution breaks its guarantee',
+  () =>
+    withWorld(cluster, FAULTY, CARELESS, async (world) => {
+      await Promise.all([install(world), foundSeveralRings()]); // at the same time, because an installation mostly waits
+      await mustFail('default-login', /cassandra\/cassandra is accepted/, () => noDefaultLogin(world));
+      await mustFail('plaintext', /without TLS is accepted/, () => noPlaintext(world));
+      await mustFail('no-repair', /no repair: .* still lacks (\d+) of \1 rows/, () => repair(world, 120));
+      await mustFail('no-streaming', /acknowledged rows are lost/, () => loseDisk(world, 0, inNewPod));
 
-  const [, member] = await world.settled(), oneCopy = `ALTER KEYSPACE ${KEYSPACE} WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1}`;
-  await world.eventually(oneCopy, () => world.run(member, 'cqlsh', '--execute', oneCopy));
-  await mustFail('one-copy', /writes found no quorum/, () => loseZone(world));
-}), 3_600_000);
+      const [, member] = await world.settled(),
+        oneCopy = `ALTER KEYSPACE ${KEYSPACE} WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1}`;
+      await world.eventually(oneCopy, () => world.run(member, 'cqlsh', '--execute', oneCopy));
+      await mustFail('one-copy', /writes found no quorum/, () => loseZone(world));
+    }),
+  3_600_000,
+);

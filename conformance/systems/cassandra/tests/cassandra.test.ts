@@ -23,7 +23,7 @@ afterAll(() => world.remove().finally(() => world.api.close()));
 const EXPERIMENTS: [title: string, name: string, experiment: (on: CassandraWorld) => Promise<Figures>][] = [
   ['a drain keeps a quorum', 'drain', drain],
   ['writes continue without a zone', 'zone', loseZone],
-  ['the default superuser can\'t log in', 'default-login', noDefaultLogin],
+  ["the default superuser can't log in", 'default-login', noDefaultLogin],
   ['a client without TLS is refused', 'plaintext', noPlaintext],
   ['a workload can do what was granted and nothing else', 'grants', useGrants],
   ['keyspaces and roles have a copy in each rack, and members use TLS', 'replicated', replicatedAndEncrypted],

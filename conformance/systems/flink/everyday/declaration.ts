@@ -10,13 +10,29 @@ import { PYFLINK_IMAGE } from '../../../images/pyflink/recipe';
 import { IMAGE, VERSION as KAFKA } from '../../kafka/declaration';
 import { VERSION as FLINK } from '../declaration';
 import {
-  DataStorage, Delivery, Failure, FlinkApplication, FlinkOptions, KafkaCluster, KafkaTopic, ObjectStore, Platform, Savepoint, SharedVolume,
+  DataStorage,
+  Delivery,
+  Failure,
+  FlinkApplication,
+  FlinkOptions,
+  KafkaCluster,
+  KafkaTopic,
+  ObjectStore,
+  Platform,
+  Savepoint,
+  SharedVolume,
   StreamProcessor,
 } from 'cdk8s-data';
 
-export const NAMESPACE = 'everyday', CLUSTER = 'events', CLIENT = 'client';
+export const NAMESPACE = 'everyday',
+  CLUSTER = 'events',
+  CLIENT = 'client';
 /** The names that the programs use: topics, a bucket and a claim. */
-export const ORDERS = 'orders', LARGE_ORDERS = 'large-orders', TOTALS = 'totals', LAKE = 'lake', REJECTED = 'rejected';
+export const ORDERS = 'orders',
+  LARGE_ORDERS = 'large-orders',
+  TOTALS = 'totals',
+  LAKE = 'lake',
+  REJECTED = 'rejected';
 export const SQL_FILE = '../examples/flink-sql/archive.sql';
 
 export interface EverydayDeclaration {
@@ -59,14 +75,16 @@ export function declare(d: EverydayDeclaration): KubeObject[] {
     pods: { environment: { KAFKA_OPTS: '-XX:TieredStopAtLevel=1' } },
     config: { 'group.initial.rebalance.delay.ms': '0' },
   });
-  const [orders, largeOrders, totals] = [ORDERS, LARGE_ORDERS, TOTALS].map((name) => events.addTopic(name, { partitions: 2 }));
+  const [orders, largeOrders, totals] = [ORDERS, LARGE_ORDERS, TOTALS].map((name) =>
+    events.addTopic(name, { partitions: 2 }),
+  );
   new StreamProcessor(chart, d.processor, {
-    ...d.processor === 'archive' ? archive(d, largeOrders) : addUp(totals),
+    ...(d.processor === 'archive' ? archive(d, largeOrders) : addUp(totals)),
     parallelism: 2,
     checkpointEvery: Duration.seconds(5),
     reads: [orders],
     guarantees: { survives: Failure.NONE, delivery: Delivery.EXACTLY_ONCE },
-    ...d.run ? { restoreFrom: Savepoint.named(d.run) } : {},
+    ...(d.run ? { restoreFrom: Savepoint.named(d.run) } : {}),
   });
   addClient(chart, orders, [largeOrders, totals]);
   return chart.toJson();
@@ -78,7 +96,12 @@ function archive({ largeFrom }: EverydayDeclaration, largeOrders: KafkaTopic) {
   const statements = largeFrom === undefined ? example : example.replace(/amount >= \d+/, `amount >= ${largeFrom}`);
   const { endpoint, region, keys, ca } = storeIn(NAMESPACE).toRequest().objects!;
   const lake = ObjectStore.s3Compatible({
-    bucket: LAKE, path: ORDERS, endpoint: endpoint!, region, secretName: keys!.secretName, caSecretName: ca!.secretName,
+    bucket: LAKE,
+    path: ORDERS,
+    endpoint: endpoint!,
+    region,
+    secretName: keys!.secretName,
+    caSecretName: ca!.secretName,
   });
   return {
     application: FlinkApplication.sql({ ...OPTIONS, statements }),
@@ -105,14 +128,18 @@ function addClient(chart: Chart, writes: KafkaTopic, reads: KafkaTopic[]): void 
     command: ['bash', '-c', 'sleep infinity & trap "exit 0" TERM; wait'],
     envVariables: {
       KAFKA_HEAP_OPTS: { value: '-Xmx96m' },
-      KAFKA_JVM_PERFORMANCE_OPTS: { value: '-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:SharedArchiveFile=/opt/kafka/kafka.jsa' },
+      KAFKA_JVM_PERFORMANCE_OPTS: {
+        value: '-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:SharedArchiveFile=/opt/kafka/kafka.jsa',
+      },
       LOG_DIR: { value: '/tmp' },
     },
     resources: { cpu: { request: Cpu.millis(50) }, memory: { request: Size.mebibytes(256), limit: Size.gibibytes(1) } },
     securityContext: { user: 1000, group: 1000, ensureNonRoot: true, readOnlyRootFilesystem: false },
   });
   writes.grantProduce(client);
-  for (const topic of reads) { topic.grantConsume(client, { group: CLIENT }); }
+  for (const topic of reads) {
+    topic.grantConsume(client, { group: CLIENT });
+  }
   // Settings of the pod security level `restricted` that cdk8s-plus can't express.
   ApiObject.of(client).addJsonPatch(
     JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),

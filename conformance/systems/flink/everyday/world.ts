@@ -1,7 +1,18 @@
 // A Kafka cluster, an object store, and a processor with the program of an example. A client writes orders, and follows the topics with the output.
 import * as fs from 'fs';
 import * as path from 'path';
-import { CLIENT, CLUSTER, declare, EverydayDeclaration, LAKE, LARGE_ORDERS, NAMESPACE, ORDERS, REJECTED, TOTALS } from './declaration';
+import {
+  CLIENT,
+  CLUSTER,
+  declare,
+  EverydayDeclaration,
+  LAKE,
+  LARGE_ORDERS,
+  NAMESPACE,
+  ORDERS,
+  REJECTED,
+  TOTALS,
+} from './declaration';
 import { faultsOf, Order, PRINT_ORDERS, wrongTotals } from './orders';
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { volumeFolder } from '../../../harness/cluster/volumes';
@@ -35,11 +46,16 @@ export class EverydayWorld extends Processor {
   /** The folder with the objects of the bucket `lake`. */
   private lake?: string;
 
-  public constructor(cluster: LocalCluster, private declaration: EverydayDeclaration) {
+  public constructor(
+    cluster: LocalCluster,
+    private declaration: EverydayDeclaration,
+  ) {
     super(cluster, declaration.processor, NAMESPACE);
   }
 
-  protected get run(): string | undefined { return this.declaration.run; }
+  protected get run(): string | undefined {
+    return this.declaration.run;
+  }
 
   /** Applies all objects at once, and deletes the Jobs that are no longer declared. */
   public async apply(declaration = this.declaration): Promise<void> {
@@ -50,13 +66,19 @@ export class EverydayWorld extends Processor {
     this.objects = declare(declaration);
     await this.api.applyAll(this.objects);
     const declared = this.objects.filter(({ kind }) => kind === 'Job').map(({ metadata }) => metadata.name);
-    for (const job of before.filter(({ kind, metadata }) => kind === 'Job' && !declared.includes(metadata.name))) { await this.api.delete(job); }
+    for (const job of before.filter(({ kind, metadata }) => kind === 'Job' && !declared.includes(metadata.name))) {
+      await this.api.delete(job);
+    }
   }
 
   /** Deletes the leaders and workers. Kafka and the client remain for the next program. */
   public async removeProcessor(): Promise<void> {
-    const workloads = this.objects.filter(({ kind, metadata }) => ['Job', 'Deployment'].includes(kind) && metadata.name.startsWith(`${this.name}-`));
-    for (const workload of workloads) { await this.api.delete(workload); }
+    const workloads = this.objects.filter(
+      ({ kind, metadata }) => ['Job', 'Deployment'].includes(kind) && metadata.name.startsWith(`${this.name}-`),
+    );
+    for (const workload of workloads) {
+      await this.api.delete(workload);
+    }
   }
 
   /** Starts the producer and the consumer, unless they run. Kafka must already have the topics and the client's permissions. */
@@ -88,7 +110,9 @@ export class EverydayWorld extends Processor {
       const found = await this.faults(last);
       return found.length === 0 || Date.now() > end ? found : undefined;
     });
-    if (faults.length > 0) { throw new Broken(`among ${last} orders: got ${faults.join('; ')}, expected each once`); }
+    if (faults.length > 0) {
+      throw new Broken(`among ${last} orders: got ${faults.join('; ')}, expected each once`);
+    }
     return { records: last };
   }
 
@@ -106,10 +130,19 @@ export class EverydayWorld extends Processor {
     const orders = await this.records();
     if (this.name === 'archive') {
       const inBucket = committedIn(path.join(this.lake!, ORDERS));
-      return [{ name: 'the topic', orders, belongs: (amount) => amount >= 100 }, { name: 'the bucket', orders: inBucket, belongs: () => true }];
+      return [
+        { name: 'the topic', orders, belongs: (amount) => amount >= 100 },
+        { name: 'the bucket', orders: inBucket, belongs: () => true },
+      ];
     }
-    const volume = volumeFolder(this.cluster.parts.folder, (await this.api.get('v1', 'PersistentVolumeClaim', REJECTED, NAMESPACE))!);
-    return [{ name: 'the topic', orders, belongs: () => true }, { name: 'the volume', orders: committedIn(volume), belongs: (amount) => amount === 0 }];
+    const volume = volumeFolder(
+      this.cluster.parts.folder,
+      (await this.api.get('v1', 'PersistentVolumeClaim', REJECTED, NAMESPACE))!,
+    );
+    return [
+      { name: 'the topic', orders, belongs: () => true },
+      { name: 'the volume', orders: committedIn(volume), belongs: (amount) => amount === 0 },
+    ];
   }
 
   private async installLake(): Promise<string> {
@@ -130,10 +163,15 @@ export class EverydayWorld extends Processor {
 /** Returns the orders in all finished files below a folder. Unfinished ones have other names. */
 function committedIn(folder: string): Order[] {
   const files = fs.existsSync(folder) ? fs.readdirSync(folder, { recursive: true, encoding: 'utf8' }) : [];
-  return files.filter((file) => path.basename(file).startsWith('part-')).flatMap((file) => parsed(fs.readFileSync(path.join(folder, file), 'utf8')));
+  return files
+    .filter((file) => path.basename(file).startsWith('part-'))
+    .flatMap((file) => parsed(fs.readFileSync(path.join(folder, file), 'utf8')));
 }
 
 /** The last line may be incomplete. */
 function parsed(lines: string): Order[] {
-  return lines.split('\n').filter((line) => /^\{.*\}$/.test(line)).map((line) => JSON.parse(line));
+  return lines
+    .split('\n')
+    .filter((line) => /^\{.*\}$/.test(line))
+    .map((line) => JSON.parse(line));
 }

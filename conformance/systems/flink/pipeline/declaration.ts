@@ -8,9 +8,22 @@ import { KubeObject } from '../../../harness/kubernetes/api';
 import { IMAGE, VERSION as KAFKA } from '../../kafka/declaration';
 import { addWitness } from '../../kafka/witness';
 import { VERSION as FLINK } from '../declaration';
-import { DataStorage, Delivery, Failure, FlinkApplication, KafkaCluster, Platform, Risk, SharedVolume, StreamProcessor } from 'cdk8s-data';
+import {
+  DataStorage,
+  Delivery,
+  Failure,
+  FlinkApplication,
+  KafkaCluster,
+  Platform,
+  Risk,
+  SharedVolume,
+  StreamProcessor,
+} from 'cdk8s-data';
 
-export const CLUSTER = 'events', PROCESSOR = 'totals', ORDERS = 'orders', TOTALS = 'totals';
+export const CLUSTER = 'events',
+  PROCESSOR = 'totals',
+  ORDERS = 'orders',
+  TOTALS = 'totals';
 
 export interface PipelineDeclaration {
   readonly namespace: string;
@@ -41,7 +54,8 @@ export function declare(d: PipelineDeclaration): KubeObject[] {
     pods: { environment: { KAFKA_OPTS: '-XX:TieredStopAtLevel=1' } },
     config: { 'group.initial.rebalance.delay.ms': '0' },
   });
-  const orders = events.addTopic(ORDERS, { partitions: 4 }), totals = events.addTopic(TOTALS, { partitions: 4 });
+  const orders = events.addTopic(ORDERS, { partitions: 4 }),
+    totals = events.addTopic(TOTALS, { partitions: 4 });
   new StreamProcessor(chart, PROCESSOR, {
     application: FlinkApplication.jar({
       version: FLINK,

@@ -11,7 +11,7 @@ export async function install(world: PipelineWorld): Promise<Figures> {
   const running = secondsSince(began);
   await world.writer.goesOn(120);
   await world.ready('leader', 2);
-  return { running, ...await world.exactlyOnce() };
+  return { running, ...(await world.exactlyOnce()) };
 }
 
 /** Kills the process of a broker with SIGKILL. Writes and transactions continue on the other brokers. */
@@ -23,5 +23,5 @@ export async function killBroker(world: PipelineWorld): Promise<Figures> {
   await world.goesOn();
   const resumedAfter = secondsSince(began);
   await world.brokersReady();
-  return { resumedAfter, ...await world.exactlyOnce() };
+  return { resumedAfter, ...(await world.exactlyOnce()) };
 }

@@ -26,7 +26,9 @@ export class PipelineWorld extends Processor {
     this.writer = new Writer(cluster.api, declaration.namespace);
   }
 
-  protected get run(): undefined { return undefined; }
+  protected get run(): undefined {
+    return undefined;
+  }
 
   /** Applies all objects at once, like a GitOps tool. */
   public async apply(): Promise<void> {
@@ -42,13 +44,24 @@ export class PipelineWorld extends Processor {
 
   public async broker(ordinal: number): Promise<KubeObject> {
     const pod = await this.api.get('v1', 'Pod', `${CLUSTER}-broker-${ordinal}`, this.namespace);
-    if (!pod) { throw new Error(`there is no pod ${CLUSTER}-broker-${ordinal}`); }
+    if (!pod) {
+      throw new Error(`there is no pod ${CLUSTER}-broker-${ordinal}`);
+    }
     return { ...pod, apiVersion: 'v1', kind: 'Pod' };
   }
 
   public async brokersReady(): Promise<void> {
-    await this.api.until('three brokers Ready', { apiVersion: 'v1', kind: 'Pod', namespace: this.namespace, labels: `app.kubernetes.io/instance=${CLUSTER},app.kubernetes.io/component=broker` },
-      (pods) => pods.filter(isReady).length === 3, PATIENCE_SECONDS);
+    await this.api.until(
+      'three brokers Ready',
+      {
+        apiVersion: 'v1',
+        kind: 'Pod',
+        namespace: this.namespace,
+        labels: `app.kubernetes.io/instance=${CLUSTER},app.kubernetes.io/component=broker`,
+      },
+      (pods) => pods.filter(isReady).length === 3,
+      PATIENCE_SECONDS,
+    );
   }
 
   /**
@@ -64,18 +77,32 @@ export class PipelineWorld extends Processor {
     });
     // Later counts may be incomplete, because the counts of a key are in several partitions, which end at different orders.
     const last = new Map<string, number>();
-    for (const { value, key, count } of lines) { if (orders.has(value)) { last.set(key, Math.max(count, last.get(key) ?? 0)); } }
-    const values = new Set<string>(), byKey = new Map<string, number[]>();
+    for (const { value, key, count } of lines) {
+      if (orders.has(value)) {
+        last.set(key, Math.max(count, last.get(key) ?? 0));
+      }
+    }
+    const values = new Set<string>(),
+      byKey = new Map<string, number[]>();
     let twice = 0;
     for (const { value, key, count } of lines) {
-      if (values.has(value)) { twice++; }
+      if (values.has(value)) {
+        twice++;
+      }
       values.add(value);
-      if (count <= (last.get(key) ?? 0)) { byKey.set(key, [...byKey.get(key) ?? [], count]); }
+      if (count <= (last.get(key) ?? 0)) {
+        byKey.set(key, [...(byKey.get(key) ?? []), count]);
+      }
     }
-    const lost = [...orders].filter((value) => !values.has(value)).length, wrong = miscounted(byKey);
-    if (orders.size === 0) { throw new Broken('no order was acknowledged'); }
+    const lost = [...orders].filter((value) => !values.has(value)).length,
+      wrong = miscounted(byKey);
+    if (orders.size === 0) {
+      throw new Broken('no order was acknowledged');
+    }
     if (twice + lost + wrong > 0) {
-      throw new Broken(`counted: got ${twice} orders twice, ${lost} lost and ${wrong} wrong counts among ${orders.size}, expected none`);
+      throw new Broken(
+        `counted: got ${twice} orders twice, ${lost} lost and ${wrong} wrong counts among ${orders.size}, expected none`,
+      );
     }
     return { records: orders.size };
   }
@@ -85,18 +112,34 @@ export class PipelineWorld extends Processor {
     const pods = await this.api.list({ apiVersion: 'v1', kind: 'Pod', namespace: this.namespace });
     const witness = pods.find((p) => p.metadata.name.startsWith('witness-') && isReady(p))!.metadata.name;
     const client = `--bootstrap-server ${CLUSTER}.${this.namespace}.svc:9092 --topic ${TOTALS} --command-config /etc/kafka/${CLUSTER}/config/client.properties`;
-    const told = await this.api.exec(this.namespace, witness, 'reader', ['bash', '-c', `/opt/kafka/bin/kafka-get-offsets.sh ${client}`], SECONDS);
-    const ahead = new Map([...told.out.matchAll(/^[^:]+:(\d+):(\d+)$/gm)].map(([, partition, end]) => [partition, Number(end)]));
-    if (ahead.size === 0) { throw new Error(`the end of the log could not be read: ${told.err.slice(-400)}`); }
+    const told = await this.api.exec(
+      this.namespace,
+      witness,
+      'reader',
+      ['bash', '-c', `/opt/kafka/bin/kafka-get-offsets.sh ${client}`],
+      SECONDS,
+    );
+    const ahead = new Map(
+      [...told.out.matchAll(/^[^:]+:(\d+):(\d+)$/gm)].map(([, partition, end]) => [partition, Number(end)]),
+    );
+    if (ahead.size === 0) {
+      throw new Error(`the end of the log could not be read: ${told.err.slice(-400)}`);
+    }
     const lines: string[] = [];
     const options = ' --command-property isolation.level=read_committed';
     const consumer = { namespace: this.namespace, pod: witness, client, patience: IDLE_MS, seconds: SECONDS, options };
     const said = await consume(this.api, consumer, (partition, offset, value) => {
       lines.push(value);
-      if (Number(offset) >= ahead.get(partition)!) { ahead.delete(partition); }
+      if (Number(offset) >= ahead.get(partition)!) {
+        ahead.delete(partition);
+      }
       return ahead.size === 0;
     });
-    if (ahead.size > 0) { throw new Broken(`the reader did not reach the end of these partitions: ${JSON.stringify([...ahead])}: ${said.slice(-400)}`); }
+    if (ahead.size > 0) {
+      throw new Broken(
+        `the reader did not reach the end of these partitions: ${JSON.stringify([...ahead])}: ${said.slice(-400)}`,
+      );
+    }
     return lines;
   }
 }

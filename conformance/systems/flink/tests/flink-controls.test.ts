@@ -13,13 +13,17 @@ const mustFail = mustFailWith(record, Broken);
 let cluster: LocalCluster;
 let world: FlinkWorld;
 
-beforeAll(async () => { cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!); });
+beforeAll(async () => {
+  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
+});
 afterEach(() => world.remove());
 afterAll(() => cluster?.api.close());
 
 test('a job that does not store its state starts from the beginning after a worker is lost', async () => {
   world = new FlinkWorld(cluster, STATELESS);
-  await mustFail('nothing-kept', /the job started from nothing, expected a checkpoint/, () => killWorkerOfNothing(world));
+  await mustFail('nothing-kept', /the job started from nothing, expected a checkpoint/, () =>
+    killWorkerOfNothing(world),
+  );
 });
 
 test('a leader without high availability does not find its checkpoints after it is killed', async () => {
@@ -30,13 +34,13 @@ test('a leader without high availability does not find its checkpoints after it 
   await mustFail('no-high-availability-twice', /got [1-9]\d* records twice/, () => world.exactlyOnce());
 });
 
-test('with Flink\'s default settings, the standby runs a stopped job again from the beginning', async () => {
+test("with Flink's default settings, the standby runs a stopped job again from the beginning", async () => {
   world = new FlinkWorld(cluster, { ...PAIR, namespace: 'forgetful' }, forgetful);
   await install(world);
   await mustFail('forgetful-standby', /^stopped: got [1-9]\d* records twice/, () => stopByHand(world));
 });
 
-test('with the library\'s settings, the standby ends after the job is stopped', async () => {
+test("with the library's settings, the standby ends after the job is stopped", async () => {
   world = new FlinkWorld(cluster, { ...PAIR, namespace: 'mindful' });
   await install(world);
   await record('mindful-standby', () => stopByHand(world));

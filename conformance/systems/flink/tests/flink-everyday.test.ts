@@ -11,7 +11,9 @@ import { PATIENCE_SECONDS } from '../processor';
 let cluster: LocalCluster;
 let world: EverydayWorld;
 
-beforeAll(async () => { cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!); });
+beforeAll(async () => {
+  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
+});
 afterAll(async () => {
   await removeAtOnce(cluster.api, NAMESPACE, [], PATIENCE_SECONDS);
   cluster.api.close();
@@ -20,7 +22,9 @@ afterAll(async () => {
 describe('a program in SQL', () => {
   const record = recorder('flink-everyday', true);
 
-  beforeAll(() => { world = new EverydayWorld(cluster, SQL); });
+  beforeAll(() => {
+    world = new EverydayWorld(cluster, SQL);
+  });
   afterAll(() => world.removeProcessor());
 
   test('writes each order once to a bucket and a topic', () => record('sql-install', () => install(world)));
@@ -33,7 +37,9 @@ describe('a program in SQL', () => {
 describe('a program in Python', () => {
   const record = recorder('flink-everyday', true);
 
-  beforeAll(() => { world = new EverydayWorld(cluster, PYTHON); });
+  beforeAll(() => {
+    world = new EverydayWorld(cluster, PYTHON);
+  });
   afterAll(() => world.removeProcessor());
 
   test('writes each order once to a topic and a volume', () => record('python-install', () => install(world)));

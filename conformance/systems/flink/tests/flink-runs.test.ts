@@ -7,12 +7,16 @@ import { HISTORY } from '../worlds';
 
 let cluster: LocalCluster;
 
-beforeAll(async () => { cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!); });
+beforeAll(async () => {
+  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
+});
 afterAll(() => cluster?.api.close());
 
 test('a release fixes a first run that never had a checkpoint', () => {
   const world = new FlinkWorld(cluster, HISTORY);
-  return recorder('flink-runs', false)('fix-first-run', () => new History(world, HISTORY).fixFirstRun()).finally(() => world.remove());
+  return recorder('flink-runs', false)('fix-first-run', () => new History(world, HISTORY).fixFirstRun()).finally(() =>
+    world.remove(),
+  );
 });
 
 describe('a job with checkpoints', () => {
@@ -28,11 +32,14 @@ describe('a job with checkpoints', () => {
 
   test('drops the state of a removed operator', () => record('remove-operator', () => history.removeOperator()));
 
-  test('starts from the state of a failed rollback at the next release', () => record('after-failed-rollback', () => history.releaseAfterFailedRollback()));
+  test('starts from the state of a failed rollback at the next release', () =>
+    record('after-failed-rollback', () => history.releaseAfterFailedRollback()));
 
-  test('goes back a second time, also after the loss of the Kubernetes cluster', () => record('second-rollback', () => history.rollBackAgainAfterLoss()));
+  test('goes back a second time, also after the loss of the Kubernetes cluster', () =>
+    record('second-rollback', () => history.rollBackAgainAfterLoss()));
 
-  test('has no pods while it is suspended, and then continues', () => record('suspend', () => history.suspendAndResume()));
+  test('has no pods while it is suspended, and then continues', () =>
+    record('suspend', () => history.suspendAndResume()));
 
   test('starts without state on purpose', () => record('without-state', () => history.startWithoutState()));
 });

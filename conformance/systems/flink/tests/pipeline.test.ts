@@ -11,16 +11,21 @@ import { PipelineWorld } from '../pipeline/world';
 let cluster: LocalCluster;
 let world: PipelineWorld;
 
-beforeAll(async () => { cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!); });
+beforeAll(async () => {
+  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
+});
 afterAll(() => cluster?.api.close());
 
 describe('a pipeline with exactly-once delivery', () => {
   const record = recorder('pipeline', true);
 
-  beforeAll(() => { world = new PipelineWorld(cluster, EXACTLY_ONCE); });
+  beforeAll(() => {
+    world = new PipelineWorld(cluster, EXACTLY_ONCE);
+  });
   afterAll(() => world.remove());
 
-  test('counts each order once when Kafka and Flink are installed at the same time', () => record('install', () => install(world)));
+  test('counts each order once when Kafka and Flink are installed at the same time', () =>
+    record('install', () => install(world)));
 
   test('counts each order once after a worker is killed', () => record('kill-worker', () => killWorker(world)));
 
@@ -33,7 +38,9 @@ describe('a pipeline with at-least-once delivery', () => {
   const record = recorder('pipeline', false);
   const mustFail = mustFailWith(record, Broken);
 
-  beforeAll(() => { world = new PipelineWorld(cluster, AT_LEAST_ONCE); });
+  beforeAll(() => {
+    world = new PipelineWorld(cluster, AT_LEAST_ONCE);
+  });
   afterAll(() => world.remove());
 
   test('counts orders twice after a worker is killed', async () => {

@@ -27,8 +27,12 @@ afterAll(async () => {
 describe('a program with exactly-once delivery', () => {
   test('counts each order once after it is installed', () => record('install', () => install(world)));
 
-  test('refuses a pod without a grant', () => record('stranger', () =>
-    onlyGrantedPodsConnect(cluster, NAMESPACE, [{ servers: `${PROCESSOR}-worker-0`, granted: `${PROCESSOR}-worker-1` }])));
+  test('refuses a pod without a grant', () =>
+    record('stranger', () =>
+      onlyGrantedPodsConnect(cluster, NAMESPACE, [
+        { servers: `${PROCESSOR}-worker-0`, granted: `${PROCESSOR}-worker-1` },
+      ]),
+    ));
 
   test('keeps its tasks and its state during a rolling update', () => record('roll', () => roll(world)));
 
@@ -46,10 +50,12 @@ describe('a program with exactly-once delivery', () => {
 });
 
 describe('negative controls', () => {
-  test('with at-least-once delivery, a killed process counts orders twice', () => mustFail('at-least-once', /got [1-9]\d* orders twice/, async () => {
-    await beCareless(world);
-    await kill(world, 0);
-  }));
+  test('with at-least-once delivery, a killed process counts orders twice', () =>
+    mustFail('at-least-once', /got [1-9]\d* orders twice/, async () => {
+      await beCareless(world);
+      await kill(world, 0);
+    }));
 
-  test('without standby replicas, a pod restores the state of a lost one', () => mustFail('no-standby', /other pod restored/, () => loseZone(world, 0)));
+  test('without standby replicas, a pod restores the state of a lost one', () =>
+    mustFail('no-standby', /other pod restored/, () => loseZone(world, 0)));
 });

@@ -18,12 +18,15 @@ async function scraped(world: ConnectWorld): Promise<Sample[]> {
 async function mustFire(world: ConnectWorld, names: RegExp, firing: (seen: Sample[]) => Firing[]): Promise<Figures> {
   const before = await scraped(world);
   await new Promise((go) => setTimeout(go, 3000));
-  const seen = await scraped(world), series = lasting(seen);
+  const seen = await scraped(world),
+    series = lasting(seen);
   for (const { labels, value } of seen.filter(({ metric }) => metric === FETCHES)) {
     const earlier = before.find((sample) => sample.metric === FETCHES && sample.labels === labels)?.value ?? 0;
     series[`${FETCHES}{${labels}}`] = `${value}+${value - earlier}x240`;
   }
-  const groups = world.rules('connect').groups.map((group) => ({ ...group, rules: group.rules.filter(({ alert }) => names.test(alert)) }));
+  const groups = world
+    .rules('connect')
+    .groups.map((group) => ({ ...group, rules: group.rules.filter(({ alert }) => names.test(alert)) }));
   await tryAlerts([{ groups }, [{ what: 'the real series', series, at: '90m', firing: firing(seen) }]]);
   return { series: seen.length, alerts: firing(seen).length };
 }
@@ -36,8 +39,14 @@ const WITHOUT_TASKS = {
 
 /** Alerts must fire for the failed sink and for the mirror of a missing topic, and none for the other connectors. */
 export async function alerts(world: ConnectWorld): Promise<Figures> {
-  await world.until('a worker reports a failed task', async () => valuesOf(await scraped(world), 'kafka_connect_failed_tasks').includes(1));
-  const failed = { alert: 'KafkaConnectorFailed', labels: { connector: SINK }, summary: `The connector ${SINK} or one of its tasks fails, and restarts do not help.` };
+  await world.until('a worker reports a failed task', async () =>
+    valuesOf(await scraped(world), 'kafka_connect_failed_tasks').includes(1),
+  );
+  const failed = {
+    alert: 'KafkaConnectorFailed',
+    labels: { connector: SINK },
+    summary: `The connector ${SINK} or one of its tasks fails, and restarts do not help.`,
+  };
   return mustFire(world, /./, () => [failed, WITHOUT_TASKS]);
 }
 
@@ -45,9 +54,16 @@ export async function alerts(world: ConnectWorld): Promise<Figures> {
 export function stalled(world: ConnectWorld): Promise<Figures> {
   return mustFire(world, /Stalled/, (seen) => {
     // The name of a client contains quotes.
-    const clients: string[] = seen.filter(({ metric }) => metric === FETCHES).map(({ labels }) => JSON.parse(/client_id=(".*?[^\\]")/.exec(labels)![1]));
+    const clients: string[] = seen
+      .filter(({ metric }) => metric === FETCHES)
+      .map(({ labels }) => JSON.parse(/client_id=(".*?[^\\]")/.exec(labels)![1]));
     expected(clients.length > 0, 'no worker has a series of the mirror');
-    const summary = (client: string) => `The mirror ${client} gets no answer from its source, or can not write to its target.`;
-    return clients.map((client) => ({ alert: 'KafkaMirrorStalled', labels: { client_id: client }, summary: summary(client) }));
+    const summary = (client: string) =>
+      `The mirror ${client} gets no answer from its source, or can not write to its target.`;
+    return clients.map((client) => ({
+      alert: 'KafkaMirrorStalled',
+      labels: { client_id: client },
+      summary: summary(client),
+    }));
   });
 }

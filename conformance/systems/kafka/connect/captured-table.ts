@@ -25,7 +25,10 @@ export class CapturedTable {
   public connector = CAPTURE;
 
   /** `query` runs a statement on the primary as the superuser. */
-  public constructor(private readonly world: ConnectWorld, public readonly query: (sql: string) => Promise<string>) {}
+  public constructor(
+    private readonly world: ConnectWorld,
+    public readonly query: (sql: string) => Promise<string>,
+  ) {}
 
   public get slotName(): string {
     return `cdk8s_data_connect_${this.connector.replace('-', '_')}`;
@@ -49,19 +52,35 @@ export class CapturedTable {
   /** Starts to read the topic of a capture from its beginning, until the replay is closed. */
   public async read(capture = CAPTURE, replay = this.replay): Promise<Replay> {
     const { api, namespace } = this.world;
-    const [{ metadata: { name } }] = await this.world.pods(READER);
-    const consumer = this.world.consumer(EVENTS, `${capture}.public.orders`, capture, '--formatter-property', 'print.offset=true');
-    void api.execLines(namespace, name, READER, consumer, (line) => {
-      replay.take(line);
-      return replay.closed;
-    }).then((errors) => replay.closed || process.stdout.write(`    the reader of ${capture} has ended: ${errors}\n`));
+    const [
+      {
+        metadata: { name },
+      },
+    ] = await this.world.pods(READER);
+    const consumer = this.world.consumer(
+      EVENTS,
+      `${capture}.public.orders`,
+      capture,
+      '--formatter-property',
+      'print.offset=true',
+    );
+    void api
+      .execLines(namespace, name, READER, consumer, (line) => {
+        replay.take(line);
+        return replay.closed;
+      })
+      .then((errors) => replay.closed || process.stdout.write(`    the reader of ${capture} has ended: ${errors}\n`));
     return replay;
   }
 
   /** Changes rows before, during and after an event. Returns the errors of the writer. */
   public async writeDuring(event: () => Promise<unknown>): Promise<string> {
     const { api, namespace } = this.world;
-    const [{ metadata: { name } }] = await this.world.pods(WRITER);
+    const [
+      {
+        metadata: { name },
+      },
+    ] = await this.world.pods(WRITER);
     const writer = api.exec(namespace, name, CLIENT_CONTAINER, ['bash', '-c', WRITE, CHANGES], LONGEST_WRITE_SECONDS);
     try {
       await this.written();
@@ -75,15 +94,16 @@ export class CapturedTable {
 
   /** Changes rows around an event, and checks that the topic then gives exactly the table, with each change once. */
   public async exactAfter(event: () => Promise<Figures | void>): Promise<Figures> {
-    const { replay } = this, { changes, twice } = replay;
+    const { replay } = this,
+      { changes, twice } = replay;
     let figures: Figures | void = undefined;
     replay.measurePauses();
-    const errors = await this.writeDuring(async () => figures = await event());
+    const errors = await this.writeDuring(async () => (figures = await event()));
     expected(!/replica identity/.test(errors), `the capture made the writer fail: ${errors}`);
     const table = await this.rows();
     await this.world.until('the topic gives the table', async () => replay.differences(table) === 0);
     expected(replay.twice === twice, `the topic has ${replay.twice - twice} changes twice`);
-    return { rows: table.size, changes: replay.changes - changes, ...replay.pauses, ...figures ?? {} };
+    return { rows: table.size, changes: replay.changes - changes, ...replay.pauses, ...(figures ?? {}) };
   }
 
   private async written(): Promise<void> {

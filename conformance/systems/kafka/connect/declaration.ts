@@ -10,21 +10,40 @@ import { MIRROR_MAKER_IMAGE } from '../../../images/mirror-maker/recipe';
 import { addClient } from '../../postgresql/witness';
 import { IMAGE, VERSION } from '../declaration';
 import {
-  DataStorage, Failure, KafkaCluster, KafkaClusterProps, KafkaConnect, KafkaConnectProps, KafkaMirrorSource, KafkaTopic, Metrics, Platform,
-  PostgresCluster, PostgresDatabase, PostgresVersion,
+  DataStorage,
+  Failure,
+  KafkaCluster,
+  KafkaClusterProps,
+  KafkaConnect,
+  KafkaConnectProps,
+  KafkaMirrorSource,
+  KafkaTopic,
+  Metrics,
+  Platform,
+  PostgresCluster,
+  PostgresDatabase,
+  PostgresVersion,
 } from 'cdk8s-data';
 
-export const NAMESPACE = 'capture', DATABASE = 'orders', CAPTURE = 'orders', WRITER = 'writer';
+export const NAMESPACE = 'capture',
+  DATABASE = 'orders',
+  CAPTURE = 'orders',
+  WRITER = 'writer';
 /** The cluster of the workers, and the source of their mirror. */
-export const EVENTS = 'events', SOURCE = 'source';
+export const EVENTS = 'events',
+  SOURCE = 'source';
 /** The workloads with Kafka's tools, one for each cluster. */
-export const READER = 'reader', SOURCE_CLIENT = 'old-client';
+export const READER = 'reader',
+  SOURCE_CLIENT = 'old-client';
 /** The mirrored topic, the group that moves to its copy, and a group that reads only the copy. */
-export const MIRRORED = 'payments', MOVING_GROUP = 'billing', COUNTING_GROUP = 'audit';
+export const MIRRORED = 'payments',
+  MOVING_GROUP = 'billing',
+  COUNTING_GROUP = 'audit';
 /** A mirror of a topic that the source lacks. */
 export const MISTAKEN_MIRROR = 'mistaken';
 /** A sink that writes the copy to a file. Its task fails until the folder exists. */
-export const SINK = 'archive', SINK_FOLDER = '/tmp/archive';
+export const SINK = 'archive',
+  SINK_FOLDER = '/tmp/archive';
 
 export interface CaptureDeclaration {
   readonly capture: 'running' | 'suspended' | 'removed';
@@ -60,17 +79,42 @@ export function chartIn(namespace: string): Chart {
 }
 
 /** Adds brokers that are also the controllers. */
-export function addKafka(chart: Chart, name: string, size: Pick<KafkaClusterProps, 'replicas' | 'guarantees' | 'acceptedRisks'>): KafkaCluster {
-  const config = { 'offsets.topic.num.partitions': '2', 'transaction.state.log.num.partitions': '2', 'group.initial.rebalance.delay.ms': '0' };
+export function addKafka(
+  chart: Chart,
+  name: string,
+  size: Pick<KafkaClusterProps, 'replicas' | 'guarantees' | 'acceptedRisks'>,
+): KafkaCluster {
+  const config = {
+    'offsets.topic.num.partitions': '2',
+    'transaction.state.log.num.partitions': '2',
+    'group.initial.rebalance.delay.ms': '0',
+  };
   return new KafkaCluster(chart, name, {
-    version: VERSION, combined: true, storage: STORAGE, resources: small(768), pods: FAST_START, config, ...size,
+    version: VERSION,
+    combined: true,
+    storage: STORAGE,
+    resources: small(768),
+    pods: FAST_START,
+    config,
+    ...size,
   });
 }
 
-export function addWorkers(chart: Chart, kafka: KafkaCluster, served: ServedPlugin[], more: Partial<KafkaConnectProps> = {}): KafkaConnect {
+export function addWorkers(
+  chart: Chart,
+  kafka: KafkaCluster,
+  served: ServedPlugin[],
+  more: Partial<KafkaConnectProps> = {},
+): KafkaConnect {
   const plugins = served.map(({ url, sha256 }) => ({ url, sha256 }));
   return new KafkaConnect(chart, 'connect', {
-    kafka, replicas: 2, resources: small(768), plugins, config: { 'plugin.discovery': 'service_load' }, pods: FAST_START, ...more,
+    kafka,
+    replicas: 2,
+    resources: small(768),
+    plugins,
+    config: { 'plugin.discovery': 'service_load' },
+    pods: FAST_START,
+    ...more,
   });
 }
 
@@ -83,7 +127,11 @@ export function addOrders(chart: Chart, db: PostgresCluster): PostgresDatabase {
 
 /** Adds a workload with Kafka's tools, which only waits. */
 export function addTools(chart: Chart, name: string): Deployment {
-  const tools = new Deployment(chart, name, { replicas: 1, metadata: { name }, terminationGracePeriod: Duration.seconds(1) });
+  const tools = new Deployment(chart, name, {
+    replicas: 1,
+    metadata: { name },
+    terminationGracePeriod: Duration.seconds(1),
+  });
   tools.addContainer({
     name,
     image: IMAGE,
@@ -107,7 +155,16 @@ export function declare({ capture }: CaptureDeclaration): KubeObject[] {
   addSink(connect, addMirror(chart, connect, reader));
   addMistakenMirror(connect, events);
   const allowsCaptures = capture === 'removed';
-  const database = addOrders(chart, new PostgresCluster(chart, 'db', { ...SINGLE, version: PostgresVersion.V17, storage: STORAGE, resources: small(256), allowsCaptures }));
+  const database = addOrders(
+    chart,
+    new PostgresCluster(chart, 'db', {
+      ...SINGLE,
+      version: PostgresVersion.V17,
+      storage: STORAGE,
+      resources: small(256),
+      allowsCaptures,
+    }),
+  );
   if (capture !== 'removed') {
     const changes = connect.addCapture(CAPTURE, { database, tables: TABLES, suspended: capture === 'suspended' });
     changes.topic('public.orders').grantConsume(reader, { group: CAPTURE });
@@ -121,15 +178,28 @@ function addMirror(chart: Chart, connect: KafkaConnect, reader: Deployment): Kaf
   const client = addTools(chart, SOURCE_CLIENT);
   original.grantProduce(client);
   original.grantConsume(client, { group: MOVING_GROUP });
-  const mirror = connect.addMirror('from-source', { source: KafkaMirrorSource.cluster(source), topics: [MIRRORED], groups: [MOVING_GROUP] });
-  for (const group of [MOVING_GROUP, COUNTING_GROUP]) { mirror.topic(MIRRORED).grantConsume(reader, { group }); }
+  const mirror = connect.addMirror('from-source', {
+    source: KafkaMirrorSource.cluster(source),
+    topics: [MIRRORED],
+    groups: [MOVING_GROUP],
+  });
+  for (const group of [MOVING_GROUP, COUNTING_GROUP]) {
+    mirror.topic(MIRRORED).grantConsume(reader, { group });
+  }
   return mirror.topic(MIRRORED);
 }
 
 /** It treats the source as an external cluster, with the certificate that the other mirror has got. */
 function addMistakenMirror(connect: KafkaConnect, events: KafkaCluster): void {
-  const source = KafkaMirrorSource.external({ bootstrapServers: `${SOURCE}.${NAMESPACE}.svc:9092`, secretName: `${SOURCE}-connect-tls` });
-  connect.addMirror(MISTAKEN_MIRROR, { source, topics: [events.addTopic('refunds', { partitions: 1 }).topicName], groups: [] });
+  const source = KafkaMirrorSource.external({
+    bootstrapServers: `${SOURCE}.${NAMESPACE}.svc:9092`,
+    secretName: `${SOURCE}-connect-tls`,
+  });
+  connect.addMirror(MISTAKEN_MIRROR, {
+    source,
+    topics: [events.addTopic('refunds', { partitions: 1 }).topicName],
+    groups: [],
+  });
 }
 
 function addSink(connect: KafkaConnect, topic: KafkaTopic): void {

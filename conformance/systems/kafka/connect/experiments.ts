@@ -12,8 +12,17 @@ const SERVER_POD = 'db-server-0';
 /** Returns the table in the instance on built-in objects. */
 export function builtinTable(world: ConnectWorld): CapturedTable {
   return new CapturedTable(world, async (sql) => {
-    const { code, out, err } = await world.api.exec(world.namespace, SERVER_POD, 'server', [PSQL, '-qAt', '-d', DATABASE, '-c', sql]);
-    if (code !== 0) { throw new Error(`${sql}: ${err}`); }
+    const { code, out, err } = await world.api.exec(world.namespace, SERVER_POD, 'server', [
+      PSQL,
+      '-qAt',
+      '-d',
+      DATABASE,
+      '-c',
+      sql,
+    ]);
+    if (code !== 0) {
+      throw new Error(`${sql}: ${err}`);
+    }
     return out.trim();
   });
 }
@@ -23,7 +32,7 @@ export async function install(world: ConnectWorld, table: CapturedTable, objects
   const { rows, changes } = await table.exactAfter(async () => {
     await world.apply(objects);
     await table.read();
-    await world.until('the connector reads its slot', async () => await table.slot('active') === 't');
+    await world.until('the connector reads its slot', async () => (await table.slot('active')) === 't');
   });
   return { rows, changes };
 }
@@ -33,8 +42,14 @@ export function killWorker(world: ConnectWorld, table: CapturedTable): Promise<F
     const { worker_id: address } = (await world.task(table.connector))!;
     const workers = await world.pods(WORKERS, 2);
     const before = await table.slot('active_pid');
-    world.cluster.killContainer(workers.find(({ status }) => address.startsWith(`${status.podIP}:`))!, WORKER);
-    await world.until('another task reads the slot', async () => !['', before].includes(await table.slot('active_pid')));
+    world.cluster.killContainer(
+      workers.find(({ status }) => address.startsWith(`${status.podIP}:`))!,
+      WORKER,
+    );
+    await world.until(
+      'another task reads the slot',
+      async () => !['', before].includes(await table.slot('active_pid')),
+    );
   });
 }
 
@@ -50,7 +65,7 @@ export function restartDatabase(world: ConnectWorld, table: CapturedTable): Prom
 
 export async function suspend(world: ConnectWorld, table: CapturedTable): Promise<Figures> {
   await world.apply(declare(SUSPENDED));
-  await world.until('the connector has left its slot', async () => await table.slot('active') === 'f');
+  await world.until('the connector has left its slot', async () => (await table.slot('active')) === 'f');
   const { rows, changes } = await table.exactAfter(() => world.apply(declare(CAPTURED)));
   return { rows, changes };
 }
@@ -71,7 +86,9 @@ export async function guard(world: ConnectWorld): Promise<Figures> {
 export async function remove(world: ConnectWorld, table: CapturedTable): Promise<Figures> {
   table.replay.closed = true;
   await world.change(declare(REMOVED));
-  const left = await table.query('SELECT slot_name FROM pg_replication_slots UNION ALL SELECT pubname FROM pg_publication');
+  const left = await table.query(
+    'SELECT slot_name FROM pg_replication_slots UNION ALL SELECT pubname FROM pg_publication',
+  );
   expected(left === '', `the database still has ${left}`);
   await world.until('the connector is gone', async () => !(await world.rest('/connectors')).includes(CAPTURE));
   return {};

@@ -11,14 +11,24 @@ const UNTIL_QUIET = ['--timeout-ms', '15000'];
 
 /** Runs a command in a workload with Kafka's tools, and returns its lines. */
 async function run(world: ConnectWorld, client: string, command: string[]): Promise<string[]> {
-  const [{ metadata: { name } }] = await world.pods(client);
+  const [
+    {
+      metadata: { name },
+    },
+  ] = await world.pods(client);
   const { code, out, err } = await world.api.exec(world.namespace, name, client, command, PATIENCE_SECONDS);
-  if (code !== 0) { throw new Error(`${command.join(' ')}: ${out.slice(-500)}${err.slice(-1500)}`); }
+  if (code !== 0) {
+    throw new Error(`${command.join(' ')}: ${out.slice(-500)}${err.slice(-1500)}`);
+  }
   return out.split('\n');
 }
 
 async function read(world: ConnectWorld, cluster: string, group: string, options: string[]): Promise<number[]> {
-  const lines = await run(world, cluster === SOURCE ? SOURCE_CLIENT : READER, world.consumer(cluster, MIRRORED, group, ...options));
+  const lines = await run(
+    world,
+    cluster === SOURCE ? SOURCE_CLIENT : READER,
+    world.consumer(cluster, MIRRORED, group, ...options),
+  );
   return lines.filter((line) => /^\d+$/.test(line)).map(Number);
 }
 
@@ -37,7 +47,16 @@ export class MovingReader {
   /** Writes all records to the source, and reads some of them there. The target must get each once. */
   public async copy(): Promise<Figures> {
     const { world } = this;
-    const producer = world.tool('console-producer', SOURCE, '--topic', MIRRORED, '--reader-property', 'parse.key=true', '--reader-property', 'key.separator=:');
+    const producer = world.tool(
+      'console-producer',
+      SOURCE,
+      '--topic',
+      MIRRORED,
+      '--reader-property',
+      'parse.key=true',
+      '--reader-property',
+      'key.separator=:',
+    );
     await run(world, SOURCE_CLIENT, ['bash', '-c', `seq ${RECORDS} | sed 's/.*/&:&/' | "$@"`, 'produce', ...producer]);
     this.atSource = await read(world, SOURCE, MOVING_GROUP, ['--max-messages', String(READ_AT_SOURCE)]);
     const copied = new Set(await read(world, EVENTS, COUNTING_GROUP, ['--max-messages', String(RECORDS)]));
@@ -47,10 +66,14 @@ export class MovingReader {
 
   /** Kills the source for good after the group's position was copied. The group must get all other records at the target, without starting again. */
   public async loseSource(): Promise<Figures> {
-    const { world, atSource } = this, { api, namespace } = world;
+    const { world, atSource } = this,
+      { api, namespace } = world;
     await world.until('the target has the position of the group', () => hasPosition(world));
     const [broker] = await world.pods(`${SOURCE}-broker`);
-    await api.delete({ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: `${SOURCE}-broker`, namespace } }, { propagationPolicy: 'Orphan' });
+    await api.delete(
+      { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: `${SOURCE}-broker`, namespace } },
+      { propagationPolicy: 'Orphan' },
+    );
     world.cluster.killContainer(broker, 'broker');
     await api.delete({ ...broker, apiVersion: 'v1', kind: 'Pod' }, { gracePeriodSeconds: 0 });
 

@@ -19,16 +19,24 @@ export class Replay {
   /** Takes a line of the console consumer, with the offset in the topic's only partition. It ignores tombstones, and records that the consumer reads again. */
   public take(line: string): void {
     const [, offset, value] = /^Offset:(\d+)\t(\{.*)/.exec(line) ?? [];
-    if (value === undefined || Number(offset) <= this.offset) { return; }
+    if (value === undefined || Number(offset) <= this.offset) {
+      return;
+    }
     this.offset = Number(offset);
     const { op, before, after, source } = JSON.parse(value);
     this.time(source.ts_ms);
     const { id } = after ?? before;
     const change = `${source.lsn} ${op} ${id}`;
-    if (this.seen.has(change)) { this.twice++; }
+    if (this.seen.has(change)) {
+      this.twice++;
+    }
     this.seen.add(change);
     this.changes++;
-    if (op === 'd') { this.rows.delete(id); } else { this.rows.set(id, after.amount); }
+    if (op === 'd') {
+      this.rows.delete(id);
+    } else {
+      this.rows.set(id, after.amount);
+    }
   }
 
   public measurePauses(): void {
@@ -39,7 +47,8 @@ export class Replay {
 
   /** Returns the number of rows that are missing, extra or different. */
   public differences(table: Map<number, string>): number {
-    return [...new Set([...table.keys(), ...this.rows.keys()])].filter((id) => table.get(id) !== this.rows.get(id)).length;
+    return [...new Set([...table.keys(), ...this.rows.keys()])].filter((id) => table.get(id) !== this.rows.get(id))
+      .length;
   }
 
   private time(committed: number): void {

@@ -14,7 +14,8 @@ export const KAFKA_CONNECT_SUITES: readonly Suite[] = [
     ...COMMON,
     name: 'kafka-connect',
     file: 'systems/kafka/connect/tests/kafka-connect.test.ts',
-    about: 'the topic of a capture gives exactly its table, a removed capture leaves no slot, and the reader of a mirrored topic outlives the source',
+    about:
+      'the topic of a capture gives exactly its table, a removed capture leaves no slot, and the reader of a mirrored topic outlives the source',
     declared: () => [CAPTURED, SUSPENDED, REMOVED].flatMap(declare),
     images: [POSTGRESQL, MIRROR_MAKER],
     downloads: [DEBEZIUM.download, FILES.download],
@@ -24,7 +25,8 @@ export const KAFKA_CONNECT_SUITES: readonly Suite[] = [
     ...COMMON,
     name: 'kafka-connect-failover',
     file: 'systems/kafka/connect/tests/kafka-connect-failover.test.ts',
-    about: 'a capture from CloudNativePG loses no change in switchovers, a fail-over and rolling restarts; without the settings of the library it does',
+    about:
+      'a capture from CloudNativePG loses no change in switchovers, a fail-over and rolling restarts; without the settings of the library it does',
     declared: () => [WITH_CONTROL, COPIED_AGAIN].flatMap(declareFailover),
     images: [POSTGRESQL, ...CLOUDNATIVE_PG, ...BACKUP_PLUGIN],
     downloads: [DEBEZIUM.download],

@@ -10,14 +10,18 @@ import { forPrometheusOperator } from '../../../harness/watching/scraped';
 export const PATIENCE_SECONDS = 150;
 /** Jobs start many Java processes, and rolling restarts pause after each pod. */
 const LONG_PATIENCE_SECONDS = 360;
-export const WORKER = 'worker', WORKERS = `connect-${WORKER}`;
+export const WORKER = 'worker',
+  WORKERS = `connect-${WORKER}`;
 
 export class ConnectWorld {
   public readonly api: Api;
   private readonly allPods: Selection;
   private objects: KubeObject[] = [];
 
-  public constructor(public readonly cluster: LocalCluster, public readonly namespace: string) {
+  public constructor(
+    public readonly cluster: LocalCluster,
+    public readonly namespace: string,
+  ) {
     this.api = cluster.api;
     this.allPods = { apiVersion: 'v1', kind: 'Pod', namespace };
   }
@@ -26,7 +30,9 @@ export class ConnectWorld {
   public async prepare(objects: KubeObject[]): Promise<void> {
     this.objects = objects;
     await this.api.apply(namespaceOf(this.namespace));
-    await this.applyAndWait(objects.filter(({ kind, metadata }) => !(/Job|Deployment/.test(kind) && metadata.name.startsWith('connect-'))));
+    await this.applyAndWait(
+      objects.filter(({ kind, metadata }) => !(/Job|Deployment/.test(kind) && metadata.name.startsWith('connect-'))),
+    );
   }
 
   /** Applies all objects at once, like a GitOps tool, and waits for the Jobs. */
@@ -37,7 +43,11 @@ export class ConnectWorld {
 
   /** Applies a later declaration without the Jobs of Kafka, which would take a minute only to revoke permissions. */
   public change(objects: KubeObject[]): Promise<void> {
-    return this.apply(objects.filter(({ kind, metadata }) => !(kind === 'Job' && metadata.labels?.['app.kubernetes.io/name'] === 'kafka')));
+    return this.apply(
+      objects.filter(
+        ({ kind, metadata }) => !(kind === 'Job' && metadata.labels?.['app.kubernetes.io/name'] === 'kafka'),
+      ),
+    );
   }
 
   public remove(): Promise<void> {
@@ -47,20 +57,41 @@ export class ConnectWorld {
   /** Waits for so many Ready pods with this name or prefix, apart from those of `replaced`, and returns them. */
   public async pods(prefix: string, count = 1, replaced: readonly KubeObject[] = []): Promise<KubeObject[]> {
     const isNew = (pod: KubeObject) => !replaced.some(({ metadata }) => metadata.uid === pod.metadata.uid);
-    const ready = (pods: KubeObject[]) => pods.filter((pod) => `${pod.metadata.name}-`.startsWith(`${prefix}-`) && isReady(pod) && isNew(pod));
-    return ready(await this.explained(this.api.until(`${count} pods of ${prefix} are Ready`, this.allPods, (pods) => ready(pods).length === count, LONG_PATIENCE_SECONDS)));
+    const ready = (pods: KubeObject[]) =>
+      pods.filter((pod) => `${pod.metadata.name}-`.startsWith(`${prefix}-`) && isReady(pod) && isNew(pod));
+    return ready(
+      await this.explained(
+        this.api.until(
+          `${count} pods of ${prefix} are Ready`,
+          this.allPods,
+          (pods) => ready(pods).length === count,
+          LONG_PATIENCE_SECONDS,
+        ),
+      ),
+    );
   }
 
   /** Deletes a pod with its grace period, and waits until it is gone. */
   public async delete({ metadata }: KubeObject): Promise<void> {
     await this.api.delete({ apiVersion: 'v1', kind: 'Pod', metadata });
-    await this.explained(this.api.until(`${metadata.name} is gone`, this.allPods, (pods) => pods.every((pod) => pod.metadata.uid !== metadata.uid), PATIENCE_SECONDS));
+    await this.explained(
+      this.api.until(
+        `${metadata.name} is gone`,
+        this.allPods,
+        (pods) => pods.every((pod) => pod.metadata.uid !== metadata.uid),
+        PATIENCE_SECONDS,
+      ),
+    );
   }
 
   /** Returns an answer of the REST API, from inside of a worker. */
   public async rest(path: string): Promise<any> {
     const [worker] = await this.pods(WORKERS, 2);
-    const { code, out } = await this.api.exec(this.namespace, worker.metadata.name, WORKER, ['wget', '-qO-', `http://${worker.status.podIP}:8083${path}`]);
+    const { code, out } = await this.api.exec(this.namespace, worker.metadata.name, WORKER, [
+      'wget',
+      '-qO-',
+      `http://${worker.status.podIP}:8083${path}`,
+    ]);
     return code === 0 ? JSON.parse(out) : undefined;
   }
 
@@ -78,7 +109,17 @@ export class ConnectWorld {
   public async run(cronJob: string, outcome = 'Complete'): Promise<string> {
     const name = `${cronJob}-${Date.now()}`;
     const { spec } = this.objects.find(({ kind, metadata }) => kind === 'CronJob' && metadata.name === cronJob)!;
-    await this.applyAndWait([{ apiVersion: 'batch/v1', kind: 'Job', metadata: { name, namespace: this.namespace }, spec: spec.jobTemplate.spec }], outcome);
+    await this.applyAndWait(
+      [
+        {
+          apiVersion: 'batch/v1',
+          kind: 'Job',
+          metadata: { name, namespace: this.namespace },
+          spec: spec.jobTemplate.spec,
+        },
+      ],
+      outcome,
+    );
     const [pod] = await this.api.list({ ...this.allPods, labels: `batch.kubernetes.io/job-name=${name}` });
     return this.api.logs(this.namespace, pod.metadata.name);
   }
@@ -86,40 +127,78 @@ export class ConnectWorld {
   /** Returns the command that runs a tool of Kafka with the files of a grant. */
   public tool(name: string, cluster: string, ...options: string[]): string[] {
     return [
-      'env', `KAFKA_OPTS=${FAST_JAVA}`, `/opt/kafka/bin/kafka-${name}.sh`, '--bootstrap-server', `${cluster}.${this.namespace}.svc:9092`,
-      '--command-config', `/etc/kafka/${cluster}/config/client.properties`, ...options,
+      'env',
+      `KAFKA_OPTS=${FAST_JAVA}`,
+      `/opt/kafka/bin/kafka-${name}.sh`,
+      '--bootstrap-server',
+      `${cluster}.${this.namespace}.svc:9092`,
+      '--command-config',
+      `/etc/kafka/${cluster}/config/client.properties`,
+      ...options,
     ];
   }
 
   /** Returns the command that prints the committed records of a topic. It starts at the position of the group, or else at the beginning. */
   public consumer(cluster: string, topic: string, group: string, ...options: string[]): string[] {
-    return this.tool('console-consumer', cluster, '--topic', topic, '--group', group, '--from-beginning', '--isolation-level', 'read_committed', ...options);
+    return this.tool(
+      'console-consumer',
+      cluster,
+      '--topic',
+      topic,
+      '--group',
+      group,
+      '--from-beginning',
+      '--isolation-level',
+      'read_committed',
+      ...options,
+    );
   }
 
   /** Waits for a condition that needs a command in a pod. A command that fails is repeated, because its server may be restarting. */
   public async until(what: string, holds: () => Promise<boolean>, seconds = PATIENCE_SECONDS): Promise<void> {
     let failure = '';
-    const failed = (error: unknown) => { failure = `; last failure: ${error}`; return false; };
-    for (const end = Date.now() + seconds * 1000; !await holds().catch(failed); await new Promise((go) => setTimeout(go, 1000))) {
-      if (Date.now() > end) { throw await this.withLogs(`not in ${seconds} s: ${what}${failure}`); }
+    const failed = (error: unknown) => {
+      failure = `; last failure: ${error}`;
+      return false;
+    };
+    for (
+      const end = Date.now() + seconds * 1000;
+      !(await holds().catch(failed));
+      await new Promise((go) => setTimeout(go, 1000))
+    ) {
+      if (Date.now() > end) {
+        throw await this.withLogs(`not in ${seconds} s: ${what}${failure}`);
+      }
     }
   }
 
   private async applyAndWait(objects: KubeObject[], outcome = 'Complete'): Promise<void> {
     await this.api.applyAll(objects.filter((object) => !forPrometheusOperator(object)));
     const names = objects.filter(({ kind }) => kind === 'Job').map(({ metadata }) => metadata.name);
-    await this.explained(this.api.until(`the Jobs ${names.join(', ')} are ${outcome}`, { apiVersion: 'batch/v1', kind: 'Job', namespace: this.namespace },
-      (jobs) => names.every((name) => jobs.some((job) => job.metadata.name === name && condition(job, outcome))), LONG_PATIENCE_SECONDS));
+    await this.explained(
+      this.api.until(
+        `the Jobs ${names.join(', ')} are ${outcome}`,
+        { apiVersion: 'batch/v1', kind: 'Job', namespace: this.namespace },
+        (jobs) => names.every((name) => jobs.some((job) => job.metadata.name === name && condition(job, outcome))),
+        LONG_PATIENCE_SECONDS,
+      ),
+    );
   }
 
   private explained<T>(waiting: Promise<T>): Promise<T> {
-    return waiting.catch(async (error) => { throw await this.withLogs(String(error)); });
+    return waiting.catch(async (error) => {
+      throw await this.withLogs(String(error));
+    });
   }
 
   /** Returns an error with the end of each pod's log. */
   private async withLogs(message: string): Promise<Error> {
-    const logs = await Promise.all((await this.api.list(this.allPods)).map(async ({ metadata: { name }, status }) =>
-      `${name} (${status.phase}): ${(await this.api.logs(this.namespace, name).catch(String)).slice(-1500)}`));
+    const logs = await Promise.all(
+      (await this.api.list(this.allPods)).map(
+        async ({ metadata: { name }, status }) =>
+          `${name} (${status.phase}): ${(await this.api.logs(this.namespace, name).catch(String)).slice(-1500)}`,
+      ),
+    );
     return new Error([message, ...logs].join('\n\n'));
   }
 }

@@ -19,7 +19,7 @@ export async function loseCluster(world: KafkaWorld): Promise<Figures> {
   world.writer.close();
   await loseObjects(world.api, world.namespace, world.objects);
   const ready = await seconds(() => world.applyUnwatched().then(() => world.allReady()));
-  return { ...await nothingLost(world), ready };
+  return { ...(await nothingLost(world)), ready };
 }
 
 /** Follows the manual to replace the disk of the controller that bootstrapped the quorum. It must not bootstrap a second one. */
@@ -29,8 +29,18 @@ export async function replaceFirstDisk(world: KafkaWorld): Promise<Figures> {
   const claimGone = loseClaim(api, namespace, `data-${CLUSTER}-controller-0`);
   await api.delete(pod);
   await claimGone;
-  await api.until('the controller is prepared', world.pods('controller'), (pods) => pods.some(({ metadata, status }) =>
-    metadata.name === pod.metadata.name && metadata.uid !== pod.metadata.uid && status.initContainerStatuses?.[0].state.terminated), 300);
+  await api.until(
+    'the controller is prepared',
+    world.pods('controller'),
+    (pods) =>
+      pods.some(
+        ({ metadata, status }) =>
+          metadata.name === pod.metadata.name &&
+          metadata.uid !== pod.metadata.uid &&
+          status.initContainerStatuses?.[0].state.terminated,
+      ),
+    300,
+  );
   const log = await api.logs(namespace, pod.metadata.name, 'prepare');
   expected(log.includes('founder: no'), `the controller with the empty disk bootstraps a second quorum: ${log}`);
   await world.allReady(undefined, [pod]);
@@ -39,18 +49,29 @@ export async function replaceFirstDisk(world: KafkaWorld): Promise<Figures> {
 
 /** Controller 0 has no volume, and starts before the others. It must wait for them instead of bootstrapping a second quorum. */
 export async function loseClusterAndFirstDisk(world: KafkaWorld): Promise<Figures> {
-  const { api, namespace } = world, first = `${CLUSTER}-controller-0`;
-  const { spec: { nodeName } } = await world.member('controller', 0);
+  const { api, namespace } = world,
+    first = `${CLUSTER}-controller-0`;
+  const {
+    spec: { nodeName },
+  } = await world.member('controller', 0);
   const { spec } = (await api.get('v1', 'PersistentVolumeClaim', `data-${first}`, namespace))!;
   await world.jobDone();
   world.writer.close();
   await loseObjects(api, namespace, world.objects);
   await loseClaim(api, namespace, `data-${first}`);
   // in the former zone, because the volumes of the other controllers need theirs
-  const metadata = { name: `data-${first}`, namespace, annotations: { 'volume.kubernetes.io/selected-node': nodeName } };
-  await api.applyAll([{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec: { ...spec, volumeName: undefined } }]);
-  const alone = (object: KubeObject) => object.kind !== 'StatefulSet' ? object
-    : { ...object, spec: { ...object.spec, replicas: object.metadata.name.endsWith('controller') ? 1 : 0 } };
+  const metadata = {
+    name: `data-${first}`,
+    namespace,
+    annotations: { 'volume.kubernetes.io/selected-node': nodeName },
+  };
+  await api.applyAll([
+    { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec: { ...spec, volumeName: undefined } },
+  ]);
+  const alone = (object: KubeObject) =>
+    object.kind !== 'StatefulSet'
+      ? object
+      : { ...object, spec: { ...object.spec, replicas: object.metadata.name.endsWith('controller') ? 1 : 0 } };
   await api.applyAll(world.objects.map(alone));
   await prepareLog(world, first, /waiting: |founder: /);
   await world.applyUnwatched();
@@ -64,7 +85,11 @@ export async function loseClusterAndFirstDisk(world: KafkaWorld): Promise<Figure
 async function prepareLog({ api, namespace }: KafkaWorld, pod: string, pattern: RegExp): Promise<string> {
   for (const end = Date.now() + PATIENCE_SECONDS * 1000; ; await new Promise((go) => setTimeout(go, 1000))) {
     const log = await api.logs(namespace, pod, 'prepare').catch(String);
-    if (pattern.test(log)) { return log; }
-    if (Date.now() > end) { throw new Error(`${pod} did not log ${pattern}: ${log}`); }
+    if (pattern.test(log)) {
+      return log;
+    }
+    if (Date.now() > end) {
+      throw new Error(`${pod} did not log ${pattern}: ${log}`);
+    }
   }
 }

@@ -14,19 +14,30 @@ import { Component, CONNECTED, KafkaWorld, PATIENCE_SECONDS } from '../world';
 const SESSION_TIMEOUT_SECONDS = 9;
 
 /** Kills the process of a member with SIGKILL. */
-export async function killOne(cluster: LocalCluster, world: KafkaWorld, component: Component, ordinal: number): Promise<Figures> {
-  return underLoad(world, { copiesSuffice: true, gapBelow: SESSION_TIMEOUT_SECONDS + REQUEST_TIMEOUT_SECONDS }, async () => {
-    const pod = await world.member(component, ordinal);
-    cluster.killContainer(pod, component);
-    await world.allReady(PATIENCE_SECONDS, [pod]);
-  });
+export async function killOne(
+  cluster: LocalCluster,
+  world: KafkaWorld,
+  component: Component,
+  ordinal: number,
+): Promise<Figures> {
+  return underLoad(
+    world,
+    { copiesSuffice: true, gapBelow: SESSION_TIMEOUT_SECONDS + REQUEST_TIMEOUT_SECONDS },
+    async () => {
+      const pod = await world.member(component, ordinal);
+      cluster.killContainer(pod, component);
+      await world.allReady(PATIENCE_SECONDS, [pod]);
+    },
+  );
 }
 
 /** Returns the ordinal of the active controller. */
 export async function activeController(world: KafkaWorld): Promise<number> {
   const status = await world.admin(`kafka_tool 60 kafka-metadata-quorum.sh ${CONNECTED} describe --status`);
   const leader = /LeaderId:\s+(\d+)/.exec(status.out)?.[1];
-  if (!leader) { throw new Error(`no leader in: ${status.out}${status.err}`); }
+  if (!leader) {
+    throw new Error(`no leader in: ${status.out}${status.err}`);
+  }
   return Number(leader) % 1000; // the node IDs of controllers start at 1000
 }
 
@@ -34,7 +45,9 @@ export async function activeController(world: KafkaWorld): Promise<number> {
 export async function killAll(cluster: LocalCluster, world: KafkaWorld): Promise<Figures> {
   return underLoad(world, { copiesSuffice: false }, async () => {
     const pods = await world.members();
-    for (const pod of pods) { cluster.killContainer(pod, pod.metadata.labels!['app.kubernetes.io/component']); }
+    for (const pod of pods) {
+      cluster.killContainer(pod, pod.metadata.labels!['app.kubernetes.io/component']);
+    }
     await world.allReady(PATIENCE_SECONDS, pods);
   });
 }
@@ -50,14 +63,24 @@ export function loseOnlyDisks(cluster: LocalCluster, world: KafkaWorld, ordinal:
 }
 
 /** Deletes all pods at once, as in a power failure, and empties the disks of the members with the ordinal `emptied`. `back` waits for the new pods. */
-async function restartAll(cluster: LocalCluster, world: KafkaWorld, back: (before: KubeObject[]) => Promise<unknown>,
-  emptied: number): Promise<Figures> {
+async function restartAll(
+  cluster: LocalCluster,
+  world: KafkaWorld,
+  back: (before: KubeObject[]) => Promise<unknown>,
+  emptied: number,
+): Promise<Figures> {
   return underLoad(world, { copiesSuffice: false }, async () => {
     const pods = await world.members();
-    for (const pod of pods) { cluster.killContainer(pod, pod.metadata.labels!['app.kubernetes.io/component']); }
-    for (const component of ['broker', 'controller']) { await cluster.emptyVolume(world.namespace, `data-${CLUSTER}-${component}-${emptied}`); }
+    for (const pod of pods) {
+      cluster.killContainer(pod, pod.metadata.labels!['app.kubernetes.io/component']);
+    }
+    for (const component of ['broker', 'controller']) {
+      await cluster.emptyVolume(world.namespace, `data-${CLUSTER}-${component}-${emptied}`);
+    }
     // New pods, so that data in memory can't replace the data on the disk.
-    for (const pod of pods) { await world.api.delete(pod, { gracePeriodSeconds: 0 }); }
+    for (const pod of pods) {
+      await world.api.delete(pod, { gracePeriodSeconds: 0 });
+    }
     await back(pods);
   });
 }
@@ -68,11 +91,16 @@ async function restartAll(cluster: LocalCluster, world: KafkaWorld, back: (befor
  */
 export async function loseZone(cluster: LocalCluster, worlds: readonly KafkaWorld[], zone: string): Promise<Figures[]> {
   const inner = async (rest: readonly KafkaWorld[], deed: () => Promise<void>): Promise<Figures[]> => {
-    if (rest.length === 0) { await deed(); return []; }
+    if (rest.length === 0) {
+      await deed();
+      return [];
+    }
     const [world, ...others] = rest;
     let inside: Figures[] = [];
     // With a lost zone and a restarting broker, only one of three copies may be left. Writes then wait, so only lost messages are checked here.
-    const own = await underLoad(world, { copiesSuffice: false }, async () => { inside = await inner(others, deed); });
+    const own = await underLoad(world, { copiesSuffice: false }, async () => {
+      inside = await inner(others, deed);
+    });
     return [own, ...inside];
   };
   const served: Record<string, number> = {};
@@ -89,14 +117,27 @@ export async function loseZone(cluster: LocalCluster, worlds: readonly KafkaWorl
       }
     }
     const gone = before.map((pods) => pods.filter((p) => cluster.zoneOfNode(p.spec.nodeName) === zone));
-    await Promise.all(worlds.map(async (world, i) => {
-      const mover = before[i].filter((p) => p.metadata.labels!['app.kubernetes.io/component'] === 'broker' && !gone[i].includes(p))[0];
-      await world.api.delete(mover, { gracePeriodSeconds: 1 });
-      await world.api.until(`${world.namespace}: ${mover.metadata.name} runs again while ${zone} is lost`, world.pods('broker'),
-        (pods) => pods.some((p) => p.metadata.name === mover.metadata.name && p.metadata.uid !== mover.metadata.uid && isReady(p)), PATIENCE_SECONDS);
-      const waiting = (await world.members()).filter((p) => !p.spec.nodeName);
-      if (waiting.length > 0) { throw new Broken(`${waiting.map((p) => p.metadata.name)} could not be scheduled while ${zone} was lost`); }
-    }));
+    await Promise.all(
+      worlds.map(async (world, i) => {
+        const mover = before[i].filter(
+          (p) => p.metadata.labels!['app.kubernetes.io/component'] === 'broker' && !gone[i].includes(p),
+        )[0];
+        await world.api.delete(mover, { gracePeriodSeconds: 1 });
+        await world.api.until(
+          `${world.namespace}: ${mover.metadata.name} runs again while ${zone} is lost`,
+          world.pods('broker'),
+          (pods) =>
+            pods.some(
+              (p) => p.metadata.name === mover.metadata.name && p.metadata.uid !== mover.metadata.uid && isReady(p),
+            ),
+          PATIENCE_SECONDS,
+        );
+        const waiting = (await world.members()).filter((p) => !p.spec.nodeName);
+        if (waiting.length > 0) {
+          throw new Broken(`${waiting.map((p) => p.metadata.name)} could not be scheduled while ${zone} was lost`);
+        }
+      }),
+    );
     await cluster.regainZone(zone);
     await Promise.all(worlds.map((world, i) => world.allReady(PATIENCE_SECONDS, gone[i])));
   });
@@ -115,26 +156,43 @@ export async function rollWithoutZone(cluster: LocalCluster, world: KafkaWorld):
   // The StatefulSet controller starts with the last broker, which must be a healthy one. The witness runs in the first zone.
   const healthy = [world.declaration.zones[0], cluster.zoneOfNode(brokers[brokers.length - 1].spec.nodeName)];
   const zone = world.declaration.zones.find((one) => !healthy.includes(one))!;
-  const others = (await world.members()).filter((p) => cluster.zoneOfNode(p.spec.nodeName) !== zone).map((p) => p.metadata.uid!);
+  const others = (await world.members())
+    .filter((p) => cluster.zoneOfNode(p.spec.nodeName) !== zone)
+    .map((p) => p.metadata.uid!);
   let gapWithoutZone = 0;
-  const figures = await underLoad(world, { copiesSuffice: true, gapBelow: SESSION_TIMEOUT_SECONDS + REQUEST_TIMEOUT_SECONDS }, async () => {
-    const lostAt = Date.now();
-    let stopped: string[] = [];
-    await cluster.loseZone(zone);
-    try {
-      await Promise.all((['broker', 'controller'] as const).map((component) => world.readyOf(component, world.count(component) - 1)));
-      await world.apply({ ...world.declaration, config: { ...world.declaration.config, 'num.io.threads': '4' } });
-      const gone = (pods: KubeObject[]) => others.filter((uid) => !pods.some((p) => p.metadata.uid === uid && !p.metadata.deletionTimestamp));
-      stopped = await world.api.until(`${world.namespace}: a member is stopped`, world.pods(), (pods) => gone(pods).length > 0, WATCHED_SECONDS)
-        .then(gone, () => []); // the expected result
-      await world.writer.goesOn(REQUEST_TIMEOUT_SECONDS);
-      gapWithoutZone = world.writer.longestGap(lostAt);
-    } finally {
-      await cluster.regainZone(zone);
-    }
-    if (stopped.length > 0) { throw new Broken(`restarted: ${stopped.length} members were stopped while ${zone} was lost`); }
-    await world.rolled();
-  });
+  const figures = await underLoad(
+    world,
+    { copiesSuffice: true, gapBelow: SESSION_TIMEOUT_SECONDS + REQUEST_TIMEOUT_SECONDS },
+    async () => {
+      const lostAt = Date.now();
+      let stopped: string[] = [];
+      await cluster.loseZone(zone);
+      try {
+        await Promise.all(
+          (['broker', 'controller'] as const).map((component) => world.readyOf(component, world.count(component) - 1)),
+        );
+        await world.apply({ ...world.declaration, config: { ...world.declaration.config, 'num.io.threads': '4' } });
+        const gone = (pods: KubeObject[]) =>
+          others.filter((uid) => !pods.some((p) => p.metadata.uid === uid && !p.metadata.deletionTimestamp));
+        stopped = await world.api
+          .until(
+            `${world.namespace}: a member is stopped`,
+            world.pods(),
+            (pods) => gone(pods).length > 0,
+            WATCHED_SECONDS,
+          )
+          .then(gone, () => []); // the expected result
+        await world.writer.goesOn(REQUEST_TIMEOUT_SECONDS);
+        gapWithoutZone = world.writer.longestGap(lostAt);
+      } finally {
+        await cluster.regainZone(zone);
+      }
+      if (stopped.length > 0) {
+        throw new Broken(`restarted: ${stopped.length} members were stopped while ${zone} was lost`);
+      }
+      await world.rolled();
+    },
+  );
   return { ...figures, gapWithoutZone };
 }
 
@@ -151,7 +209,9 @@ export async function laggardComesBackFirst(world: KafkaWorld): Promise<Figures>
       const zones = pods.map((p) => zoneOf.get(p.spec.nodeName));
       const there = [...zoneOf.keys()].filter((node) => zones.includes(zoneOf.get(node)));
       const done = world.api.run(on ? 'cordon' : 'uncordon', ...there);
-      if (done.code !== 0) { throw new Error(done.err); }
+      if (done.code !== 0) {
+        throw new Error(done.err);
+      }
     };
     try {
       cordon([laggard], true);
@@ -173,8 +233,14 @@ export async function laggardComesBackFirst(world: KafkaWorld): Promise<Figures>
 async function unfenced(world: KafkaWorld, ordinal: number, seconds: number): Promise<void> {
   for (const end = Date.now() + seconds * 1000; ;) {
     const known = await world.admin(`kafka_tool 60 kafka-broker-api-versions.sh ${CONNECTED}`, ordinal);
-    if (known.out.includes(`(id: ${ordinal} `)) { return; }
-    if (Date.now() > end) { throw new Error(`broker ${ordinal} was not unfenced in ${seconds} s: ${known.out.slice(-300)}${known.err.slice(-300)}`); }
+    if (known.out.includes(`(id: ${ordinal} `)) {
+      return;
+    }
+    if (Date.now() > end) {
+      throw new Error(
+        `broker ${ordinal} was not unfenced in ${seconds} s: ${known.out.slice(-300)}${known.err.slice(-300)}`,
+      );
+    }
     await new Promise((go) => setTimeout(go, 500));
   }
 }

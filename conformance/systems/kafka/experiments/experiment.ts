@@ -31,16 +31,29 @@ export async function underLoad(world: KafkaWorld, expected: Expectation, deed: 
   await deed();
   const heal = (Date.now() - since) / 1000;
   await world.writer.goesOn(120);
-  const longestGap = world.writer.longestGap(since), refusals = world.writer.refusals(since);
+  const longestGap = world.writer.longestGap(since),
+    refusals = world.writer.refusals(since);
   const refusedForCopies = FOR_COPIES.reduce((n, reason) => n + (refusals[reason] ?? 0), 0);
   const reading = await world.read();
   if (reading.lost.length > 0) {
     const [first] = reading.lost;
-    throw new Broken(`lost: ${reading.lost.length} of ${reading.acknowledged} acknowledged messages, such as ${first.value}, acknowledged for ${first.partition}:${first.offset}`);
+    throw new Broken(
+      `lost: ${reading.lost.length} of ${reading.acknowledged} acknowledged messages, such as ${first.value}, acknowledged for ${first.partition}:${first.offset}`,
+    );
   }
-  if (reading.twice.length > 0) { throw new Broken(`twice: ${reading.twice.length} messages are in the log more than once, such as ${reading.twice[0]}`); }
-  if (reading.disordered.length > 0) { throw new Broken(`order: ${reading.disordered.length} messages are behind later ones, such as ${reading.disordered[0]}`); }
-  if (expected.copiesSuffice && refusedForCopies > 0) { throw new Broken(`refused for copies: ${refusedForCopies} messages had too few copies in sync`); }
+  if (reading.twice.length > 0) {
+    throw new Broken(
+      `twice: ${reading.twice.length} messages are in the log more than once, such as ${reading.twice[0]}`,
+    );
+  }
+  if (reading.disordered.length > 0) {
+    throw new Broken(
+      `order: ${reading.disordered.length} messages are behind later ones, such as ${reading.disordered[0]}`,
+    );
+  }
+  if (expected.copiesSuffice && refusedForCopies > 0) {
+    throw new Broken(`refused for copies: ${refusedForCopies} messages had too few copies in sync`);
+  }
   if (expected.gapBelow !== undefined && longestGap > expected.gapBelow) {
     throw new Broken(`gap: no message was acknowledged for ${longestGap} s, longer than ${expected.gapBelow} s`);
   }

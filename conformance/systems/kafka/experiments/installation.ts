@@ -18,8 +18,11 @@ export async function install(world: KafkaWorld, seconds = PATIENCE_SECONDS): Pr
  * Installs a cluster while a zone is missing. The others must bootstrap the cluster, on any of the remaining nodes, and keep space for the missing
  * members. A topic with three copies needs the third broker, so its Job retries until then.
  */
-export async function installWithZoneMissing(cluster: LocalCluster, world: KafkaWorld, zone: string):
-Promise<{ readyWithoutZone: number; readyAfterZone: number }> {
+export async function installWithZoneMissing(
+  cluster: LocalCluster,
+  world: KafkaWorld,
+  zone: string,
+): Promise<{ readyWithoutZone: number; readyAfterZone: number }> {
   await cluster.loseZone(zone);
   const began = Date.now();
   await world.apply();
@@ -38,21 +41,33 @@ Promise<{ readyWithoutZone: number; readyAfterZone: number }> {
 }
 
 /** Delays the disk of the controller that bootstraps the cluster by minutes. No other member may do it instead, and none may fail. */
-export async function installWithFounderLate(cluster: LocalCluster, world: KafkaWorld, seconds: number):
-Promise<{ ready: number; readyAfterFounder: number }> {
+export async function installWithFounderLate(
+  cluster: LocalCluster,
+  world: KafkaWorld,
+  seconds: number,
+): Promise<{ ready: number; readyAfterFounder: number }> {
   const claim = `data-${CLUSTER}-controller-0`;
   cluster.holdVolume(world.namespace, claim);
   const began = Date.now();
   await world.apply();
-  await world.api.until(`${world.namespace}: all other members run`, world.pods(),
-    (pods) => pods.filter((p) => p.status?.phase === 'Running').length === world.count('broker') + world.count('controller') - 1, PATIENCE_SECONDS);
+  await world.api.until(
+    `${world.namespace}: all other members run`,
+    world.pods(),
+    (pods) =>
+      pods.filter((p) => p.status?.phase === 'Running').length ===
+      world.count('broker') + world.count('controller') - 1,
+    PATIENCE_SECONDS,
+  );
   await new Promise((go) => setTimeout(go, Math.max(0, began + seconds * 1000 - Date.now()))); // the delay is part of the experiment
   const tooEarly = (await world.members()).filter(isReady).map((p) => p.metadata.name);
-  if (tooEarly.length > 0) { throw new Broken(`Ready before there was a quorum: ${tooEarly}`); }
+  if (tooEarly.length > 0) {
+    throw new Broken(`Ready before there was a quorum: ${tooEarly}`);
+  }
   await cluster.releaseVolume(world.namespace, claim);
   const released = Date.now();
   await world.allReady(PATIENCE_SECONDS);
-  const ready = (Date.now() - began) / 1000, readyAfterFounder = (Date.now() - released) / 1000;
+  const ready = (Date.now() - began) / 1000,
+    readyAfterFounder = (Date.now() - released) / 1000;
   await spread(world);
   await world.jobDone();
   await world.writer.goesOn(120);
@@ -64,14 +79,23 @@ export async function spread(world: KafkaWorld): Promise<void> {
   const nodes = await zonesOfNodes(world.api);
   for (const component of ['broker', 'controller'] as const) {
     const placed = (await world.members(component)).filter((p) => p.spec.nodeName);
-    const most = (of: (node: string) => string) => Math.max(...Object.values(placed.reduce<Record<string, number>>((count, p) => {
-      count[of(p.spec.nodeName)] = (count[of(p.spec.nodeName)] ?? 0) + 1;
-      return count;
-    }, {})));
+    const most = (of: (node: string) => string) =>
+      Math.max(
+        ...Object.values(
+          placed.reduce<Record<string, number>>((count, p) => {
+            count[of(p.spec.nodeName)] = (count[of(p.spec.nodeName)] ?? 0) + 1;
+            return count;
+          }, {}),
+        ),
+      );
     const allowed = Math.ceil(world.count(component) / world.declaration.zones.length);
     if (most((node) => nodes.get(node)!) > allowed) {
-      throw new Broken(`placement: ${most((node) => nodes.get(node)!)} ${component}s in one zone, no more than ${allowed} may be lost with it`);
+      throw new Broken(
+        `placement: ${most((node) => nodes.get(node)!)} ${component}s in one zone, no more than ${allowed} may be lost with it`,
+      );
     }
-    if (most((node) => node) > 1) { throw new Broken(`placement: ${most((node) => node)} ${component}s on one node`); }
+    if (most((node) => node) > 1) {
+      throw new Broken(`placement: ${most((node) => node)} ${component}s on one node`);
+    }
   }
 }

@@ -12,19 +12,34 @@ const HOST_NAME = /[a-z0-9.-]+\.svc[a-z0-9.-]*/g;
 
 /** Returns the names in the manifests that pods connect to, those that brokers advertise, and those of the voters in the metadata log. */
 async function namesInUse(world: KafkaWorld): Promise<string[]> {
-  const pods = world.objects.flatMap(({ kind, spec }) => kind === 'StatefulSet' || kind === 'Job' ? [spec.template.spec] : []);
-  const variables = pods.flatMap(({ initContainers = [], containers }) => [...initContainers, ...containers]).flatMap(({ env = [] }) => env);
-  const settings = world.objects.flatMap(({ data = {} }) => Object.entries(data).filter(([file]) => file.endsWith('.properties')));
-  const reported = await world.insist(`kafka_tool 60 kafka-metadata-quorum.sh ${CONNECTED} describe --status && kafka_tool 60 kafka-cluster.sh list-endpoints ${CONNECTED}`);
+  const pods = world.objects.flatMap(({ kind, spec }) =>
+    kind === 'StatefulSet' || kind === 'Job' ? [spec.template.spec] : [],
+  );
+  const variables = pods
+    .flatMap(({ initContainers = [], containers }) => [...initContainers, ...containers])
+    .flatMap(({ env = [] }) => env);
+  const settings = world.objects.flatMap(({ data = {} }) =>
+    Object.entries(data).filter(([file]) => file.endsWith('.properties')),
+  );
+  const reported = await world.insist(
+    `kafka_tool 60 kafka-metadata-quorum.sh ${CONNECTED} describe --status && kafka_tool 60 kafka-cluster.sh list-endpoints ${CONNECTED}`,
+  );
   const running = new Set(reported.match(HOST_NAME));
-  expected(running.size >= world.count('broker') + world.count('controller'), `the members report only these names: ${reported}`);
-  return [...new Set([...JSON.stringify([variables, settings]).replace(/\\n/g, ' ').match(HOST_NAME) ?? [], ...running])];
+  expected(
+    running.size >= world.count('broker') + world.count('controller'),
+    `the members report only these names: ${reported}`,
+  );
+  return [
+    ...new Set([...(JSON.stringify([variables, settings]).replace(/\\n/g, ' ').match(HOST_NAME) ?? []), ...running]),
+  ];
 }
 
 export async function resolveWithMusl(world: KafkaWorld): Promise<Figures> {
   const names = await namesInUse(world);
   const unresolved = await unresolvedByMusl(world.api, names);
-  if (unresolved.length > 0) { throw new Broken(`unresolved: ${unresolved.length} of ${names.length} names: ${unresolved.join(' ')}`); }
+  if (unresolved.length > 0) {
+    throw new Broken(`unresolved: ${unresolved.length} of ${names.length} names: ${unresolved.join(' ')}`);
+  }
   return { names: names.length };
 }
 

@@ -15,20 +15,45 @@ const PLACED_SECONDS = 120;
  * and its members lose their disks. They must stay pending, although only the placement keeps them from the other zones. A member of
  * another zone that loses its disk must be scheduled again.
  */
-export async function placeAmongDozens(cluster: LocalCluster, world: KafkaWorld, zone: string): Promise<{ brokers: number; waiting: number }> {
+export async function placeAmongDozens(
+  cluster: LocalCluster,
+  world: KafkaWorld,
+  zone: string,
+): Promise<{ brokers: number; waiting: number }> {
   const { api } = cluster;
   const share = (component: Component) => Math.ceil(world.count(component) / world.declaration.zones.length);
-  const withoutZone = () => Promise.all((['broker', 'controller'] as const).map((component) => api.until(
-    `${world.namespace}: all ${component}s except those of ${zone} are scheduled`, world.pods(component),
-    (pods) => pods.length === world.count(component) && pods.filter(isReady).length === pods.length - share(component)
-      && pods.filter(isUnschedulable).length === share(component), PLACED_SECONDS, placed)));
-  const whole = async () => { await world.allReady(PLACED_SECONDS); await spread(world); };
+  const withoutZone = () =>
+    Promise.all(
+      (['broker', 'controller'] as const).map((component) =>
+        api.until(
+          `${world.namespace}: all ${component}s except those of ${zone} are scheduled`,
+          world.pods(component),
+          (pods) =>
+            pods.length === world.count(component) &&
+            pods.filter(isReady).length === pods.length - share(component) &&
+            pods.filter(isUnschedulable).length === share(component),
+          PLACED_SECONDS,
+          placed,
+        ),
+      ),
+    );
+  const whole = async () => {
+    await world.allReady(PLACED_SECONDS);
+    await spread(world);
+  };
 
   await open(cluster, zone, false);
   await world.applyUnwatched();
   // If a zone could hold more than its share, all pods would be scheduled, and this would fail with an error about the placement.
-  await api.until(`${world.namespace}: every member is Ready or unschedulable`, world.pods(),
-    (pods) => pods.length === world.count('broker') + world.count('controller') && pods.every((p) => isReady(p) || isUnschedulable(p)), PLACED_SECONDS, placed);
+  await api.until(
+    `${world.namespace}: every member is Ready or unschedulable`,
+    world.pods(),
+    (pods) =>
+      pods.length === world.count('broker') + world.count('controller') &&
+      pods.every((p) => isReady(p) || isUnschedulable(p)),
+    PLACED_SECONDS,
+    placed,
+  );
   await spread(world);
   await withoutZone();
   await open(cluster, zone, true);
@@ -57,7 +82,11 @@ async function open(cluster: LocalCluster, zone: string, takes: boolean): Promis
 async function loseWithDisk(world: KafkaWorld, pods: readonly KubeObject[]): Promise<void> {
   for (const pod of pods) {
     const claim = `data-${pod.metadata.name}`;
-    await world.api.delete({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: claim, namespace: world.namespace } });
+    await world.api.delete({
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata: { name: claim, namespace: world.namespace },
+    });
     await world.api.delete(pod, { gracePeriodSeconds: 0 });
   }
 }

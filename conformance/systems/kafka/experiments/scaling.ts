@@ -22,20 +22,31 @@ export async function grow(world: KafkaWorld, brokers: number, meanwhile?: () =>
 }
 
 async function moved(world: KafkaWorld): Promise<void> {
-  if (condition(await world.jobDone(MOVE_SECONDS), 'Failed')) { throw new Broken('rebalance: its Job failed'); }
+  if (condition(await world.jobDone(MOVE_SECONDS), 'Failed')) {
+    throw new Broken('rebalance: its Job failed');
+  }
 }
 
 /** Kills the rebalance task with SIGKILL while partitions move. The next run must finish the work and remove the throttles. */
 export async function killRebalance(world: KafkaWorld): Promise<void> {
-  const pods = { apiVersion: 'v1', kind: 'Pod', namespace: world.namespace, labels: `batch.kubernetes.io/job-name=${world.jobName()}` };
+  const pods = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    namespace: world.namespace,
+    labels: `batch.kubernetes.io/job-name=${world.jobName()}`,
+  };
   for (const end = Date.now() + MOVE_SECONDS * 1000; !(await partitions(world)).some((p) => p.moves);) {
-    if (Date.now() > end) { throw new Error('no partition moved'); }
+    if (Date.now() > end) {
+      throw new Error('no partition moved');
+    }
   }
   const [pod] = (await world.api.list(pods)).filter((p) => p.status?.phase === 'Running');
   await world.api.delete({ ...pod, apiVersion: 'v1', kind: 'Pod' }, { gracePeriodSeconds: 0 });
   const [moving, left] = [(await partitions(world)).filter((p) => p.moves), await throttles(world)];
   if (moving.length === 0 || left.length === 0) {
-    throw new Error(`the rebalance was not killed in time: ${moving.length} partitions move, ${left.length} throttles are set`);
+    throw new Error(
+      `the rebalance was not killed in time: ${moving.length} partitions move, ${left.length} throttles are set`,
+    );
   }
 }
 
@@ -58,31 +69,52 @@ export async function cut(world: KafkaWorld, brokers: number): Promise<Figures> 
 
 async function leaveOut(world: KafkaWorld, brokers: number): Promise<void> {
   await world.apply({ ...world.declaration, brokers, draining: undefined });
-  await world.api.until(`${world.namespace}: ${brokers} brokers are left`, world.pods('broker'),
-    (pods) => pods.length === brokers && pods.every(isReady), PATIENCE_SECONDS);
+  await world.api.until(
+    `${world.namespace}: ${brokers} brokers are left`,
+    world.pods('broker'),
+    (pods) => pods.length === brokers && pods.every(isReady),
+    PATIENCE_SECONDS,
+  );
   const behind = (await partitions(world)).filter(isBehind);
-  if (behind.length > 0) { throw new Broken(`behind: ${behind.length} partitions have too few copies in sync, such as ${behind[0].name}`); }
+  if (behind.length > 0) {
+    throw new Broken(`behind: ${behind.length} partitions have too few copies in sync, such as ${behind[0].name}`);
+  }
   await moved(world);
   const registered = [...(await zones(world)).keys()];
-  if (registered.length !== brokers) { throw new Broken(`registered: brokers ${registered}, expected ${brokers} of them`); }
+  if (registered.length !== brokers) {
+    throw new Broken(`registered: brokers ${registered}, expected ${brokers} of them`);
+  }
 }
 
 /** Checks that all copies are on `brokers`, in sync, in as many zones as possible and evenly distributed, and that no throttle is left. */
 async function settled(world: KafkaWorld, brokers: readonly number[]): Promise<void> {
   const [all, zoneOf, left] = [await partitions(world), await zones(world), await throttles(world)];
-  const behind = all.filter(isBehind), moving = all.filter((p) => p.moves);
-  if (behind.length + moving.length > 0) { throw new Broken(`not settled: ${behind.length} partitions have too few copies in sync, ${moving.length} move`); }
-  if (left.length > 0) { throw new Broken(`throttled: ${left.length} throttles are left, such as ${left[0]}`); }
+  const behind = all.filter(isBehind),
+    moving = all.filter((p) => p.moves);
+  if (behind.length + moving.length > 0) {
+    throw new Broken(`not settled: ${behind.length} partitions have too few copies in sync, ${moving.length} move`);
+  }
+  if (left.length > 0) {
+    throw new Broken(`throttled: ${left.length} throttles are left, such as ${left[0]}`);
+  }
   const homes = new Set(brokers.map((id) => zoneOf.get(id)));
   for (const p of all) {
     const elsewhere = p.replicas.filter((id) => !brokers.includes(id));
-    if (elsewhere.length > 0) { throw new Broken(`placed: ${p.name} is on brokers ${elsewhere}`); }
+    if (elsewhere.length > 0) {
+      throw new Broken(`placed: ${p.name} is on brokers ${elsewhere}`);
+    }
     const there = new Set(p.replicas.map((id) => zoneOf.get(id)));
-    if (there.size < Math.min(homes.size, p.replicas.length)) { throw new Broken(`placed: ${p.name} is only in ${there.size} zones`); }
+    if (there.size < Math.min(homes.size, p.replicas.length)) {
+      throw new Broken(`placed: ${p.name} is only in ${there.size} zones`);
+    }
   }
   for (const home of homes) {
-    const loads = brokers.filter((id) => zoneOf.get(id) === home).map((id) => all.filter((p) => p.replicas.includes(id)).length);
-    if (Math.max(...loads) - Math.min(...loads) > 1) { throw new Broken(`uneven: brokers of ${home} hold ${loads} copies`); }
+    const loads = brokers
+      .filter((id) => zoneOf.get(id) === home)
+      .map((id) => all.filter((p) => p.replicas.includes(id)).length);
+    if (Math.max(...loads) - Math.min(...loads) > 1) {
+      throw new Broken(`uneven: brokers of ${home} hold ${loads} copies`);
+    }
   }
 }
 
@@ -90,9 +122,15 @@ async function settled(world: KafkaWorld, brokers: readonly number[]): Promise<v
 export async function ballast(world: KafkaWorld, megabytes: number): Promise<void> {
   const done = await world.admin(`kafka_tool 110 kafka-producer-perf-test.sh ${CONNECTED} \
 --topic ${OTHER_TOPIC} --num-records ${megabytes * 1000} --record-size 1000 --throughput -1`);
-  if (done.code !== 0) { throw new Error(`writing test data failed: ${done.out.slice(-300)}${done.err.slice(-300)}`); }
+  if (done.code !== 0) {
+    throw new Error(`writing test data failed: ${done.out.slice(-300)}${done.err.slice(-300)}`);
+  }
 }
 
-function isBehind(p: Partition): boolean { return p.inSync.length < p.replicas.length; }
+function isBehind(p: Partition): boolean {
+  return p.inSync.length < p.replicas.length;
+}
 
-function range(n: number): number[] { return Array.from({ length: n }, (_, i) => i); }
+function range(n: number): number[] {
+  return Array.from({ length: n }, (_, i) => i);
+}

@@ -19,9 +19,17 @@ export async function installOld(world: KafkaWorld): Promise<{ ready: number; re
   await world.apply();
   await world.readyOf('broker', world.count('broker'));
   const controllers = await world.members('controller');
-  const logs = await Promise.all(controllers.map((p) => world.api.logs(world.namespace, p.metadata.name, 'controller')));
-  const stuck = controllers.filter((_, i) => /channel manager timed out before sending the request/.test(logs[i]) && !/registration has been persisted/.test(logs[i]));
-  for (const pod of stuck) { await world.api.delete(pod); }
+  const logs = await Promise.all(
+    controllers.map((p) => world.api.logs(world.namespace, p.metadata.name, 'controller')),
+  );
+  const stuck = controllers.filter(
+    (_, i) =>
+      /channel manager timed out before sending the request/.test(logs[i]) &&
+      !/registration has been persisted/.test(logs[i]),
+  );
+  for (const pod of stuck) {
+    await world.api.delete(pod);
+  }
   await world.allReady();
   return { ready: (Date.now() - began) / 1000, restarted: stuck.length };
 }
@@ -31,16 +39,33 @@ export async function installOld(world: KafkaWorld): Promise<{ ready: number; re
  * raised after that member runs the new version. A manual attempt must be rejected as well.
  */
 export async function upgrade(world: KafkaWorld, declaration: KafkaDeclaration): Promise<Figures> {
-  const before = world.declaration.metadataVersion!, after = declaration.metadataVersion!;
+  const before = world.declaration.metadataVersion!,
+    after = declaration.metadataVersion!;
   return underLoad(world, MAINTAINED, async () => {
     world.holdBack(1);
     await world.apply(declaration);
-    await world.api.until(`${world.namespace}: all except the first are updated`, { apiVersion: 'apps/v1', kind: 'StatefulSet', namespace: world.namespace },
-      (sets) => sets.every(({ metadata, spec, status }) => status?.observedGeneration === metadata.generation
-        && status.updatedReplicas === spec.replicas - 1 && status.readyReplicas === spec.replicas), 2 * PATIENCE_SECONDS);
-    const byHand = await world.admin(`kafka_tool 60 kafka-features.sh ${CONNECTED} upgrade --release-version ${after}`, 1);
-    if (byHand.code === 0 || !/only supports versions/.test(byHand.out + byHand.err)) { throw new Broken(`metadata: raised although a member is too old: ${byHand.out}${byHand.err}`); }
-    if (!/^features: waiting: .* only supports versions/m.test(await jobLog(world))) { throw new Broken(`features: the log does not name the old member: ${await jobLog(world)}`); }
+    await world.api.until(
+      `${world.namespace}: all except the first are updated`,
+      { apiVersion: 'apps/v1', kind: 'StatefulSet', namespace: world.namespace },
+      (sets) =>
+        sets.every(
+          ({ metadata, spec, status }) =>
+            status?.observedGeneration === metadata.generation &&
+            status.updatedReplicas === spec.replicas - 1 &&
+            status.readyReplicas === spec.replicas,
+        ),
+      2 * PATIENCE_SECONDS,
+    );
+    const byHand = await world.admin(
+      `kafka_tool 60 kafka-features.sh ${CONNECTED} upgrade --release-version ${after}`,
+      1,
+    );
+    if (byHand.code === 0 || !/only supports versions/.test(byHand.out + byHand.err)) {
+      throw new Broken(`metadata: raised although a member is too old: ${byHand.out}${byHand.err}`);
+    }
+    if (!/^features: waiting: .* only supports versions/m.test(await jobLog(world))) {
+      throw new Broken(`features: the log does not name the old member: ${await jobLog(world)}`);
+    }
     await expectMetadata(world, before);
     world.holdBack(0);
     await world.apply();
@@ -54,7 +79,9 @@ export async function upgrade(world: KafkaWorld, declaration: KafkaDeclaration):
 export async function lower(world: KafkaWorld, metadataVersion: string): Promise<{ refused: number }> {
   const now = world.declaration;
   await world.apply({ ...now, metadataVersion });
-  if (!condition(await world.jobDone(), 'Failed')) { throw new Broken('features: an older metadata version was not rejected'); }
+  if (!condition(await world.jobDone(), 'Failed')) {
+    throw new Broken('features: an older metadata version was not rejected');
+  }
   await expectMetadata(world, now.metadataVersion!);
   await world.apply(now);
   return { refused: 1 };
@@ -64,14 +91,16 @@ export async function lower(world: KafkaWorld, metadataVersion: string): Promise
 export async function configureLive(world: KafkaWorld, key: string, value: string): Promise<Figures> {
   const { config, ...rest } = world.declaration;
   const fallback = await effective(world, key);
-  return underLoad(world, MAINTAINED, () => untouched(world, async () => {
-    await world.apply({ ...rest, config: { ...config, [key]: value } });
-    await succeeds(world);
-    await expectSetting(world, key, value);
-    await world.apply({ ...rest, config });
-    await succeeds(world);
-    await expectSetting(world, key, fallback[0]);
-  }));
+  return underLoad(world, MAINTAINED, () =>
+    untouched(world, async () => {
+      await world.apply({ ...rest, config: { ...config, [key]: value } });
+      await succeeds(world);
+      await expectSetting(world, key, value);
+      await world.apply({ ...rest, config });
+      await succeeds(world);
+      await expectSetting(world, key, fallback[0]);
+    }),
+  );
 }
 
 /** Changes a setting that needs a restart. The members restart one at a time. */
@@ -94,7 +123,9 @@ const PREPARATION_SECONDS = 300;
 /** Returns the length of a round that begins within half a minute after a time. Rounds are counted from the start of Unix time. */
 function roundThatBegins(unixSeconds: number): number {
   let round = SHORTEST_ROUND_SECONDS;
-  while (round - unixSeconds % round > 30) { round++; }
+  while (round - (unixSeconds % round) > 30) {
+    round++;
+  }
   return round;
 }
 
@@ -106,39 +137,66 @@ export async function renew(world: KafkaWorld): Promise<Figures & { mostDown: nu
   await world.rolled();
   let mostDown = 0;
   const figures = await underLoad(world, MAINTAINED, async () => {
-    const before = await serials(world), started = await world.members();
+    const before = await serials(world),
+      started = await world.members();
     for (const name of names) {
       const certificate = (await world.api.get('cert-manager.io/v1', 'Certificate', name, world.namespace))!;
-      const conditions = [...certificate.status.conditions, { type: 'Issuing', status: 'True', reason: 'ManuallyTriggered', lastTransitionTime: new Date().toISOString() }];
+      const conditions = [
+        ...certificate.status.conditions,
+        { type: 'Issuing', status: 'True', reason: 'ManuallyTriggered', lastTransitionTime: new Date().toISOString() },
+      ];
       await world.api.patch(certificate, { status: { conditions } }, '/status');
     }
     const again = (p: KubeObject) => isReady(p) && !started.some((s) => containerId(s) === containerId(p));
-    await world.api.until(`${world.namespace}: all have restarted with a new certificate`, world.pods(), (pods) => {
-      for (const name of names) {
-        const down = pods.filter((p) => p.metadata.name.startsWith(`${name}-`) && !isReady(p)).length;
-        mostDown = Math.max(mostDown, down);
-      }
-      return pods.every(again);
-    }, roundSeconds + PATIENCE_SECONDS);
+    await world.api.until(
+      `${world.namespace}: all have restarted with a new certificate`,
+      world.pods(),
+      (pods) => {
+        for (const name of names) {
+          const down = pods.filter((p) => p.metadata.name.startsWith(`${name}-`) && !isReady(p)).length;
+          mostDown = Math.max(mostDown, down);
+        }
+        return pods.every(again);
+      },
+      roundSeconds + PATIENCE_SECONDS,
+    );
     const after = await serials(world);
-    for (const [member, serial] of Object.entries(after).filter(([m, s]) => before[m] === s)) { throw new Broken(`renewal: ${member} still has ${serial}`); }
+    for (const [member, serial] of Object.entries(after).filter(([m, s]) => before[m] === s)) {
+      throw new Broken(`renewal: ${member} still has ${serial}`);
+    }
   });
-  if (mostDown !== 1) { throw new Broken(`down at once: ${mostDown} members of a kind`); }
+  if (mostDown !== 1) {
+    throw new Broken(`down at once: ${mostDown} members of a kind`);
+  }
   return { ...figures, mostDown };
 }
 
 /** Returns the serial numbers of the certificates that the members use. */
 async function serials(world: KafkaWorld): Promise<Record<string, string>> {
   const rows = (await world.members()).map(async ({ metadata: { name, labels } }) => {
-    const told = await world.api.exec(world.namespace, name, labels!['app.kubernetes.io/component'], ['openssl', 'x509', '-noout', '-serial', '-in', '/run/member/keystore.pem']);
-    if (told.code !== 0) { throw new Error(`${name}: ${told.err}`); }
+    const told = await world.api.exec(world.namespace, name, labels!['app.kubernetes.io/component'], [
+      'openssl',
+      'x509',
+      '-noout',
+      '-serial',
+      '-in',
+      '/run/member/keystore.pem',
+    ]);
+    if (told.code !== 0) {
+      throw new Error(`${name}: ${told.err}`);
+    }
     return [name, told.out.trim()];
   });
   return Object.fromEntries(await Promise.all(rows));
 }
 
 /** Replaces the disk of one member with an empty one, as after the loss of a node. The others must restore its data. */
-export async function loseDisk(cluster: LocalCluster, world: KafkaWorld, component: Component, ordinal: number): Promise<Figures> {
+export async function loseDisk(
+  cluster: LocalCluster,
+  world: KafkaWorld,
+  component: Component,
+  ordinal: number,
+): Promise<Figures> {
   return underLoad(world, { copiesSuffice: true }, async () => {
     const pod = await world.member(component, ordinal);
     cluster.killContainer(pod, component);
@@ -149,42 +207,61 @@ export async function loseDisk(cluster: LocalCluster, world: KafkaWorld, compone
 }
 
 async function succeeds(world: KafkaWorld): Promise<void> {
-  if (condition(await world.jobDone(2 * PATIENCE_SECONDS), 'Failed')) { throw new Broken(`job: failed: ${await jobLog(world)}`); }
+  if (condition(await world.jobDone(2 * PATIENCE_SECONDS), 'Failed')) {
+    throw new Broken(`job: failed: ${await jobLog(world)}`);
+  }
 }
 
 /** Returns the logs of the Job's pods. */
 async function jobLog(world: KafkaWorld): Promise<string> {
-  const pods = await world.api.list({ apiVersion: 'v1', kind: 'Pod', namespace: world.namespace, labels: `batch.kubernetes.io/job-name=${world.jobName()}` });
+  const pods = await world.api.list({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    namespace: world.namespace,
+    labels: `batch.kubernetes.io/job-name=${world.jobName()}`,
+  });
   const said = await Promise.all(pods.map((pod) => world.api.logs(world.namespace, pod.metadata.name).catch(() => ''))); // not started yet
   return said.join('');
 }
 
 /** Runs a function during which no process may restart. */
 async function untouched(world: KafkaWorld, deed: () => Promise<void>): Promise<void> {
-  const ids = (pods: KubeObject[]) => pods.map((p) => `${p.metadata.name} ${p.metadata.uid} ${p.status?.containerStatuses?.[0]?.restartCount}`);
+  const ids = (pods: KubeObject[]) =>
+    pods.map((p) => `${p.metadata.name} ${p.metadata.uid} ${p.status?.containerStatuses?.[0]?.restartCount}`);
   const before = ids(await world.members());
   await deed();
   await world.rolled(); // no restart is pending
   const changed = ids(await world.members()).filter((id) => !before.includes(id));
-  if (changed.length > 0) { throw new Broken(`restarted: ${changed}`); }
+  if (changed.length > 0) {
+    throw new Broken(`restarted: ${changed}`);
+  }
 }
 
 /** Checks the metadata version of a release, such as `4.3`, which is its last metadata version. */
 async function expectMetadata(world: KafkaWorld, release: string): Promise<void> {
   const said = await world.insist(`kafka_tool 60 kafka-features.sh ${CONNECTED} describe`);
   const version = /^Feature: metadata\.version\s.*FinalizedVersionLevel: (\S+)/m.exec(said)?.[1];
-  if (version?.split('-')[0] !== release) { throw new Broken(`metadata: its version is ${version}, expected ${release}`); }
+  if (version?.split('-')[0] !== release) {
+    throw new Broken(`metadata: its version is ${version}, expected ${release}`);
+  }
 }
 
 /** Checks the value of a setting on each broker. */
 async function effective(world: KafkaWorld, key: string): Promise<string[]> {
   const ids = Array.from({ length: world.count('broker') }, (_, id) => id);
-  const said = await Promise.all(ids.map((id) => (
-    world.insist(`kafka_tool 60 kafka-configs.sh ${CONNECTED} --describe --all --entity-type brokers --entity-name ${id} | grep -F '  ${key}='`))));
+  const said = await Promise.all(
+    ids.map((id) =>
+      world.insist(
+        `kafka_tool 60 kafka-configs.sh ${CONNECTED} --describe --all --entity-type brokers --entity-name ${id} | grep -F '  ${key}='`,
+      ),
+    ),
+  );
   return said.map((line) => new RegExp(`^  ${key.replace(/\./g, '\\.')}=(\\S*) `, 'm').exec(line)?.[1] ?? 'nothing');
 }
 
 async function expectSetting(world: KafkaWorld, key: string, value: string): Promise<void> {
   const values = await effective(world, key);
-  if (values.some((v) => v !== value)) { throw new Broken(`setting: ${key} is ${values} on the brokers, expected ${value}`); }
+  if (values.some((v) => v !== value)) {
+    throw new Broken(`setting: ${key} is ${values} on the brokers, expected ${value}`);
+  }
 }

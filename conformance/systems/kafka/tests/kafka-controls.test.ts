@@ -27,7 +27,9 @@ beforeAll(async () => {
 });
 
 afterEach(() => {
-  if (world) { leaving.push(world.remove()); }
+  if (world) {
+    leaving.push(world.remove());
+  }
   world = undefined;
 });
 
@@ -67,13 +69,19 @@ test('brokers with readiness probe and preStop hook restart only when slow copie
 });
 
 test('a cluster with the policy OrderedReady does not start, because the first controller waits for the others', async () => {
-  await mustFail('ordered-ready', /all 6 members Ready; seen last: (?!.*(broker|controller)-1 ).*controller-0 Pending prepare runs /s, () => ordered);
+  await mustFail(
+    'ordered-ready',
+    /all 6 members Ready; seen last: (?!.*(broker|controller)-1 ).*controller-0 Pending prepare runs /s,
+    () => ordered,
+  );
 });
 
 test('members with placement as a preference share a zone while another zone is missing', async () => {
   world = new KafkaWorld(cluster.api, { ...THREE, namespace: 'wish' }, softPlacement);
   try {
-    await mustFail('soft-placement', /placement: 2 (brokers|controllers) in one zone/, () => installWithZoneMissing(cluster, world!, 'zone-c'));
+    await mustFail('soft-placement', /placement: 2 (brokers|controllers) in one zone/, () =>
+      installWithZoneMissing(cluster, world!, 'zone-c'),
+    );
   } finally {
     await cluster.regainZone('zone-c');
   }

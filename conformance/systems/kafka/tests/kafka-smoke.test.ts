@@ -13,7 +13,12 @@ let world: KafkaWorld;
 
 beforeAll(async () => {
   ground = await clusterOfThisRun();
-  world = new KafkaWorld(ground.api, { ...THREE, namespace: ground.namespace('smoke'), zones: ground.zones, kubernetesVersion: ground.kubernetesVersion });
+  world = new KafkaWorld(ground.api, {
+    ...THREE,
+    namespace: ground.namespace('smoke'),
+    zones: ground.zones,
+    kubernetesVersion: ground.kubernetesVersion,
+  });
 });
 
 afterAll(async () => {

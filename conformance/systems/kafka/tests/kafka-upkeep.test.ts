@@ -39,9 +39,13 @@ describe('three brokers and controllers of an older version', () => {
   test('restart one at a time for a setting that needs it', async () => {
     await record('rolled-setting', () => configureByRoll(world, 'num.io.threads', '4'));
   });
-  test('restart themselves for renewed certificates, one broker and one controller at a time', async () => {
-    await record('renew', () => renew(world));
-  }, 60 * 60 * 1000); // on a slow machine, the members wait for their next round of checks
+  test(
+    'restart themselves for renewed certificates, one broker and one controller at a time',
+    async () => {
+      await record('renew', () => renew(world));
+    },
+    60 * 60 * 1000,
+  ); // on a slow machine, the members wait for their next round of checks
   test.each(['broker', 'controller'] as const)('restore the data of a %s after its disk is lost', async (component) => {
     await record(`lose-disk-${component}`, () => loseDisk(cluster, world, component, 1));
   });

@@ -25,7 +25,7 @@ afterAll(async () => {
   fs.rmSync(scratch, { recursive: true, force: true });
 });
 
-test('three brokers and three controllers with the exporter\'s agent are installed and Ready', async () => {
+test("three brokers and three controllers with the exporter's agent are installed and Ready", async () => {
   await record('install', async () => {
     const figures = await install(world);
     await world.jobDone();

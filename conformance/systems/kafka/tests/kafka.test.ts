@@ -3,7 +3,15 @@ import { LocalCluster } from '../../../harness/cluster/cluster';
 import { GATES } from '../../../harness/cluster/control-plane';
 import { recorder } from '../../../harness/record';
 import { clients } from '../experiments/clients';
-import { activeController, killAll, killOne, laggardComesBackFirst, loseDisks, loseZone, rollWithoutZone } from '../experiments/crashes';
+import {
+  activeController,
+  killAll,
+  killOne,
+  laggardComesBackFirst,
+  loseDisks,
+  loseZone,
+  rollWithoutZone,
+} from '../experiments/crashes';
 import { installWithFounderLate, installWithZoneMissing } from '../experiments/installation';
 import { drain, evictTwo, roll } from '../experiments/maintenance';
 import { topicLife } from '../experiments/topics';
@@ -40,7 +48,7 @@ describe('three brokers and three controllers in three zones', () => {
   });
 });
 
-describe('six brokers in the same zones, with the zone from the pod\'s label,', () => {
+describe("six brokers in the same zones, with the zone from the pod's label,", () => {
   test('are installed, although the disk of the controller that bootstraps the cluster is two minutes late', async () => {
     await cluster.growTo(6, GATES);
     await record('install-founder-late', () => installWithFounderLate(cluster, six, 120));
@@ -77,7 +85,9 @@ describe('the three brokers', () => {
     await record('kill-broker', () => killOne(cluster, three, 'broker', 1));
   });
   test('keep all messages after the active controller is killed', async () => {
-    await record('kill-active-controller', async () => killOne(cluster, three, 'controller', await activeController(three)));
+    await record('kill-active-controller', async () =>
+      killOne(cluster, three, 'controller', await activeController(three)),
+    );
   });
   test('keep all messages after all processes are killed at once', async () => {
     await record('kill-all', () => killAll(cluster, three));

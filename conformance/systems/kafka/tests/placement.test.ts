@@ -41,7 +41,10 @@ test('thirty brokers are spread evenly, leave space for a missing zone, and retu
 test('negative control: with placement as a preference, the open zones get too many brokers', async () => {
   world = new KafkaWorld(cluster.api, { ...THIRTY, namespace: 'thirty-wish' }, softPlacement);
   await record('dozens-as-a-wish', async () => {
-    const failed: unknown = await placeAmongDozens(cluster, world!, 'zone-c').then(() => undefined, (error) => error);
+    const failed: unknown = await placeAmongDozens(cluster, world!, 'zone-c').then(
+      () => undefined,
+      (error) => error,
+    );
     expect(failed).toBeInstanceOf(Broken);
     expect((failed as Broken).message).toMatch(/^placement: 1[1-9] brokers in one zone, no more than 10/);
     return { broken: 1 };

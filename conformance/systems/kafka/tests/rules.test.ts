@@ -18,12 +18,14 @@ const alerts = rules.groups.flatMap((group) => group.rules).map(({ alert }) => a
 
 afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));
 
-test('the released JMX exporter creates exactly the expected series from Kafka\'s MBeans', async () => {
+test("the released JMX exporter creates exactly the expected series from Kafka's MBeans", async () => {
   const maps = objects.filter(({ kind }) => kind === 'ConfigMap').map(({ data }) => data as Record<string, string>);
   const rulesFile = maps.find((data) => data['jmx-exporter.yaml'])!['jmx-exporter.yaml'];
   await record('exporter', async () => {
     const series = await exported(scratch, rulesFile, MBEANS);
-    expect(series.map((one) => one.replace(/kafka_cluster="watched\/events",?/, '').replace('{}', '')).sort()).toEqual([...SERIES].sort());
+    expect(series.map((one) => one.replace(/kafka_cluster="watched\/events",?/, '').replace('{}', '')).sort()).toEqual(
+      [...SERIES].sort(),
+    );
     return { beans: MBEANS.length, series: SERIES.length };
   });
 });
@@ -35,7 +37,7 @@ test('Prometheus can parse the alerts, and its linter reports nothing', async ()
   });
 });
 
-test('an expression that Prometheus can\'t parse is an error', async () => {
+test("an expression that Prometheus can't parse is an error", async () => {
   const broken = structuredClone(rules);
   broken.groups[0].rules[0].expr += ' )';
   await expect(checkRules(scratch, broken)).rejects.toThrow(/could not parse expression/);
@@ -51,6 +53,14 @@ test('each alert fires with the right summary, and only when it should', async (
 
 test.each(alerts)('a threshold of %s that is never reached is an error', async (alert) => {
   const deaf = structuredClone(rules);
-  for (const rule of deaf.groups[0].rules.filter((each) => each.alert === alert)) { rule.expr = `(${rule.expr}) > 1e18`; }
-  await expect(tryMoments(scratch, deaf, MOMENTS.filter(({ firing }) => firing.some((each) => each.alert === alert)))).rejects.toThrow(new RegExp(`alertname: ${alert}`));
+  for (const rule of deaf.groups[0].rules.filter((each) => each.alert === alert)) {
+    rule.expr = `(${rule.expr}) > 1e18`;
+  }
+  await expect(
+    tryMoments(
+      scratch,
+      deaf,
+      MOMENTS.filter(({ firing }) => firing.some((each) => each.alert === alert)),
+    ),
+  ).rejects.toThrow(new RegExp(`alertname: ${alert}`));
 });

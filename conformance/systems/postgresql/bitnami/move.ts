@@ -20,7 +20,8 @@ INSERT INTO customers VALUES ('COMMENT ON EXTENSION x'), ('Zoë'), ('anna'); INS
 CREATE SCHEMA sales; CREATE VIEW sales.names AS SELECT name FROM customers`;
 
 /** The order of the names depends on the locale. */
-const FINGERPRINT = "SELECT md5(string_agg(name, ',' ORDER BY name)), obj_description('customers'::regclass) FROM sales.names";
+const FINGERPRINT =
+  "SELECT md5(string_agg(name, ',' ORDER BY name)), obj_description('customers'::regclass) FROM sales.names";
 
 /** Returns the page's blocks of shell commands: the one before the new cluster is applied, and the later ones. */
 export function commandsOfPage(): { before: string; after: string } {
@@ -38,25 +39,55 @@ export interface Target {
 }
 
 export async function moveFromBitnami(cluster: LocalCluster, { namespace, install, reader }: Target): Promise<Figures> {
-  const { api } = cluster, { before, after } = commandsOfPage(), cwd = mkdtempSync(join(cluster.parts.folder, 'bitnami-'));
-  const shell = (script: string) => command('bash', ['-euo', 'pipefail', '-c', `kubectl() { "$KUBECTL" --namespace=${namespace} "$@"; }\n${script}`],
-    { cwd, env: { KUBECTL: cluster.kubectl, KUBECONFIG: cluster.admin }, seconds: PATIENCE_SECONDS });
-  const inOld = (sql: string) => api.exec(namespace, `${RELEASE}-0`, RELEASE,
-    ['env', `PGPASSWORD=${APP_PASSWORD}`, PSQL, '--host=127.0.0.1', '--username=app', '--quiet', '--no-align', '--tuples-only', '--command', sql, 'orders']);
+  const { api } = cluster,
+    { before, after } = commandsOfPage(),
+    cwd = mkdtempSync(join(cluster.parts.folder, 'bitnami-'));
+  const shell = (script: string) =>
+    command('bash', ['-euo', 'pipefail', '-c', `kubectl() { "$KUBECTL" --namespace=${namespace} "$@"; }\n${script}`], {
+      cwd,
+      env: { KUBECTL: cluster.kubectl, KUBECONFIG: cluster.admin },
+      seconds: PATIENCE_SECONDS,
+    });
+  const inOld = (sql: string) =>
+    api.exec(namespace, `${RELEASE}-0`, RELEASE, [
+      'env',
+      `PGPASSWORD=${APP_PASSWORD}`,
+      PSQL,
+      '--host=127.0.0.1',
+      '--username=app',
+      '--quiet',
+      '--no-align',
+      '--tuples-only',
+      '--command',
+      sql,
+      'orders',
+    ]);
 
   await api.applyAll([namespaceOf(namespace), ...bitnamiRelease(namespace)]);
   await shell(before);
   await install();
-  await api.until('the old release is Ready', { apiVersion: 'v1', kind: 'Pod', namespace, labels: `app.kubernetes.io/instance=${RELEASE}` },
-    (pods) => pods.some(isReady), PATIENCE_SECONDS);
+  await api.until(
+    'the old release is Ready',
+    { apiVersion: 'v1', kind: 'Pod', namespace, labels: `app.kubernetes.io/instance=${RELEASE}` },
+    (pods) => pods.some(isReady),
+    PATIENCE_SECONDS,
+  );
   const old = await inOld(`${DATA}; ${FINGERPRINT}`);
-  if (old.code !== 0) { throw new Error(`the old release got no data: ${old.err}`); }
+  if (old.code !== 0) {
+    throw new Error(`the old release got no data: ${old.err}`);
+  }
 
   const done = await seconds(() => shell(after));
-  expected(/too many connections/.test((await inOld('SELECT 1')).err), 'the application can still connect to the old release');
+  expected(
+    /too many connections/.test((await inOld('SELECT 1')).err),
+    'the application can still connect to the old release',
+  );
   const [moved] = await reader.query(FINGERPRINT);
   expected(moved === old.out.trim(), `the data: got ${moved}, expected ${old.out.trim()}`);
-  const [next] = await reader.query("ALTER TABLE customers ADD city text; INSERT INTO customers VALUES ('new') RETURNING id", { PGUSER: 'app', PGPASSWORD: APP_PASSWORD });
+  const [next] = await reader.query(
+    "ALTER TABLE customers ADD city text; INSERT INTO customers VALUES ('new') RETURNING id",
+    { PGUSER: 'app', PGPASSWORD: APP_PASSWORD },
+  );
   expected(Number(next) === ROWS + 1, `the next ID: got ${next}, expected ${ROWS + 1}`);
   return { rows: ROWS, done };
 }

@@ -8,7 +8,9 @@ export const softPlacement: Defect = (spec) => {
 };
 
 /** The operator promotes the most advanced standby that it can reach, even if a lost one has newer commits. */
-export const noQuorum: Defect = (spec) => { spec.postgresql.synchronous.failoverQuorum = false; };
+export const noQuorum: Defect = (spec) => {
+  spec.postgresql.synchronous.failoverQuorum = false;
+};
 
 /** Commits wait for no standby. Two instances are enough to show the effect. */
 export const asynchronous: Defect = (spec) => {
@@ -17,4 +19,6 @@ export const asynchronous: Defect = (spec) => {
 };
 
 /** A file of the log is archived after five minutes. */
-export const lateArchive: Defect = (spec) => { delete spec.postgresql.parameters.archive_timeout; };
+export const lateArchive: Defect = (spec) => {
+  delete spec.postgresql.parameters.archive_timeout;
+};

@@ -6,13 +6,26 @@ import { ZONES } from '../../../harness/cluster/zones';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { storeIn, StoreOptions } from '../../../harness/object-store';
 import { addClient, addWitness } from '../witness';
-import { CloudNativePg, DataStorage, EgressPlan, Failure, Metrics, Platform, PostgresCluster, PostgresVersion } from 'cdk8s-data';
+import {
+  CloudNativePg,
+  DataStorage,
+  EgressPlan,
+  Failure,
+  Metrics,
+  Platform,
+  PostgresCluster,
+  PostgresVersion,
+} from 'cdk8s-data';
 
 /** Not the namespace of the releases, so that the suites show that it can be changed. */
 export const OPERATOR_NAMESPACE = 'database-operators';
-export const CLUSTER = 'shop', RESTORED = 'restored', DATABASE = 'orders';
+export const CLUSTER = 'shop',
+  RESTORED = 'restored',
+  DATABASE = 'orders';
 /** Clients with the right to read, with rights in another database only, and of the restored cluster. */
-export const READER = 'report', STRANGER = 'stranger', INSPECTOR = 'inspector';
+export const READER = 'report',
+  STRANGER = 'stranger',
+  INSPECTOR = 'inspector';
 export const INTERN = 'intern';
 export const RECOVERY_POINT_SECONDS = 90;
 const ITEMS = ['CREATE TABLE items (name text, place vector(2))', "INSERT INTO items VALUES ('cup', '[3,4]')"];
@@ -61,7 +74,11 @@ function common({ namespace, mebibytes = 512, egress }: Declaration) {
     resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(mebibytes) } },
     // Backups and new standbys wait for a checkpoint, which is otherwise spread over minutes.
     config: { checkpoint_completion_target: '0' },
-    operator: CloudNativePg.existing({ version: CLOUDNATIVE_PG_VERSION, namespaceName: OPERATOR_NAMESPACE, watches: [namespace] }),
+    operator: CloudNativePg.existing({
+      version: CLOUDNATIVE_PG_VERSION,
+      namespaceName: OPERATOR_NAMESPACE,
+      watches: [namespace],
+    }),
   };
   return { chart: new Chart(app, 'postgresql', { namespace }), props };
 }
@@ -72,18 +89,33 @@ export function declare(d: Declaration): KubeObject[] {
   const db = new PostgresCluster(chart, CLUSTER, {
     ...props,
     replicas: 3,
-    guarantees: { survives: Failure.ZONE, ...d.backup && { recoveryPoint: Duration.seconds(RECOVERY_POINT_SECONDS) } },
-    ...d.single && SINGLE,
-    ...d.backup && { backup: { store: storeIn(d.namespace, d.paths?.backup, d.store) } },
-    ...d.paths && { restore: { store: storeIn(d.namespace, d.paths.restore), clusterName: CLUSTER } },
-    ...d.complete && { pooler: { replicas: 2 }, metrics: Metrics.ofSystem() },
+    guarantees: {
+      survives: Failure.ZONE,
+      ...(d.backup && { recoveryPoint: Duration.seconds(RECOVERY_POINT_SECONDS) }),
+    },
+    ...(d.single && SINGLE),
+    ...(d.backup && { backup: { store: storeIn(d.namespace, d.paths?.backup, d.store) } }),
+    ...(d.paths && { restore: { store: storeIn(d.namespace, d.paths.restore), clusterName: CLUSTER } }),
+    ...(d.complete && { pooler: { replicas: 2 }, metrics: Metrics.ofSystem() }),
   });
   const orders = db.addDatabase(DATABASE, d.complete ? { extensions: ['vector'], initSql: ITEMS } : {});
-  if (d.single) { orders.grantReadWrite(addClient(chart, INSPECTOR)); } else { addWitness(chart, orders); }
-  if (d.complete) { db.addDatabase('notes', NOTES).grantReadWrite(addClient(chart, STRANGER)); }
-  if (d.complete && !d.revoked) { orders.grantRead(addClient(chart, READER)); }
-  if (d.intern === 'data') { orders.allowReadWriteData(db.addUser(INTERN)); }
-  if (d.intern === 'owner and creator') { orders.allowReadWrite(db.addUser(INTERN, { createsDatabases: true })); }
+  if (d.single) {
+    orders.grantReadWrite(addClient(chart, INSPECTOR));
+  } else {
+    addWitness(chart, orders);
+  }
+  if (d.complete) {
+    db.addDatabase('notes', NOTES).grantReadWrite(addClient(chart, STRANGER));
+  }
+  if (d.complete && !d.revoked) {
+    orders.grantRead(addClient(chart, READER));
+  }
+  if (d.intern === 'data') {
+    orders.allowReadWriteData(db.addUser(INTERN));
+  }
+  if (d.intern === 'owner and creator') {
+    orders.allowReadWrite(db.addUser(INTERN, { createsDatabases: true }));
+  }
   return Testing.synth(chart);
 }
 

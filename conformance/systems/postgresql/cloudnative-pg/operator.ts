@@ -17,7 +17,8 @@ import { PATIENCE_SECONDS } from '../client';
 import { CertManager, CloudNativePg, EgressPlan, OperatorInstall, Platform } from 'cdk8s-data';
 
 const PODS = { apiVersion: 'v1', kind: 'Pod', namespace: OPERATOR_NAMESPACE };
-const CONTROLLER = 'cnpg-controller-manager', PLUGIN = 'barman-cloud';
+const CONTROLLER = 'cnpg-controller-manager',
+  PLUGIN = 'barman-cloud';
 /** LeaderElectionID in internal/cmd/manager/controller. */
 const LEASE = 'db9c8771.cnpg.io';
 
@@ -29,13 +30,20 @@ async function pluginRelease(): Promise<string> {
 }
 
 async function manifests(watches: string[], egress?: EgressPlan): Promise<KubeObject[]> {
-  const scratch = mkdtempSync(join(tmpdir(), 'conformance-vendor-')), folder = join(scratch, 'vendor'), plugin = join(scratch, 'manifest.yaml');
+  const scratch = mkdtempSync(join(tmpdir(), 'conformance-vendor-')),
+    folder = join(scratch, 'vendor'),
+    plugin = join(scratch, 'manifest.yaml');
   try {
     writeFileSync(plugin, await pluginRelease());
-    const releases = { [`cloudnative-pg@${CLOUDNATIVE_PG_VERSION}`]: (await cloudNativePg()).release, [`plugin-barman-cloud@${BARMAN_PLUGIN_VERSION}`]: plugin };
+    const releases = {
+      [`cloudnative-pg@${CLOUDNATIVE_PG_VERSION}`]: (await cloudNativePg()).release,
+      [`plugin-barman-cloud@${BARMAN_PLUGIN_VERSION}`]: plugin,
+    };
     for (const [release, from] of Object.entries(releases)) {
       const { exitCode, err } = await run(['vendor', release, '--from', from, '--to', folder]);
-      if (exitCode !== 0) { throw new Error(err); }
+      if (exitCode !== 0) {
+        throw new Error(err);
+      }
     }
     const chart = new Chart(new App(), 'operators', { namespace: OPERATOR_NAMESPACE });
     const operator = new CloudNativePg(chart, 'cnpg', {
@@ -49,7 +57,9 @@ async function manifests(watches: string[], egress?: EgressPlan): Promise<KubeOb
       watches,
     });
     // The cluster has no registry.
-    operator.object('Deployment', CONTROLLER).addJsonPatch(JsonPatch.replace('/spec/template/spec/containers/0/imagePullPolicy', 'IfNotPresent'));
+    operator
+      .object('Deployment', CONTROLLER)
+      .addJsonPatch(JsonPatch.replace('/spec/template/spec/containers/0/imagePullPolicy', 'IfNotPresent'));
     return Testing.synth(chart);
   } finally {
     rmSync(scratch, { recursive: true });
@@ -69,23 +79,35 @@ export class InstalledCloudNativePg {
 
   /** Waits for two pods of the operator and one of the plugin. */
   public ready(): Promise<KubeObject[]> {
-    return this.api.until('the operator and its plugin are Ready', PODS, (pods) => pods.length === 3 && pods.every(isReady), PATIENCE_SECONDS);
+    return this.api.until(
+      'the operator and its plugin are Ready',
+      PODS,
+      (pods) => pods.length === 3 && pods.every(isReady),
+      PATIENCE_SECONDS,
+    );
   }
 
   /** Moves the plugin to the node of the operator's leader, and returns that node. The other pod of the operator runs on another node afterwards. */
   public async gather(): Promise<string> {
     const pods = await this.ready();
     const { holderIdentity } = (await this.api.get('coordination.k8s.io/v1', 'Lease', LEASE, OPERATOR_NAMESPACE))!.spec;
-    const leader = pods.find(({ metadata }) => holderIdentity.startsWith(`${metadata.name}_`))!, node: string = leader.spec.nodeName;
+    const leader = pods.find(({ metadata }) => holderIdentity.startsWith(`${metadata.name}_`))!,
+      node: string = leader.spec.nodeName;
     for (const pod of pods.filter((each) => each !== leader)) {
-      await moveAway(this.api, pod, pod.metadata.name.startsWith(PLUGIN) ? NODES.filter((name) => name !== node) : [node]);
+      await moveAway(
+        this.api,
+        pod,
+        pod.metadata.name.startsWith(PLUGIN) ? NODES.filter((name) => name !== node) : [node],
+      );
     }
     return node;
   }
 
   /** Also removes the CRDs, because another suite has CRDs with the same names. */
   public async remove(): Promise<void> {
-    for (const object of this.objects.filter(({ metadata }) => metadata.namespace === undefined)) { await this.api.delete(object); }
+    for (const object of this.objects.filter(({ metadata }) => metadata.namespace === undefined)) {
+      await this.api.delete(object);
+    }
     await removeAtOnce(this.api, OPERATOR_NAMESPACE, [], PATIENCE_SECONDS);
   }
 }

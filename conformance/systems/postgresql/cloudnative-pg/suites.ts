@@ -1,5 +1,17 @@
 // The suites with CloudNativePG.
-import { ASYNCHRONOUS, COMPLETE, CROWDED, declare, declareRestored, DENIED, ENLARGED, LOST, PRICED, RECOVERED, RELEASED } from './declaration';
+import {
+  ASYNCHRONOUS,
+  COMPLETE,
+  CROWDED,
+  declare,
+  declareRestored,
+  DENIED,
+  ENLARGED,
+  LOST,
+  PRICED,
+  RECOVERED,
+  RELEASED,
+} from './declaration';
 import { declarePair, declareSingle, EAST, WEST } from './sites/declaration';
 import { Suite } from '../../../harness/suite';
 import { BACKUP_PLUGIN, CLOUDNATIVE_PG, PGBOUNCER } from '../../../images/cloudnative-pg/recipe';
@@ -21,7 +33,8 @@ export const CLOUDNATIVE_PG_SUITES: readonly Suite[] = [
     ...COMMON,
     name: 'cloudnative-pg',
     file: 'systems/postgresql/tests/cloudnative-pg.test.ts',
-    about: 'PostgreSQL on CloudNativePG keeps all acknowledged commits during maintenance and failures, and is restored to a point in time',
+    about:
+      'PostgreSQL on CloudNativePG keeps all acknowledged commits during maintenance and failures, and is restored to a point in time',
     declared: () => [...[COMPLETE, ENLARGED].flatMap(declare), ...declareRestored(ENLARGED, '2026-01-01T00:00:00Z')],
     alerts: true,
   },
@@ -50,18 +63,21 @@ export const CLOUDNATIVE_PG_SUITES: readonly Suite[] = [
     ...COMMON,
     name: 'cloudnative-pg-lost',
     file: 'systems/postgresql/tests/cloudnative-pg-lost.test.ts',
-    about: 'a released cluster on CloudNativePG is taken over; after the loss of the Kubernetes cluster it has its data, or names the next step',
+    about:
+      'a released cluster on CloudNativePG is taken over; after the loss of the Kubernetes cluster it has its data, or names the next step',
     declared: () => [RELEASED, LOST, RECOVERED].flatMap(declare),
   },
   {
     ...COMMON,
     name: 'cloudnative-pg-sites',
     file: 'systems/postgresql/tests/cloudnative-pg-sites.test.ts',
-    about: 'PostgreSQL moves between two sites that share only their stores without losing a commit, fails over, and gets its lost site back',
+    about:
+      'PostgreSQL moves between two sites that share only their stores without losing a commit, fails over, and gets its lost site back',
     declared: () => [
       ...declareSingle(),
-      ...[PostgresPrimary.at(EAST), PostgresPrimary.demoted(), PostgresPrimary.failover(WEST)]
-        .flatMap((primary) => Object.values(declarePair({ primary })).flat()),
+      ...[PostgresPrimary.at(EAST), PostgresPrimary.demoted(), PostgresPrimary.failover(WEST)].flatMap((primary) =>
+        Object.values(declarePair({ primary })).flat(),
+      ),
     ],
     prometheus: true,
   },

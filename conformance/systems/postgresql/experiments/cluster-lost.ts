@@ -11,9 +11,14 @@ import { DATABASE } from '../declaration';
 import { PostgresWorld } from '../world';
 import { SECOND_WRITER } from '../worlds';
 
-async function loseCluster({ api, namespace, objects, claimName }: PostgresWorld, volume: 'kept' | 'lost'): Promise<void> {
+async function loseCluster(
+  { api, namespace, objects, claimName }: PostgresWorld,
+  volume: 'kept' | 'lost',
+): Promise<void> {
   await loseObjects(api, namespace, objects);
-  if (volume === 'lost') { await loseClaim(api, namespace, claimName); }
+  if (volume === 'lost') {
+    await loseClaim(api, namespace, claimName);
+  }
 }
 
 /** The client has only the variables of its grant, so it also shows that the new password and the new authority work. */
@@ -23,7 +28,9 @@ async function hasNotes(world: PostgresWorld, ...notes: string[]): Promise<void>
 }
 
 function addNote(world: PostgresWorld, note: string): Promise<string[]> {
-  return world.client(SECOND_WRITER).query(`CREATE TABLE IF NOT EXISTS notes (id serial, note text); INSERT INTO notes (note) VALUES ('${note}')`);
+  return world
+    .client(SECOND_WRITER)
+    .query(`CREATE TABLE IF NOT EXISTS notes (id serial, note text); INSERT INTO notes (note) VALUES ('${note}')`);
 }
 
 /** The server refuses to start after the loss, and then starts with the program that its message asks for. */
@@ -35,7 +42,9 @@ async function refusesUntilRestored(world: PostgresWorld, reason: RegExp): Promi
     await refuses(world, before, reason);
   });
   expected(!fs.existsSync(await world.dataFolder()), 'the volume was initialized');
-  const restoredAfter = await seconds(() => world.settle({ ...world.declaration, restore: { clusterName: world.declaration.name } }));
+  const restoredAfter = await seconds(() =>
+    world.settle({ ...world.declaration, restore: { clusterName: world.declaration.name } }),
+  );
   return { rejectedAfter, restoredAfter };
 }
 
@@ -58,7 +67,10 @@ export async function loseClusterButVolume(world: PostgresWorld): Promise<Figure
 }
 
 export async function loseClusterAndVolume(world: PostgresWorld): Promise<Figures> {
-  const figures = await refusesUntilRestored(world, /refused: the volume is empty, but the store has the backup .* write restore: .* clusterName: 'shop'/);
+  const figures = await refusesUntilRestored(
+    world,
+    /refused: the volume is empty, but the store has the backup .* write restore: .* clusterName: 'shop'/,
+  );
   await hasNotes(world, 'backed up');
   return figures;
 }
@@ -70,7 +82,10 @@ export async function restoreFrozen(old: PostgresWorld, next: PostgresWorld): Pr
   await loseCluster(old, 'lost');
   const ready = await seconds(async () => {
     await next.apply();
-    const pod = await next.server('is Ready or has failed', (one) => isReady(one) || one.status?.containerStatuses?.[0]?.restartCount > 0);
+    const pod = await next.server(
+      'is Ready or has failed',
+      (one) => isReady(one) || one.status?.containerStatuses?.[0]?.restartCount > 0,
+    );
     expected(isReady(pod), `the restore has failed: ${(await next.log().catch(String)).slice(-500)}`);
     await next.settle();
   });
@@ -85,7 +100,10 @@ export async function restoreFrozen(old: PostgresWorld, next: PostgresWorld): Pr
 export async function loseClusterWithForgottenRestore(world: PostgresWorld): Promise<Figures> {
   await addNote(world, 'after the upgrade');
   await world.backUp('upgraded');
-  const figures = await refusesUntilRestored(world, /refused: restore chooses the backup .* but the newest backup of this cluster is .* clusterName: 'upgraded'/);
+  const figures = await refusesUntilRestored(
+    world,
+    /refused: restore chooses the backup .* but the newest backup of this cluster is .* clusterName: 'upgraded'/,
+  );
   await hasNotes(world, 'backed up', 'after the upgrade');
   return figures;
 }

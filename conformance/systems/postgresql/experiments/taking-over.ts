@@ -26,19 +26,26 @@ async function installRelease(world: PostgresWorld): Promise<void> {
 
 async function clientPods({ api, namespace }: PostgresWorld): Promise<string> {
   const pods = await api.list({ apiVersion: 'v1', kind: 'Pod', namespace, labels: 'conformance/client' });
-  return pods.map(({ metadata }) => metadata.uid).sort().join();
+  return pods
+    .map(({ metadata }) => metadata.uid)
+    .sort()
+    .join();
 }
 
 /** The clients keep their pods, and so the passwords and the authority that they started with. */
 export async function takeOver(world: PostgresWorld): Promise<Figures> {
   await installRelease(world);
-  const server = await world.server(), clients = await clientPods(world), began = Date.now();
+  const server = await world.server(),
+    clients = await clientPods(world),
+    began = Date.now();
   await world.applyWithoutPruning(world.declaration);
   await world.restarted(server);
-  for (const { metadata } of world.objects.filter(({ kind }) => kind === 'Job')) { await world.completed(metadata.name); }
+  for (const { metadata } of world.objects.filter(({ kind }) => kind === 'Job')) {
+    await world.completed(metadata.name);
+  }
   const figures = await world.writer.judge(began);
 
-  expected(await clientPods(world) === clients, 'the pods of the clients were replaced');
+  expected((await clientPods(world)) === clients, 'the pods of the clients were replaced');
   const rows = await world.client(READER).query('SELECT name FROM items');
   expected(rows.join() === 'cup', `the reader got ${rows}, expected the row of initSql once`);
   await world.writer.client.query('SELECT 1', { PGUSER: OWN_USER, PGPASSWORD: FIRST_PASSWORD });

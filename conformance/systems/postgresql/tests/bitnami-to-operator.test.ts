@@ -24,5 +24,11 @@ afterAll(async () => {
   world.api.close();
 });
 
-test('a cluster on CloudNativePG gets the data of a Bitnami release', () => record('from-bitnami', () =>
-  moveFromBitnami(world.cluster, { namespace: world.namespace, install: () => world.settle(), reader: world.client(READER) })));
+test('a cluster on CloudNativePG gets the data of a Bitnami release', () =>
+  record('from-bitnami', () =>
+    moveFromBitnami(world.cluster, {
+      namespace: world.namespace,
+      install: () => world.settle(),
+      reader: world.client(READER),
+    }),
+  ));

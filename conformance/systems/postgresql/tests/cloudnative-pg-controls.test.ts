@@ -45,7 +45,8 @@ describe('with soft placement, while one node is full', () => {
 
   afterAll(() => world.remove());
 
-  test('two instances share a node', () => mustFail('soft-placement', /the instances are in/, () => inThreeZones(world)));
+  test('two instances share a node', () =>
+    mustFail('soft-placement', /the instances are in/, () => inThreeZones(world)));
 
   test('writes stop when that node is lost, and failoverQuorum keeps all commits until it returns', async () => {
     await promoteOn(world, shared);

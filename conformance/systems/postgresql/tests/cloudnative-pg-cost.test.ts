@@ -24,11 +24,13 @@ afterAll(async () => {
   cluster?.api.close();
 });
 
-test('the manifests give the requests of the pods and claims that the operator creates', () => record('declared', async () => {
-  await cluster.api.apply(namespaceOf(world.namespace));
-  await operator.install([world.namespace]);
-  await world.install(withLogVolume);
-  return declaredAsCreated(world);
-}));
+test('the manifests give the requests of the pods and claims that the operator creates', () =>
+  record('declared', async () => {
+    await cluster.api.apply(namespaceOf(world.namespace));
+    await operator.install([world.namespace]);
+    await world.install(withLogVolume);
+    return declaredAsCreated(world);
+  }));
 
-test('an export of the running cluster counts each pod and claim once', () => record('exported', () => exportCountsOnce(world)));
+test('an export of the running cluster counts each pod and claim once', () =>
+  record('exported', () => exportCountsOnce(world)));

@@ -18,7 +18,9 @@ beforeAll(async () => {
   cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
   operator = new InstalledCloudNativePg(cluster.api);
   world = new CloudNativePgWorld(cluster, DENIED);
-  await cluster.api.applyAll([OPERATOR_NAMESPACE, world.namespace].flatMap((name) => [namespaceOf(name), ...denyByDefault(name)]));
+  await cluster.api.applyAll(
+    [OPERATOR_NAMESPACE, world.namespace].flatMap((name) => [namespaceOf(name), ...denyByDefault(name)]),
+  );
 });
 
 afterAll(async () => {
@@ -30,11 +32,17 @@ afterAll(async () => {
 test('the operator and its backup plugin start', () =>
   record('operator', async () => ({ ready: await seconds(() => operator.install([world.namespace], DENIED.egress)) })));
 
-test('three instances start, a client writes through the pooler, and the first backup is completed', () => record('install', async () => {
-  const ready = await seconds(() => world.install());
-  await firstBackup(world);
-  return { ready };
-}));
+test('three instances start, a client writes through the pooler, and the first backup is completed', () =>
+  record('install', async () => {
+    const ready = await seconds(() => world.install());
+    await firstBackup(world);
+    return { ready };
+  }));
 
-test('a pod without a grant connects to neither an instance nor the pooler', () => record('stranger', () =>
-  onlyGrantedPodsConnect(cluster, world.namespace, [{ servers: `${CLUSTER}-1`, granted: 'witness' }, { servers: `${CLUSTER}-pooler`, granted: 'witness' }])));
+test('a pod without a grant connects to neither an instance nor the pooler', () =>
+  record('stranger', () =>
+    onlyGrantedPodsConnect(cluster, world.namespace, [
+      { servers: `${CLUSTER}-1`, granted: 'witness' },
+      { servers: `${CLUSTER}-pooler`, granted: 'witness' },
+    ]),
+  ));

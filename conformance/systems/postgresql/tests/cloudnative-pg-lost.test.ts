@@ -23,7 +23,9 @@ afterAll(async () => {
 });
 
 function withWorld(declaration: Declaration): void {
-  beforeAll(() => { world = new CloudNativePgWorld(cluster, declaration); });
+  beforeAll(() => {
+    world = new CloudNativePgWorld(cluster, declaration);
+  });
   afterAll(() => world.remove());
 }
 
@@ -33,8 +35,10 @@ describe('one instance with backups', () => {
 
   test('opens with an empty store', () => record('install', () => lost.installWithBackup(world)));
   test('stays closed without its volume', () => record('no-volume', () => lost.loseClusterAndVolume(world)));
-  test('has its rows after the steps that its log names', () => record('restored', () => lost.followAdvice(world, RECOVERED)));
-  test('refuses the older backup of a forgotten restore', () => record('forgotten-restore', () => lost.loseClusterWithForgottenRestore(world)));
+  test('has its rows after the steps that its log names', () =>
+    record('restored', () => lost.followAdvice(world, RECOVERED)));
+  test('refuses the older backup of a forgotten restore', () =>
+    record('forgotten-restore', () => lost.loseClusterWithForgottenRestore(world)));
 });
 
 describe('three instances of the release 622ad5b', () => {

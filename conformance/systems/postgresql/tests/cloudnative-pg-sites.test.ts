@@ -25,10 +25,14 @@ afterAll(async () => {
 const recordFigures = recorder('cloudnative-pg-sites', true);
 
 function record(name: string, run: () => Promise<Figures>): Promise<void> {
-  return recordFigures(name, () => run().catch(async (error) => {
-    for (const site of pair.sites) { process.stdout.write(`${await site.describe()}\n`); }
-    throw error;
-  }));
+  return recordFigures(name, () =>
+    run().catch(async (error) => {
+      for (const site of pair.sites) {
+        process.stdout.write(`${await site.describe()}\n`);
+      }
+      throw error;
+    }),
+  );
 }
 
 describe('two sites', () => {
@@ -37,7 +41,8 @@ describe('two sites', () => {
   test('move the primary', () => record('move', () => experiments.move(pair, pair.east, pair.west)));
   test('move it back', () => record('move-back', () => experiments.move(pair, pair.west, pair.east)));
   test('cancel a move', () => record('cancel', () => experiments.move(pair, pair.east, pair.east)));
-  test('fail over without the store of the primary', () => record('failover', () => experiments.loseSiteAndStore(pair)));
+  test('fail over without the store of the primary', () =>
+    record('failover', () => experiments.loseSiteAndStore(pair)));
   test('stop the writes of the returned site', () => record('returned', () => experiments.fenceReturnedSite(pair)));
   test('clone the returned site again', () => record('cloned-again', () => experiments.cloneAgain(pair)));
   test('have no alert with an idle primary', () => record('idle', () => experiments.idlePrimary(pair)));

@@ -31,12 +31,13 @@ afterAll(async () => {
 test('the operator and its backup plugin are installed from vendored releases', () =>
   record('operator', async () => ({ ready: await seconds(() => operator.install([world.namespace])) })));
 
-test('three instances are installed in three zones, and take their first backup', () => record('install', async () => {
-  const ready = await seconds(() => world.install());
-  await inThreeZones(world);
-  await firstBackup(world);
-  return { ready };
-}));
+test('three instances are installed in three zones, and take their first backup', () =>
+  record('install', async () => {
+    const ready = await seconds(() => world.install());
+    await inThreeZones(world);
+    await firstBackup(world);
+    return { ready };
+  }));
 
 test('the sessions of a client come from the pooler', () => record('pooler', () => pooled(world)));
 
@@ -48,9 +49,11 @@ test('a user whose grant is reduced loses its sessions', () => record('reduce', 
 
 test('a user that is removed from the program is rejected', () => record('revoke', () => revoke(world, REVOKED)));
 
-test('a commit reaches the store within the recovery point', () => record('recovery-point', () => recoveryPoint(world)));
+test('a commit reaches the store within the recovery point', () =>
+  record('recovery-point', () => recoveryPoint(world)));
 
-test('the instances have all metrics that the alerts need, and no alert fires', () => record('alerts', () => alerts(world)));
+test('the instances have all metrics that the alerts need, and no alert fires', () =>
+  record('alerts', () => alerts(world)));
 
 test('no commit is lost in a switch-over', () => record('switch-over', () => switchOver(world)));
 
@@ -62,15 +65,23 @@ test('no commit is lost when the node of the primary is drained', () => record('
 
 test('no commit is lost with the disk of the primary', () => record('lost-disk', () => loseDisk(world)));
 
-test('no commit is lost with the node of the primary', () => record('node', async () => {
-  const operated = await operator.gather();
-  if ((await world.primary()).spec.nodeName === operated) { await promoteOn(world, NODES.find((node) => node !== operated)!); }
-  return loseNode(world);
-}));
+test('no commit is lost with the node of the primary', () =>
+  record('node', async () => {
+    const operated = await operator.gather();
+    if ((await world.primary()).spec.nodeName === operated) {
+      await promoteOn(
+        world,
+        NODES.find((node) => node !== operated)!,
+      );
+    }
+    return loseNode(world);
+  }));
 
-test('no commit is lost with the zone of the primary, of the operator\'s leader and of the plugin', () => record('zone', async () => {
-  await promoteOn(world, await operator.gather());
-  return loseNode(world);
-}));
+test("no commit is lost with the zone of the primary, of the operator's leader and of the plugin", () =>
+  record('zone', async () => {
+    await promoteOn(world, await operator.gather());
+    return loseNode(world);
+  }));
 
-test('a new cluster is restored to a point in time after all these fail-overs', () => record('restore', () => restore(world)));
+test('a new cluster is restored to a point in time after all these fail-overs', () =>
+  record('restore', () => restore(world)));

@@ -23,17 +23,23 @@ afterAll(async () => {
   world.api.close();
 });
 
-test('a server that accepts plaintext is detected', () => mustFail('plaintext', /^a login without TLS: got a session/, () => logins(world)));
+test('a server that accepts plaintext is detected', () =>
+  mustFail('plaintext', /^a login without TLS: got a session/, () => logins(world)));
 
-test('a reader with the rights of a writer is detected', () => mustFail('writing-reader', /^the reader runs INSERT.*got no error/, () => grants(world)));
+test('a reader with the rights of a writer is detected', () =>
+  mustFail('writing-reader', /^the reader runs INSERT.*got no error/, () => grants(world)));
 
-test('an older Job without its check brings a removed user back', () => mustFail('older-job', /after the older Job: got no error/, () => removeGrant(world)));
+test('an older Job without its check brings a removed user back', () =>
+  mustFail('older-job', /after the older Job: got no error/, () => removeGrant(world)));
 
-test('a server without a signal keeps its old certificate', () => mustFail('no-reload', /still shows the old certificate/, () => renew(world)));
+test('a server without a signal keeps its old certificate', () =>
+  mustFail('no-reload', /still shows the old certificate/, () => renew(world)));
 
-test('asynchronous commits are lost when the server is killed', () => mustFail('asynchronous', /acknowledged rows are lost/, () => kill(world)));
+test('asynchronous commits are lost when the server is killed', () =>
+  mustFail('asynchronous', /acknowledged rows are lost/, () => kill(world)));
 
-test('a server that waits for its clients is killed', () => mustFail('smart-shutdown', /was not shut down cleanly/, () => restart(world)));
+test('a server that waits for its clients is killed', () =>
+  mustFail('smart-shutdown', /was not shut down cleanly/, () => restart(world)));
 
 test('a retention by age alone deletes the backups of lost data', async () => {
   const backups = new Backups(world);
@@ -41,4 +47,5 @@ test('a retention by age alone deletes the backups of lost data', async () => {
   await mustFail('deletes-other-data', /-1 was deleted/, () => backups.retention());
 });
 
-test('a server without the record of its data starts empty', () => mustFail('initializes-again', /^the server has started/, () => emptyDisk(world)));
+test('a server without the record of its data starts empty', () =>
+  mustFail('initializes-again', /^the server has started/, () => emptyDisk(world)));

@@ -5,14 +5,25 @@ import { moveFromBitnami } from '../bitnami/move';
 import { Backups } from '../experiments/backups';
 import { drain, emptyDisk, kill, loseNode, otherMajor, restart } from '../experiments/failures';
 import { certificates, defaults, extension, install, logins, renew } from '../experiments/installation';
-import { changePassword, createDatabases, dataGrant, goBack, grants, reduceGrant, removeGrant, wrongInitSql } from '../experiments/rights';
+import {
+  changePassword,
+  createDatabases,
+  dataGrant,
+  goBack,
+  grants,
+  reduceGrant,
+  removeGrant,
+  wrongInitSql,
+} from '../experiments/rights';
 import { PostgresWorld } from '../world';
 import { MOVED, READER, SHOP, VECTORS } from '../worlds';
 
 let cluster: LocalCluster;
 let world: PostgresWorld;
 
-beforeAll(async () => { cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!); });
+beforeAll(async () => {
+  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
+});
 afterAll(() => cluster?.api.close());
 
 describe('a cluster with clients', () => {
@@ -27,10 +38,13 @@ describe('a cluster with clients', () => {
 
   test('is installed', () => record('install', () => install(world)));
   test('accepts only logins with a password over TLS', () => record('logins', () => logins(world)));
-  test('accepts only the superuser\'s certificate for the superuser', () => record('certificates', () => certificates(world)));
-  test('has statistics, a limit of temporary files and the built-in locale', () => record('defaults', () => defaults(world)));
+  test("accepts only the superuser's certificate for the superuser", () =>
+    record('certificates', () => certificates(world)));
+  test('has statistics, a limit of temporary files and the built-in locale', () =>
+    record('defaults', () => defaults(world)));
   test('lets writers share tables, and readers only read', () => record('grants', () => grants(world)));
-  test('locks out a removed user, even if an older Job runs again', () => record('remove-grant', () => removeGrant(world)));
+  test('locks out a removed user, even if an older Job runs again', () =>
+    record('remove-grant', () => removeGrant(world)));
   test('returns to an earlier declaration without pruning', () => record('go-back', () => goBack(world)));
   test('ends the sessions of a writer that becomes a reader', () => record('reduce-grant', () => reduceGrant(world)));
   test('applies row-level security to a grant for data', () => record('data-grant', () => dataGrant(world)));
@@ -43,14 +57,16 @@ describe('a cluster with clients', () => {
   test('does not block a drain', () => record('drain', () => drain(world)));
   test('keeps its rows when its node is lost', () => record('lose-node', () => loseNode(world)));
   test('refuses data of another major version', () => record('other-major', () => otherMajor(world)));
-  test('makes a backup by its schedule', () => record('backup', async () => {
-    await backups.prepare();
-    return backups.scheduled();
-  }));
+  test('makes a backup by its schedule', () =>
+    record('backup', async () => {
+      await backups.prepare();
+      return backups.scheduled();
+    }));
   test('deletes only its own expired backups', () => record('retention', () => backups.retention()));
   test('is restored into a new cluster', () => record('restore', () => backups.restore()));
   test('refuses an emptied volume', () => record('empty-disk', () => emptyDisk(world)));
-  test('starts from its backup with initializeAgain', () => record('initialize-again', () => backups.initializeAgain()));
+  test('starts from its backup with initializeAgain', () =>
+    record('initialize-again', () => backups.initializeAgain()));
   test('is restored from a backup of several parts', () => record('large-backup', () => backups.large()));
 });
 
@@ -59,10 +75,16 @@ describe('a new cluster', () => {
 
   afterEach(() => world.remove());
 
-  test('gets pgvector, and runs initSql once', () => record('pgvector', () => extension(world = new PostgresWorld(cluster, VECTORS))));
+  test('gets pgvector, and runs initSql once', () =>
+    record('pgvector', () => extension((world = new PostgresWorld(cluster, VECTORS)))));
 
-  test('gets the data of a Bitnami release', () => record('from-bitnami', () => {
-    world = new PostgresWorld(cluster, MOVED);
-    return moveFromBitnami(cluster, { namespace: world.namespace, install: () => world.settle(), reader: world.client(READER) });
-  }));
+  test('gets the data of a Bitnami release', () =>
+    record('from-bitnami', () => {
+      world = new PostgresWorld(cluster, MOVED);
+      return moveFromBitnami(cluster, {
+        namespace: world.namespace,
+        install: () => world.settle(),
+        reader: world.client(READER),
+      });
+    }));
 });

@@ -39,7 +39,9 @@ export async function overlap(world: BatchWorld, declaration: BatchDeclaration):
   await world.apply(declaration);
   await world.until('two runs exist', async () => (await world.jobs()).length > 1);
   await suspend(world, declaration);
-  const first = await world.shuffled(), second = await world.shuffled(first), executors = await world.running('executor');
+  const first = await world.shuffled(),
+    second = await world.shuffled(first),
+    executors = await world.running('executor');
   expected(executors.length === 2, `got the executors ${names(executors)}, expected one for each run`);
   await finish(world, first);
   await finish(world, second);

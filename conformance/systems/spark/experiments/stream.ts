@@ -12,13 +12,18 @@ export async function install(world: StreamWorld): Promise<Figures> {
 
 /** Kills all executors, which hold the state in memory. The same driver starts new ones, which load it from the checkpoint. */
 export async function killExecutors(world: StreamWorld): Promise<Figures> {
-  const before = await world.caughtUp(), executors = await world.running('executor');
+  const before = await world.caughtUp(),
+    executors = await world.running('executor');
   expected(executors.length > 0, 'no executor runs');
   await world.midBatch();
-  for (const pod of executors) { world.kill(pod); }
-  const began = Date.now(), now = await world.caughtUp(), caughtUp = secondsSince(began);
+  for (const pod of executors) {
+    world.kill(pod);
+  }
+  const began = Date.now(),
+    now = await world.caughtUp(),
+    caughtUp = secondsSince(began);
   expected(now.started === before.started, 'the driver restarted');
-  return { caughtUp, ...await world.countedOnce(now) };
+  return { caughtUp, ...(await world.countedOnce(now)) };
 }
 
 /** Waits until another driver has caught up, and checks that it continued after the commit `before`. */
@@ -28,16 +33,20 @@ export async function continued(world: StreamWorld, before: Commit, began: numbe
     return commit.started > before.started && commit;
   });
   const caughtUp = secondsSince(began);
-  return { caughtUp, ...await world.countedOnce(now, before) };
+  return { caughtUp, ...(await world.countedOnce(now, before)) };
 }
 
 /** Kills the driver during a micro-batch. With `losesCheckpoint`, for a negative control, the checkpoint is deleted before the next one starts. */
 export async function killDriver(world: StreamWorld, losesCheckpoint = false): Promise<Figures> {
-  const before = await world.caughtUp(), driver = await world.driver(), executors = await world.running('executor');
+  const before = await world.caughtUp(),
+    driver = await world.driver(),
+    executors = await world.running('executor');
   await world.midBatch();
   world.kill(driver);
   if (losesCheckpoint) {
-    for (const pod of executors) { world.kill(pod); } // they would write state again
+    for (const pod of executors) {
+      world.kill(pod);
+    } // they would write state again
     await world.deleteCheckpoint();
   }
   const figures = await continued(world, before, Date.now());
@@ -47,7 +56,9 @@ export async function killDriver(world: StreamWorld, losesCheckpoint = false): P
 
 /** Applies manifests that replace the driver. */
 export async function change(world: StreamWorld): Promise<Figures> {
-  const before = await world.caughtUp(), pods = await world.pods(), began = Date.now();
+  const before = await world.caughtUp(),
+    pods = await world.pods(),
+    began = Date.now();
   await world.apply(CHANGED_STREAM);
   await world.gone('the earlier driver and its executors', pods);
   return continued(world, before, began);
@@ -55,7 +66,10 @@ export async function change(world: StreamWorld): Promise<Figures> {
 
 /** Loses the node of the driver, and marks it as out of service. */
 export async function loseDriverNode(world: StreamWorld): Promise<Figures> {
-  const before = await world.caughtUp(), node = (await world.driver()).spec.nodeName, pods = await world.pods(), began = Date.now();
+  const before = await world.caughtUp(),
+    node = (await world.driver()).spec.nodeName,
+    pods = await world.pods(),
+    began = Date.now();
   return withoutNode(world.cluster, node, async () => {
     markOutOfService(world.api, node);
     await world.gone('the lost driver and its executors', pods);

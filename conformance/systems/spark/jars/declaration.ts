@@ -5,11 +5,27 @@ import { BUCKET, storeIn } from '../../../harness/object-store';
 import { PROGRAMS_JAR, SPARK_JARS_IMAGE } from '../../../images/spark-jars/recipe';
 import { chartIn, JOB, SMALL } from '../declaration';
 import {
-  BatchJob, BatchJobProps, Delivery, Failure, Metrics, Scrape, SharedVolume, Sink, Source, SparkApplication, SparkJarOptions, SparkVersion,
-  StreamProcessor, StreamProcessorProps,
+  BatchJob,
+  BatchJobProps,
+  Delivery,
+  Failure,
+  Metrics,
+  Scrape,
+  SharedVolume,
+  Sink,
+  Source,
+  SparkApplication,
+  SparkJarOptions,
+  SparkVersion,
+  StreamProcessor,
+  StreamProcessorProps,
 } from 'cdk8s-data';
 
-export const NAMESPACE = 'jars', RUN = 'jar', PROCESSOR = 'distinct', EVENT_LOGS = 'event-logs', CLAIM = `${JOB}-data`;
+export const NAMESPACE = 'jars',
+  RUN = 'jar',
+  PROCESSOR = 'distinct',
+  EVENT_LOGS = 'event-logs',
+  CLAIM = `${JOB}-data`;
 const METRICS = Metrics.ofSystem({ scrape: Scrape.annotations() });
 
 function program(entryClass: string, { config, ...options }: Partial<SparkJarOptions>): SparkApplication {
@@ -54,7 +70,10 @@ export function declareDistinct(props: Partial<StreamProcessorProps> = {}): Kube
   new StreamProcessor(chart, PROCESSOR, {
     application: program('Distinct', {
       arguments: [`s3a://${BUCKET}/${PROCESSOR}`],
-      config: { 'spark.sql.streaming.checkpointFileManagerClass': 'org.apache.spark.internal.io.cloud.AbortableStreamBasedCheckpointFileManager' },
+      config: {
+        'spark.sql.streaming.checkpointFileManagerClass':
+          'org.apache.spark.internal.io.cloud.AbortableStreamBasedCheckpointFileManager',
+      },
     }),
     parallelism: 1,
     state: storeIn(NAMESPACE),

@@ -11,7 +11,9 @@ import { SparkWorld } from '../world';
 export class DistinctWorld extends SparkWorld {
   protected readonly instance = PROCESSOR;
 
-  public get sink(): string { return path.join(this.bucket, PROCESSOR); }
+  public get sink(): string {
+    return path.join(this.bucket, PROCESSOR);
+  }
 
   public async apply(objects: KubeObject[]): Promise<void> {
     this.objects = objects;
@@ -38,8 +40,15 @@ export class DistinctWorld extends SparkWorld {
   public writtenOnce(): number {
     const lines = (file: string) => fs.readFileSync(file, 'utf8').split('\n').filter(Boolean);
     // Each tenth log also lists the files of all earlier ones.
-    const files = new Set(this.logs().flatMap((log) => lines(log).slice(1)).map((entry) => path.basename(JSON.parse(entry).path)));
-    const numbers = [...files].flatMap((file) => lines(path.join(this.sink, file))).map(Number).sort((a, b) => a - b);
+    const files = new Set(
+      this.logs()
+        .flatMap((log) => lines(log).slice(1))
+        .map((entry) => path.basename(JSON.parse(entry).path)),
+    );
+    const numbers = [...files]
+      .flatMap((file) => lines(path.join(this.sink, file)))
+      .map(Number)
+      .sort((a, b) => a - b);
     const wrong = numbers.findIndex((number, at) => number !== at);
     expected(numbers.length > 0 && wrong < 0, `the sink has ${numbers[wrong]} instead of ${wrong}`);
     return numbers.length;
@@ -48,7 +57,12 @@ export class DistinctWorld extends SparkWorld {
   /** Returns the logs of the file sink, one for each micro-batch. */
   private logs(): string[] {
     const folder = path.join(this.sink, '_spark_metadata');
-    return fs.existsSync(folder) ? fs.readdirSync(folder).filter((file) => /^\d+(\.compact)?$/.test(file)).map((file) => path.join(folder, file)) : [];
+    return fs.existsSync(folder)
+      ? fs
+          .readdirSync(folder)
+          .filter((file) => /^\d+(\.compact)?$/.test(file))
+          .map((file) => path.join(folder, file))
+      : [];
   }
 }
 
@@ -57,9 +71,13 @@ export async function killDriver(world: DistinctWorld): Promise<Figures> {
   await world.apply(declareDistinct());
   await world.commits(3);
   for (const pod of await world.pods()) {
-    expected((await world.log(pod)).includes('AbortableStreamBasedCheckpointFileManager: Writing'), `${pod.metadata.name} writes its checkpoint with renames`);
+    expected(
+      (await world.log(pod)).includes('AbortableStreamBasedCheckpointFileManager: Writing'),
+      `${pod.metadata.name} writes its checkpoint with renames`,
+    );
   }
-  const executors = await world.pods('executor'), began = Date.now();
+  const executors = await world.pods('executor'),
+    began = Date.now();
   world.kill(await world.driver());
   await world.gone('the executors of the killed driver', executors);
   await world.commits(2);
@@ -68,9 +86,13 @@ export async function killDriver(world: DistinctWorld): Promise<Figures> {
 
 /** The driver serves the metrics that the alerts read. Those of the query end with it, although the driver keeps running. */
 export async function metrics(world: DistinctWorld): Promise<Figures> {
-  const driver = await world.driver(), served = await servesAlerts(driver, world.objects);
+  const driver = await world.driver(),
+    served = await servesAlerts(driver, world.objects);
   fs.writeFileSync(`${world.sink}.stop`, '');
   const ofQuery = (name: string) => name.startsWith('metrics_spark_driver_spark_streaming_');
-  await world.until('the metrics of the query have ended', async () => ![...(await scrape(driver)).keys()].some(ofQuery));
+  await world.until(
+    'the metrics of the query have ended',
+    async () => ![...(await scrape(driver)).keys()].some(ofQuery),
+  );
   return { metrics: served };
 }

@@ -14,7 +14,9 @@ const mustFail = mustFailWith(recorder('spark-controls', false), Broken);
 let cluster: LocalCluster;
 let world: BatchWorld;
 
-beforeAll(async () => { cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!); });
+beforeAll(async () => {
+  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
+});
 afterEach(() => world.remove());
 afterAll(() => cluster?.api.close());
 

@@ -9,7 +9,9 @@ import * as totals from '../jars/totals';
 
 let cluster: LocalCluster;
 
-beforeAll(async () => { cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!); });
+beforeAll(async () => {
+  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
+});
 afterAll(() => cluster?.api.close());
 
 test('each alert fires only when it should', () => recorder('spark-jars', false)('alerts', alertsFire));
@@ -21,7 +23,8 @@ describe('a batch job', () => {
   beforeAll(() => (world = new BatchWorld(cluster, NAMESPACE)).create());
   afterAll(() => world.remove());
 
-  test('keeps its shuffle files on the volume of the executor', () => record('local-disk', () => totals.localDisk(world)));
+  test('keeps its shuffle files on the volume of the executor', () =>
+    record('local-disk', () => totals.localDisk(world)));
 
   test('serves the metrics of its alerts', () => record('batch-metrics', () => totals.metrics(world)));
 
@@ -37,7 +40,8 @@ describe('a stream', () => {
   beforeAll(() => (world = new distinct.DistinctWorld(cluster, NAMESPACE)).create());
   afterAll(() => world.remove());
 
-  test('writes each record once although its driver is killed', () => record('kill-driver', () => distinct.killDriver(world)));
+  test('writes each record once although its driver is killed', () =>
+    record('kill-driver', () => distinct.killDriver(world)));
 
   test('serves the metrics of its alerts', () => record('stream-metrics', () => distinct.metrics(world)));
 });

@@ -11,7 +11,9 @@ const record = recorder('spark-runs', false);
 let cluster: LocalCluster;
 let world: BatchWorld;
 
-beforeAll(async () => { cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!); });
+beforeAll(async () => {
+  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
+});
 afterEach(() => world.remove());
 afterAll(() => cluster?.api.close());
 

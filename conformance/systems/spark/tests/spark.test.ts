@@ -30,4 +30,5 @@ test('killed executors are replaced', () => record('kill-executors', () => killE
 
 test('an evicted executor hands over its shuffle files', () => record('evict-executor', () => evictExecutor(world)));
 
-test('a killed driver is replaced, and its executors are deleted', () => record('kill-driver', () => killDriver(world)));
+test('a killed driver is replaced, and its executors are deleted', () =>
+  record('kill-driver', () => killDriver(world)));

@@ -15,21 +15,32 @@ export function withoutAffinity(objects: KubeObject[]): KubeObject[] {
 /** The failures of all trials count against one limit, as in other Jobs. One trial runs at a time, so that the failing one is not overtaken. */
 export function withSharedLimit(objects: KubeObject[]): KubeObject[] {
   return changed(objects, 'Job', ({ spec }) => {
-    if (spec.backoffLimitPerIndex === undefined) { return; }
-    Object.assign(spec, { backoffLimit: spec.backoffLimitPerIndex, backoffLimitPerIndex: undefined, podFailurePolicy: undefined, parallelism: 1 });
+    if (spec.backoffLimitPerIndex === undefined) {
+      return;
+    }
+    Object.assign(spec, {
+      backoffLimit: spec.backoffLimitPerIndex,
+      backoffLimitPerIndex: undefined,
+      podFailurePolicy: undefined,
+      parallelism: 1,
+    });
   });
 }
 
 /** The evaluation is a Job from the beginning. */
 export function notWaiting(objects: KubeObject[]): KubeObject[] {
   return changed(objects, 'CronJob', (object) => {
-    if (object.metadata.name.startsWith(EVALUATION)) { Object.assign(object, { kind: 'Job', spec: object.spec.jobTemplate.spec }); }
+    if (object.metadata.name.startsWith(EVALUATION)) {
+      Object.assign(object, { kind: 'Job', spec: object.spec.jobTemplate.spec });
+    }
   });
 }
 
 export function withSharedFolder(objects: KubeObject[]): KubeObject[] {
   return changed(objects, 'CronJob', ({ spec }) => {
-    const variable = spec.jobTemplate.spec.template.spec.containers[0].env.find(({ name }: { name: string }) => name === 'CHECKPOINT_DIR');
+    const variable = spec.jobTemplate.spec.template.spec.containers[0].env.find(
+      ({ name }: { name: string }) => name === 'CHECKPOINT_DIR',
+    );
     variable.value = variable.value.replace('$(RUN_ID)', 'shared');
   });
 }
@@ -40,5 +51,9 @@ export function withoutProbe(objects: KubeObject[]): KubeObject[] {
 
 /** Evictions don't count, which is the default. */
 export function ignoringEvictions(objects: KubeObject[]): KubeObject[] {
-  return changed(objects, 'Job', ({ spec }) => spec.podFailurePolicy.rules.find((rule: object) => 'onPodConditions' in rule).action = 'Ignore');
+  return changed(
+    objects,
+    'Job',
+    ({ spec }) => (spec.podFailurePolicy.rules.find((rule: object) => 'onPodConditions' in rule).action = 'Ignore'),
+  );
 }

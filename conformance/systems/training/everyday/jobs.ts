@@ -11,7 +11,11 @@ import { PATIENCE_SECONDS } from '../world';
 export const hasEnded = (job: KubeObject) => condition(job, 'Complete') || condition(job, 'Failed');
 
 export class Jobs {
-  constructor(public readonly local: LocalCluster, public readonly namespace: string, public readonly objects: KubeObject[]) {}
+  constructor(
+    public readonly local: LocalCluster,
+    public readonly namespace: string,
+    public readonly objects: KubeObject[],
+  ) {}
 
   public async apply(): Promise<void> {
     await this.local.api.applyAll([namespaceOf(this.namespace), ...this.objects]);
@@ -24,8 +28,14 @@ export class Jobs {
   /** Waits until the Jobs are in a state, and returns them in the order of their names. */
   public async until(what: string, holds: (jobs: KubeObject[]) => boolean): Promise<KubeObject[]> {
     const described = (all: KubeObject[]) => JSON.stringify(all.map(({ metadata, status }) => [metadata.name, status]));
-    await this.local.api.until(what, { apiVersion: 'batch/v1', kind: 'Job', namespace: this.namespace }, holds, PATIENCE_SECONDS, described);
-    return (await this.list('batch/v1', 'Job')).sort((a, b) => a.metadata.name < b.metadata.name ? -1 : 1);
+    await this.local.api.until(
+      what,
+      { apiVersion: 'batch/v1', kind: 'Job', namespace: this.namespace },
+      holds,
+      PATIENCE_SECONDS,
+      described,
+    );
+    return (await this.list('batch/v1', 'Job')).sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
   }
 
   /** Waits until a Job has ended, and returns it. */
@@ -36,7 +46,9 @@ export class Jobs {
 
   /** Returns the logs of a Job's pods. */
   public async logs(job: string): Promise<string[]> {
-    const pods = (await this.list('v1', 'Pod')).filter(({ metadata }) => metadata.labels?.['batch.kubernetes.io/job-name'] === job);
+    const pods = (await this.list('v1', 'Pod')).filter(
+      ({ metadata }) => metadata.labels?.['batch.kubernetes.io/job-name'] === job,
+    );
     return Promise.all(pods.map(({ metadata }) => this.local.api.logs(this.namespace, metadata.name)));
   }
 

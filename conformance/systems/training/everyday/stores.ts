@@ -28,7 +28,9 @@ export const ONE_CLAIM: TrainingDeclaration = {
 
 /** A negative control: the manifests for a newer kubelet than that of the suite, with a volume for each mount. */
 export const VOLUME_FOR_EACH_MOUNT: TrainingDeclaration = {
-  ...ONE_CLAIM, namespace: 'repeated-claim', props: { ...ONE_CLAIM.props, platform: Platform.onPrem({ kubernetesVersion: '1.35' }) },
+  ...ONE_CLAIM,
+  namespace: 'repeated-claim',
+  props: { ...ONE_CLAIM.props, platform: Platform.onPrem({ kubernetesVersion: '1.35' }) },
 };
 
 /** Longer than the two minutes for which the kubelet waits for the volumes of a pod. */
@@ -45,8 +47,16 @@ export async function trainOnOneClaim(world: TrainingWorld): Promise<Figures> {
 export function steps(namespace: string): KubeObject[] {
   const chart = new Chart(new App(), 'training', { namespace });
   const common = { run: 'r1', image: JAX_IMAGE, resources: { memory: { limit: Size.mebibytes(64) } }, attempts: 0 };
-  const writing = (folder: string, script: string) => ['sh', '-ec', `mkdir -p "$${folder}"; cd "$${folder}"; ${script}`];
-  const preparation = new TrainingJob(chart, 'preparation', { ...common, command: writing('OUTPUT_DIR', 'echo tokens > tokens'), output: TEAM });
+  const writing = (folder: string, script: string) => [
+    'sh',
+    '-ec',
+    `mkdir -p "$${folder}"; cd "$${folder}"; ${script}`,
+  ];
+  const preparation = new TrainingJob(chart, 'preparation', {
+    ...common,
+    command: writing('OUTPUT_DIR', 'echo tokens > tokens'),
+    output: TEAM,
+  });
   const training = new TrainingJob(chart, JOB, {
     ...common,
     command: writing('CHECKPOINT_DIR', 'echo "model of $(cat "$DATA_TOKENS/tokens")" > model'),

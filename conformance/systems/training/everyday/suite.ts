@@ -11,9 +11,16 @@ import { declare } from '../declared';
 export const EVERYDAY_TRAINING: Suite = {
   name: 'training-everyday',
   file: 'systems/training/tests/training-everyday.test.ts',
-  about: 'JAX continues after failures, after hangs and on spot nodes; sweeps, jobs after others and schedules run as declared; the alerts fire when they should',
+  about:
+    'JAX continues after failures, after hangs and on spot nodes; sweeps, jobs after others and schedules run as declared; the alerts fire when they should',
   worlds: [],
-  declared: () => [...allObjects(), ...declare(ONE_CLAIM), ...steps('any'), ...onSlice(true)('any'), ...Object.values(watchedJobs()).flat()],
+  declared: () => [
+    ...allObjects(),
+    ...declare(ONE_CLAIM),
+    ...steps('any'),
+    ...onSlice(true)('any'),
+    ...Object.values(watchedJobs()).flat(),
+  ],
   images: [JAX, BASH],
   objectStore: true,
   alerts: true,

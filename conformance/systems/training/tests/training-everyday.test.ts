@@ -7,8 +7,26 @@ import { mustFailWith } from '../../../harness/promises/must-fail';
 import { recorder } from '../../../harness/record';
 import { TrainingDeclaration } from '../declared';
 import { alertsFire } from '../everyday/alerts';
-import { ignoringEvictions, notWaiting, withoutAffinity, withoutProbe, withSharedFolder, withSharedLimit } from '../everyday/broken';
-import { evictable, failing, HANGING, idle, ON_FABRIC, ON_SPOT, overrunning, scheduled, swept, WATCHED } from '../everyday/declared';
+import {
+  ignoringEvictions,
+  notWaiting,
+  withoutAffinity,
+  withoutProbe,
+  withSharedFolder,
+  withSharedLimit,
+} from '../everyday/broken';
+import {
+  evictable,
+  failing,
+  HANGING,
+  idle,
+  ON_FABRIC,
+  ON_SPOT,
+  overrunning,
+  scheduled,
+  swept,
+  WATCHED,
+} from '../everyday/declared';
 import { follow, followFailure, placeTogether, progress, reclaim, repeat, sweep } from '../everyday/experiments';
 import { Jobs } from '../everyday/jobs';
 import { onlyLimiting, onSlice, reserveScratch, reserving, takePools } from '../everyday/placement';
@@ -30,7 +48,11 @@ function world(declaration: TrainingDeclaration, defect?: Defect): TrainingWorld
   return made;
 }
 
-function jobs(namespace: string, declared: (namespace: string) => KubeObject[], defect: Defect = (objects) => objects): Jobs {
+function jobs(
+  namespace: string,
+  declared: (namespace: string) => KubeObject[],
+  defect: Defect = (objects) => objects,
+): Jobs {
   const made = new Jobs(cluster, namespace, defect(declared(namespace)));
   namespaces.push(made.namespace);
   return made;
@@ -52,7 +74,9 @@ test('each alert fires only when it should', () => record('alerts', alertsFire))
 test('JAX reports its progress, and continues after one of two processes is killed; on spot nodes with S3, it loses no step to a reclaim', async () => {
   const nodes = world(WATCHED);
   await Promise.all([
-    record('progress', () => progress(nodes, 'r1')).then(() => record('kill-jax', () => interrupt(nodes, 'r1', () => nodes.kill('node-1')))),
+    record('progress', () => progress(nodes, 'r1')).then(() =>
+      record('kill-jax', () => interrupt(nodes, 'r1', () => nodes.kill('node-1'))),
+    ),
     record('reclaim', () => reclaim(world(ON_SPOT), 'r1')),
   ]);
 });
@@ -60,11 +84,15 @@ test('JAX reports its progress, and continues after one of two processes is kill
 test('limits end trainers that hang and jobs that are evicted too often; without the limits, both continue', async () => {
   await Promise.all([
     record('hang', () => hang(world(HANGING), 'r1')),
-    mustFail('no-probe', /not in \d+ s: the job trains/, () => hang(world({ ...HANGING, namespace: 'no-probe' }, withoutProbe), 'r1')),
+    mustFail('no-probe', /not in \d+ s: the job trains/, () =>
+      hang(world({ ...HANGING, namespace: 'no-probe' }, withoutProbe), 'r1'),
+    ),
     record('never-progress', () => neverProgress(jobs('idle', idle))),
     record('overrun', () => overrun(jobs('overrun', overrunning))),
     record('evict-twice', () => evictTwice(jobs('evicted', evictable))),
-    mustFail('free-evictions', /restarted after the second/, () => evictTwice(jobs('free-evictions', evictable, ignoringEvictions))),
+    mustFail('free-evictions', /restarted after the second/, () =>
+      evictTwice(jobs('free-evictions', evictable, ignoringEvictions)),
+    ),
   ]);
 });
 
@@ -80,11 +108,14 @@ test('one claim holds checkpoints, data, cache and output; with a volume for eac
 
 test('scratch space is reserved, but not by a limit alone', async () => {
   await record('scratch', () => reserveScratch(cluster, (declared) => jobs('scratch', declared), reserving));
-  await mustFail('only-limit', /4 pods got the disks/, () => reserveScratch(cluster, (declared) => jobs('only-limit', declared), onlyLimiting));
+  await mustFail('only-limit', /4 pods got the disks/, () =>
+    reserveScratch(cluster, (declared) => jobs('only-limit', declared), onlyLimiting),
+  );
 });
 
 test('each TPU slice has its own node pool, but only with exclusivePool', async () => {
-  const three = (name: string, exclusive: boolean) => [1, 2, 3].map((number) => jobs(`${name}-${number}`, onSlice(exclusive)));
+  const three = (name: string, exclusive: boolean) =>
+    [1, 2, 3].map((number) => jobs(`${name}-${number}`, onSlice(exclusive)));
   await record('slices', () => takePools(cluster, three('slice', true)));
   await mustFail('shared-pools', /the jobs got the pools/, () => takePools(cluster, three('shared-pool', false)));
 });
@@ -92,7 +123,9 @@ test('each TPU slice has its own node pool, but only with exclusivePool', async 
 test('the pods of a job run in one fabric', () => record('fabric', () => placeTogether(world(ON_FABRIC), 'r1')));
 
 test('without the affinity, the pods run in several fabrics', () =>
-  mustFail('no-affinity', /run in 3 fabrics/, () => placeTogether(world({ ...ON_FABRIC, namespace: 'no-affinity' }, withoutAffinity), 'r1')));
+  mustFail('no-affinity', /run in 3 fabrics/, () =>
+    placeTogether(world({ ...ON_FABRIC, namespace: 'no-affinity' }, withoutAffinity), 'r1'),
+  ));
 
 test('a sweep ranks its trials although one fails, and an evaluation and a report follow it; no job follows one that has failed', async () => {
   const chain = jobs('sweep', swept);
@@ -104,7 +137,9 @@ test('a sweep ranks its trials although one fails, and an evaluation and a repor
 
 test('with one limit for all trials, a failing trial stops the sweep; an evaluation that does not wait starts too early', async () => {
   await Promise.all([
-    mustFail('shared-limit', /the completed trials are (none|1|1,2|1-2), expected/, () => sweep(jobs('shared-limit', swept, withSharedLimit))),
+    mustFail('shared-limit', /the completed trials are (none|1|1,2|1-2), expected/, () =>
+      sweep(jobs('shared-limit', swept, withSharedLimit)),
+    ),
     mustFail('not-waiting', /started before/, () => follow(jobs('not-waiting', swept, notWaiting))),
   ]);
 });
@@ -112,6 +147,8 @@ test('with one limit for all trials, a failing trial stops the sweep; an evaluat
 test('each start of a schedule trains from the beginning, but not if all starts share a folder', async () => {
   await Promise.all([
     record('schedule', () => repeat(jobs('schedule', scheduled))),
-    mustFail('shared-folder', /a checkpoint of another start/, () => repeat(jobs('shared-folder', scheduled, withSharedFolder))),
+    mustFail('shared-folder', /a checkpoint of another start/, () =>
+      repeat(jobs('shared-folder', scheduled, withSharedFolder)),
+    ),
   ]);
 });

@@ -3,7 +3,15 @@ import { LocalCluster } from '../../../harness/cluster/cluster';
 import { Broken } from '../../../harness/promises/broken';
 import { mustFailWith } from '../../../harness/promises/must-fail';
 import { recorder } from '../../../harness/record';
-import { JOB_SET, JOB_SET_CROWDED, JOB_SET_SERVERS, PYTORCH_JOB, TF_JOB_SERVERS, TF_JOB_WORKERS, TrainingDeclaration } from '../declared';
+import {
+  JOB_SET,
+  JOB_SET_CROWDED,
+  JOB_SET_SERVERS,
+  PYTORCH_JOB,
+  TF_JOB_SERVERS,
+  TF_JOB_WORKERS,
+  TrainingDeclaration,
+} from '../declared';
 import { accept, beginBroken, change, giveUp, hang, interrupt, outlive, train } from '../experiments';
 import { InstalledRelease } from '../operators';
 import { TrainingWorld } from '../world';
@@ -25,28 +33,37 @@ function world(declaration: TrainingDeclaration): TrainingWorld {
 beforeAll(async () => {
   cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
   releases.push(...['training-operator', 'jobset'].map((name) => new InstalledRelease(cluster, name)));
-  for (const release of releases) { release.apply(); }
+  for (const release of releases) {
+    release.apply();
+  }
   await record('install', async () => {
     const began = Date.now();
-    for (const release of releases) { await release.ready(); }
+    for (const release of releases) {
+      await release.ready();
+    }
     return { ready: (Date.now() - began) / 1000 };
   });
 });
 
 /** Jobs run one at a time, because each uses all cores. */
 afterEach(async () => {
-  for (const left of worlds.splice(0)) { await left.remove(); }
+  for (const left of worlds.splice(0)) {
+    await left.remove();
+  }
 });
 
 afterAll(() => {
-  for (const release of releases) { release.remove(); } // with their CRDs, because another suite has other CRDs with the same names
+  for (const release of releases) {
+    release.remove();
+  } // with their CRDs, because another suite has other CRDs with the same names
   cluster?.api.close();
 });
 
 test('a JobSet fails without a restart if some of its pods are still pending at the start deadline', () =>
   record('jobset-start-deadline', () => giveUp(world(JOB_SET_CROWDED), 'r0', /FailJobSet/)));
 
-test('a PyTorchJob that hangs fails at its deadline, and keeps no running pod', () => record('pytorchjob-deadline', () => hang(world(PYTORCH_JOB), 'r0')));
+test('a PyTorchJob that hangs fails at its deadline, and keeps no running pod', () =>
+  record('pytorchjob-deadline', () => hang(world(PYTORCH_JOB), 'r0')));
 
 test('a TFJob with parameter servers is not interrupted when a worker is killed', () =>
   record('tfjob-kill-worker', () => outlive(world(TF_JOB_SERVERS), 'r1', 'worker-1')));
@@ -67,8 +84,17 @@ test('an existing PyTorchJob accepts another image without changing its pods, wh
 });
 
 test('a PyTorchJob does not start under the pod security level restricted, because the operator adds a container that violates it', () =>
-  mustFail('pytorchjob-restricted', /not in \d+ s: the job trains; .*container "init-pytorch" must set securityContext/s,
-    () => beginBroken(world({ ...PYTORCH_JOB, namespace: 'restricted', unrestricted: false }), 'r1', /init-pytorch/, LONG_ENOUGH_SECONDS)));
+  mustFail(
+    'pytorchjob-restricted',
+    /not in \d+ s: the job trains; .*container "init-pytorch" must set securityContext/s,
+    () =>
+      beginBroken(
+        world({ ...PYTORCH_JOB, namespace: 'restricted', unrestricted: false }),
+        'r1',
+        /init-pytorch/,
+        LONG_ENOUGH_SECONDS,
+      ),
+  ));
 
 test('a JobSet restarts from the last checkpoint after a node is killed, and rejects another image', async () => {
   const nodes = world(JOB_SET);
@@ -76,4 +102,5 @@ test('a JobSet restarts from the last checkpoint after a node is killed, and rej
   await record('jobset-change', () => change(nodes, 'r1'));
 });
 
-test('a JobSet with parameter servers ends when its chief ends', () => record('jobset-servers', () => train(world(JOB_SET_SERVERS), 'r1')));
+test('a JobSet with parameter servers ends when its chief ends', () =>
+  record('jobset-servers', () => train(world(JOB_SET_SERVERS), 'r1')));

@@ -11,11 +11,14 @@ import { drain, handOver, install, roll } from '../maintenance';
 import { ValkeyWorld } from '../world';
 
 const mustFail = mustFailWith(recorder('valkey-controls', false), Broken);
-const WIPED = /the data is wiped/, HANG = /connections without a timeout hang/;
+const WIPED = /the data is wiped/,
+  HANG = /connections without a timeout hang/;
 let cluster: LocalCluster;
 let world: ValkeyWorld;
 
-beforeAll(async () => { cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!); });
+beforeAll(async () => {
+  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
+});
 afterEach(() => world.remove());
 afterAll(() => cluster?.api.close());
 
@@ -44,7 +47,10 @@ test('a primary that starts with an empty volume wipes the volumes of its replic
 });
 
 test('with the defaults of HAProxy, a handover leaves clients hanging', async () => {
-  world = new ValkeyWorld(cluster, { ...TUNED, namespace: 'defaults', failoverSeconds: undefined }, [noFilter, retries]);
+  world = new ValkeyWorld(cluster, { ...TUNED, namespace: 'defaults', failoverSeconds: undefined }, [
+    noFilter,
+    retries,
+  ]);
   await install(world);
   await mustFail('hanging-handover', HANG, () => handOver(world, 20));
 });

@@ -12,19 +12,26 @@ import { ValkeyWorld } from '../world';
 
 let cluster: LocalCluster;
 
-beforeAll(async () => { cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!); });
+beforeAll(async () => {
+  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
+});
 afterAll(() => cluster?.api.close());
 
 /** Installs a cluster, and runs the experiments on it one after the other. */
 function experiments(
-  title: string, installation: string, declaration: ValkeyDeclaration, all: [string, string, (world: ValkeyWorld) => Promise<Figures>][],
+  title: string,
+  installation: string,
+  declaration: ValkeyDeclaration,
+  all: [string, string, (world: ValkeyWorld) => Promise<Figures>][],
 ): void {
   describe(title, () => {
     const record = recorder('valkey', true);
     let world: ValkeyWorld;
-    beforeAll(() => record(installation, () => install(world = new ValkeyWorld(cluster, declaration))));
+    beforeAll(() => record(installation, () => install((world = new ValkeyWorld(cluster, declaration)))));
     afterAll(() => world.remove());
-    for (const [name, claim, experiment] of all) { test(claim, () => record(name, () => experiment(world))); }
+    for (const [name, claim, experiment] of all) {
+      test(claim, () => record(name, () => experiment(world)));
+    }
   });
 }
 
@@ -33,17 +40,21 @@ experiments('a cache of three', 'install', CACHE, [
   ['renew', 'a renewed certificate is used without a restart', renew],
   ['handover', 'no client without a timeout hangs after a handover', handOver],
   ['roll', 'a rolling restart loses no acknowledged write', roll],
-  ['drain', 'a drain of the primary\'s node loses no acknowledged write', drain],
+  ['drain', "a drain of the primary's node loses no acknowledged write", drain],
   ['kill', 'a killed primary that restarts empty does not wipe its replicas', killPrimary],
   ['partition', 'a primary that is cut off soon refuses writes', partition],
-  ['zone', 'writes continue without the primary\'s node and zone', loseZone],
+  ['zone', "writes continue without the primary's node and zone", loseZone],
   ['overfill', 'a full cache evicts keys, and survives a copy to a replica', overfill],
 ]);
 
 experiments('three with volumes', 'install-volumes', STORE, [
   ['empty-disk', 'a primary with an emptied volume does not wipe its replicas', emptyPrimary],
   ['all-stopped', 'the data survives a crash of all pods', (world) => stopAll(world, false)],
-  ['all-stopped-empty-disk', 'the data survives a crash of all pods in which the primary loses its volume', (world) => stopAll(world, true)],
+  [
+    'all-stopped-empty-disk',
+    'the data survives a crash of all pods in which the primary loses its volume',
+    (world) => stopAll(world, true),
+  ],
 ]);
 
 experiments('three with small volumes and further options', 'install-tuned', TUNED, [

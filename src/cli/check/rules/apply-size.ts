@@ -7,13 +7,16 @@ import { needsServerSideApply } from '../size';
 export const APPLY_SIZE: RuleDefinition = {
   id: 'change/apply-size',
   class: ChangeClass.TWO_STEPS,
-  proves: 'An object that grows beyond 256 KiB needs server-side apply, because `kubectl apply` without `--server-side` stores the whole object in an annotation, and the API server refuses that.',
-  source: 'Kubernetes, Server-Side Apply: https://kubernetes.io/docs/reference/using-api/server-side-apply/; apimachinery, pkg/api/validation/objectmeta.go, TotalAnnotationSizeLimitB: '
-    + 'https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go',
+  proves:
+    'An object that grows beyond 256 KiB needs server-side apply, because `kubectl apply` without `--server-side` stores the whole object in an annotation, and the API server refuses that.',
+  source:
+    'Kubernetes, Server-Side Apply: https://kubernetes.io/docs/reference/using-api/server-side-apply/; apimachinery, pkg/api/validation/objectmeta.go, TotalAnnotationSizeLimitB: ' +
+    'https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go',
   judge: ({ before, after }, open) => {
     if (!before || !after || needsServerSideApply(before) || !needsServerSideApply(after)) return [];
-    const todo = 'it becomes too large for kubectl apply, which stores the whole object in an annotation of at most 262,144 bytes: apply it with --server-side, '
-      + 'or set ServerSideApply=true in Argo CD before this change. Flux always applies on the server';
+    const todo =
+      'it becomes too large for kubectl apply, which stores the whole object in an annotation of at most 262,144 bytes: apply it with --server-side, ' +
+      'or set ServerSideApply=true in Argo CD before this change. Flux always applies on the server';
     // one difference reports the problem, and other rules judge the rest
     const [largest] = [...open].sort((a, b) => length(b) - length(a));
     return largest ? [{ ...largest, todo }] : [];

@@ -11,9 +11,11 @@ import { World } from '../world';
 export const BUDGET: RuleDefinition = {
   id: 'change/budget',
   class: ChangeClass.TWO_STEPS,
-  proves: 'While all pods are healthy, a PodDisruptionBudget lets a node drain evict at least one pod, and never so many members with volumes that less than a majority remains.',
-  source: 'Kubernetes, Specifying a Disruption Budget for your Application: https://kubernetes.io/docs/tasks/run-application/configure-pdb/#think-about-how-your-application-reacts-to-disruptions; '
-    + 'pkg/controller/disruption/disruption.go: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/disruption/disruption.go',
+  proves:
+    'While all pods are healthy, a PodDisruptionBudget lets a node drain evict at least one pod, and never so many members with volumes that less than a majority remains.',
+  source:
+    'Kubernetes, Specifying a Disruption Budget for your Application: https://kubernetes.io/docs/tasks/run-application/configure-pdb/#think-about-how-your-application-reacts-to-disruptions; ' +
+    'pkg/controller/disruption/disruption.go: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/disruption/disruption.go',
   judge: (change, open, world) => {
     if (!change.after) return [];
     if (change.kind === BUDGET_KIND) return ofBudget(change.before, change.after, open, world);
@@ -21,7 +23,12 @@ export const BUDGET: RuleDefinition = {
   },
 };
 
-function ofBudget(before: KubeObject | undefined, after: KubeObject, open: Difference[], { previous, next }: World): Judgement[] {
+function ofBudget(
+  before: KubeObject | undefined,
+  after: KubeObject,
+  open: Difference[],
+  { previous, next }: World,
+): Judgement[] {
   const now = disruptionsOf(after, next);
   // in a first installation no pods run yet that a drain could interrupt
   if (!now || !now.workloads.some((workload) => counterpartOf(workload, previous))) return [];
@@ -46,7 +53,12 @@ function ofReplicas(after: KubeObject, open: Difference[], { previous, next }: W
 function problem(budget: KubeObject, is: Disruptions, was: Disruptions | undefined): string | undefined {
   const { pods, allowed } = is;
   if (allowed === 0 && was?.allowed !== 0) {
-    const fix = pods === 1 ? 'run a second pod, or remove the budget' : at(budget, 'spec', 'maxUnavailable') === undefined ? `write minAvailable: ${pods - 1}` : 'write maxUnavailable: 1';
+    const fix =
+      pods === 1
+        ? 'run a second pod, or remove the budget'
+        : at(budget, 'spec', 'maxUnavailable') === undefined
+          ? `write minAvailable: ${pods - 1}`
+          : 'write maxUnavailable: 1';
     return `none of the ${pods} selected pods may be evicted, so a drain of their nodes, also by an upgrade of the cluster, never ends: ${fix}`;
   }
   if (!was || !endangersMajority(is) || endangersMajority(was)) return undefined;

@@ -12,9 +12,11 @@ import { templateOf, templatePath } from '../workload';
 export const CLAIM_REFERENCE: RuleDefinition = {
   id: 'change/claim-reference',
   class: ChangeClass.TWO_STEPS,
-  proves: 'Pods keep using the same claims, and the same folders in them. With another claim or `subPath`, or without the mount, they start without their data.',
-  source: 'Kubernetes, Persistent Volumes, Claims As Volumes: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#claims-as-volumes; '
-    + 'Kubernetes, Volumes, Using subPath: https://kubernetes.io/docs/concepts/storage/volumes/#using-subpath',
+  proves:
+    'Pods keep using the same claims, and the same folders in them. With another claim or `subPath`, or without the mount, they start without their data.',
+  source:
+    'Kubernetes, Persistent Volumes, Claims As Volumes: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#claims-as-volumes; ' +
+    'Kubernetes, Volumes, Using subPath: https://kubernetes.io/docs/concepts/storage/volumes/#using-subpath',
   judge: ({ kind, before, after }, open) => {
     const path = templatePath(kind);
     if (!path || !before || !after) return [];
@@ -34,22 +36,26 @@ function otherClaims(before: KubeObject, after: KubeObject, volumes: Difference[
 function otherMounts(before: KubeObject, after: KubeObject, open: Difference[], template: Path): Judgement[] {
   const mounts = claimMountsOf(after);
   // pods have written nothing to a read-only mount, such as one version of a model
-  return claimMountsOf(before).filter(({ readOnly }) => !readOnly).flatMap(({ container, volume, claim, mountPath, subPath }) => {
-    const ofClaim = mounts.filter((mount) => mount.claim === claim);
-    const successor = ofClaim.find((mount) => mount.container === container && mount.mountPath === mountPath);
-    if (successor ? successor.subPath === subPath : ofClaim.length > 0) return [];
-    const todo = successor
-      ? `${mountPath} shows another folder of claim ${claim}, so the pods start without their data: keep the subPath, or move the data first`
-      : `no container mounts claim ${claim}, so the pods start without their data: keep the mount at ${mountPath}`;
-    const list = [...template, 'spec', 'containers', `[${container}]`, 'volumeMounts'];
-    // mounts are compared by their position if a volume is mounted twice
-    const named = under(open, [...list, `[${volume}]`]);
-    return (named.length > 0 ? named : under(open, list)).map((field) => ({ ...field, todo }));
-  });
+  return claimMountsOf(before)
+    .filter(({ readOnly }) => !readOnly)
+    .flatMap(({ container, volume, claim, mountPath, subPath }) => {
+      const ofClaim = mounts.filter((mount) => mount.claim === claim);
+      const successor = ofClaim.find((mount) => mount.container === container && mount.mountPath === mountPath);
+      if (successor ? successor.subPath === subPath : ofClaim.length > 0) return [];
+      const todo = successor
+        ? `${mountPath} shows another folder of claim ${claim}, so the pods start without their data: keep the subPath, or move the data first`
+        : `no container mounts claim ${claim}, so the pods start without their data: keep the mount at ${mountPath}`;
+      const list = [...template, 'spec', 'containers', `[${container}]`, 'volumeMounts'];
+      // mounts are compared by their position if a volume is mounted twice
+      const named = under(open, [...list, `[${volume}]`]);
+      return (named.length > 0 ? named : under(open, list)).map((field) => ({ ...field, todo }));
+    });
 }
 
 function claims(template: Fields | undefined): string[] {
-  return mapsOf(at(template, 'spec', 'volumes')).map((volume) => at(volume, 'persistentVolumeClaim', 'claimName')).filter((name) => typeof name === 'string');
+  return mapsOf(at(template, 'spec', 'volumes'))
+    .map((volume) => at(volume, 'persistentVolumeClaim', 'claimName'))
+    .filter((name) => typeof name === 'string');
 }
 
 function names(value: unknown, claimNames: string[]): boolean {

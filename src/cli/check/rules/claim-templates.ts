@@ -8,12 +8,16 @@ import { pathOf } from '../path';
 export const CLAIM_TEMPLATES: RuleDefinition = {
   id: 'change/claim-templates',
   class: ChangeClass.FORBIDDEN,
-  proves: 'The claim templates of a StatefulSet can\'t be changed, and with them the size, class and access mode of its volumes.',
-  source: 'Kubernetes, pkg/apis/apps/validation/validation.go, ValidateStatefulSetUpdate: '
-    + 'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/apps/validation/validation.go ("updates to statefulset spec for fields other than [...] are forbidden")',
+  proves:
+    "The claim templates of a StatefulSet can't be changed, and with them the size, class and access mode of its volumes.",
+  source:
+    'Kubernetes, pkg/apis/apps/validation/validation.go, ValidateStatefulSetUpdate: ' +
+    'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/apps/validation/validation.go ("updates to statefulset spec for fields other than [...] are forbidden")',
   judge: ({ kind, before }, open) => {
     if (kind !== 'apps/StatefulSet' || !before) return [];
-    return under(open, pathOf('spec.volumeClaimTemplates')).filter(differs).map((field) => ({ ...field, todo: todo(field) }));
+    return under(open, pathOf('spec.volumeClaimTemplates'))
+      .filter(differs)
+      .map((field) => ({ ...field, todo: todo(field) }));
   },
 };
 
@@ -36,7 +40,11 @@ const ANEW = 'then delete the StatefulSet with --cascade=orphan (its pods and cl
 
 function todo(field: Difference): string {
   const sizes = size(field);
-  if (!sizes) return `keep it; if it must change, only new claims get the new value: make sure that the existing claims are retained, ${ANEW}`;
-  if (sizes[1] < sizes[0]) return 'a volume can\'t shrink: keep the size, or let the system copy its data to members with smaller volumes';
+  if (!sizes) {
+    return `keep it; if it must change, only new claims get the new value: make sure that the existing claims are retained, ${ANEW}`;
+  }
+  if (sizes[1] < sizes[0]) {
+    return "a volume can't shrink: keep the size, or let the system copy its data to members with smaller volumes";
+  }
   return `enlarge each claim first (kubectl patch pvc; its class must allow expansion), ${ANEW}; let this rule through for that`;
 }

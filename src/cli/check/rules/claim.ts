@@ -12,17 +12,20 @@ const VOLUME = pathOf('spec.volumeName');
 export const CLAIM: RuleDefinition = {
   id: 'change/claim',
   class: ChangeClass.FORBIDDEN,
-  proves: 'A claim keeps its volume, which may grow. Its other fields can\'t be changed.',
-  source: 'Kubernetes, pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimUpdate: '
-    + 'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go ("spec is immutable after creation except resources.requests and volumeAttributesClassName")',
+  proves: "A claim keeps its volume, which may grow. Its other fields can't be changed.",
+  source:
+    'Kubernetes, pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimUpdate: ' +
+    'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go ("spec is immutable after creation except resources.requests and volumeAttributesClassName")',
   judge: ({ kind, before }, open) => {
     if (kind !== 'PersistentVolumeClaim' || !before) return [];
-    return under(open, ['spec']).filter((field) => !mayChange(field)).map((field) => ({
-      ...field,
-      todo: isUnder(field.path, SIZE)
-        ? 'a volume can\'t shrink: keep the size, or create a new claim and copy the data there'
-        : 'keep it, or create a new claim, copy the data there, and let the pods use the new claim',
-    }));
+    return under(open, ['spec'])
+      .filter((field) => !mayChange(field))
+      .map((field) => ({
+        ...field,
+        todo: isUnder(field.path, SIZE)
+          ? "a volume can't shrink: keep the size, or create a new claim and copy the data there"
+          : 'keep it, or create a new claim, copy the data there, and let the pods use the new claim',
+      }));
   },
 };
 

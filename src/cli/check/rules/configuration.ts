@@ -5,15 +5,20 @@ import { contentFields, readersOf } from '../configuration';
 export const CONFIGURATION: RuleDefinition = {
   id: 'change/configuration',
   class: ChangeClass.IN_PLACE,
-  proves: 'A changed ConfigMap or Secret restarts no pods. Pods that mount it see the change with a delay, and other pods only after a restart.',
-  source: 'Kubernetes, ConfigMaps, Mounted ConfigMaps are updated automatically: https://kubernetes.io/docs/concepts/configuration/configmap/',
+  proves:
+    'A changed ConfigMap or Secret restarts no pods. Pods that mount it see the change with a delay, and other pods only after a restart.',
+  source:
+    'Kubernetes, ConfigMaps, Mounted ConfigMaps are updated automatically: https://kubernetes.io/docs/concepts/configuration/configmap/',
   judge: (change, open, world) => {
     const fields = contentFields(change, open);
     if (fields.length === 0) return [];
     const { others } = readersOf(change.after!, world);
-    const todo = others.length > 0
-      ? { todo: `pods of ${others.join(', ')} see the change after a minute or more if they mount it, and only after a restart if they use it as environment variables or by subPath` }
-      : {};
+    const todo =
+      others.length > 0
+        ? {
+            todo: `pods of ${others.join(', ')} see the change after a minute or more if they mount it, and only after a restart if they use it as environment variables or by subPath`,
+          }
+        : {};
     return fields.map((field) => ({ ...field, ...todo }));
   },
 };

@@ -6,7 +6,9 @@ import { having } from '../known-kinds';
 export const CONTENTS: RuleDefinition = {
   id: 'change/contents',
   class: ChangeClass.IN_PLACE,
-  proves: 'Changes of topics, permissions and other resources inside of a system that lose no data, but that clients or operators should know about.',
-  source: 'Kafka, Basic Operations, Modifying topics: https://kafka.apache.org/43/operations/basic-kafka-operations/ (additional partitions don\'t move existing records)',
+  proves:
+    'Changes of topics, permissions and other resources inside of a system that lose no data, but that clients or operators should know about.',
+  source:
+    "Kafka, Basic Operations, Modifying topics: https://kafka.apache.org/43/operations/basic-kafka-operations/ (additional partitions don't move existing records)",
   judge: (change, open, world) => having(Effect.CONTENTS, change, open, world),
 };

@@ -9,8 +9,9 @@ export const DATA_SIZE: RuleDefinition = {
   id: 'change/data-size',
   class: ChangeClass.FORBIDDEN,
   proves: 'All values of a ConfigMap or a Secret have 1 MiB or less together.',
-  source: 'Kubernetes, ConfigMaps: https://kubernetes.io/docs/concepts/configuration/configmap/#motivation (the data "cannot exceed 1 MiB"); '
-    + 'pkg/apis/core/types.go, MaxSecretSize: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/types.go',
+  source:
+    'Kubernetes, ConfigMaps: https://kubernetes.io/docs/concepts/configuration/configmap/#motivation (the data "cannot exceed 1 MiB"); ' +
+    'pkg/apis/core/types.go, MaxSecretSize: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/types.go',
   judge: ({ kind, after }, open) => {
     const fields = open.filter(({ path }) => path.length === 0 || DATA.some((field) => isUnder(path, [field])));
     if (!after || !['ConfigMap', 'Secret'].includes(kind) || fields.length === 0) return [];

@@ -9,9 +9,11 @@ import { drainingOf, membersText } from '../scaling';
 export const DECOMMISSIONED: RuleDefinition = {
   id: 'change/decommissioned',
   class: ChangeClass.TWO_STEPS,
-  proves: 'A person confirms that members which are declared as decommissioned have handed over their data. The other members don\'t restart until they are removed.',
-  source: 'By definition of `decommissioned`: it only records a manual step (docs/cassandra/README.md, Fewer members); Kubernetes, StatefulSets, Rolling Updates: '
-    + 'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#rolling-updates (an update waits until the pod with the highest ordinal is Ready)',
+  proves:
+    "A person confirms that members which are declared as decommissioned have handed over their data. The other members don't restart until they are removed.",
+  source:
+    'By definition of `decommissioned`: it only records a manual step (docs/cassandra/README.md, Fewer members); Kubernetes, StatefulSets, Rolling Updates: ' +
+    'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#rolling-updates (an update waits until the pod with the highest ordinal is Ready)',
   judge: ({ before, after }, open) => {
     const manual = manualScalingOf(after);
     const declared = drainingOf(after);

@@ -9,7 +9,8 @@ import { ordinalsOf } from '../workload';
 export const DRAINING: RuleDefinition = {
   id: 'change/draining',
   class: ChangeClass.DATA_MOVEMENT,
-  proves: 'Data moves away from members that are declared as draining. When they are no longer declared, data may move back to them.',
+  proves:
+    'Data moves away from members that are declared as draining. When they are no longer declared, data may move back to them.',
   source: 'By definition of `draining`: the annotation lists the members that should hold no data.',
   judge: ({ before, after }, open) => {
     const [field] = under(open, ['metadata', 'annotations', DRAINING_ANNOTATION]);
@@ -21,8 +22,12 @@ export const DRAINING: RuleDefinition = {
     const stopped = was.filter((ordinal) => !is.includes(ordinal) && ordinal >= first && ordinal < first + count);
     if (begun.length + stopped.length === 0) return [];
     const todo = [
-      ...begun.length > 0 ? [`data moves away from ${membersText(begun)}: lower replicas in a later change, when nothing is left there`] : [],
-      ...stopped.length > 0 ? [manualScalingOf(after)?.undeclared(membersText(stopped)) ?? `data may move back to ${membersText(stopped)}`] : [],
+      ...(begun.length > 0
+        ? [`data moves away from ${membersText(begun)}: lower replicas in a later change, when nothing is left there`]
+        : []),
+      ...(stopped.length > 0
+        ? [manualScalingOf(after)?.undeclared(membersText(stopped)) ?? `data may move back to ${membersText(stopped)}`]
+        : []),
     ].join('; ');
     return [{ ...field, todo }];
   },

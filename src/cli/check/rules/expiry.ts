@@ -6,7 +6,9 @@ import { having } from '../known-kinds';
 export const EXPIRY: RuleDefinition = {
   id: 'change/expiry',
   class: ChangeClass.DESTROYS_DATA,
-  proves: 'A system keeps its data as long as before: no changed setting lets it delete records that it would have kept, such as a shorter retention of a topic or another cleanup policy.',
-  source: 'Kafka, Topic Configs, cleanup.policy, retention.bytes and retention.ms: https://kafka.apache.org/43/configuration/topic-configs/',
+  proves:
+    'A system keeps its data as long as before: no changed setting lets it delete records that it would have kept, such as a shorter retention of a topic or another cleanup policy.',
+  source:
+    'Kafka, Topic Configs, cleanup.policy, retention.bytes and retention.ms: https://kafka.apache.org/43/configuration/topic-configs/',
   judge: (change, open, world) => having(Effect.EXPIRED, change, open, world),
 };

@@ -13,11 +13,15 @@ export const FIXED_ON_DISK: RuleDefinition = {
   id: 'change/fixed-on-disk',
   class: ChangeClass.TWO_STEPS,
   proves: 'Members with volumes keep their zones, and the values that their volumes were created with, such as a rack.',
-  source: 'Kubernetes, Running in multiple zones, Storage access for zones: https://kubernetes.io/docs/setup/best-practices/multiple-zones/#storage-access-for-zones; '
-    + 'by definition of `fixedOnDisk` in the plan of an engine',
+  source:
+    'Kubernetes, Running in multiple zones, Storage access for zones: https://kubernetes.io/docs/setup/best-practices/multiple-zones/#storage-access-for-zones; ' +
+    'by definition of `fixedOnDisk` in the plan of an engine',
   judge: ({ before, after }, open) => {
     if (!before || !after || !isOurs(before) || claimTemplatesOf(before).length === 0) return [];
-    return [...under(open, ['metadata', 'annotations']).flatMap(changedValue), ...under(open, ZONES).flatMap(removedZones)];
+    return [
+      ...under(open, ['metadata', 'annotations']).flatMap(changedValue),
+      ...under(open, ZONES).flatMap(removedZones),
+    ];
   },
 };
 
@@ -25,7 +29,12 @@ function changedValue(field: Difference) {
   const [, , annotation = ''] = field.path;
   if (!annotation.startsWith(FIXED_ANNOTATION_PREFIX) || field.was === undefined) return [];
   const name = annotation.slice(FIXED_ANNOTATION_PREFIX.length);
-  return [{ ...field, todo: `the volumes were created with ${name} '${field.was}', which can't change: declare it again, or create a new cluster and move the data` }];
+  return [
+    {
+      ...field,
+      todo: `the volumes were created with ${name} '${field.was}', which can't change: declare it again, or create a new cluster and move the data`,
+    },
+  ];
 }
 
 function removedZones(field: Difference) {
@@ -33,5 +42,10 @@ function removedZones(field: Difference) {
   const kept = field.is.split(' ');
   const removed = field.was.split(' ').filter((zone) => !kept.includes(zone));
   if (removed.length === 0) return [];
-  return [{ ...field, todo: `volumes stay in their zone, and members in ${removed.join(', ')} can't start again: keep all zones on the platform until no member has its volume there` }];
+  return [
+    {
+      ...field,
+      todo: `volumes stay in their zone, and members in ${removed.join(', ')} can't start again: keep all zones on the platform until no member has its volume there`,
+    },
+  ];
 }

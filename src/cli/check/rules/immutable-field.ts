@@ -13,8 +13,11 @@ interface Immutable {
   readonly todo?: string;
 }
 
-const RUN = 'a run can\'t be changed: declare another run with another name';
-const ROLE: Immutable = { fields: ['roleRef'], todo: 'create a binding to the other role with another name, or run kubectl auth reconcile' };
+const RUN = "a run can't be changed: declare another run with another name";
+const ROLE: Immutable = {
+  fields: ['roleRef'],
+  todo: 'create a binding to the other role with another name, or run kubectl auth reconcile',
+};
 
 /**
  * Immutable fields without a separate rule. Sources: the validation of Kubernetes 1.28, 1.34 and 1.36, and of the operators of training jobs
@@ -25,11 +28,19 @@ const IMMUTABLE: Record<string, Immutable> = {
     under: 'spec',
     // selector and volumeClaimTemplates have separate rules
     but: [
-      'minReadySeconds', 'ordinals', 'persistentVolumeClaimRetentionPolicy', 'replicas', 'revisionHistoryLimit', 'selector', 'template',
-      'updateStrategy', 'volumeClaimTemplates',
+      'minReadySeconds',
+      'ordinals',
+      'persistentVolumeClaimRetentionPolicy',
+      'replicas',
+      'revisionHistoryLimit',
+      'selector',
+      'template',
+      'updateStrategy',
+      'volumeClaimTemplates',
     ],
-    todo: 'keep it; if it must change, delete the StatefulSet with --cascade=orphan (its pods and claims stay) and apply. '
-      + 'With another serviceName its pods get other host names',
+    todo:
+      'keep it; if it must change, delete the StatefulSet with --cascade=orphan (its pods and claims stay) and apply. ' +
+      'With another serviceName its pods get other host names',
   },
   'apps/ControllerRevision': { fields: ['data'] },
   'Pod': {
@@ -39,18 +50,41 @@ const IMMUTABLE: Record<string, Immutable> = {
   },
   'PersistentVolume': {
     under: 'spec',
-    but: ['accessModes', 'capacity', 'claimRef', 'mountOptions', 'persistentVolumeReclaimPolicy', 'storageClassName', 'volumeAttributesClassName'],
+    but: [
+      'accessModes',
+      'capacity',
+      'claimRef',
+      'mountOptions',
+      'persistentVolumeReclaimPolicy',
+      'storageClassName',
+      'volumeAttributesClassName',
+    ],
     once: ['spec.csi.controllerExpandSecretRef', 'spec.nodeAffinity'],
     todo: 'keep it, and create another volume for another place or source',
   },
   'Secret': { fields: ['type'] },
-  'apiextensions.k8s.io/CustomResourceDefinition': { fields: ['spec.group', 'spec.names.kind', 'spec.names.plural', 'spec.scope'], todo: 'keep it, because deleting and creating it again deletes all objects of its kind' },
-  'batch.volcano.sh/Job': { under: 'spec', but: ['minAvailable', 'priorityClassName', 'tasks.*.minAvailable', 'tasks.*.replicas'], todo: RUN },
+  'apiextensions.k8s.io/CustomResourceDefinition': {
+    fields: ['spec.group', 'spec.names.kind', 'spec.names.plural', 'spec.scope'],
+    todo: 'keep it, because deleting and creating it again deletes all objects of its kind',
+  },
+  'batch.volcano.sh/Job': {
+    under: 'spec',
+    but: ['minAvailable', 'priorityClassName', 'tasks.*.minAvailable', 'tasks.*.replicas'],
+    todo: RUN,
+  },
   'certificates.k8s.io/CertificateSigningRequest': { fields: ['spec'] },
   'certificates.k8s.io/ClusterTrustBundle': { fields: ['spec.signerName'] },
   'discovery.k8s.io/EndpointSlice': { fields: ['addressType'] },
   'jobset.x-k8s.io/JobSet': {
-    fields: ['spec.failurePolicy', 'spec.managedBy', 'spec.network', 'spec.replicatedJobs', 'spec.startupPolicy', 'spec.successPolicy'], todo: RUN,
+    fields: [
+      'spec.failurePolicy',
+      'spec.managedBy',
+      'spec.network',
+      'spec.replicatedJobs',
+      'spec.startupPolicy',
+      'spec.successPolicy',
+    ],
+    todo: RUN,
   },
   'networking.k8s.io/IngressClass': { fields: ['spec.controller'] },
   'networking.k8s.io/IPAddress': { fields: ['spec.parentRef'] },
@@ -62,24 +96,42 @@ const IMMUTABLE: Record<string, Immutable> = {
   'scheduling.k8s.io/PriorityClass': { fields: ['preemptionPolicy', 'value'] },
   'snapshot.storage.k8s.io/VolumeSnapshot': { fields: ['spec.source'] },
   'storage.k8s.io/CSIDriver': { fields: ['spec.attachRequired', 'spec.volumeLifecycleModes'] },
-  'storage.k8s.io/StorageClass': { fields: ['parameters', 'provisioner', 'reclaimPolicy', 'volumeBindingMode'], todo: 'create a class with another name, and use it in new claims: existing claims keep their class' },
+  'storage.k8s.io/StorageClass': {
+    fields: ['parameters', 'provisioner', 'reclaimPolicy', 'volumeBindingMode'],
+    todo: 'create a class with another name, and use it in new claims: existing claims keep their class',
+  },
   'storage.k8s.io/VolumeAttachment': { fields: ['spec'] },
   'storage.k8s.io/VolumeAttributesClass': { fields: ['driverName', 'parameters'] },
-  'trainer.kubeflow.org/TrainJob': { fields: ['spec.activeDeadlineSeconds', 'spec.managedBy', 'spec.runtimeRef', 'spec.trainer'], todo: RUN },
+  'trainer.kubeflow.org/TrainJob': {
+    fields: ['spec.activeDeadlineSeconds', 'spec.managedBy', 'spec.runtimeRef', 'spec.trainer'],
+    todo: RUN,
+  },
 };
 
 export const IMMUTABLE_FIELD: RuleDefinition = {
   id: 'change/immutable-field',
   class: ChangeClass.FORBIDDEN,
-  proves: 'Immutable fields keep their values: `serviceName` and `podManagementPolicy` of a StatefulSet, the role of a binding, the source of a volume, '
-    + 'the parameters of a class, the training job of an operator, and others.',
-  source: 'Kubernetes, the functions Validate...Update in pkg/apis/*/validation/validation.go: https://github.com/kubernetes/kubernetes/tree/master/pkg/apis',
+  proves:
+    'Immutable fields keep their values: `serviceName` and `podManagementPolicy` of a StatefulSet, the role of a binding, the source of a volume, ' +
+    'the parameters of a class, the training job of an operator, and others.',
+  source:
+    'Kubernetes, the functions Validate...Update in pkg/apis/*/validation/validation.go: https://github.com/kubernetes/kubernetes/tree/master/pkg/apis',
   judge: ({ kind, before, after }, open) => {
     if (!before || !after || !Object.hasOwn(IMMUTABLE, kind)) return [];
-    const { fields = [], under: whole, but = [], once = [], todo = 'keep it, or delete the object before the new one is applied' } = IMMUTABLE[kind];
+    const {
+      fields = [],
+      under: whole,
+      but = [],
+      once = [],
+      todo = 'keep it, or delete the object before the new one is applied',
+    } = IMMUTABLE[kind];
     const mutable = but.map((field) => pathOf(`${whole}.${field}`));
-    return [...fields, ...whole === undefined ? [] : [whole]].flatMap((path) => under(open, pathOf(path)))
-      .filter(({ path, was }) => !mutable.some((one) => isUnder(path, one)) && !(was === undefined && once.includes(pathText(path))))
+    return [...fields, ...(whole === undefined ? [] : [whole])]
+      .flatMap((path) => under(open, pathOf(path)))
+      .filter(
+        ({ path, was }) =>
+          !mutable.some((one) => isUnder(path, one)) && !(was === undefined && once.includes(pathText(path))),
+      )
       .map((field) => ({ ...field, todo }));
   },
 };

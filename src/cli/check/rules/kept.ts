@@ -6,14 +6,18 @@ import { keeperOf } from '../marks';
 export const KEPT: RuleDefinition = {
   id: 'change/kept',
   class: ChangeClass.IN_PLACE,
-  proves: 'An object that Helm, Argo CD or Flux is configured to keep stays in the cluster when it is removed from the manifests.',
-  source: 'Helm, Tell Helm Not To Uninstall a Resource: https://helm.sh/docs/howto/charts_tips_and_tricks/#tell-helm-not-to-uninstall-a-resource; '
-    + 'Argo CD, Sync Options, No Prune Resources: https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/#no-prune-resources (Argo CD prunes objects that have only the mark of Helm); '
-    + 'Flux, Kustomization, Prune: https://fluxcd.io/flux/components/kustomize/kustomizations/#prune',
+  proves:
+    'An object that Helm, Argo CD or Flux is configured to keep stays in the cluster when it is removed from the manifests.',
+  source:
+    'Helm, Tell Helm Not To Uninstall a Resource: https://helm.sh/docs/howto/charts_tips_and_tricks/#tell-helm-not-to-uninstall-a-resource; ' +
+    'Argo CD, Sync Options, No Prune Resources: https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/#no-prune-resources (Argo CD prunes objects that have only the mark of Helm); ' +
+    'Flux, Kustomization, Prune: https://fluxcd.io/flux/components/kustomize/kustomizations/#prune',
   judge: ({ before, after }, open, world) => {
     const keeper = before && !after ? keeperOf(before, world) : undefined;
     // a new object that replaces it would start without its data
     if (!before || keeper === undefined || open.length === 0 || hasSuccessor(before, world)) return [];
-    return [{ ...open[0], todo: `${keeper} keeps it in the cluster. Delete it by hand when nothing needs it any more` }];
+    return [
+      { ...open[0], todo: `${keeper} keeps it in the cluster. Delete it by hand when nothing needs it any more` },
+    ];
   },
 };

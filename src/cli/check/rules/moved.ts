@@ -6,8 +6,10 @@ import { having } from '../known-kinds';
 export const MOVED: RuleDefinition = {
   id: 'change/moved',
   class: ChangeClass.DATA_MOVEMENT,
-  proves: 'An operator moves data to members or copies that it adds, and away from members before it removes them. No manual step is needed before.',
-  source: 'Strimzi 1.2.0, Triggering auto-rebalances when scaling clusters: '
-    + 'https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/documentation/modules/cruise-control/proc-automating-rebalances.adoc',
+  proves:
+    'An operator moves data to members or copies that it adds, and away from members before it removes them. No manual step is needed before.',
+  source:
+    'Strimzi 1.2.0, Triggering auto-rebalances when scaling clusters: ' +
+    'https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/documentation/modules/cruise-control/proc-automating-rebalances.adoc',
   judge: (change, open, world) => having(Effect.MOVED, change, open, world),
 };

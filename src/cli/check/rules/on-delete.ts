@@ -7,9 +7,11 @@ import { templatePath } from '../workload';
 export const ON_DELETE: RuleDefinition = {
   id: 'change/on-delete',
   class: ChangeClass.IN_PLACE,
-  proves: 'A changed template applies only to new pods if the workload uses OnDelete, a partition or a pause, or if it is a CronJob or a ReplicaSet.',
-  source: 'Kubernetes, StatefulSets, Update strategies: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#update-strategies '
-    + '(with OnDelete pods are not replaced automatically)',
+  proves:
+    'A changed template applies only to new pods if the workload uses OnDelete, a partition or a pause, or if it is a CronJob or a ReplicaSet.',
+  source:
+    'Kubernetes, StatefulSets, Update strategies: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#update-strategies ' +
+    '(with OnDelete pods are not replaced automatically)',
   judge: ({ kind, before, after }, open) => {
     const path = templatePath(kind);
     if (!path || !before || !after) return [];
@@ -19,5 +21,7 @@ export const ON_DELETE: RuleDefinition = {
 
 function todo(kind: string, paused: boolean): string {
   if (kind === 'batch/CronJob') return 'its next run uses the new template';
-  return paused ? 'its pods get the new template when it is resumed' : 'its pods keep the old template: delete them one by one, and wait each time';
+  return paused
+    ? 'its pods get the new template when it is resumed'
+    : 'its pods keep the old template: delete them one by one, and wait each time';
 }

@@ -14,12 +14,16 @@ export const POD_TEMPLATE: RuleDefinition = {
   id: 'change/pod-template',
   class: ChangeClass.ROLLING_RESTART,
   proves: 'Pods of a StatefulSet, a Deployment or a DaemonSet are replaced when their template changes.',
-  source: 'Kubernetes, StatefulSets, Update strategies: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#update-strategies; Kubernetes, Deployments, '
-    + 'Strategy: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#strategy',
+  source:
+    'Kubernetes, StatefulSets, Update strategies: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#update-strategies; Kubernetes, Deployments, ' +
+    'Strategy: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#strategy',
   judge: ({ kind, before, after }, open, world) => {
     if (!before || !after) return [];
-    const strategy = startsToRoll(before, after) ? [...under(open, pathOf('spec.updateStrategy')), ...under(open, pathOf('spec.paused'))] : [];
-    const template = kind === 'Pod' ? open.filter(isOfPod) : rollsByItself(after) ? under(open, templatePath(kind)!) : [];
+    const strategy = startsToRoll(before, after)
+      ? [...under(open, pathOf('spec.updateStrategy')), ...under(open, pathOf('spec.paused'))]
+      : [];
+    const template =
+      kind === 'Pod' ? open.filter(isOfPod) : rollsByItself(after) ? under(open, templatePath(kind)!) : [];
     return [
       ...strategy.map((field) => ({ ...field, todo: 'pods that still have an older template restart now' })),
       ...template.map((field) => ({ ...field, todo: how(kind, after, world) })),
@@ -29,12 +33,18 @@ export const POD_TEMPLATE: RuleDefinition = {
 
 function how(kind: string, after: KubeObject, world: World): string {
   switch (kind) {
-    case 'apps/StatefulSet': return ordinalsOf(after).count > 1
-      ? `its pods restart one after the other, highest ordinal first, each when the previous one is ready${isOurs(after) ? unlessDown(after, world) : ''}`
-      : 'its only pod restarts, and is unavailable meanwhile';
-    case 'apps/DaemonSet': return 'its pods restart, node after node';
-    case 'Pod': return 'its container restarts';
-    default: return at(after, 'spec', 'strategy', 'type') === 'Recreate' ? 'all its pods stop before new ones start' : 'new pods replace the old ones';
+    case 'apps/StatefulSet':
+      return ordinalsOf(after).count > 1
+        ? `its pods restart one after the other, highest ordinal first, each when the previous one is ready${isOurs(after) ? unlessDown(after, world) : ''}`
+        : 'its only pod restarts, and is unavailable meanwhile';
+    case 'apps/DaemonSet':
+      return 'its pods restart, node after node';
+    case 'Pod':
+      return 'its container restarts';
+    default:
+      return at(after, 'spec', 'strategy', 'type') === 'Recreate'
+        ? 'all its pods stop before new ones start'
+        : 'new pods replace the old ones';
   }
 }
 
@@ -47,6 +57,8 @@ function unlessDown(set: KubeObject, { next }: World): string {
 
 function isRolloutGuarded(set: KubeObject, objects: readonly KubeObject[]): boolean {
   const { name, namespace } = nameOf(set);
-  return ofKind('admissionregistration.k8s.io/ValidatingAdmissionPolicyBinding', objects)
-    .some((object) => at(object, 'spec', 'paramRef', 'name') === name && at(object, 'spec', 'paramRef', 'namespace') === namespace);
+  return ofKind('admissionregistration.k8s.io/ValidatingAdmissionPolicyBinding', objects).some(
+    (object) =>
+      at(object, 'spec', 'paramRef', 'name') === name && at(object, 'spec', 'paramRef', 'namespace') === namespace,
+  );
 }

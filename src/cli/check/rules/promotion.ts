@@ -6,7 +6,9 @@ import { having } from '../known-kinds';
 export const PROMOTION: RuleDefinition = {
   id: 'change/promotion',
   class: ChangeClass.TWO_STEPS,
-  proves: 'Only one of two sites accepts writes. A replica site is promoted only with the token of the demoted primary, or in a declared failover.',
-  source: 'CloudNativePG, Replica clusters, Distributed Topology: https://cloudnative-pg.io/docs/1.30/replica_cluster (a promotion without the token is a failover)',
+  proves:
+    'Only one of two sites accepts writes. A replica site is promoted only with the token of the demoted primary, or in a declared failover.',
+  source:
+    'CloudNativePG, Replica clusters, Distributed Topology: https://cloudnative-pg.io/docs/1.30/replica_cluster (a promotion without the token is a failover)',
   judge: (change, open, world) => having(Effect.PROMOTED, change, open, world),
 };

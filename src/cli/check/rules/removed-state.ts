@@ -14,11 +14,13 @@ import { World } from '../world';
 export const REMOVED_STATE: RuleDefinition = {
   id: 'change/removed-state',
   class: ChangeClass.DESTROYS_DATA,
-  proves: 'Objects that hold data, or whose names are needed to find data, are not deleted: StatefulSets with claims, claims, volumes, snapshots, namespaces, '
-    + 'definitions of custom resources, clusters of known operators with their members and data, and the state of stream processors.',
-  source: 'Kubernetes, StatefulSets: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-storage (claims are found by name); '
-    + 'Kubernetes, Persistent Volumes, Reclaiming: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#reclaiming; Kubernetes, Custom resource definitions: '
-    + 'https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#delete-a-customresourcedefinition (deletes all objects of its kind)',
+  proves:
+    'Objects that hold data, or whose names are needed to find data, are not deleted: StatefulSets with claims, claims, volumes, snapshots, namespaces, ' +
+    'definitions of custom resources, clusters of known operators with their members and data, and the state of stream processors.',
+  source:
+    'Kubernetes, StatefulSets: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-storage (claims are found by name); ' +
+    'Kubernetes, Persistent Volumes, Reclaiming: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#reclaiming; Kubernetes, Custom resource definitions: ' +
+    'https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#delete-a-customresourcedefinition (deletes all objects of its kind)',
   judge: (change, open, world) => {
     const { before, after } = change;
     const lost = before && !after && open.length > 0 ? lostWith(before, world) : undefined;
@@ -31,27 +33,37 @@ const ON_PURPOSE = 'to delete it on purpose, save its data first, and let this r
 /** Returns which data is deleted with an object, and what to do. Returns undefined if the object has no data. */
 function lostWith(object: KubeObject, world: World): string | undefined {
   switch (kindOf(object)) {
-    case 'apps/StatefulSet': return withStatefulSet(object, world);
-    case 'PersistentVolumeClaim': return `its volume is deleted with it, unless the volume's reclaim policy is Retain: keep the claim; ${ON_PURPOSE}`;
-    case 'PersistentVolume': return `its data can no longer be found: keep it; ${ON_PURPOSE}`;
-    case 'Namespace': return `all its objects are deleted with it, including claims, Secrets and objects that are in no manifest: keep it; ${ON_PURPOSE}`;
+    case 'apps/StatefulSet':
+      return withStatefulSet(object, world);
+    case 'PersistentVolumeClaim':
+      return `its volume is deleted with it, unless the volume's reclaim policy is Retain: keep the claim; ${ON_PURPOSE}`;
+    case 'PersistentVolume':
+      return `its data can no longer be found: keep it; ${ON_PURPOSE}`;
+    case 'Namespace':
+      return `all its objects are deleted with it, including claims, Secrets and objects that are in no manifest: keep it; ${ON_PURPOSE}`;
     case 'apiextensions.k8s.io/CustomResourceDefinition':
       return `all objects of its kind are deleted with it, in every namespace: keep it, even while its operator is replaced; ${ON_PURPOSE}`;
     case 'snapshot.storage.k8s.io/VolumeSnapshot':
-    case 'snapshot.storage.k8s.io/VolumeSnapshotContent': return `the snapshot is deleted with it, unless its deletion policy is Retain: keep it; ${ON_PURPOSE}`;
+    case 'snapshot.storage.k8s.io/VolumeSnapshotContent':
+      return `the snapshot is deleted with it, unless its deletion policy is Retain: keep it; ${ON_PURPOSE}`;
     default:
       if (knownKind(object)?.lost) return withKnown(object, world);
-      return holdsData(object) ? `its operator deletes everything that it created, in most cases also the volumes: keep it; ${ON_PURPOSE}` : undefined;
+      return holdsData(object)
+        ? `its operator deletes everything that it created, in most cases also the volumes: keep it; ${ON_PURPOSE}`
+        : undefined;
   }
 }
 
 /** Whether an added object seems to be a removed one under another name, or takes its place. */
 export function hasSuccessor(object: KubeObject, world: World): boolean {
-  const successor = kindOf(object) === 'apps/StatefulSet' ? claimTemplatesOf(object).length > 0 && successorOf(object, world) : knownSuccessorOf(object, world);
+  const successor =
+    kindOf(object) === 'apps/StatefulSet'
+      ? claimTemplatesOf(object).length > 0 && successorOf(object, world)
+      : knownSuccessorOf(object, world);
   return Boolean(successor ?? replacementOf(object, world));
 }
 
-const added = once(({ changes }) => changes.flatMap(({ before, after }) => after && !before ? [after] : []));
+const added = once(({ changes }) => changes.flatMap(({ before, after }) => (after && !before ? [after] : [])));
 
 const addedByIdentity = once((world) => indexed(added(world), identitiesOf));
 
@@ -74,9 +86,13 @@ function withKnown(object: KubeObject, world: World): string | undefined {
   const lost = knownKind(object)?.lost?.(object);
   if (lost === undefined) return undefined;
   const successor = knownSuccessorOf(object, world);
-  const renamed = successor ? `${nameText(nameOf(successor))} seems to be its new name, but starts without data: keep the old name. ` : '';
+  const renamed = successor
+    ? `${nameText(nameOf(successor))} seems to be its new name, but starts without data: keep the old name. `
+    : '';
   const replacement = replacementOf(object, world);
-  const replaced = replacement ? `${nameText(nameOf(replacement))} takes its place, but starts without data: give the new cluster another name, and copy the data. ` : '';
+  const replaced = replacement
+    ? `${nameText(nameOf(replacement))} takes its place, but starts without data: give the new cluster another name, and copy the data. `
+    : '';
   return `${renamed}${replaced}${lost}; ${ON_PURPOSE}`;
 }
 
@@ -88,20 +104,27 @@ function withStatefulSet(object: KubeObject, world: World): string | undefined {
     if (was.name === is.name && (was.namespace === undefined || is.namespace === undefined)) {
       return `only one of its manifests specifies a namespace: if ${nameText(is)} is the same object, write its namespace in both and compare again; if not, it starts with empty disks`;
     }
-    return `${nameText(is)} seems to be its new name: claims are found by the name of their StatefulSet, `
-      + 'so it would start with empty disks. Keep the old name and namespace, or copy the data first';
+    return (
+      `${nameText(is)} seems to be its new name: claims are found by the name of their StatefulSet, ` +
+      'so it would start with empty disks. Keep the old name and namespace, or copy the data first'
+    );
   }
-  const claims = retentionOf(object, 'whenDeleted') === 'Delete'
-    ? 'its claims are deleted with it'
-    : 'its claims are kept, but nothing uses them any more';
+  const claims =
+    retentionOf(object, 'whenDeleted') === 'Delete'
+      ? 'its claims are deleted with it'
+      : 'its claims are kept, but nothing uses them any more';
   return `${claims}: keep it; ${ON_PURPOSE}`;
 }
 
-const addedStatefulSets = once((world) => indexed(ofKind('apps/StatefulSet', added(world)), (object) => [looksOf(object)]));
+const addedStatefulSets = once((world) =>
+  indexed(ofKind('apps/StatefulSet', added(world)), (object) => [looksOf(object)]),
+);
 
 /** Returns the same text for StatefulSets with the same claims and the same first container. */
 function looksOf(object: KubeObject): string {
-  const claims = claimTemplatesOf(object).map((claim) => at(claim, 'metadata', 'name')).sort();
+  const claims = claimTemplatesOf(object)
+    .map((claim) => at(claim, 'metadata', 'name'))
+    .sort();
   return jsonText([claims, at(at(object, 'spec', 'template', 'spec', 'containers')?.[0], 'name')]);
 }
 

@@ -6,8 +6,10 @@ import { knownKind } from '../known-kinds';
 export const REMOVED: RuleDefinition = {
   id: 'change/removed',
   class: ChangeClass.IN_PLACE,
-  proves: 'Other objects that are no longer declared are deleted, immediately by a tool that prunes, and otherwise by hand.',
-  source: 'Kubernetes, Declarative Management, How to delete objects: https://kubernetes.io/docs/tasks/manage-kubernetes-objects/declarative-config/#how-to-delete-objects',
+  proves:
+    'Other objects that are no longer declared are deleted, immediately by a tool that prunes, and otherwise by hand.',
+  source:
+    'Kubernetes, Declarative Management, How to delete objects: https://kubernetes.io/docs/tasks/manage-kubernetes-objects/declarative-config/#how-to-delete-objects',
   judge: ({ before, after }, open) => {
     if (!before || after || open.length === 0) return [];
     return [{ ...open[0], todo: knownKind(before)?.gone ?? CONSEQUENCES[kindOf(before)] }];
@@ -24,6 +26,7 @@ const CONSEQUENCES: Record<string, string> = {
   'apps/Deployment': PODS,
   'apps/StatefulSet': PODS,
   'batch/Job': 'if no tool prunes, a Job that has not ended continues: delete it before you apply the rest',
-  'networking.k8s.io/NetworkPolicy': 'connections that it allowed are refused, or, if no other policy selects its pods, all connections are allowed',
+  'networking.k8s.io/NetworkPolicy':
+    'connections that it allowed are refused, or, if no other policy selects its pods, all connections are allowed',
   'policy/PodDisruptionBudget': 'drains may then evict all the pods that it protected at once',
 };

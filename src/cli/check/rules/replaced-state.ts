@@ -9,13 +9,18 @@ const KINDS = ['PersistentVolumeClaim', 'apiextensions.k8s.io/CustomResourceDefi
 export const REPLACED_STATE: RuleDefinition = {
   id: 'change/replaced-state',
   class: ChangeClass.DESTROYS_DATA,
-  proves: 'Immutable fields of a claim or of the definition of a custom resource stay, if Helm, Argo CD or Flux is configured to delete the object and create it again.',
-  source: 'Flux, Kustomization, Force: https://fluxcd.io/flux/components/kustomize/kustomizations/#force; Argo CD, Sync Options, Force Sync: '
-    + 'https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/#force-sync ("This sync option has a destructive action")',
+  proves:
+    'Immutable fields of a claim or of the definition of a custom resource stay, if Helm, Argo CD or Flux is configured to delete the object and create it again.',
+  source:
+    'Flux, Kustomization, Force: https://fluxcd.io/flux/components/kustomize/kustomizations/#force; Argo CD, Sync Options, Force Sync: ' +
+    'https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/#force-sync ("This sync option has a destructive action")',
   judge: (change, open, world) => {
-    const replacement = change.before && change.after && KINDS.includes(change.kind) ? replacementOf(change.after) : undefined;
+    const replacement =
+      change.before && change.after && KINDS.includes(change.kind) ? replacementOf(change.after) : undefined;
     if (replacement === undefined) return [];
     const todo = `${replacement}, and its data is deleted with it: keep the field, or remove the mark that allows this`;
-    return [CLAIM, IMMUTABLE_FIELD].flatMap((rule) => rule.judge(change, open, world)).map((field) => ({ ...field, todo }));
+    return [CLAIM, IMMUTABLE_FIELD]
+      .flatMap((rule) => rule.judge(change, open, world))
+      .map((field) => ({ ...field, todo }));
   },
 };

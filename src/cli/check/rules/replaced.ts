@@ -16,17 +16,23 @@ const FIELDS: Record<string, string[]> = {
 export const REPLACED: RuleDefinition = {
   id: 'change/replaced',
   class: ChangeClass.IN_PLACE,
-  proves: 'A Job that Helm, Argo CD or Flux deletes and creates again can be changed, as can a Pod that is a hook, an immutable ConfigMap or Secret, and the role of a binding. '
-    + 'A stream processor needs a new run instead.',
-  source: 'Helm, Chart Hooks: https://helm.sh/docs/topics/charts_hooks/; Argo CD, Sync Options, Force Sync: https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/#force-sync; '
-    + 'Flux, Kustomization, Force: https://fluxcd.io/flux/components/kustomize/kustomizations/#force',
+  proves:
+    'A Job that Helm, Argo CD or Flux deletes and creates again can be changed, as can a Pod that is a hook, an immutable ConfigMap or Secret, and the role of a binding. ' +
+    'A stream processor needs a new run instead.',
+  source:
+    'Helm, Chart Hooks: https://helm.sh/docs/topics/charts_hooks/; Argo CD, Sync Options, Force Sync: https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/#force-sync; ' +
+    'Flux, Kustomization, Force: https://fluxcd.io/flux/components/kustomize/kustomizations/#force',
   judge: ({ kind, before, after }, open) => {
     const todo = before && after && replacementOf(after);
     // The state of a run is stored under its name, so a Job that is created again continues the previous run.
     if (!todo || asksOf(before) !== undefined) return [];
     const isMutable = ['ConfigMap', 'Secret'].includes(kind) && at(before, 'immutable') !== true;
-    const runsOnce = kind === 'batch/Job' || kind === 'Pod' && hookReplacementOf(after) !== undefined;
-    const fields = runsOnce ? open : isMutable || !Object.hasOwn(FIELDS, kind) ? [] : FIELDS[kind].flatMap((field) => under(open, [field]));
+    const runsOnce = kind === 'batch/Job' || (kind === 'Pod' && hookReplacementOf(after) !== undefined);
+    const fields = runsOnce
+      ? open
+      : isMutable || !Object.hasOwn(FIELDS, kind)
+        ? []
+        : FIELDS[kind].flatMap((field) => under(open, [field]));
     return fields.map((field) => ({ ...field, todo }));
   },
 };

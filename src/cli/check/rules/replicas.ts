@@ -14,10 +14,22 @@ export const REPLICAS: RuleDefinition = {
   judge: (change, open) => {
     if (!templatePath(change.kind) || !change.before || !change.after) return [];
     const scaling = scalingOf(change, open);
-    const kept = scaling !== undefined && scaling.removed.length > 0 && claimTemplatesOf(change.before).length > 0
-      && !hasFullCopies(change.before) && !restoresState(change.before);
+    const kept =
+      scaling !== undefined &&
+      scaling.removed.length > 0 &&
+      claimTemplatesOf(change.before).length > 0 &&
+      !hasFullCopies(change.before) &&
+      !restoresState(change.before);
     const members = membersText(scaling?.removed ?? []);
-    const todo = kept ? { todo: manualScalingOf(change.before)?.removed(members) ?? `${members} should be empty by now: check that no data is left there` } : {};
-    return ['spec.replicas', 'spec.ordinals'].flatMap((path) => under(open, pathOf(path))).map((field) => ({ ...field, ...todo }));
+    const todo = kept
+      ? {
+          todo:
+            manualScalingOf(change.before)?.removed(members) ??
+            `${members} should be empty by now: check that no data is left there`,
+        }
+      : {};
+    return ['spec.replicas', 'spec.ordinals']
+      .flatMap((path) => under(open, pathOf(path)))
+      .map((field) => ({ ...field, ...todo }));
   },
 };

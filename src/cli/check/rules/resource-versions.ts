@@ -7,18 +7,27 @@ import { isUnder } from '../path';
 export const RESOURCE_VERSIONS: RuleDefinition = {
   id: 'change/resource-versions',
   class: ChangeClass.TWO_STEPS,
-  proves: 'The definition of a custom resource removes a version, or stops serving it, only when no object is stored in that version and no client uses it.',
-  source: 'Kubernetes, Versions in CustomResourceDefinitions, Upgrade existing objects to a new stored version: '
-    + 'https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/#upgrade-existing-objects-to-a-new-stored-version',
+  proves:
+    'The definition of a custom resource removes a version, or stops serving it, only when no object is stored in that version and no client uses it.',
+  source:
+    'Kubernetes, Versions in CustomResourceDefinitions, Upgrade existing objects to a new stored version: ' +
+    'https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/#upgrade-existing-objects-to-a-new-stored-version',
   judge: ({ kind, before, after }, open) => {
     if (kind !== DEFINITION_KIND || !before || !after) return [];
-    const served = versionsOf(after).filter((version) => version.served !== false).map((version) => version.name);
-    return versionsOf(before).filter((version) => version.served !== false && !served.includes(version.name)).flatMap((version) => {
-      const path = versionPath(version);
-      const field = under(open, path).find((one) => one.path.length <= path.length + 1 && isUnder([...path, 'served'], one.path));
-      const todo = `change everything that uses ${version.name} to another version first`
-        + `${version.storage === true ? ', then store all objects again (they are stored in this version)' : ''}, and remove it from status.storedVersions if it is there; then remove it here`;
-      return field ? [{ ...field, todo }] : [];
-    });
+    const served = versionsOf(after)
+      .filter((version) => version.served !== false)
+      .map((version) => version.name);
+    return versionsOf(before)
+      .filter((version) => version.served !== false && !served.includes(version.name))
+      .flatMap((version) => {
+        const path = versionPath(version);
+        const field = under(open, path).find(
+          (one) => one.path.length <= path.length + 1 && isUnder([...path, 'served'], one.path),
+        );
+        const todo =
+          `change everything that uses ${version.name} to another version first` +
+          `${version.storage === true ? ', then store all objects again (they are stored in this version)' : ''}, and remove it from status.storedVersions if it is there; then remove it here`;
+        return field ? [{ ...field, todo }] : [];
+      });
   },
 };

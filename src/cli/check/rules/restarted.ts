@@ -7,8 +7,9 @@ export const RESTARTED: RuleDefinition = {
   id: 'change/restarted',
   class: ChangeClass.ROLLING_RESTART,
   proves: 'If an operator changes the pods of its members, it restarts them in its own order.',
-  source: 'Strimzi 1.2.0, RestartReason and KafkaRoller: '
-    + 'https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/cluster-operator/src/main/java/io/strimzi/operator/cluster/operator/resource/KafkaRoller.java; '
-    + 'Flink Kubernetes Operator, Job Lifecycle Management: https://github.com/apache/flink-kubernetes-operator/blob/main/docs/content/docs/custom-resource/job-management.md',
+  source:
+    'Strimzi 1.2.0, RestartReason and KafkaRoller: ' +
+    'https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/cluster-operator/src/main/java/io/strimzi/operator/cluster/operator/resource/KafkaRoller.java; ' +
+    'Flink Kubernetes Operator, Job Lifecycle Management: https://github.com/apache/flink-kubernetes-operator/blob/main/docs/content/docs/custom-resource/job-management.md',
   judge: (change, open, world) => having(Effect.RESTARTED, change, open, world),
 };

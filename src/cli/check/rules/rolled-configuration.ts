@@ -6,13 +6,17 @@ export const ROLLED_CONFIGURATION: RuleDefinition = {
   id: 'change/rolled-configuration',
   class: ChangeClass.ROLLING_RESTART,
   proves: 'All workloads that read a changed ConfigMap or Secret restart with it, because their templates change too.',
-  source: 'Kubernetes, ConfigMaps, Mounted ConfigMaps are updated automatically: https://kubernetes.io/docs/concepts/configuration/configmap/ '
-    + '(pods see it with a delay or not at all; a changed hash in their template restarts them)',
+  source:
+    'Kubernetes, ConfigMaps, Mounted ConfigMaps are updated automatically: https://kubernetes.io/docs/concepts/configuration/configmap/ ' +
+    '(pods see it with a delay or not at all; a changed hash in their template restarts them)',
   judge: (change, open, world) => {
     const fields = contentFields(change, open);
     if (fields.length === 0) return [];
     const { restarted, others } = readersOf(change.after!, world);
     if (restarted.length === 0 || others.length > 0) return [];
-    return fields.map((field) => ({ ...field, todo: `the pods of ${restarted.join(', ')} get it when they restart in this change` }));
+    return fields.map((field) => ({
+      ...field,
+      todo: `the pods of ${restarted.join(', ')} get it when they restart in this change`,
+    }));
   },
 };

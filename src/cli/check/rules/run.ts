@@ -14,16 +14,21 @@ const MUTABLE: Record<string, string[]> = {
 export const RUN: RuleDefinition = {
   id: 'change/run',
   class: ChangeClass.TWO_STEPS,
-  proves: 'All pods of a training run are created from the same template, even if its operator would use a changed template for pods that it creates later. '
-    + 'No change of a batch or training run makes it run again under its name, and no run is replaced by one with a lower number.',
-  source: 'Kubeflow training-operator, pkg/webhooks (an updated job is validated like a new one) and pkg/controller.v1/common/pod.go (existing pods are not '
-    + 'changed): https://github.com/kubeflow/trainer/tree/v1.9.4/pkg; Kubeflow spark-operator, event_filter.go: '
-    + 'https://github.com/kubeflow/spark-operator/tree/v2.5.2/internal/controller/sparkapplication',
+  proves:
+    'All pods of a training run are created from the same template, even if its operator would use a changed template for pods that it creates later. ' +
+    'No change of a batch or training run makes it run again under its name, and no run is replaced by one with a lower number.',
+  source:
+    'Kubeflow training-operator, pkg/webhooks (an updated job is validated like a new one) and pkg/controller.v1/common/pod.go (existing pods are not ' +
+    'changed): https://github.com/kubeflow/trainer/tree/v1.9.4/pkg; Kubeflow spark-operator, event_filter.go: ' +
+    'https://github.com/kubeflow/spark-operator/tree/v2.5.2/internal/controller/sparkapplication',
   judge: (change, open, world) => {
     const { kind, before, after } = change;
     if (!before || !after || !Object.hasOwn(MUTABLE, kind)) return having(Effect.RUN_AGAIN, change, open, world);
-    const todo = 'a run can\'t be changed: declare another run with another name; pods that are created later would differ from the existing ones';
+    const todo =
+      "a run can't be changed: declare another run with another name; pods that are created later would differ from the existing ones";
     const mutable = MUTABLE[kind].map(pathOf);
-    return under(open, pathOf('spec')).filter(({ path }) => !mutable.some((one) => isUnder(path, one))).map((field): Judgement => ({ ...field, todo }));
+    return under(open, pathOf('spec'))
+      .filter(({ path }) => !mutable.some((one) => isUnder(path, one)))
+      .map((field): Judgement => ({ ...field, todo }));
   },
 };

@@ -11,16 +11,19 @@ import { Change } from '../world';
 export const SCALE_IN_UNKNOWN: RuleDefinition = {
   id: 'change/scale-in-unknown',
   class: ChangeClass.TWO_STEPS,
-  proves: 'A StatefulSet with claims, or a cluster of a known operator, that this library did not render gets fewer members only after '
-    + 'someone who knows the system has checked their data.',
-  source: 'Kubernetes, StatefulSets, PersistentVolumeClaim retention: '
-    + 'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention (claims are kept by default, and nothing reads them); '
-    + 'each operator\'s documentation',
+  proves:
+    'A StatefulSet with claims, or a cluster of a known operator, that this library did not render gets fewer members only after ' +
+    'someone who knows the system has checked their data.',
+  source:
+    'Kubernetes, StatefulSets, PersistentVolumeClaim retention: ' +
+    'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention (claims are kept by default, and nothing reads them); ' +
+    "each operator's documentation",
   judge: (change, open, world) => {
     const { before, after } = change;
     if (after && knownKind(after)) return having(Effect.MEMBERS_HELD, change, open, world);
     if (before && after && holdsData(before)) {
-      const todo = 'check in the documentation of its operator whether it empties members before it removes them; if not, empty them first. Then let this rule through';
+      const todo =
+        'check in the documentation of its operator whether it empties members before it removes them; if not, empty them first. Then let this rule through';
       return open.filter(counts).map((field) => ({ ...field, todo }));
     }
     return ofStatefulSet(change, open);
@@ -28,16 +31,35 @@ export const SCALE_IN_UNKNOWN: RuleDefinition = {
 };
 
 /** The names of the fields in which operators declare the number of a cluster's members. */
-const NUMBERS = ['clusterSize', 'count', 'instances', 'members', 'numberOfInstances', 'replicas', 'replicasCount', 'servers', 'shards', 'shardsCount', 'size'];
+const NUMBERS = [
+  'clusterSize',
+  'count',
+  'instances',
+  'members',
+  'numberOfInstances',
+  'replicas',
+  'replicasCount',
+  'servers',
+  'shards',
+  'shardsCount',
+  'size',
+];
 
 function counts({ path, was, is }: Difference): boolean {
-  return path[0] === 'spec' && NUMBERS.includes(path[path.length - 1]) && typeof was === 'number' && typeof is === 'number' && is < was;
+  return (
+    path[0] === 'spec' &&
+    NUMBERS.includes(path[path.length - 1]) &&
+    typeof was === 'number' &&
+    typeof is === 'number' &&
+    is < was
+  );
 }
 
 function ofStatefulSet(change: Change, open: Difference[]) {
   const scaling = scalingOf(change, open);
   if (!scaling || scaling.undrained.length === 0 || claimTemplatesOf(change.before).length === 0) return [];
-  const todo = `${membersText(scaling.undrained)} may hold data that no other member has: remove them from the system first, as its documentation describes, `
-    + 'then let this rule through for the change that lowers replicas';
+  const todo =
+    `${membersText(scaling.undrained)} may hold data that no other member has: remove them from the system first, as its documentation describes, ` +
+    'then let this rule through for the change that lowers replicas';
   return scaling.fields.map((field) => ({ ...field, todo }));
 }

@@ -10,9 +10,11 @@ import { serversOf, withTodo } from '../servers';
 export const SHARED_CLAIM: RuleDefinition = {
   id: 'change/shared-claim',
   class: ChangeClass.TWO_STEPS,
-  proves: 'Two servers never use one folder of a volume: neither two workloads or replicas, nor the old and the new pod of a Deployment.',
-  source: 'Kubernetes, Persistent Volumes, Access Modes: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes (ReadWriteOnce permits several pods on one node); '
-    + 'Kubernetes, Run a Single-Instance Stateful Application: https://kubernetes.io/docs/tasks/run-application/run-single-instance-stateful-application/#updating',
+  proves:
+    'Two servers never use one folder of a volume: neither two workloads or replicas, nor the old and the new pod of a Deployment.',
+  source:
+    'Kubernetes, Persistent Volumes, Access Modes: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes (ReadWriteOnce permits several pods on one node); ' +
+    'Kubernetes, Run a Single-Instance Stateful Application: https://kubernetes.io/docs/tasks/run-application/run-single-instance-stateful-application/#updating',
   judge: ({ before, after }, open, world) => {
     if (!after) return [];
     return serversOf(after, world.next).flatMap((server) => {
@@ -26,4 +28,5 @@ export const SHARED_CLAIM: RuleDefinition = {
 };
 
 const sharingIn = once((objects: readonly KubeObject[]) =>
-  sharingOf(objects.flatMap((object) => serversOf(object, objects)).filter(({ pool }) => pool.replicas !== 0)));
+  sharingOf(objects.flatMap((object) => serversOf(object, objects)).filter(({ pool }) => pool.replicas !== 0)),
+);

@@ -6,7 +6,11 @@ import { isSkippedFile } from '../skipped-files';
 export const SKIPPED_FILE: RuleDefinition = {
   id: 'change/skipped-file',
   class: ChangeClass.IN_PLACE,
-  proves: 'A changed file that is no manifest, such as values or a kustomization that can\'t be rendered, is reported as not judged.',
+  proves:
+    "A changed file that is no manifest, such as values or a kustomization that can't be rendered, is reported as not judged.",
   source: 'By definition: a tool may turn the file into manifests.',
-  judge: ({ name, before, after }, open) => isSkippedFile(name) ? open.map((field) => ({ ...field, judged: false, todo: at(after ?? before, 'status', 'todo') })) : [],
+  judge: ({ name, before, after }, open) =>
+    isSkippedFile(name)
+      ? open.map((field) => ({ ...field, judged: false, todo: at(after ?? before, 'status', 'todo') }))
+      : [],
 };

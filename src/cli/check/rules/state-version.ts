@@ -7,7 +7,11 @@ export const STATE_VERSION: RuleDefinition = {
   class: ChangeClass.IN_PLACE,
   proves: 'The version of the stored data is raised while the members run, if the system supports the step.',
   source: 'By definition: this version is raised separately from the binaries.',
-  judge: ({ before, after }, open) => after && softwareOf(before) && softwareOf(after)
-    ? stateVersionFields(after, open).map((field) => ({ ...field, todo: 'after this change, members with older binaries can no longer join' }))
-    : [],
+  judge: ({ before, after }, open) =>
+    after && softwareOf(before) && softwareOf(after)
+      ? stateVersionFields(after, open).map((field) => ({
+          ...field,
+          todo: 'after this change, members with older binaries can no longer join',
+        }))
+      : [],
 };

@@ -14,13 +14,19 @@ const FIELDS = [
 export const SUSPENDED: RuleDefinition = {
   id: 'change/suspended',
   class: ChangeClass.ROLLING_RESTART,
-  proves: 'The StatefulSet of a suspended stream processor has no pods, and keeps its claims. Its pods start together when it is resumed.',
-  source: 'Kubernetes, StatefulSets, PersistentVolumeClaim retention: '
-    + 'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention (with Retain, a scale-in keeps the claims)',
+  proves:
+    'The StatefulSet of a suspended stream processor has no pods, and keeps its claims. Its pods start together when it is resumed.',
+  source:
+    'Kubernetes, StatefulSets, PersistentVolumeClaim retention: ' +
+    'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention (with Retain, a scale-in keeps the claims)',
   judge: ({ kind, before, after }, open) => {
     if (kind !== 'apps/StatefulSet' || !before || !after || !(isSuspended(before) || isSuspended(after))) return [];
-    const claims = claimTemplatesOf(after).length === 0 ? '' : `, and their volumes are ${retentionOf(after, 'whenScaled') === 'Retain' ? 'kept' : 'deleted'}`;
-    const stopped = isSuspended(before) ? 'it stays suspended, and the change applies when it is resumed'
+    const claims =
+      claimTemplatesOf(after).length === 0
+        ? ''
+        : `, and their volumes are ${retentionOf(after, 'whenScaled') === 'Retain' ? 'kept' : 'deleted'}`;
+    const stopped = isSuspended(before)
+      ? 'it stays suspended, and the change applies when it is resumed'
       : `all its pods stop${claims}. Resume it before its sources delete records that it has not read`;
     const todo = isSuspended(after) ? stopped : 'all its pods start, and continue where they stopped';
     return FIELDS.flatMap((path) => under(open, path)).map((field) => ({ ...field, todo }));

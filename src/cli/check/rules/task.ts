@@ -5,12 +5,20 @@ import { deletesEarlierJobs, isReplacedTask } from '../tasks';
 export const TASK: RuleDefinition = {
   id: 'change/task',
   class: ChangeClass.IN_PLACE,
-  proves: 'A changed task of this library is a new Job, whose name ends with a hash of its content. It runs once, and can safely run again.',
+  proves:
+    'A changed task of this library is a new Job, whose name ends with a hash of its content. It runs once, and can safely run again.',
   source: 'By definition of a task: one-shot work that is safe to repeat (docs/architecture.md).',
   judge: ({ kind, before, after }, open) => {
     if (!before || !after || !isReplacedTask(before, after)) return [];
-    const finished = deletesEarlierJobs(before) ? '' : '; if a finished Job with that name still exists, because no tool prunes, delete it first';
-    const todo = kind === 'batch/Job' ? { todo: `it runs with its new name${finished}. Resources with data that it no longer declares stay in the system` } : {};
+    const finished = deletesEarlierJobs(before)
+      ? ''
+      : '; if a finished Job with that name still exists, because no tool prunes, delete it first';
+    const todo =
+      kind === 'batch/Job'
+        ? {
+            todo: `it runs with its new name${finished}. Resources with data that it no longer declares stay in the system`,
+          }
+        : {};
     return open.map((field) => ({ ...field, ...todo }));
   },
 };

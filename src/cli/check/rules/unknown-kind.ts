@@ -7,7 +7,8 @@ import { knownKind } from '../known-kinds';
 export const UNKNOWN_KIND: RuleDefinition = {
   id: 'change/unknown-kind',
   class: ChangeClass.IN_PLACE,
-  proves: 'The effect of changing a custom resource depends on its controller. If that effect is not known, the change is reported as not judged.',
+  proves:
+    'The effect of changing a custom resource depends on its controller. If that effect is not known, the change is reported as not judged.',
   source: 'By definition: only the controller of a custom resource defines its meaning.',
   judge: (change, open) => {
     const { kind, before, after } = change;

@@ -11,11 +11,13 @@ import { World } from '../world';
 export const UNPREPARED: RuleDefinition = {
   id: 'change/unprepared',
   class: ChangeClass.TWO_STEPS,
-  proves: 'A new run can start from the state of the previous one. For a stream processor it has a new name and the same `maxParallelism`, and a savepoint is taken '
-    + 'first if the last checkpoint is not enough.',
-  source: 'Kubernetes, Configure a Pod to Use a ConfigMap, Restrictions: '
-    + 'https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/#restrictions (a pod does not start without the ConfigMaps that it uses); '
-    + 'Flink, Savepoints: https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/state/savepoints/',
+  proves:
+    'A new run can start from the state of the previous one. For a stream processor it has a new name and the same `maxParallelism`, and a savepoint is taken ' +
+    'first if the last checkpoint is not enough.',
+  source:
+    'Kubernetes, Configure a Pod to Use a ConfigMap, Restrictions: ' +
+    'https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/#restrictions (a pod does not start without the ConfigMaps that it uses); ' +
+    'Flink, Savepoints: https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/state/savepoints/',
   judge: (change, open, world) => {
     const { before, after } = change;
     if (change.consequences || before) return having(Effect.UNPREPARED, change, open, world);
@@ -32,8 +34,12 @@ export const UNPREPARED: RuleDefinition = {
 function isJudged(object: KubeObject, { changes }: World): boolean {
   const { namespace } = nameOf(object);
   const system = labelOf(object, INSTANCE_LABEL);
-  return changes.some(({ name, consequences = [] }) => name.name === system && name.namespace === namespace
-    && consequences.some(({ effect }) => effect === Effect.UNPREPARED));
+  return changes.some(
+    ({ name, consequences = [] }) =>
+      name.name === system &&
+      name.namespace === namespace &&
+      consequences.some(({ effect }) => effect === Effect.UNPREPARED),
+  );
 }
 
 function marked(object: KubeObject, annotation: string): string[] {
@@ -43,6 +49,10 @@ function marked(object: KubeObject, annotation: string): string[] {
 /** Whether the ConfigMap already exists: a previous task creates it, or a previous workload waited for it. */
 function isLeft(name: string, reader: KubeObject, { previous }: World): boolean {
   const { namespace } = nameOf(reader);
-  return previous.some((object) => isOurs(object) && nameOf(object).namespace === namespace
-    && [LEAVES_ANNOTATION, WAITS_ANNOTATION].some((annotation) => marked(object, annotation).includes(name)));
+  return previous.some(
+    (object) =>
+      isOurs(object) &&
+      nameOf(object).namespace === namespace &&
+      [LEAVES_ANNOTATION, WAITS_ANNOTATION].some((annotation) => marked(object, annotation).includes(name)),
+  );
 }

@@ -12,27 +12,35 @@ import { softwareOf, stateVersionFields, versionFields } from '../software';
 export const VERSION_STEP: RuleDefinition = {
   id: 'change/version-step',
   class: ChangeClass.TWO_STEPS,
-  proves: 'The version of a system changes only in steps that it supports. The version of its stored data is raised separately from the binaries. Neither '
-    + 'is lowered if the system can\'t go back. This also applies to databases with volumes in other workloads, by the name and tag of their image, and to the resources of known operators.',
-  source: 'Kafka, Upgrading: https://kafka.apache.org/43/getting-started/upgrade/ (to 4.x from 3.3 on, the binaries first, then the metadata version; back only where no metadata changed); '
-    + 'PostgreSQL, Upgrading a PostgreSQL Cluster: https://www.postgresql.org/docs/current/upgrading.html; MySQL, Upgrade Paths: https://dev.mysql.com/doc/refman/8.4/en/upgrade-paths.html; '
-    + 'MariaDB, Downgrading: https://mariadb.com/docs/server/server-management/install-and-upgrade-mariadb/downgrading-between-major-versions-of-mariadb; '
-    + 'MongoDB, Upgrade a Replica Set to 8.0: https://www.mongodb.com/docs/manual/release-notes/8.0-upgrade-replica-set/; '
-    + 'Elastic, Upgrade from 7.17: https://www.elastic.co/docs/deploy-manage/upgrade/deployment-or-cluster/upgrade-717; '
-    + 'OpenSearch, Rolling upgrade: https://docs.opensearch.org/3.8/migrate-or-upgrade/rolling-upgrade/; etcd, Upgrading: https://etcd.io/docs/v3.6/upgrades/upgrading-etcd/; '
-    + 'RabbitMQ, Upgrading: https://www.rabbitmq.com/docs/upgrade; Redis, RDB_VERSION: https://github.com/redis/redis/blob/unstable/src/rdb.h',
+  proves:
+    'The version of a system changes only in steps that it supports. The version of its stored data is raised separately from the binaries. Neither ' +
+    "is lowered if the system can't go back. This also applies to databases with volumes in other workloads, by the name and tag of their image, and to the resources of known operators.",
+  source:
+    'Kafka, Upgrading: https://kafka.apache.org/43/getting-started/upgrade/ (to 4.x from 3.3 on, the binaries first, then the metadata version; back only where no metadata changed); ' +
+    'PostgreSQL, Upgrading a PostgreSQL Cluster: https://www.postgresql.org/docs/current/upgrading.html; MySQL, Upgrade Paths: https://dev.mysql.com/doc/refman/8.4/en/upgrade-paths.html; ' +
+    'MariaDB, Downgrading: https://mariadb.com/docs/server/server-management/install-and-upgrade-mariadb/downgrading-between-major-versions-of-mariadb; ' +
+    'MongoDB, Upgrade a Replica Set to 8.0: https://www.mongodb.com/docs/manual/release-notes/8.0-upgrade-replica-set/; ' +
+    'Elastic, Upgrade from 7.17: https://www.elastic.co/docs/deploy-manage/upgrade/deployment-or-cluster/upgrade-717; ' +
+    'OpenSearch, Rolling upgrade: https://docs.opensearch.org/3.8/migrate-or-upgrade/rolling-upgrade/; etcd, Upgrading: https://etcd.io/docs/v3.6/upgrades/upgrading-etcd/; ' +
+    'RabbitMQ, Upgrading: https://www.rabbitmq.com/docs/upgrade; Redis, RDB_VERSION: https://github.com/redis/redis/blob/unstable/src/rdb.h',
   judge: ({ before, after }, open, world) => {
     if (!before || !after) return [];
     const steps = [
       ...refusedSteps(before, after).flatMap(({ path, objections }) => withTodo(under(open, path), text(objections))),
-      ...serverChanges(before, after, world).filter(meetsOldData)
-        .flatMap((servers) => withTodo(containerFields(servers, open, ['image']), text(versionObjections(servers)) || undefined)),
+      ...serverChanges(before, after, world)
+        .filter(meetsOldData)
+        .flatMap((servers) =>
+          withTodo(containerFields(servers, open, ['image']), text(versionObjections(servers)) || undefined),
+        ),
     ];
     const [from, to] = [before, after].map(softwareOf);
     if (!from || !to || !Object.hasOwn(TRANSITIONS, to.system)) return steps;
     const fields = [...versionFields(after, open), ...stateVersionFields(after, open)];
     const objections = fields.length > 0 ? TRANSITIONS[to.system](from, to) : [];
-    return [...steps, ...objections.length === 0 ? [] : fields.map((field) => ({ ...field, todo: text(objections) }))];
+    return [
+      ...steps,
+      ...(objections.length === 0 ? [] : fields.map((field) => ({ ...field, todo: text(objections) }))),
+    ];
   },
 };
 

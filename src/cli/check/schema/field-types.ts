@@ -21,7 +21,7 @@ let table: Table | undefined;
 
 /** Reads the table on the first call, because only `check` needs it. */
 function loaded(): Table {
-  return table ??= JSON.parse(readFileSync(join(__dirname, 'kubernetes-fields.json'), 'utf8')) as Table;
+  return (table ??= JSON.parse(readFileSync(join(__dirname, 'kubernetes-fields.json'), 'utf8')) as Table);
 }
 
 /** The type of the whole object, or undefined for a kind that is not part of Kubernetes. */
@@ -43,7 +43,9 @@ function fieldsOf(type: FieldType): Map<string, FieldType> {
   const { types } = loaded();
   const known = fieldsOfTypes.get(type);
   if (known) return known;
-  const fields = Object.hasOwn(types, type) ? types[type].split(' ').map((field) => field.split(':') as [string, FieldType]) : [];
+  const fields = Object.hasOwn(types, type)
+    ? types[type].split(' ').map((field) => field.split(':') as [string, FieldType])
+    : [];
   const found = new Map(fields);
   fieldsOfTypes.set(type, found);
   return found;
@@ -58,6 +60,6 @@ export function typeOfField(type: FieldType, field: string): FieldType | undefin
 export function typeAt(type: FieldType, path: Path): FieldType | undefined {
   return path.reduce<FieldType | undefined>((found, step) => {
     if (found === undefined) return undefined;
-    return step.startsWith('[') ? found.startsWith('[') ? elementType(found) : undefined : typeOfField(found, step);
+    return step.startsWith('[') ? (found.startsWith('[') ? elementType(found) : undefined) : typeOfField(found, step);
   }, type);
 }

@@ -17,8 +17,19 @@ const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$
 
 /** Returns all values that do not have the type of their field. Fields that the schema lacks are skipped, because a newer Kubernetes version may have them. */
 export function misfits(type: FieldType, value: unknown, path: Path = []): Misfit[] {
-  if (value === null || value === undefined || type === 'any' || typeof value === 'string' && type !== 'base64' && PLACEHOLDER.test(value)) return [];
-  const change = type.startsWith('[') ? listChange(value) : type.startsWith('{') || /^[A-Z]|\./.test(type) ? mapChange(value) : SCALARS[type]?.(value, type);
+  if (
+    value === null ||
+    value === undefined ||
+    type === 'any' ||
+    (typeof value === 'string' && type !== 'base64' && PLACEHOLDER.test(value))
+  ) {
+    return [];
+  }
+  const change = type.startsWith('[')
+    ? listChange(value)
+    : type.startsWith('{') || /^[A-Z]|\./.test(type)
+      ? mapChange(value)
+      : SCALARS[type]?.(value, type);
   if (change !== undefined) return [{ path, change }];
   if (Array.isArray(value)) return value.flatMap((item, i) => misfits(elementType(type), item, [...path, `[${i}]`]));
   if (!isMap(value)) return [];
@@ -38,16 +49,26 @@ function mapChange(value: unknown): string | undefined {
 
 /** Each returns the change that a value of the wrong type needs. */
 const SCALARS: Record<string, (value: unknown, type: string) => string | undefined> = {
-  'string': (value) => typeof value === 'string' ? undefined : typeof value === 'object' ? 'Write text.' : 'Put the value in quotes.',
-  'boolean': (value) => typeof value === 'boolean' ? undefined : ['true', 'false'].includes(value as string) ? 'Remove the quotes.' : 'Write true or false.',
+  'string': (value) =>
+    typeof value === 'string' ? undefined : typeof value === 'object' ? 'Write text.' : 'Put the value in quotes.',
+  'boolean': (value) =>
+    typeof value === 'boolean'
+      ? undefined
+      : ['true', 'false'].includes(value as string)
+        ? 'Remove the quotes.'
+        : 'Write true or false.',
   'int32': wholeNumber,
   'int64': wholeNumber,
-  'number': (value) => isNumber(value) ? undefined : 'Write a number without quotes.',
-  'quantity': (value) => isNumber(value) || typeof value === 'string' ? undefined : 'Write a quantity such as 500m or 4Gi.',
-  'int-or-string': (value) => isNumber(value) || typeof value === 'string' ? undefined : 'Write a whole number, or text such as 25%.',
+  'number': (value) => (isNumber(value) ? undefined : 'Write a number without quotes.'),
+  'quantity': (value) =>
+    isNumber(value) || typeof value === 'string' ? undefined : 'Write a quantity such as 500m or 4Gi.',
+  'int-or-string': (value) =>
+    isNumber(value) || typeof value === 'string' ? undefined : 'Write a whole number, or text such as 25%.',
   'base64': (value) => {
     if (typeof value !== 'string') return 'Write the value in Base64, or under stringData in quotes.';
-    return BASE64.test(value.replace(/[\r\n]/g, '')) || PLACEHOLDER.test(value) ? undefined : 'Write the value in Base64, or as plain text under stringData.';
+    return BASE64.test(value.replace(/[\r\n]/g, '')) || PLACEHOLDER.test(value)
+      ? undefined
+      : 'Write the value in Base64, or as plain text under stringData.';
   },
 };
 
@@ -57,6 +78,6 @@ function isNumber(value: unknown): boolean {
 
 function wholeNumber(value: unknown, type: string): string | undefined {
   if (typeof value === 'string' && /^[+-]?\d+$/.test(value)) return 'Remove the quotes.';
-  if (!isNumber(value) || typeof value === 'number' && !Number.isInteger(value)) return 'Write a whole number.';
+  if (!isNumber(value) || (typeof value === 'number' && !Number.isInteger(value))) return 'Write a whole number.';
   return Math.abs(Number(value)) > RANGES[type] ? `Write a number that fits into ${type}.` : undefined;
 }

@@ -23,12 +23,16 @@ const WRITTEN_AGAIN = 'status';
 /** Compares two structural schemas, field by field. Text, defaults and everything that accepts more values are skipped. */
 export function narrower(was: unknown, is: unknown, path: Path = [], field: Path = []): NarrowerSchema[] {
   if (!isMap(was) || !isMap(is) || was === is) return [];
-  const found = (key: Path, loss: Loss, child: Path = field): NarrowerSchema => ({ path: [...path, ...key], field: child.join('.'), loss });
+  const found = (key: Path, loss: Loss, child: Path = field): NarrowerSchema => ({
+    path: [...path, ...key],
+    field: child.join('.'),
+    loss,
+  });
   const [from, to] = [was, is].map(typeOf);
   if (!accepts(to, from)) return [found([was.type === is.type ? INT_OR_STRING : 'type'], Loss.INVALID)];
   return [
     ...limits(was, is).map((key) => found([key], Loss.INVALID)),
-    ...was.nullable === true && is.nullable !== true ? [found(['nullable'], Loss.DROPPED)] : [],
+    ...(was.nullable === true && is.nullable !== true ? [found(['nullable'], Loss.DROPPED)] : []),
     ...newlyRequired(was, is).map((name) => found(['required'], Loss.INVALID, [...field, name])),
     ...inFields(was, is, path, field),
     ...narrower(was.items, is.items, [...path, 'items'], [...field, '*']),
@@ -44,7 +48,12 @@ function typeOf(schema: Fields): string {
 
 /** Whether a type accepts all values of the other one. A schema without a type accepts any value. */
 function accepts(type: string, other: string): boolean {
-  return type === other || type === '' || type === 'number' && other === 'integer' || type === INT_OR_STRING && ['integer', 'string'].includes(other);
+  return (
+    type === other ||
+    type === '' ||
+    (type === 'number' && other === 'integer') ||
+    (type === INT_OR_STRING && ['integer', 'string'].includes(other))
+  );
 }
 
 /** Fields that were optional. The API server fills in those with a default. */
@@ -59,13 +68,26 @@ function inFields(was: Fields, is: Fields, path: Path, field: Path): NarrowerSch
   const [before, after] = [was, is].map(({ properties }) => mapOf(properties));
   const free = is.additionalProperties;
   const keepsOthers = is[KEEPS_UNKNOWN] === true || free === true || isMap(free);
-  const dropped = (key: Path, child: Path): NarrowerSchema => ({ path: [...path, ...key], field: child.join('.'), loss: Loss.DROPPED });
+  const dropped = (key: Path, child: Path): NarrowerSchema => ({
+    path: [...path, ...key],
+    field: child.join('.'),
+    loss: Loss.DROPPED,
+  });
   const named = Object.keys(before).flatMap((name) => {
     const child = [...field, name];
     if (after[name] !== undefined) return narrower(before[name], after[name], [...path, 'properties', name], child);
-    return keepsOthers || field[0] === WRITTEN_AGAIN || child.join() === WRITTEN_AGAIN ? [] : [dropped(['properties', name], child)];
+    return keepsOthers || field[0] === WRITTEN_AGAIN || child.join() === WRITTEN_AGAIN
+      ? []
+      : [dropped(['properties', name], child)];
   });
   const keptOthers = [KEEPS_UNKNOWN, 'additionalProperties'].find((key) => was[key] === true || isMap(was[key]));
-  const others = keptOthers !== undefined && !keepsOthers && field[0] !== WRITTEN_AGAIN ? [dropped([keptOthers], [...field, '*'])] : [];
-  return [...named, ...others, ...narrower(was.additionalProperties, free, [...path, 'additionalProperties'], [...field, '*'])];
+  const others =
+    keptOthers !== undefined && !keepsOthers && field[0] !== WRITTEN_AGAIN
+      ? [dropped([keptOthers], [...field, '*'])]
+      : [];
+  return [
+    ...named,
+    ...others,
+    ...narrower(was.additionalProperties, free, [...path, 'additionalProperties'], [...field, '*']),
+  ];
 }

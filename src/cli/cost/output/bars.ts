@@ -18,7 +18,9 @@ export const COST_SECTION: CostSection = {
   of(repository, inputs, given) {
     const options = costOptionsOf(given, todayOf());
     const [{ estimates }] = reportsOf([usageOf(repository, below(inputs))], options);
-    const systems = estimates.filter(({ item }) => item.data).sort((a, b) => (b.bills[0].total ?? 0) - (a.bills[0].total ?? 0));
+    const systems = estimates
+      .filter(({ item }) => item.data)
+      .sort((a, b) => (b.bills[0].total ?? 0) - (a.bills[0].total ?? 0));
     return systems.length > 0 && section(reportWith(systems, [], options));
   },
 };
@@ -51,11 +53,17 @@ function system(estimate: Estimate, { prices: { clouds } }: Report, longest: num
   const row = (label: Html, segments: Segment[], total: number | undefined, cloud: number, parts?: string) =>
     html`<div><dt>${label}</dt><dd>${bar(segments, longest, parts)}</dd><dd>${amountText(total, isComplete(estimate, cloud))}</dd></div>`;
   const rows = ({ total, amounts, managed }: Bill, cloud: number) => {
-    const segments = KINDS.flatMap((kind) => amounts[kind] ? [{ name: kind, amount: amounts[kind] }] : []);
+    const segments = KINDS.flatMap((kind) => (amounts[kind] ? [{ name: kind, amount: amounts[kind] }] : []));
     const parts = segments.map((segment) => `${KIND_WORDS[segment.name as Kind]} ${money(segment.amount)}`).join(', ');
     return [
       row(html`<b>${clouds[cloud].name}</b>`, segments, total, cloud, parts),
-      managed && row(html`<small>${managed.service}</small>`, [{ name: 'managed', amount: managed.total }], managed.total, cloud),
+      managed &&
+        row(
+          html`<small>${managed.service}</small>`,
+          [{ name: 'managed', amount: managed.total }],
+          managed.total,
+          cloud,
+        ),
     ];
   };
   return html`<div class="estimate">
@@ -67,8 +75,12 @@ function system(estimate: Estimate, { prices: { clouds } }: Report, longest: num
 
 /** All bars have the same scale, on which `longest` is the whole width. */
 function bar(segments: readonly Segment[], longest: number, label?: string): Html {
-  const percent = (amount: number) => `${(100 * amount / (longest || 1)).toFixed(2)}%`;
-  const rectangles = segments.map(({ name, amount }, i) =>
-    html`<rect class="${name}" x="${percent(sum(segments.slice(0, i).map((one) => one.amount)))}" width="${percent(amount)}" height="100%"/>`);
-  return label ? html`<svg role="img"><title>${label}</title>${rectangles}</svg>` : html`<svg aria-hidden="true">${rectangles}</svg>`;
+  const percent = (amount: number) => `${((100 * amount) / (longest || 1)).toFixed(2)}%`;
+  const rectangles = segments.map(
+    ({ name, amount }, i) =>
+      html`<rect class="${name}" x="${percent(sum(segments.slice(0, i).map((one) => one.amount)))}" width="${percent(amount)}" height="100%"/>`,
+  );
+  return label
+    ? html`<svg role="img"><title>${label}</title>${rectangles}</svg>`
+    : html`<svg aria-hidden="true">${rectangles}</svg>`;
 }

@@ -7,7 +7,10 @@ import { ByKind, KINDS } from '../model';
 const FORMAT = 1;
 
 /** Formats a report as JSON for programs. docs/commands/cost.md describes the format. */
-export function json(report: Report, compared?: { readonly previous: Report; readonly changes: readonly Change[] }): string {
+export function json(
+  report: Report,
+  compared?: { readonly previous: Report; readonly changes: readonly Change[] },
+): string {
   const changes = compared?.changes.map(({ was, is, estimate, differences }) => ({
     name: estimate.name,
     period: estimate.item.period,
@@ -18,7 +21,11 @@ export function json(report: Report, compared?: { readonly previous: Report; rea
     format: FORMAT,
     currency: report.prices.currency,
     ...stateOf(report),
-    savings: bestSavings(report).map((saving) => ({ cloud: report.prices.clouds[0].name, ...saving, amount: rounded(saving.amount) })),
+    savings: bestSavings(report).map((saving) => ({
+      cloud: report.prices.clouds[0].name,
+      ...saving,
+      amount: rounded(saving.amount),
+    })),
     rates: report.rates.map((rate) => ({ ...rate, olderThanAYear: report.old.includes(rate) })),
     previous: compared && stateOf(compared.previous),
     changes,
@@ -28,14 +35,24 @@ export function json(report: Report, compared?: { readonly previous: Report; rea
 
 function stateOf(report: Report) {
   return {
-    month: byCloud(report, (cloud) => ({ total: rounded(totalOf(report, 'month', cloud)), complete: isMonthComplete(report, cloud) })),
+    month: byCloud(report, (cloud) => ({
+      total: rounded(totalOf(report, 'month', cloud)),
+      complete: isMonthComplete(report, cloud),
+    })),
     items: report.estimates.map((estimate) => itemJson(estimate, report)),
     unknown: report.unknown,
   };
 }
 
 export function itemJson(estimate: Estimate, report: Report) {
-  const { name, item: { namespace, environment, summary, period, data }, quantities, gaps, assumptions, bills } = estimate;
+  const {
+    name,
+    item: { namespace, environment, summary, period, data },
+    quantities,
+    gaps,
+    assumptions,
+    bills,
+  } = estimate;
   const costIn = (cloud: number) => {
     const { total, amounts, unpriced, managed } = bills[cloud];
     return {
@@ -43,13 +60,15 @@ export function itemJson(estimate: Estimate, report: Report) {
       complete: isComplete(estimate, cloud),
       amounts: kindsOf(amounts),
       missingRates: [...new Set(unpriced.flatMap(({ rates }) => rates.slice(-1)))],
-      managed: !managed ? null : {
-        service: managed.service,
-        instances: managed.instances,
-        total: rounded(managed.total),
-        verdict: verdictOf(bills[cloud]),
-        cheaperAboveMegabytesPerSecond: rounded(managed.cheaperAbove),
-      },
+      managed: !managed
+        ? null
+        : {
+            service: managed.service,
+            instances: managed.instances,
+            total: rounded(managed.total),
+            verdict: verdictOf(bills[cloud]),
+            cheaperAboveMegabytesPerSecond: rounded(managed.cheaperAbove),
+          },
     };
   };
   const notCounted = gaps.map((gap) => ({ ...gap, next: gap.next.replace('<name>', () => name) }));

@@ -22,7 +22,10 @@ const PERIOD_WORDS: Readonly<Record<Period, string>> = { month: 'a month', hour:
 
 function tables({ prices: { currency, clouds } }: Report, rowsOf: (period: Period) => Row[]): Table[] {
   return (['month', 'hour'] as const)
-    .map((period) => ({ head: [`${currency} for ${PERIOD_WORDS[period]}`, '', ...clouds.map(({ name }) => name)], rows: rowsOf(period) }))
+    .map((period) => ({
+      head: [`${currency} for ${PERIOD_WORDS[period]}`, '', ...clouds.map(({ name }) => name)],
+      rows: rowsOf(period),
+    }))
     .filter(({ rows }) => rows.length > 0);
 }
 
@@ -30,12 +33,14 @@ export function costTables(report: Report): Table[] {
   const total: Row = { cells: ['total', '', ...monthCells(report)] };
   return tables(report, (period) => {
     const estimates = report.estimates.filter(({ item }) => item.period === period);
-    return [...estimates.flatMap(itemRows), ...period === 'month' && estimates.length > 1 ? [total] : []];
+    return [...estimates.flatMap(itemRows), ...(period === 'month' && estimates.length > 1 ? [total] : [])];
   });
 }
 
 function monthCells(report: Report): string[] {
-  return report.prices.clouds.map((_, cloud) => amountText(totalOf(report, 'month', cloud), isMonthComplete(report, cloud)));
+  return report.prices.clouds.map((_, cloud) =>
+    amountText(totalOf(report, 'month', cloud), isMonthComplete(report, cloud)),
+  );
 }
 
 /** A workload with only cores and memory takes one row. */
@@ -45,27 +50,46 @@ function itemRows(estimate: Estimate): Row[] {
   const totals = bills.map(({ total }, cloud) => amountText(total, isComplete(estimate, cloud)));
   if (!item.data && kinds.every((kind) => kind === 'cores' || kind === 'memory')) {
     const { cores, memory } = quantities;
-    const sizes = [...cores === undefined ? [] : [`${figure(cores)} ${cores === 1 ? 'core' : 'cores'}`], ...memory === undefined ? [] : [quantity('memory', memory)]];
+    const sizes = [
+      ...(cores === undefined ? [] : [`${figure(cores)} ${cores === 1 ? 'core' : 'cores'}`]),
+      ...(memory === undefined ? [] : [quantity('memory', memory)]),
+    ];
     return [{ cells: [name, [item.summary, ...sizes].join(', '), ...totals] }];
   }
-  const managed = bills.map((bill, cloud) => bill.managed ? amountText(bill.managed.total, isComplete(estimate, cloud)) : 'no price');
+  const managed = bills.map((bill, cloud) =>
+    bill.managed ? amountText(bill.managed.total, isComplete(estimate, cloud)) : 'no price',
+  );
   return [
     { cells: [name, item.summary, ...totals] },
     ...kinds.map((kind) => kindRow(estimate, kind)),
-    ...bills.some((bill) => bill.managed) ? [{ isPart: true, cells: ['as a managed service', 'in place of the sum above', ...managed] }] : [],
+    ...(bills.some((bill) => bill.managed)
+      ? [{ isPart: true, cells: ['as a managed service', 'in place of the sum above', ...managed] }]
+      : []),
   ];
 }
 
 function kindRow({ quantities, gaps, bills }: Estimate, kind: Kind): Row {
   const amounts = bills.map(({ amounts: { [kind]: amount }, unpriced }) =>
-    quantities[kind] === undefined ? '' : amountText(amount, ![...gaps, ...unpriced].some((missing) => missing.kind === kind)));
+    quantities[kind] === undefined
+      ? ''
+      : amountText(amount, ![...gaps, ...unpriced].some((missing) => missing.kind === kind)),
+  );
   return { isPart: true, cells: [KIND_WORDS[kind], quantity(kind, quantities[kind]), ...amounts] };
 }
 
 export function changeTables(changes: readonly Change[], previous: Report, next: Report): Table[] {
-  const differences = next.prices.clouds.map((_, cloud) => differenceOf(totalOf(previous, 'month', cloud), totalOf(next, 'month', cloud)));
-  const before = previous.estimates.length + previous.unknown.length > 0 ? [{ isPart: true, cells: ['before', '', ...monthCells(previous)] }] : [];
-  const totals = [{ cells: ['total', '', ...differences.map(differenceText)] }, ...before, { isPart: true, cells: ['after', '', ...monthCells(next)] }];
+  const differences = next.prices.clouds.map((_, cloud) =>
+    differenceOf(totalOf(previous, 'month', cloud), totalOf(next, 'month', cloud)),
+  );
+  const before =
+    previous.estimates.length + previous.unknown.length > 0
+      ? [{ isPart: true, cells: ['before', '', ...monthCells(previous)] }]
+      : [];
+  const totals = [
+    { cells: ['total', '', ...differences.map(differenceText)] },
+    ...before,
+    { isPart: true, cells: ['after', '', ...monthCells(next)] },
+  ];
   return tables(next, (period) => {
     const rows = changes.filter(({ estimate }) => estimate.item.period === period).flatMap(changeRows);
     return period === 'month' && rows.length > 0 ? [...rows, ...totals] : rows;
@@ -75,14 +99,24 @@ export function changeTables(changes: readonly Change[], previous: Report, next:
 function changeRows({ was, is, estimate: { name, item, bills }, differences }: Change): Row[] {
   const shown = (side: Estimate | undefined, kind: Kind) =>
     side && kindsOf(side).includes(kind) ? quantity(kind, side.quantities[kind]) : 'none';
-  const amountsDiffer = (kind: Kind) => bills.some((_, cloud) => differs(was?.bills[cloud].amounts[kind], is?.bills[cloud].amounts[kind]));
-  const parts = KINDS.filter((kind) => differs(was?.quantities[kind], is?.quantities[kind]) || amountsDiffer(kind)).map((kind) => ({
-    isPart: true,
-    cells: [
-      KIND_WORDS[kind],
-      `${shown(was, kind)} -> ${shown(is, kind)}`,
-      ...bills.map((_, cloud) => differenceText(differenceOf(was?.bills[cloud].amounts[kind], is?.bills[cloud].amounts[kind]))),
-    ],
-  }));
-  return [{ cells: [name, `${!was ? 'added: ' : !is ? 'removed: ' : ''}${item.summary}`, ...differences.map(differenceText)] }, ...parts];
+  const amountsDiffer = (kind: Kind) =>
+    bills.some((_, cloud) => differs(was?.bills[cloud].amounts[kind], is?.bills[cloud].amounts[kind]));
+  const parts = KINDS.filter((kind) => differs(was?.quantities[kind], is?.quantities[kind]) || amountsDiffer(kind)).map(
+    (kind) => ({
+      isPart: true,
+      cells: [
+        KIND_WORDS[kind],
+        `${shown(was, kind)} -> ${shown(is, kind)}`,
+        ...bills.map((_, cloud) =>
+          differenceText(differenceOf(was?.bills[cloud].amounts[kind], is?.bills[cloud].amounts[kind])),
+        ),
+      ],
+    }),
+  );
+  return [
+    {
+      cells: [name, `${!was ? 'added: ' : !is ? 'removed: ' : ''}${item.summary}`, ...differences.map(differenceText)],
+    },
+    ...parts,
+  ];
 }

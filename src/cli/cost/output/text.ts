@@ -13,9 +13,11 @@ export function text(tables: readonly Table[], sections: readonly Section[]): st
 function tableLines({ head, rows }: Table): string[] {
   const all = [head, ...rows.map(({ isPart, cells: [first, ...others] }) => [isPart ? `  ${first}` : first, ...others])]
     // the digits stay aligned if a plus follows them
-    .map((cells) => cells.map((cell, i) => i < LABELS || cell.endsWith('+') ? cell : `${cell} `));
+    .map((cells) => cells.map((cell, i) => (i < LABELS || cell.endsWith('+') ? cell : `${cell} `)));
   const widths = head.map((_, i) => all.reduce((most, cells) => Math.max(most, cells[i].length), 0));
-  return all.map((cells) => cells.map((cell, i) => i < LABELS ? cell.padEnd(widths[i]) : cell.padStart(widths[i])).join('  '));
+  return all.map((cells) =>
+    cells.map((cell, i) => (i < LABELS ? cell.padEnd(widths[i]) : cell.padStart(widths[i]))).join('  '),
+  );
 }
 
 function sectionLines({ title, lines }: Section): string[] {
@@ -23,13 +25,19 @@ function sectionLines({ title, lines }: Section): string[] {
 }
 
 export function markdown(tables: readonly Table[], sections: readonly Section[]): string {
-  return joined([...tables.map(tableMarkdown), ...sections.flatMap(({ title, lines }) => [[`**${prose(title)}**`], lines.map((line) => `- ${prose(line)}`)])]);
+  return joined([
+    ...tables.map(tableMarkdown),
+    ...sections.flatMap(({ title, lines }) => [[`**${prose(title)}**`], lines.map((line) => `- ${prose(line)}`)]),
+  ]);
 }
 
 function tableMarkdown({ head, rows }: Table): string[] {
-  const cellsOf = ({ isPart, cells }: Table['rows'][number]) => cells.map((cell, i) => {
-    if (isPart) return `${i === 0 ? '&emsp;' : ''}${prose(cell)}`;
-    return cell === '' || i === 1 ? prose(cell) : `**${prose(cell)}**`;
-  });
-  return [head.map(prose), head.map((_, i) => i < LABELS ? '---' : '--:'), ...rows.map(cellsOf)].map((cells) => `| ${cells.join(' | ')} |`);
+  const cellsOf = ({ isPart, cells }: Table['rows'][number]) =>
+    cells.map((cell, i) => {
+      if (isPart) return `${i === 0 ? '&emsp;' : ''}${prose(cell)}`;
+      return cell === '' || i === 1 ? prose(cell) : `**${prose(cell)}**`;
+    });
+  return [head.map(prose), head.map((_, i) => (i < LABELS ? '---' : '--:')), ...rows.map(cellsOf)].map(
+    (cells) => `| ${cells.join(' | ')} |`,
+  );
 }

@@ -35,5 +35,7 @@ export function amountText(amount: number | undefined, isComplete: boolean): str
 }
 
 export function differenceText(difference: number | undefined): string {
-  return difference === undefined ? NOT_COUNTED : `${difference < -1e-9 ? '-' : '+'}${money(Math.abs(difference) < 1e-9 ? 0 : Math.abs(difference))}`;
+  return difference === undefined
+    ? NOT_COUNTED
+    : `${difference < -1e-9 ? '-' : '+'}${money(Math.abs(difference) < 1e-9 ? 0 : Math.abs(difference))}`;
 }

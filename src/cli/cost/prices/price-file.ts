@@ -10,10 +10,29 @@ import { SYSTEMS } from '../../survives/systems';
 const LIST_PRICES = join(__dirname, 'list-prices.yaml');
 
 const ORIGIN = ['date', 'region', 'source'];
-const CLOUD_RATES = ['core', 'memory', 'core/arm', 'memory/arm', 'accelerator/<model>', 'volume', 'volume/<class>', 'shared-volume', 'bucket', 'traffic'];
+const CLOUD_RATES = [
+  'core',
+  'memory',
+  'core/arm',
+  'memory/arm',
+  'accelerator/<model>',
+  'volume',
+  'volume/<class>',
+  'shared-volume',
+  'bucket',
+  'traffic',
+];
 const SERVICE_RATES = ['core', 'memory', 'volume'];
 /** The systems of `survives`, and their forks. */
-const ENGINES = [...SYSTEMS.map(({ engine }) => engine), 'valkey', 'mariadb', 'mariadb-galera', 'mysql-galera', 'opensearch', 'scylladb'];
+const ENGINES = [
+  ...SYSTEMS.map(({ engine }) => engine),
+  'valkey',
+  'mariadb',
+  'mariadb-galera',
+  'mysql-galera',
+  'opensearch',
+  'scylladb',
+];
 
 type Origin = Partial<Pick<Rate, 'date' | 'region' | 'source'>>;
 
@@ -21,7 +40,7 @@ let listPrices: Prices | undefined;
 
 /** Reads a user's prices, or the list prices. */
 export function readPrices(file?: string): Prices {
-  return file === undefined ? listPrices ??= pricesIn() : pricesIn(file);
+  return file === undefined ? (listPrices ??= pricesIn()) : pricesIn(file);
 }
 
 function pricesIn(file?: string): Prices {
@@ -35,16 +54,27 @@ function pricesIn(file?: string): Prices {
 
 function cloudOf(field: Field): Cloud {
   const origin = originOf(field.withKeys([...ORIGIN, 'rates', 'services']), {});
-  const services = field.optional('services')?.entries().map((service) => serviceOf(service, origin)) ?? [];
+  const services =
+    field
+      .optional('services')
+      ?.entries()
+      .map((service) => serviceOf(service, origin)) ?? [];
   return { name: field.key, region: origin.region, rates: ratesOf(field, CLOUD_RATES, origin), services };
 }
 
 function serviceOf(field: Field, inherited: Origin): Service {
-  const origin = originOf(field.withKeys([...ORIGIN, 'engines', 'memoryPerCore', 'freeReplication', 'rates']), inherited);
+  const origin = originOf(
+    field.withKeys([...ORIGIN, 'engines', 'memoryPerCore', 'freeReplication', 'rates']),
+    inherited,
+  );
   const memory = field.optional('memoryPerCore');
-  if (memory?.number() === 0) memory.refuse('0', 'the GiB that come with a core', 'write memoryPerCore: 4, or remove it');
+  if (memory?.number() === 0) {
+    memory.refuse('0', 'the GiB that come with a core', 'write memoryPerCore: 4, or remove it');
+  }
   const engines = field.needed('engines', 'engines: [postgresql]');
-  for (const engine of engines.texts().filter((one) => !ENGINES.includes(one))) engines.refuse(`'${engine}'`, `one of ${ENGINES.join(', ')}`, 'correct it');
+  for (const engine of engines.texts().filter((one) => !ENGINES.includes(one))) {
+    engines.refuse(`'${engine}'`, `one of ${ENGINES.join(', ')}`, 'correct it');
+  }
   return {
     name: field.key,
     engines: engines.texts(),
@@ -55,18 +85,34 @@ function serviceOf(field: Field, inherited: Origin): Service {
 }
 
 function ratesOf(owner: Field, keys: readonly string[], inherited: Origin): Rates {
-  return new Map(owner.needed('rates', 'rates: { core: 0.03 }').withKeys(keys).entries().map((field): [string, Rate] => {
-    const price = field.isMap ? field.withKeys(['price', ...ORIGIN]).needed('price', 'price: 0.03') : field;
-    const origin = field.isMap ? originOf(field, inherited) : inherited;
-    const date = origin.date ?? field.refuse('a price without a date', 'the day on which it was valid', `add date: 2027-03-01 to it, or to ${owner.key}`);
-    return [field.key, { name: `${owner.key} ${field.key}`, price: price.number(), ...origin, date }];
-  }));
+  return new Map(
+    owner
+      .needed('rates', 'rates: { core: 0.03 }')
+      .withKeys(keys)
+      .entries()
+      .map((field): [string, Rate] => {
+        const price = field.isMap ? field.withKeys(['price', ...ORIGIN]).needed('price', 'price: 0.03') : field;
+        const origin = field.isMap ? originOf(field, inherited) : inherited;
+        const date =
+          origin.date ??
+          field.refuse(
+            'a price without a date',
+            'the day on which it was valid',
+            `add date: 2027-03-01 to it, or to ${owner.key}`,
+          );
+        return [field.key, { name: `${owner.key} ${field.key}`, price: price.number(), ...origin, date }];
+      }),
+  );
 }
 
 function originOf(field: Field, inherited: Origin): Origin {
   const [date, region, source] = ORIGIN.map((key) => field.optional(key));
   if (date && !isDate(date.text())) date.refuse(`'${date.text()}'`, 'a date', 'write it as 2027-03-01');
-  return { date: date?.text() ?? inherited.date, region: region?.text() ?? inherited.region, source: source?.text() ?? inherited.source };
+  return {
+    date: date?.text() ?? inherited.date,
+    region: region?.text() ?? inherited.region,
+    source: source?.text() ?? inherited.source,
+  };
 }
 
 /** A value of the file. Its errors name its line. */
@@ -75,7 +121,9 @@ class Field {
     const lineCounter = new LineCounter();
     const document = parseDocument(textOf(file), { lineCounter, prettyErrors: false });
     const placeOf = (offset: number) => `${file}:${lineCounter.linePos(offset).line}`;
-    for (const { pos, message } of document.errors) wrong(placeOf(pos[0]), 'prices', `an error (${message})`, 'YAML or JSON', 'correct it');
+    for (const { pos, message } of document.errors) {
+      wrong(placeOf(pos[0]), 'prices', `an error (${message})`, 'YAML or JSON', 'correct it');
+    }
     return new Field('prices', document.contents, 0, placeOf);
   }
 
@@ -95,14 +143,20 @@ class Field {
   }
 
   public entries(): Field[] {
-    if (!isMap(this.node) || this.node.items.length === 0) return this.refuse(this.shown(), 'keys with values', 'see the format in docs/commands/cost.md');
-    return this.node.items.map(({ key, value }) => new Field(String(key), value, (key as Node | null)?.range?.[0] ?? this.offset, this.placeOf));
+    if (!isMap(this.node) || this.node.items.length === 0) {
+      return this.refuse(this.shown(), 'keys with values', 'see the format in docs/commands/cost.md');
+    }
+    return this.node.items.map(
+      ({ key, value }) => new Field(String(key), value, (key as Node | null)?.range?.[0] ?? this.offset, this.placeOf),
+    );
   }
 
   /** Refuses other keys than these. A part in angle brackets stands for any name. */
   public withKeys(keys: readonly string[]): Field {
     const known = new RegExp(`^(${keys.join('|').replace(/<\w+>/g, '.+')})$`);
-    this.entries().find(({ key }) => !known.test(key))?.refuse('an unknown key', `one of ${keys.join(', ')}`, 'correct or remove it');
+    this.entries()
+      .find(({ key }) => !known.test(key))
+      ?.refuse('an unknown key', `one of ${keys.join(', ')}`, 'correct or remove it');
     return this;
   }
 
@@ -116,12 +170,16 @@ class Field {
 
   public number(): number {
     const { value } = this;
-    return typeof value === 'number' && Number.isFinite(value) && value >= 0 ? value : this.refuse(this.shown(), 'a number of 0 or more', 'write it as 0.03, without a unit or quotes');
+    return typeof value === 'number' && Number.isFinite(value) && value >= 0
+      ? value
+      : this.refuse(this.shown(), 'a number of 0 or more', 'write it as 0.03, without a unit or quotes');
   }
 
   public text(): string {
     const { value } = this;
-    return typeof value === 'number' || (typeof value === 'string' && value !== '') ? String(value) : this.refuse(this.shown(), 'a text', 'write one');
+    return typeof value === 'number' || (typeof value === 'string' && value !== '')
+      ? String(value)
+      : this.refuse(this.shown(), 'a text', 'write one');
   }
 
   public flag(): boolean {
@@ -130,7 +188,9 @@ class Field {
   }
 
   public texts(): string[] {
-    return (isSeq(this.node) ? this.node.items : [this.node]).map((item) => new Field(this.key, item, this.offset, this.placeOf).text());
+    return (isSeq(this.node) ? this.node.items : [this.node]).map((item) =>
+      new Field(this.key, item, this.offset, this.placeOf).text(),
+    );
   }
 
   private get value(): unknown {
@@ -139,7 +199,13 @@ class Field {
 
   private shown(): string {
     if (isMap(this.node) && this.node.items.length > 0) return 'keys with values';
-    return isSeq(this.node) ? 'a list' : isAlias(this.node) ? 'an alias' : (this.value ?? '') === '' ? 'nothing' : `'${this.value}'`;
+    return isSeq(this.node)
+      ? 'a list'
+      : isAlias(this.node)
+        ? 'an alias'
+        : (this.value ?? '') === ''
+          ? 'nothing'
+          : `'${this.value}'`;
   }
 }
 

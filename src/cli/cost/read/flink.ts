@@ -11,12 +11,15 @@ export function flinkPods(spec: Spec): Pods[] {
   const settings = spec.at('flinkConfiguration').settings;
   const [leaders, workers] = [spec.at('jobManager'), spec.at('taskManager')];
   const slots = settings.number('taskmanager.numberOfTaskSlots')?.value || 1;
-  const needed = Math.ceil(spec.at('job.parallelism').count(settings.number('parallelism.default')?.value ?? 1).value / slots);
+  const needed = Math.ceil(
+    spec.at('job.parallelism').count(settings.number('parallelism.default')?.value ?? 1).value / slots,
+  );
   return [
     managers(leaders, leaders.at('replicas').count(1).value),
-    spec.at('job').isSet || workers.at('replicas').isSet ? managers(workers, workers.at('replicas').count(needed).value)
+    spec.at('job').isSet || workers.at('replicas').isSet
+      ? managers(workers, workers.at('replicas').count(needed).value)
       : uncounted({ what: 'the workers of a session cluster', next: 'add the parallelism of its jobs yourself' }),
-    ...settings.enabled('job.autoscaler.enabled') ? [uncounted(AUTOSCALED)] : [],
+    ...(settings.enabled('job.autoscaler.enabled') ? [uncounted(AUTOSCALED)] : []),
   ];
 }
 

@@ -30,21 +30,32 @@ const MODELS: Readonly<Record<string, RegExp>> = {
 /** Returns `replicas` pods. `scheduling` has the fields that select their nodes. */
 export function podsOf(replicas: number, { pod, claims, hasSidecars }: Demand, scheduling: Fields = pod): Pods {
   if (Number.isNaN(replicas)) return uncounted({ what: 'pods', next: 'write their number as a whole number' });
-  const resources = mapsOf(pod.containers).flatMap((container) => ['requests', 'limits'].flatMap((key) => Object.keys(mapOf(at(container, 'resources', key)))));
+  const resources = mapsOf(pod.containers).flatMap((container) =>
+    ['requests', 'limits'].flatMap((key) => Object.keys(mapOf(at(container, 'resources', key)))),
+  );
   const [cores, bytes] = ['cpu', 'memory'].map((resource) => requestOf(pod, resource));
-  const ephemeral = mapsOf(pod.volumes).flatMap((volume) => at(volume, 'ephemeral', 'volumeClaimTemplate', 'spec') ?? []);
+  const ephemeral = mapsOf(pod.volumes).flatMap(
+    (volume) => at(volume, 'ephemeral', 'volumeClaimTemplate', 'spec') ?? [],
+  );
   const stored = volumesOf([...claims, ...ephemeral], replicas);
   const selected = (label: RegExp) => valuesOf(scheduling, (key) => label.test(String(key))) ?? [];
   return {
     replicas,
     cores,
     memory: bytes === undefined ? undefined : bytes / GIB,
-    accelerators: sum([...new Set(resources)].filter((name) => ACCELERATOR.test(name)).map((name) => requestOf(pod, name) ?? 0)),
+    accelerators: sum(
+      [...new Set(resources)].filter((name) => ACCELERATOR.test(name)).map((name) => requestOf(pod, name) ?? 0),
+    ),
     model: modelOf([...selected(MODEL_LABEL), ...selected(/instance-type$/)][0]),
     isArm: selected(/^kubernetes\.io\/arch$/).join() === 'arm64',
     isSpot: /^spot$/i.test(selected(/(capacity-?type|priority)$/i).join()) || selected(/gke-spot$/).join() === 'true',
     volumes: stored.volumes,
-    gaps: [...missingRequests(pod, 'cpu', 'cores'), ...missingRequests(pod, 'memory', 'memory'), ...stored.gaps, ...hasSidecars ? [SIDECARS] : []],
+    gaps: [
+      ...missingRequests(pod, 'cpu', 'cores'),
+      ...missingRequests(pod, 'memory', 'memory'),
+      ...stored.gaps,
+      ...(hasSidecars ? [SIDECARS] : []),
+    ],
   };
 }
 
@@ -52,20 +63,31 @@ export function podsOf(replicas: number, { pod, claims, hasSidecars }: Demand, s
 export function withRequests(pod: unknown, requests: Fields, name?: string): Fields {
   const containers = mapsOf(at(pod, 'containers'));
   const main = containers.find((container) => name === undefined || container.name === name);
-  const resources = { ...mapOf(main?.resources), requests: { ...mapOf(at(main, 'resources', 'requests')), ...requests } };
-  return { ...mapOf(pod), containers: [{ name, ...main, resources }, ...containers.filter((container) => container !== main)] };
+  const resources = {
+    ...mapOf(main?.resources),
+    requests: { ...mapOf(at(main, 'resources', 'requests')), ...requests },
+  };
+  return {
+    ...mapOf(pod),
+    containers: [{ name, ...main, resources }, ...containers.filter((container) => container !== main)],
+  };
 }
 
 /** Returns the bytes of a size as Spark and Flink write it, where `2g` is 2 GiB. `plain` is the unit of a number without one. */
 export function javaBytes(value: unknown, plain: number): number | undefined {
   const [, digits, unit] = /^(\d+(?:\.\d+)?) ?([kmgt])?i?b?$/i.exec(textOf(value) ?? '') ?? [];
-  return digits === undefined ? undefined : Number(digits) * (unit ? 1024 ** ('kmgt'.indexOf(unit.toLowerCase()) + 1) : plain);
+  return digits === undefined
+    ? undefined
+    : Number(digits) * (unit ? 1024 ** ('kmgt'.indexOf(unit.toLowerCase()) + 1) : plain);
 }
 
 /** Returns claims that exist once, whatever the number of pods is. Those that the input lacks are undefined. */
 export function claimsOnly(claims: readonly (KubeObject | undefined)[]): Pods {
-  const { volumes, gaps } = volumesOf(claims.flatMap((claim) => claim ? [mapOf(claim.spec)] : []), 1);
-  return { ...uncounted(...gaps, ...claims.includes(undefined) ? [MISSING_CLAIM] : []), volumes };
+  const { volumes, gaps } = volumesOf(
+    claims.flatMap((claim) => (claim ? [mapOf(claim.spec)] : [])),
+    1,
+  );
+  return { ...uncounted(...gaps, ...(claims.includes(undefined) ? [MISSING_CLAIM] : [])), volumes };
 }
 
 /** Returns pods of which nothing is known. */
@@ -77,9 +99,17 @@ function volumesOf(claims: readonly Fields[], times: number): { volumes: Volume[
   const volumes = claims.flatMap((claim) => {
     const bytes = quantityOf(at(claim, 'resources', 'requests', 'storage'));
     const isShared = [at(claim, 'accessModes')].flat().includes('ReadWriteMany');
-    return bytes === undefined ? [] : [{ size: times * bytes / GIB, storageClass: textOf(at(claim, 'storageClassName')), isShared }];
+    return bytes === undefined
+      ? []
+      : [{ size: (times * bytes) / GIB, storageClass: textOf(at(claim, 'storageClassName')), isShared }];
   });
-  return { volumes, gaps: volumes.length < claims.length ? [{ kind: 'volumes', what: 'volumes without a size', next: 'declare the size' }] : [] };
+  return {
+    volumes,
+    gaps:
+      volumes.length < claims.length
+        ? [{ kind: 'volumes', what: 'volumes without a size', next: 'declare the size' }]
+        : [],
+  };
 }
 
 export function quantityOf(value: unknown): number | undefined {
@@ -103,7 +133,9 @@ function lasting(pod: Fields): Fields[] {
 /** An init container runs beside the sidecars that precede it, and its request is reserved for the life of the pod. */
 function requestOf(pod: Fields, resource: string): number | undefined {
   const together = (containers: Fields[]) => sumOfKnown(containers.map((container) => ownRequest(container, resource)));
-  const phases = mapsOf(pod.initContainers).map((container, i, all) => together([...all.slice(0, i).filter(isSidecar), container]));
+  const phases = mapsOf(pod.initContainers).map((container, i, all) =>
+    together([...all.slice(0, i).filter(isSidecar), container]),
+  );
   const known = [together(lasting(pod)), ...phases].filter((request) => request !== undefined);
   return ownRequest(pod, resource) ?? (known.length > 0 ? Math.max(...known) : undefined);
 }

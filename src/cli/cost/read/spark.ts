@@ -18,7 +18,9 @@ export function executorsOfDriver(pod: Fields): Pods[] {
   const driver = mapsOf(pod.containers).find((container) => /(master[= ]+)k8s:\/\//.test(commandOf(container)));
   if (!driver) return [];
   const command = commandOf(driver);
-  const conf = Object.fromEntries([...command.matchAll(/\b(spark\.[\w.]+)=([^\s"']+)/g)].map(([, key, value]) => [key, value]));
+  const conf = Object.fromEntries(
+    [...command.matchAll(/\b(spark\.[\w.]+)=([^\s"']+)/g)].map(([, key, value]) => [key, value]),
+  );
   const [template] = readYaml(textOf(mapsOf(driver.env).find(({ name }) => name === 'EXECUTOR_POD')?.value) ?? '');
   return executors(conf, at(template?.value, 'spec'), /\.py\b/.test(command));
 }
@@ -34,9 +36,15 @@ export function sparkApplicationPods(spec: unknown): Pods[] {
     'spark.dynamicAllocation.minExecutors': dynamic.minExecutors,
     'spark.kubernetes.memoryOverheadFactor': at(spec, 'memoryOverheadFactor'),
   };
-  const conf = { ...mapOf(at(spec, 'sparkConf')), ...Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) };
+  const conf = {
+    ...mapOf(at(spec, 'sparkConf')),
+    ...Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)),
+  };
   const isScript = ['Python', 'R'].includes(at(spec, 'type'));
-  return [rolePods('driver', 1, conf, templateOf(driver), isScript), ...executors(conf, templateOf(executor), isScript)];
+  return [
+    rolePods('driver', 1, conf, templateOf(driver), isScript),
+    ...executors(conf, templateOf(executor), isScript),
+  ];
 }
 
 function settingsOf(role: string, { cores, coreRequest, memory, memoryOverhead }: Fields): Fields {
@@ -55,17 +63,35 @@ function templateOf({ template, nodeSelector, gpu }: Fields): Fields {
 
 /** With dynamic allocation the minimum counts, and at least one executor. */
 function executors(conf: Fields, template: unknown, isScript: boolean): Pods[] {
-  if (textOf(conf['spark.dynamicAllocation.enabled']) !== 'true') return [rolePods('executor', countOf(conf['spark.executor.instances'], 2), conf, template, isScript)];
-  return [rolePods('executor', Math.max(1, countOf(conf['spark.dynamicAllocation.minExecutors'], 1)), conf, template, isScript), uncounted(AUTOSCALED)];
+  if (textOf(conf['spark.dynamicAllocation.enabled']) !== 'true') {
+    return [rolePods('executor', countOf(conf['spark.executor.instances'], 2), conf, template, isScript)];
+  }
+  return [
+    rolePods(
+      'executor',
+      Math.max(1, countOf(conf['spark.dynamicAllocation.minExecutors'], 1)),
+      conf,
+      template,
+      isScript,
+    ),
+    uncounted(AUTOSCALED),
+  ];
 }
 
 function rolePods(role: string, replicas: number, conf: Fields, template: unknown, isScript: boolean): Pods {
   const size = (name: string) => javaBytes(conf[`spark.${role}.${name}`], MIB);
   const heap = size('memory') ?? 1024 * MIB;
-  const factor = Number(textOf(conf[`spark.${role}.memoryOverheadFactor`] ?? conf['spark.kubernetes.memoryOverheadFactor']) ?? (isScript ? 0.4 : 0.1));
+  const factor = Number(
+    textOf(conf[`spark.${role}.memoryOverheadFactor`] ?? conf['spark.kubernetes.memoryOverheadFactor']) ??
+      (isScript ? 0.4 : 0.1),
+  );
   const hasOffHeap = role === 'executor' && textOf(conf['spark.memory.offHeap.enabled']) === 'true';
-  const offHeap = hasOffHeap ? javaBytes(conf['spark.memory.offHeap.size'], 1) ?? 0 : 0;
-  const memory = heap + (size('memoryOverhead') ?? Math.max(LEAST_OVERHEAD, factor * heap)) + (size('pyspark.memory') ?? 0) + offHeap;
+  const offHeap = hasOffHeap ? (javaBytes(conf['spark.memory.offHeap.size'], 1) ?? 0) : 0;
+  const memory =
+    heap +
+    (size('memoryOverhead') ?? Math.max(LEAST_OVERHEAD, factor * heap)) +
+    (size('pyspark.memory') ?? 0) +
+    offHeap;
   const cpu = conf[`spark.kubernetes.${role}.request.cores`] ?? conf[`spark.${role}.cores`] ?? 1;
   return podsOf(replicas, { pod: withRequests(template, { cpu, memory }), claims: [] });
 }

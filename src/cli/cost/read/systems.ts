@@ -10,9 +10,15 @@ import { DataFacts, Pods } from '../model';
 const WITHOUT_DATA = ['controller', 'master', 'config server', 'arbiter', 'proxy'];
 
 /** Returns the pods of a data system, and its facts. `claimsOf` returns the claims that a workload mounts by name. */
-export function readSystem(system: System, inventory: Inventory, claimsOf: (workload: KubeObject) => Pods): { pods: Pods[]; data: DataFacts } {
+export function readSystem(
+  system: System,
+  inventory: Inventory,
+  claimsOf: (workload: KubeObject) => Pods,
+): { pods: Pods[]; data: DataFacts } {
   const podsOfPool = ({ source, replicas, demand, scheduling, role }: Pool): Pods[] => {
-    const pods = demand ? [podsOf(replicas, demand, scheduling.spec)] : [...workloadOf(source, inventory)?.pods ?? [], claimsOf(source)];
+    const pods = demand
+      ? [podsOf(replicas, demand, scheduling.spec)]
+      : [...(workloadOf(source, inventory)?.pods ?? []), claimsOf(source)];
     return pods.map((one) => ({ ...one, role }));
   };
   const byPool = new Map(system.pools.map((pool) => [pool, podsOfPool(pool)]));
@@ -20,7 +26,10 @@ export function readSystem(system: System, inventory: Inventory, claimsOf: (work
   const members = storing.length > 0 ? storing : system.pools;
   const pinned = members.map(({ scheduling }) => valuesOf(scheduling.spec, isZoneKey));
   return {
-    pods: [...[...byPool.values()].flat(), ...(system.helpers ?? []).map(({ replicas, demand }) => podsOf(replicas, demand))],
+    pods: [
+      ...[...byPool.values()].flat(),
+      ...(system.helpers ?? []).map(({ replicas, demand }) => podsOf(replicas, demand)),
+    ],
     data: {
       engine: system.engine,
       members: members.flatMap((pool) => byPool.get(pool) ?? []),
@@ -33,7 +42,7 @@ export function readSystem(system: System, inventory: Inventory, claimsOf: (work
 
 /** If clients choose the copies, the most careful choice counts. Without such a part, each member of a quorum has all data. */
 function copiesOf({ parts }: System): number {
-  const chosen = parts.map((part) => 'cases' in part ? part.cases[part.cases.length - 1].part : part);
+  const chosen = parts.map((part) => ('cases' in part ? part.cases[part.cases.length - 1].part : part));
   const declared = chosen.flatMap(({ copies }) => copies ?? []);
   return declared.length > 0 ? Math.max(...declared) : sizeOf(chosen[0]?.pools ?? []);
 }

@@ -49,7 +49,7 @@ export function usageOf({ environments, skipped }: Repository, shorten: (name: s
 
 /** Returns the `shorten` of `usageOf` for the inputs of a command. */
 export function below(inputs: readonly string[]): (name: string) => string {
-  return (name) => inputs.length === 1 ? relative(inputs[0], name) : name;
+  return (name) => (inputs.length === 1 ? relative(inputs[0], name) : name);
 }
 
 export function usageOfObjects(objects: readonly KubeObject[]): Usage {
@@ -64,17 +64,30 @@ export function usageOfObjects(objects: readonly KubeObject[]): Usage {
     const workload = workloadOf(object, inventory);
     if (!workload) return [];
     taken.add(object);
-    return [{ object, ...workload, pods: [...workload.pods, ...workload.period === 'month' ? [claimsOf(object)] : []] }];
+    return [
+      { object, ...workload, pods: [...workload.pods, ...(workload.period === 'month' ? [claimsOf(object)] : [])] },
+    ];
   });
   // the claims that were read from a cluster belong to StatefulSets and operators
-  const claims = others.filter((object) => object.kind === 'PersistentVolumeClaim' && !taken.has(object) && at(object, 'metadata', 'uid') === undefined)
+  const claims = others
+    .filter(
+      (object) =>
+        object.kind === 'PersistentVolumeClaim' && !taken.has(object) && at(object, 'metadata', 'uid') === undefined,
+    )
     .map((object): Read => ({ object, period: 'month', pods: [claimsOnly([object])] }));
 
   // exporters and backups have the labels of their system, but some charts give one name to all their parts
   const owners = indexed(systems.filter(isNamedAfterEngine), (system) => [installationOf(system.objects[0])]);
-  const all = [...workloads, ...claims].map((read) => ({ ...read, owner: owners.get(installationOf(read.object))?.[0] }));
-  const attached = indexed(all.filter(({ owner }) => owner), ({ object }) => [installationOf(object)]);
-  const attachedTo = (system: System) => (attached.get(installationOf(system.objects[0])) ?? []).filter(({ owner }) => owner === system);
+  const all = [...workloads, ...claims].map((read) => ({
+    ...read,
+    owner: owners.get(installationOf(read.object))?.[0],
+  }));
+  const attached = indexed(
+    all.filter(({ owner }) => owner),
+    ({ object }) => [installationOf(object)],
+  );
+  const attachedTo = (system: System) =>
+    (attached.get(installationOf(system.objects[0])) ?? []).filter(({ owner }) => owner === system);
   return {
     items: [
       ...systems.map((system, i) => systemItem(system, ofSystems[i], attachedTo(system))),
@@ -93,7 +106,9 @@ function objectsOf({ objects, pools, helpers = [] }: System): KubeObject[] {
 
 function systemItem(system: System, { pods, data }: ReturnType<typeof readSystem>, attached: readonly Read[]): Item {
   const [first] = system.objects;
-  const hasBackups = data.hasBackups || attached.some(({ object }) => object.kind === 'CronJob' && /backup|dump/.test(nameOf(object).name));
+  const hasBackups =
+    data.hasBackups ||
+    attached.some(({ object }) => object.kind === 'CronJob' && /backup|dump/.test(nameOf(object).name));
   return {
     // the name in the program
     name: (isOurs(first) && labelOf(first, INSTANCE)) || system.name,
@@ -116,8 +131,14 @@ function installationOf(object: KubeObject): string {
 /** The output of `kubectl get` also has the objects that controllers made. */
 function withoutOwned(objects: readonly KubeObject[]): KubeObject[] {
   const names = new Set(objects.map((object) => `${nameOf(object).namespace} ${referenceTo(object)}`));
-  return objects.filter((object) => !mapsOf(at(object, 'metadata', 'ownerReferences'))
-    .some(({ kind, name }) => ['Pod', 'ReplicaSet'].includes(object.kind) || names.has(`${nameOf(object).namespace} ${textOf(kind)}/${textOf(name)}`)));
+  return objects.filter(
+    (object) =>
+      !mapsOf(at(object, 'metadata', 'ownerReferences')).some(
+        ({ kind, name }) =>
+          ['Pod', 'ReplicaSet'].includes(object.kind) ||
+          names.has(`${nameOf(object).namespace} ${textOf(kind)}/${textOf(name)}`),
+      ),
+  );
 }
 
 /** Returns the names of the claims that a workload mounts, at any depth of a custom resource. */
@@ -128,7 +149,8 @@ function claimNamesIn({ spec }: KubeObject): string[] {
 /** A claim counts for the first workload that mounts it. */
 function takeClaims(workload: KubeObject, inventory: Inventory, taken: Set<KubeObject>): Pods {
   const templates = claimTemplatesOf(workload).map((template) => at(template, 'metadata', 'name'));
-  const claims = claimNamesIn(workload).filter((name) => !templates.includes(name))
+  const claims = claimNamesIn(workload)
+    .filter((name) => !templates.includes(name))
     .map((name) => inventory.named('PersistentVolumeClaim', name, workload))
     .filter((claim) => !claim || !taken.has(claim));
   for (const claim of claims) if (claim) taken.add(claim);
@@ -137,15 +159,24 @@ function takeClaims(workload: KubeObject, inventory: Inventory, taken: Set<KubeO
 
 /** The claims of a job cost money all month. */
 function missingClaims(job: KubeObject, inventory: Inventory): Unknown[] {
-  return claimNamesIn(job).filter((name) => !inventory.named('PersistentVolumeClaim', name, job))
-    .map((name) => ({ name: `PersistentVolumeClaim/${name}`, reason: 'a job mounts this claim, and the input lacks it' }));
+  return claimNamesIn(job)
+    .filter((name) => !inventory.named('PersistentVolumeClaim', name, job))
+    .map((name) => ({
+      name: `PersistentVolumeClaim/${name}`,
+      reason: 'a job mounts this claim, and the input lacks it',
+    }));
 }
 
 /** Joins the workloads of one release that have the same period. */
 function grouped(workloads: readonly Read[]): Item[] {
-  const releaseOf = ({ object }: Read) => labelOf(object, INSTANCE) ?? labelOf(object, 'release') ?? nameOf(object).name;
-  const used = workloads.filter(({ pods }) => pods.some(({ replicas, volumes, gaps }) => replicas + volumes.length + gaps.length > 0));
-  return [...indexed(used, (read) => [[nameOf(read.object).namespace, releaseOf(read), read.period].join(' ')]).values()].map((group) => ({
+  const releaseOf = ({ object }: Read) =>
+    labelOf(object, INSTANCE) ?? labelOf(object, 'release') ?? nameOf(object).name;
+  const used = workloads.filter(({ pods }) =>
+    pods.some(({ replicas, volumes, gaps }) => replicas + volumes.length + gaps.length > 0),
+  );
+  return [
+    ...indexed(used, (read) => [[nameOf(read.object).namespace, releaseOf(read), read.period].join(' ')]).values(),
+  ].map((group) => ({
     name: releaseOf(group[0]),
     namespace: nameOf(group[0].object).namespace,
     summary: describe(group),
@@ -157,13 +188,19 @@ function grouped(workloads: readonly Read[]): Item[] {
 /** `Deployment, 3 pods`, `flink, 5 pods`, `its Jobs (setup, backup), 2 pods`. */
 function describe(group: readonly Read[]): string {
   const pods = sum(group.flatMap((read) => read.pods.map(({ replicas }) => replicas)));
-  const titles = (label: string) => [...new Set(group.map(({ object }) => (pods > 0 && isOurs(object) && labelOf(object, label)) || object.kind))];
-  const title = group.every(({ owner }) => owner) ? `its Jobs (${titles(COMPONENT).join(', ')})` : titles(APPLICATION).join(' and ');
+  const titles = (label: string) => [
+    ...new Set(group.map(({ object }) => (pods > 0 && isOurs(object) && labelOf(object, label)) || object.kind)),
+  ];
+  const title = group.every(({ owner }) => owner)
+    ? `its Jobs (${titles(COMPONENT).join(', ')})`
+    : titles(APPLICATION).join(' and ');
   return pods > 0 ? `${title}, ${count(pods, 'pod')}` : title;
 }
 
 function unknownOf(object: KubeObject): Unknown[] {
   const [kind, name] = [kindOf(object), [nameOf(object).namespace, referenceTo(object)].filter(Boolean).join('/')];
   if (RELEASES.includes(kind)) return [{ name, reason: 'a controller renders its manifests in the cluster' }];
-  return isKnown(kind) || (holdsNoData(object) && !WITH_PODS.test(kind)) ? [] : [{ name, reason: 'the pods and volumes of this kind are not known' }];
+  return isKnown(kind) || (holdsNoData(object) && !WITH_PODS.test(kind))
+    ? []
+    : [{ name, reason: 'the pods and volumes of this kind are not known' }];
 }

@@ -15,12 +15,20 @@ import { Finding, when } from '../system';
 import { shortVerdict } from '../text';
 import { capitalized, operationInWords, TERMS, timeInWords } from '../words';
 
-const ORIGINS: Readonly<Record<Origin, string>> = { assumed: 'assumed', declared: 'the program', recorded: 'the team', set: 'the team' };
+const ORIGINS: Readonly<Record<Origin, string>> = {
+  assumed: 'assumed',
+  declared: 'the program',
+  recorded: 'the team',
+  set: 'the team',
+};
 
 /** Returns the generated parts of a record as Markdown. */
 export function contentsOf(report: Report, result: Result): Contents {
   const { decision } = report;
-  const before = result.before === undefined ? '' : ` It replaces "${escaped(result.before)}"; the status and other text may still refer to that.`;
+  const before =
+    result.before === undefined
+      ? ''
+      : ` It replaces "${escaped(result.before)}"; the status and other text may still refer to that.`;
   const move = decision.chosen ? ofMove(report, decision.chosen) : withoutMove(decision);
   const cost = costInWords(report.cost);
   return {
@@ -30,14 +38,21 @@ export function contentsOf(report: Report, result: Result): Contents {
     // The cost has no region of its own, because all releases must find the same regions in a record.
     team: `${move.team}\n\n**${escaped(cost.heading)}**\n\n${list(cost.lines.map((line) => escaped(capitalized(line))))}`,
     alternatives: alternatives(decision),
-    risks: decision.risks.length > 0 ? list(decision.risks.map((risk) => `${sourced(risk)}; recorded as \`${risk.id}\``)) : 'None that this library knows.',
+    risks:
+      decision.risks.length > 0
+        ? list(decision.risks.map((risk) => `${sourced(risk)}; recorded as \`${risk.id}\``))
+        : 'None that this library knows.',
     review: review(report),
     result: resultMarkdown(result),
   };
 }
 
 function context({ answers }: Report): string {
-  const rows = answers.map(({ name, value, words, origin }) => [escaped(capitalized(words)), ORIGINS[origin], `\`${name}=${value}\``]);
+  const rows = answers.map(({ name, value, words, origin }) => [
+    escaped(capitalized(words)),
+    ORIGINS[origin],
+    `\`${name}=${value}\``,
+  ]);
   return `${table(['Fact', 'From', 'Setting'], rows)}\n\n${TERMS.join(' ')}`;
 }
 
@@ -53,24 +68,40 @@ function ofMove({ subject: { declaration }, decision }: Report, { mechanism, aut
     ...when(needsBackups(system, answers), 'restores'),
   ];
   return {
-    solves: automated.length > 0 ? `This work needs no person:\n\n${list(automated.map(operation))}` : 'The workload shares machines and tools with the others in Kubernetes.',
+    solves:
+      automated.length > 0
+        ? `This work needs no person:\n\n${list(automated.map(operation))}`
+        : 'The workload shares machines and tools with the others in Kubernetes.',
     problems: list([
       'Upgrades of Kubernetes and the maintenance of its machines restart the system.',
-      ...when(system.kind === 'cluster', 'One wrong command can delete the data (deleting the namespace or the Kubernetes cluster can delete the volumes).'),
-      ...when(operators.length > 0, `The team must run and upgrade ${either(operators, 'and')}. Removing an operator carelessly deletes all that it manages (deleting a CRD deletes all workloads of its kind).`),
-      ...when(system.kind === 'cluster', 'A later change between built-in objects and an operator creates a new, empty system, so the data must be moved.'),
+      ...when(
+        system.kind === 'cluster',
+        'One wrong command can delete the data (deleting the namespace or the Kubernetes cluster can delete the volumes).',
+      ),
+      ...when(
+        operators.length > 0,
+        `The team must run and upgrade ${either(operators, 'and')}. Removing an operator carelessly deletes all that it manages (deleting a CRD deletes all workloads of its kind).`,
+      ),
+      ...when(
+        system.kind === 'cluster',
+        'A later change between built-in objects and an operator creates a new, empty system, so the data must be moved.',
+      ),
     ]),
     team: list([
       `Needed skills: ${skills.join('; ')}.`,
-      answers.onCall === OnCall.NONE ? 'No team responds to alerts.' : `An alert can wait up to ${timeInWords(REACTION_SECONDS[answers.onCall])} for a person.`,
+      answers.onCall === OnCall.NONE
+        ? 'No team responds to alerts.'
+        : `An alert can wait up to ${timeInWords(REACTION_SECONDS[answers.onCall])} for a person.`,
       `Each change is a commit in version control${system.kind === 'cluster' ? '; `cdk8s-data check` shows its effect before it is applied' : ''}.`,
       ...manual.map((one) => `The team needs written instructions for ${operation(one)}`),
     ]),
     provider: [
       `It needs Kubernetes${operators.length > 0 ? ` and ${either(operators, 'and')}` : ''}, and no managed service.`,
       ...mechanism.projects.filter(({ licence }) => licence).map(({ title, licence }) => `${title} needs ${licence}.`),
-      declaration === undefined ? 'Disks, cloud accounts and the storage for backups differ between providers.'
-        : declaration.ties.length === 0 ? 'The declaration names no storage class, cloud identity or backup store of a provider.'
+      declaration === undefined
+        ? 'Disks, cloud accounts and the storage for backups differ between providers.'
+        : declaration.ties.length === 0
+          ? 'The declaration names no storage class, cloud identity or backup store of a provider.'
           : `A move to another provider changes ${escaped(either(declaration.ties, 'and'))}.`,
     ].join(' '),
   };
@@ -80,9 +111,15 @@ function withoutMove({ instead }: Decision): Move {
   const managed = instead === 'managed-service' || instead === 'other-system';
   return {
     solves: 'Nothing yet: on Kubernetes it would have the gaps that are listed under the alternatives.',
-    problems: managed ? 'This library does not judge managed services. Check that the service closes those gaps.' : 'The team must close those gaps without Kubernetes.',
-    team: managed ? 'The provider operates the system. The team still owns its settings, its access rights and its cost.' : 'The team operates the system and its machines.',
-    provider: managed ? 'The system depends on the provider\'s versions, limits and way of exporting data.' : 'It needs no managed service.',
+    problems: managed
+      ? 'This library does not judge managed services. Check that the service closes those gaps.'
+      : 'The team must close those gaps without Kubernetes.',
+    team: managed
+      ? 'The provider operates the system. The team still owns its settings, its access rights and its cost.'
+      : 'The team operates the system and its machines.',
+    provider: managed
+      ? "The system depends on the provider's versions, limits and way of exporting data."
+      : 'It needs no managed service.',
   };
 }
 
@@ -90,8 +127,14 @@ function alternatives(decision: Decision): string {
   const { system, answers } = decision;
   const managed = `a managed service is ${system.elsewhere !== undefined ? 'not available' : answers.mayBeManaged ? 'permitted' : 'ruled out'}`;
   return [
-    table(['Option', 'Result', 'Why'], optionsOf(decision).map(({ title, chosen, standing, reasons }) =>
-      [chosen ? `**${title}**` : title, standing, reasons.map(sourced).join('; ')])),
+    table(
+      ['Option', 'Result', 'Why'],
+      optionsOf(decision).map(({ title, chosen, standing, reasons }) => [
+        chosen ? `**${title}**` : title,
+        standing,
+        reasons.map(sourced).join('; '),
+      ]),
+    ),
     `Outside of Kubernetes: ${managed}; on virtual machines the team does all operations itself. This library judges neither.`,
   ].join('\n\n');
 }

@@ -45,12 +45,25 @@ export function regionsOf(file: string, text: string, names: readonly string[]):
     const [begin, end] = [comments[i], comments.at(i + 1)];
     const [comment, name, written] = begin;
     const line = lineOf(begin.index);
-    if (name === undefined) damaged(`${file}:${line}`, 'the comment "cdk8s-data end" has no "cdk8s-data begin" before it');
-    if (end === undefined || end[1] !== undefined) damaged(`${file}:${line}`, `the generated part '${name}' has no comment "cdk8s-data end"`);
-    if (regions.some((other) => other.name === name)) damaged(`${file}:${line}`, `the generated part '${name}' appears twice`);
+    if (name === undefined) {
+      damaged(`${file}:${line}`, 'the comment "cdk8s-data end" has no "cdk8s-data begin" before it');
+    }
+    if (end === undefined || end[1] !== undefined) {
+      damaged(`${file}:${line}`, `the generated part '${name}' has no comment "cdk8s-data end"`);
+    }
+    if (regions.some((other) => other.name === name)) {
+      damaged(`${file}:${line}`, `the generated part '${name}' appears twice`);
+    }
     if (!names.includes(name)) damaged(`${file}:${line}`, `there is no generated part '${name}'`);
     const content = text.slice(begin.index + comment.length, end.index);
-    regions.push({ name, content, edited: content.trim() !== '' && fingerprint(content) !== written, line, start: begin.index, end: end.index + end[0].length });
+    regions.push({
+      name,
+      content,
+      edited: content.trim() !== '' && fingerprint(content) !== written,
+      line,
+      start: begin.index,
+      end: end.index + end[0].length,
+    });
   }
   const missing = names.find((name) => !regions.some((one) => one.name === name));
   if (missing !== undefined) damaged(file, `the generated part '${missing}' is missing`);
@@ -58,11 +71,19 @@ export function regionsOf(file: string, text: string, names: readonly string[]):
 }
 
 /** Replaces the content of the regions, and keeps every other character. A region whose words are unchanged keeps its formatting too. */
-export function withContents(text: string, regions: readonly Region[], contents: Readonly<Record<string, string>>): string {
+export function withContents(
+  text: string,
+  regions: readonly Region[],
+  contents: Readonly<Record<string, string>>,
+): string {
   const [lineEnd] = LINE_END.exec(text) ?? ['\n'];
-  return regions.reduceRight((result, { name, content, start, end }) => fingerprint(content) === fingerprint(contents[name])
-    ? result
-    : result.slice(0, start) + region(name, contents[name]).replace(/\n/g, lineEnd) + result.slice(end), text);
+  return regions.reduceRight(
+    (result, { name, content, start, end }) =>
+      fingerprint(content) === fingerprint(contents[name])
+        ? result
+        : result.slice(0, start) + region(name, contents[name]).replace(/\n/g, lineEnd) + result.slice(end),
+    text,
+  );
 }
 
 /** Throws the error for a record that can't be read. */
@@ -72,5 +93,8 @@ export function damaged(where: string, problem: string, change = UNDO): never {
 
 /** Only letters and digits count, because formatters change spaces, line breaks, list markers, quotes and escapes. */
 function fingerprint(content: string): string {
-  return createHash('sha256').update(content.normalize('NFC').replace(/[^\p{L}\p{N}]+/gu, '')).digest('hex').slice(0, 8);
+  return createHash('sha256')
+    .update(content.normalize('NFC').replace(/[^\p{L}\p{N}]+/gu, ''))
+    .digest('hex')
+    .slice(0, 8);
 }

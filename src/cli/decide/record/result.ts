@@ -27,7 +27,7 @@ export interface Result {
 /** Compares the answer, the operator and the risks. Other changes, such as a new wording or version, don't reopen a decision. */
 export function differences(recorded: Result, current: Result): string[] {
   return [
-    ...isReversed(recorded, current) ? [`it was "${recorded.verdict}", and is "${current.verdict}"`] : [],
+    ...(isReversed(recorded, current) ? [`it was "${recorded.verdict}", and is "${current.verdict}"`] : []),
     ...current.risks.filter((id) => !recorded.risks.includes(id)).map((id) => `the risk ${id} is new`),
     ...recorded.risks.filter((id) => !current.risks.includes(id)).map((id) => `the risk ${id} is gone`),
   ];
@@ -45,9 +45,18 @@ export function resultMarkdown(result: Result): string {
 /** Reads the result from its region. @throws if it was edited */
 export function parseResult(file: string, { content, edited, line }: Region): Result {
   const where = `${file}:${line}`;
-  if (edited) damaged(where, 'the recorded result was edited', `${UNDO}, and change answers with --set or in the program`);
-  const value = parsed(content.replace(/\r\n?/g, '\n').replace(/\u00a0/g, ' ').replace(/^\s*(```|~~~).*$/gm, ''));
-  if (isMap(value) && Number(value.format) > FORMAT) damaged(where, `the format ${value.format} is newer than ${FORMAT}`, 'update cdk8s-data');
+  if (edited) {
+    damaged(where, 'the recorded result was edited', `${UNDO}, and change answers with --set or in the program`);
+  }
+  const value = parsed(
+    content
+      .replace(/\r\n?/g, '\n')
+      .replace(/\u00a0/g, ' ')
+      .replace(/^\s*(```|~~~).*$/gm, ''),
+  );
+  if (isMap(value) && Number(value.format) > FORMAT) {
+    damaged(where, `the format ${value.format} is newer than ${FORMAT}`, 'update cdk8s-data');
+  }
   if (!isResult(value)) damaged(where, 'the recorded result is not the YAML that was written');
   const { system, from, answers, decided, verdict, before, answer, operator, risks } = value;
   return { system, from, answers, decided, verdict, before, answer, operator, risks };
@@ -64,6 +73,12 @@ function parsed(text: string): unknown {
 function isResult(value: unknown): value is Result {
   if (!isMap(value)) return false;
   const { system, from, answers, decided, verdict, before = '', answer, operator, risks } = value;
-  return (from === 'program' || from === 'answers') && isMap(answers) && Array.isArray(risks)
-    && [system, decided, verdict, before, answer, operator, ...Object.values(answers), ...risks].every((one) => typeof one === 'string');
+  return (
+    (from === 'program' || from === 'answers') &&
+    isMap(answers) &&
+    Array.isArray(risks) &&
+    [system, decided, verdict, before, answer, operator, ...Object.values(answers), ...risks].every(
+      (one) => typeof one === 'string',
+    )
+  );
 }

@@ -27,7 +27,8 @@ const WORDS: Readonly<Record<RecordState['state'], string>> = {
 };
 
 export function stateText({ file, state, differences: changes }: RecordState): string[] {
-  const review = state === 'updated' && changes.length > 0 ? '. The decision has changed: review its status and your own text' : '';
+  const review =
+    state === 'updated' && changes.length > 0 ? '. The decision has changed: review its status and your own text' : '';
   return [`${file}: ${WORDS[state]}${review}`, ...changes.map((change) => `  ${change}`)];
 }
 
@@ -35,14 +36,24 @@ export function checkRecords(reports: readonly Report[]): RecordState[] {
   return reports.map((report) => {
     const { file, record } = report.subject;
     const changes = differencesOf(report);
-    return { file, state: record === undefined ? 'missing' : changes.length > 0 ? 'differs' : 'holds', differences: changes };
+    return {
+      file,
+      state: record === undefined ? 'missing' : changes.length > 0 ? 'differs' : 'holds',
+      differences: changes,
+    };
   });
 }
 
 /** An edited region doesn't change the decision, but the next `--write` will refuse it. */
 export function editedWarnings(reports: readonly Report[]): string[] {
-  return reports.flatMap(({ subject: { file, record } }) => (record?.regions ?? []).filter(({ edited }) => edited)
-    .map(({ name, line }) => `${file}:${line}: the generated part '${name}' was edited. Move your text outside of its comments`));
+  return reports.flatMap(({ subject: { file, record } }) =>
+    (record?.regions ?? [])
+      .filter(({ edited }) => edited)
+      .map(
+        ({ name, line }) =>
+          `${file}:${line}: the generated part '${name}' was edited. Move your text outside of its comments`,
+      ),
+  );
 }
 
 /** Writes the records. @throws before it writes any file if one of them would lose a person's text */
@@ -52,11 +63,19 @@ export function writeRecords(reports: readonly Report[], today: string): RecordS
     const { file, record } = report.subject;
     const contents = contentsOf(report, resultOf(report, today));
     if (record === undefined && existsSync(file)) {
-      damaged(file, 'this file exists, but has no comments "cdk8s-data begin", so it is no record', 'rename it, or give the record another name');
+      damaged(
+        file,
+        'this file exists, but has no comments "cdk8s-data begin", so it is no record',
+        'rename it, or give the record another name',
+      );
     }
     const text = record ? updated(record, contents) : newRecord(titleOf(report), contents);
     if (text !== record?.text) files.set(file, encoded({ text, encoding: record?.encoding ?? 'utf8' }));
-    return { file, state: record === undefined ? 'created' : text === record.text ? 'unchanged' : 'updated', differences: differencesOf(report) };
+    return {
+      file,
+      state: record === undefined ? 'created' : text === record.text ? 'unchanged' : 'updated',
+      differences: differencesOf(report),
+    };
   });
   writeAll(files);
   return states;
@@ -67,7 +86,9 @@ function resultOf({ subject: { system, declaration, record }, decision, answers 
   const result: Result = {
     system: system.id,
     from: declaration ? 'program' : 'answers',
-    answers: Object.fromEntries(answers.filter(({ origin }) => !declaration && origin !== 'assumed').map(({ name, value }) => [name, value])),
+    answers: Object.fromEntries(
+      answers.filter(({ origin }) => !declaration && origin !== 'assumed').map(({ name, value }) => [name, value]),
+    ),
     decided: today,
     verdict: verdict(decision),
     before: record?.result.before,
@@ -88,12 +109,22 @@ function differencesOf(report: Report): string[] {
 
 function updated({ file, text, encoding, regions }: StoredRecord, contents: Contents): string {
   for (const { name, line } of regions.filter(({ edited }) => edited)) {
-    damaged(`${file}:${line}`, `the generated part '${name}' was edited, and would be replaced`, 'move your text outside of its two comments, and delete the rest between them');
+    damaged(
+      `${file}:${line}`,
+      `the generated part '${name}' was edited, and would be replaced`,
+      'move your text outside of its two comments, and delete the rest between them',
+    );
   }
-  return withContents(text, regions, Object.fromEntries(Object.entries(contents).map(([name, content]) => [name, representable(content, encoding)])));
+  return withContents(
+    text,
+    regions,
+    Object.fromEntries(Object.entries(contents).map(([name, content]) => [name, representable(content, encoding)])),
+  );
 }
 
 /** The code page of a file is unknown, so other characters than ASCII become character references. */
 function representable(content: string, encoding: Encoding): string {
-  return encoding === 'bytes' ? content.replace(/\P{ASCII}/gu, (character) => `&#${character.codePointAt(0)};`) : content;
+  return encoding === 'bytes'
+    ? content.replace(/\P{ASCII}/gu, (character) => `&#${character.codePointAt(0)};`)
+    : content;
 }

@@ -24,11 +24,23 @@ export function readRecord(file: string): StoredRecord | undefined {
   if (!looksLikeRecord(bytes)) return undefined;
   const content = decoded(file, bytes);
   const regions = regionsOf(file, content.text, REGIONS);
-  return { ...content, name: basename(file, '.md'), file, regions, result: parseResult(file, regions.find(({ name }) => name === 'result')!) };
+  return {
+    ...content,
+    name: basename(file, '.md'),
+    file,
+    regions,
+    result: parseResult(
+      file,
+      regions.find(({ name }) => name === 'result')!,
+    ),
+  };
 }
 
 /** Returns the records in a folder, ordered by name. */
 export function readRecords(folder: string): StoredRecord[] {
   if (!existsSync(folder) || !statSync(folder).isDirectory()) return [];
-  return readdirSync(folder).filter((name) => name.endsWith('.md')).sort().flatMap((name) => readRecord(join(folder, name)) ?? []);
+  return readdirSync(folder)
+    .filter((name) => name.endsWith('.md'))
+    .sort()
+    .flatMap((name) => readRecord(join(folder, name)) ?? []);
 }

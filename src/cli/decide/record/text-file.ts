@@ -1,4 +1,15 @@
-import { accessSync, constants, existsSync, mkdirSync, readFileSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'fs';
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'fs';
 import { dirname } from 'path';
 import { decode } from '../../../core/manifests/read/encoding';
 import { wrong } from '../../../core/manifests/read/usage-error';
@@ -16,14 +27,22 @@ export function readBytes(file: string): Buffer {
   try {
     return readFileSync(file);
   } catch (error) {
-    return wrong(file, 'record', (error as Error).message, 'a file that can be read', 'fix its permissions, or move it away');
+    return wrong(
+      file,
+      'record',
+      (error as Error).message,
+      'a file that can be read',
+      'fix its permissions, or move it away',
+    );
   }
 }
 
 /** Decodes a file so that `encoded` returns the same bytes. */
 export function decoded(file: string, bytes: Buffer): TextFile {
   const { text, refused, replaced } = decode(bytes);
-  if (refused !== undefined) wrong(file, 'encoding', refused, 'UTF-8, or UTF-16 with a byte order mark', 'save the file as UTF-8');
+  if (refused !== undefined) {
+    wrong(file, 'encoding', refused, 'UTF-8, or UTF-16 with a byte order mark', 'save the file as UTF-8');
+  }
   const mark = bytes.toString('hex', 0, 2);
   if (mark === 'fffe' || mark === 'feff') return { text, encoding: mark === 'fffe' ? 'utf16le' : 'utf16be' };
   return replaced ? { text: bytes.toString('latin1'), encoding: 'bytes' } : { text, encoding: 'utf8' };
@@ -50,9 +69,15 @@ export function writeAll(files: ReadonlyMap<string, Buffer>): void {
       staged.set(temporary, target);
       writeFileSync(temporary, bytes, { mode: exists ? statSync(file).mode : undefined });
     }
-    for (const [temporary, target] of staged) renameSync(temporary, current = target);
+    for (const [temporary, target] of staged) renameSync(temporary, (current = target));
   } catch (error) {
     for (const temporary of [...staged.keys()].filter(existsSync)) rmSync(temporary);
-    wrong(current, '--write', (error as Error).message, 'a file that can be written', 'fix the permissions, or name another folder with --records');
+    wrong(
+      current,
+      '--write',
+      (error as Error).message,
+      'a file that can be written',
+      'fix the permissions, or name another folder with --records',
+    );
   }
 }

@@ -18,17 +18,27 @@ export const CASSANDRA: System = {
   leastRestoreSeconds: START_SECONDS,
   // A quorum of three copies survives the loss of one.
   least: () => ({ replicas: 3, zones: 3 }),
-  gaps: ({ replicas, zones, survives }) => [
-    ...when(replicas === 2, 'two servers can\'t hold three copies'),
-    ...when(survives === Failure.ZONE && zones >= 3 && replicas > 2 && replicas % zones !== 0, `the number of servers must be a multiple of the ${zones} zones`),
-  ].map((text) => ({ id: 'size/unsupported', text, source: PAGE })),
+  gaps: ({ replicas, zones, survives }) =>
+    [
+      ...when(replicas === 2, "two servers can't hold three copies"),
+      ...when(
+        survives === Failure.ZONE && zones >= 3 && replicas > 2 && replicas % zones !== 0,
+        `the number of servers must be a multiple of the ${zones} zones`,
+      ),
+    ].map((text) => ({ id: 'size/unsupported', text, source: PAGE })),
   mechanisms: (answers) => [
     { ...BUILT_IN, operations: OPERATIONS, risks: rolloutRisks(answers, PAGE) },
     {
       ...operated(K8SSANDRA, CASS_OPERATOR),
       operations: ON_OPERATOR,
       leastLossSeconds: LEAST_COPY_LOSS_SECONDS,
-      risks: [{ id: 'operator/single-replica', text: 'a restarted server stays down while the operator is down (the operator has one pod)', source: 'docs/cassandra/k8ssandra.md#the-operator' }],
+      risks: [
+        {
+          id: 'operator/single-replica',
+          text: 'a restarted server stays down while the operator is down (the operator has one pod)',
+          source: 'docs/cassandra/k8ssandra.md#the-operator',
+        },
+      ],
     },
   ],
 };

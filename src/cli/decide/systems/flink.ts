@@ -14,5 +14,8 @@ export const FLINK: System = {
   // The leaders are elected by the API server, so a standby in a second zone is enough.
   least: () => ({ zones: 2 }),
   gaps: pauseGaps,
-  mechanisms: () => [{ ...BUILT_IN, operations: operations(true) }, { ...operated(FLINK_OPERATOR), operations: onOperator(true) }],
+  mechanisms: () => [
+    { ...BUILT_IN, operations: operations(true) },
+    { ...operated(FLINK_OPERATOR), operations: onOperator(true) },
+  ],
 };

@@ -14,13 +14,20 @@ export const KAFKA: System = {
   skill: Skill.KAFKA,
   data: DataRole.REBUILDABLE,
   // A write that must survive a failure waits for two brokers. The controllers vote, so they always need three zones.
-  least: ({ keepsAcknowledgedWrites, survives }) => ({ replicas: keepsAcknowledgedWrites && survives !== Failure.NONE ? 3 : 2, zones: 3 }),
+  least: ({ keepsAcknowledgedWrites, survives }) => ({
+    replicas: keepsAcknowledgedWrites && survives !== Failure.NONE ? 3 : 2,
+    zones: 3,
+  }),
   mechanisms: (answers) => [
     { ...BUILT_IN, operations: OPERATIONS, risks: rolloutRisks(answers, 'docs/kafka/changes.md') },
     {
       ...operated(STRIMZI),
       operations: onStrimzi(true),
-      risks: when(answers.servesDuringMaintenance, { id: 'operator/add-on-needed', text: 'the maintenance of a machine can interrupt it without an add-on (run the Drain Cleaner too)', source: 'docs/kafka/strimzi.md' }),
+      risks: when(answers.servesDuringMaintenance, {
+        id: 'operator/add-on-needed',
+        text: 'the maintenance of a machine can interrupt it without an add-on (run the Drain Cleaner too)',
+        source: 'docs/kafka/strimzi.md',
+      }),
     },
     { ...operated(CONFLUENT), operations: ON_CONFLUENT },
   ],

@@ -5,5 +5,12 @@ import { Gap, when } from '../system';
 export function pauseGaps({ servesDuringMaintenance }: Answers): Gap[] {
   const id = 'availability/pause';
   const text = 'the work pauses at each restart of a worker';
-  return when(servesDuringMaintenance, { id, text, source: 'docs/reference/rules.md#availability-pause', acceptedBy: [id], anywhere: true, inherent: true });
+  return when(servesDuringMaintenance, {
+    id,
+    text,
+    source: 'docs/reference/rules.md#availability-pause',
+    acceptedBy: [id],
+    anywhere: true,
+    inherent: true,
+  });
 }

@@ -18,18 +18,26 @@ export const POSTGRESQL: System = {
   leastRestoreSeconds: START_SECONDS,
   features: { [SECOND_SITE]: 'a second site' },
   // A commit waits for a standby, so two instances must be left.
-  least: ({ keepsAcknowledgedWrites }) => keepsAcknowledgedWrites ? { replicas: 3, zones: 3 } : { replicas: 2, zones: 2 },
-  gaps: ({ replicas, keepsAcknowledgedWrites }) => when(replicas === 2 && keepsAcknowledgedWrites, {
-    id: 'size/unsupported', text: 'with two servers, the loss of one stops all changes (each commit waits for the only standby)', source: 'docs/postgresql/cloudnative-pg.md#guarantees', anywhere: true,
-  }),
+  least: ({ keepsAcknowledgedWrites }) =>
+    keepsAcknowledgedWrites ? { replicas: 3, zones: 3 } : { replicas: 2, zones: 2 },
+  gaps: ({ replicas, keepsAcknowledgedWrites }) =>
+    when(replicas === 2 && keepsAcknowledgedWrites, {
+      id: 'size/unsupported',
+      text: 'with two servers, the loss of one stops all changes (each commit waits for the only standby)',
+      source: 'docs/postgresql/cloudnative-pg.md#guarantees',
+      anywhere: true,
+    }),
   mechanisms: ({ survives, servesDuringMaintenance, replicas, zones, needs }) => [
     {
       ...BUILT_IN,
       operations: OPERATIONS,
       leastLossSeconds: LEAST_COPY_LOSS_SECONDS,
       // With either guarantee, the missing failover is the gap.
-      gaps: when(replicas > 1 && survives === Failure.NONE && !servesDuringMaintenance,
-        { id: 'operation/standbys', text: 'it supports only one server', source: 'docs/postgresql/README.md#when-do-i-need-an-operator' }),
+      gaps: when(replicas > 1 && survives === Failure.NONE && !servesDuringMaintenance, {
+        id: 'operation/standbys',
+        text: 'it supports only one server',
+        source: 'docs/postgresql/README.md#when-do-i-need-an-operator',
+      }),
     },
     {
       ...operated(CLOUD_NATIVE_PG),

@@ -13,15 +13,18 @@ const STREAM = 'docs/spark/streaming.md';
 
 /** There is one driver, and Kubernetes starts no second one while the first may still run. */
 function lostNode(page: string): Finding {
-  const text = 'the work can stop until a failed machine is removed (a driver is only replaced when its node is deleted; outside of AKS, EKS and GKE, automate that)';
+  const text =
+    'the work can stop until a failed machine is removed (a driver is only replaced when its node is deleted; outside of AKS, EKS and GKE, automate that)';
   return { id: 'operation/lost-node', text, source: `${page}#failures` };
 }
 
 /** Converts the abilities that synthesis checks. The table of operations already has a row for the queue. */
 function abilitiesOf(own: Way): OperationPlan[] {
-  return ABILITIES.filter(({ prop }) => prop !== 'queue').map(({ prop, way, otherwise }) => way === own
-    ? { name: prop, automation: Automation.AUTOMATIC, how: `with the prop ${prop}`, source: BATCH }
-    : { name: prop, automation: Automation.NONE, how: otherwise, source: BATCH });
+  return ABILITIES.filter(({ prop }) => prop !== 'queue').map(({ prop, way, otherwise }) =>
+    way === own
+      ? { name: prop, automation: Automation.AUTOMATIC, how: `with the prop ${prop}`, source: BATCH }
+      : { name: prop, automation: Automation.NONE, how: otherwise, source: BATCH },
+  );
 }
 
 export const SPARK: System = {
@@ -30,7 +33,14 @@ export const SPARK: System = {
   title: 'Spark',
   kind: 'batch',
   skill: Skill.SPARK,
-  features: { schedule: 'schedule', autoscaling: 'autoscaling', queue: 'gang scheduling', deadline: 'deadline', metrics: 'metrics', after: 'after' },
+  features: {
+    schedule: 'schedule',
+    autoscaling: 'autoscaling',
+    queue: 'gang scheduling',
+    deadline: 'deadline',
+    metrics: 'metrics',
+    after: 'after',
+  },
   mechanisms: ({ needs }, declaration) => {
     const queues = when(needs.includes('queue'), declaration?.queue === KUEUE.id ? KUEUE : VOLCANO_SCHEDULER);
     const operator = operated(SPARK_OPERATOR, ...queues);
@@ -64,6 +74,9 @@ export const SPARK_STREAMING: System = {
   ],
   mechanisms: ({ survives }) => {
     const risks = when(survives !== Failure.NONE, lostNode(STREAM));
-    return [{ ...BUILT_IN, operations: STREAM_OPERATIONS, risks }, { ...operated(SPARK_OPERATOR), operations: onOperator.STREAM_OPERATIONS, risks }];
+    return [
+      { ...BUILT_IN, operations: STREAM_OPERATIONS, risks },
+      { ...operated(SPARK_OPERATOR), operations: onOperator.STREAM_OPERATIONS, risks },
+    ];
   },
 };

@@ -1,7 +1,15 @@
 import { queueRisks } from './queue';
 import { Automation, OperationPlan } from '../../../core/plan';
 import { Skill } from '../../../core/props/decision';
-import { BUILT_IN as JOB, JOB_SET, PYTORCH_JOB, Runner, TF_JOB, TRAIN_JOB, VOLCANO_JOB } from '../../../systems/training/controllers/abilities';
+import {
+  BUILT_IN as JOB,
+  JOB_SET,
+  PYTORCH_JOB,
+  Runner,
+  TF_JOB,
+  TRAIN_JOB,
+  VOLCANO_JOB,
+} from '../../../systems/training/controllers/abilities';
 import { Ability, featureOf } from '../../../workloads/training/needs';
 import { SINGLE_PROCESS } from '../../../workloads/training/single-process';
 import { needsGang } from '../needs';
@@ -9,8 +17,11 @@ import { JOBSET, KUEUE, Project, TRAINER, TRAINING_OPERATOR, VOLCANO, VOLCANO_SC
 import { BUILT_IN, Finding, Mechanism, operated, System, when } from '../system';
 
 /** The values of `needs`. Gang scheduling follows from the number of pods. */
-const FEATURES = Object.fromEntries(Object.values(Ability).filter((ability) => ability !== Ability.GANG)
-  .map((ability) => [featureOf(ability), ability]));
+const FEATURES = Object.fromEntries(
+  Object.values(Ability)
+    .filter((ability) => ability !== Ability.GANG)
+    .map((ability) => [featureOf(ability), ability]),
+);
 
 const LOST_NODE: OperationPlan = {
   name: 'lost node',
@@ -20,7 +31,9 @@ const LOST_NODE: OperationPlan = {
 };
 
 const SUPERSEDED: Finding = {
-  id: 'operator/superseded', text: 'the training-operator is being phased out (it only gets fixes, and Kueue has deprecated its kinds)', source: 'docs/training/controllers.md',
+  id: 'operator/superseded',
+  text: 'the training-operator is being phased out (it only gets fixes, and Kueue has deprecated its kinds)',
+  source: 'docs/training/controllers.md',
 };
 
 /** A controller, with the queue that starts its pods together unless the program declares another. */
@@ -39,7 +52,12 @@ const CONTROLLERS: readonly Controller[] = [
   { runner: TF_JOB, projects: [TRAINING_OPERATOR], queue: VOLCANO_SCHEDULER, risks: [SUPERSEDED] },
 ];
 
-const TITLES: Readonly<Record<string, string>> = { jax: 'JAX', pytorch: 'PyTorch', tensorflow: 'TensorFlow', [SINGLE_PROCESS]: 'Single-process training' };
+const TITLES: Readonly<Record<string, string>> = {
+  jax: 'JAX',
+  pytorch: 'PyTorch',
+  tensorflow: 'TensorFlow',
+  [SINGLE_PROCESS]: 'Single-process training',
+};
 
 /** The frameworks of training jobs. A Kubernetes Job runs all of them. */
 export const FRAMEWORKS: readonly System[] = JOB.systems.map(framework);
@@ -56,7 +74,12 @@ function framework(id: string): System {
       const needsQueue = needsGang(answers) && !answers.accept.includes('gang/all-or-nothing');
       return [
         { ...BUILT_IN, operations: operationsOf(JOB) },
-        { ...operated(KUEUE), title: `Jobs with ${operated(KUEUE).title}`, operations: operationsOf(JOB, KUEUE), risks: queueRisks(KUEUE) },
+        {
+          ...operated(KUEUE),
+          title: `Jobs with ${operated(KUEUE).title}`,
+          operations: operationsOf(JOB, KUEUE),
+          risks: queueRisks(KUEUE),
+        },
         ...CONTROLLERS.filter(({ runner }) => runner.systems.includes(id)).map((controller) => {
           const declared = controller.projects[0].id === declaration?.operator?.name ? declaredQueue : undefined;
           return mechanismOf(controller, controller.queue && (declared ?? (needsQueue ? controller.queue : undefined)));
@@ -78,12 +101,28 @@ function mechanismOf({ runner, projects, risks = [] }: Controller, queue?: Proje
 }
 
 /** Converts the abilities that the renderers check. `schedules`: whether the controller starts pods together without a queue. */
-function operationsOf({ kind, abilities, sources: [source] }: Runner, queue?: Project, schedules = false): OperationPlan[] {
+function operationsOf(
+  { kind, abilities, sources: [source] }: Runner,
+  queue?: Project,
+  schedules = false,
+): OperationPlan[] {
   const rows = Object.values(Ability).map((name): OperationPlan => {
     const { can, how } = abilities[name];
-    if (name !== Ability.GANG || schedules) return { name, automation: can ? Automation.AUTOMATIC : Automation.NONE, how: can ? how : `a ${kind} ${how}`, source };
+    if (name !== Ability.GANG || schedules) {
+      return {
+        name,
+        automation: can ? Automation.AUTOMATIC : Automation.NONE,
+        how: can ? how : `a ${kind} ${how}`,
+        source,
+      };
+    }
     return queue
-      ? { name, automation: Automation.AUTOMATIC, how: `${queue.title} admits a job when there is room for all of its pods`, source: 'docs/training/controllers.md' }
+      ? {
+          name,
+          automation: Automation.AUTOMATIC,
+          how: `${queue.title} admits a job when there is room for all of its pods`,
+          source: 'docs/training/controllers.md',
+        }
       : { name, automation: Automation.NONE, how: `a ${kind} needs a queue`, source };
   });
   return [...rows, LOST_NODE];

@@ -27,11 +27,19 @@ export const VALKEY: System = {
       anywhere: true,
       inherent: true,
     }),
-    ...when(replicas % 2 === 0 || replicas > MOST_REPLICAS,
-      { id: 'size/unsupported', text: `the number of servers must be odd and at most ${MOST_REPLICAS}`, source: `${PAGE}#choose-a-shape` }),
+    ...when(replicas % 2 === 0 || replicas > MOST_REPLICAS, {
+      id: 'size/unsupported',
+      text: `the number of servers must be odd and at most ${MOST_REPLICAS}`,
+      source: `${PAGE}#choose-a-shape`,
+    }),
   ],
   // Too few replicas are a gap of the size, and not of the operations.
   mechanisms: (answers) => [
-    { ...BUILT_IN, operations: operations(3), leastLossSeconds: LEAST_COPY_LOSS_SECONDS, risks: rolloutRisks(answers, PAGE) },
+    {
+      ...BUILT_IN,
+      operations: operations(3),
+      leastLossSeconds: LEAST_COPY_LOSS_SECONDS,
+      risks: rolloutRisks(answers, PAGE),
+    },
   ],
 };

@@ -18,82 +18,152 @@ interface Trial {
 /** Returns the worst result of an event in any permitted placement. */
 export function judgeEvent(subject: Subject, parts: Design['parts'], event: EventName): Finding {
   const { judgement, scene } = worstOf(parts, (part) => {
-    if (event === 'rolling-restart') return restarts(subject, part.pools).map((outage) => trial(subject, event, part, outage));
-    if (event === 'volume-loss') return lostVolumes(subject, part.pools).map((outage) => trial(subject, event, part, outage));
+    if (event === 'rolling-restart') {
+      return restarts(subject, part.pools).map((outage) => trial(subject, event, part, outage));
+    }
+    if (event === 'volume-loss') {
+      return lostVolumes(subject, part.pools).map((outage) => trial(subject, event, part, outage));
+    }
     return incidentsOf(subject, part.pools, event)
       .flatMap((incident) => scenesOf(subject, part.pools, incident))
       .flatMap((one) => trialsIn(subject, part, one));
   });
-  return { ...judgement, ...scene && { worst: { incident: scene.incident, placement: placementOf(scene.positions, subject.rules.zones) } } };
+  return {
+    ...judgement,
+    ...(scene && { worst: { incident: scene.incident, placement: placementOf(scene.positions, subject.rules.zones) } }),
+  };
 }
 
 /** Returns the result of an incident in the given placement, or in the worst one. */
-export function judgeIncident(subject: Subject, parts: Design['parts'], incident: Incident, positions?: Positions): Consequence {
-  const scenes = ({ pools }: Part) => positions ? [{ incident, positions }] : scenesOf(subject, pools, incident);
+export function judgeIncident(
+  subject: Subject,
+  parts: Design['parts'],
+  incident: Incident,
+  positions?: Positions,
+): Consequence {
+  const scenes = ({ pools }: Part) => (positions ? [{ incident, positions }] : scenesOf(subject, pools, incident));
   const worst = worstOf(parts, (part) => scenes(part).flatMap((one) => trialsIn(subject, part, one)));
   const scene = worst.scene as Scene;
   const failed = crashed(subject, scene);
   const evicted = drained(subject, scene, failed);
   const refused = refusals(subject, evicted, failed);
-  const members = Object.fromEntries([...failed, ...evicted].map(({ pod, empty, waits }): [string, MemberState] =>
-    [pod.name, refused.has(pod) ? 'stays' : waits ? 'waits' : empty ? 'returns-empty' : 'returns']));
-  const judgement: Judgement = Object.keys(members).length > 0 ? worst.judgement : { verdict: 'serves', reason: 'no member runs there', fields: [] };
+  const members = Object.fromEntries(
+    [...failed, ...evicted].map(({ pod, empty, waits }): [string, MemberState] => [
+      pod.name,
+      refused.has(pod) ? 'stays' : waits ? 'waits' : empty ? 'returns-empty' : 'returns',
+    ]),
+  );
+  const judgement: Judgement =
+    Object.keys(members).length > 0
+      ? worst.judgement
+      : { verdict: 'serves', reason: 'no member runs there', fields: [] };
   return { ...judgement, members, placement: placementOf(scene.positions, subject.rules.zones) };
 }
 
 function incidentsOf(subject: Subject, pools: readonly Pool[], event: EventName): Incident[] {
   if (event === 'zone-loss') return distinctZones(subject, pools).map((zone) => ({ lostZones: [zone] }));
-  return distinctNodes(subject, pools).map((node) => event === 'drain' ? { drainedNode: node } : { lostNodes: [node] });
+  return distinctNodes(subject, pools).map((node) =>
+    event === 'drain' ? { drainedNode: node } : { lostNodes: [node] },
+  );
 }
 
 function trial(subject: Subject, event: EventName, part: Part, outage: Outage, scene?: Scene): Trial {
   const outcome = part.judge(outage);
-  return { verdict: outcome.verdict, size: outage.down.length, scene, judgement: () => explain(subject, event, part, outage, outcome) };
+  return {
+    verdict: outcome.verdict,
+    size: outage.down.length,
+    scene,
+    judgement: () => explain(subject, event, part, outage, outcome),
+  };
 }
 
 function trialsIn(subject: Subject, part: Part, scene: Scene): Trial[] {
-  const { incident, positions: { zones } } = scene;
+  const {
+    incident,
+    positions: { zones },
+  } = scene;
   const allFailed = crashed(subject, scene);
   const allEvicted = drained(subject, scene, allFailed);
   const refused = refusals(subject, allEvicted, allFailed);
   const [failed, evicted] = [among(allFailed, part.pools), among(allEvicted, part.pools)];
   const event = incident.lostZones?.length ? 'zone-loss' : incident.lostNodes?.length ? 'node-loss' : 'drain';
-  const blocked = evicted.flatMap(({ pod }) => refused.get(pod) ?? []).slice(0, 1)
+  const blocked = evicted
+    .flatMap(({ pod }) => refused.get(pod) ?? [])
+    .slice(0, 1)
     .map((judgement): Trial => ({ verdict: judgement.verdict, size: 0, scene, judgement: () => judgement }));
-  const granted = evictions(subject, evicted.filter(({ pod }) => !refused.has(pod)), allFailed);
+  const granted = evictions(
+    subject,
+    evicted.filter(({ pod }) => !refused.has(pod)),
+    allFailed,
+  );
   const cause = failed.length > 0 ? 'crash' : 'eviction';
-  return [...blocked, ...granted.map((down) => trial(subject, event, part, { down: [...failed, ...down], cause, zones }, scene))];
+  return [
+    ...blocked,
+    ...granted.map((down) => trial(subject, event, part, { down: [...failed, ...down], cause, zones }, scene)),
+  ];
 }
 
 /** The first of the worst trials has the fewest pods down. If all serve, the one with the most pods down says most. */
 function worstTrial(trials: readonly Trial[]): Trial {
-  return trials.reduce((worst, next) => isWorse(next.verdict, worst.verdict) || (worst.verdict === 'serves' && next.size > worst.size) ? next : worst);
+  return trials.reduce((worst, next) =>
+    isWorse(next.verdict, worst.verdict) || (worst.verdict === 'serves' && next.size > worst.size) ? next : worst,
+  );
 }
 
 /** A verdict improves only if it does in all parts that have it. */
 function together(worst: Trial, all: readonly Trial[]): Judgement {
   const first = worst.judgement();
-  const others = first.verdict === 'serves' ? [] : all.filter((one) => one !== worst && one.verdict === worst.verdict).map((one) => one.judgement());
+  const others =
+    first.verdict === 'serves'
+      ? []
+      : all.filter((one) => one !== worst && one.verdict === worst.verdict).map((one) => one.judgement());
   const more = others.filter(({ change }) => change !== first.change);
   if (more.length === 0) return first;
   const joined = [first, ...more];
-  return { ...first, change: steps(...joined.map(({ change }) => change)), fields: distinct(joined.flatMap(({ fields }) => fields)) };
+  return {
+    ...first,
+    change: steps(...joined.map(({ change }) => change)),
+    fields: distinct(joined.flatMap(({ fields }) => fields)),
+  };
 }
 
 /** Returns the worst result of all parts. It is unknown if an open setting can make it worse than it is certain to be. */
 function worstOf(parts: Design['parts'], trialsOf: (part: Part) => Trial[]): { judgement: Judgement; scene?: Scene } {
   const ranges = parts.map((part) => {
-    const trials = ('cases' in part ? part.cases.map((one) => one.part) : [part]).map((one) => worstTrial(trialsOf(one)));
+    const trials = ('cases' in part ? part.cases.map((one) => one.part) : [part]).map((one) =>
+      worstTrial(trialsOf(one)),
+    );
     // of equal cases, the most careful one needs the most pods down, so its placement has that verdict in all cases
-    const best = trials.reduce((a, b) => isWorse(a.verdict, b.verdict) || (a.verdict === b.verdict && b.size >= a.size) ? b : a);
+    const best = trials.reduce((a, b) =>
+      isWorse(a.verdict, b.verdict) || (a.verdict === b.verdict && b.size >= a.size) ? b : a,
+    );
     return { part, trials, best, worst: worstTrial(trials) };
   });
-  const certain = ranges.map(({ best }) => best)
-    .reduce((a, b) => isWorse(b.verdict, a.verdict) || (a.verdict === 'serves' && a.size === 0 && b.size > 0) ? b : a);
-  const open = ranges.reduce((a, b) => isWorse(b.worst.verdict, a.worst.verdict) ? b : a);
-  if (!isWorse(open.worst.verdict, certain.verdict)) return { judgement: together(certain, ranges.map(({ best }) => best)), scene: certain.scene };
+  const certain = ranges
+    .map(({ best }) => best)
+    .reduce((a, b) =>
+      isWorse(b.verdict, a.verdict) || (a.verdict === 'serves' && a.size === 0 && b.size > 0) ? b : a,
+    );
+  const open = ranges.reduce((a, b) => (isWorse(b.worst.verdict, a.worst.verdict) ? b : a));
+  if (!isWorse(open.worst.verdict, certain.verdict)) {
+    return {
+      judgement: together(
+        certain,
+        ranges.map(({ best }) => best),
+      ),
+      scene: certain.scene,
+    };
+  }
   const { missing, change, cases } = open.part as OpenPart;
-  const verdicts = open.trials.map(({ verdict }) => isWorse(certain.verdict, verdict) ? certain.verdict : verdict);
+  const verdicts = open.trials.map(({ verdict }) => (isWorse(certain.verdict, verdict) ? certain.verdict : verdict));
   const results = cases.map(({ when }, i) => `${VERDICT_WORDS[verdicts[i]]} ${when}`);
-  return { judgement: { verdict: 'unknown', reason: `${missing}: ${results.join(', ')}`, change, fields: open.worst.judgement().fields }, scene: open.worst.scene };
+  return {
+    judgement: {
+      verdict: 'unknown',
+      reason: `${missing}: ${results.join(', ')}`,
+      change,
+      fields: open.worst.judgement().fields,
+    },
+    scene: open.worst.scene,
+  };
 }

@@ -22,15 +22,22 @@ export class Layout implements Positions {
   private readonly zoneOfNode = new Map<string, string>();
   private numbered = 0;
 
-  constructor(private readonly rules: Rules, private readonly targets: readonly Target[]) {
+  constructor(
+    private readonly rules: Rules,
+    private readonly targets: readonly Target[],
+  ) {
     for (const { node, zone } of targets) if (node !== undefined) this.zoneOfNode.set(node, zone);
   }
 
   /** Places a pod in the first target that the rules permit. Returns whether there is one. */
   public aim(pod: Pod): boolean {
     const { zones, node: pinned } = this.rulesOf(pod);
-    const target = this.targets.find(({ zone, node }) => zones.includes(zone) && this.fits(pod, 'zone', zone)
-      && (node === undefined || ((pinned ?? node) === node && this.fits(pod, 'node', node))));
+    const target = this.targets.find(
+      ({ zone, node }) =>
+        zones.includes(zone) &&
+        this.fits(pod, 'zone', zone) &&
+        (node === undefined || ((pinned ?? node) === node && this.fits(pod, 'node', node))),
+    );
     if (target) this.put(pod, target);
     return target !== undefined;
   }
@@ -47,7 +54,9 @@ export class Layout implements Positions {
         this.counts.zone.get(zone)?.get(pod.pool) ?? 0,
       ];
       const costs = zones.map((zone) => ({ zone, cost: cost(zone) }));
-      const { zone } = costs.reduce((best, next) => (next.cost.map((n, i) => n - best.cost[i]).find((n) => n !== 0) ?? 0) < 0 ? next : best);
+      const { zone } = costs.reduce((best, next) =>
+        (next.cost.map((n, i) => n - best.cost[i]).find((n) => n !== 0) ?? 0) < 0 ? next : best,
+      );
       this.put(pod, { zone });
     }
     return this;
@@ -73,14 +82,18 @@ export class Layout implements Positions {
     this.zoneOfNode.set(node, zone);
     this.nodes.set(pod, node);
     this.zones.set(pod, zone);
-    for (const [counts, domain] of [[this.counts.node, node], [this.counts.zone, zone]] as const) {
+    for (const [counts, domain] of [
+      [this.counts.node, node],
+      [this.counts.zone, zone],
+    ] as const) {
       const pools = counts.get(domain) ?? new Map<Pool, number>();
       counts.set(domain, pools.set(pod.pool, (pools.get(pod.pool) ?? 0) + 1));
     }
   }
 
   private unusedNode(): string {
-    do this.numbered++; while (this.zoneOfNode.has(`node-${this.numbered}`));
+    do this.numbered++;
+    while (this.zoneOfNode.has(`node-${this.numbered}`));
     return `node-${this.numbered}`;
   }
 }
@@ -89,7 +102,7 @@ export function placementOf({ nodes, zones }: Positions, allZones: readonly stri
   const found = new Map([...allZones, ...zones.values()].map((zone) => [zone, new Map<string, Pod[]>()]));
   for (const [pod, node] of nodes) {
     const inZone = found.get(zones.get(pod) as string);
-    inZone?.set(node, [...inZone.get(node) ?? [], pod]);
+    inZone?.set(node, [...(inZone.get(node) ?? []), pod]);
   }
   const member = ({ name, pool }: Pod) => ({ name, group: pool.name, role: pool.role });
   const node = ([name, pods]: [string, Pod[]]) => ({ name, members: pods.map(member) });

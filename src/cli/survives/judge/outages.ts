@@ -10,21 +10,35 @@ import { Budget, Down, Outage, Pod, Pool } from '../model';
 import { Judgement } from '../report';
 
 /** Returns the pods in the lost zones and on the lost nodes. */
-export function crashed({ pods, rules }: Subject, { incident: { lostZones = [], lostNodes = [] }, positions }: Scene): Down[] {
+export function crashed(
+  { pods, rules }: Subject,
+  { incident: { lostZones = [], lostNodes = [] }, positions }: Scene,
+): Down[] {
   return pods.flatMap((pod): Down[] => {
     const inLostZone = lostZones.includes(positions.zones.get(pod) as string);
     if (!inLostZone && !lostNodes.includes(positions.nodes.get(pod) as string)) return [];
     const own = rules.of.get(pod.pool);
     const nowhereElse = own?.node !== undefined || own?.zones.every((zone) => lostZones.includes(zone));
-    return [{ pod, empty: isLocal(pod.pool), waits: pod.pool.bound || nowhereElse || (inLostZone && pod.pool.storage.value === 'zone') }];
+    return [
+      {
+        pod,
+        empty: isLocal(pod.pool),
+        waits: pod.pool.bound || nowhereElse || (inLostZone && pod.pool.storage.value === 'zone'),
+      },
+    ];
   });
 }
 
 /** Returns the pods on the drained node. The node is replaced afterwards, so its disks are lost. */
 export function drained({ pods, rules }: Subject, { incident, positions }: Scene, failed: readonly Down[]): Down[] {
   if (incident.drainedNode === undefined) return [];
-  return pods.filter((pod) => positions.nodes.get(pod) === incident.drainedNode && !failed.some((down) => down.pod === pod))
-    .map((pod) => ({ pod, empty: isLocal(pod.pool), waits: pod.pool.bound || rules.of.get(pod.pool)?.node !== undefined }));
+  return pods
+    .filter((pod) => positions.nodes.get(pod) === incident.drainedNode && !failed.some((down) => down.pod === pod))
+    .map((pod) => ({
+      pod,
+      empty: isLocal(pod.pool),
+      waits: pod.pool.bound || rules.of.get(pod.pool)?.node !== undefined,
+    }));
 }
 
 function isLocal({ storage }: Pool): boolean {
@@ -37,14 +51,31 @@ export function refusals({ budgets }: Subject, evicted: readonly Down[], failed:
   const absent = failed.filter(({ waits }) => waits);
   for (const down of evicted) {
     const own = budgets.get(down.pod.pool) ?? [];
-    const refuse = (reason: string, change: string) => refused.set(down.pod, { verdict: 'drain-blocked', reason, change, fields: [...own.map(({ field }) => field), down.pod.pool.replicasField] });
+    const refuse = (reason: string, change: string) =>
+      refused.set(down.pod, {
+        verdict: 'drain-blocked',
+        reason,
+        change,
+        fields: [...own.map(({ field }) => field), down.pod.pool.replicasField],
+      });
     const [budget] = own;
     if (own.length > 1) {
-      refuse(`${own.length} budgets select the same ${down.pod.pool.role}, and Kubernetes refuses to evict such a pod`, 'change the selectors, so that each pod has one budget');
+      refuse(
+        `${own.length} budgets select the same ${down.pod.pool.role}, and Kubernetes refuses to evict such a pod`,
+        'change the selectors, so that each pod has one budget',
+      );
     } else if (budget?.allowed === 0) {
-      refuse(`the budget never allows the eviction of ${down.pod.pool.replicas === 1 ? 'the only' : 'a'} ${down.pod.pool.role}`, budget.change ?? 'set maxUnavailable: 1 in the budget');
+      refuse(
+        `the budget never allows the eviction of ${down.pod.pool.replicas === 1 ? 'the only' : 'a'} ${down.pod.pool.role}`,
+        budget.change ?? 'set maxUnavailable: 1 in the budget',
+      );
     } else if (budget && absent.filter(({ pod }) => budgets.get(pod.pool)?.includes(budget)).length >= budget.allowed) {
-      refuse('the budget is used up by a pod that cannot run elsewhere', absent[0].pod.pool.bound ? 'require anti-affinity by kubernetes.io/hostname' : 'drain the node when the lost pods run again');
+      refuse(
+        'the budget is used up by a pod that cannot run elsewhere',
+        absent[0].pod.pool.bound
+          ? 'require anti-affinity by kubernetes.io/hostname'
+          : 'drain the node when the lost pods run again',
+      );
     } else if (down.waits) {
       absent.push(down);
     }
@@ -75,8 +106,13 @@ export function waitsForMember({ readiness, storage }: Pool): boolean {
 
 /** Returns the outages of a rolling restart. All workloads restart at the same time, but an operator restarts its pools in turn. */
 export function restarts(subject: Subject, pools: readonly Pool[]): Outage[] {
-  const first = (pool: Pool, pods: number) => podsIn(subject, [pool]).slice(0, pods).map((pod) => ({ pod, empty: pool.storage.value === 'pod', waits: false }));
-  const together = pools.flatMap((pool) => pool.restart.value === 'operator' ? [] : first(pool, waitsForMember(pool) ? pool.restart.value : pool.replicas));
+  const first = (pool: Pool, pods: number) =>
+    podsIn(subject, [pool])
+      .slice(0, pods)
+      .map((pod) => ({ pod, empty: pool.storage.value === 'pod', waits: false }));
+  const together = pools.flatMap((pool) =>
+    pool.restart.value === 'operator' ? [] : first(pool, waitsForMember(pool) ? pool.restart.value : pool.replicas),
+  );
   const inTurn = pools.filter(({ restart }) => restart.value === 'operator').map((pool) => first(pool, 1));
   return (inTurn.length > 0 ? inTurn : [[]]).map((one) => ({ cause: 'restart', down: [...together, ...one] }));
 }
@@ -84,5 +120,7 @@ export function restarts(subject: Subject, pools: readonly Pool[]): Outage[] {
 /** Returns the outages by the loss of one volume. */
 export function lostVolumes(subject: Subject, pools: readonly Pool[]): Outage[] {
   const first = podsIn(subject, pools).filter(({ pool, ordinal }) => ordinal === 0 && pool.storage.value !== 'none');
-  return first.length === 0 ? [{ cause: 'crash', down: [] }] : first.map((pod) => ({ cause: 'crash', down: [{ pod, empty: true, waits: false }] }));
+  return first.length === 0
+    ? [{ cause: 'crash', down: [] }]
+    : first.map((pod) => ({ cause: 'crash', down: [{ pod, empty: true, waits: false }] }));
 }

@@ -54,18 +54,32 @@ export function rulesOf(pools: readonly Pool[], select: Select, wanted: readonly
     if (zones.length < needed && !zones.includes(name)) zones.push(name);
   }
   zones.sort();
-  const of = new Map(pools.map((pool): [Pool, PoolRules] => {
-    const permitted = pinned.get(pool) ?? zones;
-    const nodes = typeof pool.scheduling.spec.nodeName === 'string' ? [pool.scheduling.spec.nodeName] : valuesOf(pool.scheduling.spec, (key) => key === HOSTNAME);
-    return [pool, { zones: permitted, node: nodes?.length === 1 ? nodes[0] : undefined, limits: spreadLimits(pool, permitted.length, select) }];
-  }));
+  const of = new Map(
+    pools.map((pool): [Pool, PoolRules] => {
+      const permitted = pinned.get(pool) ?? zones;
+      const nodes =
+        typeof pool.scheduling.spec.nodeName === 'string'
+          ? [pool.scheduling.spec.nodeName]
+          : valuesOf(pool.scheduling.spec, (key) => key === HOSTNAME);
+      return [
+        pool,
+        {
+          zones: permitted,
+          node: nodes?.length === 1 ? nodes[0] : undefined,
+          limits: spreadLimits(pool, permitted.length, select),
+        },
+      ];
+    }),
+  );
   for (const over of ['node', 'zone'] as const) addAntiAffinity(over, of);
   return { zones, of };
 }
 
 /** The cluster is assumed to have enough zones for pods that exclude each other. */
 function zonesNeeded(pool: Pool): number {
-  const apart = antiAffinityOf(pool).filter((term) => domainOf(term) === 'zone' && matches(selectorOf(term, pool), pool.labels));
+  const apart = antiAffinityOf(pool).filter(
+    (term) => domainOf(term) === 'zone' && matches(selectorOf(term, pool), pool.labels),
+  );
   return Math.max(USUAL_ZONES, apart.length > 0 ? pool.replicas : 0);
 }
 
@@ -74,8 +88,13 @@ export function valuesOf(spec: Fields, isKey: (key: unknown) => boolean): string
   const selected = Object.entries(mapOf(spec.nodeSelector)).find(([key]) => isKey(key));
   if (selected) return [textOf(selected[1]) ?? ''];
   const terms = mapsOf(at(spec, 'affinity', 'nodeAffinity', REQUIRED, 'nodeSelectorTerms')).map((term) =>
-    mapsOf(term.matchExpressions).find(({ key, operator, values }) => isKey(key) && operator === 'In' && Array.isArray(values) && values.length > 0));
-  return terms.length === 0 || terms.includes(undefined) ? undefined : [...new Set<string>(terms.flatMap((term) => term?.values.map((value: unknown) => textOf(value) ?? '')))];
+    mapsOf(term.matchExpressions).find(
+      ({ key, operator, values }) => isKey(key) && operator === 'In' && Array.isArray(values) && values.length > 0,
+    ),
+  );
+  return terms.length === 0 || terms.includes(undefined)
+    ? undefined
+    : [...new Set<string>(terms.flatMap((term) => term?.values.map((value: unknown) => textOf(value) ?? '')))];
 }
 
 function antiAffinityOf(pool: Pool): Fields[] {
@@ -106,7 +125,14 @@ function addAntiAffinity(over: Domain, rules: ReadonlyMap<Pool, PoolRules>): voi
       const listed: unknown[] = Array.isArray(term.namespaces) ? term.namespaces : [];
       const elsewhere = namespace !== undefined && listed.length > 0 && !listed.includes(namespace);
       if (elsewhere && term.namespaceSelector === undefined) continue;
-      const [selector, field] = [selectorOf(term, pool), fieldOf(pool.source, `${pool.scheduling.path}.affinity`, `required anti-affinity by ${textOf(term.topologyKey)}`)];
+      const [selector, field] = [
+        selectorOf(term, pool),
+        fieldOf(
+          pool.source,
+          `${pool.scheduling.path}.affinity`,
+          `required anti-affinity by ${textOf(term.topologyKey)}`,
+        ),
+      ];
       for (const other of [...rules.keys()].filter(({ labels }) => matches(selector, labels))) {
         exclude(pool, other, field);
         exclude(other, pool, field);
@@ -123,7 +149,11 @@ function spreadLimits(pool: Pool, zones: number, select: Select): Limit[] {
     const skew = Number(textOf(constraint.maxSkew));
     if (whenUnsatisfiable !== 'DoNotSchedule' || !(skew >= 1) || !matches(selector, pool.labels)) return [];
     const counted = select(selector);
-    const field = fieldOf(pool.source, `${pool.scheduling.path}.topologySpreadConstraints`, `maxSkew ${skew} by ${textOf(topologyKey)}`);
+    const field = fieldOf(
+      pool.source,
+      `${pool.scheduling.path}.topologySpreadConstraints`,
+      `maxSkew ${skew} by ${textOf(topologyKey)}`,
+    );
     // The skew is measured from 0 if a node is empty, or if there are fewer zones than minDomains.
     if (topologyKey === HOSTNAME) return [{ over: 'node', most: skew, counted: new Set(counted), field }];
     if (!isZoneKey(topologyKey)) return [];

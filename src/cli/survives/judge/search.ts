@@ -23,17 +23,29 @@ const searched = once((_: Subject) => new Map<string, Positions[]>());
 /** Returns the permitted placements in which an incident is worst for the pools. */
 export function scenesOf(subject: Subject, pools: readonly Pool[], incident: Incident): Scene[] {
   const { lostZones = [], lostNodes = [], drainedNode } = incident;
-  const nodes = [...lostNodes, ...drainedNode === undefined ? [] : [drainedNode]];
+  const nodes = [...lostNodes, ...(drainedNode === undefined ? [] : [drainedNode])];
   const others = distinctZones(subject, pools).filter((zone) => !lostZones.includes(zone));
-  const homes = nodes.length === 0 ? [''] : others.length > 0 ? others : [subject.rules.zones.find((zone) => !lostZones.includes(zone)) ?? lostZones[0]];
+  const homes =
+    nodes.length === 0
+      ? ['']
+      : others.length > 0
+        ? others
+        : [subject.rules.zones.find((zone) => !lostZones.includes(zone)) ?? lostZones[0]];
   const zones = [...new Set([...homes, ...subject.rules.zones.filter((zone) => !lostZones.includes(zone))])];
-  return homes.flatMap((home) => [false, ...nodes.length > 1 ? [true] : []].flatMap((apart) => {
-    const targets = [...lostZones.map((zone) => ({ zone })), ...nodes.map((node, i) => ({ node, zone: apart ? zones[i % zones.length] : home }))];
-    const key = JSON.stringify([targets, pools.map((pool) => [...subject.rules.of.keys()].indexOf(pool))]);
-    const found = searched(subject).get(key) ?? ordersOf(podsIn(subject, pools)).flatMap((order) => fillings(subject, targets, order));
-    searched(subject).set(key, found);
-    return found.map((positions) => ({ incident, positions }));
-  }));
+  return homes.flatMap((home) =>
+    [false, ...(nodes.length > 1 ? [true] : [])].flatMap((apart) => {
+      const targets = [
+        ...lostZones.map((zone) => ({ zone })),
+        ...nodes.map((node, i) => ({ node, zone: apart ? zones[i % zones.length] : home })),
+      ];
+      const key = JSON.stringify([targets, pools.map((pool) => [...subject.rules.of.keys()].indexOf(pool))]);
+      const found =
+        searched(subject).get(key) ??
+        ordersOf(podsIn(subject, pools)).flatMap((order) => fillings(subject, targets, order));
+      searched(subject).set(key, found);
+      return found.map((positions) => ({ incident, positions }));
+    }),
+  );
 }
 
 function fillings({ rules, pods }: Subject, targets: readonly Target[], order: readonly Pod[]): Positions[] {
@@ -51,7 +63,10 @@ function fillings({ rules, pods }: Subject, targets: readonly Target[], order: r
 export function distinctZones({ rules }: Subject, pools: readonly Pool[]): readonly string[] {
   const users = (zone: string) => pools.map((pool) => Number(rules.of.get(pool)?.zones.includes(zone))).join('');
   const byUsers = new Map([...rules.zones].reverse().map((zone) => [users(zone), zone]));
-  return [...byUsers].filter(([used]) => used.includes('1')).map(([, zone]) => zone).sort();
+  return [...byUsers]
+    .filter(([used]) => used.includes('1'))
+    .map(([, zone]) => zone)
+    .sort();
 }
 
 /** Returns the nodes that differ for the pools: those that pods are pinned to, and any other. */
@@ -61,7 +76,10 @@ export function distinctNodes({ rules }: Subject, pools: readonly Pool[]): strin
 
 /** Returns a permitted placement with as many pods as possible on the first node, and then in its zone. */
 export function crowded({ rules, pods }: Subject): Positions {
-  const { zones: [zone], node = 'node-1' } = rules.of.get(pods[0].pool) as PoolRules;
+  const {
+    zones: [zone],
+    node = 'node-1',
+  } = rules.of.get(pods[0].pool) as PoolRules;
   const layout = new Layout(rules, [{ zone, node }, { zone }]);
   for (const pod of pods) layout.aim(pod);
   return layout.complete(pods);

@@ -19,7 +19,9 @@ const MOST_ROTATIONS = 6;
 
 /** Returns orders in which to fill a domain or a budget: pool by pool with each pool first, and one pod of each pool in turn. */
 export function ordersOf(pods: readonly Pod[]): Pod[][] {
-  const starts = pods.flatMap((pod, i) => i === 0 || pods[i - 1].pool !== pod.pool ? [i] : []).slice(0, MOST_ROTATIONS);
+  const starts = pods
+    .flatMap((pod, i) => (i === 0 || pods[i - 1].pool !== pod.pool ? [i] : []))
+    .slice(0, MOST_ROTATIONS);
   const rotations = starts.map((start) => [...pods.slice(start), ...pods.slice(0, start)]);
   return starts.length > 1 ? [...rotations, [...pods].sort((a, b) => a.ordinal - b.ordinal)] : [[...pods]];
 }

@@ -7,11 +7,16 @@ const PLUGIN = 'barman-cloud.cloudnative-pg.io';
 
 /** Returns the requests of an instance: the server, the sidecar of the backup plugin, and the claims for data, the log and tablespaces. */
 export function instanceDemand(spec: Spec, inventory: Inventory): Demand {
-  const storages = [spec.at('storage'), spec.at('walStorage'), ...spec.at('tablespaces').items.map((tablespace) => tablespace.at('storage'))];
+  const storages = [
+    spec.at('storage'),
+    spec.at('walStorage'),
+    ...spec.at('tablespaces').items.map((tablespace) => tablespace.at('storage')),
+  ];
   const claims = storages.filter(({ isSet }) => isSet).map(claimOf);
   const name = storeOf(spec);
   const store = inventory.named('barmancloud.cnpg.io/ObjectStore', name, spec.source);
-  const sidecars = name === undefined ? {} : { 'plugin-barman-cloud': at(store, 'spec', 'instanceSidecarConfiguration', 'resources') };
+  const sidecars =
+    name === undefined ? {} : { 'plugin-barman-cloud': at(store, 'spec', 'instanceSidecarConfiguration', 'resources') };
   return demandOf(spec.at('resources'), claims, sidecars);
 }
 
@@ -27,5 +32,6 @@ function claimOf(storage: Spec): Fields {
 function storeOf(spec: Spec): string | undefined {
   const source = spec.at('externalClusters').items.filter(({ map }) => map.name === spec.at('replica.source').value);
   return [...spec.at('plugins').items, ...source.map((cluster) => cluster.at('plugin'))]
-    .find(({ map }) => map.name === PLUGIN && map.enabled !== false)?.at('parameters.barmanObjectName').text;
+    .find(({ map }) => map.name === PLUGIN && map.enabled !== false)
+    ?.at('parameters.barmanObjectName').text;
 }

@@ -9,15 +9,23 @@ export function siteLossOf(spec: Spec): Judgement | undefined {
   if (!replica.isSet || replica.at('enabled').value === false) return undefined;
   const primary = replica.at('primary').or(replica.at('source'));
   if (isReplica(spec.source)) {
-    return { verdict: 'serves', reason: `this site is a replica of ${primary.text}, which does not wait for it`, fields: [primary.field] };
+    return {
+      verdict: 'serves',
+      reason: `this site is a replica of ${primary.text}, which does not wait for it`,
+      fields: [primary.field],
+    };
   }
-  const isArchived = spec.at('backup.barmanObjectStore').isSet || mapsOf(spec.map.plugins).some(({ isWALArchiver }) => isWALArchiver === true);
+  const isArchived =
+    spec.at('backup.barmanObjectStore').isSet ||
+    mapsOf(spec.map.plugins).some(({ isWALArchiver }) => isWALArchiver === true);
   const timeout = spec.at('postgresql.parameters.archive_timeout');
-  const lost = isArchived ? `the writes that are not archived yet, about the last ${withUnit(timeout.text ?? '5min')}` : 'the writes that it has not received';
+  const lost = isArchived
+    ? `the writes that are not archived yet, about the last ${withUnit(timeout.text ?? '5min')}`
+    : 'the writes that it has not received';
   return {
     verdict: 'loses-data',
     reason: `the other site serves after a person promotes it, without ${lost}`,
-    fields: [primary.field, ...isArchived ? [timeout.field] : []],
+    fields: [primary.field, ...(isArchived ? [timeout.field] : [])],
   };
 }
 

@@ -8,7 +8,10 @@ import { quorum } from '../parts/quorum';
 import { KAFKA, kafka } from '../systems/kafka';
 import { ZOOKEEPER } from '../systems/zookeeper';
 
-const UNSET = { missing: 'the operator chooses the replication factor', change: 'set default.replication.factor in configOverrides.server' };
+const UNSET = {
+  missing: 'the operator chooses the replication factor',
+  change: 'set default.replication.factor in configOverrides.server',
+};
 
 /**
  * Confluent for Kubernetes. Its source is not public, so these are assumptions: a broker is Ready before its replicas are in sync,
@@ -27,11 +30,25 @@ export const CONFLUENT: OperatorDefinition = {
       const servers = componentOf(spec, 'server');
       return [{ system: ZOOKEEPER, pools: [servers], parts: [quorum([servers])] }];
     }
-    const controller = inventory.named('platform.confluent.io/KRaftController', spec.at('dependencies.kRaftController.clusterRef.name').value, resource);
+    const controller = inventory.named(
+      'platform.confluent.io/KRaftController',
+      spec.at('dependencies.kRaftController.clusterRef.name').value,
+      resource,
+    );
     const others = controller ? [controller] : [];
-    const [brokers, controllers] = [[componentOf(spec, 'broker')], others.map((other) => componentOf(Spec.of(other, inventory), 'controller'))];
+    const [brokers, controllers] = [
+      [componentOf(spec, 'broker')],
+      others.map((other) => componentOf(Spec.of(other, inventory), 'controller')),
+    ];
     const racks = spec.at('rackAssignment.nodeLabels').texts.some(isZoneKey);
-    return [{ system: KAFKA, others, pools: [...brokers, ...controllers], ...kafka(brokers, controllers, spec.at('configOverrides.server').settings, { racks, unset: UNSET }) }];
+    return [
+      {
+        system: KAFKA,
+        others,
+        pools: [...brokers, ...controllers],
+        ...kafka(brokers, controllers, spec.at('configOverrides.server').settings, { racks, unset: UNSET }),
+      },
+    ];
   },
 };
 
@@ -44,12 +61,19 @@ function componentOf(spec: Spec, role: string): Pool {
     name: spec.name,
     role,
     replicas,
-    labels: [pod.at('labels').value, { 'app': spec.name, type, clusterId, 'platform.confluent.io/type': type, 'confluent-platform': 'true' }],
+    labels: [
+      pod.at('labels').value,
+      { 'app': spec.name, type, clusterId, 'platform.confluent.io/type': type, 'confluent-platform': 'true' },
+    ],
     scheduling: pod,
     rules: spec.map.oneReplicaPerNode === true ? keptApart(pod.map, HOSTNAME, { app: spec.name }) : pod.map,
     volume: spec.at('storageClass.name').claimOfClass(),
     readiness: 'port',
-    demand: demandOf(pod.at('resources'), capacities.map((capacity) => capacity.sizedClaim(spec.at('storageClass.name')))),
-    budget: spec.at('pdb.enabled').value === false ? undefined : spec.at('pdb').budget(replicas.value, { maxUnavailable: 1 }),
+    demand: demandOf(
+      pod.at('resources'),
+      capacities.map((capacity) => capacity.sizedClaim(spec.at('storageClass.name'))),
+    ),
+    budget:
+      spec.at('pdb.enabled').value === false ? undefined : spec.at('pdb').budget(replicas.value, { maxUnavailable: 1 }),
   });
 }

@@ -18,7 +18,10 @@ export const ETCD_OPERATOR: OperatorDefinition = {
       labels: [spec.at('podTemplate.metadata.labels').value, { app: spec.name, controller: spec.name }],
       scheduling: spec.at('podTemplate.spec'),
       volume: storage.isSet ? storage.at('storageClassName').claimOfClass() : storage.ephemeral(),
-      demand: { pod: {}, claims: storage.isSet ? [storage.at('volumeSizeRequest').sizedClaim(storage.at('storageClassName'))] : [] },
+      demand: {
+        pod: {},
+        claims: storage.isSet ? [storage.at('volumeSizeRequest').sizedClaim(storage.at('storageClassName'))] : [],
+      },
       readiness: 'started',
       rollsAlone: true,
     });

@@ -10,15 +10,29 @@ export const MONGODB_COMMUNITY: OperatorDefinition = {
   read(resource, inventory) {
     const spec = Spec.of(resource, inventory);
     const set = spec.at('statefulSet.spec');
-    const claims = ['data-volume', 'logs-volume'].map((name) => set.at('volumeClaimTemplates').items.find((one) => one.at('metadata.name').text === name)?.at('spec').map ?? {});
+    const claims = ['data-volume', 'logs-volume'].map(
+      (name) =>
+        set
+          .at('volumeClaimTemplates')
+          .items.find((one) => one.at('metadata.name').text === name)
+          ?.at('spec').map ?? {},
+    );
     const common = {
       labels: [{ app: set.at('serviceName').text ?? `${spec.name}-svc` }, set.at('template.metadata.labels').value],
       scheduling: set.at('template.spec'),
       demand: { pod: set.at('template.spec').map, claims, hasSidecars: true },
     };
-    const claim = set.at('volumeClaimTemplates').items.find((one) => one.at('metadata.name').text === 'data-volume') ?? set.at('volumeClaimTemplates');
+    const claim =
+      set.at('volumeClaimTemplates').items.find((one) => one.at('metadata.name').text === 'data-volume') ??
+      set.at('volumeClaimTemplates');
     const pools = running([
-      poolOf({ ...common, name: spec.name, role: 'member', replicas: spec.at('members').count(1), volume: claim.at('spec').claim() }),
+      poolOf({
+        ...common,
+        name: spec.name,
+        role: 'member',
+        replicas: spec.at('members').count(1),
+        volume: claim.at('spec').claim(),
+      }),
       poolOf({ ...common, name: `${spec.name}-arb`, role: 'arbiter', replicas: spec.at('arbiters').count(0) }),
     ]);
     return [{ system: MONGODB, version: spec.map.version, pools, parts: [replicaSet(pools, spec.at('version').text)] }];

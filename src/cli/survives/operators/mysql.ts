@@ -11,13 +11,16 @@ export const MYSQL_OPERATOR: OperatorDefinition = {
 
   read(resource, inventory) {
     const spec = Spec.of(resource, inventory);
-    const labels = (own: Spec, component: string, name: string, instance: string) => [own.at('podLabels').value, {
-      component,
-      'tier': 'mysql',
-      'mysql.oracle.com/cluster': spec.name,
-      'app.kubernetes.io/name': name,
-      'app.kubernetes.io/instance': `mysql-innodbcluster-${spec.name}-${instance}`,
-    }];
+    const labels = (own: Spec, component: string, name: string, instance: string) => [
+      own.at('podLabels').value,
+      {
+        component,
+        'tier': 'mysql',
+        'mysql.oracle.com/cluster': spec.name,
+        'app.kubernetes.io/name': name,
+        'app.kubernetes.io/instance': `mysql-innodbcluster-${spec.name}-${instance}`,
+      },
+    ];
     const replicas = spec.at('instances').count(1);
     const members = poolOf({
       name: spec.name,
@@ -30,15 +33,21 @@ export const MYSQL_OPERATOR: OperatorDefinition = {
       budget: { allowed: 1, field: replicas.field },
     });
     const router = spec.at('router');
-    const routers = running([surging(poolOf({
-      name: `${spec.name}-router`,
-      role: 'router',
-      replicas: router.at('instances').count(router.isSet ? 1 : 0),
-      labels: labels(router, 'mysqlrouter', 'mysql-router', 'router'),
-      scheduling: router.at('podSpec'),
-      demand: { pod: router.at('podSpec').map, claims: [] },
-    }))]);
+    const routers = running([
+      surging(
+        poolOf({
+          name: `${spec.name}-router`,
+          role: 'router',
+          replicas: router.at('instances').count(router.isSet ? 1 : 0),
+          labels: labels(router, 'mysqlrouter', 'mysql-router', 'router'),
+          scheduling: router.at('podSpec'),
+          demand: { pod: router.at('podSpec').map, claims: [] },
+        }),
+      ),
+    ]);
     const parts = [quorum([members], { shrinks: true }), ...routers.map((pool) => anyOf([pool]))];
-    return [{ system: MYSQL, version: spec.map.version, form: 'with Group Replication', pools: [members, ...routers], parts }];
+    return [
+      { system: MYSQL, version: spec.map.version, form: 'with Group Replication', pools: [members, ...routers], parts },
+    ];
   },
 };

@@ -12,9 +12,16 @@ export const OPENSEARCH_OPERATOR: OperatorDefinition = {
     const spec = Spec.of(resource, inventory);
     const sets = spec.at('nodePools').items.filter((set) => set.at('replicas').count(1).value !== 0);
     const nodes = sets.map((set) => {
-      const [component, roles, replicas] = [set.at('component').text, set.at('roles').texts, set.at('replicas').count(1)];
+      const [component, roles, replicas] = [
+        set.at('component').text,
+        set.at('roles').texts,
+        set.at('replicas').count(1),
+      ];
       const role = nodeRole(roles);
-      const own = ['opster.io', 'opensearch.org'].map((prefix) => ({ [`${prefix}/opensearch-cluster`]: spec.name, [`${prefix}/opensearch-nodepool`]: component }));
+      const own = ['opster.io', 'opensearch.org'].map((prefix) => ({
+        [`${prefix}/opensearch-cluster`]: spec.name,
+        [`${prefix}/opensearch-nodepool`]: component,
+      }));
       const pool = poolOf({
         name: `${spec.name}-${component}`,
         role,
@@ -22,13 +29,30 @@ export const OPENSEARCH_OPERATOR: OperatorDefinition = {
         labels: [set.at('labels').value, ...own],
         scheduling: set,
         volume: ELASTICSEARCH.stateless?.includes(role) ? undefined : volumeOf(set.at('persistence')),
-        demand: demandOf(set.at('resources'), hasClaim(set.at('persistence')) ? [set.at('diskSize').sizedClaim(set.at('persistence.pvc.storageClass'))] : []),
+        demand: demandOf(
+          set.at('resources'),
+          hasClaim(set.at('persistence'))
+            ? [set.at('diskSize').sizedClaim(set.at('persistence.pvc.storageClass'))]
+            : [],
+        ),
         budget: set.at('pdb.enable').value === true ? set.at('pdb').budget(replicas.value) : undefined,
       });
       return { pool, roles };
     });
-    const zoned = [spec.at('general'), ...sets].some((one) => /zone/.test(one.at('additionalConfig').settings.get('cluster.routing.allocation.awareness.attributes')?.value ?? ''));
-    return [{ system: ELASTICSEARCH, ...OPENSEARCH, version: spec.at('general.version').value, pools: nodes.map(({ pool }) => pool), ...searchCluster(nodes, zoned) }];
+    const zoned = [spec.at('general'), ...sets].some((one) =>
+      /zone/.test(
+        one.at('additionalConfig').settings.get('cluster.routing.allocation.awareness.attributes')?.value ?? '',
+      ),
+    );
+    return [
+      {
+        system: ELASTICSEARCH,
+        ...OPENSEARCH,
+        version: spec.at('general.version').value,
+        pools: nodes.map(({ pool }) => pool),
+        ...searchCluster(nodes, zoned),
+      },
+    ];
   },
 };
 

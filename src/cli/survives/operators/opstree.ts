@@ -23,9 +23,18 @@ export const OPSTREE: OperatorDefinition = {
     const type = resource.kind === 'Redis' ? 'standalone' : 'replication';
     const servers = setOf(spec, spec.name, type, type, spec.at('clusterSize').count(1), volumeOf(spec));
     if (servers.replicas < 2) return [{ ...common, pools: [servers], parts: [unwatched([servers], settings, false)] }];
-    const others = inventory.belongingTo(resource, `${GROUP}/RedisSentinel`, (one) => at(one, 'spec', 'redisSentinelConfig', 'redisReplicationName'));
-    const watchers = [...others.map((other) => Spec.of(other, inventory)), ...spec.at('sentinel').isSet ? [spec.at('sentinel')] : []];
-    const sentinels = running(watchers.map((one) => setOf(one, `${one.name}-sentinel`, 'sentinel', 'sentinel', one.at('size').or(one.at('clusterSize')).count(3))));
+    const others = inventory.belongingTo(resource, `${GROUP}/RedisSentinel`, (one) =>
+      at(one, 'spec', 'redisSentinelConfig', 'redisReplicationName'),
+    );
+    const watchers = [
+      ...others.map((other) => Spec.of(other, inventory)),
+      ...(spec.at('sentinel').isSet ? [spec.at('sentinel')] : []),
+    ];
+    const sentinels = running(
+      watchers.map((one) =>
+        setOf(one, `${one.name}-sentinel`, 'sentinel', 'sentinel', one.at('size').or(one.at('clusterSize')).count(3)),
+      ),
+    );
     const needs = watchers[0]?.at('quorum').or(watchers[0].at('redisSentinelConfig.quorum')).count(2).value;
     // without Sentinels, the operator promotes a replica
     const voters = sentinels.length > 0 ? { pools: sentinels, needs } : undefined;
@@ -34,8 +43,19 @@ export const OPSTREE: OperatorDefinition = {
 };
 
 function cluster(spec: Spec, settings: Settings): Pick<Managed, 'form' | 'pools' | 'parts'> {
-  const [leaders, followers] = [['redisLeader', 'leader'], ['redisFollower', 'follower']].map(([key, role]) =>
-    setOf(spec.at(key), `${spec.name}-${role}`, 'cluster', role, spec.at(`${key}.replicas`).or(spec.at('clusterSize')).count(3), volumeOf(spec)));
+  const [leaders, followers] = [
+    ['redisLeader', 'leader'],
+    ['redisFollower', 'follower'],
+  ].map(([key, role]) =>
+    setOf(
+      spec.at(key),
+      `${spec.name}-${role}`,
+      'cluster',
+      role,
+      spec.at(`${key}.replicas`).or(spec.at('clusterSize')).count(3),
+      volumeOf(spec),
+    ),
+  );
   const pools = running([leaders, followers]);
   return { form: inShards(leaders.replicas), pools, parts: [sharded(pools, leaders.replicas || 1, settings)] };
 }
@@ -56,8 +76,15 @@ function setOf(spec: Spec, name: string, type: string, role: string, replicas: F
     labels: [spec.source.metadata?.labels, { app: name, redis_setup_type: type, role }],
     scheduling: spec,
     volume,
-    demand: demandOf(spec.at('resources').or(shared.at('kubernetesConfig.resources')), claims, exporterOf(shared.at('redisExporter'))),
+    demand: demandOf(
+      spec.at('resources').or(shared.at('kubernetesConfig.resources')),
+      claims,
+      exporterOf(shared.at('redisExporter')),
+    ),
     rollsAlone: true,
-    budget: spec.at('pdb.enabled').value === true ? spec.at('pdb').budget(replicas.value, { minAvailable: majorityOf(replicas.value) }) : undefined,
+    budget:
+      spec.at('pdb.enabled').value === true
+        ? spec.at('pdb').budget(replicas.value, { minAvailable: majorityOf(replicas.value) })
+        : undefined,
   });
 }

@@ -57,7 +57,9 @@ export class Spec {
   }
 
   public get items(): Spec[] {
-    return mapsOf(this.value).map((item, i) => new Spec(this.source, this.inventory, `${this.path}[${textOf(item.name) ?? i}]`, item));
+    return mapsOf(this.value).map(
+      (item, i) => new Spec(this.source, this.inventory, `${this.path}[${textOf(item.name) ?? i}]`, item),
+    );
   }
 
   public get texts(): string[] {
@@ -104,14 +106,16 @@ export class Spec {
 
   /** Returns the volume of pods that lose their data when they are deleted. */
   public ephemeral(): Volume {
-    return volumeOf(this.source, this.path, 'pod', this.isSet ? this.text ?? 'emptyDir' : undefined);
+    return volumeOf(this.source, this.path, 'pod', this.isSet ? (this.text ?? 'emptyDir') : undefined);
   }
 
   /** Reads the field as the spec of a budget. */
   public budget(pods: number, fallback?: Fields): Budget {
     const own = this.map.minAvailable !== undefined || this.map.maxUnavailable !== undefined;
     const budget = budgetOf(this.source, this.path, own || !fallback ? this.value : fallback, pods);
-    return own ? budget : { ...budget, field: { ...budget.field, value: `${budget.field.value}, the operator's default` } };
+    return own
+      ? budget
+      : { ...budget, field: { ...budget.field, value: `${budget.field.value}, the operator's default` } };
   }
 }
 
@@ -137,7 +141,20 @@ export interface PoolOptions {
 }
 
 export function poolOf(options: PoolOptions): Pool {
-  const { name, role, replicas, labels, scheduling, rules, advice, volume, readiness = 'member', rollsAlone, budget, demand } = options;
+  const {
+    name,
+    role,
+    replicas,
+    labels,
+    scheduling,
+    rules,
+    advice,
+    volume,
+    readiness = 'member',
+    rollsAlone,
+    budget,
+    demand,
+  } = options;
   const { source } = scheduling;
   return {
     source,
@@ -147,7 +164,7 @@ export function poolOf(options: PoolOptions): Pool {
     replicasField: replicas.field,
     labels: labelsOf(...labels),
     scheduling: { spec: rules ?? scheduling.map, path: scheduling.path, advice },
-    ...volume ?? volumeOf(source, 'spec', 'none'),
+    ...(volume ?? volumeOf(source, 'spec', 'none')),
     readiness: { value: readiness, field: fieldOf(source, 'readiness probe', 'set by the operator') },
     restart: { value: rollsAlone ? 1 : 'operator', field: fieldOf(source, 'update strategy', 'set by the operator') },
     budgets: budget ? [budget] : [],
@@ -157,18 +174,28 @@ export function poolOf(options: PoolOptions): Pool {
 
 /** Returns the demand of a pod from the `resources` of its server, and those of its other containers by their names. */
 export function demandOf(resources: Spec, claims: readonly Fields[] = [], sidecars: Fields = {}): Demand {
-  const containers = Object.entries({ server: resources.value, ...sidecars }).map(([name, own]) => ({ name, resources: own }));
+  const containers = Object.entries({ server: resources.value, ...sidecars }).map(([name, own]) => ({
+    name,
+    resources: own,
+  }));
   return { pod: { containers }, claims };
 }
 
 /** Returns the sidecar of a field with `enabled` and `resources`, for `demandOf`. */
 export function exporterOf(exporter: Spec, byDefault: boolean = false): Fields {
-  return exporter.at('enabled').value ?? byDefault ? { exporter: exporter.map.resources } : {};
+  return (exporter.at('enabled').value ?? byDefault) ? { exporter: exporter.map.resources } : {};
 }
 
 /** Returns the pods of an optional component with the field `resources`. */
-export function helperOf(component: Spec, name: string, replicas: number = 1, claims: readonly Fields[] = []): Helper[] {
-  return component.isSet ? [{ name: `${component.name}-${name}`, replicas, demand: demandOf(component.at('resources'), claims) }] : [];
+export function helperOf(
+  component: Spec,
+  name: string,
+  replicas: number = 1,
+  claims: readonly Fields[] = [],
+): Helper[] {
+  return component.isSet
+    ? [{ name: `${component.name}-${name}`, replicas, demand: demandOf(component.at('resources'), claims) }]
+    : [];
 }
 
 /** Omits the pools without pods. */
@@ -179,13 +206,16 @@ export function running(pools: readonly Pool[]): Pool[] {
 /** Returns the pools under one budget. */
 export function underBudget(pools: readonly Pool[], budgetFor: (pods: number) => Budget | undefined): Pool[] {
   const budget = budgetFor(sizeOf(pools));
-  return running(pools).map((pool) => budget ? { ...pool, budgets: [budget] } : pool);
+  return running(pools).map((pool) => (budget ? { ...pool, budgets: [budget] } : pool));
 }
 
 /** Returns scheduling fields with one more required anti-affinity. */
 export function keptApart(rules: Fields, topologyKey: string, matchLabels: Fields): Fields {
   const key = 'requiredDuringSchedulingIgnoredDuringExecution';
-  const terms = [...mapsOf(at(rules, 'affinity', 'podAntiAffinity', key)), { topologyKey, labelSelector: { matchLabels } }];
+  const terms = [
+    ...mapsOf(at(rules, 'affinity', 'podAntiAffinity', key)),
+    { topologyKey, labelSelector: { matchLabels } },
+  ];
   return { ...rules, affinity: { ...mapOf(rules.affinity), podAntiAffinity: { [key]: terms } } };
 }
 
@@ -198,8 +228,12 @@ export function spread(rules: Fields, topologyKey: string, matchLabels: Fields):
 /** Returns scheduling fields that also require one of some values of a node label. */
 export function confined(rules: Fields, key: string, values: readonly string[]): Fields {
   if (values.length === 0) return rules;
-  const nodeAffinity = { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchExpressions: [{ key, operator: 'In', values }] }] } };
-  return { ...rules, affinity: { ...isMap(rules.affinity) ? rules.affinity : {}, nodeAffinity } };
+  const nodeAffinity = {
+    requiredDuringSchedulingIgnoredDuringExecution: {
+      nodeSelectorTerms: [{ matchExpressions: [{ key, operator: 'In', values }] }],
+    },
+  };
+  return { ...rules, affinity: { ...(isMap(rules.affinity) ? rules.affinity : {}), nodeAffinity } };
 }
 
 /** Returns the tag of an image. */

@@ -15,12 +15,29 @@ export const RABBITMQ_OPERATOR: OperatorDefinition = {
       name: `${spec.name}-server`,
       role: 'server',
       replicas: spec.at('replicas').count(1),
-      labels: [{ 'app.kubernetes.io/name': spec.name, 'app.kubernetes.io/component': 'rabbitmq', 'app.kubernetes.io/part-of': 'rabbitmq' }, template.at('metadata.labels').value],
+      labels: [
+        {
+          'app.kubernetes.io/name': spec.name,
+          'app.kubernetes.io/component': 'rabbitmq',
+          'app.kubernetes.io/part-of': 'rabbitmq',
+        },
+        template.at('metadata.labels').value,
+      ],
       scheduling: spec,
       rules: { affinity: spec.map.affinity, ...template.at('spec').map },
       volume: isEphemeral ? size.ephemeral() : spec.at('persistence.storageClassName').claimOfClass(),
-      demand: demandOf(spec.at('resources'), isEphemeral ? [] : [size.sizedClaim(spec.at('persistence.storageClassName'))]),
+      demand: demandOf(
+        spec.at('resources'),
+        isEphemeral ? [] : [size.sizedClaim(spec.at('persistence.storageClassName'))],
+      ),
     });
-    return [{ system: RABBITMQ, version: tagOf(spec.at('image')), pools: [nodes], ...queues([nodes], spec.at('rabbitmq.additionalConfig').settings) }];
+    return [
+      {
+        system: RABBITMQ,
+        version: tagOf(spec.at('image')),
+        pools: [nodes],
+        ...queues([nodes], spec.at('rabbitmq.additionalConfig').settings),
+      },
+    ];
   },
 };

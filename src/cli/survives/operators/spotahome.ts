@@ -18,20 +18,30 @@ export const SPOTAHOME: OperatorDefinition = {
         name: `${isServer ? 'rfr' : 'rfs'}-${spec.name}`,
         role: isServer ? 'server' : 'Sentinel',
         replicas,
-        labels: [resource.metadata?.labels, {
-          'app.kubernetes.io/name': spec.name,
-          'app.kubernetes.io/component': component,
-          'app.kubernetes.io/part-of': 'redis-failover',
-          'redisfailovers.databases.spotahome.com/name': spec.name,
-        }],
+        labels: [
+          resource.metadata?.labels,
+          {
+            'app.kubernetes.io/name': spec.name,
+            'app.kubernetes.io/component': component,
+            'app.kubernetes.io/part-of': 'redis-failover',
+            'redisfailovers.databases.spotahome.com/name': spec.name,
+          },
+        ],
         scheduling: own,
         volume: !isServer ? undefined : claim.isSet ? claim.at('spec').claim() : claim.ephemeral(),
-        demand: demandOf(own.at('resources'), isServer && claim.isSet ? [claim.at('spec').map] : [], exporterOf(own.at('exporter'))),
+        demand: demandOf(
+          own.at('resources'),
+          isServer && claim.isSet ? [claim.at('spec').map] : [],
+          exporterOf(own.at('exporter')),
+        ),
         budget: { ...own.budget(replicas.value, { minAvailable }), change: 'run three servers and three Sentinels' },
       });
     });
     const { settings } = spec.at('redis.customConfig');
-    const part = servers.replicas > 1 ? watched([servers], settings, { pools: [sentinels] }) : unwatched([servers], settings, false);
+    const part =
+      servers.replicas > 1
+        ? watched([servers], settings, { pools: [sentinels] })
+        : unwatched([servers], settings, false);
     return [{ system: REDIS, version: tagOf(spec.at('redis.image')), pools: [servers, sentinels], parts: [part] }];
   },
 };

@@ -22,27 +22,49 @@ export const STRIMZI: OperatorDefinition = {
 
   read(resource, inventory) {
     const spec = Spec.of(resource, inventory);
-    const related = (kind: string) => inventory.belongingTo(resource, `kafka.strimzi.io/${kind}`, clusterOf).map((one) => Spec.of(one, inventory));
+    const related = (kind: string) =>
+      inventory.belongingTo(resource, `kafka.strimzi.io/${kind}`, clusterOf).map((one) => Spec.of(one, inventory));
     const cleaned = hasDrainCleaner(inventory);
     const declared = related('KafkaNodePool');
     const sets = declared.length > 0 || !spec.at('kafka.replicas').isSet ? declared : [spec.at('kafka')];
-    const pools = underBudget(sets.map((set) => nodePool(spec, set, cleaned)), (pods) => budgetOf(spec.at('kafka'), pods, cleaned));
+    const pools = underBudget(
+      sets.map((set) => nodePool(spec, set, cleaned)),
+      (pods) => budgetOf(spec.at('kafka'), pods, cleaned),
+    );
     const topics = related('KafkaTopic').map((topic): Topic => ({
       replicas: topic.at('replicas').isSet ? topic.at('replicas').count(1) : undefined,
       inSync: topic.at('config').settings.number('min.insync.replicas'),
     }));
     const racks = isZoneKey(spec.at('kafka.rack.topologyKey').value);
-    const design = kafka(withRole(pools, 'broker', COMBINED), withRole(pools, 'controller', COMBINED), spec.at('kafka.config').settings, { racks, topics });
+    const design = kafka(
+      withRole(pools, 'broker', COMBINED),
+      withRole(pools, 'controller', COMBINED),
+      spec.at('kafka.config').settings,
+      { racks, topics },
+    );
     const usesZooKeeper = spec.at('zookeeper').isSet && pools.every(({ role }) => role === 'broker');
-    const managed = { system: KAFKA, version: spec.at('kafka.version').value, pools, helpers: helpersOf(spec), ...design };
-    return [managed, ...usesZooKeeper ? [zooKeeper(spec.at('zookeeper'), cleaned)] : []];
+    const managed = {
+      system: KAFKA,
+      version: spec.at('kafka.version').value,
+      pools,
+      helpers: helpersOf(spec),
+      ...design,
+    };
+    return [managed, ...(usesZooKeeper ? [zooKeeper(spec.at('zookeeper'), cleaned)] : [])];
   },
 };
 
 const clusterOf = (object: KubeObject) => labelOf(object, 'strimzi.io/cluster');
 
 const hasDrainCleaner = once((inventory: Inventory) =>
-  inventory.all('apps/Deployment').some((one) => mapsOf(podSpecOf(one).containers).some(({ image }) => typeof image === 'string' && image.includes('drain-cleaner'))));
+  inventory
+    .all('apps/Deployment')
+    .some((one) =>
+      mapsOf(podSpecOf(one).containers).some(
+        ({ image }) => typeof image === 'string' && image.includes('drain-cleaner'),
+      ),
+    ),
+);
 
 function labelsOf(cluster: string, component: string): Record<string, string> {
   return {
@@ -62,7 +84,11 @@ function nodePool(cluster: Spec, set: Spec, cleaned: boolean): Pool {
   const [broker, controller] = ['broker', 'controller'].map((role) => roles.includes(role));
   const name = set.source === cluster.source ? 'kafka' : set.name;
   const pod = set.at('template.pod').or(cluster.at('kafka.template.pod'));
-  const own = { 'strimzi.io/pool-name': name, 'strimzi.io/broker-role': broker, 'strimzi.io/controller-role': controller };
+  const own = {
+    'strimzi.io/pool-name': name,
+    'strimzi.io/broker-role': broker,
+    'strimzi.io/controller-role': controller,
+  };
   return poolOf({
     name: `${cluster.name}-${name}`,
     role: !controller ? 'broker' : broker ? COMBINED : 'controller',
@@ -89,7 +115,9 @@ function volumesIn(storage: Spec): Spec[] {
 }
 
 function claimsOf(storage: Spec): Fields[] {
-  return volumesIn(storage).filter((volume) => volume.at('type').text !== 'ephemeral').map((volume) => volume.at('size').sizedClaim(volume.at('class')));
+  return volumesIn(storage)
+    .filter((volume) => volume.at('type').text !== 'ephemeral')
+    .map((volume) => volume.at('size').sizedClaim(volume.at('class')));
 }
 
 function volumeOf(storage: Spec): Volume {
@@ -101,14 +129,24 @@ function volumeOf(storage: Spec): Volume {
 /** One budget covers all pools. */
 function budgetOf(component: Spec, pods: number, cleaned: boolean): Budget {
   const budget = component.at('template.podDisruptionBudget').budget(pods, { maxUnavailable: 1 });
-  return cleaned ? { ...budget, allowed: 1 } : { ...budget, change: 'add the Strimzi Drain Cleaner to the input, or set maxUnavailable: 1' };
+  return cleaned
+    ? { ...budget, allowed: 1 }
+    : { ...budget, change: 'add the Strimzi Drain Cleaner to the input, or set maxUnavailable: 1' };
 }
 
 function zooKeeper(spec: Spec, cleaned: boolean): Managed {
   const [name, pod] = [`${spec.name}-zookeeper`, spec.at('template.pod')];
   const labels = [pod.at('metadata.labels').value, labelsOf(spec.name, 'zookeeper')];
   const [volume, demand] = [volumeOf(spec.at('storage')), demandOf(spec.at('resources'), claimsOf(spec.at('storage')))];
-  const servers = poolOf({ name, role: 'server', replicas: spec.at('replicas').count(1), labels, scheduling: pod, volume, demand });
+  const servers = poolOf({
+    name,
+    role: 'server',
+    replicas: spec.at('replicas').count(1),
+    labels,
+    scheduling: pod,
+    volume,
+    demand,
+  });
   const pools = underBudget([servers], (pods) => budgetOf(spec, pods, cleaned));
   return { system: ZOOKEEPER, name, pools, parts: [quorum(pools)] };
 }

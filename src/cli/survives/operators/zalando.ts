@@ -10,35 +10,74 @@ import { patroni, POSTGRESQL } from '../systems/postgresql';
  */
 export const ZALANDO: OperatorDefinition = {
   kinds: ['acid.zalan.do/postgresql'],
-  sources: ['https://github.com/zalando/postgres-operator/blob/master/docs/administrator.md', 'https://github.com/zalando/postgres-operator/blob/master/pkg/cluster/pod.go'],
+  sources: [
+    'https://github.com/zalando/postgres-operator/blob/master/docs/administrator.md',
+    'https://github.com/zalando/postgres-operator/blob/master/pkg/cluster/pod.go',
+  ],
 
   read(resource, inventory) {
     const spec = Spec.of(resource, inventory);
     const replicas = spec.at('numberOfInstances').count(1);
-    const sidecars = Object.fromEntries(spec.at('sidecars').items.map((one) => [one.at('name').text, one.map.resources]));
+    const sidecars = Object.fromEntries(
+      spec.at('sidecars').items.map((one) => [one.at('name').text, one.map.resources]),
+    );
     const instances = poolOf({
       name: spec.name,
       role: 'instance',
       replicas,
       labels: [{ 'application': 'spilo', 'cluster-name': spec.name, 'team': spec.map.teamId }],
       scheduling: spec,
-      rules: { affinity: { nodeAffinity: spec.map.nodeAffinity }, topologySpreadConstraints: spec.map.topologySpreadConstraints },
+      rules: {
+        affinity: { nodeAffinity: spec.map.nodeAffinity },
+        topologySpreadConstraints: spec.map.topologySpreadConstraints,
+      },
       volume: spec.at('volume.storageClass').claimOfClass(),
-      demand: demandOf(spec.at('resources'), [spec.at('volume.size').sizedClaim(spec.at('volume.storageClass'))], sidecars),
+      demand: demandOf(
+        spec.at('resources'),
+        [spec.at('volume.size').sizedClaim(spec.at('volume.storageClass'))],
+        sidecars,
+      ),
       // all standbys may go at once, which only matters if writes need one
-      budget: { allowed: spec.at('patroni.synchronous_mode_strict').value === true ? Math.max(1, replicas.value - 1) : 1, field: replicas.field },
-      advice: { node: 'set enable_pod_antiaffinity in the operator', zone: 'set enable_pod_antiaffinity and pod_antiaffinity_topology_key in the operator' },
+      budget: {
+        allowed: spec.at('patroni.synchronous_mode_strict').value === true ? Math.max(1, replicas.value - 1) : 1,
+        field: replicas.field,
+      },
+      advice: {
+        node: 'set enable_pod_antiaffinity in the operator',
+        zone: 'set enable_pod_antiaffinity and pod_antiaffinity_topology_key in the operator',
+      },
     });
     const pooled = spec.map.enableConnectionPooler ?? spec.at('connectionPooler').isSet;
-    const poolers = running(pooled !== true ? [] : [surging(poolOf({
-      name: `${spec.name}-pooler`,
-      role: 'proxy',
-      replicas: spec.at('connectionPooler.numberOfInstances').count(2),
-      labels: [{ 'application': 'db-connection-pooler', 'cluster-name': spec.name, 'connection-pooler': `${spec.name}-pooler` }],
-      scheduling: spec.at('connectionPooler'),
-      demand: demandOf(spec.at('connectionPooler.resources')),
-    }))]);
+    const poolers = running(
+      pooled !== true
+        ? []
+        : [
+            surging(
+              poolOf({
+                name: `${spec.name}-pooler`,
+                role: 'proxy',
+                replicas: spec.at('connectionPooler.numberOfInstances').count(2),
+                labels: [
+                  {
+                    'application': 'db-connection-pooler',
+                    'cluster-name': spec.name,
+                    'connection-pooler': `${spec.name}-pooler`,
+                  },
+                ],
+                scheduling: spec.at('connectionPooler'),
+                demand: demandOf(spec.at('connectionPooler.resources')),
+              }),
+            ),
+          ],
+    );
     const settings = Settings.all([spec.at('patroni').settings, spec.at('postgresql.parameters').settings]);
-    return [{ system: POSTGRESQL, version: spec.at('postgresql.version').value, pools: [instances, ...poolers], parts: [patroni([instances], settings), ...poolers.map((pool) => anyOf([pool]))] }];
+    return [
+      {
+        system: POSTGRESQL,
+        version: spec.at('postgresql.version').value,
+        pools: [instances, ...poolers],
+        parts: [patroni([instances], settings), ...poolers.map((pool) => anyOf([pool]))],
+      },
+    ];
   },
 };

@@ -16,7 +16,11 @@ export const ZOOKEEPER_OPERATOR: OperatorDefinition = {
       name: spec.name,
       role: 'server',
       replicas: spec.at('replicas').count(3),
-      labels: [spec.at('labels').value, spec.at('pod.labels').value, { app: spec.name, release: spec.name, kind: 'ZookeeperMember' }],
+      labels: [
+        spec.at('labels').value,
+        spec.at('pod.labels').value,
+        { app: spec.name, release: spec.name, kind: 'ZookeeperMember' },
+      ],
       scheduling: spec.at('pod'),
       volume: isEphemeral ? type.ephemeral() : spec.at('persistence.spec').claim(),
       demand: demandOf(spec.at('pod.resources'), isEphemeral ? [] : [spec.at('persistence.spec').map]),

@@ -70,13 +70,18 @@ function policy(style: string, code: string): string {
 function notJudged({ notes: all, notJudged: open }: Report): Html | false {
   const listed = new Set(open.filter(({ object }) => object === undefined).map(({ name }) => name));
   const notes = all.filter(({ file }) => !listed.has(file));
-  return notes.length + open.length > 0 && html`<section class="card not-judged" aria-labelledby="not-judged">
+  return (
+    notes.length + open.length > 0 &&
+    html`<section class="card not-judged" aria-labelledby="not-judged">
     <h2 id="not-judged">Not judged</h2>
     <ul>
-      ${byReason(open).flat().map(({ name, reason, next }) => html`<li><code>${name}</code> may hold data: ${reason}. Next: ${next}.</li>`)}
+      ${byReason(open)
+        .flat()
+        .map(({ name, reason, next }) => html`<li><code>${name}</code> may hold data: ${reason}. Next: ${next}.</li>`)}
       ${notes.map((note) => html`<li><code>${note.file}:${note.line}</code>: ${note.text}</li>`)}
     </ul>
-  </section>`;
+  </section>`
+  );
 }
 
 /** A table of all systems and events. Each verdict links to its finding. */

@@ -44,16 +44,21 @@ export function picture(index: number, groups: readonly MemberGroup[], scenarios
 
 /** The key of the picture. */
 export function groupList(groups: readonly MemberGroup[]): Html {
-  return html`<ul class="groups" aria-label="Groups of members">${groups.map(({ name, object, role, replicas, storage }) => html`<li>
+  return html`<ul class="groups" aria-label="Groups of members">${groups.map(
+    ({ name, object, role, replicas, storage }) => html`<li>
     ${mark(groups, name)}<span><b>${replicas} × ${role}</b> <code>${object}</code>, ${STORAGE_WORDS[storage]}</span>
-  </li>`)}</ul>`;
+  </li>`,
+  )}</ul>`;
 }
 
 /** The symbol of a group's members: a disk, a dashed disk for data that is deleted with the pod, or a hexagon without data. */
 function mark(groups: readonly MemberGroup[], group: string): Html {
   const index = groups.findIndex(({ name }) => name === group);
   const { storage } = groups[index];
-  const shape = storage === 'none' ? 'M8 1.5l5.6 3.2v6.6L8 14.5l-5.6-3.2V4.7z' : 'M2.5 4c0-3 11-3 11 0v8c0 3-11 3-11 0zc0 3 11 3 11 0';
+  const shape =
+    storage === 'none'
+      ? 'M8 1.5l5.6 3.2v6.6L8 14.5l-5.6-3.2V4.7z'
+      : 'M2.5 4c0-3 11-3 11 0v8c0 3-11 3-11 0zc0 3 11 3 11 0';
   return html`<svg class="mark colour-${index % COLOURS} on-${storage}" viewBox="0 0 16 16" aria-hidden="true"><path d="${shape}"/></svg>`;
 }
 

@@ -31,16 +31,27 @@ export class Scenarios {
 
   /** Returns the index of a placement. Nodes and members are sorted, so that placements that differ only in their order are one picture. */
   public place({ zones }: Placement): number {
-    const nodesOf = ({ nodes }: Placement['zones'][number]) => byName(nodes).map(({ name, members }) => ({ name, members: byName(members) }));
+    const nodesOf = ({ nodes }: Placement['zones'][number]) =>
+      byName(nodes).map(({ name, members }) => ({ name, members: byName(members) }));
     return this.placements.add({ zones: zones.map((zone) => ({ name: zone.name, nodes: nodesOf(zone) })) });
   }
 
   /** Returns the index of the scenario. */
   public add({ lostZones = [], lostNodes = [], drainedNode }: Incident, placement: number): number {
     const incident = { lostZones, lostNodes, drainedNode };
-    const { verdict, reason, fields, change, members } = this.system.whatIf(incident, this.placements.values[placement]);
-    const worst = this.system.events[lostZones.length > 0 ? 'zone-loss' : lostNodes.length > 0 ? 'node-loss' : 'drain'].verdict;
-    const result = this.results.add({ verdict, reason, fields, change, worst: isWorse(worst, verdict) ? worst : undefined });
+    const { verdict, reason, fields, change, members } = this.system.whatIf(
+      incident,
+      this.placements.values[placement],
+    );
+    const worst =
+      this.system.events[lostZones.length > 0 ? 'zone-loss' : lostNodes.length > 0 ? 'node-loss' : 'drain'].verdict;
+    const result = this.results.add({
+      verdict,
+      reason,
+      fields,
+      change,
+      worst: isWorse(worst, verdict) ? worst : undefined,
+    });
     return this.all.add({ ...incident, placement, result, members: Object.entries(members) });
   }
 }

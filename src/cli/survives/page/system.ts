@@ -32,10 +32,12 @@ export function systemSection(system: SystemReport, index: number, hasOverview: 
 
 /** The pictures, of which one is visible, and the result of the chosen incident. */
 function whatIf(system: SystemReport, next: string, scenarios: Scenarios): Html {
-  const pictures = scenarios.placements.values.map((_, index) => html`<div class="picture"${index > 0 && html` hidden`}>
+  const pictures = scenarios.placements.values.map(
+    (_, index) => html`<div class="picture"${index > 0 && html` hidden`}>
     <p class="caption">${caption(system, index, scenarios)}</p>
     ${picture(index, system.groups, scenarios)}
-  </div>`);
+  </div>`,
+  );
   return html`<div class="what-if">
     <h3>Placement</h3>
     <a class="skip" href="#${next}">Skip the picture</a>
@@ -52,8 +54,14 @@ function whatIf(system: SystemReport, next: string, scenarios: Scenarios): Html 
 }
 
 function caption({ events, running }: SystemReport, index: number, scenarios: Scenarios): string {
-  if (index === 0) return running ? 'The placement of the Pods in the input.' : 'The most crowded placement that the manifests permit.';
-  const worstFor = EVENTS.filter((event) => events[event].worst && scenarios.place(events[event].worst.placement) === index);
+  if (index === 0) {
+    return running
+      ? 'The placement of the Pods in the input.'
+      : 'The most crowded placement that the manifests permit.';
+  }
+  const worstFor = EVENTS.filter(
+    (event) => events[event].worst && scenarios.place(events[event].worst.placement) === index,
+  );
   return `A permitted placement with the worst case for: ${worstFor.map((event) => EVENT_WORDS[event]).join(', ')}.`;
 }
 
@@ -71,30 +79,41 @@ function finding(system: SystemReport, event: EventName, id: string, scenarios: 
 
 /** It has no picture, because the other site is not in the input. */
 function siteLoss({ siteLoss: found }: SystemReport): Html | false {
-  return found !== undefined && html`<div class="finding">
+  return (
+    found !== undefined &&
+    html`<div class="finding">
     <div class="bar"><h4>${SITE_LOSS_WORDS}</h4> ${badge(found.verdict)}</div>
     ${reasonOf(found)}
     ${detailsOf(found)}
-  </div>`;
+  </div>`
+  );
 }
 
 /** The script copies the elements of this template, so that it never turns a string into markup. */
 function outcome(result: Result): Html {
-  const worst = result.worst && html`<p class="worst">This is not the worst case of the event, which is ${badge(result.worst)}</p>`;
+  const worst =
+    result.worst && html`<p class="worst">This is not the worst case of the event, which is ${badge(result.worst)}</p>`;
   return html`<template>${badge(result.verdict)}<div>${reasonOf(result)}${worst}</div>${detailsOf(result)}</template>`;
 }
 
 function risks(system: SystemReport): Html | false {
-  return system.risks.length > 0 && html`<div class="risks">
+  return (
+    system.risks.length > 0 &&
+    html`<div class="risks">
     <h3>Accepted risks</h3>
     <dl>${system.risks.map(({ rule, reason }) => html`<div class="accepted"><dt><code>${rule}</code></dt><dd>${reason}</dd></div>`)}</dl>
-  </div>`;
+  </div>`
+  );
 }
 
 function sources(system: SystemReport): Html | false {
-  const source = (url: string) => url.startsWith('https://') ? html`<a href="${url}" rel="noreferrer">${url.slice('https://'.length)}</a>` : url;
-  return system.sources.length > 0 && html`<div class="sources">
+  const source = (url: string) =>
+    url.startsWith('https://') ? html`<a href="${url}" rel="noreferrer">${url.slice('https://'.length)}</a>` : url;
+  return (
+    system.sources.length > 0 &&
+    html`<div class="sources">
     <h3>Sources</h3>
     <ul>${system.sources.map((url) => html`<li>${source(url)}</li>`)}</ul>
-  </div>`;
+  </div>`
+  );
 }

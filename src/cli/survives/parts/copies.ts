@@ -24,7 +24,9 @@ export interface Copies {
 export function copies(pools: readonly Pool[], options: Copies): Part {
   const [size, role] = [sizeOf(pools), roleOf(pools)];
   const total = Math.max(1, Math.min(options.copies, size));
-  const [needs, written] = [options.needs ?? 1, options.written ?? total].map((n) => n === 'majority' ? majorityOf(total) : Math.min(n, total));
+  const [needs, written] = [options.needs ?? 1, options.written ?? total].map((n) =>
+    n === 'majority' ? majorityOf(total) : Math.min(n, total),
+  );
   const change = size < 3 && size <= total ? `run 3 ${plural(role)}, and ${options.change}` : options.change;
   const piece = `${/^[aeiou]/.test(options.of) ? 'an' : 'a'} ${options.of}`;
   return {
@@ -33,19 +35,27 @@ export function copies(pools: readonly Pool[], options: Copies): Part {
     fields: options.fields ?? [],
     judge(outage) {
       const { down } = outage;
-      const hit = (some: readonly Down[]) => Math.min(total, some.length, mostInRacks(total, some, racksOf(pools, options, outage)));
+      const hit = (some: readonly Down[]) =>
+        Math.min(total, some.length, mostInRacks(total, some, racksOf(pools, options, outage)));
       const gone = hit(emptied(down));
       if (gone >= written) {
-        const reason = size === 1 ? `the data of the only ${role} is gone`
-          : gone === total ? `${total === 1 ? 'the only copy' : 'every copy'} of ${piece} is gone`
-            : `a write is acknowledged by ${count(written, 'copy', 'copies')} of ${piece}, and ${gone} ${be(gone)} gone`;
+        const reason =
+          size === 1
+            ? `the data of the only ${role} is gone`
+            : gone === total
+              ? `${total === 1 ? 'the only copy' : 'every copy'} of ${piece} is gone`
+              : `a write is acknowledged by ${count(written, 'copy', 'copies')} of ${piece}, and ${gone} ${be(gone)} gone`;
         return { verdict: 'loses-data', reason, change };
       }
       const interrupts = (some: readonly Down[]) => total - hit(some) < needs;
       const left = total - hit(down);
-      if (!interrupts(down)) return { verdict: 'serves', reason: `each ${options.of} keeps ${share(left, total, 'copy')}` };
-      const what = size === 1 ? `the only ${role} is down`
-        : `${share(total - left, total, 'copy')} of ${piece} ${be(total - left)} down${left > 0 ? `, and writes need ${needs}` : ''}`;
+      if (!interrupts(down)) {
+        return { verdict: 'serves', reason: `each ${options.of} keeps ${share(left, total, 'copy')}` };
+      }
+      const what =
+        size === 1
+          ? `the only ${role} is down`
+          : `${share(total - left, total, 'copy')} of ${piece} ${be(total - left)} down${left > 0 ? `, and writes need ${needs}` : ''}`;
       return interruption(down, interrupts, what, change);
     },
   };

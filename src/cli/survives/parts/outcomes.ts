@@ -4,11 +4,20 @@ import { Down, Outcome, Pool } from '../model';
  * Returns the outcome if the pods that are down interrupt the service. It pauses if it continues when the pods return that can.
  * `interrupts` is the condition of the part.
  */
-export function interruption(down: readonly Down[], interrupts: (down: readonly Down[]) => boolean, what: string, change: string): Outcome {
+export function interruption(
+  down: readonly Down[],
+  interrupts: (down: readonly Down[]) => boolean,
+  what: string,
+  change: string,
+): Outcome {
   const waiting = down.filter(({ waits }) => waits);
-  if (waiting.length === 0 || !interrupts(waiting)) return { verdict: 'pauses', reason: what, change, lacksCopies: true };
+  if (waiting.length === 0 || !interrupts(waiting)) {
+    return { verdict: 'pauses', reason: what, change, lacksCopies: true };
+  }
   const disks = waiting.length === 1 ? 'its disk stays' : 'their disks stay';
-  const why = waiting.every(({ pod, empty }) => pod.pool.storage.value === 'zone' && !empty) ? `${disks} in the lost zone` : 'no other node is permitted';
+  const why = waiting.every(({ pod, empty }) => pod.pool.storage.value === 'zone' && !empty)
+    ? `${disks} in the lost zone`
+    : 'no other node is permitted';
   return { verdict: 'stops-until-repaired', reason: `${what}; ${why}`, change, lacksCopies: true };
 }
 

@@ -8,8 +8,9 @@ export function ownFolder(server: Recognized, { inRestart, reason, change, field
   return {
     pools: [server.pool],
     fields,
-    judge: ({ cause }) => inRestart && cause !== 'restart'
-      ? { verdict: 'serves', reason: 'one pod uses the volume' }
-      : { verdict, reason: `${reason}, and ${effectOfSharing(server)}`, change },
+    judge: ({ cause }) =>
+      inRestart && cause !== 'restart'
+        ? { verdict: 'serves', reason: 'one pod uses the volume' }
+        : { verdict, reason: `${reason}, and ${effectOfSharing(server)}`, change },
   };
 }

@@ -33,9 +33,21 @@ export function fixedPrimary(pools: readonly Pool[], options: FixedPrimary): Par
 
   function withoutData(down: readonly Down[], change: string): Outcome {
     if (replicas === 0) return { verdict: 'loses-data', reason: 'the data of the only instance is gone', change };
-    if (options.followsEmpty) return { verdict: 'loses-data', reason: 'the primary starts empty, and the replicas copy it', change };
-    if (emptied(down).length > synchronous) return { verdict: 'loses-data', reason: 'the primary starts empty, and no replica is sure to have its last writes', change };
-    return { verdict: 'stops-until-repaired', reason: 'the primary starts empty; a person must promote the replica that has all writes', change };
+    if (options.followsEmpty) {
+      return { verdict: 'loses-data', reason: 'the primary starts empty, and the replicas copy it', change };
+    }
+    if (emptied(down).length > synchronous) {
+      return {
+        verdict: 'loses-data',
+        reason: 'the primary starts empty, and no replica is sure to have its last writes',
+        change,
+      };
+    }
+    return {
+      verdict: 'stops-until-repaired',
+      reason: 'the primary starts empty; a person must promote the replica that has all writes',
+      change,
+    };
   }
 
   return {
@@ -49,7 +61,12 @@ export function fixedPrimary(pools: readonly Pool[], options: FixedPrimary): Par
       if (primary && cause === 'crash' && options.unwritten) return { verdict: 'loses-data', ...options.unwritten };
       if (!interrupts(down)) return { verdict: 'serves', reason: 'the primary keeps running' };
       if (!primary) return interruption(down, interrupts, lacksReplicas(required), `run ${required + 1} replicas`);
-      return interruption(down, interrupts, replicas === 0 ? 'the only instance is down' : 'no replica takes over while the primary is down', change);
+      return interruption(
+        down,
+        interrupts,
+        replicas === 0 ? 'the only instance is down' : 'no replica takes over while the primary is down',
+        change,
+      );
     },
   };
 }
@@ -78,28 +95,50 @@ export function failover(members: readonly Pool[], options: Failover): Part {
   /** Returns why no member accepts writes, and the change. */
   function obstacle(down: readonly Down[]): [string, string] | undefined {
     const lost = among(down, members).length;
-    if (lost >= size) return [shards > 1 ? 'all members of a shard are down' : `${share(lost, size, role)} ${be(lost)} down`, more];
-    if (shards > 1 && lost > toleratedBy(shards)) return [`no replica can be elected: ${share(Math.min(lost, shards), shards, 'primary')} ${be(lost)} down`, 'run 3 shards or more'];
+    if (lost >= size) {
+      return [shards > 1 ? 'all members of a shard are down' : `${share(lost, size, role)} ${be(lost)} down`, more];
+    }
+    if (shards > 1 && lost > toleratedBy(shards)) {
+      return [
+        `no replica can be elected: ${share(Math.min(lost, shards), shards, 'primary')} ${be(lost)} down`,
+        'run 3 shards or more',
+      ];
+    }
     if (voters && lost > 0) {
       const [total, voter] = [sizeOf(voters.pools), roleOf(voters.pools) === role ? 'voter' : roleOf(voters.pools)];
       const left = total - among(down, voters.pools).length;
-      if (left < Math.max(voters.needs ?? 0, majorityOf(total))) return [`no replica can be elected: ${share(total - left, total, voter)} ${be(total - left)} down`, `run ${Math.max(total + 1, 3)} ${plural(voter)}`];
+      if (left < Math.max(voters.needs ?? 0, majorityOf(total))) {
+        return [
+          `no replica can be elected: ${share(total - left, total, voter)} ${be(total - left)} down`,
+          `run ${Math.max(total + 1, 3)} ${plural(voter)}`,
+        ];
+      }
     }
     return undefined;
   }
 
   return {
-    pools: [...new Set([...members, ...voters?.pools ?? []])],
+    pools: [...new Set([...members, ...(voters?.pools ?? [])])],
     copies: size,
     fields: options.fields ?? [],
     judge({ down, cause }) {
       const lost = among(down, members);
       const empty = emptied(lost).length;
-      if (empty >= size) return { verdict: 'loses-data', reason: `the data of ${shards > 1 ? 'all members of a shard' : share(size, size, role)} is gone`, change: more };
+      if (empty >= size) {
+        return {
+          verdict: 'loses-data',
+          reason: `the data of ${shards > 1 ? 'all members of a shard' : share(size, size, role)} is gone`,
+          change: more,
+        };
+      }
       const unsure = (some: readonly Down[]) => cause === 'crash' && among(some, members).length > synchronous;
       const mayPromote = shards > 1 ? lost.length < all : obstacle(down) === undefined;
       if (unsure(down) && synchronous === 0 && (mayPromote || empty > 0)) {
-        return { verdict: 'loses-data', reason: 'an asynchronous replica replaces the primary, and lacks its last writes', change: options.change };
+        return {
+          verdict: 'loses-data',
+          reason: 'an asynchronous replica replaces the primary, and lacks its last writes',
+          change: options.change,
+        };
       }
       if (unsure(down) && (empty > synchronous || (mayPromote && checked !== true))) {
         const reason = `the primary fails with its synchronous ${synchronous === 1 ? 'replica' : 'replicas'}, and the one that is promoted lacks the last writes`;
@@ -107,20 +146,33 @@ export function failover(members: readonly Pool[], options: Failover): Part {
       }
       const problem = (some: readonly Down[]): [string, string] | undefined => {
         const left = size - among(some, members).length;
-        return obstacle(some)
-          ?? (left - 1 < required ? [lacksReplicas(required), `run ${required + 2} ${plural(role)}`] : undefined)
-          ?? (unsure(some) || (refuses && among(some, members).length > synchronous) ? [NO_CANDIDATE, more] : undefined);
+        return (
+          obstacle(some) ??
+          (left - 1 < required ? [lacksReplicas(required), `run ${required + 2} ${plural(role)}`] : undefined) ??
+          (unsure(some) || (refuses && among(some, members).length > synchronous) ? [NO_CANDIDATE, more] : undefined)
+        );
       };
       const found = problem(down);
       if (found) {
         const [reason, change] = found;
         // more members alone would replace the outage by a failover that loses writes
-        return interruption(down, (some) => problem(some) !== undefined, reason, cause === 'crash' && synchronous === 0 ? options.change : change);
+        return interruption(
+          down,
+          (some) => problem(some) !== undefined,
+          reason,
+          cause === 'crash' && synchronous === 0 ? options.change : change,
+        );
       }
       if (cause === 'restart' && options.restartsInPlace) {
         return { verdict: 'pauses', reason: 'the operator restarts the primary in place', ...options.restartsInPlace };
       }
-      return { verdict: 'serves', reason: lost.length === 0 ? 'the primary keeps running' : `a ${cause === 'crash' ? 'synchronous ' : ''}replica replaces the primary` };
+      return {
+        verdict: 'serves',
+        reason:
+          lost.length === 0
+            ? 'the primary keeps running'
+            : `a ${cause === 'crash' ? 'synchronous ' : ''}replica replaces the primary`,
+      };
     },
   };
 }

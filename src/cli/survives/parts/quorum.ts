@@ -18,7 +18,7 @@ export interface Quorum {
 export function quorum(pools: readonly Pool[], { writesToAll, shrinks, recovery, fields = [] }: Quorum = {}): Part {
   const [size, role] = [sizeOf(pools), roleOf(pools)];
   const majority = majorityOf(size);
-  const change = `run ${size < 3 ? 3 : size + 1 + size % 2} ${plural(role)}`;
+  const change = `run ${size < 3 ? 3 : size + 1 + (size % 2)} ${plural(role)}`;
   return {
     pools,
     fields,
@@ -31,12 +31,24 @@ export function quorum(pools: readonly Pool[], { writesToAll, shrinks, recovery,
       const needs = shrinks && cause !== 'crash' ? 1 : majority;
       const interrupts = (some: readonly Down[]) => size - some.length < needs;
       const left = size - down.length;
-      if (!interrupts(down)) return { verdict: 'serves', reason: `${share(left, size, role)} ${be(left)} left, which is a quorum` };
+      if (!interrupts(down)) {
+        return { verdict: 'serves', reason: `${share(left, size, role)} ${be(left)} left, which is a quorum` };
+      }
       const what = `${share(down.length, size, role)} ${be(down.length)} down`;
       if (recovery && (left === 0 || cause === 'crash') && size > 1) {
-        return { verdict: 'stops-until-repaired', reason: `${what}; ${recovery.step}`, change: left === 0 ? recovery.change : change };
+        return {
+          verdict: 'stops-until-repaired',
+          reason: `${what}; ${recovery.step}`,
+          change: left === 0 ? recovery.change : change,
+        };
       }
-      if (size - empty < needs) return { verdict: 'stops-until-repaired', reason: `no majority of the ${size} ${plural(role)} has its data, so a person must restore the quorum`, change };
+      if (size - empty < needs) {
+        return {
+          verdict: 'stops-until-repaired',
+          reason: `no majority of the ${size} ${plural(role)} has its data, so a person must restore the quorum`,
+          change,
+        };
+      }
       return interruption(down, interrupts, left > 0 ? `there is no majority: ${what}` : what, change);
     },
   };

@@ -13,14 +13,19 @@ export function startsInOrder(servers: readonly Servers[], needsPeers: RegExp): 
     const { source, replicas, role, probe, readiness } = pool;
     const policy = at(source, 'spec', 'podManagementPolicy');
     if (source.kind !== 'StatefulSet' || policy === 'Parallel' || replicas < 2 || !needsPeers.test(probe)) return [];
-    return [{
-      pools: [pool],
-      fields: [fieldOf(source, 'spec.podManagementPolicy', policy), readiness.field],
-      judge: ({ down, cause }) => down.length < replicas || cause === 'restart' ? { verdict: 'serves', reason: `one ${role} is left for the others to join` } : {
-        verdict: 'stops-until-repaired',
-        reason: `${share(replicas, replicas, role)} are down; the first waits for the others, which start only when it is Ready`,
-        change: 'set podManagementPolicy: Parallel',
+    return [
+      {
+        pools: [pool],
+        fields: [fieldOf(source, 'spec.podManagementPolicy', policy), readiness.field],
+        judge: ({ down, cause }) =>
+          down.length < replicas || cause === 'restart'
+            ? { verdict: 'serves', reason: `one ${role} is left for the others to join` }
+            : {
+                verdict: 'stops-until-repaired',
+                reason: `${share(replicas, replicas, role)} are down; the first waits for the others, which start only when it is Ready`,
+                change: 'set podManagementPolicy: Parallel',
+              },
       },
-    }];
+    ];
   });
 }

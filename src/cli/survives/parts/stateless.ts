@@ -12,7 +12,9 @@ export function anyOf(pools: readonly Pool[], needs: number = 1): Part {
     fields: [],
     judge({ down }) {
       if (needs === 0) return { verdict: 'serves', reason: `clients don't need the ${plural(role)}` };
-      if (!interrupts(down)) return { verdict: 'serves', reason: `${share(size - down.length, size, role)} ${be(size - down.length)} left` };
+      if (!interrupts(down)) {
+        return { verdict: 'serves', reason: `${share(size - down.length, size, role)} ${be(size - down.length)} left` };
+      }
       return interruption(down, interrupts, `${share(down.length, size, role)} ${be(down.length)} down`, change);
     },
   };

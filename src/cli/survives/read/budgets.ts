@@ -8,7 +8,10 @@ import { fieldOf } from '../words';
 
 /** Returns a budget over a number of pods. One with neither limit allows no eviction (Kubernetes, pkg/controller/disruption/disruption.go). */
 export function budgetOf(source: KubeObject, path: string, spec: unknown, pods: number): Budget {
-  const key = at(spec, 'minAvailable') !== undefined && at(spec, 'maxUnavailable') === undefined ? 'minAvailable' : 'maxUnavailable';
+  const key =
+    at(spec, 'minAvailable') !== undefined && at(spec, 'maxUnavailable') === undefined
+      ? 'minAvailable'
+      : 'maxUnavailable';
   return { allowed: evictionsAllowed(spec, pods) ?? 0, field: fieldOf(source, `${path}.${key}`, at(spec, key)) };
 }
 
@@ -18,7 +21,7 @@ export function declaredBudgets(inventory: Inventory, select: SelectIn): Map<Tem
   for (const object of inventory.all('policy/PodDisruptionBudget')) {
     const selected = select(nameOf(object).namespace, at(object, 'spec', 'selector'));
     const budget = budgetOf(object, 'spec', object.spec, sizeOf(selected));
-    for (const template of selected) found.set(template, [...found.get(template) ?? [], budget]);
+    for (const template of selected) found.set(template, [...(found.get(template) ?? []), budget]);
   }
   return found;
 }

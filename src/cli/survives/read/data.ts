@@ -50,13 +50,26 @@ interface Candidate {
 
 const SCRIPT = /(^|[\s/])(ba|a|da)?sh\s|(?<!docker-entrypoint)\.sh\b/;
 
-export function dataOf(definition: DataDefinition, source: KubeObject, container: Fields, settings: Settings, inventory: Inventory): ServerData {
+export function dataOf(
+  definition: DataDefinition,
+  source: KubeObject,
+  container: Fields,
+  settings: Settings,
+  inventory: Inventory,
+): ServerData {
   const [image, mounts] = [imageOf(container.image), mountsOf(source, container, inventory)];
-  const family = familyOf(image, definition.families, mounts.map(({ path }) => path));
+  const family = familyOf(
+    image,
+    definition.families,
+    mounts.map(({ path }) => path),
+  );
   const version = family ? serverVersionOf(image) : undefined;
   const layout = layoutOf(family, version);
-  const usesDefaults = family?.certain === true && !SCRIPT.test(commandOf(container))
-    && container.workingDir === undefined && settings.missing.length === 0;
+  const usesDefaults =
+    family?.certain === true &&
+    !SCRIPT.test(commandOf(container)) &&
+    container.workingDir === undefined &&
+    settings.missing.length === 0;
   const candidates = definition.folders.map((folder, i): Candidate[] => {
     const set = candidatesOf(folder, settings, definition.otherFiles);
     const path = layout.folders[i];
@@ -66,7 +79,9 @@ export function dataOf(definition: DataDefinition, source: KubeObject, container
   const folders = candidates.flatMap((some) => chosen(some, mounts, layout));
   const mount = folders.length > 0 ? folders[0].mount : likelyDataMount(mounts);
   const exposed = folders.find((folder) => !isKept(folder));
-  const volume = exposed ? exposedVolume(source, exposed, mounts) : mount?.volume ?? volumeOf(source, 'spec.volumeClaimTemplates', 'pod');
+  const volume = exposed
+    ? exposedVolume(source, exposed, mounts)
+    : (mount?.volume ?? volumeOf(source, 'spec.volumeClaimTemplates', 'pod'));
   return { image, family, version, folders, presumed: candidates[0][0]?.paths[0], mount, mounts, volume };
 }
 
@@ -81,7 +96,11 @@ function layoutOf(found: FoundFamily | undefined, version: string | undefined): 
 }
 
 /** The command line comes first, then variables, then files. A script may not run the line, and several files may be for several roles. */
-function candidatesOf({ variables = [], written, ambiguous }: FolderDefinition, settings: Settings, otherFiles?: RegExp): Candidate[] {
+function candidatesOf(
+  { variables = [], written, ambiguous }: FolderDefinition,
+  settings: Settings,
+  otherFiles?: RegExp,
+): Candidate[] {
   const found = (written ? settings.matches(written) : []).filter(({ field }) => !otherFiles?.test(field.path));
   const candidate = ({ value, field }: { value: string; field: DecidingField }, certain: boolean): Candidate => {
     const paths = value.split(',').map((path) => posix.normalize(path.trim()).replace(/(?<=.)\/$/, ''));
@@ -90,20 +109,36 @@ function candidatesOf({ variables = [], written, ambiguous }: FolderDefinition, 
   const agree = !ambiguous && new Set(found.map(({ value }) => value)).size === 1;
   return [
     ...found.filter(({ origin }) => origin === 'command').map((one) => candidate(one, !ambiguous)),
-    ...variables.flatMap((name) => settings.exactly(name) ?? []).slice(0, 1).map((one) => candidate(one, true)),
+    ...variables
+      .flatMap((name) => settings.exactly(name) ?? [])
+      .slice(0, 1)
+      .map((one) => candidate(one, true)),
     ...found.filter(({ origin }) => origin !== 'command').map((one) => candidate(one, agree && one.origin === 'file')),
   ];
 }
 
-function chosen(candidates: readonly Candidate[], mounts: readonly Mount[], { volumes = [] }: ImageLayout): DataFolder[] {
+function chosen(
+  candidates: readonly Candidate[],
+  mounts: readonly Mount[],
+  { volumes = [] }: ImageLayout,
+): DataFolder[] {
   for (const { paths, field, certain } of candidates) {
     const folders = paths.map((path): DataFolder => {
       const [mount] = mounts.filter((one) => contains(one.path, path)).sort((a, b) => b.path.length - a.path.length);
-      return { path, field, mount, hiddenBy: volumes.find((volume) => mount && contains(volume, path) && volume.length > mount.path.length) };
+      return {
+        path,
+        field,
+        mount,
+        hiddenBy: volumes.find((volume) => mount && contains(volume, path) && volume.length > mount.path.length),
+      };
     });
     if (folders.every(({ mount }) => mount && isDurable(mount))) return folders;
     // a volume inside of the folder may hold all that matters
-    if (certain) return folders.filter((folder) => isKept(folder) || !mounts.some((one) => isDurable(one) && contains(folder.path, one.path)));
+    if (certain) {
+      return folders.filter(
+        (folder) => isKept(folder) || !mounts.some((one) => isDurable(one) && contains(folder.path, one.path)),
+      );
+    }
   }
   return [];
 }
@@ -113,11 +148,19 @@ function contains(folder: string, path: string): boolean {
 }
 
 /** Returns the volume of a folder that is deleted with its pod. A durable volume beside it shows that this is a mistake. */
-function exposedVolume(source: KubeObject, { path, field, mount, hiddenBy }: DataFolder, mounts: readonly Mount[]): Volume {
+function exposedVolume(
+  source: KubeObject,
+  { path, field, mount, hiddenBy }: DataFolder,
+  mounts: readonly Mount[],
+): Volume {
   const storage = { value: 'pod' as const, field };
   if (mount && hiddenBy !== undefined && isDurable(mount)) {
     const reason = `the image has a temporary volume at ${hiddenBy}, which hides the volume at ${mount.path}`;
-    return { storage, bound: false, misplaced: { reason, change: `mount the volume at ${hiddenBy}, after saving the data` } };
+    return {
+      storage,
+      bound: false,
+      misplaced: { reason, change: `mount the volume at ${hiddenBy}, after saving the data` },
+    };
   }
   const unused = likelyDataMount(mounts.filter(isDurable));
   if (!unused) return mount?.volume ?? volumeOf(source, 'volumeMounts', 'pod', `none for ${path}`);

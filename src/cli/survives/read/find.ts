@@ -20,20 +20,33 @@ export interface Found {
 }
 
 export function findSystems(inventory: Inventory): Found {
-  const managed = OPERATORS.flatMap((operator) => operator.kinds.flatMap((kind) => inventory.all(kind)).flatMap((resource) =>
-    operator.read(resource, inventory).map(({ system, name, version, others = [], ...rest }): System => ({
-      ...rest,
-      name: name ?? nameOf(resource).name,
-      engine: rest.engine ?? system.engine,
-      title: rest.title ?? system.title,
-      version: /\d+(\.\d+)?/.exec(textOf(version) ?? '')?.[0],
-      objects: [resource, ...others],
-      sources: [...operator.sources, ...system.sources],
-    }))));
+  const managed = OPERATORS.flatMap((operator) =>
+    operator.kinds
+      .flatMap((kind) => inventory.all(kind))
+      .flatMap((resource) =>
+        operator.read(resource, inventory).map(({ system, name, version, others = [], ...rest }): System => ({
+          ...rest,
+          name: name ?? nameOf(resource).name,
+          engine: rest.engine ?? system.engine,
+          title: rest.title ?? system.title,
+          version: /\d+(\.\d+)?/.exec(textOf(version) ?? '')?.[0],
+          objects: [resource, ...others],
+          sources: [...operator.sources, ...system.sources],
+        })),
+      ),
+  );
   // the output of `kubectl get` has a custom resource and also the workloads that its operator made
-  const owners = new Set(managed.flatMap(({ objects }) => objects).map((object) => `${object.kind} ${nameOf(object).namespace} ${nameOf(object).name}`));
-  const isOwned = (object: KubeObject) => mapsOf(at(object, 'metadata', 'ownerReferences')).some(({ kind, name }) => owners.has(`${textOf(kind)} ${nameOf(object).namespace} ${textOf(name)}`));
-  const running = inventory.objects.filter((object) => WORKLOAD_KINDS.includes(kindOf(object)) && !isOwned(object))
+  const owners = new Set(
+    managed
+      .flatMap(({ objects }) => objects)
+      .map((object) => `${object.kind} ${nameOf(object).namespace} ${nameOf(object).name}`),
+  );
+  const isOwned = (object: KubeObject) =>
+    mapsOf(at(object, 'metadata', 'ownerReferences')).some(({ kind, name }) =>
+      owners.has(`${textOf(kind)} ${nameOf(object).namespace} ${textOf(name)}`),
+    );
+  const running = inventory.objects
+    .filter((object) => WORKLOAD_KINDS.includes(kindOf(object)) && !isOwned(object))
     .map((object) => templateOf(object, inventory))
     .filter(({ replicas }) => replicas !== 0);
   const servers = running.flatMap((template) => recognize(template, inventory));
@@ -48,12 +61,26 @@ export function findSystems(inventory: Inventory): Found {
   };
 }
 
-function systemOf(found: readonly Recognized[], sharing: ReadonlyMap<Recognized, Sharing>, inventory: Inventory): System {
-  const [{ system, version, pool: { image } }] = found;
-  const [servers, proxies] = [false, true].map((wanted) => found.filter(({ isProxy }) => isProxy === wanted).map(({ pool }) => pool));
+function systemOf(
+  found: readonly Recognized[],
+  sharing: ReadonlyMap<Recognized, Sharing>,
+  inventory: Inventory,
+): System {
+  const [
+    {
+      system,
+      version,
+      pool: { image },
+    },
+  ] = found;
+  const [servers, proxies] = [false, true].map((wanted) =>
+    found.filter(({ isProxy }) => isProxy === wanted).map(({ pool }) => pool),
+  );
   const { parts, form, engine = system.engine, title = system.title } = system.design(servers, inventory);
   const pools = [...servers, ...proxies];
-  const folders = found.flatMap((server) => sharing.has(server) ? [ownFolder(server, sharing.get(server) as Sharing)] : []);
+  const folders = found.flatMap((server) =>
+    sharing.has(server) ? [ownFolder(server, sharing.get(server) as Sharing)] : [],
+  );
   return {
     name: nameOfGroup(servers.map(({ name }) => name)),
     engine,

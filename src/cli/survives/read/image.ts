@@ -28,8 +28,14 @@ export interface FoundFamily {
 }
 
 /** Returns the family of an image. A mirror of Bitnami's image is recognized by its tag or by the paths of its mounts. */
-export function familyOf({ repository, name, tag }: Image, families: readonly ImageFamily[], mountPaths: readonly string[]): FoundFamily | undefined {
-  const published = families.find(({ repositories }) => repositories.some((one) => `/${repository}`.endsWith(`/${one}`)));
+export function familyOf(
+  { repository, name, tag }: Image,
+  families: readonly ImageFamily[],
+  mountPaths: readonly string[],
+): FoundFamily | undefined {
+  const published = families.find(({ repositories }) =>
+    repositories.some((one) => `/${repository}`.endsWith(`/${one}`)),
+  );
   if (published) return { family: published, certain: true };
   const named = families.filter(({ repositories }) => repositories.some((one) => one.endsWith(`/${name}`)));
   const isBitnami = /-debian-\d+-r\d+/.test(tag) || mountPaths.some((path) => path.startsWith('/bitnami/'));
@@ -43,7 +49,14 @@ export function serverVersionOf({ name, tag }: Image): string | undefined {
   return extended ?? (/^(timescaledb|pgvector)/.test(name) ? undefined : /^v?(\d+(\.\d+){0,2})/.exec(tag)?.[1]);
 }
 
-const DEBIAN: Readonly<Record<string, string>> = { stretch: '9', buster: '10', bullseye: '11', bookworm: '12', trixie: '13', forky: '14' };
+const DEBIAN: Readonly<Record<string, string>> = {
+  stretch: '9',
+  buster: '10',
+  bullseye: '11',
+  bookworm: '12',
+  trixie: '13',
+  forky: '14',
+};
 
 /** Returns the distribution that the tag names, which decides the C library. */
 export function distributionOf({ tag }: Image): string | undefined {

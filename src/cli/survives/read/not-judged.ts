@@ -22,14 +22,27 @@ type Why = Omit<Doubt, 'object'>;
 
 /** Kinds that name manifests which a controller renders in the cluster. */
 export const RELEASES = [
-  'helm.toolkit.fluxcd.io/HelmRelease', 'kustomize.toolkit.fluxcd.io/Kustomization', 'argoproj.io/Application', 'argoproj.io/ApplicationSet', 'helm.cattle.io/HelmChart',
+  'helm.toolkit.fluxcd.io/HelmRelease',
+  'kustomize.toolkit.fluxcd.io/Kustomization',
+  'argoproj.io/Application',
+  'argoproj.io/ApplicationSet',
+  'helm.cattle.io/HelmChart',
 ];
 
 /** Kinds with pods that keep running, in which no system is judged. */
-const OTHER_WORKLOADS = ['Pod', 'ReplicationController', 'apps/DaemonSet', 'apps/ReplicaSet', 'argoproj.io/Rollout', 'apps.openshift.io/DeploymentConfig', 'DeploymentConfig'];
+const OTHER_WORKLOADS = [
+  'Pod',
+  'ReplicationController',
+  'apps/DaemonSet',
+  'apps/ReplicaSet',
+  'argoproj.io/Rollout',
+  'apps.openshift.io/DeploymentConfig',
+  'DeploymentConfig',
+];
 
 /** The images of databases without a definition in this command. */
-const OTHER_DATABASES = /^(.*influxdb.*|prometheus|couchdb|couchbase|neo4j|arangodb|mssql.*|oracle.*|rethinkdb|questdb|dragonfly|qdrant|weaviate|milvus|meilisearch|typesense|solr|surrealdb|yugabyte|tidb|tikv|documentdb.*|ferretdb|.*activemq.*|.*artemis.*)$/;
+const OTHER_DATABASES =
+  /^(.*influxdb.*|prometheus|couchdb|couchbase|neo4j|arangodb|mssql.*|oracle.*|rethinkdb|questdb|dragonfly|qdrant|weaviate|milvus|meilisearch|typesense|solr|surrealdb|yugabyte|tidb|tikv|documentdb.*|ferretdb|.*activemq.*|.*artemis.*)$/;
 const DATABASE_NAME = /(^|[-_])(db|database|datastore)$/;
 
 const BY_HAND = 'check by hand what happens to its data';
@@ -37,12 +50,25 @@ const BY_HAND = 'check by hand what happens to its data';
 /** `judged`: the objects of the systems. */
 export function doubtsIn(inventory: Inventory, judged: ReadonlySet<KubeObject>): Doubt[] {
   // the output of `kubectl get` also has the objects that controllers made
-  const isMade = (object: KubeObject) => mapsOf(at(object, 'metadata', 'ownerReferences')).length > 0 && !WORKLOAD_KINDS.includes(kindOf(object));
-  const mounted = new Set(inventory.objects.filter(isWorkload).flatMap((workload) => claimsOf(workload).map((name) => inventory.named('PersistentVolumeClaim', name, workload))));
-  return inventory.objects.filter((object) => !judged.has(object) && !isMade(object)).flatMap((object) => {
-    const why = isWorkload(object) ? ofWorkload(object, inventory) : object.kind === 'PersistentVolumeClaim' ? ofClaim(object, mounted) : ofResource(object);
-    return why ? [{ object, ...why }] : [];
-  });
+  const isMade = (object: KubeObject) =>
+    mapsOf(at(object, 'metadata', 'ownerReferences')).length > 0 && !WORKLOAD_KINDS.includes(kindOf(object));
+  const mounted = new Set(
+    inventory.objects
+      .filter(isWorkload)
+      .flatMap((workload) =>
+        claimsOf(workload).map((name) => inventory.named('PersistentVolumeClaim', name, workload)),
+      ),
+  );
+  return inventory.objects
+    .filter((object) => !judged.has(object) && !isMade(object))
+    .flatMap((object) => {
+      const why = isWorkload(object)
+        ? ofWorkload(object, inventory)
+        : object.kind === 'PersistentVolumeClaim'
+          ? ofClaim(object, mounted)
+          : ofResource(object);
+      return why ? [{ object, ...why }] : [];
+    });
 }
 
 function isWorkload(object: KubeObject): boolean {
@@ -50,7 +76,9 @@ function isWorkload(object: KubeObject): boolean {
 }
 
 function claimsOf(workload: KubeObject): string[] {
-  return mapsOf(podSpecOf(workload).volumes).flatMap((volume) => textOf(at(volume, 'persistentVolumeClaim', 'claimName')) ?? []);
+  return mapsOf(podSpecOf(workload).volumes).flatMap(
+    (volume) => textOf(at(volume, 'persistentVolumeClaim', 'claimName')) ?? [],
+  );
 }
 
 function ofWorkload(workload: KubeObject, inventory: Inventory): Why | undefined {
@@ -61,11 +89,18 @@ function ofWorkload(workload: KubeObject, inventory: Inventory): Why | undefined
   const isNamed = [nameOf(workload).name, ...images].some((name) => DATABASE_NAME.test(name));
   const isOther = images.some((image) => OTHER_DATABASES.test(image));
   if (!hasClaim && !system && !isNamed && !isOther) return undefined;
-  if (!WORKLOAD_KINDS.includes(kindOf(workload))) return { reason: 'only StatefulSets and Deployments are judged', next: BY_HAND };
-  if (template.replicas === 0) return { reason: 'it has no replicas', next: 'judge it with the replicas that it will have' };
+  if (!WORKLOAD_KINDS.includes(kindOf(workload))) {
+    return { reason: 'only StatefulSets and Deployments are judged', next: BY_HAND };
+  }
+  if (template.replicas === 0) {
+    return { reason: 'it has no replicas', next: 'judge it with the replicas that it will have' };
+  }
   if (isOther) return { reason: 'it runs a database that this command has no rules for', next: BY_HAND };
   if (system || isNamed) {
-    return { reason: 'it looks like a database, but its image is not known', next: `if it runs a known system, declare its port and name its container after it; otherwise ${BY_HAND}` };
+    return {
+      reason: 'it looks like a database, but its image is not known',
+      next: `if it runs a known system, declare its port and name its container after it; otherwise ${BY_HAND}`,
+    };
   }
   return { reason: 'it has a claim, but runs no known system', next: BY_HAND };
 }
@@ -73,15 +108,26 @@ function ofWorkload(workload: KubeObject, inventory: Inventory): Why | undefined
 /** The claims that were read from a cluster belong to StatefulSets and operators. */
 function ofClaim(claim: KubeObject, mounted: ReadonlySet<KubeObject | undefined>): Why | undefined {
   if (mounted.has(claim) || at(claim, 'metadata', 'uid') !== undefined) return undefined;
-  return { reason: 'no running workload of the input mounts the claim', next: `add the workload to the input, or ${BY_HAND}` };
+  return {
+    reason: 'no running workload of the input mounts the claim',
+    next: `add the workload to the input, or ${BY_HAND}`,
+  };
 }
 
 function ofResource(object: KubeObject): Why | undefined {
   const kind = kindOf(object);
   if (RELEASES.includes(kind)) {
-    return { reason: 'a controller renders its manifests in the cluster', next: 'render them with helm template or kustomize build, and name the output' };
+    return {
+      reason: 'a controller renders its manifests in the cluster',
+      next: 'render them with helm template or kustomize build, and name the output',
+    };
   }
   if (isKnown(kind) || holdsNoData(object)) return undefined;
-  if (holdsData(object)) return { reason: 'it is a data system of an operator that this command has no rules for', next: 'read in the operator\'s manual what it survives' };
+  if (holdsData(object)) {
+    return {
+      reason: 'it is a data system of an operator that this command has no rules for',
+      next: "read in the operator's manual what it survives",
+    };
+  }
   return { reason: 'the kind is not known, and its controller may keep data', next: BY_HAND };
 }

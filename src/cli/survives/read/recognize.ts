@@ -26,7 +26,8 @@ export interface Recognized {
 }
 
 /** Images that have the name of a system, but are tools for it. */
-const TOOLS = /exporter|operator|reloader|backup|admin|dashboard|console|commander|insight|manager|injector|[-_](ui|cli|client|box|k8s|tools?)$/;
+const TOOLS =
+  /exporter|operator|reloader|backup|admin|dashboard|console|commander|insight|manager|injector|[-_](ui|cli|client|box|k8s|tools?)$/;
 
 /** Arguments with which the entrypoint of an image starts its server. */
 const FOR_ENTRYPOINT = /^($|-|(server|agent|start|start-single-node)(\s|$))/;
@@ -48,13 +49,17 @@ export function serversIn(template: Template, inventory: Inventory): Recognized[
   }
   return containers.flatMap((container) => {
     const signs = signsOf(container);
-    const durable = () => likelyDataMount(mountsOf(template.source, container, inventory).filter(isDurable)) !== undefined;
+    const durable = () =>
+      likelyDataMount(mountsOf(template.source, container, inventory).filter(isDurable)) !== undefined;
     const byImage = (system: SystemDefinition) => Number(system.images.test(signs.image));
-    return SYSTEMS.filter((system) => runs(system, signs, durable)).sort((a, b) => byImage(b) - byImage(a)).flatMap((system) => {
-      const server = serverOf(template, container, inventory);
-      const role = system.roleOf(server);
-      return role === undefined ? [] : [recognized(system, template, container, server, role, inventory)];
-    }).slice(0, 1);
+    return SYSTEMS.filter((system) => runs(system, signs, durable))
+      .sort((a, b) => byImage(b) - byImage(a))
+      .flatMap((system) => {
+        const server = serverOf(template, container, inventory);
+        const role = system.roleOf(server);
+        return role === undefined ? [] : [recognized(system, template, container, server, role, inventory)];
+      })
+      .slice(0, 1);
   });
 }
 
@@ -63,10 +68,15 @@ const COMMON_PORTS = [8123, 8201, 8300, 9000, 9092, 9300];
 
 /** Returns a system of which a workload has the image or the port, although it may not run a server of it. */
 export function resembledBy(template: Template): SystemDefinition | undefined {
-  const containers = containersOf(template).map(signsOf).filter(({ image }) => !/proxy/.test(image) && !SYSTEMS.some(({ proxies }) => proxies?.test(image)));
-  const listens = ({ signs }: SystemDefinition, { ports }: Signs) => ports.some((port) => signs.ports.includes(port) && !COMMON_PORTS.includes(port));
+  const containers = containersOf(template)
+    .map(signsOf)
+    .filter(({ image }) => !/proxy/.test(image) && !SYSTEMS.some(({ proxies }) => proxies?.test(image)));
+  const listens = ({ signs }: SystemDefinition, { ports }: Signs) =>
+    ports.some((port) => signs.ports.includes(port) && !COMMON_PORTS.includes(port));
   const isServer = ({ images }: SystemDefinition, { image, command }: Signs) => images.test(image) && command === '';
-  return SYSTEMS.find((system) => containers.some((container) => listens(system, container) || isServer(system, container)));
+  return SYSTEMS.find((system) =>
+    containers.some((container) => listens(system, container) || isServer(system, container)),
+  );
 }
 
 function containersOf({ source }: Template): Fields[] {
@@ -86,18 +96,29 @@ function signsOf(container: Fields): Signs {
   const image = imageOf(container.image).name;
   const variables = mapsOf(container.env).map(({ name }) => textOf(name) ?? '');
   const mountPaths = mapsOf(container.volumeMounts).map(({ mountPath }) => textOf(mountPath) ?? '');
-  return { image, name: `${image} ${textOf(container.name)}`, command: commandOf(container), ports: portsOf(container), variables, mountPaths };
+  return {
+    image,
+    name: `${image} ${textOf(container.name)}`,
+    command: commandOf(container),
+    ports: portsOf(container),
+    variables,
+    mountPaths,
+  };
 }
 
 function runs(
-  { images, signs, data }: SystemDefinition, { image, name, command, ports, variables, mountPaths }: Signs, durable: () => boolean,
+  { images, signs, data }: SystemDefinition,
+  { image, name, command, ports, variables, mountPaths }: Signs,
+  durable: () => boolean,
 ): boolean {
   const port = ports.some((one) => signs.ports.includes(one));
   const started = signs.command.test(command);
   const variable = variables.some((one) => signs.variable?.test(one));
   // clients and tasks use the images of servers, too
   if (images.test(image)) return port || started || variable || FOR_ENTRYPOINT.test(command) || durable();
-  if ([port, started, variable, signs.name.test(name)].filter(Boolean).length >= 2 || (variable && durable())) return true;
+  if ([port, started, variable, signs.name.test(name)].filter(Boolean).length >= 2 || (variable && durable())) {
+    return true;
+  }
   // clients have the variables with the password, too, and their names often contain that of the system
   const initialized = variables.some((one) => data.firstStart?.test(one));
   const folder = mountPaths.some((path) => /^\/(var\/lib|bitnami|usr\/share)\//.test(path) && signs.name.test(path));
@@ -105,35 +126,51 @@ function runs(
 }
 
 function portsOf(container: Fields): number[] {
-  const ports = [...mapsOf(container.ports).map(({ containerPort }) => containerPort), at(container, 'readinessProbe', 'tcpSocket', 'port')];
+  const ports = [
+    ...mapsOf(container.ports).map(({ containerPort }) => containerPort),
+    at(container, 'readinessProbe', 'tcpSocket', 'port'),
+  ];
   return ports.filter((port) => typeof port === 'number');
 }
 
 function serverOf({ source, labels }: Template, container: Fields, inventory: Inventory): Server {
   const pod = podSpecOf(source);
-  const roles = Object.entries(labels).filter(([key]) => /(^|\/)(component|role)$/.test(key)).map(([, value]) => value);
+  const roles = Object.entries(labels)
+    .filter(([key]) => /(^|\/)(component|role)$/.test(key))
+    .map(([, value]) => value);
   return {
     image: imageOf(container.image).name,
     version: imageOf(container.image).version,
     names: [textOf(container.name), ...roles, nameOf(source).name].join(' ').toLowerCase(),
     command: commandOf(container),
     ports: portsOf(container),
-    probe: textOf(at(container, 'readinessProbe', 'httpGet', 'path')) ?? commandOf(mapOf(at(container, 'readinessProbe', 'exec'))),
-    sidecars: mapsOf(pod.containers).filter((other) => other !== container).map((other) => `${textOf(other.name)} ${imageOf(other.image).name} ${commandOf(other)}`).join('\n'),
+    probe:
+      textOf(at(container, 'readinessProbe', 'httpGet', 'path')) ??
+      commandOf(mapOf(at(container, 'readinessProbe', 'exec'))),
+    sidecars: mapsOf(pod.containers)
+      .filter((other) => other !== container)
+      .map((other) => `${textOf(other.name)} ${imageOf(other.image).name} ${commandOf(other)}`)
+      .join('\n'),
     settings: Settings.ofContainer(source, pod, container, inventory),
   };
 }
 
 /** A container without a role is a proxy. */
 function recognized(
-  system: SystemDefinition, template: Template, container: Fields, server: Server, role: string | undefined, inventory: Inventory,
+  system: SystemDefinition,
+  template: Template,
+  container: Fields,
+  server: Server,
+  role: string | undefined,
+  inventory: Inventory,
 ): Recognized {
   const { source } = template;
   const hasData = role !== undefined && !system.stateless?.includes(role);
   const inMemory = hasData ? system.inMemory?.(server) : undefined;
   const data = hasData ? dataOf(system.data, source, container, server.settings, inventory) : undefined;
-  const volume = inMemory ? { storage: { value: 'pod' as const, field: inMemory }, bound: false, misplaced: system.notInMemory }
-    : data?.volume ?? volumeOf(source, 'spec.volumeClaimTemplates', 'none');
+  const volume = inMemory
+    ? { storage: { value: 'pod' as const, field: inMemory }, bound: false, misplaced: system.notInMemory }
+    : (data?.volume ?? volumeOf(source, 'spec.volumeClaimTemplates', 'none'));
   const pool: Servers = {
     ...template,
     ...server,
@@ -147,5 +184,14 @@ function recognized(
     budgets: [],
   };
   const version = system.images.test(server.image) ? server.version : undefined;
-  return { system, template, pool, isProxy: role === undefined, version, container, data, inMemory: inMemory !== undefined };
+  return {
+    system,
+    template,
+    pool,
+    isProxy: role === undefined,
+    version,
+    container,
+    data,
+    inMemory: inMemory !== undefined,
+  };
 }

@@ -24,5 +24,7 @@ export function runningPositions(pods: readonly Pod[], inventory: Inventory): Po
 
 /** The name of such a pod ends in the hash of its template and a random suffix. */
 function ofDeployment({ pool, ordinal }: Pod, inventory: Inventory): KubeObject | undefined {
-  return pool.source.kind === 'Deployment' ? inventory.belongingTo(pool.source, 'Pod', (pod) => nameOf(pod).name.replace(/-\w+-\w+$/, ''))[ordinal] : undefined;
+  return pool.source.kind === 'Deployment'
+    ? inventory.belongingTo(pool.source, 'Pod', (pod) => nameOf(pod).name.replace(/-\w+-\w+$/, ''))[ordinal]
+    : undefined;
 }

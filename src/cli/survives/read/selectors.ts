@@ -6,7 +6,9 @@ import { Template } from '../model';
 
 /** Returns the labels with all values as text. */
 export function labelsOf(...maps: unknown[]): Record<string, string> {
-  return Object.fromEntries(maps.flatMap((map) => Object.entries(mapOf(map))).map(([key, value]) => [key, textOf(value) ?? '']));
+  return Object.fromEntries(
+    maps.flatMap((map) => Object.entries(mapOf(map))).map(([key, value]) => [key, textOf(value) ?? '']),
+  );
 }
 
 /** Returns a scalar as text. */
@@ -17,8 +19,10 @@ export function textOf(value: unknown): string | undefined {
 /** Whether a label selector from any manifest matches. A missing selector matches nothing. */
 export function matches(selector: unknown, labels: Record<string, string>): boolean {
   if (!isMap(selector)) return false;
-  const matchExpressions = mapsOf(selector.matchExpressions)
-    .map((term) => ({ ...term, values: Array.isArray(term.values) ? term.values.map(textOf) : [] }));
+  const matchExpressions = mapsOf(selector.matchExpressions).map((term) => ({
+    ...term,
+    values: Array.isArray(term.values) ? term.values.map(textOf) : [],
+  }));
   return selects({ matchLabels: labelsOf(selector.matchLabels), matchExpressions }, labels);
 }
 
@@ -30,11 +34,12 @@ export function selectorIndex(templates: readonly Template[]): SelectIn {
   const labelKeys = (labels: unknown) => ['', ...Object.entries(labelsOf(labels)).map((label) => label.join('='))];
   const index = indexed(templates, ({ source, labels }) => labelKeys(labels).flatMap((key) => keysOf(source, key)));
   const sizeOf = (lists: Template[][]) => lists.reduce((sum, { length }) => sum + length, 0);
-  return (namespace, selector) => labelKeys(at(selector, 'matchLabels'))
-    .map((key) => inNamespace(index, key, namespace))
-    .reduce((fewest, others) => sizeOf(others) < sizeOf(fewest) ? others : fewest)
-    .flat()
-    .filter(({ labels }) => matches(selector, labels));
+  return (namespace, selector) =>
+    labelKeys(at(selector, 'matchLabels'))
+      .map((key) => inNamespace(index, key, namespace))
+      .reduce((fewest, others) => (sizeOf(others) < sizeOf(fewest) ? others : fewest))
+      .flat()
+      .filter(({ labels }) => matches(selector, labels));
 }
 
 /** Returns the keys under which `near` finds an object in an index. Many namespaces may have objects with the same name or labels. */

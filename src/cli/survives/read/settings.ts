@@ -39,42 +39,78 @@ export class Settings {
       if (!object && typeof name === 'string' && optional !== true && mayConfigure) missing.push(`${kind} ${name}`);
       return object ? entriesOf(object) : [];
     };
-    const referred = (holder: unknown, configMap: string, secret: string) => [['ConfigMap', configMap], ['Secret', secret]].flatMap(([kind, key]) => {
-      const reference = mapOf(at(holder, key));
-      return contents(kind, reference.name ?? reference.secretName, reference.optional);
-    });
+    const referred = (holder: unknown, configMap: string, secret: string) =>
+      [
+        ['ConfigMap', configMap],
+        ['Secret', secret],
+      ].flatMap(([kind, key]) => {
+        const reference = mapOf(at(holder, key));
+        return contents(kind, reference.name ?? reference.secretName, reference.optional);
+      });
     const containers = [container, ...mapsOf(pod.initContainers)];
     const variables = containers.flatMap((one) => [
-      ...mapsOf(one.env).reverse().flatMap(({ name, value, valueFrom }): Variable[] => {
-        if (valueFrom === undefined) return [{ source, name: textOf(name) ?? '', path: `env ${textOf(name)}`, text: textOf(value) ?? '' }];
-        const key = at(valueFrom, 'configMapKeyRef', 'key');
-        return referred(valueFrom, 'configMapKeyRef', '').filter((entry) => entry.name === key).map((entry) => ({ ...entry, name: textOf(name) ?? '' }));
-      }),
+      ...mapsOf(one.env)
+        .reverse()
+        .flatMap(({ name, value, valueFrom }): Variable[] => {
+          if (valueFrom === undefined) {
+            return [{ source, name: textOf(name) ?? '', path: `env ${textOf(name)}`, text: textOf(value) ?? '' }];
+          }
+          const key = at(valueFrom, 'configMapKeyRef', 'key');
+          return referred(valueFrom, 'configMapKeyRef', '')
+            .filter((entry) => entry.name === key)
+            .map((entry) => ({ ...entry, name: textOf(name) ?? '' }));
+        }),
       ...mapsOf(one.envFrom).flatMap((from) => referred(from, 'configMapRef', 'secretRef')),
     ]);
     const files = mapsOf(pod.volumes)
       .flatMap((volume) => [volume, ...mapsOf(at(volume, 'projected', 'sources'))])
       .flatMap((volume) => referred(volume, 'configMap', 'secret'));
     const isScript = ({ name, text }: Variable) => name.endsWith('.sh') || text.startsWith('#!');
-    const [command, ...inits] = containers.map((one) => ({ source, path: 'command', text: withoutComments(commandOf(one)) }));
+    const [command, ...inits] = containers.map((one) => ({
+      source,
+      path: 'command',
+      text: withoutComments(commandOf(one)),
+    }));
     const embedded = variables.filter(({ text }) => /[\s=]/.test(text));
     const scripts = [...inits, ...files.filter(isScript)].map((text): Text => ({ ...text, origin: 'script' }));
-    const texts: Text[] = [{ ...command, origin: 'command' }, ...embedded, ...files.filter((file) => !isScript(file)), ...scripts];
+    const texts: Text[] = [
+      { ...command, origin: 'command' },
+      ...embedded,
+      ...files.filter((file) => !isScript(file)),
+      ...scripts,
+    ];
     return new Settings(variables, texts, [...new Set(missing)]);
   }
 
   /** Reads a field of a custom resource: a map, which may be nested, a list of lines, or the text of a file. */
   public static ofField(source: KubeObject, path: string, value: unknown): Settings {
-    if (!isMap(value)) return new Settings([], [{ source, path, text: withoutComments([value].flat().map(textOf).join('\n')) }], []);
-    const flat = (map: Fields, prefix: string): Variable[] => Object.entries(map).flatMap(([key, inner]) =>
-      isMap(inner) ? flat(inner, `${prefix}${key}.`) : [{ source, name: prefix + key, path: `${path}.${prefix}${key}`, text: [inner].flat().map(textOf).join(',') }]);
+    if (!isMap(value)) {
+      return new Settings([], [{ source, path, text: withoutComments([value].flat().map(textOf).join('\n')) }], []);
+    }
+    const flat = (map: Fields, prefix: string): Variable[] =>
+      Object.entries(map).flatMap(([key, inner]) =>
+        isMap(inner)
+          ? flat(inner, `${prefix}${key}.`)
+          : [
+              {
+                source,
+                name: prefix + key,
+                path: `${path}.${prefix}${key}`,
+                text: [inner].flat().map(textOf).join(','),
+              },
+            ],
+      );
     return new Settings(flat(value, ''), [], []);
   }
 
   /** Joins settings. The first that has a name decides. */
   public static all(several: readonly Settings[]): Settings {
     const missing = new Set(several.flatMap((one) => one.missing));
-    return new Settings(several.flatMap((one) => one.variables), several.flatMap((one) => one.texts), [...missing]);
+    return new Settings(
+      several.flatMap((one) => one.variables),
+      several.flatMap((one) => one.texts),
+      [...missing],
+    );
   }
 
   private constructor(
@@ -86,7 +122,9 @@ export class Settings {
 
   /** Returns the first of the variables that is set. */
   public variable(...names: string[]): Fact<string> | undefined {
-    const found = names.flatMap((name) => this.variables.filter((variable) => patternsOf(name).variable.test(variable.name)))[0];
+    const found = names.flatMap((name) =>
+      this.variables.filter((variable) => patternsOf(name).variable.test(variable.name)),
+    )[0];
     return found && { value: found.text, field: fieldOf(found.source, found.path, found.text) };
   }
 
@@ -100,7 +138,10 @@ export class Settings {
   public matches(pattern: RegExp): (Fact<string> & { readonly origin: Origin })[] {
     const global = new RegExp(pattern, `${pattern.flags}g`);
     return this.texts.flatMap(({ source, path, text, origin = 'file' }) =>
-      [...text.matchAll(global)].slice(-1).map(([all, value]) => ({ value, origin, field: fieldOf(source, path, all.trim()) })));
+      [...text.matchAll(global)]
+        .slice(-1)
+        .map(([all, value]) => ({ value, origin, field: fieldOf(source, path, all.trim()) })),
+    );
   }
 
   /** Returns the first of the settings that is set. Values that a script computes are skipped. */
@@ -110,11 +151,16 @@ export class Settings {
 
   /** Returns the values of a setting in all texts. The last one in a text decides. */
   public written(name: string): Fact<string>[] {
-    return this.texts.flatMap(({ source, path, text }) => [...text.matchAll(patternsOf(name).text)]
-      .map(([, assigned, spaced, ...forms]) => ({ key: assigned ?? spaced, value: (forms.find((form) => form !== undefined) ?? '').trim() }))
-      .filter(({ value }) => !value.includes('$'))
-      .slice(-1)
-      .map(({ key, value }) => ({ value, field: fieldOf(source, `${path} ${key}`, value) })));
+    return this.texts.flatMap(({ source, path, text }) =>
+      [...text.matchAll(patternsOf(name).text)]
+        .map(([, assigned, spaced, ...forms]) => ({
+          key: assigned ?? spaced,
+          value: (forms.find((form) => form !== undefined) ?? '').trim(),
+        }))
+        .filter(({ value }) => !value.includes('$'))
+        .slice(-1)
+        .map(({ key, value }) => ({ value, field: fieldOf(source, `${path} ${key}`, value) })),
+    );
   }
 
   public number(...names: string[]): Fact<number> | undefined {
@@ -130,7 +176,10 @@ export class Settings {
 
   /** Returns the first match in the names of variables or in the texts. The value is the first group, or the whole match. */
   public find(pattern: RegExp): Fact<string> | undefined {
-    for (const { source, path, text } of [...this.variables.map((one) => ({ ...one, text: one.name })), ...this.texts]) {
+    for (const { source, path, text } of [
+      ...this.variables.map((one) => ({ ...one, text: one.name })),
+      ...this.texts,
+    ]) {
       const found = pattern.exec(text);
       if (found) return { value: found[1] ?? found[0], field: fieldOf(source, path, found[0].trim()) };
     }
@@ -144,7 +193,10 @@ export class Settings {
 }
 
 export function commandOf({ command, args }: Fields): string {
-  return [command, args].flat().flatMap((word) => word === '' ? '""' : textOf(word) ?? []).join(' ');
+  return [command, args]
+    .flat()
+    .flatMap((word) => (word === '' ? '""' : (textOf(word) ?? [])))
+    .join(' ');
 }
 
 function withoutComments(text: string): string {
@@ -154,7 +206,7 @@ function withoutComments(text: string): string {
 /** The entries of a ConfigMap or Secret. Of a Secret only configuration files are read. */
 const entriesOf = once((source: KubeObject): Variable[] => {
   const isSecret = source.kind === 'Secret';
-  const decoded = (text: string) => isSecret ? Buffer.from(text, 'base64').toString() : text;
+  const decoded = (text: string) => (isSecret ? Buffer.from(text, 'base64').toString() : text);
   return [
     ...Object.entries(mapOf(source.stringData)).map(([name, text]) => [name, textOf(text) ?? '']),
     ...Object.entries(mapOf(source.data)).map(([name, text]) => [name, decoded(textOf(text) ?? '')]),
@@ -172,12 +224,20 @@ function patternsOf(name: string): { variable: RegExp; text: RegExp } {
   const value = '(?:"([^"\\n]*)"|\'([^\'\\n]*)\'|\\[([^\\]\\n]*)\\]|([^\\s"\';]+))';
   // `key=value` and `key: value` may be anywhere; `key value` only at the start of a line or as an option
   const assigned = `(?<![\\w.$-]|\\$\\{)(?:--|-[DE]|[A-Z_]{1,40}_)?(${key})["']?[ \\t]*[=:]`;
-  const patterns = { variable: new RegExp(`(?:^|_)${key}$`, 'i'), text: new RegExp(`(?:${assigned}|(?:^[ \\t]*|--)(${key})[ \\t])[ \\t]*${value}`, 'gim') };
+  const patterns = {
+    variable: new RegExp(`(?:^|_)${key}$`, 'i'),
+    text: new RegExp(`(?:${assigned}|(?:^[ \\t]*|--)(${key})[ \\t])[ \\t]*${value}`, 'gim'),
+  };
   PATTERNS.set(name, patterns);
   return patterns;
 }
 
 /** Returns the words for a setting that may be in objects that the input lacks, or undefined if it lacks none. */
 export function absence(setting: string, { missing }: Settings): Pick<OpenPart, 'missing' | 'change'> | undefined {
-  return missing.length === 0 ? undefined : { missing: `${setting} may be set in ${missing.join(' or ')}, which the input lacks`, change: `add ${missing.join(' and ')} to the input` };
+  return missing.length === 0
+    ? undefined
+    : {
+        missing: `${setting} may be set in ${missing.join(' or ')}, which the input lacks`,
+        change: `add ${missing.join(' and ')} to the input`,
+      };
 }

@@ -25,30 +25,45 @@ export const OWN_CLAIMS = 'give each server its own claim, with a StatefulSet an
 export function placeOf({ data, pool }: Recognized): { volume: string; path: string } | undefined {
   if (!data?.mount || pool.storage.value === 'pod') return undefined;
   const { identity, subPath, path } = data.mount;
-  return { volume: identity, path: posix.join('/', subPath, data.folders[0]?.path.slice(path.length) ?? '').replace(/(?<=.)\/$/, '') };
+  return {
+    volume: identity,
+    path: posix.join('/', subPath, data.folders[0]?.path.slice(path.length) ?? '').replace(/(?<=.)\/$/, ''),
+  };
 }
 
 /** Returns the servers that share their folder, each with the cause. */
 export function sharingOf(servers: readonly Recognized[]): Map<Recognized, Sharing> {
   const keyOf = (server: Recognized) => {
     const place = server.data?.mount?.shared ? placeOf(server) : undefined;
-    return place ? [[nameOf(server.pool.source).namespace, server.system.engine, place.volume, place.path].join('\n')] : [];
+    return place
+      ? [[nameOf(server.pool.source).namespace, server.system.engine, place.volume, place.path].join('\n')]
+      : [];
   };
   const users = indexed(servers, keyOf);
-  return new Map(servers.flatMap((server) => {
-    const other = users.get(keyOf(server)[0])?.find(({ pool }) => pool.source !== server.pool.source);
-    const sharing = sharingBy(server, other);
-    return sharing ? [[server, sharing]] : [];
-  }));
+  return new Map(
+    servers.flatMap((server) => {
+      const other = users.get(keyOf(server)[0])?.find(({ pool }) => pool.source !== server.pool.source);
+      const sharing = sharingBy(server, other);
+      return sharing ? [[server, sharing]] : [];
+    }),
+  );
 }
 
 function sharingBy(server: Recognized, other: Recognized | undefined): Sharing | undefined {
-  const { pool: { source, replicas, replicasField, storage, restart }, data } = server;
+  const {
+    pool: { source, replicas, replicasField, storage, restart },
+    data,
+  } = server;
   const volume = placeOf(server)?.volume;
   if (volume === undefined) return undefined;
   if (other) {
     const reason = `${referenceTo(other.pool.source)} keeps its data in the same folder of ${volume}`;
-    return { inRestart: false, reason, change: 'give each server its own claim', fields: [storage.field, other.pool.storage.field] };
+    return {
+      inRestart: false,
+      reason,
+      change: 'give each server its own claim',
+      fields: [storage.field, other.pool.storage.field],
+    };
   }
   // a folder such as /data/$(POD_NAME) is another one in each pod
   if (data?.folders.some(({ path }) => path.includes('$'))) return undefined;
@@ -57,7 +72,12 @@ function sharingBy(server: Recognized, other: Recognized | undefined): Sharing |
     return { inRestart: false, reason, change: OWN_CLAIMS, fields: [storage.field, replicasField] };
   }
   if (source.kind !== 'Deployment' || at(source, 'spec', 'strategy', 'type') === 'Recreate') return undefined;
-  return { inRestart: true, reason: `the new pod starts while the old one still uses ${volume}`, change: 'set strategy.type: Recreate', fields: [restart.field, storage.field] };
+  return {
+    inRestart: true,
+    reason: `the new pod starts while the old one still uses ${volume}`,
+    change: 'set strategy.type: Recreate',
+    fields: [restart.field, storage.field],
+  };
 }
 
 /** Returns what happens to the second server on a folder. */

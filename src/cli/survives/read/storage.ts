@@ -19,7 +19,8 @@ export type Volume = Pick<Pool, 'storage' | 'bound' | 'misplaced'>;
 const STORAGE_CLASS = 'storage.k8s.io/StorageClass';
 
 /** Matches provisioners of node-local volumes. If the input lacks the StorageClass, its name is matched instead. */
-const LOCAL = /no-provisioner|host-?path|(^|[./-])local([./-]|$)|topolvm|directpv|zfs\.csi\.openebs|lvmpv|zfspv|localpv|^lvms-|rawfile/i;
+const LOCAL =
+  /no-provisioner|host-?path|(^|[./-])local([./-]|$)|topolvm|directpv|zfs\.csi\.openebs|lvmpv|zfspv|localpv|^lvms-|rawfile/i;
 /** The parameters with the number of copies in Longhorn, Mayastor, Portworx and LINSTOR, which keep volumes on the disks of nodes. */
 const COPIES = /^(numberOfReplicas|repl|(linstor\.csi\.linbit\.com\/)?(placementCount|autoPlace))$/;
 /** Provisioners of file systems, and parameters of disks, that several zones can mount. */
@@ -32,32 +33,56 @@ export function volumeOf(source: KubeObject, path: string, value: Storage, shown
 }
 
 const defaultClass = once((inventory: Inventory) =>
-  inventory.all(STORAGE_CLASS).find((one) => annotationOf(one, 'storageclass.kubernetes.io/is-default-class') === 'true'));
+  inventory
+    .all(STORAGE_CLASS)
+    .find((one) => annotationOf(one, 'storageclass.kubernetes.io/is-default-class') === 'true'),
+);
 
-const volumesByClass = once((inventory: Inventory) => indexed(inventory.all('PersistentVolume'), (one) => [textOf(at(one, 'spec', 'storageClassName')) ?? '']));
+const volumesByClass = once((inventory: Inventory) =>
+  indexed(inventory.all('PersistentVolume'), (one) => [textOf(at(one, 'spec', 'storageClassName')) ?? '']),
+);
 
 /** Returns the volume of a claim with this spec. */
 export function claimed(source: KubeObject, path: string, spec: unknown, inventory: Inventory): Volume {
   const name = textOf(at(spec, 'storageClassName'));
   const storageClass = name === undefined ? defaultClass(inventory) : inventory.named(STORAGE_CLASS, name, source);
-  const volume = inventory.named('PersistentVolume', at(spec, 'volumeName'), source)
-    ?? (name === undefined ? undefined : volumesByClass(inventory).get(name)?.[0]);
+  const volume =
+    inventory.named('PersistentVolume', at(spec, 'volumeName'), source) ??
+    (name === undefined ? undefined : volumesByClass(inventory).get(name)?.[0]);
   const provisioner = textOf(storageClass?.provisioner);
-  const field = storageClass ? fieldOf(storageClass, 'provisioner', provisioner) : fieldOf(source, path, name ? `claim of class ${name}` : 'claim');
+  const field = storageClass
+    ? fieldOf(storageClass, 'provisioner', provisioner)
+    : fieldOf(source, path, name ? `claim of class ${name}` : 'claim');
   const onNode = ['hostPath', 'local'].find((key) => at(volume, 'spec', key) !== undefined);
-  if (volume && onNode) return { storage: { value: 'node', field: fieldOf(volume, `spec.${onNode}`, at(volume, 'spec', onNode, 'path')) }, bound: onNode === 'local' };
+  if (volume && onNode) {
+    return {
+      storage: { value: 'node', field: fieldOf(volume, `spec.${onNode}`, at(volume, 'spec', onNode, 'path')) },
+      bound: onNode === 'local',
+    };
+  }
   if (!volume && LOCAL.test(provisioner ?? name ?? '')) return { storage: { value: 'node', field }, bound: true };
-  const single = Object.entries(labelsOf(storageClass?.parameters)).find(([key, value]) => COPIES.test(key) && value === '1');
-  if (storageClass && single) return { storage: { value: 'node', field: fieldOf(storageClass, `parameters.${single[0]}`, single[1]) }, bound: true };
-  const shared = [at(spec, 'accessModes')].flat().includes('ReadWriteMany') || at(volume, 'spec', 'nfs') !== undefined
-    || REGIONAL.test([provisioner, ...Object.values(labelsOf(storageClass?.parameters))].join(' '));
+  const single = Object.entries(labelsOf(storageClass?.parameters)).find(
+    ([key, value]) => COPIES.test(key) && value === '1',
+  );
+  if (storageClass && single) {
+    return {
+      storage: { value: 'node', field: fieldOf(storageClass, `parameters.${single[0]}`, single[1]) },
+      bound: true,
+    };
+  }
+  const shared =
+    [at(spec, 'accessModes')].flat().includes('ReadWriteMany') ||
+    at(volume, 'spec', 'nfs') !== undefined ||
+    REGIONAL.test([provisioner, ...Object.values(labelsOf(storageClass?.parameters))].join(' '));
   return { storage: { value: shared ? 'region' : 'zone', field }, bound: false };
 }
 
 /** Returns the volume of an entry in a pod's `volumes`. */
 export function mounted(source: KubeObject, path: string, volume: Fields, inventory: Inventory): Volume {
   const claim = at(volume, 'persistentVolumeClaim', 'claimName');
-  if (claim !== undefined) return claimed(source, path, inventory.named('PersistentVolumeClaim', claim, source)?.spec, inventory);
+  if (claim !== undefined) {
+    return claimed(source, path, inventory.named('PersistentVolumeClaim', claim, source)?.spec, inventory);
+  }
   const kind = Object.keys(volume).find((key) => key !== 'name') ?? 'emptyDir';
   if (kind === 'hostPath') return volumeOf(source, path, 'node', kind);
   if (['nfs', 'cephfs', 'azureFile', 'glusterfs'].includes(kind)) return volumeOf(source, path, 'region', kind);
@@ -78,24 +103,36 @@ export interface Mount {
 
 /** Returns the mounts to which a container can write. */
 export function mountsOf(source: KubeObject, container: Fields, inventory: Inventory): Mount[] {
-  return mapsOf(container.volumeMounts).filter(({ readOnly }) => readOnly !== true).flatMap(({ name, mountPath, subPath, subPathExpr }): Mount[] => {
-    const place = { path: posix.join('/', textOf(mountPath) ?? '').replace(/\/$/, ''), subPath: textOf(subPath || subPathExpr) ?? '' };
-    const template = claimTemplatesOf(source).find((one) => at(one, 'metadata', 'name') === name);
-    if (template) {
-      const legacy = at(template, 'metadata', 'annotations', 'volume.beta.kubernetes.io/storage-class');
-      const volume = claimed(source, `spec.volumeClaimTemplates[${textOf(name)}]`, { storageClassName: legacy, ...mapOf(template.spec) }, inventory);
-      return [{ ...place, volume, identity: `claim template ${textOf(name)}`, shared: false }];
-    }
-    const entry = mapsOf(podSpecOf(source).volumes).find((one) => one.name === name);
-    if (!entry) return [];
-    const volume = mounted(source, `spec.template.spec.volumes[${textOf(name)}]`, entry, inventory);
-    return [{ ...place, volume, identity: identityOf(entry), shared: entry.hostPath === undefined && !subPathExpr }];
-  });
+  return mapsOf(container.volumeMounts)
+    .filter(({ readOnly }) => readOnly !== true)
+    .flatMap(({ name, mountPath, subPath, subPathExpr }): Mount[] => {
+      const place = {
+        path: posix.join('/', textOf(mountPath) ?? '').replace(/\/$/, ''),
+        subPath: textOf(subPath || subPathExpr) ?? '',
+      };
+      const template = claimTemplatesOf(source).find((one) => at(one, 'metadata', 'name') === name);
+      if (template) {
+        const legacy = at(template, 'metadata', 'annotations', 'volume.beta.kubernetes.io/storage-class');
+        const volume = claimed(
+          source,
+          `spec.volumeClaimTemplates[${textOf(name)}]`,
+          { storageClassName: legacy, ...mapOf(template.spec) },
+          inventory,
+        );
+        return [{ ...place, volume, identity: `claim template ${textOf(name)}`, shared: false }];
+      }
+      const entry = mapsOf(podSpecOf(source).volumes).find((one) => one.name === name);
+      if (!entry) return [];
+      const volume = mounted(source, `spec.template.spec.volumes[${textOf(name)}]`, entry, inventory);
+      return [{ ...place, volume, identity: identityOf(entry), shared: entry.hostPath === undefined && !subPathExpr }];
+    });
 }
 
 function identityOf(volume: Fields): string {
   const [kind = 'emptyDir', fields] = Object.entries(volume).find(([key]) => key !== 'name') ?? [];
-  const names = ['claimName', 'server', 'path', 'pdName', 'volumeID', 'diskName', 'shareName', 'image'].flatMap((key) => textOf(at(fields, key)) ?? []);
+  const names = ['claimName', 'server', 'path', 'pdName', 'volumeID', 'diskName', 'shareName', 'image'].flatMap(
+    (key) => textOf(at(fields, key)) ?? [],
+  );
   return [kind === 'persistentVolumeClaim' ? 'claim' : kind, ...names].join(' ');
 }
 
@@ -107,6 +144,7 @@ export function isDurable({ volume }: Mount): boolean {
 export function likelyDataMount(mounts: readonly Mount[]): Mount | undefined {
   const candidates = mounts.filter(({ path }) => !NOT_DATA.test(path));
   const durable = candidates.filter(isDurable);
-  const named = (some: readonly Mount[]) => some.find(({ path, volume }) => /data/.test(path + volume.storage.field.path));
+  const named = (some: readonly Mount[]) =>
+    some.find(({ path, volume }) => /data/.test(path + volume.storage.field.path));
   return named(durable) ?? durable[0] ?? named(candidates);
 }

@@ -26,22 +26,32 @@ export function countOf(value: unknown, fallback: number): number {
 
 /** An autoscaler may scale a workload down to its minimum. */
 export function replicasOf(workload: KubeObject, inventory: Inventory): Fact<number> {
-  const autoscaler = inventory.belongingTo(workload, 'autoscaling/HorizontalPodAutoscaler', (one) => at(one, 'spec', 'scaleTargetRef', 'name'))
+  const autoscaler = inventory
+    .belongingTo(workload, 'autoscaling/HorizontalPodAutoscaler', (one) => at(one, 'spec', 'scaleTargetRef', 'name'))
     .find((one) => at(one, 'spec', 'scaleTargetRef', 'kind') === workload.kind);
   const [source, key] = autoscaler ? [autoscaler, 'minReplicas'] : [workload, 'replicas'];
   return { value: countOf(at(source, 'spec', key), 1), field: fieldOf(source, `spec.${key}`, at(source, 'spec', key)) };
 }
 
 export function templateOf(workload: KubeObject, inventory: Inventory): Template {
-  return { source: workload, replicas: replicasOf(workload, inventory).value, labels: labelsOf(at(workload, 'spec', 'template', 'metadata', 'labels')) };
+  return {
+    source: workload,
+    replicas: replicasOf(workload, inventory).value,
+    labels: labelsOf(at(workload, 'spec', 'template', 'metadata', 'labels')),
+  };
 }
 
 /** A probe that runs a command or sends a request is assumed to pass only for a full member. */
 export function readinessOf(workload: KubeObject, container: Fields): Fact<Readiness> {
-  const kind = ['exec', 'httpGet', 'grpc', 'tcpSocket'].find((key) => at(container, 'readinessProbe', key) !== undefined);
+  const kind = ['exec', 'httpGet', 'grpc', 'tcpSocket'].find(
+    (key) => at(container, 'readinessProbe', key) !== undefined,
+  );
   const gated = mapsOf(podSpecOf(workload).readinessGates).length > 0;
   const value = gated ? 'member' : kind === undefined ? 'started' : kind === 'tcpSocket' ? 'port' : 'member';
-  return { value, field: fieldOf(workload, `spec.template.spec.containers[${textOf(container.name)}].readinessProbe`, kind) };
+  return {
+    value,
+    field: fieldOf(workload, `spec.template.spec.containers[${textOf(container.name)}].readinessProbe`, kind),
+  };
 }
 
 /** Returns how many pods a rolling restart stops at once. With `OnDelete`, a person deletes one pod of the system at a time, and waits until it is Ready. */
@@ -50,11 +60,16 @@ export function restartOf({ source, replicas }: Template, hasData: boolean, read
   const strategy = mapOf(at(source, 'spec', key));
   const field = fieldOf(source, `spec.${key}`, at(source, 'spec', key));
   if (strategy.type === 'Recreate') return { value: replicas, field };
-  if (strategy.type === 'OnDelete' && (readiness === 'member' || (readiness === 'port' && !hasData))) return { value: 'operator', field };
+  if (strategy.type === 'OnDelete' && (readiness === 'member' || (readiness === 'port' && !hasData))) {
+    return { value: 'operator', field };
+  }
   const most = textOf(at(strategy, 'rollingUpdate', 'maxUnavailable')) ?? (source.kind === 'Deployment' ? '25%' : '1');
   const round = source.kind === 'Deployment' ? Math.floor : Math.ceil;
-  const pods = most.endsWith('%') ? round(Number.parseInt(most) * replicas / 100) : Number(most);
+  const pods = most.endsWith('%') ? round((Number.parseInt(most) * replicas) / 100) : Number(most);
   // a Deployment starts a new pod first, but a server with data can't hand it over to that pod
-  const surges = source.kind === 'Deployment' && !hasData && Number.parseInt(textOf(at(strategy, 'rollingUpdate', 'maxSurge')) ?? '1') > 0;
+  const surges =
+    source.kind === 'Deployment' &&
+    !hasData &&
+    Number.parseInt(textOf(at(strategy, 'rollingUpdate', 'maxSurge')) ?? '1') > 0;
   return { value: Math.max(pods || 0, surges ? 0 : 1), field };
 }

@@ -12,7 +12,10 @@ export const CLICKHOUSE_KEEPER: SystemDefinition = {
   signs: { name: /\bkeeper\b/, ports: [9181, 9234], command: /clickhouse[- ]keeper\s/ },
   data: {
     folders: [{ written: /\blog_storage_path(?:>|: *["']?)([^\s"'<]+)/ }],
-    families: [family(OFFICIAL, ['clickhouse/clickhouse-keeper']), bitnami(['clickhouse-keeper'], '/bitnami/clickhouse-keeper')],
+    families: [
+      family(OFFICIAL, ['clickhouse/clickhouse-keeper']),
+      bitnami(['clickhouse-keeper'], '/bitnami/clickhouse-keeper'),
+    ],
   },
   roleOf: () => 'server',
   design: (servers) => ({ parts: [quorum(servers)] }),

@@ -15,9 +15,16 @@ export const CLICKHOUSE: SystemDefinition = {
   signs: { name: /clickhouse/, ports: [8123], command: /clickhouse[- ]server\s/ },
   data: {
     folders: [{ variables: ['CLICKHOUSE_DATA_DIR'], written: /(?:<path>|^path: *["']?)([^\s"'<]+)/m, ambiguous: true }],
-    families: [official(['library/clickhouse', 'clickhouse/clickhouse-server', 'yandex/clickhouse-server'], '/var/lib/clickhouse'), bitnami(['clickhouse'], '/bitnami/clickhouse/data')],
+    families: [
+      official(
+        ['library/clickhouse', 'clickhouse/clickhouse-server', 'yandex/clickhouse-server'],
+        '/var/lib/clickhouse',
+      ),
+      bitnami(['clickhouse'], '/bitnami/clickhouse/data'),
+    ],
   },
-  roleOf: ({ names, command }) => /\bkeeper\b/.test(names) || /clickhouse[- ]keeper\s/.test(command) ? undefined : 'server',
+  roleOf: ({ names, command }) =>
+    /\bkeeper\b/.test(names) || /clickhouse[- ]keeper\s/.test(command) ? undefined : 'server',
 
   design(servers) {
     const shards = splitBy(servers, shardOf);
@@ -38,7 +45,10 @@ export function tables(pools: readonly Pool[]): OpenPart {
     cases: [
       { when: 'with MergeTree', part: copies(pools, { ...table, copies: 1 }) },
       { when: 'with ReplicatedMergeTree', part: copies(pools, { ...table, copies: Infinity, written: 1 }) },
-      { when: 'with insert_quorum', part: copies(pools, { ...table, copies: Infinity, needs: 'majority', written: 'majority' }) },
+      {
+        when: 'with insert_quorum',
+        part: copies(pools, { ...table, copies: Infinity, needs: 'majority', written: 'majority' }),
+      },
     ],
   };
 }

@@ -19,6 +19,17 @@ export const COCKROACHDB: SystemDefinition = {
   /** A range has three replicas by default, spread over the localities. */
   design(nodes) {
     const racks = settingsOf(nodes).find(/--locality[= ]\S*zone=/) ? 'zone' : undefined;
-    return { parts: [copies(nodes, { of: 'range', copies: 3, needs: 'majority', written: 'majority', racks, change: 'keep three replicas of each range' })] };
+    return {
+      parts: [
+        copies(nodes, {
+          of: 'range',
+          copies: 3,
+          needs: 'majority',
+          written: 'majority',
+          racks,
+          change: 'keep three replicas of each range',
+        }),
+      ],
+    };
   },
 };

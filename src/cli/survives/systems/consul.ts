@@ -10,8 +10,12 @@ export const CONSUL: SystemDefinition = {
   signs: { name: /consul/, ports: [8300], command: /\bconsul agent\b/ },
   data: {
     folders: [{ variables: ['CONSUL_DATA_DIR'], written: /\bdata[-_]dir"? ?[=: ] ?"?([^\s"',]+)/ }],
-    families: [official(['hashicorp/consul', 'hashicorp/consul-enterprise', 'library/consul'], '/consul/data'), bitnami(['consul'], '/bitnami/consul')],
+    families: [
+      official(['hashicorp/consul', 'hashicorp/consul-enterprise', 'library/consul'], '/consul/data'),
+      bitnami(['consul'], '/bitnami/consul'),
+    ],
   },
-  roleOf: ({ names, settings }) => /\bservers?\b/.test(names) || settings.find(/bootstrap[-_]expect|\s-server\b/i) ? 'server' : undefined,
+  roleOf: ({ names, settings }) =>
+    /\bservers?\b/.test(names) || settings.find(/bootstrap[-_]expect|\s-server\b/i) ? 'server' : undefined,
   design: (servers) => ({ parts: [quorum(servers)] }),
 };

@@ -15,11 +15,25 @@ export const ELASTICSEARCH: SystemDefinition = {
     'https://docs.opensearch.org/latest/tuning-your-cluster/',
   ],
   images: /^(elasticsearch(-oss)?|opensearch|opendistro-for-elasticsearch)$/,
-  signs: { name: /elasticsearch|opensearch/, ports: [9300], command: /bin\/(elasticsearch|opensearch)(\s|$)/, variable: /^discovery\.(seed_hosts|type)$/ },
+  signs: {
+    name: /elasticsearch|opensearch/,
+    ports: [9300],
+    command: /bin\/(elasticsearch|opensearch)(\s|$)/,
+    variable: /^discovery\.(seed_hosts|type)$/,
+  },
   data: {
-    folders: [{ variables: ['path.data', 'ELASTICSEARCH_DATA_DIR', 'OPENSEARCH_DATA_DIR'], written: /(?:\bpath\.data ?[=:]|^path:\n(?:[ \t]+.*\n)*?[ \t]+data:)\s*["']?([^\s"']+)/m }],
+    folders: [
+      {
+        variables: ['path.data', 'ELASTICSEARCH_DATA_DIR', 'OPENSEARCH_DATA_DIR'],
+        written: /(?:\bpath\.data ?[=:]|^path:\n(?:[ \t]+.*\n)*?[ \t]+data:)\s*["']?([^\s"']+)/m,
+      },
+    ],
     families: [
-      family(OFFICIAL, ['library/elasticsearch', 'elasticsearch/elasticsearch', 'elasticsearch/elasticsearch-oss'], '/usr/share/elasticsearch/data'),
+      family(
+        OFFICIAL,
+        ['library/elasticsearch', 'elasticsearch/elasticsearch', 'elasticsearch/elasticsearch-oss'],
+        '/usr/share/elasticsearch/data',
+      ),
       family(OFFICIAL, ['opensearchproject/opensearch'], '/usr/share/opensearch/data', 'opensearch'),
       bitnami(['elasticsearch'], '/bitnami/elasticsearch/data'),
       bitnami(['opensearch'], '/bitnami/opensearch/data', 'opensearch'),
@@ -32,8 +46,11 @@ export const ELASTICSEARCH: SystemDefinition = {
 
   design(nodes) {
     const zoned = /zone/.test(settingsOf(nodes).get('cluster.routing.allocation.awareness.attributes')?.value ?? '');
-    const design = searchCluster(nodes.map((pool) => ({ pool, roles: rolesIn(pool.settings) })), zoned);
-    return { ...design, ...nodes[0].image.includes('opensearch') ? OPENSEARCH : {} };
+    const design = searchCluster(
+      nodes.map((pool) => ({ pool, roles: rolesIn(pool.settings) })),
+      zoned,
+    );
+    return { ...design, ...(nodes[0].image.includes('opensearch') ? OPENSEARCH : {}) };
   },
 };
 
@@ -41,8 +58,11 @@ export const OPENSEARCH = { engine: 'opensearch', title: 'OpenSearch' };
 
 /** A node without the setting has all roles. */
 export function rolesIn(settings: Settings): string[] {
-  const listed = settings.variable('is.dedicated.node')?.value === 'no' ? undefined : settings.get('node.roles', 'node.type')?.value;
-  if (listed !== undefined && listed !== '-') return listed.match(/\w+/g)?.filter((role) => role !== 'coordinating') ?? [];
+  const listed =
+    settings.variable('is.dedicated.node')?.value === 'no' ? undefined : settings.get('node.roles', 'node.type')?.value;
+  if (listed !== undefined && listed !== '-') {
+    return listed.match(/\w+/g)?.filter((role) => role !== 'coordinating') ?? [];
+  }
   return ['master', 'data'].filter((role) => settings.get(`node.${role}`)?.value !== 'false');
 }
 
@@ -56,15 +76,28 @@ export function nodeRole(roles: readonly string[]): string {
 
 /** An index has one replica by default, in the same data tier, and accepts writes while one copy is left. */
 export function searchCluster(nodes: readonly { pool: Pool; roles: readonly string[] }[], zoned: boolean): Design {
-  const having = (test: (roles: readonly string[]) => boolean) => nodes.filter(({ roles }) => test(roles)).map(({ pool }) => pool);
-  const tiers = ['data_content', 'data_hot', 'data_warm', 'data_cold'].map((tier) => having((roles) => roles.includes(tier) || roles.includes('data')));
-  const distinct = splitBy(tiers.filter((pools) => pools.length > 0), (pools) => pools.map(({ name }) => name).join()).map(([pools]) => pools);
+  const having = (test: (roles: readonly string[]) => boolean) =>
+    nodes.filter(({ roles }) => test(roles)).map(({ pool }) => pool);
+  const tiers = ['data_content', 'data_hot', 'data_warm', 'data_cold'].map((tier) =>
+    having((roles) => roles.includes(tier) || roles.includes('data')),
+  );
+  const distinct = splitBy(
+    tiers.filter((pools) => pools.length > 0),
+    (pools) => pools.map(({ name }) => name).join(),
+  ).map(([pools]) => pools);
   const [masters, coordinators] = [having((roles) => roles.some(isMaster)), having((roles) => roles.length === 0)];
   return {
     parts: [
-      ...distinct.map((pools) => copies(pools, { of: 'shard', copies: 2, racks: zoned ? 'zone' : undefined, change: 'keep one replica of each index' })),
-      ...masters.length > 0 ? [quorum(masters)] : [],
-      ...coordinators.length > 0 ? [anyOf(coordinators)] : [],
+      ...distinct.map((pools) =>
+        copies(pools, {
+          of: 'shard',
+          copies: 2,
+          racks: zoned ? 'zone' : undefined,
+          change: 'keep one replica of each index',
+        }),
+      ),
+      ...(masters.length > 0 ? [quorum(masters)] : []),
+      ...(coordinators.length > 0 ? [anyOf(coordinators)] : []),
     ],
   };
 }

@@ -11,14 +11,25 @@ export const ETCD: SystemDefinition = {
   title: 'etcd',
   sources: ['https://etcd.io/docs/latest/op-guide/failures'],
   images: /^etcd$/,
-  signs: { name: /etcd/, ports: [2379, 2380], command: /(^|[\s/])etcd(\s+-|$)/, variable: /^ETCD_(INITIAL_CLUSTER|DATA_DIR)$/ },
+  signs: {
+    name: /etcd/,
+    ports: [2379, 2380],
+    command: /(^|[\s/])etcd(\s+-|$)/,
+    variable: /^ETCD_(INITIAL_CLUSTER|DATA_DIR)$/,
+  },
   data: {
-    folders: [{ variables: ['ETCD_DATA_DIR'], written: setting('data-dir') }, { variables: ['ETCD_WAL_DIR'], written: setting('wal-dir') }],
+    folders: [
+      { variables: ['ETCD_DATA_DIR'], written: setting('data-dir') },
+      { variables: ['ETCD_WAL_DIR'], written: setting('wal-dir') },
+    ],
     // the default is <name>.etcd in the working directory
-    families: [family(OFFICIAL, ['coreos/etcd', 'etcd-development/etcd'], '/default.etcd'), bitnami(['etcd'], '/bitnami/etcd/data')],
+    families: [
+      family(OFFICIAL, ['coreos/etcd', 'etcd-development/etcd'], '/default.etcd'),
+      bitnami(['etcd'], '/bitnami/etcd/data'),
+    ],
     firstStart: /^ETCD_(INITIAL_CLUSTER_TOKEN|ROOT_PASSWORD)$/,
   },
   peers: ['initial.cluster'],
-  roleOf: ({ command }) => /\b(grpc-proxy|gateway) start\b/.test(command) ? undefined : 'member',
+  roleOf: ({ command }) => (/\b(grpc-proxy|gateway) start\b/.test(command) ? undefined : 'member'),
   design: (servers) => ({ parts: [quorum(servers), ...startsInOrder(servers, NEEDS_QUORUM)] }),
 };

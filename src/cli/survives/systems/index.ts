@@ -21,6 +21,23 @@ import { SystemDefinition } from '../definition';
 
 /** The known systems. If a container has the signs of several, the first decides. */
 export const SYSTEMS: readonly SystemDefinition[] = [
-  POSTGRESQL, MYSQL, REDIS, MONGODB, CASSANDRA, ELASTICSEARCH, CLICKHOUSE_KEEPER, CLICKHOUSE, COCKROACHDB,
-  REDPANDA, KAFKA, PULSAR, RABBITMQ, NATS, ZOOKEEPER, ETCD, CONSUL, VAULT, MINIO,
+  POSTGRESQL,
+  MYSQL,
+  REDIS,
+  MONGODB,
+  CASSANDRA,
+  ELASTICSEARCH,
+  CLICKHOUSE_KEEPER,
+  CLICKHOUSE,
+  COCKROACHDB,
+  REDPANDA,
+  KAFKA,
+  PULSAR,
+  RABBITMQ,
+  NATS,
+  ZOOKEEPER,
+  ETCD,
+  CONSUL,
+  VAULT,
+  MINIO,
 ];

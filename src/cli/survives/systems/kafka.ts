@@ -24,7 +24,12 @@ export const KAFKA: SystemDefinition = {
     'https://github.com/apache/kafka/blob/trunk/server-common/src/main/java/org/apache/kafka/server/config/ServerLogConfigs.java',
   ],
   images: /^(kafka(-native)?|cp-kafka|cp-server|cp-enterprise-kafka|confluent-local)$/,
-  signs: { name: /kafka/, ports: [9092], command: /kafka-server-start/, variable: /^KAFKA_(CFG_)?(PROCESS_ROLES|ADVERTISED_LISTENERS)$/ },
+  signs: {
+    name: /kafka/,
+    ports: [9092],
+    command: /kafka-server-start/,
+    variable: /^KAFKA_(CFG_)?(PROCESS_ROLES|ADVERTISED_LISTENERS)$/,
+  },
   data: {
     folders: [
       { variables: ['KAFKA_CFG_LOG_DIRS', 'KAFKA_LOG_DIRS'], written: setting('log\\.dirs') },
@@ -32,8 +37,15 @@ export const KAFKA: SystemDefinition = {
     ],
     families: [
       // the image declares a volume, but does not write to it by default
-      { name: OFFICIAL, repositories: ['apache/kafka', 'apache/kafka-native'], layout: { folders: ['/tmp/kafka-logs'], volumes: ['/var/lib/kafka/data'] } },
-      { ...official(['confluentinc/cp-kafka', 'confluentinc/cp-server'], '/var/lib/kafka/data', 'confluent-platform'), name: 'Confluent\'s image' },
+      {
+        name: OFFICIAL,
+        repositories: ['apache/kafka', 'apache/kafka-native'],
+        layout: { folders: ['/tmp/kafka-logs'], volumes: ['/var/lib/kafka/data'] },
+      },
+      {
+        ...official(['confluentinc/cp-kafka', 'confluentinc/cp-server'], '/var/lib/kafka/data', 'confluent-platform'),
+        name: "Confluent's image",
+      },
       bitnami(['kafka'], '/bitnami/kafka/data'),
     ],
     firstStart: /^KAFKA_(CFG_)?(NODE|BROKER)_ID$/,
@@ -41,7 +53,13 @@ export const KAFKA: SystemDefinition = {
   peers: ['controller.quorum.voters', 'controller.quorum.bootstrap.servers'],
 
   roleOf(server) {
-    if (/zookeeper-server-start|zookeeper\.properties|connect-(distributed|standalone|mirror)|kafka-(console|mirror)-/.test(server.command)) return undefined;
+    if (
+      /zookeeper-server-start|zookeeper\.properties|connect-(distributed|standalone|mirror)|kafka-(console|mirror)-/.test(
+        server.command,
+      )
+    ) {
+      return undefined;
+    }
     const roles = rolesOf(server);
     return !roles.includes('controller') ? 'broker' : roles.includes('broker') ? COMBINED : 'controller';
   },
@@ -51,14 +69,20 @@ export const KAFKA: SystemDefinition = {
     const brokers = withRole(servers, 'broker', COMBINED);
     const settings = settingsOf([...withRole(servers, 'controller'), ...brokers]);
     const racks = settings.find(/broker[._]rack/i) !== undefined;
-    return kafka(brokers.length > 0 ? brokers : servers, withRole(servers, 'controller', COMBINED), settings, { racks, topics: topicsOfJobs(servers[0], inventory) });
+    return kafka(brokers.length > 0 ? brokers : servers, withRole(servers, 'controller', COMBINED), settings, {
+      racks,
+      topics: topicsOfJobs(servers[0], inventory),
+    });
   },
 };
 
 /** Brokers and controllers may share a ConfigMap. Then their names decide. */
 function rolesOf({ settings, names }: Server): string {
   const written = new Set(settings.written('process.roles').map(({ value }) => value));
-  return settings.variable('process.roles')?.value ?? (written.size === 1 ? [...written][0] : /\bbrokers?\b/.test(names) ? 'broker' : names);
+  return (
+    settings.variable('process.roles')?.value ??
+    (written.size === 1 ? [...written][0] : /\bbrokers?\b/.test(names) ? 'broker' : names)
+  );
 }
 
 /** A topic that a manifest declares. */
@@ -69,23 +93,31 @@ export interface Topic {
 
 const INSTANCE = 'app.kubernetes.io/instance';
 
-const jobsByInstance = once((inventory: Inventory) => indexed(inventory.all('batch/Job'), (job) => [labelOf(job, INSTANCE) ?? []].flat()));
+const jobsByInstance = once((inventory: Inventory) =>
+  indexed(inventory.all('batch/Job'), (job) => [labelOf(job, INSTANCE) ?? []].flat()),
+);
 
 /** Returns the topics that Jobs of the same instance create: with `kafka-topics.sh`, or from this library's table of name, partitions and copies. */
 function topicsOfJobs({ source, labels }: Pool, inventory: Inventory): Topic[] {
-  const jobs = (jobsByInstance(inventory).get(labels[INSTANCE]) ?? [])
-    .filter((job) => sharesNamespace(nameOf(job).namespace, nameOf(source).namespace));
-  return jobs.flatMap((job) => mapsOf(podSpecOf(job).containers).flatMap((container) => {
-    const table = textOf(mapsOf(container.env).find(({ name }) => name === 'TOPICS')?.value) ?? '';
-    const fact = (path: string, digits?: string) => digits === undefined ? undefined : { value: Number(digits), field: fieldOf(job, path, digits) };
-    return [
-      ...[...table.matchAll(/^(\S+) \d+ (\d+)(.*)$/gm)].map(([, name, replicas, config]) => ({
-        replicas: fact(`copies of topic ${name}`, replicas),
-        inSync: fact(`min.insync.replicas of topic ${name}`, /min\.insync\.replicas=(\d+)/.exec(config)?.[1]),
-      })),
-      ...[...commandOf(container).matchAll(/--replication-factor[= ]+(\d+)/g)].map(([, replicas]) => ({ replicas: fact('--replication-factor', replicas) })),
-    ];
-  }));
+  const jobs = (jobsByInstance(inventory).get(labels[INSTANCE]) ?? []).filter((job) =>
+    sharesNamespace(nameOf(job).namespace, nameOf(source).namespace),
+  );
+  return jobs.flatMap((job) =>
+    mapsOf(podSpecOf(job).containers).flatMap((container) => {
+      const table = textOf(mapsOf(container.env).find(({ name }) => name === 'TOPICS')?.value) ?? '';
+      const fact = (path: string, digits?: string) =>
+        digits === undefined ? undefined : { value: Number(digits), field: fieldOf(job, path, digits) };
+      return [
+        ...[...table.matchAll(/^(\S+) \d+ (\d+)(.*)$/gm)].map(([, name, replicas, config]) => ({
+          replicas: fact(`copies of topic ${name}`, replicas),
+          inSync: fact(`min.insync.replicas of topic ${name}`, /min\.insync\.replicas=(\d+)/.exec(config)?.[1]),
+        })),
+        ...[...commandOf(container).matchAll(/--replication-factor[= ]+(\d+)/g)].map(([, replicas]) => ({
+          replicas: fact('--replication-factor', replicas),
+        })),
+      ];
+    }),
+  );
 }
 
 export interface KafkaOptions {
@@ -97,9 +129,18 @@ export interface KafkaOptions {
 }
 
 /** Producers use acks=all, their default. Topics that clients create have default.replication.factor copies, by default 1. */
-export function kafka(brokers: readonly Pool[], controllers: readonly Pool[], settings: Settings, options: KafkaOptions): Design {
+export function kafka(
+  brokers: readonly Pool[],
+  controllers: readonly Pool[],
+  settings: Settings,
+  options: KafkaOptions,
+): Design {
   const { racks, topics = [], unset = absence('the replication factor', settings) } = options;
-  const [factor, inSync, offsets] = ['default.replication.factor', 'min.insync.replicas', 'offsets.topic.replication.factor'].map((name) => settings.number(name));
+  const [factor, inSync, offsets] = [
+    'default.replication.factor',
+    'min.insync.replicas',
+    'offsets.topic.replication.factor',
+  ].map((name) => settings.number(name));
   const partitions = (of: string, replicas: number, needs: number, change: string, fields: Part['fields'] = []) =>
     copies(brokers, { of, copies: replicas, needs, racks: racks ? 'zone' : undefined, change, fields });
   const change = 'set default.replication.factor=3 and min.insync.replicas=2';
@@ -109,17 +150,35 @@ export function kafka(brokers: readonly Pool[], controllers: readonly Pool[], se
   ];
   const fields = [...settingField(brokers, 'default.replication.factor', factor), ...fieldsOf(inSync)];
   const onlyDeclared = topics.length > 0 && settings.get('auto.create.topics.enable')?.value === 'false';
-  const created = !factor && unset && sizeOf(brokers) > 1 ? { ...unset, cases } : partitions('partition', factor?.value ?? 1, inSync?.value ?? 1, change, fields);
+  const created =
+    !factor && unset && sizeOf(brokers) > 1
+      ? { ...unset, cases }
+      : partitions('partition', factor?.value ?? 1, inSync?.value ?? 1, change, fields);
   const kinds = new Map(topics.map((topic) => [`${topic.replicas?.value} ${topic.inSync?.value}`, topic]));
   const declared = [...kinds.values()].map(({ replicas = factor, inSync: own = inSync }): Part =>
-    partitions('partition', replicas?.value ?? 1, own?.value ?? 1, 'give the topic 3 replicas and min.insync.replicas=2', fieldsOf(replicas, own)));
-  const ofOffsets = offsets && partitions('partition of the consumer offsets', offsets.value, inSync?.value ?? 1, 'set offsets.topic.replication.factor=3', [offsets.field]);
+    partitions(
+      'partition',
+      replicas?.value ?? 1,
+      own?.value ?? 1,
+      'give the topic 3 replicas and min.insync.replicas=2',
+      fieldsOf(replicas, own),
+    ),
+  );
+  const ofOffsets =
+    offsets &&
+    partitions(
+      'partition of the consumer offsets',
+      offsets.value,
+      inSync?.value ?? 1,
+      'set offsets.topic.replication.factor=3',
+      [offsets.field],
+    );
   return {
     parts: [
-      ...onlyDeclared ? [] : [created],
+      ...(onlyDeclared ? [] : [created]),
       ...declared,
-      ...ofOffsets ? [{ ...ofOffsets, copies: undefined }] : [],
-      ...controllers.length > 0 ? [quorum(controllers)] : [],
+      ...(ofOffsets ? [{ ...ofOffsets, copies: undefined }] : []),
+      ...(controllers.length > 0 ? [quorum(controllers)] : []),
     ],
   };
 }

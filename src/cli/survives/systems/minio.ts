@@ -7,14 +7,20 @@ import { claimTemplatesOf } from '../read/workload';
 export const MINIO: SystemDefinition = {
   engine: 'minio',
   title: 'MinIO',
-  sources: ['https://github.com/minio/minio/blob/master/docs/erasure/storage-class/README.md', 'https://github.com/minio/minio/blob/master/docs/distributed/DESIGN.md'],
+  sources: [
+    'https://github.com/minio/minio/blob/master/docs/erasure/storage-class/README.md',
+    'https://github.com/minio/minio/blob/master/docs/distributed/DESIGN.md',
+  ],
   images: /^minio$/,
   signs: { name: /minio/, ports: [9000], command: /\bminio server\b/ },
   data: {
     folders: [{ variables: ['MINIO_DATA_DIR'], written: /(?:^|\s)server\s+(\/[^\s{"']*)(?=[\s"']|$)/ }],
-    families: [{ name: OFFICIAL, repositories: ['minio/minio'], layout: { folders: [], volumes: ['/data'] } }, bitnami(['minio'], '/bitnami/minio/data')],
+    families: [
+      { name: OFFICIAL, repositories: ['minio/minio'], layout: { folders: [], volumes: ['/data'] } },
+      bitnami(['minio'], '/bitnami/minio/data'),
+    ],
   },
-  roleOf: ({ command }) => /\bgateway\b/.test(command) ? undefined : 'server',
+  roleOf: ({ command }) => (/\bgateway\b/.test(command) ? undefined : 'server'),
   design: (servers) => ({ parts: servers.map(erasureSet) }),
 };
 
@@ -34,5 +40,12 @@ function erasureSet(pool: Servers): Part {
   const servers = Math.min(replicas, size);
   const serversFor = (spare: number) => Math.floor(spare / (size / servers));
   const needs = servers - serversFor(parity * 2 === size ? parity - 1 : parity);
-  return copies([pool], { of: 'erasure set', copies: servers, needs, written: serversFor(parity) + 1, change: 'use at least 4 servers, so that objects have parity', fields: fieldsOf(set) });
+  return copies([pool], {
+    of: 'erasure set',
+    copies: servers,
+    needs,
+    written: serversFor(parity) + 1,
+    change: 'use at least 4 servers, so that objects have parity',
+    fields: fieldsOf(set),
+  });
 }

@@ -17,30 +17,47 @@ export const MONGODB: SystemDefinition = {
     folders: [{ variables: ['MONGODB_DATA_DIR'], written: setting('db[pP]ath') }],
     families: [
       official(['library/mongo'], '/data/db'),
-      family('MongoDB\'s image', ['mongodb/mongodb-community-server', 'mongodb/mongodb-enterprise-server'], '/data/db'),
-      family('Percona\'s image', ['percona/percona-server-mongodb'], '/data/db'),
+      family("MongoDB's image", ['mongodb/mongodb-community-server', 'mongodb/mongodb-enterprise-server'], '/data/db'),
+      family("Percona's image", ['percona/percona-server-mongodb'], '/data/db'),
       bitnami(['mongodb', 'mongodb-sharded'], '/bitnami/mongodb/data/db'),
     ],
-    firstStart: /^(MONGO_INITDB_(ROOT_USERNAME|ROOT_PASSWORD|DATABASE)|MONGODB_(ROOT_USER|ROOT_PASSWORD|USERNAME|PASSWORD|DATABASE))(_FILE)?$/,
+    firstStart:
+      /^(MONGO_INITDB_(ROOT_USERNAME|ROOT_PASSWORD|DATABASE)|MONGODB_(ROOT_USER|ROOT_PASSWORD|USERNAME|PASSWORD|DATABASE))(_FILE)?$/,
   },
   peers: ['initial.primary.host', 'cfg.primary.host', 'mongos.host', 'configdb'],
   stateless: ['arbiter', 'router'],
 
   roleOf({ names, command, settings }) {
-    if (settings.variable('sharding.mode')?.value === 'mongos' || /(^|[\s/])mongos(\s|$)/.test(command) || /\bmongos\b/.test(names)) return 'router';
-    return settings.variable('replica.set.mode')?.value === 'arbiter' || /\barb(iter)?\b/.test(names) ? 'arbiter' : 'member';
+    if (
+      settings.variable('sharding.mode')?.value === 'mongos' ||
+      /(^|[\s/])mongos(\s|$)/.test(command) ||
+      /\bmongos\b/.test(names)
+    ) {
+      return 'router';
+    }
+    return settings.variable('replica.set.mode')?.value === 'arbiter' || /\barb(iter)?\b/.test(names)
+      ? 'arbiter'
+      : 'member';
   },
 
   design(servers) {
     const routers = withRole(servers, 'router');
-    const sets = splitBy(withRole(servers, 'member', 'arbiter'), (pool) => setOf(pool) ?? `workload ${pool.name}`).filter((pools) => withRole(pools, 'member').length > 0);
-    const parts = sets.map((pools) => setOf(pools[0]) === undefined && sizeOf(pools) > 1 ? unnamed(pools) : replicaSet(pools, versionOf(pools)));
-    return { parts: [...parts, ...routers.length > 0 ? [anyOf(routers)] : []] };
+    const sets = splitBy(
+      withRole(servers, 'member', 'arbiter'),
+      (pool) => setOf(pool) ?? `workload ${pool.name}`,
+    ).filter((pools) => withRole(pools, 'member').length > 0);
+    const parts = sets.map((pools) =>
+      setOf(pools[0]) === undefined && sizeOf(pools) > 1 ? unnamed(pools) : replicaSet(pools, versionOf(pools)),
+    );
+    return { parts: [...parts, ...(routers.length > 0 ? [anyOf(routers)] : [])] };
   },
 };
 
 function setOf({ settings, sidecars }: Servers): string | undefined {
-  return settings.get('replica.set.name', 'replSet', 'replSetName')?.value ?? (settings.find(/--replSet\b/) || /mongo.*sidecar/.test(sidecars) ? '' : undefined);
+  return (
+    settings.get('replica.set.name', 'replSet', 'replSetName')?.value ??
+    (settings.find(/--replSet\b/) || /mongo.*sidecar/.test(sidecars) ? '' : undefined)
+  );
 }
 
 /** An image with another name has its own versions. */
@@ -56,7 +73,10 @@ function unnamed(pools: readonly Servers[]): OpenPart {
   return {
     missing: 'no setting in the input names a replica set',
     change: 'add the configuration to the input, or start the members with --replSet',
-    cases: [{ when: 'as separate servers', part: alone(pools) }, { when: 'as a replica set', part: replicaSet(pools, versionOf(pools)) }],
+    cases: [
+      { when: 'as separate servers', part: alone(pools) },
+      { when: 'as a replica set', part: replicaSet(pools, versionOf(pools)) },
+    ],
   };
 }
 
@@ -75,7 +95,9 @@ export function replicaSet(pools: readonly Pool[], version: string | undefined, 
   if (concern !== undefined) {
     if (Number(concern) < majority) return withoutMajority('set the default write concern to majority');
   } else if (majorOf(version ?? '') < MAJORITY_SINCE) {
-    return withoutMajority(`upgrade to version ${MAJORITY_SINCE} or later, where the default write concern is a majority`);
+    return withoutMajority(
+      `upgrade to version ${MAJORITY_SINCE} or later, where the default write concern is a majority`,
+    );
   } else if (hasArbiter && sizeOf(members) <= majority) {
     return withoutMajority(`${MORE_DATA}, so that the default write concern is a majority`);
   }

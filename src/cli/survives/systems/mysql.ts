@@ -16,14 +16,23 @@ export const MYSQL: SystemDefinition = {
     'https://github.com/percona/pxc-docs/blob/8.0/docs/crash-recovery.md',
   ],
   images: /^(mysql(-server)?|community-server|mariadb(-galera)?|percona(-server|-xtradb-cluster)?)$/,
-  signs: { name: /mysql|mariadb/, ports: [3306], command: /(^|[\s/])(mysqld|mariadbd)(\s|$)/, variable: /^(MYSQL|MARIADB)_(ALLOW_EMPTY_(ROOT_)?PASSWORD|REPLICATION_MODE)$/ },
+  signs: {
+    name: /mysql|mariadb/,
+    ports: [3306],
+    command: /(^|[\s/])(mysqld|mariadbd)(\s|$)/,
+    variable: /^(MYSQL|MARIADB)_(ALLOW_EMPTY_(ROOT_)?PASSWORD|REPLICATION_MODE)$/,
+  },
   data: {
     folders: [{ variables: ['MYSQL_DATA_DIR', 'MARIADB_DATA_DIR'], written: setting('datadir') }],
     families: [
       official(['library/mysql'], '/var/lib/mysql'),
       official(['library/mariadb'], '/var/lib/mysql', 'mariadb'),
-      family('Oracle\'s image', ['mysql/mysql-server', 'mysql/community-server'], '/var/lib/mysql'),
-      family('Percona\'s image', ['library/percona', 'percona/percona-server', 'percona/percona-xtradb-cluster'], '/var/lib/mysql'),
+      family("Oracle's image", ['mysql/mysql-server', 'mysql/community-server'], '/var/lib/mysql'),
+      family(
+        "Percona's image",
+        ['library/percona', 'percona/percona-server', 'percona/percona-xtradb-cluster'],
+        '/var/lib/mysql',
+      ),
       bitnami(['mysql'], '/bitnami/mysql/data'),
       bitnami(['mariadb', 'mariadb-galera'], '/bitnami/mariadb/data', 'mariadb'),
     ],
@@ -42,12 +51,27 @@ export const MYSQL: SystemDefinition = {
   design(servers) {
     const names = servers[0].image.includes('mariadb') ? MARIADB : { engine: 'mysql', title: 'MySQL' };
     const cluster = servers.map(clusterOf).find(Boolean);
-    if (!cluster) return { ...names, parts: primariesIn(servers).map((pools) => sourceAndReplicas(pools, fieldsOf(pools[0].settings.variable('replication.mode')))) };
+    if (!cluster) {
+      return {
+        ...names,
+        parts: primariesIn(servers).map((pools) =>
+          sourceAndReplicas(pools, fieldsOf(pools[0].settings.variable('replication.mode'))),
+        ),
+      };
+    }
     const forced = settingsOf(servers).enabled('force.safetobootstrap');
-    const step = forced ? 'the first member is forced to bootstrap, so a person must check that it has the last writes' : 'a person must then choose the member that starts the cluster again';
+    const step = forced
+      ? 'the first member is forced to bootstrap, so a person must check that it has the last writes'
+      : 'a person must then choose the member that starts the cluster again';
     const recovery = { step, change: 'use an operator that recovers the cluster' };
-    if (cluster === 'group') return { ...names, form: 'with Group Replication', parts: [quorum(servers, { shrinks: true, recovery })] };
-    return { engine: `${names.engine}-galera`, title: `${names.title} Galera`, parts: [quorum(servers, { ...GALERA, recovery })] };
+    if (cluster === 'group') {
+      return { ...names, form: 'with Group Replication', parts: [quorum(servers, { shrinks: true, recovery })] };
+    }
+    return {
+      engine: `${names.engine}-galera`,
+      title: `${names.title} Galera`,
+      parts: [quorum(servers, { ...GALERA, recovery })],
+    };
   },
 };
 
@@ -63,6 +87,14 @@ export function sourceAndReplicas(pools: readonly Pool[], fields: Part['fields']
 const [GALERA_PORT, GROUP_PORT] = [4567, 33061];
 
 function clusterOf({ image, ports, settings }: Server): 'galera' | 'group' | undefined {
-  if (/galera|xtradb/.test(image) || ports.includes(GALERA_PORT) || settings.find(/GALERA_CLUSTER_ADDRESS|wsrep[-_]cluster[-_]address/)) return 'galera';
-  return ports.includes(GROUP_PORT) || settings.find(/group[-_]replication[-_]group[-_](name|seeds)/) ? 'group' : undefined;
+  if (
+    /galera|xtradb/.test(image) ||
+    ports.includes(GALERA_PORT) ||
+    settings.find(/GALERA_CLUSTER_ADDRESS|wsrep[-_]cluster[-_]address/)
+  ) {
+    return 'galera';
+  }
+  return ports.includes(GROUP_PORT) || settings.find(/group[-_]replication[-_]group[-_](name|seeds)/)
+    ? 'group'
+    : undefined;
 }

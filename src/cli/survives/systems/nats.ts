@@ -27,7 +27,8 @@ export const NATS: SystemDefinition = {
   /** Without JetStream, NATS stores no messages. A stream has one replica by default. */
   design(servers, inventory) {
     const settings = settingsOf(servers);
-    const [fewest] = inventory.all('jetstream.nats.io/Stream')
+    const [fewest] = inventory
+      .all('jetstream.nats.io/Stream')
       .map((stream) => ({ stream, replicas: countOf(at(stream, 'spec', 'replicas'), 1) || 1 }))
       .sort((a, b) => a.replicas - b.replicas);
     const streams = copies(servers, {
@@ -39,8 +40,22 @@ export const NATS: SystemDefinition = {
       fields: fewest ? [fieldOf(fewest.stream, 'spec.replicas', fewest.replicas)] : [],
     });
     const durable = servers.some(({ storage }) => storage.value !== 'pod');
-    if (durable || settings.find(/\bjetstream["']?\s*[:={]|(^|\s)--?(js|jetstream)\b/)) return { parts: [streams, quorum(servers)] };
+    if (durable || settings.find(/\bjetstream["']?\s*[:={]|(^|\s)--?(js|jetstream)\b/)) {
+      return { parts: [streams, quorum(servers)] };
+    }
     const unset = absence('JetStream', settings);
-    return { parts: [unset ? { ...unset, cases: [{ when: 'with it', part: streams }, { when: 'without it', part: anyOf(servers) }] } : anyOf(servers)] };
+    return {
+      parts: [
+        unset
+          ? {
+              ...unset,
+              cases: [
+                { when: 'with it', part: streams },
+                { when: 'without it', part: anyOf(servers) },
+              ],
+            }
+          : anyOf(servers),
+      ],
+    };
   },
 };

@@ -14,20 +14,32 @@ export const POSTGRESQL: SystemDefinition = {
     'https://github.com/patroni/patroni/blob/master/docs/replication_modes.rst',
     'https://repmgr.org/docs/current/repmgrd-automatic-failover.html',
   ],
-  images: /^(postgres(ql)?(-repmgr|-\d+.*)?|postgis|pgvector|pgvecto-rs|timescaledb(-ha)?|spilo(-\d+)?|patroni|stolon)$/,
-  signs: { name: /postgres/, ports: [5432], command: /(^|[\s/])(postgres -[Dc]|patroni\s)/, variable: /^(PGDATA|PATRONI_SCOPE)$/ },
+  images:
+    /^(postgres(ql)?(-repmgr|-\d+.*)?|postgis|pgvector|pgvecto-rs|timescaledb(-ha)?|spilo(-\d+)?|patroni|stolon)$/,
+  signs: {
+    name: /postgres/,
+    ports: [5432],
+    command: /(^|[\s/])(postgres -[Dc]|patroni\s)/,
+    variable: /^(PGDATA|PATRONI_SCOPE)$/,
+  },
   data: {
-    folders: [{ variables: ['POSTGRESQL_DATA_DIR', 'PATRONI_POSTGRESQL_DATA_DIR', 'PGDATA'], written: /(?:\bdata_directory ?= ?'?|\bpostgres -D ?)([^\s"';]+)/ }],
+    folders: [
+      {
+        variables: ['POSTGRESQL_DATA_DIR', 'PATRONI_POSTGRESQL_DATA_DIR', 'PGDATA'],
+        written: /(?:\bdata_directory ?= ?'?|\bpostgres -D ?)([^\s"';]+)/,
+      },
+    ],
     families: [
       { name: OFFICIAL, repositories: ['library/postgres'], layout: officialLayout },
       { name: 'the image of pgvector', repositories: ['pgvector/pgvector'], layout: officialLayout },
       { name: 'the image of PostGIS', repositories: ['postgis/postgis'], layout: officialLayout },
       { name: 'the image of TimescaleDB', repositories: ['timescale/timescaledb'], layout: officialLayout },
       family('the HA image of TimescaleDB', ['timescale/timescaledb-ha']),
-      family('CloudNativePG\'s image', ['cloudnative-pg/postgresql']),
+      family("CloudNativePG's image", ['cloudnative-pg/postgresql']),
       bitnami(['postgresql', 'postgresql-repmgr'], '/bitnami/postgresql/data'),
     ],
-    firstStart: /^POSTGRES(QL)?_((POSTGRES_)?PASSWORD|USER(NAME)?|DB|DATABASE|INITDB_ARGS|INITDB_WALDIR|HOST_AUTH_METHOD)(_FILE)?$/,
+    firstStart:
+      /^POSTGRES(QL)?_((POSTGRES_)?PASSWORD|USER(NAME)?|DB|DATABASE|INITDB_ARGS|INITDB_WALDIR|HOST_AUTH_METHOD)(_FILE)?$/,
     // postmaster.pid names a process, which a server in another pod can't see
     unlocked: true,
     sortsByLibrary: true,
@@ -51,14 +63,21 @@ export const POSTGRESQL: SystemDefinition = {
     const manager = instances.map(({ image }) => managerOf(image, settings)).find(Boolean);
     const proxies = withRole(servers, 'proxy').map((pool) => anyOf([pool]));
     if (manager === undefined || sizeOf(instances) < 2) {
-      return { parts: [...primariesIn(instances).map((pools) => withoutFailover(pools, pools[0].settings)), ...proxies] };
+      return {
+        parts: [...primariesIn(instances).map((pools) => withoutFailover(pools, pools[0].settings)), ...proxies],
+      };
     }
     if (manager === 'patroni') return { form: 'with Patroni', parts: [patroni(instances, settings), ...proxies] };
     const standbys = synchronousOf(settings);
     const synchronous = standbys?.value ?? 0;
     const checked = { change: 'keep each instance in another zone' };
     const fields = settingField(instances, 'synchronous_standby_names', standbys);
-    return { parts: [failover(instances, { synchronous, required: synchronous, checked, change: SYNCHRONOUS, fields }), ...proxies] };
+    return {
+      parts: [
+        failover(instances, { synchronous, required: synchronous, checked, change: SYNCHRONOUS, fields }),
+        ...proxies,
+      ],
+    };
   },
 };
 
@@ -69,7 +88,8 @@ function officialLayout(major?: number): ImageLayout {
   return { folders: [`/var/lib/postgresql/${major}/docker`], volumes: ['/var/lib/postgresql'] };
 }
 
-const SYNCHRONOUS = 'run three instances, and make any one standby synchronous (synchronous_standby_names, or POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS=1)';
+const SYNCHRONOUS =
+  'run three instances, and make any one standby synchronous (synchronous_standby_names, or POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS=1)';
 
 /** A single instance, or a primary whose standbys only a person promotes. */
 export function withoutFailover(pools: readonly Pool[], settings: Settings): Part {
@@ -82,7 +102,8 @@ export function withoutFailover(pools: readonly Pool[], settings: Settings): Par
   return fixedPrimary(pools, {
     synchronous,
     required: synchronous,
-    unwritten: off.length > 0 ? { reason: 'commits are acknowledged before they are on the disk', ...off[0] } : undefined,
+    unwritten:
+      off.length > 0 ? { reason: 'commits are acknowledged before they are on the disk', ...off[0] } : undefined,
     change: 'run three instances with automatic failover and a synchronous standby',
     fields: fieldsOf(standbys, settings.variable('replication.mode')),
   });
@@ -93,13 +114,23 @@ export function patroni(pools: readonly Pool[], settings: Settings): Part {
   if (sizeOf(pools) === 1) return withoutFailover(pools, settings);
   const mode = settings.get('synchronous.mode');
   const [count, strict] = [settings.number('synchronous.node.count'), settings.enabled('synchronous.mode.strict')];
-  const synchronous = mode && /^(true|on|quorum)$/i.test(mode.value) && !commitsLocally(settings) ? Math.min(count?.value ?? 1, sizeOf(pools) - 1) : 0;
+  const synchronous =
+    mode && /^(true|on|quorum)$/i.test(mode.value) && !commitsLocally(settings)
+      ? Math.min(count?.value ?? 1, sizeOf(pools) - 1)
+      : 0;
   const fields = [...settingField(pools, 'synchronous_mode', mode), ...fieldsOf(count, strict)];
-  return failover(pools, { synchronous, required: strict ? Math.min(1, synchronous) : 0, change: 'set synchronous_mode: true in Patroni', fields });
+  return failover(pools, {
+    synchronous,
+    required: strict ? Math.min(1, synchronous) : 0,
+    change: 'set synchronous_mode: true in Patroni',
+    fields,
+  });
 }
 
 function managerOf(image: string, settings: Settings): 'patroni' | 'other' | undefined {
-  if (/spilo|patroni/.test(image) || settings.find(/^PATRONI_|^SPILO_|(^|[\s/])patroni\s+\S+\.ya?ml/m)) return 'patroni';
+  if (/spilo|patroni/.test(image) || settings.find(/^PATRONI_|^SPILO_|(^|[\s/])patroni\s+\S+\.ya?ml/m)) {
+    return 'patroni';
+  }
   return /repmgr|stolon/.test(image) || settings.find(/^REPMGR_|\brepmgrd\b/) ? 'other' : undefined;
 }
 
@@ -110,6 +141,8 @@ export function commitsLocally(settings: Settings): boolean {
 function synchronousOf(settings: Settings): Fact<number> | undefined {
   if (commitsLocally(settings)) return undefined;
   const names = settings.get('synchronous.standby.names');
-  const listed = names?.value ? { ...names, value: Number(/^(?:ANY|FIRST)?\s*(\d+)\s*\(/i.exec(names.value)?.[1] ?? 1) } : undefined;
+  const listed = names?.value
+    ? { ...names, value: Number(/^(?:ANY|FIRST)?\s*(\d+)\s*\(/i.exec(names.value)?.[1] ?? 1) }
+    : undefined;
   return settings.number('num.synchronous.replicas') ?? listed;
 }

@@ -12,13 +12,18 @@ export const PULSAR: SystemDefinition = {
   images: /^pulsar(-all)?$/,
   signs: { name: /pulsar/, ports: [3181, 6650, 6651], command: /\bpulsar (bookie|broker|proxy|standalone)\b/ },
   data: {
-    folders: [{ variables: ['PULSAR_PREFIX_journalDirectories', 'journalDirectories', 'journalDirectory'] }, { variables: ['PULSAR_PREFIX_ledgerDirectories', 'ledgerDirectories'] }],
+    folders: [
+      { variables: ['PULSAR_PREFIX_journalDirectories', 'journalDirectories', 'journalDirectory'] },
+      { variables: ['PULSAR_PREFIX_ledgerDirectories', 'ledgerDirectories'] },
+    ],
     families: [family(OFFICIAL, ['apachepulsar/pulsar', 'apachepulsar/pulsar-all'], '/pulsar/data')],
   },
   stateless: ['broker', 'proxy'],
 
   roleOf({ names, command }) {
-    const role = /\bpulsar (bookie|broker|proxy|standalone)\b/.exec(command)?.[1] ?? /\b(bookie|bookkeeper|broker|proxy)\b/.exec(names)?.[1];
+    const role =
+      /\bpulsar (bookie|broker|proxy|standalone)\b/.exec(command)?.[1] ??
+      /\b(bookie|bookkeeper|broker|proxy)\b/.exec(names)?.[1];
     return role === 'bookkeeper' || role === 'standalone' ? 'bookie' : role;
   },
 
@@ -26,10 +31,26 @@ export const PULSAR: SystemDefinition = {
   design(servers) {
     const [bookies, brokers, proxies] = ['bookie', 'broker', 'proxy'].map((role) => withRole(servers, role));
     const settings = settingsOf(brokers);
-    const [confirmed, ensemble] = ['managedLedgerDefaultAckQuorum', 'managedLedgerDefaultEnsembleSize'].map((name) => settings.number(name));
-    const ledgers = (number: number) => copies(bookies, { of: 'ledger', copies: number, change: 'set the ensemble, the write quorum and the ack quorum to 2', fields: fieldsOf(confirmed) });
+    const [confirmed, ensemble] = ['managedLedgerDefaultAckQuorum', 'managedLedgerDefaultEnsembleSize'].map((name) =>
+      settings.number(name),
+    );
+    const ledgers = (number: number) =>
+      copies(bookies, {
+        of: 'ledger',
+        copies: number,
+        change: 'set the ensemble, the write quorum and the ack quorum to 2',
+        fields: fieldsOf(confirmed),
+      });
     const unset = confirmed ? undefined : absence('the number of copies', settings);
-    const stored = unset ? { ...unset, cases: [{ when: 'with one copy', part: ledgers(1) }, { when: 'with two', part: ledgers(2) }] } : ledgers(confirmed?.value ?? 2);
+    const stored = unset
+      ? {
+          ...unset,
+          cases: [
+            { when: 'with one copy', part: ledgers(1) },
+            { when: 'with two', part: ledgers(2) },
+          ],
+        }
+      : ledgers(confirmed?.value ?? 2);
     const stateless = [brokers, proxies].filter((pools) => pools.length > 0).map((pools) => anyOf(pools));
     return { parts: [stored, anyOf(bookies, ensemble?.value ?? 2), ...stateless] };
   },

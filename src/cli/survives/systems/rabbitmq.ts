@@ -10,13 +10,24 @@ import { settingField } from '../words';
 export const RABBITMQ: SystemDefinition = {
   engine: 'rabbitmq',
   title: 'RabbitMQ',
-  sources: ['quorum-queues', 'vhosts#default-queue-type', 'clustering#restarting-readiness-probes', '3.13/ha'].map((page) => `https://www.rabbitmq.com/docs/${page}`),
+  sources: ['quorum-queues', 'vhosts#default-queue-type', 'clustering#restarting-readiness-probes', '3.13/ha'].map(
+    (page) => `https://www.rabbitmq.com/docs/${page}`,
+  ),
   images: /^rabbitmq$/,
-  signs: { name: /rabbit/, ports: [5672], command: /rabbitmq-server/, variable: /^RABBITMQ_(ERL(ANG)?_COOKIE|USE_LONGNAME)$/ },
+  signs: {
+    name: /rabbit/,
+    ports: [5672],
+    command: /rabbitmq-server/,
+    variable: /^RABBITMQ_(ERL(ANG)?_COOKIE|USE_LONGNAME)$/,
+  },
   data: {
     folders: [{ variables: ['RABBITMQ_MNESIA_DIR', 'RABBITMQ_MNESIA_BASE'] }],
     families: [
-      { name: OFFICIAL, repositories: ['library/rabbitmq'], layout: { folders: ['/var/lib/rabbitmq/mnesia'], volumes: ['/var/lib/rabbitmq'] } },
+      {
+        name: OFFICIAL,
+        repositories: ['library/rabbitmq'],
+        layout: { folders: ['/var/lib/rabbitmq/mnesia'], volumes: ['/var/lib/rabbitmq'] },
+      },
       bitnami(['rabbitmq'], '/bitnami/rabbitmq/mnesia'),
     ],
     firstStart: /^RABBITMQ_DEFAULT_(USER|PASS|VHOST)$/,
@@ -25,12 +36,18 @@ export const RABBITMQ: SystemDefinition = {
 
   design(servers) {
     const settings = settingsOf(servers);
-    return { parts: [...queues(servers, settings).parts, ...settings.enabled('force.boot') ? [] : startsInOrder(servers, NEEDS_BOOT)] };
+    return {
+      parts: [
+        ...queues(servers, settings).parts,
+        ...(settings.enabled('force.boot') ? [] : startsInOrder(servers, NEEDS_BOOT)),
+      ],
+    };
   },
 };
 
 /** Probes that pass only when the server has started, for which it waits for its peers. */
-const NEEDS_BOOT = /api\/(health|aliveness)|check_(running|local_alarms|port_connectivity|virtual_hosts)|node_health_check|\bstatus\b/;
+const NEEDS_BOOT =
+  /api\/(health|aliveness)|check_(running|local_alarms|port_connectivity|virtual_hosts)|node_health_check|\bstatus\b/;
 
 /** A queue is classic by default, with one copy. A quorum queue has three. Before version 4, a policy can mirror classic queues. */
 export function queues(pools: readonly Pool[], settings: Settings): Design {
@@ -38,17 +55,44 @@ export function queues(pools: readonly Pool[], settings: Settings): Design {
   const change = 'set default_queue_type = quorum';
   if (type?.value === 'quorum') {
     const size = settings.number('quorum.queue.initial.cluster.size');
-    return { parts: [copies(pools, { of: 'quorum queue', copies: size?.value ?? 3, needs: 'majority', written: 'majority', change: 'give each queue 3 members', fields: fieldsOf(type, size) }), quorum(pools)] };
+    return {
+      parts: [
+        copies(pools, {
+          of: 'quorum queue',
+          copies: size?.value ?? 3,
+          needs: 'majority',
+          written: 'majority',
+          change: 'give each queue 3 members',
+          fields: fieldsOf(type, size),
+        }),
+        quorum(pools),
+      ],
+    };
   }
-  const classic = copies(pools, { of: 'classic queue', copies: 1, change, fields: settingField(pools, 'default_queue_type', type) });
+  const classic = copies(pools, {
+    of: 'classic queue',
+    copies: 1,
+    change,
+    fields: settingField(pools, 'default_queue_type', type),
+  });
   const policy = settings.get('ha-mode');
   if (!policy) return { parts: [classic] };
-  const mirrored = copies(pools, { of: 'mirrored queue', copies: policy.value === 'all' ? Infinity : settings.number('ha-params')?.value ?? 2, change, fields: fieldsOf(policy) });
+  const mirrored = copies(pools, {
+    of: 'mirrored queue',
+    copies: policy.value === 'all' ? Infinity : (settings.number('ha-params')?.value ?? 2),
+    change,
+    fields: fieldsOf(policy),
+  });
   return {
-    parts: [{
-      missing: 'a policy mirrors the queues that match its pattern, and only before RabbitMQ 4',
-      change,
-      cases: [{ when: 'for other queues', part: classic }, { when: 'for mirrored queues', part: mirrored }],
-    }],
+    parts: [
+      {
+        missing: 'a policy mirrors the queues that match its pattern, and only before RabbitMQ 4',
+        change,
+        cases: [
+          { when: 'for other queues', part: classic },
+          { when: 'for mirrored queues', part: mirrored },
+        ],
+      },
+    ],
   };
 }

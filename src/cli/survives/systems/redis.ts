@@ -13,11 +13,23 @@ import { inShards, settingField } from '../words';
 export const REDIS: SystemDefinition = {
   engine: 'redis',
   title: 'Redis',
-  sources: ['https://valkey.io/topics/replication/', 'https://valkey.io/topics/sentinel/', 'https://valkey.io/topics/cluster-spec/', 'https://valkey.io/topics/persistence/'],
+  sources: [
+    'https://valkey.io/topics/replication/',
+    'https://valkey.io/topics/sentinel/',
+    'https://valkey.io/topics/cluster-spec/',
+    'https://valkey.io/topics/persistence/',
+  ],
   images: /^((redis|valkey)(-cluster|-sentinel|-stack|-stack-server|-bundle)?|keydb)$/,
-  signs: { name: /redis|valkey/, ports: [6379, 26379], command: /\b(redis|valkey|keydb)-(server|sentinel)\b/, variable: /^(REDIS|VALKEY)_REPLICATION_MODE$/ },
+  signs: {
+    name: /redis|valkey/,
+    ports: [6379, 26379],
+    command: /\b(redis|valkey|keydb)-(server|sentinel)\b/,
+    variable: /^(REDIS|VALKEY)_REPLICATION_MODE$/,
+  },
   data: {
-    folders: [{ variables: ['REDIS_DATA_DIR', 'VALKEY_DATA_DIR'], written: /(?:^[ \t]*|--)dir[ \t]+["']?([^\s"';]+)/m }],
+    folders: [
+      { variables: ['REDIS_DATA_DIR', 'VALKEY_DATA_DIR'], written: /(?:^[ \t]*|--)dir[ \t]+["']?([^\s"';]+)/m },
+    ],
     families: [
       official(['library/redis'], '/data'),
       official(['valkey/valkey', 'valkey/valkey-bundle'], '/data', 'valkey'),
@@ -36,7 +48,9 @@ export const REDIS: SystemDefinition = {
 
   roleOf(server) {
     const { image, names, command, sidecars, settings } = server;
-    const startsSentinel = /(redis|valkey)-sentinel\s|--sentinel\b/.test(command) && !/(redis|valkey)-server\s(?!.*--sentinel)/.test(command);
+    const startsSentinel =
+      /(redis|valkey)-sentinel\s|--sentinel\b/.test(command) &&
+      !/(redis|valkey)-server\s(?!.*--sentinel)/.test(command);
     if (image.endsWith('-sentinel') || startsSentinel || /^\S*sentinel\S* /.test(names)) return 'Sentinel';
     if (/sentinel/.test(sidecars) || clusterIn(server)) return 'server';
     const mode = settings.variable('replication.mode')?.value;
@@ -49,7 +63,10 @@ export const REDIS: SystemDefinition = {
     return save?.value === '' && !hasLog(settings) && settings.missing.length === 0 ? save.field : undefined;
   },
 
-  notInMemory: { reason: 'the server writes nothing to the disk', change: 'set appendonly yes; keep the data on a persistent volume claim' },
+  notInMemory: {
+    reason: 'the server writes nothing to the disk',
+    change: 'set appendonly yes; keep the data on a persistent volume claim',
+  },
 
   design(all, inventory) {
     const servers = all.filter(({ role }) => role !== 'Sentinel');
@@ -65,8 +82,14 @@ export const REDIS: SystemDefinition = {
     if (sentinels.length === 0 || sizeOf(servers) < 2) {
       return { ...names, parts: primariesIn(servers).map((pools) => withoutSentinel(pools, inventory)) };
     }
-    const quorum = settings.number('sentinel.quorum', 'quorum')?.value ?? Number(settings.find(/sentinel monitor \S+ \S+ \S+ (\d+)/)?.value ?? 0);
-    return { ...names, form: 'with Sentinel', parts: [watched(servers, settings, { pools: sentinels, needs: quorum })] };
+    const quorum =
+      settings.number('sentinel.quorum', 'quorum')?.value ??
+      Number(settings.find(/sentinel monitor \S+ \S+ \S+ (\d+)/)?.value ?? 0);
+    return {
+      ...names,
+      form: 'with Sentinel',
+      parts: [watched(servers, settings, { pools: sentinels, needs: quorum })],
+    };
   },
 };
 
@@ -93,12 +116,18 @@ function hasLog(settings: Settings): boolean {
  * and a script that the input doesn't show may set anything.
  */
 function usesDefaults({ image, settings, command }: Servers): boolean {
-  const repackaged = settings.find(/^(BITNAMI_|ALLOW_EMPTY_PASSWORD|(REDIS|VALKEY)_REPLICATION_MODE)/) ?? (command === '' && settings.variable('password'));
+  const repackaged =
+    settings.find(/^(BITNAMI_|ALLOW_EMPTY_PASSWORD|(REDIS|VALKEY)_REPLICATION_MODE)/) ??
+    (command === '' && settings.variable('password'));
   return /^(redis|valkey)$/.test(image) && !repackaged && (command === '' || /^--|-server\b/.test(command));
 }
 
-const addressedPods = once((inventory: Inventory) =>
-  new Set(inventory.all('Service').map((service) => at(service, 'spec', 'selector', 'statefulset.kubernetes.io/pod-name'))));
+const addressedPods = once(
+  (inventory: Inventory) =>
+    new Set(
+      inventory.all('Service').map((service) => at(service, 'spec', 'selector', 'statefulset.kubernetes.io/pod-name')),
+    ),
+);
 
 /** Several equal servers may be a cluster if their configuration is missing, unless a Service leads only to the first one. */
 function withoutSentinel(pools: readonly Servers[], inventory: Inventory): Part | OpenPart {
@@ -108,7 +137,15 @@ function withoutSentinel(pools: readonly Servers[], inventory: Inventory): Part 
   const fixed = addressedPods(inventory).has(`${name}-0`) && !addressedPods(inventory).has(`${name}-1`);
   const unset = role === 'server' && replicas > 1 && !fixed ? absence('cluster mode', settings) : undefined;
   const cluster = sharded(pools, Math.max(1, Math.floor(replicas / 2)), settings);
-  return unset ? { ...unset, cases: [{ when: 'without it', part }, { when: 'with it', part: cluster }] } : part;
+  return unset
+    ? {
+        ...unset,
+        cases: [
+          { when: 'without it', part },
+          { when: 'with it', part: cluster },
+        ],
+      }
+    : part;
 }
 
 function requiredOf(settings: Settings): Fact<number> | undefined {
@@ -118,11 +155,18 @@ function requiredOf(settings: Settings): Fact<number> | undefined {
 /** A primary that nothing replaces. */
 export function unwatched(pools: readonly Pool[], settings: Settings, defaults: boolean): Part {
   const [log, save, required] = [settings.get('aof.enabled', 'appendonly'), settings.get('save'), requiredOf(settings)];
-  const snapshots = !hasLog(settings) && settings.missing.length === 0 && (defaults || log !== undefined || save !== undefined);
+  const snapshots =
+    !hasLog(settings) && settings.missing.length === 0 && (defaults || log !== undefined || save !== undefined);
   return fixedPrimary(pools, {
     followsEmpty: true,
     required: Math.min(required?.value ?? 0, sizeOf(pools) - 1),
-    unwritten: snapshots ? { reason: 'the writes since the last snapshot are only in memory', change: 'set appendonly yes', fields: settingField(pools, 'appendonly', log) } : undefined,
+    unwritten: snapshots
+      ? {
+          reason: 'the writes since the last snapshot are only in memory',
+          change: 'set appendonly yes',
+          fields: settingField(pools, 'appendonly', log),
+        }
+      : undefined,
     change: `run ${sizeOf(pools) < 3 ? 'three servers with a Sentinel beside each' : 'a Sentinel beside each server'}, if a failover after a crash may lose the last writes`,
     afterCrash: 'accept this: Sentinel shortens the outage, but a failover may lose the last writes',
     fields: fieldsOf(settings.variable('replication.mode'), required),
@@ -137,7 +181,14 @@ export function watched(pools: readonly Pool[], settings: Settings, voters?: Fai
 
 /** Cluster mode. */
 export function sharded(pools: readonly Pool[], shards: number, settings: Settings): Part {
-  if (sizeOf(pools) < 2 * shards) return copies(pools, { of: 'slot', copies: 1, change: 'run a replica for each shard' });
+  if (sizeOf(pools) < 2 * shards) {
+    return copies(pools, { of: 'slot', copies: 1, change: 'run a replica for each shard' });
+  }
   const required = requiredOf(settings);
-  return failover(pools, { shards, required: required?.value, change: ASYNCHRONOUS, fields: fieldsOf(settings.enabled('cluster.enabled'), required) });
+  return failover(pools, {
+    shards,
+    required: required?.value,
+    change: ASYNCHRONOUS,
+    fields: fieldsOf(settings.enabled('cluster.enabled'), required),
+  });
 }

@@ -16,24 +16,48 @@ export const VAULT: SystemDefinition = {
   images: /^(vault(-enterprise)?|openbao)$/,
   signs: { name: /vault/, ports: [8201], command: /\b(vault|bao) server\b/ },
   data: {
-    folders: [{ variables: ['VAULT_RAFT_PATH'], written: /\bstorage\s+"(?:raft|file)"\s*\{[^}]*?\bpath\s*=\s*"([^"]+)"/ }],
+    folders: [
+      { variables: ['VAULT_RAFT_PATH'], written: /\bstorage\s+"(?:raft|file)"\s*\{[^}]*?\bpath\s*=\s*"([^"]+)"/ },
+    ],
     families: [
-      { name: OFFICIAL, repositories: ['hashicorp/vault', 'hashicorp/vault-enterprise', 'library/vault'], layout: { folders: [], volumes: ['/vault/file'] } },
+      {
+        name: OFFICIAL,
+        repositories: ['hashicorp/vault', 'hashicorp/vault-enterprise', 'library/vault'],
+        layout: { folders: [], volumes: ['/vault/file'] },
+      },
       family('the image of OpenBao', ['openbao/openbao'], undefined, 'openbao'),
     ],
   },
-  roleOf: ({ names, command }) => /\bagent\b/.test(`${names} ${command}`) ? undefined : 'server',
+  roleOf: ({ names, command }) => (/\bagent\b/.test(`${names} ${command}`) ? undefined : 'server'),
 
   design(servers) {
     const settings = settingsOf(servers);
     const development = settings.find(/\s-dev\b|^VAULT_DEV_/);
     const backend = settings.find(/\bstorage\s+"(\w+)"/)?.value;
-    const external = backend === undefined ? !development && servers.every(({ storage }) => storage.value === 'pod') : !['raft', 'file', 'inmem'].includes(backend);
+    const external =
+      backend === undefined
+        ? !development && servers.every(({ storage }) => storage.value === 'pod')
+        : !['raft', 'file', 'inmem'].includes(backend);
     const part = external ? anyOf(servers) : quorum(servers);
     const names = servers[0].image === 'openbao' ? { engine: 'openbao', title: 'OpenBao' } : {};
-    if (development ?? settings.find(/\bseal"?\s*:?\s*\{?\s*"(?!shamir)\w+"|^VAULT_SEAL_TYPE$/)) return { ...names, parts: [part] };
+    if (development ?? settings.find(/\bseal"?\s*:?\s*\{?\s*"(?!shamir)\w+"|^VAULT_SEAL_TYPE$/)) {
+      return { ...names, parts: [part] };
+    }
     const unset = absence('the seal', settings);
-    return { ...names, parts: [unset ? { ...unset, cases: [{ when: 'without auto-unseal', part: sealed(part) }, { when: 'with it', part }] } : sealed(part)] };
+    return {
+      ...names,
+      parts: [
+        unset
+          ? {
+              ...unset,
+              cases: [
+                { when: 'without auto-unseal', part: sealed(part) },
+                { when: 'with it', part },
+              ],
+            }
+          : sealed(part),
+      ],
+    };
   },
 };
 
@@ -43,7 +67,13 @@ function sealed(part: Part): Part {
     ...part,
     judge(outage) {
       const outcome = part.judge(outage);
-      return outcome.verdict === 'pauses' ? { verdict: 'stops-until-repaired', reason: 'servers start sealed, and a person must unseal them', change: 'configure auto-unseal' } : outcome;
+      return outcome.verdict === 'pauses'
+        ? {
+            verdict: 'stops-until-repaired',
+            reason: 'servers start sealed, and a person must unseal them',
+            change: 'configure auto-unseal',
+          }
+        : outcome;
     },
   };
 }

@@ -11,16 +11,25 @@ export const ZOOKEEPER: SystemDefinition = {
     'https://github.com/apache/zookeeper/blob/022d308a53802fbcc822c33bf4c19eae99fc83a0/zookeeper-docs/src/main/resources/markdown/zookeeperAdmin.md#cross-machine-requirements',
   ],
   images: /^(zookeeper|cp-zookeeper)$/,
-  signs: { name: /zookeeper/, ports: [2181, 2888], command: /zkServer\.sh start|zookeeper-server-start|zookeeper\.properties|start-zookeeper|pulsar zookeeper/, variable: /^ZOO_(SERVERS|MY_ID)$/ },
+  signs: {
+    name: /zookeeper/,
+    ports: [2181, 2888],
+    command: /zkServer\.sh start|zookeeper-server-start|zookeeper\.properties|start-zookeeper|pulsar zookeeper/,
+    variable: /^ZOO_(SERVERS|MY_ID)$/,
+  },
   data: {
     folders: [
       { variables: ['ZOO_DATA_DIR', 'ZOOKEEPER_DATA_DIR'], written: setting('dataDir|data_dir') },
       { variables: ['ZOO_DATA_LOG_DIR', 'ZOOKEEPER_DATA_LOG_DIR'], written: setting('dataLogDir|data_log_dir') },
     ],
     families: [
-      { name: OFFICIAL, repositories: ['library/zookeeper'], layout: { folders: ['/data', '/datalog'], volumes: ['/data', '/datalog'] } },
       {
-        name: 'Confluent\'s image',
+        name: OFFICIAL,
+        repositories: ['library/zookeeper'],
+        layout: { folders: ['/data', '/datalog'], volumes: ['/data', '/datalog'] },
+      },
+      {
+        name: "Confluent's image",
         repositories: ['confluentinc/cp-zookeeper'],
         software: 'confluent-platform',
         layout: { folders: CONFLUENT_FOLDERS, volumes: CONFLUENT_FOLDERS },

@@ -5,13 +5,15 @@ import { podsOf } from '../words';
 
 export const AVAILABILITY_PAUSE: RuleDefinition = {
   id: 'availability/pause',
-  proves: 'With `servesDuringMaintenance`, no group\'s work pauses or restarts when one pod restarts.',
-  source: 'By definition of the guarantee; seen for example in Flink, Task Failure Recovery: '
-    + 'https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/state/task_failure_recovery/ (a lost task restarts its region from the last checkpoint)',
-  check: (plan) => plan.promise.servesDuringMaintenance
-    ? plan.groups.filter(onlyPauses).map((group) => ({
-      problem: `the work of the ${podsOf(plan, group)} ${group.lossOfOne === LossEffect.START_OVER ? 'restarts from its last checkpoint' : 'pauses'} whenever one pod restarts`,
-      change: 'set servesDuringMaintenance: false',
-    }))
-    : [],
+  proves: "With `servesDuringMaintenance`, no group's work pauses or restarts when one pod restarts.",
+  source:
+    'By definition of the guarantee; seen for example in Flink, Task Failure Recovery: ' +
+    'https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/state/task_failure_recovery/ (a lost task restarts its region from the last checkpoint)',
+  check: (plan) =>
+    plan.promise.servesDuringMaintenance
+      ? plan.groups.filter(onlyPauses).map((group) => ({
+          problem: `the work of the ${podsOf(plan, group)} ${group.lossOfOne === LossEffect.START_OVER ? 'restarts from its last checkpoint' : 'pauses'} whenever one pod restarts`,
+          change: 'set servesDuringMaintenance: false',
+        }))
+      : [],
 };

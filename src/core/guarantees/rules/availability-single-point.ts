@@ -5,17 +5,25 @@ import { count, morePods, podsOf } from '../words';
 
 export const AVAILABILITY_SINGLE_POINT: RuleDefinition = {
   id: 'availability/single-point',
-  proves: 'If the workload must survive a failure or serve during maintenance, no group depends on a single pod, on the return of the same pod, or on all of its copies.',
-  source: 'Kubernetes, Specifying a Disruption Budget, "Single-instance Stateful Application": '
-    + 'https://kubernetes.io/docs/tasks/run-application/configure-pdb/ (a single instance either tolerates downtime or blocks drains); '
-    + 'Kubernetes, Force Delete StatefulSet Pods: https://kubernetes.io/docs/tasks/run-application/force-delete-stateful-set-pod/ '
-    + '(a pod on a lost node is not replaced until someone confirms that the node is gone)',
+  proves:
+    'If the workload must survive a failure or serve during maintenance, no group depends on a single pod, on the return of the same pod, or on all of its copies.',
+  source:
+    'Kubernetes, Specifying a Disruption Budget, "Single-instance Stateful Application": ' +
+    'https://kubernetes.io/docs/tasks/run-application/configure-pdb/ (a single instance either tolerates downtime or blocks drains); ' +
+    'Kubernetes, Force Delete StatefulSet Pods: https://kubernetes.io/docs/tasks/run-application/force-delete-stateful-set-pod/ ' +
+    '(a pod on a lost node is not replaced until someone confirms that the node is gone)',
   check: (plan) => {
-    if (plan.promise.survives === Failure.NONE && !plan.promise.servesDuringMaintenance) { return []; }
-    return plan.groups.filter((group) => !onlyPauses(group)).flatMap((group) => {
-      const found = what(plan, group);
-      return found ? [{ ...found, change: `${found.change}, or lower the guarantees to ${lowered(plan.promise)}` }] : [];
-    });
+    if (plan.promise.survives === Failure.NONE && !plan.promise.servesDuringMaintenance) {
+      return [];
+    }
+    return plan.groups
+      .filter((group) => !onlyPauses(group))
+      .flatMap((group) => {
+        const found = what(plan, group);
+        return found
+          ? [{ ...found, change: `${found.change}, or lower the guarantees to ${lowered(plan.promise)}` }]
+          : [];
+      });
   },
 };
 
@@ -23,7 +31,10 @@ function what(plan: WorkloadPlan, group: GroupPlan) {
   const members = membersOf(plan, group);
   if (members === 1) {
     const enough = group.votes || group.acknowledgedBy !== undefined ? 3 : 2;
-    return { problem: `there is only 1 ${podsOf(plan, group, 'pod')}, so no other can take over while it is down`, change: morePods(plan, group, enough) };
+    return {
+      problem: `there is only 1 ${podsOf(plan, group, 'pod')}, so no other can take over while it is down`,
+      change: morePods(plan, group, enough),
+    };
   }
   if (group.takeover === Takeover.SAME_POD) {
     return {

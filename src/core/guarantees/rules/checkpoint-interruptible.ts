@@ -4,19 +4,30 @@ import { groupsOf, makesLastCheckpoint } from '../groups';
 
 export const CHECKPOINT_INTERRUPTIBLE: RuleDefinition = {
   id: 'checkpoint/interruptible',
-  proves: 'Only work that continues from a checkpoint outside of its pods runs on interruptible nodes. The last checkpoint, which is made '
-    + 'when the pods receive the stop signal, completes before the node is removed.',
-  source: 'AWS, Spot Instance interruptions: https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/spot-interruptions.html (two minutes); '
-    + 'Azure, Spot VMs: https://learn.microsoft.com/azure/virtual-machines/spot-vms (30 seconds); '
-    + 'Google, Spot VMs in GKE: https://cloud.google.com/kubernetes-engine/docs/concepts/spot-vms (15 seconds for pods, '
-    + 'unless the node pool is configured otherwise)',
-  check: (plan) => plan.components.filter(({ interruptible }) => interruptible).flatMap((component) => groupsOf(plan, component).flatMap((group) => [
-    ...losesMore(group) ? [{
-      problem: `the ${component.name} pods run on interruptible nodes, but store no checkpoint in an object store or on a shared volume`,
-      change: 'declare checkpoints, or run them on regular nodes',
-    }] : [],
-    ...tooLate(plan.site, component, group),
-  ])),
+  proves:
+    'Only work that continues from a checkpoint outside of its pods runs on interruptible nodes. The last checkpoint, which is made ' +
+    'when the pods receive the stop signal, completes before the node is removed.',
+  source:
+    'AWS, Spot Instance interruptions: https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/spot-interruptions.html (two minutes); ' +
+    'Azure, Spot VMs: https://learn.microsoft.com/azure/virtual-machines/spot-vms (30 seconds); ' +
+    'Google, Spot VMs in GKE: https://cloud.google.com/kubernetes-engine/docs/concepts/spot-vms (15 seconds for pods, ' +
+    'unless the node pool is configured otherwise)',
+  check: (plan) =>
+    plan.components
+      .filter(({ interruptible }) => interruptible)
+      .flatMap((component) =>
+        groupsOf(plan, component).flatMap((group) => [
+          ...(losesMore(group)
+            ? [
+                {
+                  problem: `the ${component.name} pods run on interruptible nodes, but store no checkpoint in an object store or on a shared volume`,
+                  change: 'declare checkpoints, or run them on regular nodes',
+                },
+              ]
+            : []),
+          ...tooLate(plan.site, component, group),
+        ]),
+      ),
 };
 
 function losesMore({ lossOfOne, progress, holdsState }: GroupPlan): boolean {
@@ -25,15 +36,23 @@ function losesMore({ lossOfOne, progress, holdsState }: GroupPlan): boolean {
 }
 
 /** If the last checkpoint is incomplete, each removal of a node costs the work since the previous checkpoint. */
-function tooLate({ platform, interruptible }: SitePlan, { name, farewell }: ComponentPlan, group: GroupPlan): Finding[] {
+function tooLate(
+  { platform, interruptible }: SitePlan,
+  { name, farewell }: ComponentPlan,
+  group: GroupPlan,
+): Finding[] {
   const { noticeSeconds = Infinity } = interruptible ?? {};
   const { stopSeconds = 0, killedAfterSeconds = Infinity } = farewell ?? {};
   const most = Math.min(noticeSeconds, killedAfterSeconds);
   if (stopSeconds <= most || !makesLastCheckpoint(group)) return [];
-  const limit = noticeSeconds <= killedAfterSeconds ? `${platform} removes the node` : 'the launcher kills their processes';
-  return [{
-    problem: `the ${name} pods need ${stopSeconds} s for their last checkpoint, but ${limit} after ${most} s, `
-      + `so up to ${group.progress!.everySeconds} s of work are lost each time`,
-    change: 'make the checkpoint faster, or run them on regular nodes',
-  }];
+  const limit =
+    noticeSeconds <= killedAfterSeconds ? `${platform} removes the node` : 'the launcher kills their processes';
+  return [
+    {
+      problem:
+        `the ${name} pods need ${stopSeconds} s for their last checkpoint, but ${limit} after ${most} s, ` +
+        `so up to ${group.progress!.everySeconds} s of work are lost each time`,
+      change: 'make the checkpoint faster, or run them on regular nodes',
+    },
+  ];
 }

@@ -5,13 +5,18 @@ import { count } from '../words';
 
 export const DISRUPTION_BUDGET: RuleDefinition = {
   id: 'disruption/budget',
-  proves: 'With `servesDuringMaintenance`, the PodDisruptionBudgets together leave each group enough members to serve. '
-    + 'No budget blocks a node drain permanently.',
-  source: 'Kubernetes, Specifying a Disruption Budget: https://kubernetes.io/docs/tasks/run-application/configure-pdb/ '
-    + '(with maxUnavailable 0 "the drain never completes"); '
-    + 'Kubernetes, API-initiated Eviction: https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/ '
-    + '(a pod in two budgets can\'t be evicted: 500; a pod in none always can)',
-  check: (plan) => [...blockedDrains(plan), ...(plan.promise.servesDuringMaintenance ? [...unguarded(plan), ...tooGenerous(plan)] : [])],
+  proves:
+    'With `servesDuringMaintenance`, the PodDisruptionBudgets together leave each group enough members to serve. ' +
+    'No budget blocks a node drain permanently.',
+  source:
+    'Kubernetes, Specifying a Disruption Budget: https://kubernetes.io/docs/tasks/run-application/configure-pdb/ ' +
+    '(with maxUnavailable 0 "the drain never completes"); ' +
+    'Kubernetes, API-initiated Eviction: https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/ ' +
+    "(a pod in two budgets can't be evicted: 500; a pod in none always can)",
+  check: (plan) => [
+    ...blockedDrains(plan),
+    ...(plan.promise.servesDuringMaintenance ? [...unguarded(plan), ...tooGenerous(plan)] : []),
+  ],
 };
 
 function budgetsOver(plan: WorkloadPlan, component: string) {
@@ -19,44 +24,58 @@ function budgetsOver(plan: WorkloadPlan, component: string) {
 }
 
 function blockedDrains(plan: WorkloadPlan): Finding[] {
-  const zero = plan.budgets.filter((budget) => budget.maxUnavailable < 1).map((budget) => ({
-    problem: `the disruption budget of the ${budget.components.join(' and ')} pods allows ${budget.maxUnavailable} evictions, so node drains never complete`,
-    change: 'set maxUnavailable: 1',
-  }));
-  const twice = plan.components.filter((c) => budgetsOver(plan, c.name).length > 1).map((component) => ({
-    problem: `the ${component.name} pods are in ${budgetsOver(plan, component.name).length} disruption budgets, so they can't be evicted`,
-    change: `keep ${component.name} in only one of them`,
-  }));
+  const zero = plan.budgets
+    .filter((budget) => budget.maxUnavailable < 1)
+    .map((budget) => ({
+      problem: `the disruption budget of the ${budget.components.join(' and ')} pods allows ${budget.maxUnavailable} evictions, so node drains never complete`,
+      change: 'set maxUnavailable: 1',
+    }));
+  const twice = plan.components
+    .filter((c) => budgetsOver(plan, c.name).length > 1)
+    .map((component) => ({
+      problem: `the ${component.name} pods are in ${budgetsOver(plan, component.name).length} disruption budgets, so they can't be evicted`,
+      change: `keep ${component.name} in only one of them`,
+    }));
   return [...zero, ...twice];
 }
 
 /** Components without a budget: drains may evict all of their pods at once. */
 function unguarded(plan: WorkloadPlan): Finding[] {
   const guarded = new Set(groupsOfSeveral(plan).flatMap((group) => componentsOf(plan, group)));
-  return [...guarded].filter((component) => budgetsOver(plan, component.name).length === 0).map((component) => ({
-    problem: `the ${component.name} pods have no disruption budget, so drains may evict all ${component.replicas} pods at once`,
-    change: `add a budget for ${component.name} with maxUnavailable: 1`,
-  }));
+  return [...guarded]
+    .filter((component) => budgetsOver(plan, component.name).length === 0)
+    .map((component) => ({
+      problem: `the ${component.name} pods have no disruption budget, so drains may evict all ${component.replicas} pods at once`,
+      change: `add a budget for ${component.name} with maxUnavailable: 1`,
+    }));
 }
 
 function tooGenerous(plan: WorkloadPlan): Finding[] {
   return groupsOfSeveral(plan).flatMap((group) => {
     // Pods in two budgets can't be evicted. blockedDrains() reports them.
-    if (group.components.some((name) => budgetsOver(plan, name).length > 1)) { return []; }
+    if (group.components.some((name) => budgetsOver(plan, name).length > 1)) {
+      return [];
+    }
     const allowed = allowedAtOnce(plan, group);
     const left = pieces(plan, group) - Math.min(pieces(plan, group), allowed);
-    if (allowed === 0 || left >= needed(group)) { return []; }
+    if (allowed === 0 || left >= needed(group)) {
+      return [];
+    }
     const spare = pieces(plan, group) - needed(group);
     const budgets = budgetsOf(plan, group);
-    return [{
-      problem: `drains may evict ${count(allowed, 'pod')} at once (${words(plan, group)}), `
-        + `which leaves ${left} of ${pieces(plan, group)} ${livesOnCopies(group) ? 'copies' : 'pods'}, but serving needs ${needed(group)}`,
-      change: spare < 1
-        ? group.moreBy ?? `keep ${needed(group) + 1} copies`
-        : budgets.length > 1
-          ? `count ${group.components.join(' and ')} in one budget with maxUnavailable: ${spare}`
-          : `set maxUnavailable: ${spare}`,
-    }];
+    return [
+      {
+        problem:
+          `drains may evict ${count(allowed, 'pod')} at once (${words(plan, group)}), ` +
+          `which leaves ${left} of ${pieces(plan, group)} ${livesOnCopies(group) ? 'copies' : 'pods'}, but serving needs ${needed(group)}`,
+        change:
+          spare < 1
+            ? (group.moreBy ?? `keep ${needed(group) + 1} copies`)
+            : budgets.length > 1
+              ? `count ${group.components.join(' and ')} in one budget with maxUnavailable: ${spare}`
+              : `set maxUnavailable: ${spare}`,
+      },
+    ];
   });
 }
 
@@ -67,7 +86,9 @@ function budgetsOf(plan: WorkloadPlan, group: GroupPlan) {
 /** The worst case: all evictions that the budgets allow hit this group. */
 function allowedAtOnce(plan: WorkloadPlan, group: GroupPlan): number {
   return budgetsOf(plan, group).reduce((sum, budget) => {
-    const pods = componentsOf(plan, group).filter((c) => budget.components.includes(c.name)).reduce((n, c) => n + c.replicas, 0);
+    const pods = componentsOf(plan, group)
+      .filter((c) => budget.components.includes(c.name))
+      .reduce((n, c) => n + c.replicas, 0);
     return sum + Math.min(pods, budget.maxUnavailable);
   }, 0);
 }
@@ -82,5 +103,7 @@ function needed(group: GroupPlan): number {
 }
 
 function words(plan: WorkloadPlan, group: GroupPlan): string {
-  return budgetsOf(plan, group).map((budget) => `${budget.maxUnavailable} of ${budget.components.join(', ')}`).join(' + ');
+  return budgetsOf(plan, group)
+    .map((budget) => `${budget.maxUnavailable} of ${budget.components.join(', ')}`)
+    .join(' + ');
 }

@@ -4,12 +4,16 @@ import { podsOf } from '../words';
 export const ELECTION_CLEAN: RuleDefinition = {
   id: 'election/clean',
   proves: 'With `keepsAcknowledgedWrites`, a copy that lacks acknowledged writes never becomes the leader.',
-  source: 'Kafka, Topic Configs, unclean.leader.election.enable: https://kafka.apache.org/42/configuration/topic-configs/ '
-    + '("doing so may result in data loss"); Raft, section 5.4.1, Election restriction: https://raft.github.io/raft.pdf',
-  check: (plan) => plan.promise.keepsAcknowledgedWrites
-    ? plan.groups.filter((group) => group.holdsState && group.electsStale).map((group) => ({
-      problem: `the ${podsOf(plan, group)} may elect a leader that lacks acknowledged writes, which are then lost`,
-      change: 'disable unclean leader election, or set keepsAcknowledgedWrites: false',
-    }))
-    : [],
+  source:
+    'Kafka, Topic Configs, unclean.leader.election.enable: https://kafka.apache.org/42/configuration/topic-configs/ ' +
+    '("doing so may result in data loss"); Raft, section 5.4.1, Election restriction: https://raft.github.io/raft.pdf',
+  check: (plan) =>
+    plan.promise.keepsAcknowledgedWrites
+      ? plan.groups
+          .filter((group) => group.holdsState && group.electsStale)
+          .map((group) => ({
+            problem: `the ${podsOf(plan, group)} may elect a leader that lacks acknowledged writes, which are then lost`,
+            change: 'disable unclean leader election, or set keepsAcknowledgedWrites: false',
+          }))
+      : [],
 };

@@ -4,11 +4,16 @@ import { podsOf } from '../words';
 
 export const GANG_ALL_OR_NOTHING: RuleDefinition = {
   id: 'gang/all-or-nothing',
-  proves: 'Pods that can only work together start together or not at all. Otherwise two half-started jobs could wait for each other\'s resources forever.',
-  source: 'Kueue, Setup All-or-nothing with ready Pods: https://kueue.sigs.k8s.io/docs/tasks/manage/setup_wait_for_pods_ready/ '
-    + '(two Jobs whose Pods all need to run at once may deadlock on the same resources)',
-  check: (plan) => plan.groups.filter((group) => isGang(plan, group) && group.startedTogetherBy === undefined).map((group) => ({
-    problem: `the ${membersOf(plan, group)} ${podsOf(plan, group)} can only work together, but no queue or scheduler starts all of them or none`,
-    change: 'declare a queue, or use an operator with gang scheduling',
-  })),
+  proves:
+    "Pods that can only work together start together or not at all. Otherwise two half-started jobs could wait for each other's resources forever.",
+  source:
+    'Kueue, Setup All-or-nothing with ready Pods: https://kueue.sigs.k8s.io/docs/tasks/manage/setup_wait_for_pods_ready/ ' +
+    '(two Jobs whose Pods all need to run at once may deadlock on the same resources)',
+  check: (plan) =>
+    plan.groups
+      .filter((group) => isGang(plan, group) && group.startedTogetherBy === undefined)
+      .map((group) => ({
+        problem: `the ${membersOf(plan, group)} ${podsOf(plan, group)} can only work together, but no queue or scheduler starts all of them or none`,
+        change: 'declare a queue, or use an operator with gang scheduling',
+      })),
 };

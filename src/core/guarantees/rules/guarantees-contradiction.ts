@@ -4,7 +4,8 @@ import { ConflictPlan } from '../../plan';
 export const GUARANTEES_CONTRADICTION: RuleDefinition = {
   id: 'guarantees/contradiction',
   proves: 'No explicit setting contradicts a guarantee. The library overrides neither: change one of the two.',
-  source: 'By definition: a setting and a guarantee that contradict each other can\'t both be intended, and only the author knows which one is.',
+  source:
+    "By definition: a setting and a guarantee that contradict each other can't both be intended, and only the author knows which one is.",
   check: (plan) => plan.conflicts.map(finding),
 };
 
@@ -12,7 +13,9 @@ export const GUARANTEES_CONTRADICTION: RuleDefinition = {
 const PATCHED = 'a patch';
 
 function finding({ setting, got, expected, guarantee }: ConflictPlan): Finding {
-  if (got === PATCHED) return { problem: `${setting} is patched, so the rules can't check the guarantees`, change: 'remove the patch' };
+  if (got === PATCHED) {
+    return { problem: `${setting} is patched, so the rules can't check the guarantees`, change: 'remove the patch' };
+  }
   const lower = lowered(guarantee);
   return {
     problem: `${setting} is ${got}, but ${lower ? `for ${guarantee} it ` : ''}must be ${expected}`,
@@ -23,5 +26,7 @@ function finding({ setting, got, expected, guarantee }: ConflictPlan): Finding {
 /** Returns how to give up a guarantee. A setting can also contradict a prop such as `replicas`, where a lower value doesn't help. */
 function lowered(guarantee: string): string | undefined {
   if (guarantee.startsWith('survives')) return 'lower guarantees.survives';
-  return ['keepsAcknowledgedWrites', 'servesDuringMaintenance'].includes(guarantee) ? `set ${guarantee}: false` : undefined;
+  return ['keepsAcknowledgedWrites', 'servesDuringMaintenance'].includes(guarantee)
+    ? `set ${guarantee}: false`
+    : undefined;
 }

@@ -9,26 +9,36 @@ const SHARE_ALONE = 0.75;
 
 export const MEMORY_HEAP: RuleDefinition = {
   id: 'memory/heap',
-  proves: 'The heap and in-memory volumes leave enough memory for the rest of the process, so that the pod is not killed (OOMKilled). '
-    + 'Together they use at most half of the memory if the system depends on the page cache, and otherwise at most 75 %.',
-  source: 'Elasticsearch, Advanced configuration, heap size: https://www.elastic.co/guide/en/elasticsearch/reference/7.11/advanced-configuration.html '
-    + '("no more than 50% of your total system memory": off-heap buffers and the file system cache need the rest); '
-    + 'Eclipse OpenJ9, -XX:+UseContainerSupport: https://eclipse.dev/openj9/docs/xxusecontainersupport (75 % of a container of more than 2 GB); '
-    + 'Kubernetes, Volumes, emptyDir: https://kubernetes.io/docs/concepts/storage/volumes/#emptydir (in memory it counts against the limit)',
-  check: (plan) => plan.components.flatMap((component) => {
-    const { heapBytes, memoryBytes, usesPageCache } = component.resources;
-    if (heapBytes === undefined) { return []; }
-    const inMemory = volumesInMemory(component);
-    const most = memoryBytes * (usesPageCache ? SHARE_WITH_PAGE_CACHE : SHARE_ALONE);
-    if (heapBytes + inMemory <= most) { return []; }
-    const memory = Math.ceil((heapBytes + inMemory) / (usesPageCache ? SHARE_WITH_PAGE_CACHE : SHARE_ALONE));
-    return [{
-      problem: `each ${component.name} pod uses ${bytes(heapBytes)} of its ${bytes(memoryBytes)} for the heap`
-        + `${inMemory > 0 ? ` and ${bytes(inMemory)} for in-memory volumes` : ''}, `
-        + `but more than ${bytes(most)} leaves too little for ${usesPageCache ? 'the page cache' : 'the rest of the process'}`,
-      change: `${most > inMemory ? `reduce the heap to ${bytes(most - inMemory)}, or ` : ''}raise the memory to ${bytes(memory)}`,
-    }];
-  }),
+  proves:
+    'The heap and in-memory volumes leave enough memory for the rest of the process, so that the pod is not killed (OOMKilled). ' +
+    'Together they use at most half of the memory if the system depends on the page cache, and otherwise at most 75 %.',
+  source:
+    'Elasticsearch, Advanced configuration, heap size: https://www.elastic.co/guide/en/elasticsearch/reference/7.11/advanced-configuration.html ' +
+    '("no more than 50% of your total system memory": off-heap buffers and the file system cache need the rest); ' +
+    'Eclipse OpenJ9, -XX:+UseContainerSupport: https://eclipse.dev/openj9/docs/xxusecontainersupport (75 % of a container of more than 2 GB); ' +
+    'Kubernetes, Volumes, emptyDir: https://kubernetes.io/docs/concepts/storage/volumes/#emptydir (in memory it counts against the limit)',
+  check: (plan) =>
+    plan.components.flatMap((component) => {
+      const { heapBytes, memoryBytes, usesPageCache } = component.resources;
+      if (heapBytes === undefined) {
+        return [];
+      }
+      const inMemory = volumesInMemory(component);
+      const most = memoryBytes * (usesPageCache ? SHARE_WITH_PAGE_CACHE : SHARE_ALONE);
+      if (heapBytes + inMemory <= most) {
+        return [];
+      }
+      const memory = Math.ceil((heapBytes + inMemory) / (usesPageCache ? SHARE_WITH_PAGE_CACHE : SHARE_ALONE));
+      return [
+        {
+          problem:
+            `each ${component.name} pod uses ${bytes(heapBytes)} of its ${bytes(memoryBytes)} for the heap` +
+            `${inMemory > 0 ? ` and ${bytes(inMemory)} for in-memory volumes` : ''}, ` +
+            `but more than ${bytes(most)} leaves too little for ${usesPageCache ? 'the page cache' : 'the rest of the process'}`,
+          change: `${most > inMemory ? `reduce the heap to ${bytes(most - inMemory)}, or ` : ''}raise the memory to ${bytes(memory)}`,
+        },
+      ];
+    }),
 };
 
 function volumesInMemory(component: ComponentPlan): number {

@@ -4,16 +4,23 @@ import { bytes, count } from '../words';
 
 export const PLACEMENT_NODE_SIZE: RuleDefinition = {
   id: 'placement/node-size',
-  proves: 'If the platform declares the sizes of its nodes, the CPU and memory that each pod requests fit on one of them.',
-  source: 'Kubernetes, Resource Management for Pods and Containers, Troubleshooting: '
-    + 'https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/ (a pod that is larger than all nodes is never scheduled)',
-  check: ({ components, site: { nodeSizes } }) => components.flatMap(({ name, resources: { cpuMillis = 0, memoryBytes } }) => {
-    if (!nodeSizes || nodeSizes.some((node) => cpuMillis <= node.cpuMillis && memoryBytes <= node.memoryBytes)) { return []; }
-    return [{
-      problem: `each ${name} pod requests ${words({ cpuMillis, memoryBytes })}, so it stays pending: the nodes have ${nodeSizes.map(words).join(', or ')}`,
-      change: 'request less for each pod, or add a larger node to nodeSizes of the platform',
-    }];
-  }),
+  proves:
+    'If the platform declares the sizes of its nodes, the CPU and memory that each pod requests fit on one of them.',
+  source:
+    'Kubernetes, Resource Management for Pods and Containers, Troubleshooting: ' +
+    'https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/ (a pod that is larger than all nodes is never scheduled)',
+  check: ({ components, site: { nodeSizes } }) =>
+    components.flatMap(({ name, resources: { cpuMillis = 0, memoryBytes } }) => {
+      if (!nodeSizes || nodeSizes.some((node) => cpuMillis <= node.cpuMillis && memoryBytes <= node.memoryBytes)) {
+        return [];
+      }
+      return [
+        {
+          problem: `each ${name} pod requests ${words({ cpuMillis, memoryBytes })}, so it stays pending: the nodes have ${nodeSizes.map(words).join(', or ')}`,
+          change: 'request less for each pod, or add a larger node to nodeSizes of the platform',
+        },
+      ];
+    }),
 };
 
 function words({ cpuMillis, memoryBytes }: NodeSizePlan): string {

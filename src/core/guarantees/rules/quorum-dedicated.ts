@@ -4,18 +4,26 @@ import { componentsOf, groupsOf } from '../groups';
 
 export const QUORUM_DEDICATED: RuleDefinition = {
   id: 'quorum/dedicated',
-  proves: 'If the workload must survive a failure, voters run in separate pods and not together with data that other groups replicate. '
-    + 'Otherwise the load, the disks and the restarts of the data pods could cost the quorum a voter.',
-  source: 'Kafka, KRaft, Process Roles: https://kafka.apache.org/42/operations/kraft/ '
-    + '("Combined mode is not recommended in critical deployment environments"). '
-    + 'Groups that vote on each piece of data may share pods, because their systems don\'t offer separate voters.',
-  check: (plan) => plan.promise.survives === Failure.NONE
-    ? []
-    : plan.groups.filter((group) => group.votes).flatMap((quorum) =>
-      componentsOf(plan, quorum).flatMap((component) =>
-        groupsOf(plan, component).filter((other) => other.holdsState && !other.votes).map(() => ({
-          problem: `the ${component.name} pods vote in the quorum and also store data, so their load or a full disk can cost the quorum a voter`,
-          change: `add a component for ${quorum.name}, or lower the guarantee to survives: Failure.NONE`,
-        }))),
-    ),
+  proves:
+    'If the workload must survive a failure, voters run in separate pods and not together with data that other groups replicate. ' +
+    'Otherwise the load, the disks and the restarts of the data pods could cost the quorum a voter.',
+  source:
+    'Kafka, KRaft, Process Roles: https://kafka.apache.org/42/operations/kraft/ ' +
+    '("Combined mode is not recommended in critical deployment environments"). ' +
+    "Groups that vote on each piece of data may share pods, because their systems don't offer separate voters.",
+  check: (plan) =>
+    plan.promise.survives === Failure.NONE
+      ? []
+      : plan.groups
+          .filter((group) => group.votes)
+          .flatMap((quorum) =>
+            componentsOf(plan, quorum).flatMap((component) =>
+              groupsOf(plan, component)
+                .filter((other) => other.holdsState && !other.votes)
+                .map(() => ({
+                  problem: `the ${component.name} pods vote in the quorum and also store data, so their load or a full disk can cost the quorum a voter`,
+                  change: `add a component for ${quorum.name}, or lower the guarantee to survives: Failure.NONE`,
+                })),
+            ),
+          ),
 };

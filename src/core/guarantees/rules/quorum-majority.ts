@@ -7,11 +7,13 @@ import { count, failureInWords, lowerSurvives, podsOf } from '../words';
 
 export const QUORUM_MAJORITY: RuleDefinition = {
   id: 'quorum/majority',
-  proves: 'A voting group needs exactly a majority of its voters to serve, and the failure in `survives` leaves that majority. '
-    + 'Two zones are never enough.',
-  source: 'Raft, section 5: https://raft.github.io/raft.pdf; '
-    + 'etcd, FAQ, failure tolerance: https://etcd.io/docs/latest/faq/; '
-    + 'Kafka, KRaft, Controllers: https://kafka.apache.org/42/operations/kraft/',
+  proves:
+    'A voting group needs exactly a majority of its voters to serve, and the failure in `survives` leaves that majority. ' +
+    'Two zones are never enough.',
+  source:
+    'Raft, section 5: https://raft.github.io/raft.pdf; ' +
+    'etcd, FAQ, failure tolerance: https://etcd.io/docs/latest/faq/; ' +
+    'Kafka, KRaft, Controllers: https://kafka.apache.org/42/operations/kraft/',
   check: (plan) => [...noMajority(plan), ...majorityLost(plan)],
 };
 
@@ -19,8 +21,9 @@ function noMajority(plan: WorkloadPlan): Finding[] {
   return plan.groups
     .filter((group) => group.votes && group.servesWith !== majorityOf(group.copies))
     .map((group) => ({
-      problem: `the ${podsOf(plan, group)} decide with ${group.servesWith} of ${count(group.copies, 'vote')}, `
-        + `so ${group.servesWith < majorityOf(group.copies) ? 'two halves can decide differently' : 'they tolerate fewer failures than they could'}`,
+      problem:
+        `the ${podsOf(plan, group)} decide with ${group.servesWith} of ${count(group.copies, 'vote')}, ` +
+        `so ${group.servesWith < majorityOf(group.copies) ? 'two halves can decide differently' : 'they tolerate fewer failures than they could'}`,
       change: `require the majority, servesWith: ${majorityOf(group.copies)}`,
     }));
 }
@@ -28,13 +31,16 @@ function noMajority(plan: WorkloadPlan): Finding[] {
 function majorityLost(plan: WorkloadPlan): Finding[] {
   const survives = plan.promise.survives;
   // With fewer than two known zones placement/domains reports the problem.
-  if (survives === Failure.NONE || (survives === Failure.ZONE && plan.site.zones.length < 2)) { return []; }
+  if (survives === Failure.NONE || (survives === Failure.ZONE && plan.site.zones.length < 2)) {
+    return [];
+  }
   return groupsOfSeveral(plan)
     .filter((group) => group.votes)
     .filter((group) => copiesLost(plan, group, survives) > toleratedBy(group.copies))
     .map((group) => ({
-      problem: `the loss of ${failureInWords(survives)} may leave ${group.copies - copiesLost(plan, group, survives)} of ${group.copies} voting ${podsOf(plan, group)}, `
-        + `but a majority needs ${majorityOf(group.copies)}`,
+      problem:
+        `the loss of ${failureInWords(survives)} may leave ${group.copies - copiesLost(plan, group, survives)} of ${group.copies} voting ${podsOf(plan, group)}, ` +
+        `but a majority needs ${majorityOf(group.copies)}`,
       change: smallestChange(plan, group),
     }));
 }
@@ -42,8 +48,10 @@ function majorityLost(plan: WorkloadPlan): Finding[] {
 function smallestChange(plan: WorkloadPlan, group: GroupPlan): string {
   const zones = plan.site.zones.length;
   if (plan.promise.survives === Failure.ZONE && zones === 2) {
-    return 'add a third zone, because one of two zones always holds half of the voters or more; '
-      + `or ${lowerSurvives(plan.promise)}`;
+    return (
+      'add a third zone, because one of two zones always holds half of the voters or more; ' +
+      `or ${lowerSurvives(plan.promise)}`
+    );
   }
   if (group.copies < membersOf(plan, group)) {
     return `configure the system to spread the ${group.copies} voters of each piece over ${domainOf(plan.promise.survives)}s, or ${lowerSurvives(plan.promise)}`;
@@ -58,6 +66,11 @@ function smallestChange(plan: WorkloadPlan, group: GroupPlan): string {
       : `allow at most ${evenShare(group.copies, domains)} of them on ${failureInWords(plan.promise.survives)} (current limits: ${caps})`;
   }
   let voters = group.copies + 1;
-  while (voters % 2 === 0 || evenShare(voters, plan.promise.survives === Failure.ZONE ? zones : voters) > toleratedBy(voters)) { voters++; }
+  while (
+    voters % 2 === 0 ||
+    evenShare(voters, plan.promise.survives === Failure.ZONE ? zones : voters) > toleratedBy(voters)
+  ) {
+    voters++;
+  }
   return `${group.moreBy ?? `use ${voters} voters`}, or ${lowerSurvives(plan.promise)}`;
 }

@@ -5,12 +5,16 @@ import { podsOf } from '../words';
 
 export const QUORUM_ODD_VOTERS: RuleDefinition = {
   id: 'quorum/odd-voters',
-  proves: 'If the workload must survive a failure or serve during maintenance, the number of voters is odd. One more voter would raise the majority, but not the number of failures that the group tolerates.',
+  proves:
+    'If the workload must survive a failure or serve during maintenance, the number of voters is odd. One more voter would raise the majority, but not the number of failures that the group tolerates.',
   source: 'etcd, FAQ, "Why an odd number of cluster members?": https://etcd.io/docs/latest/faq/',
-  check: (plan) => plan.promise.survives === Failure.NONE && !plan.promise.servesDuringMaintenance
-    ? []
-    : plan.groups.filter((group) => group.votes && group.copies % 2 === 0).map((group) => ({
-      problem: `${group.copies} voting ${podsOf(plan, group)} tolerate no more failures than ${group.copies - 1}, so their number must be odd`,
-      change: group.moreBy ?? `use ${toleratedBy(group.copies) > 0 ? group.copies - 1 : group.copies + 1} voters`,
-    })),
+  check: (plan) =>
+    plan.promise.survives === Failure.NONE && !plan.promise.servesDuringMaintenance
+      ? []
+      : plan.groups
+          .filter((group) => group.votes && group.copies % 2 === 0)
+          .map((group) => ({
+            problem: `${group.copies} voting ${podsOf(plan, group)} tolerate no more failures than ${group.copies - 1}, so their number must be odd`,
+            change: group.moreBy ?? `use ${toleratedBy(group.copies) > 0 ? group.copies - 1 : group.copies + 1} voters`,
+          })),
 };

@@ -7,18 +7,22 @@ import { mendZones } from '../zones';
 
 export const REPLICATION_COPIES: RuleDefinition = {
   id: 'replication/copies',
-  proves: 'After the failure in `survives`, each group without voting still has as many copies of each piece of data as it needs to serve.',
-  source: 'Kafka, Design, Replication: https://kafka.apache.org/42/design/design/ (of n copies, n - min.insync.replicas may be lost and writes go on); '
-    + 'Cassandra, NetworkTopologyStrategy.java: https://github.com/apache/cassandra/blob/trunk/src/java/org/apache/cassandra/locator/NetworkTopologyStrategy.java '
-    + '(with fewer racks than copies "the difference is to be filled by the first encountered nodes")',
+  proves:
+    'After the failure in `survives`, each group without voting still has as many copies of each piece of data as it needs to serve.',
+  source:
+    'Kafka, Design, Replication: https://kafka.apache.org/42/design/design/ (of n copies, n - min.insync.replicas may be lost and writes go on); ' +
+    'Cassandra, NetworkTopologyStrategy.java: https://github.com/apache/cassandra/blob/trunk/src/java/org/apache/cassandra/locator/NetworkTopologyStrategy.java ' +
+    '(with fewer racks than copies "the difference is to be filled by the first encountered nodes")',
   check: (plan) => [...tooFewMembers(plan), ...tooFewCopies(plan)],
 };
 
 function tooFewMembers(plan: WorkloadPlan) {
-  return plan.groups.filter((group) => group.copies > membersOf(plan, group)).map((group) => ({
-    problem: `${group.copies} copies of the data need ${group.copies} ${podsOf(plan, group)}, not ${membersOf(plan, group)}`,
-    change: `${morePods(plan, group, group.copies)}, or keep ${count(membersOf(plan, group), 'copy', 'copies')}`,
-  }));
+  return plan.groups
+    .filter((group) => group.copies > membersOf(plan, group))
+    .map((group) => ({
+      problem: `${group.copies} copies of the data need ${group.copies} ${podsOf(plan, group)}, not ${membersOf(plan, group)}`,
+      change: `${morePods(plan, group, group.copies)}, or keep ${count(membersOf(plan, group), 'copy', 'copies')}`,
+    }));
 }
 
 function tooFewCopies(plan: WorkloadPlan) {
@@ -29,9 +33,12 @@ function tooFewCopies(plan: WorkloadPlan) {
     .map((group) => {
       const lost = copiesLost(plan, group, survives);
       return {
-        problem: `the loss of ${failureInWords(survives)} may leave ${group.copies - lost} of ${count(group.copies, 'copy', 'copies')} of the data, `
-          + `but the ${podsOf(plan, group)} need ${group.servesWith} to serve`,
-        change: [mendZones(plan, group), smallestChange(plan, group)].filter((change) => change !== undefined).join(', or '),
+        problem:
+          `the loss of ${failureInWords(survives)} may leave ${group.copies - lost} of ${count(group.copies, 'copy', 'copies')} of the data, ` +
+          `but the ${podsOf(plan, group)} need ${group.servesWith} to serve`,
+        change: [mendZones(plan, group), smallestChange(plan, group)]
+          .filter((change) => change !== undefined)
+          .join(', or '),
       };
     });
 }
@@ -44,9 +51,13 @@ function smallestChange(plan: WorkloadPlan, group: GroupPlan): string {
   const members = membersOf(plan, group);
   for (let copies = group.copies + 1; copies <= members; copies++) {
     const more = { ...group, copies };
-    if (remaining(plan, more) >= group.servesWith) { return `keep ${copies} copies`; }
+    if (remaining(plan, more) >= group.servesWith) {
+      return `keep ${copies} copies`;
+    }
   }
-  if (remaining(plan, group) >= 1 && group.acknowledgedBy === undefined) { return `configure them to serve with ${remaining(plan, group)}`; }
+  if (remaining(plan, group) >= 1 && group.acknowledgedBy === undefined) {
+    return `configure them to serve with ${remaining(plan, group)}`;
+  }
   if (plan.promise.survives === Failure.ZONE) {
     const zones = group.copies - group.servesWith > 0 ? Math.ceil(group.copies / (group.copies - group.servesWith)) : 3;
     return plan.site.zones.length < zones

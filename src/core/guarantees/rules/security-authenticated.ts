@@ -4,16 +4,23 @@ import { clientEndpoints } from '../groups';
 
 export const SECURITY_AUTHENTICATED: RuleDefinition = {
   id: 'security/authenticated',
-  proves: 'Clients authenticate as their own users at every endpoint, regardless of the guarantees. A network policy does not authenticate clients.',
-  source: 'Kafka, Security Overview: https://kafka.apache.org/42/security/security-overview/; '
-    + 'Kubernetes, Network Policies, "What you can\'t do with network policies": '
-    + 'https://kubernetes.io/docs/concepts/services-networking/network-policies/ (they work on addresses and ports)',
+  proves:
+    'Clients authenticate as their own users at every endpoint, regardless of the guarantees. A network policy does not authenticate clients.',
+  source:
+    'Kafka, Security Overview: https://kafka.apache.org/42/security/security-overview/; ' +
+    'Kubernetes, Network Policies, "What you can\'t do with network policies": ' +
+    'https://kubernetes.io/docs/concepts/services-networking/network-policies/ (they work on addresses and ports)',
   check: (plan) => clientEndpoints(plan).flatMap(findings),
 };
 
 function findings({ name, credentials, passwordOnly }: EndpointPlan): Finding[] {
   if (credentials === Credentials.NONE) {
-    return [{ problem: `the endpoint '${name}' accepts clients without credentials`, change: 'require a certificate or a password' }];
+    return [
+      {
+        problem: `the endpoint '${name}' accepts clients without credentials`,
+        change: 'require a certificate or a password',
+      },
+    ];
   }
   const problem = `clients of the endpoint '${name}' that send no user name have all rights of the administrator`;
   return passwordOnly ? [{ problem, change: 'remove acceptsPasswordOnly' }] : [];

@@ -3,23 +3,34 @@ import { groupsOf, makesLastCheckpoint } from '../groups';
 
 export const SHUTDOWN_DRAIN_LIMIT: RuleDefinition = {
   id: 'shutdown/drain-limit',
-  proves: 'With `servesDuringMaintenance`, and for pods that make a last checkpoint when they stop, the platform\'s node drain waits for the whole grace period. '
-    + 'Otherwise the node is removed while pods are still shutting down.',
-  source: 'Cluster Autoscaler, FAQ, --max-graceful-termination-sec: https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md '
-    + '(600 s by default); seen in https://github.com/kubernetes/kubernetes/issues/94435',
+  proves:
+    "With `servesDuringMaintenance`, and for pods that make a last checkpoint when they stop, the platform's node drain waits for the whole grace period. " +
+    'Otherwise the node is removed while pods are still shutting down.',
+  source:
+    'Cluster Autoscaler, FAQ, --max-graceful-termination-sec: https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md ' +
+    '(600 s by default); seen in https://github.com/kubernetes/kubernetes/issues/94435',
   check: (plan) => {
     const limit = plan.site.drainSeconds;
-    if (limit === undefined) { return []; }
+    if (limit === undefined) {
+      return [];
+    }
     return plan.components.flatMap((component) => {
       const grace = component.farewell?.graceSeconds;
-      if (grace === undefined || grace <= limit) { return []; }
+      if (grace === undefined || grace <= limit) {
+        return [];
+      }
       const last = groupsOf(plan, component).some(makesLastCheckpoint);
-      if (!last && !plan.promise.servesDuringMaintenance) { return []; }
-      return [{
-        problem: `the ${component.name} pods have a grace period of ${grace} s${last ? ` (${component.farewell!.stopSeconds} s for their last checkpoint)` : ''}, `
-          + `but a node drain on ${plan.site.platform} waits only ${limit} s`,
-        change: `shorten the grace period to ${limit} s, or raise the limit in the cluster and write it in drainLimit of the platform`,
-      }];
+      if (!last && !plan.promise.servesDuringMaintenance) {
+        return [];
+      }
+      return [
+        {
+          problem:
+            `the ${component.name} pods have a grace period of ${grace} s${last ? ` (${component.farewell!.stopSeconds} s for their last checkpoint)` : ''}, ` +
+            `but a node drain on ${plan.site.platform} waits only ${limit} s`,
+          change: `shorten the grace period to ${limit} s, or raise the limit in the cluster and write it in drainLimit of the platform`,
+        },
+      ];
     });
   },
 };

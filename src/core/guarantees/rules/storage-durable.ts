@@ -4,31 +4,40 @@ import { groupsOf } from '../groups';
 
 export const STORAGE_DURABLE: RuleDefinition = {
   id: 'storage/durable',
-  proves: 'With `keepsAcknowledgedWrites`, members with state use persistent volumes, which are kept when the workload is scaled in or deleted.',
-  source: 'Kubernetes, Volumes, emptyDir: https://kubernetes.io/docs/concepts/storage/volumes/#emptydir (removed with its pod); '
-    + 'Kubernetes, StatefulSets, PersistentVolumeClaim retention: '
-    + 'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention',
-  check: (plan) => plan.promise.keepsAcknowledgedWrites
-    ? plan.components.filter((c) => groupsOf(plan, c).some((group) => group.holdsState)).flatMap(check)
-    : [],
+  proves:
+    'With `keepsAcknowledgedWrites`, members with state use persistent volumes, which are kept when the workload is scaled in or deleted.',
+  source:
+    'Kubernetes, Volumes, emptyDir: https://kubernetes.io/docs/concepts/storage/volumes/#emptydir (removed with its pod); ' +
+    'Kubernetes, StatefulSets, PersistentVolumeClaim retention: ' +
+    'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention',
+  check: (plan) =>
+    plan.promise.keepsAcknowledgedWrites
+      ? plan.components.filter((c) => groupsOf(plan, c).some((group) => group.holdsState)).flatMap(check)
+      : [],
 };
 
 function check(component: ComponentPlan): Finding[] {
   if (component.life !== ComponentLife.MEMBER) {
-    return [{
-      problem: `the ${component.name} pods store data, but ${component.life} pods can't have persistent volumes`,
-      change: `use ComponentLife.MEMBER for ${component.name}, or set keepsAcknowledgedWrites: false`,
-    }];
+    return [
+      {
+        problem: `the ${component.name} pods store data, but ${component.life} pods can't have persistent volumes`,
+        change: `use ComponentLife.MEMBER for ${component.name}, or set keepsAcknowledgedWrites: false`,
+      },
+    ];
   }
   const durable = (component.volumes ?? []).filter((volume) => volume.durable);
   if (durable.length === 0) {
-    return [{
-      problem: `the ${component.name} pods have no persistent volume, so their data is lost with them`,
-      change: 'use DataStorage.persistent(), or set keepsAcknowledgedWrites: false',
-    }];
+    return [
+      {
+        problem: `the ${component.name} pods have no persistent volume, so their data is lost with them`,
+        change: 'use DataStorage.persistent(), or set keepsAcknowledgedWrites: false',
+      },
+    ];
   }
-  return durable.filter((volume) => volume.retain === false).map((volume) => ({
-    problem: `the volume '${volume.name}' of the ${component.name} pods is deleted when they are removed`,
-    change: 'remove retain: false, or set keepsAcknowledgedWrites: false',
-  }));
+  return durable
+    .filter((volume) => volume.retain === false)
+    .map((volume) => ({
+      problem: `the volume '${volume.name}' of the ${component.name} pods is deleted when they are removed`,
+      change: 'remove retain: false, or set keepsAcknowledgedWrites: false',
+    }));
 }

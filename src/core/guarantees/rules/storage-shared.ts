@@ -3,28 +3,39 @@ import { ClaimAccess, ClaimPlan, WorkloadPlan } from '../../plan';
 
 export const STORAGE_SHARED: RuleDefinition = {
   id: 'storage/shared',
-  proves: 'Shared volumes can be mounted on all nodes where their pods may run, with write access where pods write. The storage class of a new volume supports this access mode.',
-  source: 'Kubernetes, Persistent Volumes, Access Modes: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes',
-  check: (plan) => (plan.claims ?? []).flatMap((claim) => {
-    const { pods, writers } = users(plan, claim);
-    if (claim.access === ClaimAccess.MANY_READERS && writers.length > 0) {
-      return [{
-        problem: `the claim ${claim.name} is read-only (ClaimAccess.MANY_READERS), but the ${writers.join(' and ')} pods write to it`,
-        change: 'use a claim with ClaimAccess.MANY_NODES, or mount it read-only',
-      }];
-    }
-    const found = ofOneNode(plan, claim, pods);
-    if (found) return [found];
-    if (claim.access !== ClaimAccess.ONE_NODE || pods < 2) return [];
-    return [{
-      problem: `only one node can mount the claim ${claim.name} (ClaimAccess.ONE_NODE), but ${pods} pods share it`,
-      change: `use a claim with ClaimAccess.${writers.length > 0 ? '' : 'MANY_READERS or '}MANY_NODES (NFS, Azure Files, EFS, Filestore), or an object store`,
-    }];
-  }),
+  proves:
+    'Shared volumes can be mounted on all nodes where their pods may run, with write access where pods write. The storage class of a new volume supports this access mode.',
+  source:
+    'Kubernetes, Persistent Volumes, Access Modes: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes',
+  check: (plan) =>
+    (plan.claims ?? []).flatMap((claim) => {
+      const { pods, writers } = users(plan, claim);
+      if (claim.access === ClaimAccess.MANY_READERS && writers.length > 0) {
+        return [
+          {
+            problem: `the claim ${claim.name} is read-only (ClaimAccess.MANY_READERS), but the ${writers.join(' and ')} pods write to it`,
+            change: 'use a claim with ClaimAccess.MANY_NODES, or mount it read-only',
+          },
+        ];
+      }
+      const found = ofOneNode(plan, claim, pods);
+      if (found) return [found];
+      if (claim.access !== ClaimAccess.ONE_NODE || pods < 2) return [];
+      return [
+        {
+          problem: `only one node can mount the claim ${claim.name} (ClaimAccess.ONE_NODE), but ${pods} pods share it`,
+          change: `use a claim with ClaimAccess.${writers.length > 0 ? '' : 'MANY_READERS or '}MANY_NODES (NFS, Azure Files, EFS, Filestore), or an object store`,
+        },
+      ];
+    }),
 };
 
 /** Reports a new claim with a storage class that does not support the access mode. It would never be bound. */
-function ofOneNode({ site }: WorkloadPlan, { name, access, bytes, storageClass: own }: ClaimPlan, pods: number): Finding | undefined {
+function ofOneNode(
+  { site }: WorkloadPlan,
+  { name, access, bytes, storageClass: own }: ClaimPlan,
+  pods: number,
+): Finding | undefined {
   const storageClass = own ?? site.storageClass;
   if (bytes === undefined || access !== ClaimAccess.MANY_NODES) return undefined;
   if (storageClass === undefined || !site.storage?.oneNode.includes(storageClass)) return undefined;
@@ -38,6 +49,8 @@ function users(plan: WorkloadPlan, claim: ClaimPlan): { pods: number; writers: s
   const mounting = plan.components.filter(({ shared }) => shared?.some((volume) => volume.claim === claim.name));
   return {
     pods: mounting.reduce((sum, { replicas }) => sum + replicas, 0),
-    writers: mounting.filter(({ shared }) => shared!.some((volume) => volume.claim === claim.name && !volume.readOnly)).map(({ name }) => name),
+    writers: mounting
+      .filter(({ shared }) => shared!.some((volume) => volume.claim === claim.name && !volume.readOnly))
+      .map(({ name }) => name),
   };
 }

@@ -4,16 +4,22 @@ import { hardCap } from '../loss';
 
 export const STORAGE_TOPOLOGY: RuleDefinition = {
   id: 'storage/topology',
-  proves: 'If pods are placed by zone, each volume is created in the zone of its pod. A volume that is created earlier can be in a zone where the pod can\'t run.',
-  source: 'Kubernetes, Storage Classes, Volume binding mode: https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode '
-    + '(with immediate binding, "unschedulable Pods")',
-  check: (plan) => plan.site.volumesFollowPods
-    ? []
-    : plan.components
-      .filter((component) => (component.volumes ?? []).some((volume) => volume.durable))
-      .filter((component) => plan.promise.survives === Failure.ZONE || hardCap(component, Domain.ZONE) !== undefined)
-      .map((component) => ({
-        problem: `the volumes of the ${component.name} pods are created before the pods are scheduled, so they may be in the wrong zone`,
-        change: 'use a storage class with volumeBindingMode: WaitForFirstConsumer, and write volumesFollowPods: true on the platform',
-      })),
+  proves:
+    "If pods are placed by zone, each volume is created in the zone of its pod. A volume that is created earlier can be in a zone where the pod can't run.",
+  source:
+    'Kubernetes, Storage Classes, Volume binding mode: https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode ' +
+    '(with immediate binding, "unschedulable Pods")',
+  check: (plan) =>
+    plan.site.volumesFollowPods
+      ? []
+      : plan.components
+          .filter((component) => (component.volumes ?? []).some((volume) => volume.durable))
+          .filter(
+            (component) => plan.promise.survives === Failure.ZONE || hardCap(component, Domain.ZONE) !== undefined,
+          )
+          .map((component) => ({
+            problem: `the volumes of the ${component.name} pods are created before the pods are scheduled, so they may be in the wrong zone`,
+            change:
+              'use a storage class with volumeBindingMode: WaitForFirstConsumer, and write volumesFollowPods: true on the platform',
+          })),
 };

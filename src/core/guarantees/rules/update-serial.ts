@@ -5,14 +5,24 @@ import { constant, podsOf } from '../words';
 
 export const UPDATE_SERIAL: RuleDefinition = {
   id: 'update/serial',
-  proves: 'With `servesDuringMaintenance`, an update restarts one member of a group at a time, waits until that member is ready, '
-    + 'and lets it shut down in order. For stateless pods, new pods may also start before old ones stop.',
-  source: 'Kubernetes, StatefulSets, Update strategies: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#update-strategies '
-    + '(one at a time, and only after the last is Ready); Kubernetes, Disruptions: '
-    + 'https://kubernetes.io/docs/concepts/workloads/pods/disruptions/ (workloads "are not limited by PDBs when doing rolling upgrades": two of them can roll at the same time)',
-  check: (plan) => plan.promise.servesDuringMaintenance
-    ? [...served(plan).flatMap((component) => [...order(plan, component), ...gate(component), ...farewell(component)]), ...together(plan)]
-    : [],
+  proves:
+    'With `servesDuringMaintenance`, an update restarts one member of a group at a time, waits until that member is ready, ' +
+    'and lets it shut down in order. For stateless pods, new pods may also start before old ones stop.',
+  source:
+    'Kubernetes, StatefulSets, Update strategies: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#update-strategies ' +
+    '(one at a time, and only after the last is Ready); Kubernetes, Disruptions: ' +
+    'https://kubernetes.io/docs/concepts/workloads/pods/disruptions/ (workloads "are not limited by PDBs when doing rolling upgrades": two of them can roll at the same time)',
+  check: (plan) =>
+    plan.promise.servesDuringMaintenance
+      ? [
+          ...served(plan).flatMap((component) => [
+            ...order(plan, component),
+            ...gate(component),
+            ...farewell(component),
+          ]),
+          ...together(plan),
+        ]
+      : [],
 };
 
 /**
@@ -28,38 +38,56 @@ function served(plan: WorkloadPlan): ComponentPlan[] {
 function order(plan: WorkloadPlan, component: ComponentPlan): Finding[] {
   const holdsState = groupsOf(plan, component).some((group) => group.holdsState);
   const maySurge = component.life === ComponentLife.STATELESS && !holdsState;
-  if (component.update.order === UpdateOrder.SERIAL || (component.update.order === UpdateOrder.SURGE && maySurge)) { return []; }
-  return [{
-    problem: `with ${constant('UpdateOrder', component.update.order)}, the ${component.name} pods don't restart one at a time`,
-    change: `set UpdateOrder.${maySurge ? 'SURGE' : 'SERIAL'}, or set servesDuringMaintenance: false`,
-  }];
+  if (component.update.order === UpdateOrder.SERIAL || (component.update.order === UpdateOrder.SURGE && maySurge)) {
+    return [];
+  }
+  return [
+    {
+      problem: `with ${constant('UpdateOrder', component.update.order)}, the ${component.name} pods don't restart one at a time`,
+      change: `set UpdateOrder.${maySurge ? 'SURGE' : 'SERIAL'}, or set servesDuringMaintenance: false`,
+    },
+  ];
 }
 
 function gate(component: ComponentPlan): Finding[] {
-  if (component.gate) { return []; }
-  return [{
-    problem: `the ${component.name} pods have no readiness probe, so the next pod restarts before the previous one is ready`,
-    change: `add one (gate in the plan of ${component.name})`,
-  }];
+  if (component.gate) {
+    return [];
+  }
+  return [
+    {
+      problem: `the ${component.name} pods have no readiness probe, so the next pod restarts before the previous one is ready`,
+      change: `add one (gate in the plan of ${component.name})`,
+    },
+  ];
 }
 
 function farewell(component: ComponentPlan): Finding[] {
-  if (component.farewell || component.life !== ComponentLife.MEMBER) { return []; }
-  return [{
-    problem: `the ${component.name} pods have no preStop hook and grace period, so they are killed after 30 seconds`,
-    change: `add both (farewell in the plan of ${component.name})`,
-  }];
+  if (component.farewell || component.life !== ComponentLife.MEMBER) {
+    return [];
+  }
+  return [
+    {
+      problem: `the ${component.name} pods have no preStop hook and grace period, so they are killed after 30 seconds`,
+      change: `add both (farewell in the plan of ${component.name})`,
+    },
+  ];
 }
 
 /** If a template changes, all components of a group roll at the same time, each one pod at a time. */
 function together(plan: WorkloadPlan): Finding[] {
-  return groupsOfSeveral(plan).filter(livesOnCopies).flatMap((group) => {
-    const atOnce = componentsOf(plan, group).length;
-    const left = group.copies - Math.min(group.copies, atOnce);
-    if (atOnce < 2 || left >= group.servesWith) { return []; }
-    return [{
-      problem: `the ${podsOf(plan, group)} restart at the same time, which leaves ${left} of ${group.copies} copies, but serving needs ${group.servesWith}`,
-      change: `merge ${group.components.join(' and ')} into one component`,
-    }];
-  });
+  return groupsOfSeveral(plan)
+    .filter(livesOnCopies)
+    .flatMap((group) => {
+      const atOnce = componentsOf(plan, group).length;
+      const left = group.copies - Math.min(group.copies, atOnce);
+      if (atOnce < 2 || left >= group.servesWith) {
+        return [];
+      }
+      return [
+        {
+          problem: `the ${podsOf(plan, group)} restart at the same time, which leaves ${left} of ${group.copies} copies, but serving needs ${group.servesWith}`,
+          change: `merge ${group.components.join(' and ')} into one component`,
+        },
+      ];
+    });
 }

@@ -25,7 +25,7 @@ export function decode(bytes: Buffer): Decoded {
   if (begins(...UTF32_LE) || begins(...UTF32_BE)) return refuse('UTF-32');
   if (begins(...UTF16_LE)) return { text: bytes.toString('utf16le', 2), replaced: false };
   if (begins(...UTF16_BE)) {
-    const even = Buffer.from(bytes.subarray(2, bytes.length - bytes.length % 2));
+    const even = Buffer.from(bytes.subarray(2, bytes.length - (bytes.length % 2)));
     return { text: even.swap16().toString('utf16le'), replaced: false };
   }
   if (bytes.length > 1 && (bytes[0] === 0) !== (bytes[1] === 0)) return refuse('UTF-16 without a byte order mark');

@@ -32,11 +32,15 @@ export class FlowReader {
 
   private read(): unknown {
     switch (this.line[this.at]) {
-      case '{': return this.map();
-      case '[': return this.list();
+      case '{':
+        return this.map();
+      case '[':
+        return this.list();
       case '"':
-      case '\'': return unquoted(this.take(QUOTED));
-      default: return finite(this.take(PLAIN));
+      case "'":
+        return unquoted(this.take(QUOTED));
+      default:
+        return finite(this.take(PLAIN));
     }
   }
 
@@ -100,6 +104,6 @@ export function addTo(map: Fields, name: string | undefined, value: unknown): vo
 }
 
 function unquoted(text: string): string {
-  if (text.startsWith('\'')) return text.slice(1, -1).replaceAll('\'\'', '\'');
+  if (text.startsWith("'")) return text.slice(1, -1).replaceAll("''", "'");
   return text.includes('\\') ? JSON.parse(text) : text.slice(1, -1);
 }

@@ -40,19 +40,33 @@ export function bytesOf(name: string): Buffer {
   try {
     return readFileSync(name);
   } catch (error) {
-    return wrong(name, 'manifest', (error as Error).message, 'a file that can be read', 'fix its permissions, or move it out of this folder');
+    return wrong(
+      name,
+      'manifest',
+      (error as Error).message,
+      'a file that can be read',
+      'fix its permissions, or move it out of this folder',
+    );
   }
 }
 
 export function tooLarge(input: string, use: string): never {
-  return wrong(input, use, `more than ${MOST_MEGABYTES} MB`, 'fewer manifests', 'name one environment or one application at a time');
+  return wrong(
+    input,
+    use,
+    `more than ${MOST_MEGABYTES} MB`,
+    'fewer manifests',
+    'name one environment or one application at a time',
+  );
 }
 
 /** Decodes the bytes of a file, and refuses the encodings that kubectl refuses. */
 export function manifestFile(name: string, bytes: Buffer): ManifestFile {
   const { text, refused, replaced } = decode(bytes);
-  if (refused !== undefined) wrong(name, 'encoding', refused, 'UTF-8, or UTF-16 with a byte order mark', 'save the file as UTF-8');
-  return { name, text, ...replaced ? { replaced } : {} };
+  if (refused !== undefined) {
+    wrong(name, 'encoding', refused, 'UTF-8, or UTF-16 with a byte order mark', 'save the file as UTF-8');
+  }
+  return { name, text, ...(replaced ? { replaced } : {}) };
 }
 
 /** Returns the files with matching names in a folder and below it, or the file itself. Hidden files and links to nothing are omitted. */
@@ -61,7 +75,13 @@ export function filesIn(path: string, use: string, wanted: RegExp): string[] {
     return statSync(path).isDirectory() ? filesBelow(path, wanted, new Set()) : [path];
   } catch (error) {
     const absent = (error as { code?: string }).code === 'ENOENT';
-    return wrong(path, use, absent ? 'no file or folder with that name' : (error as Error).message, 'a folder with manifests', 'use an existing folder');
+    return wrong(
+      path,
+      use,
+      absent ? 'no file or folder with that name' : (error as Error).message,
+      'a folder with manifests',
+      'use an existing folder',
+    );
   }
 }
 
@@ -69,11 +89,18 @@ function filesBelow(folder: string, wanted: RegExp, seen: Set<string>): string[]
   const real = realpathSync(folder);
   if (seen.has(real)) return [];
   seen.add(real);
-  return readdirSync(folder).filter((name) => !name.startsWith('.') && name !== 'node_modules').sort().flatMap((name) => {
-    const path = join(folder, name);
-    const status = statusOf(path);
-    return status?.isDirectory() ? filesBelow(path, wanted, seen) : status?.isFile() && wanted.test(name) ? [path] : [];
-  });
+  return readdirSync(folder)
+    .filter((name) => !name.startsWith('.') && name !== 'node_modules')
+    .sort()
+    .flatMap((name) => {
+      const path = join(folder, name);
+      const status = statusOf(path);
+      return status?.isDirectory()
+        ? filesBelow(path, wanted, seen)
+        : status?.isFile() && wanted.test(name)
+          ? [path]
+          : [];
+    });
 }
 
 /** Returns undefined for a path that leads nowhere, such as a link to itself. */

@@ -40,7 +40,10 @@ export function jsonObjectAt(text: string, offset: number): JsonObject | undefin
     if (depth > 0) continue;
     const to = TOKEN.lastIndex;
     try {
-      const value = parts.length === 0 ? JSON.parse(text.slice(from, to)) : JSON.parse(parts.join('') + text.slice(copied, to), revived);
+      const value =
+        parts.length === 0
+          ? JSON.parse(text.slice(from, to))
+          : JSON.parse(parts.join('') + text.slice(copied, to), revived);
       return { value, from, to, repeats: keysIn(value) < keys };
     } catch {
       return undefined;
@@ -54,7 +57,8 @@ function revived(_: string, value: unknown): unknown {
 }
 
 function keysIn(value: unknown): number {
-  const inside = (values: unknown[]) => values.reduce((sum: number, item) => sum + (typeof item === 'object' ? keysIn(item) : 0), 0);
+  const inside = (values: unknown[]) =>
+    values.reduce((sum: number, item) => sum + (typeof item === 'object' ? keysIn(item) : 0), 0);
   if (Array.isArray(value)) return inside(value);
   if (!isMap(value)) return 0;
   const values = Object.values(value);

@@ -50,8 +50,13 @@ export function readManifests(files: ManifestFile[]): Manifests {
       const place = `${file.name}:${line}`;
       const twin = found.get(keyOf(object));
       if (twin && !same(twin.object, object)) {
-        wrong(place, nameText(nameOf(twin.object)), `another manifest than in ${twin.place}`, 'one manifest for one object',
-          'name the folder of one environment, and of rendered manifests (kustomize build, helm template)');
+        wrong(
+          place,
+          nameText(nameOf(twin.object)),
+          `another manifest than in ${twin.place}`,
+          'one manifest for one object',
+          'name the folder of one environment, and of rendered manifests (kustomize build, helm template)',
+        );
       }
       found.set(keyOf(object), { object, place });
     }
@@ -70,7 +75,11 @@ export function readObjects({ name: file, text, replaced }: ManifestFile): FileC
   };
   if (replaced) {
     const line = text.slice(0, text.indexOf('\ufffd')).split('\n').length;
-    content.notes.push({ file, line, text: 'not UTF-8: kubectl replaces the characters from here on that it cannot read. Save the file as UTF-8' });
+    content.notes.push({
+      file,
+      line,
+      text: 'not UTF-8: kubectl replaces the characters from here on that it cannot read. Save the file as UTF-8',
+    });
   }
   const documents = readYaml(text);
   const broken = documents.find(({ error }) => error)?.error;
@@ -79,9 +88,13 @@ export function readObjects({ name: file, text, replaced }: ManifestFile): FileC
     skip(broken.line, TEMPLATE, text);
     return content;
   }
-  if (broken) wrong(`${file}:${broken.line}`, 'manifest', broken.text, 'YAML or JSON', 'fix it, or move it out of this folder');
+  if (broken) {
+    wrong(`${file}:${broken.line}`, 'manifest', broken.text, 'YAML or JSON', 'fix it, or move it out of this folder');
+  }
   for (const { remarks } of documents) for (const remark of remarks) content.notes.push({ file, ...remark });
-  for (const { value, line } of documents.filter((document) => document.value !== undefined && document.value !== null)) {
+  for (const { value, line } of documents.filter(
+    (document) => document.value !== undefined && document.value !== null,
+  )) {
     for (const object of unfolded(value)) {
       const problem = unfit(object);
       if (problem === undefined) content.objects.push({ object: object as KubeObject, line, isItem: object !== value });
@@ -93,7 +106,9 @@ export function readObjects({ name: file, text, replaced }: ManifestFile): FileC
 
 /** Returns the items of a list, including those of nested lists, or the document itself. */
 function unfolded(value: unknown): unknown[] {
-  if (!isMap(value) || typeof value.kind !== 'string' || !value.kind.endsWith('List') || !Array.isArray(value.items)) return [value];
+  if (!isMap(value) || typeof value.kind !== 'string' || !value.kind.endsWith('List') || !Array.isArray(value.items)) {
+    return [value];
+  }
   const kind = value.kind.slice(0, -'List'.length);
   // items of a list with a kind may omit the fields that the list specifies
   const inherited = kind === '' ? {} : { apiVersion: value.apiVersion, kind };
@@ -103,9 +118,14 @@ function unfolded(value: unknown): unknown[] {
 /** Returns the reason why a document can't be compared, if there is one. */
 function unfit(value: unknown): string | undefined {
   const name = at(value, 'metadata', 'name');
-  const kustomization = typeof at(value, 'apiVersion') === 'string' && value !== null && at(value, 'apiVersion').startsWith('kustomize.config.k8s.io/');
-  if (kustomization) return 'kustomize\'s own file, not an object of the cluster';
-  if (typeof at(value, 'apiVersion') !== 'string' || typeof at(value, 'kind') !== 'string') return 'no Kubernetes object: it has no apiVersion and kind';
+  const kustomization =
+    typeof at(value, 'apiVersion') === 'string' &&
+    value !== null &&
+    at(value, 'apiVersion').startsWith('kustomize.config.k8s.io/');
+  if (kustomization) return "kustomize's own file, not an object of the cluster";
+  if (typeof at(value, 'apiVersion') !== 'string' || typeof at(value, 'kind') !== 'string') {
+    return 'no Kubernetes object: it has no apiVersion and kind';
+  }
   if (isMap(name)) return TEMPLATE;
   if (name === undefined || name === '') return `a ${at(value, 'kind')} without a name can't be compared`;
   return undefined;

@@ -12,7 +12,9 @@ const WORDS = new Map<string, Scalar>([
   ...['y', 'Y', 'yes', 'Yes', 'YES', 'true', 'True', 'TRUE', 'on', 'On', 'ON'].map((word) => [word, true] as const),
   ...['n', 'N', 'no', 'No', 'NO', 'false', 'False', 'FALSE', 'off', 'Off', 'OFF'].map((word) => [word, false] as const),
   ...['.nan', '.NaN', '.NAN'].map((word) => [word, NaN] as const),
-  ...['', '+', '-'].flatMap((sign) => ['.inf', '.Inf', '.INF'].map((word) => [`${sign}${word}`, sign === '-' ? -Infinity : Infinity] as const)),
+  ...['', '+', '-'].flatMap((sign) =>
+    ['.inf', '.Inf', '.INF'].map((word) => [`${sign}${word}`, sign === '-' ? -Infinity : Infinity] as const),
+  ),
 ]);
 const LONGEST_WORD = 5;
 
@@ -37,7 +39,9 @@ function numberIn(text: string): Scalar {
   const [, sign, digits] = WHOLE.exec(plain) ?? [];
   if (digits !== undefined) {
     const size = BigInt(/^0\d/.test(digits) ? `0o${digits}` : digits);
-    if (size < INT64 || (sign === '-' && size === INT64) || (sign === '' && size < 2n * INT64)) return wholeNumber(sign === '-' ? -size : size);
+    if (size < INT64 || (sign === '-' && size === INT64) || (sign === '' && size < 2n * INT64)) {
+      return wholeNumber(sign === '-' ? -size : size);
+    }
   }
   const value = DECIMAL.test(plain) ? Number(plain) : NaN;
   return Number.isFinite(value) ? number(value) : text;
@@ -50,7 +54,9 @@ export function wholeNumber(value: bigint): number | bigint {
 
 /** Returns the same for a number with a fraction or an exponent, which may still be whole: `1e17`. */
 export function number(value: number): number | bigint {
-  if (!Number.isInteger(value) || Number.isSafeInteger(value) || Math.abs(value) >= 1e21) return value === 0 ? 0 : value;
+  if (!Number.isInteger(value) || Number.isSafeInteger(value) || Math.abs(value) >= 1e21) {
+    return value === 0 ? 0 : value;
+  }
   return wholeNumber(BigInt(String(value)));
 }
 
@@ -72,5 +78,7 @@ function fractionText(value: number): string {
   const short = Number(single.toPrecision(digits));
   const [mantissa, exponent] = short.toExponential().split('e');
   const power = Number(exponent);
-  return power < -4 || power >= 6 ? `${mantissa}e${power < 0 ? '-' : '+'}${String(Math.abs(power)).padStart(2, '0')}` : String(short);
+  return power < -4 || power >= 6
+    ? `${mantissa}e${power < 0 ? '-' : '+'}${String(Math.abs(power)).padStart(2, '0')}`
+    : String(short);
 }

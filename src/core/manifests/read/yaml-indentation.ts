@@ -24,7 +24,10 @@ export function indentEnclosed(source: string): string {
     if (length === undefined) return text;
     const spaces = ' '.repeat(from - text.lastIndexOf('\n', from));
     // kubectl refuses some tabs as indentation, so lines with such a tab are not indented
-    text = text.slice(0, from) + text.slice(from, from + length).replace(/\n(?! *\t)/g, `\n${spaces}`) + text.slice(from + length);
+    text =
+      text.slice(0, from) +
+      text.slice(from, from + length).replace(/\n(?! *\t)/g, `\n${spaces}`) +
+      text.slice(from + length);
     done = from;
   }
 }
@@ -33,7 +36,7 @@ export function indentEnclosed(source: string): string {
 function* enclosedIn(text: string): Generator<Enclosed> {
   let [offset, from, depth, previous] = [0, 0, 0, ''];
   for (const token of new Lexer().lex(text)) {
-    const type = previous === CST.SCALAR ? 'scalar' : CST.tokenType(token) ?? '';
+    const type = previous === CST.SCALAR ? 'scalar' : (CST.tokenType(token) ?? '');
     previous = token;
     if (token === CST.SCALAR || token === CST.DOCUMENT) continue;
     if (depth === 0) from = offset;

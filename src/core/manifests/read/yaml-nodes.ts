@@ -12,7 +12,10 @@ export interface TextRemark {
 
 /** Thrown if kubectl refuses a document. */
 class Refused extends Error {
-  public constructor(message: string, public readonly offset: number) {
+  public constructor(
+    message: string,
+    public readonly offset: number,
+  ) {
     super(message);
   }
 }
@@ -32,15 +35,29 @@ const SMALL = 400_000;
 const LARGE = 4_000_000;
 
 /** Reads the first document of a text. kubectl ignores others, which can only follow on a line with `...`. */
-export function readNodes(source: string): { readonly value?: unknown; readonly remarks: TextRemark[]; readonly error?: TextRemark } {
+export function readNodes(source: string): {
+  readonly value?: unknown;
+  readonly remarks: TextRemark[];
+  readonly error?: TextRemark;
+} {
   try {
     const [document, other] = parseAllDocuments(source, OPTIONS);
     if (document === undefined) return { value: null, remarks: [] };
     const [error] = document.errors;
-    if (error) return { remarks: [], error: { offset: error.pos[0], text: error.code === 'RESOURCE_EXHAUSTION' ? TOO_DEEP : firstLine(error.message) } };
+    if (error) {
+      return {
+        remarks: [],
+        error: {
+          offset: error.pos[0],
+          text: error.code === 'RESOURCE_EXHAUSTION' ? TOO_DEEP : firstLine(error.message),
+        },
+      };
+    }
     const reader = new NodeReader(source);
     const value = reader.document(document.contents);
-    const ignored = other?.contents ? [{ offset: offsetOf(other.contents), text: 'kubectl ignores content between ... and the next ---' }] : [];
+    const ignored = other?.contents
+      ? [{ offset: offsetOf(other.contents), text: 'kubectl ignores content between ... and the next ---' }]
+      : [];
     return { value, remarks: [...reader.remarks, ...ignored] };
   } catch (thrown) {
     if (thrown instanceof Refused) return { remarks: [], error: { offset: thrown.offset, text: thrown.message } };
@@ -73,7 +90,9 @@ class NodeReader {
   private link(node: unknown, anchors: Map<string, Node>, inBrackets: boolean): void {
     if (isAlias(node)) {
       const target = anchors.get(node.source);
-      if (target === undefined) throw new Refused(`alias *${node.source} without an anchor &${node.source} before it`, offsetOf(node));
+      if (target === undefined) {
+        throw new Refused(`alias *${node.source} without an anchor &${node.source} before it`, offsetOf(node));
+      }
       this.targets.set(node, target);
     } else if (isScalar(node) || isMap(node) || isSeq(node)) {
       if (node.anchor !== undefined) anchors.set(node.anchor, node);
@@ -85,9 +104,13 @@ class NodeReader {
 
   private checkText(node: Scalar, inBrackets: boolean): void {
     const [from, to] = node.range!;
-    if (inBrackets && isPlain(node) && node.source?.startsWith(':')) refuse(`${node.source} between brackets, which needs quotes because it begins with a colon`, node);
+    if (inBrackets && isPlain(node) && node.source?.startsWith(':')) {
+      refuse(`${node.source} between brackets, which needs quotes because it begins with a colon`, node);
+    }
     // The package only looks at the last character of the document.
-    if (to === this.source.length && /^["']/.test(this.source[from]) && !QUOTED.test(this.source.slice(from, to))) refuse('a text without its closing quote', node);
+    if (to === this.source.length && /^["']/.test(this.source[from]) && !QUOTED.test(this.source.slice(from, to))) {
+      refuse('a text without its closing quote', node);
+    }
   }
 
   private read(node: unknown): unknown {
@@ -104,12 +127,17 @@ class NodeReader {
     this.copies++;
     const allowed = 0.99 - 0.89 * Math.min(1, Math.max(0, (this.values - SMALL) / (LARGE - SMALL)));
     if (this.copies > 100 && this.values > 1000 && this.copies / this.values > allowed) {
-      throw new Refused('aliases that multiply: nearly all of the document would be copies', offsetOf([...this.open][0]));
+      throw new Refused(
+        'aliases that multiply: nearly all of the document would be copies',
+        offsetOf([...this.open][0]),
+      );
     }
   }
 
   private follow<T>(alias: Alias, read: (target: Node) => T): T {
-    if (this.open.has(alias)) throw new Refused(`anchor &${alias.source} that contains an alias of itself`, offsetOf(alias));
+    if (this.open.has(alias)) {
+      throw new Refused(`anchor &${alias.source} that contains an alias of itself`, offsetOf(alias));
+    }
     this.open.add(alias);
     const value = read(this.targets.get(alias)!);
     this.open.delete(alias);
@@ -130,23 +158,35 @@ class NodeReader {
       }
       own.add(name);
       // An assignment to __proto__ would set the prototype.
-      Object.defineProperty(map, name, { value: this.read(value), configurable: true, enumerable: true, writable: true });
+      Object.defineProperty(map, name, {
+        value: this.read(value),
+        configurable: true,
+        enumerable: true,
+        writable: true,
+      });
     }
     return map;
   }
 
   private merge(map: Fields, node: unknown): void {
     this.count();
-    if (isAlias(node) && isMap(this.targets.get(node))) this.follow(node, (target) => this.fill(map, target as YAMLMap));
-    else if (isMap(node)) this.fill(map, node);
-    else throw new Refused(`${MERGE} with a value that is no map`, offsetOf(node));
+    if (isAlias(node) && isMap(this.targets.get(node))) {
+      this.follow(node, (target) => this.fill(map, target as YAMLMap));
+    } else if (isMap(node)) {
+      this.fill(map, node);
+    } else {
+      throw new Refused(`${MERGE} with a value that is no map`, offsetOf(node));
+    }
   }
 
   private key(node: unknown): string {
     this.count();
     if (isAlias(node)) return this.follow(node, (target) => this.key(target));
     if (isMap(node) || isSeq(node)) throw new Refused('a map or a list as a key', offsetOf(node));
-    const name = isScalar(node) && !isPlain(node) ? String(scalarValue(node)) : plainKey(isScalar(node) ? node.source ?? '' : '');
+    const name =
+      isScalar(node) && !isPlain(node)
+        ? String(scalarValue(node))
+        : plainKey(isScalar(node) ? (node.source ?? '') : '');
     return name ?? refuse('null as a key', node);
   }
 }
@@ -169,8 +209,12 @@ function scalarValue(node: Scalar): unknown {
   const isOfType = Object.hasOwn(TYPES, tag) ? TYPES[tag] : undefined;
   if (!isPlain(node) && !isOfType) return source;
   const value = plainValue(source);
-  if (typeof value === 'number' && !Number.isFinite(value)) return refuse(`${source}, which no JSON number can express`, node);
-  return isOfType?.(value) === false ? refuse(`${source}, which is not of the type !!${tag.slice(TAG.length)}`, node) : value;
+  if (typeof value === 'number' && !Number.isFinite(value)) {
+    return refuse(`${source}, which no JSON number can express`, node);
+  }
+  return isOfType?.(value) === false
+    ? refuse(`${source}, which is not of the type !!${tag.slice(TAG.length)}`, node)
+    : value;
 }
 
 function refuse(message: string, node: unknown): never {

@@ -48,7 +48,9 @@ const PASTED: [RegExp, string][] = [
  * https://github.com/kubernetes/apimachinery/blob/master/pkg/util/yaml/decoder.go (YAMLOrJSONDecoder)
  */
 export function readYaml(source: string): YamlDocument[] {
-  return documentsOf(source).map((document) => isTooDeep(document.value) ? refused(document.line, TOO_DEEP) : document);
+  return documentsOf(source).map((document) =>
+    isTooDeep(document.value) ? refused(document.line, TOO_DEEP) : document,
+  );
 }
 
 function documentsOf(source: string): YamlDocument[] {
@@ -57,13 +59,19 @@ function documentsOf(source: string): YamlDocument[] {
   let [end, line] = [0, 1];
   for (let json = jsonObjectAt(text, end); json; json = jsonObjectAt(text, end)) {
     line += breaksIn(text, end, json.from);
-    documents.push(json.repeats ? readPart({ text: text.slice(json.from, json.to), line }) : { line, value: json.value, remarks: [] });
+    documents.push(
+      json.repeats
+        ? readPart({ text: text.slice(json.from, json.to), line })
+        : { line, value: json.value, remarks: [] },
+    );
     line += breaksIn(text, json.from, json.to);
     end = json.to;
   }
   if (documents.length > 1) {
     const after = text.slice(end).search(/\S/);
-    return after < 0 ? documents : [...documents, refused(line + breaksIn(text, end, end + after), 'text after JSON objects that is not JSON')];
+    return after < 0
+      ? documents
+      : [...documents, refused(line + breaksIn(text, end, end + after), 'text after JSON objects that is not JSON')];
   }
   const read = partsOf(text, end, line).map((part) => readPart(part));
   return [...documents, ...read.filter(({ value, remarks, error }) => error || remarks.length > 0 || value !== null)];
@@ -86,7 +94,9 @@ function partsOf(text: string, from: number, firstLine: number): Part[] {
     const [all, mark, rest] = found;
     const after = rest.trim();
     if (mark !== '') parts.push({ text: '', line, error: { line, text: 'a byte order mark (U+FEFF) before ---' } });
-    if (after !== '' && !after.startsWith('#')) parts.push({ text: '', line, error: { line, text: `${after} on the line of a separator (---)` } });
+    if (after !== '' && !after.startsWith('#')) {
+      parts.push({ text: '', line, error: { line, text: `${after} on the line of a separator (---)` } });
+    }
     line += all.endsWith('\n') ? 1 : 0;
     begin = separator.lastIndex;
   }
@@ -109,16 +119,33 @@ function readPart({ text: whole, line: first, error }: Part, mayIndent: boolean 
   if (problem) {
     const indented = mayIndent ? indentEnclosed(text) : text;
     const again = indented === text ? undefined : readPart({ text: indented, line: first }, false);
-    return again && !again.error ? again : refused(lineAt(problem.offset), pastedAt(text, problem.offset) ?? problem.text);
+    return again && !again.error
+      ? again
+      : refused(lineAt(problem.offset), pastedAt(text, problem.offset) ?? problem.text);
   }
   const mark = text.search(/^\ufeff/m);
   const lineEnd = text.search(OTHER_LINE_END);
   const unexpected = [
-    ...text.startsWith('%') ? [{ offset: 0, text: 'kubectl refuses a file with a directive such as %YAML: remove the line' }] : [],
-    ...mark < 0 ? [] : [{ offset: mark, text: 'kubectl reads this byte order mark (U+FEFF) as part of the key: remove it' }],
-    ...lineEnd < 0 ? [] : [{ offset: lineEnd, text: `kubectl reads U+${codeAt(text, lineEnd)} as the end of the line: write "\\u${codeAt(text, lineEnd)}" in quotes` }],
+    ...(text.startsWith('%')
+      ? [{ offset: 0, text: 'kubectl refuses a file with a directive such as %YAML: remove the line' }]
+      : []),
+    ...(mark < 0
+      ? []
+      : [{ offset: mark, text: 'kubectl reads this byte order mark (U+FEFF) as part of the key: remove it' }]),
+    ...(lineEnd < 0
+      ? []
+      : [
+          {
+            offset: lineEnd,
+            text: `kubectl reads U+${codeAt(text, lineEnd)} as the end of the line: write "\\u${codeAt(text, lineEnd)}" in quotes`,
+          },
+        ]),
   ];
-  return { line, value, remarks: [...remarks, ...unexpected].map((remark) => ({ line: lineAt(remark.offset), text: remark.text })) };
+  return {
+    line,
+    value,
+    remarks: [...remarks, ...unexpected].map((remark) => ({ line: lineAt(remark.offset), text: remark.text })),
+  };
 }
 
 /** The complete parser needs much time and memory before it fails on such a text. The margin is for brackets in texts and comments. */

@@ -20,7 +20,8 @@ export function adoptApp(root: IConstruct): Cdk8sCopy {
   warn({
     path: 'app',
     what: 'cdk8s',
-    problem: 'the app uses another copy of cdk8s than cdk8s-data, whose writer can\'t be reached, so texts such as 0o22 and {{ are not quoted for kubectl and Helm',
+    problem:
+      "the app uses another copy of cdk8s than cdk8s-data, whose writer can't be reached, so texts such as 0o22 and {{ are not quoted for kubectl and Helm",
     change: 'install only one: npm ls cdk8s shows the copies, and npm dedupe removes them',
   });
   return { App, Yaml };

@@ -8,7 +8,11 @@ import { sortedKeys } from '../value';
 export class PlainObject extends ApiObject {
   protected readonly applied: JsonPatch[] = [];
 
-  constructor(scope: Construct, id: string, protected readonly manifest: ApiObjectProps) {
+  constructor(
+    scope: Construct,
+    id: string,
+    protected readonly manifest: ApiObjectProps,
+  ) {
     super(scope, id, manifest);
   }
 
@@ -25,7 +29,9 @@ export class PlainObject extends ApiObject {
     const usual = this.applied.length === 0 && !process.env.CDK8S_DISABLE_SORT && !hasCustomResolvers(this);
     const { apiVersion, kind, metadata, ...rest } = this.manifest;
     const plain = usual ? plainCopy(rest) : NOT_PLAIN;
-    return plain === NOT_PLAIN ? super.toJson() : plainDocument({ apiVersion, kind, metadata: this.metadata.toJson(), ...plain });
+    return plain === NOT_PLAIN
+      ? super.toJson()
+      : plainDocument({ apiVersion, kind, metadata: this.metadata.toJson(), ...plain });
   }
 
   /** The rendered content without patches. */

@@ -11,7 +11,10 @@ const PLAIN = /^(?![eE][-+]?\d+$)[a-zA-Z][\w./-]{5,}$/;
 /** Keys that are written like values. */
 const SIMPLE_KEY = /^\w[\w./-]{0,300}$/;
 /** Contains each form that this module writes itself. */
-const SAMPLE = { list: [{ a: 1, b: [[true, 'no'], {}] }, [], 'two\nlines\n'], map: { long: 'word '.repeat(40).trim() } };
+const SAMPLE = {
+  list: [{ a: 1, b: [[true, 'no'], {}] }, [], 'two\nlines\n'],
+  map: { long: 'word '.repeat(40).trim() },
+};
 
 class Unsupported extends Error {}
 
@@ -50,9 +53,9 @@ export function fasterWriter(stringify: Stringify): Stringify {
     const entries = Array.isArray(value)
       ? Array.from(value, (item) => `-${write(item, inner, ' ', ' ')}`)
       : Object.entries(value).map(([key, item]) => {
-        if (!SIMPLE_KEY.test(key)) throw new Unsupported();
-        return `${scalar(key, inner)}:${write(item, inner, ' ', `\n${inner}`)}`;
-      });
+          if (!SIMPLE_KEY.test(key)) throw new Unsupported();
+          return `${scalar(key, inner)}:${write(item, inner, ' ', `\n${inner}`)}`;
+        });
     if (entries.length === 0) return space + (Array.isArray(value) ? '[]' : '{}');
     return opening + entries.join(`\n${indent}`);
   }

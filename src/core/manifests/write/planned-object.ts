@@ -58,7 +58,11 @@ export class PlannedObject extends PlainObject {
   public toJson(): any {
     const json = super.toJson();
     if (this.applied.length === 0) return json;
-    const annotations = { ...json.metadata?.annotations, ...this.manifest.metadata?.annotations, [PATCHED_ANNOTATION]: 'true' };
+    const annotations = {
+      ...json.metadata?.annotations,
+      ...this.manifest.metadata?.annotations,
+      [PATCHED_ANNOTATION]: 'true',
+    };
     return { ...json, metadata: { ...json.metadata, annotations } };
   }
 }

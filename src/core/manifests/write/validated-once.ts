@@ -8,7 +8,9 @@ import { ApiObject, App, Chart, DependencyGraph } from 'cdk8s';
  */
 
 /** The function of cdk8s that `Chart.toJson` calls. It is not part of the public API. */
-interface Internals { _synthChart?: (chart: Chart) => unknown[] }
+interface Internals {
+  _synthChart?: (chart: Chart) => unknown[];
+}
 
 /** Runs the synthesis of an app. Nothing changes if the app is from another copy of cdk8s, or if that version lacks the function. */
 export function validatedOnce<T>(app: App, synthesize: () => T): T {
@@ -32,7 +34,8 @@ export function validatedOnce<T>(app: App, synthesize: () => T): T {
 
 /** The objects of a chart without those of nested charts, each after its dependencies. */
 function manifestsOf(chart: Chart): unknown[] {
-  return new DependencyGraph(chart.node).topology()
+  return new DependencyGraph(chart.node)
+    .topology()
     .filter(ApiObject.isApiObject)
     .filter((object) => Chart.of(object) === chart)
     .map((object) => object.toJson());

@@ -44,7 +44,12 @@ export function markForeignTemplates(value: unknown): void {
 const LONGEST_NUMBER = 200;
 
 function isWrittenHere(text: string): boolean {
-  return (text.length <= LONGEST_NUMBER && NUMERIC.test(text) && NUMBER.test(text.replace(/_/g, ''))) || INDICATORS.includes(text) || text.search(ESCAPED) >= 0 || templates.has(text);
+  return (
+    (text.length <= LONGEST_NUMBER && NUMERIC.test(text) && NUMBER.test(text.replace(/_/g, ''))) ||
+    INDICATORS.includes(text) ||
+    text.search(ESCAPED) >= 0 ||
+    templates.has(text)
+  );
 }
 
 /** Deeper values may contain themselves. */
@@ -72,7 +77,9 @@ function withPlaces(value: unknown, texts: string[], known: Map<object, unknown>
   const before = texts.length;
   const copy = Array.isArray(value)
     ? value.map((item) => withPlaces(item, texts, known))
-    : Object.fromEntries(Object.entries(value).map(([key, item]) => [withPlaces(key, texts, known), withPlaces(item, texts, known)]));
+    : Object.fromEntries(
+        Object.entries(value).map(([key, item]) => [withPlaces(key, texts, known), withPlaces(item, texts, known)]),
+      );
   const result = texts.length > before ? copy : value;
   known.set(value, result);
   return result;
@@ -80,12 +87,15 @@ function withPlaces(value: unknown, texts: string[], known: Map<object, unknown>
 
 /** Writes a string in double quotes. With `indent` its line breaks stay visible, so that diffs are readable. Keys must be on one line. */
 function quoted(text: string, indent?: string): string {
-  const lines = text.split('\n').map((line) => JSON.stringify(line).slice(1, -1)
-    .replace(ESCAPED, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`)
-    .replace(/\{(?=\{)/g, templates.has(text) ? '\\x7b' : '{'));
+  const lines = text.split('\n').map((line) =>
+    JSON.stringify(line)
+      .slice(1, -1)
+      .replace(ESCAPED, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`)
+      .replace(/\{(?=\{)/g, templates.has(text) ? '\\x7b' : '{'),
+  );
   // a backslash at the end of a line removes the line break and the following spaces
   if (indent === undefined) return `"${lines.join('\\n')}"`;
-  return `"${lines.reduce((all, line, at) => at === lines.length - 1 && line === '' ? `${all}\\n` : `${all}\\n\\\n${indent}${line.replace(/^ /, '\\ ')}`)}"`;
+  return `"${lines.reduce((all, line, at) => (at === lines.length - 1 && line === '' ? `${all}\\n` : `${all}\\n\\\n${indent}${line.replace(/^ /, '\\ ')}`))}"`;
 }
 
 /** The faster form of each writer of cdk8s. It remembers how texts are written. */
@@ -100,8 +110,11 @@ function keepingTexts(stringify: typeof Yaml.stringify): typeof Yaml.stringify {
     const known = new Map<object, unknown>();
     const yaml = docs.map((doc) => write(mayNeedPlaces(doc) ? withPlaces(doc, texts, known) : doc)).join('---\n');
     if (texts.length === 0) return yaml;
-    return yaml.replace(/^( *(?:- )*)(.*\ue000.*)$/gm, (_, lead: string, rest: string) =>
-      `${lead}${rest.replace(/\ue000(\d+)\ue001(:?)/g, (__, at: string, colon: string) => quoted(texts[Number(at)], colon ? undefined : ' '.repeat(lead.length + 2)) + colon)}`);
+    return yaml.replace(
+      /^( *(?:- )*)(.*\ue000.*)$/gm,
+      (_, lead: string, rest: string) =>
+        `${lead}${rest.replace(/\ue000(\d+)\ue001(:?)/g, (__, at: string, colon: string) => quoted(texts[Number(at)], colon ? undefined : ' '.repeat(lead.length + 2)) + colon)}`,
+    );
   };
 }
 
@@ -133,7 +146,10 @@ const wrapped = new WeakSet<App>();
 export function keepTexts({ node: { root } }: IConstruct): void {
   if (ownApps.has(root)) return;
   ownApps.add(root);
-  const { App: { prototype }, Yaml: writer } = adoptApp(root);
+  const {
+    App: { prototype },
+    Yaml: writer,
+  } = adoptApp(root);
   if (wrapped.has(prototype)) return;
   wrapped.add(prototype);
   prototype.synth = inOwnApps(prototype.synth, writer);
@@ -142,7 +158,9 @@ export function keepTexts({ node: { root } }: IConstruct): void {
 
 function inOwnApps<T>(method: (this: App) => T, writer: typeof Yaml): (this: App) => T {
   return function () {
-    return ownApps.has(this) ? withKeptTexts(() => validatedOnce(this, () => method.call(this)), writer) : method.call(this);
+    return ownApps.has(this)
+      ? withKeptTexts(() => validatedOnce(this, () => method.call(this)), writer)
+      : method.call(this);
   };
 }
 

@@ -25,7 +25,13 @@ export function ownPods({ system, name }: WorkloadPlan): Record<string, string> 
 
 export function componentConnections(plan: WorkloadPlan, component: ComponentPlan): Connecting {
   const { name, stores = [] } = component;
-  return { name, labels: selector(plan, name), peers: [ownPods(plan)], usesApiServer: hasPermissions(component) || asksApi(plan, component), stores };
+  return {
+    name,
+    labels: selector(plan, name),
+    peers: [ownPods(plan)],
+    usesApiServer: hasPermissions(component) || asksApi(plan, component),
+    stores,
+  };
 }
 
 /** `tasks` have the same name, and so the same labels. `members`: the labels of the pods that tasks connect to. */
@@ -52,14 +58,20 @@ export function egressPolicy(plan: WorkloadPlan, pods: () => Connecting): Manife
   const { name, labels } = pods();
   const rules = ({ peers, usesApiServer, stores }: Connecting): EgressRule[] => [
     toDns(egress),
-    ...peers.length > 0 ? [{ to: peers.map((matchLabels) => ({ podSelector: { matchLabels } })) }] : [],
-    ...usesApiServer ? [toApiServer(egress)] : [],
+    ...(peers.length > 0 ? [{ to: peers.map((matchLabels) => ({ podSelector: { matchLabels } })) }] : []),
+    ...(usesApiServer ? [toApiServer(egress)] : []),
     ...toStores(egress, plan.namespaceName, stores),
   ];
-  return [{
-    apiVersion: 'networking.k8s.io/v1',
-    kind: 'NetworkPolicy',
-    metadata: metadata(plan, `${partName(plan, name)}-egress`, name),
-    spec: { egress: Lazy.any({ produce: () => rules(pods()) }), podSelector: { matchLabels: labels }, policyTypes: ['Egress'] },
-  }];
+  return [
+    {
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'NetworkPolicy',
+      metadata: metadata(plan, `${partName(plan, name)}-egress`, name),
+      spec: {
+        egress: Lazy.any({ produce: () => rules(pods()) }),
+        podSelector: { matchLabels: labels },
+        policyTypes: ['Egress'],
+      },
+    },
+  ];
 }

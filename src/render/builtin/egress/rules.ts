@@ -58,7 +58,11 @@ export function toStores(egress: EgressPlan, namespaceName: string, stores: Obje
 }
 
 /** The port behind a Service is unknown, so a store in the Kubernetes cluster is allowed by its namespace. The services for tokens use HTTPS, like the clouds' stores. */
-function toEndpoint({ storeAddresses }: EgressPlan, ownNamespace: string, { endpoint }: ObjectStoreRequest): EgressRule {
+function toEndpoint(
+  { storeAddresses }: EgressPlan,
+  ownNamespace: string,
+  { endpoint }: ObjectStoreRequest,
+): EgressRule {
   if (endpoint === undefined) return toAddresses(storeAddresses, [HTTPS]);
   const [, scheme, host, port] = /^(https?):\/\/([A-Za-z0-9.-]+)(?::(\d+))?$/.exec(endpoint) ?? [];
   // The endpoint contains a token, whose value is only known at deployment.

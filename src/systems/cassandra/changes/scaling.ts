@@ -3,11 +3,16 @@ import { removalSteps, WITH_OPERATOR } from '../ring';
 
 /** "More members" and "Fewer members" of docs/cassandra/README.md. */
 export const CASSANDRA_SCALING: ManualScaling = {
-  afterGrowth: 'new members join one at a time and copy their data. Then run nodetool cleanup on one old member after the other, '
-    + 'or deleted rows come back when members are removed',
-  beforeRemoval: (ordinals) => `fewer members need a controller that decommissions them, which a cluster with ${WITH_OPERATOR} has. `
-    + `By hand: keep replicas, ${removalSteps(`decommissioned: ${ordinals}`)}`,
-  declared: (members) => `decommissioned moves no data. Let this rule through when nodetool status no longer lists ${members}. Otherwise ${removalSteps()}`,
-  undeclared: (members) => `if nodetool decommission has run on ${members}, each stays out of the ring until you delete its claim and its pod`,
-  removed: (members) => `apply it only if the setup Job has succeeded, which it does when the ring no longer has ${members}; then delete the claims`,
+  afterGrowth:
+    'new members join one at a time and copy their data. Then run nodetool cleanup on one old member after the other, ' +
+    'or deleted rows come back when members are removed',
+  beforeRemoval: (ordinals) =>
+    `fewer members need a controller that decommissions them, which a cluster with ${WITH_OPERATOR} has. ` +
+    `By hand: keep replicas, ${removalSteps(`decommissioned: ${ordinals}`)}`,
+  declared: (members) =>
+    `decommissioned moves no data. Let this rule through when nodetool status no longer lists ${members}. Otherwise ${removalSteps()}`,
+  undeclared: (members) =>
+    `if nodetool decommission has run on ${members}, each stays out of the ring until you delete its claim and its pod`,
+  removed: (members) =>
+    `apply it only if the setup Job has succeeded, which it does when the ring no longer has ${members}; then delete the claims`,
 };

@@ -24,7 +24,7 @@ const TOKEN = /'(?:[^']|'')*'|"(?:[^"]|"")*"|\$\$[^]*?\$\$|\/\*[^]*?\*\/|(?:--|\
 function tokensOf(cql: string): string[] {
   return (cql.match(TOKEN) ?? [])
     .filter((token) => !/^(\/\*|--|\/\/)/.test(token))
-    .map((token) => /^\w/.test(token) ? token.toLowerCase() : token.replace(/^"([a-z][a-z0-9_]*)"$/, '$1'));
+    .map((token) => (/^\w/.test(token) ? token.toLowerCase() : token.replace(/^"([a-z][a-z0-9_]*)"$/, '$1')));
 }
 
 function without(tokens: string[], ...words: string[]): string[] {
@@ -49,23 +49,35 @@ function columnsOf(tokens: string[]): string[][] {
 }
 
 function optionsOf(tokens: string[]): Record<string, number> {
-  return Object.fromEntries(tokens.flatMap((name, at) => {
-    const [, digits] = /^= '?(\d+)'?$/.exec(tokens.slice(at + 1, at + 3).join(' ')) ?? [];
-    return digits === undefined ? [] : [[name, Number(digits)]];
-  }));
+  return Object.fromEntries(
+    tokens.flatMap((name, at) => {
+      const [, digits] = /^= '?(\d+)'?$/.exec(tokens.slice(at + 1, at + 3).join(' ')) ?? [];
+      return digits === undefined ? [] : [[name, Number(digits)]];
+    }),
+  );
 }
 
 export function statementOf(keyspace: string, cql: string): Statement {
-  const noise = [['if', 'not', 'exists'], ['if', 'exists'], [keyspace, '.']];
+  const noise = [
+    ['if', 'not', 'exists'],
+    ['if', 'exists'],
+    [keyspace, '.'],
+  ];
   const tokens = noise.reduce((left, words) => without(left, ...words), tokensOf(cql));
   const [verb, kind, name, ...rest] = tokens[1] === 'custom' ? [tokens[0], ...tokens.slice(2)] : tokens;
   const creates = verb === 'create';
-  const common = { creates, options: optionsOf(rest), ...kind === 'table' && { table: name } };
+  const common = { creates, options: optionsOf(rest), ...(kind === 'table' && { table: name }) };
   if (creates) {
     // Cassandra names an index without a name after its table and its column.
     const subject = name === 'on' ? `index on ${rest.slice(0, rest.indexOf(')') + 1).join('')}` : `${kind} ${name}`;
     return { ...common, definitions: [{ subject, text: rest.join(' ') }] };
   }
   const added = rest[0] === 'add' ? columnsOf(rest.slice(1)) : [];
-  return { ...common, definitions: added.map(([column, ...type]) => ({ subject: `${kind === 'table' ? 'column' : 'field'} ${name}.${column}`, text: type.join(' ') })) };
+  return {
+    ...common,
+    definitions: added.map(([column, ...type]) => ({
+      subject: `${kind === 'table' ? 'column' : 'field'} ${name}.${column}`,
+      text: type.join(' '),
+    })),
+  };
 }

@@ -4,12 +4,22 @@ import { TESTED_CASSANDRA_MINORS } from '../cassandra-version';
 
 /** A member can't read the files of a newer minor version, and a major version reads only those of the one before. */
 export const cassandraTransition: Transition = ({ version: from }, { version: to }) => {
-  const objection = (expected: string, change: string): Objection[] => [{ got: `version ${from} -> ${to}`, expected, change }];
+  const objection = (expected: string, change: string): Objection[] => [
+    { got: `version ${from} -> ${to}`, expected, change },
+  ];
   const step = compareMinors(to, from);
-  if (step < 0) return objection(`Cassandra ${minorOf(from)} or later, because older members can't read its files`, 'keep the version, or create a new cluster');
-  if (majorOf(to) > majorOf(from) + 1) return objection('one major version at a time', `upgrade to Cassandra ${majorOf(from) + 1} first`);
+  if (step < 0) {
+    return objection(
+      `Cassandra ${minorOf(from)} or later, because older members can't read its files`,
+      'keep the version, or create a new cluster',
+    );
+  }
+  if (majorOf(to) > majorOf(from) + 1) {
+    return objection('one major version at a time', `upgrade to Cassandra ${majorOf(from) + 1} first`);
+  }
   if (step === 0 || TESTED_CASSANDRA_MINORS.some((tested) => compareMinors(to, `${tested}.0`) <= 0)) return [];
   return objection(
     `Cassandra ${minorOf(from)}, because this library has not tested the upgrade to ${minorOf(to)}, and there is no way back`,
-    'keep the version, or follow its upgrade notes on a copy of the cluster first, and then let this rule through');
+    'keep the version, or follow its upgrade notes on a copy of the cluster first, and then let this rule through',
+  );
 };

@@ -27,7 +27,9 @@ export class K8ssandraOperator extends InstalledOperator implements IClusterOper
   public static existing(options: ExistingK8ssandraOptions): IClusterOperator {
     const path = 'K8ssandraOperator.existing';
     const { version, namespaceName = 'k8ssandra-operator', watches, watchesAll } = options;
-    return new ExistingK8ssandra(existing(path, K8SSANDRA, version, namespaceName, watchedOf(path, watches, watchesAll, namespaceName)));
+    return new ExistingK8ssandra(
+      existing(path, K8SSANDRA, version, namespaceName, watchedOf(path, watches, watchesAll, namespaceName)),
+    );
   }
 
   /**
@@ -35,12 +37,22 @@ export class K8ssandraOperator extends InstalledOperator implements IClusterOper
    */
   constructor(scope: Construct, id: string, props: K8ssandraOperatorProps) {
     super(scope, id);
-    this._install(K8SSANDRA, props, (asked) => {
-      const named = watchedOf(asked.path, props.watches, props.watchesAll, asked.namespaceName);
-      // For a cluster with Medusa, the operator looks for an old CronJob in its own namespace, and fails if it does not watch it.
-      const watched = named === 'all' ? named : [...new Set([...named, asked.namespaceName])].sort();
-      return { watched, environment: {}, controllers: {}, values: (inherited) => k8ssandraValues(asked, { ...props, ...inherited }, watched) };
-    }, props.certManager);
+    this._install(
+      K8SSANDRA,
+      props,
+      (asked) => {
+        const named = watchedOf(asked.path, props.watches, props.watchesAll, asked.namespaceName);
+        // For a cluster with Medusa, the operator looks for an old CronJob in its own namespace, and fails if it does not watch it.
+        const watched = named === 'all' ? named : [...new Set([...named, asked.namespaceName])].sort();
+        return {
+          watched,
+          environment: {},
+          controllers: {},
+          values: (inherited) => k8ssandraValues(asked, { ...props, ...inherited }, watched),
+        };
+      },
+      props.certManager,
+    );
     installs(this, this);
   }
 

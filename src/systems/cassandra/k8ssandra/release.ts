@@ -10,7 +10,14 @@ const PLURALS = {
   'config.k8ssandra.io': ['clientconfigs'],
   'control.k8ssandra.io': ['cassandratasks', 'k8ssandratasks', 'scheduledtasks'],
   'k8ssandra.io': ['k8ssandraclusters'],
-  'medusa.k8ssandra.io': ['medusabackupjobs', 'medusabackups', 'medusabackupschedules', 'medusaconfigurations', 'medusarestorejobs', 'medusatasks'],
+  'medusa.k8ssandra.io': [
+    'medusabackupjobs',
+    'medusabackups',
+    'medusabackupschedules',
+    'medusaconfigurations',
+    'medusarestorejobs',
+    'medusatasks',
+  ],
   'reaper.k8ssandra.io': ['reapers'],
   'replication.k8ssandra.io': ['replicatedsecrets'],
   'stargate.k8ssandra.io': ['stargates'],
@@ -29,13 +36,23 @@ export const K8SSANDRA: CatalogueEntry = {
     repository: 'https://helm.k8ssandra.io/stable',
     name: 'k8ssandra-operator',
     resources: ['resources', 'cass-operator.resources'],
-    fixedIds: ['securityContext.runAsGroup', 'securityContext.runAsUser', 'cass-operator.securityContext.runAsGroup', 'cass-operator.securityContext.runAsUser'],
+    fixedIds: [
+      'securityContext.runAsGroup',
+      'securityContext.runAsUser',
+      'cass-operator.securityContext.runAsGroup',
+      'cass-operator.securityContext.runAsUser',
+    ],
   },
-  definitions: Object.entries(PLURALS).flatMap(([group, plurals]) => plurals.map((plural) => `${plural}.${group}`)).sort(),
+  definitions: Object.entries(PLURALS)
+    .flatMap(([group, plurals]) => plurals.map((plural) => `${plural}.${group}`))
+    .sort(),
   writtenAs: { 'k8ssandraclusters.k8ssandra.io': 'v1alpha1', 'medusabackupschedules.medusa.k8ssandra.io': 'v1alpha1' },
   needsCertManager: true,
   // the chart starts both without --leader-elect
-  controllers: [{ name: 'k8ssandra-operator', mayHaveReplicas: false }, { name: 'cass-operator', mayHaveReplicas: false }],
+  controllers: [
+    { name: 'k8ssandra-operator', mayHaveReplicas: false },
+    { name: 'cass-operator', mayHaveReplicas: false },
+  ],
   watchedByChart: true,
   ports: [
     { number: 9443, from: 'API server', to: 'both operators: webhooks' },

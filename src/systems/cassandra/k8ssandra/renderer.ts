@@ -15,7 +15,12 @@ import { IInstalledOperator } from '../../../render/operator/installed-operator'
 import { Renderer } from '../../../render/renderer';
 
 /** Returns the renderer for a cluster on a version of k8ssandra-operator. `path`: the cluster's path, for messages. */
-export function k8ssandraRenderer(path: string, operator: IInstalledOperator, namespaceName: string, site: SitePlan): Renderer {
+export function k8ssandraRenderer(
+  path: string,
+  operator: IInstalledOperator,
+  namespaceName: string,
+  site: SitePlan,
+): Renderer {
   checkSees(operator, path, namespaceName, site);
   const name = `${operator.operatorName} ${operator.version}`;
   return {
@@ -30,11 +35,20 @@ export function k8ssandraRenderer(path: string, operator: IInstalledOperator, na
       isRunBy(scope, operator, plan.namespaceName);
       // The operator has no kinds for keyspaces and permissions, so the setup task remains a Job.
       const operating: Operating = {
-        name, duties: [], allowsJobs: true, task: (task) => operatedTask(plan, task), pods: connections(plan), egress: (policy) => kept(plan, policy),
+        name,
+        duties: [],
+        allowsJobs: true,
+        task: (task) => operatedTask(plan, task),
+        pods: connections(plan),
+        egress: (policy) => kept(plan, policy),
       };
       return new CustomWorkload(scope, plan, operating, [
-        ...[...networkPolicies(plan, operator.namespaceName), ...serviceAccounts(plan), clientService(path, plan), cluster(path, plan)]
-          .map((manifest) => kept(plan, manifest)),
+        ...[
+          ...networkPolicies(plan, operator.namespaceName),
+          ...serviceAccounts(plan),
+          clientService(path, plan),
+          cluster(path, plan),
+        ].map((manifest) => kept(plan, manifest)),
         ...medusaObjects(plan),
         ...monitoringObjects(plan),
       ]);

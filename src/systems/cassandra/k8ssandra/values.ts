@@ -6,7 +6,11 @@ import { quantities } from '../../../operators/install/resources';
 import { Watched } from '../../../operators/vendor/watched';
 
 /** Returns the values for charts/k8ssandra-operator 1.32.5, and for the chart of cass-operator that it contains. */
-export function k8ssandraValues({ path, namespaceName }: Asked, props: K8ssandraOperatorProps, watched: Watched): Fields {
+export function k8ssandraValues(
+  { path, namespaceName }: Asked,
+  props: K8ssandraOperatorProps,
+  watched: Watched,
+): Fields {
   const { version, pods, imageRegistry } = props;
   notInChart(path, pods, 'environment', 'priorityClass');
   const registry = imageRegistry === undefined ? {} : { registry: imageRegistry };
@@ -21,10 +25,10 @@ export function k8ssandraValues({ path, namespaceName }: Asked, props: K8ssandra
   return {
     'global': {
       clusterScoped: watched === 'all' || watched.some((name) => name !== namespaceName),
-      ...watched === 'all' ? {} : { watchNamespaces: watched },
+      ...(watched === 'all' ? {} : { watchNamespaces: watched }),
       ...unlessEmpty('commonLabels', pods?.labels),
       // the images of the members' helpers, of Medusa and of Reaper
-      ...imageRegistry === undefined ? {} : { imageConfig: { defaults: { ...registry } } },
+      ...(imageRegistry === undefined ? {} : { imageConfig: { defaults: { ...registry } } }),
     },
     ...ofBoth(),
     'image': { ...registry, tag: `v${version}` },

@@ -39,12 +39,24 @@ export function autoscalerSettings(path: string, autoscaling: FlinkAutoscaling |
   if (autoscaling === undefined) return {};
   const { targetUtilization: target, minParallelism: least, maxParallelism: most, stabilization, window } = autoscaling;
   if (target !== undefined && !(typeof target === 'number' && target > 0 && target <= 1)) {
-    refuse({ path, what: 'autoscaling.targetUtilization', got: String(target), expected: 'a number above 0, up to 1', change: 'write targetUtilization: 0.7' });
+    refuse({
+      path,
+      what: 'autoscaling.targetUtilization',
+      got: String(target),
+      expected: 'a number above 0, up to 1',
+      change: 'write targetUtilization: 0.7',
+    });
   }
   if (least !== undefined) wholeNumber(path, 'autoscaling.minParallelism', least, 1);
   if (most !== undefined) wholeNumber(path, 'autoscaling.maxParallelism', most, 1);
   if (least !== undefined && most !== undefined && least > most) {
-    refuse({ path, what: 'autoscaling.minParallelism', got: `${least} with maxParallelism: ${most}`, expected: `${most} or less`, change: `write minParallelism: ${most}` });
+    refuse({
+      path,
+      what: 'autoscaling.minParallelism',
+      got: `${least} with maxParallelism: ${most}`,
+      expected: `${most} or less`,
+      change: `write minParallelism: ${most}`,
+    });
   }
   const values: Record<string, string | undefined> = {
     'enabled': 'true',
@@ -54,11 +66,15 @@ export function autoscalerSettings(path: string, autoscaling: FlinkAutoscaling |
     'vertex.max-parallelism': most === undefined ? undefined : String(most),
     'vertex.min-parallelism': least === undefined ? undefined : String(least),
   };
-  return Object.fromEntries(Object.entries(values).flatMap(([name, value]) => value === undefined ? [] : [[`job.autoscaler.${name}`, value]]));
+  return Object.fromEntries(
+    Object.entries(values).flatMap(([name, value]) => (value === undefined ? [] : [[`job.autoscaler.${name}`, value]])),
+  );
 }
 
 function seconds(path: string, what: string, duration: Duration | undefined): string | undefined {
   if (duration === undefined) return undefined;
-  const value = required(path, `autoscaling.${what}`, duration, 'toSeconds', 'Duration.minutes(5)').toSeconds({ integral: false });
+  const value = required(path, `autoscaling.${what}`, duration, 'toSeconds', 'Duration.minutes(5)').toSeconds({
+    integral: false,
+  });
   return `${wholeNumber(path, `autoscaling.${what}`, value, 1)} s`;
 }

@@ -17,14 +17,21 @@ const CONFIGURATION = ['spec', 'flinkConfiguration'];
 
 /** Fields of a job that the operator applies without a restart. */
 const LIVE_JOB_FIELDS = [
-  'allowNonRestoredState', 'checkpointTriggerNonce', 'initialSavepointPath', 'initialStateReference', 'savepointRedeployNonce', 'savepointTriggerNonce', 'upgradeMode',
+  'allowNonRestoredState',
+  'checkpointTriggerNonce',
+  'initialSavepointPath',
+  'initialStateReference',
+  'savepointRedeployNonce',
+  'savepointTriggerNonce',
+  'upgradeMode',
 ];
 const LIVE_SETTINGS = /^(job\.autoscaler|parallelism\.default|kubernetes\.operator)/;
 
 const RESTARTS: Record<string, string> = {
   'last-state': 'the operator stops the job and starts it again from its last checkpoint',
   'savepoint': 'the operator stops the job with a savepoint and starts it again from there',
-  'stateless': 'the operator stops the job and starts it again with an empty state, because its upgradeMode is stateless',
+  'stateless':
+    'the operator stops the job and starts it again with an empty state, because its upgradeMode is stateless',
 };
 
 const FLINK_JOB: KnownKind = {
@@ -32,8 +39,17 @@ const FLINK_JOB: KnownKind = {
     if (!before) return [];
     const paths = restartingFields(before, after);
     const restarts = paths.map((path) => ({ effect: Effect.RESTARTED, path, todo: restartOf(before, after) }));
-    const misfits = modeOf(after) === 'stateless' || startsEmpty(before, after) ? [] : [...keyGroups(before, after), ...otherVersion(before, after)];
-    return [...lostState(before, after, paths.length > 0), ...otherMode(before, after), ...otherStart(before, after), ...misfits, ...restarts];
+    const misfits =
+      modeOf(after) === 'stateless' || startsEmpty(before, after)
+        ? []
+        : [...keyGroups(before, after), ...otherVersion(before, after)];
+    return [
+      ...lostState(before, after, paths.length > 0),
+      ...otherMode(before, after),
+      ...otherStart(before, after),
+      ...misfits,
+      ...restarts,
+    ];
   },
 };
 
@@ -58,24 +74,31 @@ function startsEmpty(before: KubeObject, after: KubeObject): boolean {
 
 function restartOf(before: KubeObject, after: KubeObject): string {
   if (at(after, ...JOB) === undefined) return 'the operator restarts the Flink cluster';
-  if (startsEmpty(before, after)) return 'the operator cancels the job, and starts it without state. The earlier state stays in the store';
-  if (redeploys(before, after)) return `the operator cancels the job and starts it from ${at(after, ...INITIAL_PATH)}, so all later records are processed again`;
+  if (startsEmpty(before, after)) {
+    return 'the operator cancels the job, and starts it without state. The earlier state stays in the store';
+  }
+  if (redeploys(before, after)) {
+    return `the operator cancels the job and starts it from ${at(after, ...INITIAL_PATH)}, so all later records are processed again`;
+  }
   const [was, is] = [before, after].map((object) => at(object, ...JOB, 'state') === 'suspended');
   const state = modeOf(after) === 'stateless' ? 'without state' : 'from its last state';
   if (is) return `the operator keeps the job stopped. When it is resumed, it starts ${state}`;
-  return was ? `the operator starts the job ${state}` : RESTARTS[modeOf(after)] ?? 'the operator restarts the job';
+  return was ? `the operator starts the job ${state}` : (RESTARTS[modeOf(after)] ?? 'the operator restarts the job');
 }
 
 /** The operator reads `initialSavepointPath` only at the first deployment, and when the nonce changes. */
 function otherStart(before: KubeObject, after: KubeObject): Consequence[] {
   const fields = [INITIAL_PATH, REDEPLOY_NONCE];
-  if (redeploys(before, after)) return fields.map((path) => ({ effect: Effect.RESTARTED, path, todo: restartOf(before, after) }));
+  if (redeploys(before, after)) {
+    return fields.map((path) => ({ effect: Effect.RESTARTED, path, todo: restartOf(before, after) }));
+  }
   const path = at(after, ...INITIAL_PATH);
   if (path === undefined || path === at(before, ...INITIAL_PATH)) {
     return fields.map((field) => ({ effect: Effect.CONTENTS, path: field, todo: 'the job keeps its state' }));
   }
-  const todo = 'the operator ignores this path for an existing job, which keeps its state. To start it from there, '
-    + `write restoreFrom: Savepoint.at('${path}', '<new name>', { redeploy: true }), or in other manifests a new savepointRedeployNonce`;
+  const todo =
+    'the operator ignores this path for an existing job, which keeps its state. To start it from there, ' +
+    `write restoreFrom: Savepoint.at('${path}', '<new name>', { redeploy: true }), or in other manifests a new savepointRedeployNonce`;
   return [{ effect: Effect.IGNORED, path: INITIAL_PATH, todo }];
 }
 
@@ -83,27 +106,44 @@ function otherStart(before: KubeObject, after: KubeObject): Consequence[] {
 function otherMode(before: KubeObject, after: KubeObject): Consequence[] {
   const [was, is] = [before, after].map((object) => at(object, 'spec', 'mode') ?? 'native');
   if (was === is) return [];
-  const todo = `the operator rejects another mode for an existing FlinkDeployment, and with it all other changes. Keep the mode ${was} (standalone: ${was === 'standalone'}), `
-    + 'or suspend the job, delete the FlinkDeployment, and create it again with the path of its savepoint';
+  const todo =
+    `the operator rejects another mode for an existing FlinkDeployment, and with it all other changes. Keep the mode ${was} (standalone: ${was === 'standalone'}), ` +
+    'or suspend the job, delete the FlinkDeployment, and create it again with the path of its savepoint';
   return [{ effect: Effect.IGNORED, path: ['spec', 'mode'], todo }];
 }
 
 function otherVersion(before: KubeObject, after: KubeObject): Consequence[] {
-  const [was, is] = [before, after].map((object) => /^v(\d+)_(\d+)$/.exec(String(at(object, 'spec', 'flinkVersion')))?.slice(1).join('.'));
-  const problem = was === undefined || is === undefined || redeploys(before, after) ? undefined : versionProblem(was, is);
+  const [was, is] = [before, after].map((object) =>
+    /^v(\d+)_(\d+)$/
+      .exec(String(at(object, 'spec', 'flinkVersion')))
+      ?.slice(1)
+      .join('.'),
+  );
+  const problem =
+    was === undefined || is === undefined || redeploys(before, after) ? undefined : versionProblem(was, is);
   if (problem === undefined) return [];
-  const todo = `${problem}. Restore a savepoint with this version in a second job first, and then let this rule through. To go back to a savepoint of this version, `
-    + "write restoreFrom: Savepoint.at('<path>', '<new name>', { redeploy: true }); to start without state, Savepoint.none('<new name>')";
+  const todo =
+    `${problem}. Restore a savepoint with this version in a second job first, and then let this rule through. To go back to a savepoint of this version, ` +
+    "write restoreFrom: Savepoint.at('<path>', '<new name>', { redeploy: true }); to start without state, Savepoint.none('<new name>')";
   return [{ effect: Effect.UNPREPARED, path: ['spec', 'flinkVersion'], todo }];
 }
 
 function lostState(before: KubeObject, after: KubeObject, restarts: boolean): Consequence[] {
-  if (at(before, ...JOB) === undefined || at(after, ...JOB) === undefined || modeOf(before) === 'stateless' || modeOf(after) !== 'stateless') return [];
-  return [{
-    effect: Effect.KEPT_NO_MORE,
-    path: UPGRADE_MODE,
-    todo: `the job loses its state ${restarts ? 'with this change' : 'with the next change of its spec'}, because it starts again without a savepoint: write upgradeMode: ${modeOf(before)}`,
-  }];
+  if (
+    at(before, ...JOB) === undefined ||
+    at(after, ...JOB) === undefined ||
+    modeOf(before) === 'stateless' ||
+    modeOf(after) !== 'stateless'
+  ) {
+    return [];
+  }
+  return [
+    {
+      effect: Effect.KEPT_NO_MORE,
+      path: UPGRADE_MODE,
+      todo: `the job loses its state ${restarts ? 'with this change' : 'with the next change of its spec'}, because it starts again without a savepoint: write upgradeMode: ${modeOf(before)}`,
+    },
+  ];
 }
 
 /** An explicit maximum parallelism must be equal to that of the state: Checkpoints.loadAndValidateCheckpoint in Flink. */
@@ -111,15 +151,31 @@ function keyGroups(before: KubeObject, after: KubeObject): Consequence[] {
   const path = [...CONFIGURATION, 'pipeline.max-parallelism'];
   const [was, is] = [before, after].map((object) => Number(at(object, ...path)));
   if (!(was > 0 && is > 0) || was === is) return [];
-  if (redeploys(before, after)) return [{ effect: Effect.CONTENTS, path, todo: `the job only starts if that savepoint has the maximum parallelism ${is} too` }];
-  return [{ effect: Effect.UNPREPARED, path, todo: `Flink refuses state that was written with another maximum parallelism, so the job never starts: write ${was} again` }];
+  if (redeploys(before, after)) {
+    return [
+      {
+        effect: Effect.CONTENTS,
+        path,
+        todo: `the job only starts if that savepoint has the maximum parallelism ${is} too`,
+      },
+    ];
+  }
+  return [
+    {
+      effect: Effect.UNPREPARED,
+      path,
+      todo: `Flink refuses state that was written with another maximum parallelism, so the job never starts: write ${was} again`,
+    },
+  ];
 }
 
 /** The changed fields for which the operator restarts the job. */
 function restartingFields(before: KubeObject, after: KubeObject): FieldPath[] {
   const changed = (path: FieldPath) => {
     const [was, is] = [before, after].map((object) => mapOf(at(object, ...path)));
-    return keysOf(was, is).filter((key) => !same(was[key], is[key])).map((key) => [...path, key]);
+    return keysOf(was, is)
+      .filter((key) => !same(was[key], is[key]))
+      .map((key) => [...path, key]);
   };
   const last = (path: FieldPath) => path[path.length - 1];
   return [

@@ -32,7 +32,9 @@ function waysOf(path: string, { standalone = false, autoscaling, settings = {} }
       what: `settings['${key}']`,
       got: shown(value),
       expected: 'a non-empty text for a setting below kubernetes.operator',
-      change: key.startsWith('kubernetes.operator.') ? `write '${key}': ${writtenText(value)}` : 'move settings of Flink to config of the StreamProcessor',
+      change: key.startsWith('kubernetes.operator.')
+        ? `write '${key}': ${writtenText(value)}`
+        : 'move settings of Flink to config of the StreamProcessor',
     });
   }
   return { standalone, settings: { ...autoscalerSettings(path, autoscaling), ...settings } };
@@ -52,7 +54,13 @@ export class FlinkOperator extends InstalledOperator implements IStreamOperator 
   public static existing(options: ExistingFlinkOperatorOptions): IStreamOperator {
     const path = 'FlinkOperator.existing';
     const { version, namespaceName = 'flink-operator', watches, watchesAll } = options;
-    const inCharge = existing(path, FLINK_OPERATOR, version, namespaceName, watchedOf(path, watches, watchesAll, namespaceName));
+    const inCharge = existing(
+      path,
+      FLINK_OPERATOR,
+      version,
+      namespaceName,
+      watchedOf(path, watches, watchesAll, namespaceName),
+    );
     return new ExistingFlinkOperator(inCharge, waysOf(path, options), options.namespaceName !== undefined);
   }
 
@@ -66,14 +74,29 @@ export class FlinkOperator extends InstalledOperator implements IStreamOperator 
     const { path } = this.node;
     this.ways = waysOf(path, props);
     if (props.keystoreSecret !== undefined && props.webhook === false) {
-      refuse({ path, what: 'keystoreSecret', got: `'${props.keystoreSecret}' with webhook: false`, expected: 'no value, because the keystore is for the certificate of the webhook', change: 'remove one of them' });
+      refuse({
+        path,
+        what: 'keystoreSecret',
+        got: `'${props.keystoreSecret}' with webhook: false`,
+        expected: 'no value, because the keystore is for the certificate of the webhook',
+        change: 'remove one of them',
+      });
     }
-    const resources = { operator: quantities(path, props.resources), webhook: quantities(path, props.webhookResources) };
-    this._install(FLINK_OPERATOR, props, (asked) => {
-      const watched = watchedOf(asked.path, props.watches, props.watchesAll, asked.namespaceName);
-      const values = (inherited: Inherited) => flinkOperatorValues(asked, { ...props, ...inherited }, watched, resources);
-      return { watched, environment: {}, controllers: {}, needsCertManager: props.webhook ?? true, values };
-    }, props.certManager);
+    const resources = {
+      operator: quantities(path, props.resources),
+      webhook: quantities(path, props.webhookResources),
+    };
+    this._install(
+      FLINK_OPERATOR,
+      props,
+      (asked) => {
+        const watched = watchedOf(asked.path, props.watches, props.watchesAll, asked.namespaceName);
+        const values = (inherited: Inherited) =>
+          flinkOperatorValues(asked, { ...props, ...inherited }, watched, resources);
+        return { watched, environment: {}, controllers: {}, needsCertManager: props.webhook ?? true, values };
+      },
+      props.certManager,
+    );
   }
 
   /** @internal */
@@ -83,7 +106,11 @@ export class FlinkOperator extends InstalledOperator implements IStreamOperator 
 }
 
 class ExistingFlinkOperator extends ExistingOperator implements IStreamOperator {
-  constructor(inCharge: InCharge, private readonly ways: Ways, private readonly hasKnownNamespace: boolean) {
+  constructor(
+    inCharge: InCharge,
+    private readonly ways: Ways,
+    private readonly hasKnownNamespace: boolean,
+  ) {
     super(inCharge);
   }
 
@@ -93,8 +120,17 @@ class ExistingFlinkOperator extends ExistingOperator implements IStreamOperator 
 }
 
 function mechanismOf(
-  operator: IInstalledOperator, path: string, namespaceName: string, site: SitePlan, ways: Ways, hasKnownNamespace = true,
+  operator: IInstalledOperator,
+  path: string,
+  namespaceName: string,
+  site: SitePlan,
+  ways: Ways,
+  hasKnownNamespace = true,
 ): Renderer {
   checkSees(operator, path, namespaceName, site);
-  return flinkRenderer({ version: operator.version, ...hasKnownNamespace ? { operatorNamespace: operator.namespaceName } : {}, ...ways });
+  return flinkRenderer({
+    version: operator.version,
+    ...(hasKnownNamespace ? { operatorNamespace: operator.namespaceName } : {}),
+    ...ways,
+  });
 }

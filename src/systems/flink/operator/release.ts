@@ -17,7 +17,9 @@ export const FLINK_OPERATOR: CatalogueEntry = {
     fixedIds: ['podSecurityContext.runAsGroup', 'podSecurityContext.runAsUser'],
   },
   definitions: [
-    'flinkbluegreendeployments.flink.apache.org', 'flinkdeployments.flink.apache.org', 'flinksessionjobs.flink.apache.org',
+    'flinkbluegreendeployments.flink.apache.org',
+    'flinkdeployments.flink.apache.org',
+    'flinksessionjobs.flink.apache.org',
     'flinkstatesnapshots.flink.apache.org',
   ],
   writtenAs: { 'flinkdeployments.flink.apache.org': 'v1beta1' },

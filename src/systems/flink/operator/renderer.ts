@@ -13,6 +13,7 @@ export function flinkRenderer(way: FlinkWay): Renderer {
     name,
     issuesCertificates: false,
     operations: operations(way.settings['job.autoscaler.enabled'] === 'true'),
-    render: (scope, plan) => customJob(scope, plan, name, (current) => flinkDeployment(scope.node.path, current, way), connections(plan)),
+    render: (scope, plan) =>
+      customJob(scope, plan, name, (current) => flinkDeployment(scope.node.path, current, way), connections(plan)),
   };
 }

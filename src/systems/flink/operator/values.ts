@@ -14,27 +14,38 @@ const CHART_SETTINGS: Record<string, string> = {
 
 /** Returns the values for the chart: helm/flink-kubernetes-operator/values.yaml at the tag release-1.15.0. */
 export function flinkOperatorValues(
-  asked: Asked, props: FlinkOperatorProps, watched: Watched, resources: { readonly operator?: Quantities; readonly webhook?: Quantities },
+  asked: Asked,
+  props: FlinkOperatorProps,
+  watched: Watched,
+  resources: { readonly operator?: Quantities; readonly webhook?: Quantities },
 ): Record<string, any> {
   const { imageRegistry, pods, webhook = true, keystoreSecret } = props;
   const several = asked.replicas !== undefined && asked.replicas > 1;
   return {
-    ...watched === 'all' ? {} : { watchNamespaces: watched },
-    ...asked.replicas === undefined ? {} : { replicas: asked.replicas },
-    ...several ? { defaultConfiguration: { 'flink-conf.yaml': leading() }, strategy: { type: 'RollingUpdate' } } : {},
+    ...(watched === 'all' ? {} : { watchNamespaces: watched }),
+    ...(asked.replicas === undefined ? {} : { replicas: asked.replicas }),
+    ...(several ? { defaultConfiguration: { 'flink-conf.yaml': leading() }, strategy: { type: 'RollingUpdate' } } : {}),
     ...unlessEmpty('image', moved(imageRegistry, 'apache/flink-kubernetes-operator')),
     ...pullSecrets(pods),
     ...unlessEmpty('operatorPod', {
-      ...several ? { topologySpreadConstraints: apart({ 'app.kubernetes.io/name': 'flink-kubernetes-operator' }, asked.site) } : {},
-      ...resources.operator ? { resources: resources.operator } : {},
-      ...resources.webhook ? { webhook: { resources: resources.webhook } } : {},
+      ...(several
+        ? { topologySpreadConstraints: apart({ 'app.kubernetes.io/name': 'flink-kubernetes-operator' }, asked.site) }
+        : {}),
+      ...(resources.operator ? { resources: resources.operator } : {}),
+      ...(resources.webhook ? { webhook: { resources: resources.webhook } } : {}),
       ...podValues(asked.path, pods),
       ...unlessEmpty('labels', pods?.labels),
       ...unlessEmpty('annotations', pods?.annotations),
       ...unlessEmpty('env', variables(pods)),
     }),
-    ...webhook ? {} : { webhook: { create: false } },
-    ...keystoreSecret === undefined ? {} : { webhook: { keystore: { passwordSecretRef: { key: 'password', name: keystoreSecret }, useDefaultPassword: false } } },
+    ...(webhook ? {} : { webhook: { create: false } }),
+    ...(keystoreSecret === undefined
+      ? {}
+      : {
+          webhook: {
+            keystore: { passwordSecretRef: { key: 'password', name: keystoreSecret }, useDefaultPassword: false },
+          },
+        }),
   };
 }
 
@@ -45,5 +56,8 @@ function leading(): string {
     'kubernetes.operator.leader-election.enabled': 'true',
     'kubernetes.operator.leader-election.lease-name': 'flink-operator-lease',
   };
-  return Object.keys(settings).sort().map((key) => `${key}: ${settings[key]}\n`).join('');
+  return Object.keys(settings)
+    .sort()
+    .map((key) => `${key}: ${settings[key]}\n`)
+    .join('');
 }

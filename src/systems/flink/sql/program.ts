@@ -18,23 +18,41 @@ const MOST_BYTES = 96 * 1024;
 export function sqlProgram(request: StreamRequest, version: FlinkVersion, statements: string): Program {
   const { path } = request;
   if (majorOf(version.version) < 2) {
-    refuse({ path, what: 'version', got: `${version.version} with FlinkApplication.sql`, expected: "2.0.0 or later, because older versions can't run a script as an application", change: 'write version: FlinkVersion.V2_3_0' });
+    refuse({
+      path,
+      what: 'version',
+      got: `${version.version} with FlinkApplication.sql`,
+      expected: "2.0.0 or later, because older versions can't run a script as an application",
+      change: 'write version: FlinkVersion.V2_3_0',
+    });
   }
   const tables = baseTables(request);
   checkInherited(path, statements, tables);
   const script = [...tables.map(createTable), statements].join('\n');
   if (Buffer.byteLength(script) > MOST_BYTES) {
-    refuse({ path, what: 'statements', got: `${Buffer.byteLength(script)} bytes with the tables of reads and writes`, expected: `at most ${MOST_BYTES}, because they are part of a command line`, change: 'split them into several processors' });
+    refuse({
+      path,
+      what: 'statements',
+      got: `${Buffer.byteLength(script)} bytes with the tables of reads and writes`,
+      expected: `at most ${MOST_BYTES}, because they are part of a command line`,
+      change: 'split them into several processors',
+    });
   }
   // The argument must not begin like an option, as a comment does.
   const argument = script.startsWith('-') ? `\n${script}` : script;
-  return { archive: `local:///opt/flink/opt/flink-sql-gateway-${version.version}.jar`, entry: SQL_DRIVER, arguments: ['--script', argument] };
+  return {
+    archive: `local:///opt/flink/opt/flink-sql-gateway-${version.version}.jar`,
+    entry: SQL_DRIVER,
+    arguments: ['--script', argument],
+  };
 }
 
 /** Refuses `LIKE` with the name of a topic or store that is not declared, and that the script does not create itself. */
 function checkInherited(path: string, script: string, tables: BaseTable[]): void {
   const statements = statementsOf(script);
-  const created = statements.flatMap((statement) => /^CREATE (?:TEMPORARY )?TABLE (?:IF NOT EXISTS )?`([^`]*)`/i.exec(statement)?.[1] ?? []);
+  const created = statements.flatMap(
+    (statement) => /^CREATE (?:TEMPORARY )?TABLE (?:IF NOT EXISTS )?`([^`]*)`/i.exec(statement)?.[1] ?? [],
+  );
   const declared = tables.map(({ name }) => name);
   for (const statement of statements) {
     const [, name] = /^CREATE .*\bLIKE ?`([^`]*\/[^`]*)`/i.exec(statement) ?? [];

@@ -8,7 +8,8 @@ const STARTS_SET = /^(EXECUTE |BEGIN |EXPLAIN |COMPILE .*)STATEMENT SET\b/i;
 /** Settings of the planner, and the name of the job. Others could contradict the settings that the library derives. */
 const MAY_BE_SET = /^(table\.|pipeline\.name$)/;
 /** An option whose name ends like that of a secret, with a value that is no reference to a file. */
-const SECRET_OPTION = /'([\w.-]*(?:password|secret|token|credential|(?:secret|account)[.-](?:access[.-])?key))' ?= ?'(?!\$\{)[^']/i;
+const SECRET_OPTION =
+  /'([\w.-]*(?:password|secret|token|credential|(?:secret|account)[.-](?:access[.-])?key))' ?= ?'(?!\$\{)[^']/i;
 
 /** Returns the statements of a script, without comments and with single spaces. */
 export function statementsOf(script: string): string[] {
@@ -24,10 +25,22 @@ export function statementsOf(script: string): string[] {
 export function checkedStatements(path: string, script: string): string {
   const statements = typeof script === 'string' && !script.includes('\0') ? statementsOf(script) : [];
   if (statements.length === 0) {
-    refuse({ path, what: 'statements', got: shown(script), expected: 'a text with SQL', change: "write statements: readFileSync('job.sql', 'utf8')" });
+    refuse({
+      path,
+      what: 'statements',
+      got: shown(script),
+      expected: 'a text with SQL',
+      change: "write statements: readFileSync('job.sql', 'utf8')",
+    });
   }
   if (statements.length === 1 && /^\S+\.sql$/.test(statements[0])) {
-    refuse({ path, what: 'statements', got: shown(script), expected: 'the SQL itself, not the name of a file', change: `write statements: readFileSync('${statements[0]}', 'utf8')` });
+    refuse({
+      path,
+      what: 'statements',
+      got: shown(script),
+      expected: 'the SQL itself, not the name of a file',
+      change: `write statements: readFileSync('${statements[0]}', 'utf8')`,
+    });
   }
   checkOneJob(path, statements);
   for (const statement of statements) {
@@ -61,7 +74,8 @@ function checkSetting(path: string, statement: string): void {
     path,
     what: 'statements',
     problem: `they change the setting '${key}', which the library could not check against the declaration`,
-    change: 'remove that statement, and write the value in config, or in the prop that defines it, such as parallelism or checkpointEvery',
+    change:
+      'remove that statement, and write the value in config, or in the prop that defines it, such as parallelism or checkpointEvery',
   });
 }
 

@@ -15,14 +15,19 @@ export interface BaseTable {
 export function baseTables(request: StreamRequest): BaseTable[] {
   return [
     ...(request.servers ?? []).flatMap((server) => topicTables(request, server)),
-    ...storeAddresses(request).map((address) => ({ name: address, options: { connector: 'filesystem', path: address } })),
+    ...storeAddresses(request).map((address) => ({
+      name: address,
+      options: { connector: 'filesystem', path: address },
+    })),
   ];
 }
 
 /** Formats the statement that creates the table, in one line. */
 export function createTable({ name, options }: BaseTable): string {
   const quoted = (text: string) => `'${text.replace(/'/g, "''")}'`;
-  const pairs = Object.keys(options).sort().map((key) => `${quoted(key)} = ${quoted(options[key])}`);
+  const pairs = Object.keys(options)
+    .sort()
+    .map((key) => `${quoted(key)} = ${quoted(options[key])}`);
   return `CREATE TEMPORARY TABLE \`${name}\` WITH (${pairs.join(', ')});`;
 }
 
@@ -31,15 +36,21 @@ function topicTables({ name: processor, flows }: StreamRequest, server: FlowServ
   const written = flows.filter(({ name, direction }) => direction === FlowDirection.OUT && name.startsWith(prefix));
   const read = Object.keys(server.partitions);
   const topics = new Set([...read, ...written.map(({ name }) => name.slice(prefix.length))]);
-  const client = Object.entries(shaded(server.clientSettings, SHADED_PACKAGE)).map(([key, value]) => [`properties.${key}`, value]);
+  const client = Object.entries(shaded(server.clientSettings, SHADED_PACKAGE)).map(([key, value]) => [
+    `properties.${key}`,
+    value,
+  ]);
   return [...topics].map((topic) => ({
     name: `${prefix}${topic}`,
     options: {
       connector: 'kafka',
       topic,
       ...Object.fromEntries(client),
-      ...read.includes(topic) ? sourceOptions(processor) : {},
-      ...transactionOptions(`${processor}-${topic}`, written.filter(({ name }) => name === `${prefix}${topic}`)),
+      ...(read.includes(topic) ? sourceOptions(processor) : {}),
+      ...transactionOptions(
+        `${processor}-${topic}`,
+        written.filter(({ name }) => name === `${prefix}${topic}`),
+      ),
     },
   }));
 }
@@ -49,7 +60,11 @@ function topicTables({ name: processor, flows }: StreamRequest, server: FlowServ
  * do, because the connector `upsert-kafka` refuses it.
  */
 function sourceOptions(group: string): Record<string, string> {
-  return { 'properties.group.id': group, 'properties.isolation.level': 'read_committed', 'properties.auto.offset.reset': 'earliest' };
+  return {
+    'properties.group.id': group,
+    'properties.isolation.level': 'read_committed',
+    'properties.auto.offset.reset': 'earliest',
+  };
 }
 
 /** Each sink needs another prefix, or the sinks abort each other's transactions. Without these options, a sink writes at least once. */

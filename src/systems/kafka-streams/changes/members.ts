@@ -26,17 +26,30 @@ export function memberChanges(before: DeclaredSystem, after: DeclaredSystem): Of
 }
 
 function membersOf(system: DeclaredSystem): Members | undefined {
-  const { members, suspended = false, template = '{}' } = system.workloads.find(({ component }) => component === WORKER) ?? {};
+  const {
+    members,
+    suspended = false,
+    template = '{}',
+  } = system.workloads.find(({ component }) => component === WORKER) ?? {};
   if (members === undefined) return undefined;
-  return { system, pods: members, threads: Number(settingOf(system, 'num.stream.threads')), suspended, template: JSON.parse(template) };
+  return {
+    system,
+    pods: members,
+    threads: Number(settingOf(system, 'num.stream.threads')),
+    suspended,
+    template: JSON.parse(template),
+  };
 }
 
-const sessionOf = ({ system }: Members) => `${Number(settingOf(system, 'main.consumer.session.timeout.ms')) / 1000} s (sessionTimeout)`;
+const sessionOf = ({ system }: Members) =>
+  `${Number(settingOf(system, 'main.consumer.session.timeout.ms')) / 1000} s (sessionTimeout)`;
 
 /** Returns the claims of the pods that are removed. */
 function claimsOf(was: Members, is: Members): string {
   const claim = (ordinal: number) => `${STATE_VOLUME}-${was.system.name}-${WORKER}-${ordinal}`;
-  return was.pods - is.pods === 1 ? `the claim ${claim(is.pods)}` : `the claims ${claim(is.pods)} to ${claim(was.pods - 1)}`;
+  return was.pods - is.pods === 1
+    ? `the claim ${claim(is.pods)}`
+    : `the claims ${claim(is.pods)} to ${claim(was.pods - 1)}`;
 }
 
 function scaledDuringRestart(was: Members, is: Members): OfProcessor[] {
@@ -44,8 +57,9 @@ function scaledDuringRestart(was: Members, is: Members): OfProcessor[] {
   // a single pod has other settings and no placement, so only its images can be kept
   const kept = was.pods === 1 || is.pods === 1 ? imagesOf : withoutPlacement;
   if (JSON.stringify(kept(was.template)) === JSON.stringify(kept(is.template))) return [];
-  const todo = `pods would restart during the rebalance, which then waits up to ${sessionOf(was)} for each of them, and no pod can commit meanwhile. `
-    + `Scale in a separate change: parallelism: ${was.pods * is.threads} keeps the number of pods`;
+  const todo =
+    `pods would restart during the rebalance, which then waits up to ${sessionOf(was)} for each of them, and no pod can commit meanwhile. ` +
+    `Scale in a separate change: parallelism: ${was.pods * is.threads} keeps the number of pods`;
   return [{ effect: Effect.UNPREPARED, path: ['pods'], was: was.pods, is: is.pods, todo }];
 }
 
@@ -55,7 +69,10 @@ function imagesOf(template: unknown): unknown[] {
 
 /** The placement of a program without stores depends on the number of pods. */
 function withoutPlacement(template: unknown): unknown {
-  return { ...mapOf(template), spec: { ...mapOf(at(template, 'spec')), affinity: undefined, topologySpreadConstraints: undefined } };
+  return {
+    ...mapOf(template),
+    spec: { ...mapOf(at(template, 'spec')), affinity: undefined, topologySpreadConstraints: undefined },
+  };
 }
 
 function fewerPods(was: Members, is: Members): OfProcessor[] {
@@ -64,9 +81,13 @@ function fewerPods(was: Members, is: Members): OfProcessor[] {
   const pause = `the tasks of the removed pods pause for ${sessionOf(was)}`;
   if (!hasStores(was.system)) return [{ ...change, effect: Effect.CONTENTS, todo: pause }];
   const standbys = Number(settingOf(was.system, 'num.standby.replicas'));
-  const restored = was.pods - is.pods <= standbys ? 'Other pods continue from their standby replicas: wait until these have caught up'
-    : `Tasks that lose all their copies also pause until their state is restored from Kafka${standbys > 0 ? `: with a large state, remove ${standbys} at a time` : ''}`;
-  return [{ ...change, effect: Effect.MOVED, todo: `${pause}, and Kubernetes deletes ${claimsOf(was, is)}. ${restored}` }];
+  const restored =
+    was.pods - is.pods <= standbys
+      ? 'Other pods continue from their standby replicas: wait until these have caught up'
+      : `Tasks that lose all their copies also pause until their state is restored from Kafka${standbys > 0 ? `: with a large state, remove ${standbys} at a time` : ''}`;
+  return [
+    { ...change, effect: Effect.MOVED, todo: `${pause}, and Kubernetes deletes ${claimsOf(was, is)}. ${restored}` },
+  ];
 }
 
 /** Kubernetes deletes the claims of a scale-in together with their pods, and a suspended processor has none. */

@@ -27,7 +27,8 @@ function otherId(was: DeclaredSystem, is: DeclaredSystem): OfProcessor[] {
 
 /** A processor that is removed while another one with the same sources is added. */
 export function renamed(was: DeclaredSystem, added: DeclaredSystem[]): OfProcessor[] {
-  const sourcesOf = (system: DeclaredSystem) => [settingOf(system, 'bootstrap.servers'), ...properties(system, SOURCES_FILE).keys()].join();
+  const sourcesOf = (system: DeclaredSystem) =>
+    [settingOf(system, 'bootstrap.servers'), ...properties(system, SOURCES_FILE).keys()].join();
   const successor = added.find((one) => sourcesOf(one) === sourcesOf(was));
   if (!successor || added.some((one) => idOf(one) === idOf(was))) return [];
   const todo = `${successor.name} seems to be its new name. It has another application id, so it ${STARTS_OVER}: write processorName: '${was.name}'`;
@@ -42,16 +43,21 @@ function otherSources(was: DeclaredSystem, is: DeclaredSystem): OfProcessor[] {
     return [{ effect: Effect.STATE_LOST, path: ['reads'], was: formerCluster, is: cluster, todo }];
   }
   const [formerHost, host] = [was, is].map((system) => settingOf(system, 'bootstrap.servers')?.replace(/:\d+/g, ''));
-  if (formerHost !== host) return [otherAddress(formerHost, host, formerCluster !== undefined && cluster !== undefined)];
+  if (formerHost !== host) {
+    return [otherAddress(formerHost, host, formerCluster !== undefined && cluster !== undefined)];
+  }
   if (!hasStores(was)) return [];
-  return [...from].filter(([topic, partitions]) => to.has(topic) && to.get(topic) !== partitions).map(([topic, partitions]) => ({
-    effect: Effect.UNPREPARED,
-    path: ['reads', `[${topic}]`, 'partitions'],
-    was: Number(partitions),
-    is: Number(to.get(topic)),
-    todo: 'its internal topics keep their partitions, so the program stops with "Existing internal topic has invalid partitions", and keys would move '
-      + `away from their state. Keep partitions: ${partitions}, or declare a new topic and a second processor`,
-  }));
+  return [...from]
+    .filter(([topic, partitions]) => to.has(topic) && to.get(topic) !== partitions)
+    .map(([topic, partitions]) => ({
+      effect: Effect.UNPREPARED,
+      path: ['reads', `[${topic}]`, 'partitions'],
+      was: Number(partitions),
+      is: Number(to.get(topic)),
+      todo:
+        'its internal topics keep their partitions, so the program stops with "Existing internal topic has invalid partitions", and keys would move ' +
+        `away from their state. Keep partitions: ${partitions}, or declare a new topic and a second processor`,
+    }));
 }
 
 /** A declared cluster keeps its host name. An external one may have several. */
@@ -59,11 +65,20 @@ function otherAddress(was: string | undefined, is: string | undefined, declared:
   const fix = 'its offsets and state stay in the previous cluster. Declare a second processor for the new one';
   return declared
     ? { effect: Effect.STATE_LOST, path: ['reads'], was, is, todo: fix }
-    : { effect: Effect.UNPREPARED, path: ['config', 'bootstrap.servers'], was, is, todo: `if this is another Kafka cluster, ${fix}. Otherwise let this rule through` };
+    : {
+        effect: Effect.UNPREPARED,
+        path: ['config', 'bootstrap.servers'],
+        was,
+        is,
+        todo: `if this is another Kafka cluster, ${fix}. Otherwise let this rule through`,
+      };
 }
 
 /** The minor versions that changed the format of stores, so that older versions can't open them. */
-const NEW_FORMATS = [[4, 0], [4, 3]];
+const NEW_FORMATS = [
+  [4, 0],
+  [4, 3],
+];
 
 function downgrade(was: DeclaredSystem, is: DeclaredSystem): OfProcessor[] {
   const [from, to] = [was, is].map(({ name, files }) => files[`${name}-${WORKER}`]?.[VERSION_FILE]?.trim());
@@ -71,7 +86,8 @@ function downgrade(was: DeclaredSystem, is: DeclaredSystem): OfProcessor[] {
   const reaches = (version: string, minor: number[]) => compareMinors(version, minor.join('.')) >= 0;
   const format = NEW_FORMATS.find((first) => reaches(from, first) && !reaches(to, first));
   if (!format) return [];
-  const todo = `versions before ${format.join('.')} can't open the stores on the volumes. Let this rule through, and when a pod has the older version, delete `
-    + `its claim and then the pod, so that it restores its state: kubectl delete --wait=false pvc/state-${was.name}-${WORKER}-N pod/${was.name}-${WORKER}-N`;
+  const todo =
+    `versions before ${format.join('.')} can't open the stores on the volumes. Let this rule through, and when a pod has the older version, delete ` +
+    `its claim and then the pod, so that it restores its state: kubectl delete --wait=false pvc/state-${was.name}-${WORKER}-N pod/${was.name}-${WORKER}-N`;
   return [{ effect: Effect.UNPREPARED, path: ['version'], was: from, is: to, todo }];
 }

@@ -22,11 +22,13 @@ export function brokerLosses(was: ClusterSettings, is: ClusterSettings): BrokerL
     const former = was.topics.get(name);
     if (!former || ownsChange(former, topic)) continue;
     for (const { what } of lossesOf({ topic: former, brokers: was.brokers }, { topic, brokers: is.brokers })) {
-      affected.set(what, [...affected.get(what) ?? [], name]);
+      affected.set(what, [...(affected.get(what) ?? []), name]);
     }
   }
   if (affected.size === 0) return [];
-  const lost = [...affected].map(([what, topics]) => `${what} in ${count(topics.length, 'topic')} without a setting for it: ${shown(topics)}`);
+  const lost = [...affected].map(
+    ([what, topics]) => `${what} in ${count(topics.length, 'topic')} without a setting for it: ${shown(topics)}`,
+  );
   const todo = `${lost.join('. ')}. Write the former value, or set it for these topics. ${ACCEPT}`;
   return changed.map((key) => ({ key, todo }));
 }
@@ -34,5 +36,5 @@ export function brokerLosses(was: ClusterSettings, is: ClusterSettings): BrokerL
 const MOST_NAMES = 5;
 
 function shown(names: string[]): string {
-  return [...names.slice(0, MOST_NAMES), ...names.length > MOST_NAMES ? ['...'] : []].join(', ');
+  return [...names.slice(0, MOST_NAMES), ...(names.length > MOST_NAMES ? ['...'] : [])].join(', ');
 }

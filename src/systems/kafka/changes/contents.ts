@@ -25,15 +25,25 @@ export function contentsOf({ workloads, files }: DeclaredSystem): Contents {
   for (const record of records('ACLS')) {
     // a principal may contain spaces
     const [, operation, type, pattern, name, principal] = /^(\S+) (\S+) (\S+) (\S+) (.+)$/.exec(record) ?? [];
-    if (principal !== undefined) users.set(principal, [...users.get(principal) ?? [], { operation, type, name, prefixed: pattern === 'PREFIXED' }]);
+    if (principal !== undefined) {
+      users.set(principal, [
+        ...(users.get(principal) ?? []),
+        { operation, type, name, prefixed: pattern === 'PREFIXED' },
+      ]);
+    }
   }
   // In release 7a4735d the file of the controllers had the same name.
-  const ofBrokers = Object.values(files).map((file) => recordsOf(file['server.properties'])).filter((lines) => !lines.includes('process.roles=controller')).flat();
+  const ofBrokers = Object.values(files)
+    .map((file) => recordsOf(file['server.properties']))
+    .filter((lines) => !lines.includes('process.roles=controller'))
+    .flat();
   return {
-    topics: new Map(records('TOPICS').map((record) => {
-      const [name, partitions, replicas, ...settings] = record.split(' ');
-      return [name, { partitions: Number(partitions), replicas: Number(replicas), settings: settingsOf(settings) }];
-    })),
+    topics: new Map(
+      records('TOPICS').map((record) => {
+        const [name, partitions, replicas, ...settings] = record.split(' ');
+        return [name, { partitions: Number(partitions), replicas: Number(replicas), settings: settingsOf(settings) }];
+      }),
+    ),
     users,
     revoked: records('REVOKED'),
     brokers: settingsOf([...ofBrokers, ...records('SETTINGS')]),
@@ -41,7 +51,10 @@ export function contentsOf({ workloads, files }: DeclaredSystem): Contents {
 }
 
 function recordsOf(text = ''): string[] {
-  return text.split('\n').map((line) => line.trim()).filter((line) => line !== '');
+  return text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
 }
 
 function settingsOf(pairs: string[]): Settings {

@@ -9,24 +9,28 @@ import { CompareSystems, DeclaredSystem, sameSystem, SystemChange } from '../../
 import { BROKER } from '../identity';
 
 /** The effects on topics, users and records when the Job of a changed cluster runs. */
-export const kafkaChanges: CompareSystems = (previous, next) => next.flatMap((system) => {
-  const former = sameSystem(system, previous);
-  if (!former) return [];
-  const builtin = [former, system].every(runsBrokers);
-  if (!builtin && ![former, system].every(hasJobsBesideOperator)) return [];
-  const [was, is] = [contentsOf(former), contentsOf(system)];
-  const shape = [...builtin ? [...moreCopies(was, is), ...listenerChanges(was, is)] : [], ...otherIssuer(former, system)];
-  const changes: InCluster[] = [
-    ...shape.map((change) => ({ kind: 'KafkaCluster', ...change })),
-    ...builtin ? [...clusterChanges(was, is), ...topicChanges(was, is)] : [],
-    ...userChanges(was, is),
-  ];
-  return changes.map(({ name, ...change }) => ({
-    ...system.namespace === undefined ? {} : { namespace: system.namespace },
-    name: [system.name, ...name === undefined ? [] : [name]].join('/'),
-    ...change,
-  }));
-});
+export const kafkaChanges: CompareSystems = (previous, next) =>
+  next.flatMap((system) => {
+    const former = sameSystem(system, previous);
+    if (!former) return [];
+    const builtin = [former, system].every(runsBrokers);
+    if (!builtin && ![former, system].every(hasJobsBesideOperator)) return [];
+    const [was, is] = [contentsOf(former), contentsOf(system)];
+    const shape = [
+      ...(builtin ? [...moreCopies(was, is), ...listenerChanges(was, is)] : []),
+      ...otherIssuer(former, system),
+    ];
+    const changes: InCluster[] = [
+      ...shape.map((change) => ({ kind: 'KafkaCluster', ...change })),
+      ...(builtin ? [...clusterChanges(was, is), ...topicChanges(was, is)] : []),
+      ...userChanges(was, is),
+    ];
+    return changes.map(({ name, ...change }) => ({
+      ...(system.namespace === undefined ? {} : { namespace: system.namespace }),
+      name: [system.name, ...(name === undefined ? [] : [name])].join('/'),
+      ...change,
+    }));
+  });
 
 /** A change without the name of the cluster. `name` is undefined for the cluster itself. */
 type InCluster = Omit<SystemChange, 'name' | 'namespace'> & { readonly name?: string };
@@ -42,11 +46,18 @@ function hasJobsBesideOperator({ workloads, resources }: DeclaredSystem): boolea
 
 /** The brokers' settings, for topics that don't have their own. */
 function clusterChanges(was: Contents, is: Contents): InCluster[] {
-  const told = (effect: Effect, key: string, todo: string) => ({ kind: 'KafkaCluster', path: ['config', key], was: was.brokers[key], is: is.brokers[key], effect, todo });
+  const told = (effect: Effect, key: string, todo: string) => ({
+    kind: 'KafkaCluster',
+    path: ['config', key],
+    was: was.brokers[key],
+    is: is.brokers[key],
+    effect,
+    todo,
+  });
   const sizes = refusedByBrokers(was.brokers, is.brokers, settingsOf(was).topics.values());
   return [
     ...brokerLosses(settingsOf(was), settingsOf(is)).map(({ key, todo }) => told(Effect.EXPIRED, key, todo)),
-    ...sizes === undefined ? [] : [told(Effect.ENDPOINT, BROKER_SIZE, sizes)],
+    ...(sizes === undefined ? [] : [told(Effect.ENDPOINT, BROKER_SIZE, sizes)]),
   ];
 }
 
@@ -57,33 +68,65 @@ function settingsOf({ brokers, topics }: Contents): ClusterSettings {
 function topicChanges(was: Contents, is: Contents): InCluster[] {
   return [...was.topics].flatMap(([name, former]): InCluster[] => {
     const topic = is.topics.get(name);
-    const told = (effect: Effect, path: string[], todo: string, before?: unknown, after?: unknown) =>
-      ({ kind: 'KafkaTopic', name, path, effect, todo, was: before, is: after });
+    const told = (effect: Effect, path: string[], todo: string, before?: unknown, after?: unknown) => ({
+      kind: 'KafkaTopic',
+      name,
+      path,
+      effect,
+      todo,
+      was: before,
+      is: after,
+    });
     if (!topic) {
-      return [told(Effect.CONTENTS, [], 'the topic and its records stay in Kafka. When no client needs them any more, delete the topic with kafka-topics.sh --delete')];
+      return [
+        told(
+          Effect.CONTENTS,
+          [],
+          'the topic and its records stay in Kafka. When no client needs them any more, delete the topic with kafka-topics.sh --delete',
+        ),
+      ];
     }
-    const number = (field: 'partitions' | 'replicas', path: string) => (effect: Effect, todo: string) => told(effect, [path], todo, former[field], topic[field]);
+    const number = (field: 'partitions' | 'replicas', path: string) => (effect: Effect, todo: string) =>
+      told(effect, [path], todo, former[field], topic[field]);
     const [partitions, replicas] = [number('partitions', 'partitions'), number('replicas', 'replicationFactor')];
-    const setting = (effect: Effect, key: string, todo: string) => told(effect, ['config', key], todo, former.settings[key], topic.settings[key]);
-    const [before, after] = [{ topic: former.settings, brokers: was.brokers }, { topic: topic.settings, brokers: is.brokers }];
+    const setting = (effect: Effect, key: string, todo: string) =>
+      told(effect, ['config', key], todo, former.settings[key], topic.settings[key]);
+    const [before, after] = [
+      { topic: former.settings, brokers: was.brokers },
+      { topic: topic.settings, brokers: is.brokers },
+    ];
     const sizes = refusedSizes(before, after);
     return [
       ...topicLosses(before, after).map(({ key, todo }) => setting(Effect.EXPIRED, key, todo)),
-      ...sizes === undefined ? [] : [setting(Effect.ENDPOINT, TOPIC_SIZE, sizes)],
-      ...topic.partitions < former.partitions
-        ? [partitions(Effect.IGNORED, `Kafka can't remove partitions. ${HELD}. Write partitions: ${former.partitions}, or add a topic with another name and move its clients`)] : [],
-      ...topic.partitions > former.partitions ? [partitions(Effect.CONTENTS, MORE_PARTITIONS)] : [],
-      ...topic.replicas !== former.replicas
-        ? [replicas(Effect.IGNORED, `the Job doesn't move copies. ${HELD}. Write replicationFactor: ${former.replicas}, or let kafka-reassign-partitions.sh change the copies first, and then let this rule through`)] : [],
+      ...(sizes === undefined ? [] : [setting(Effect.ENDPOINT, TOPIC_SIZE, sizes)]),
+      ...(topic.partitions < former.partitions
+        ? [
+            partitions(
+              Effect.IGNORED,
+              `Kafka can't remove partitions. ${HELD}. Write partitions: ${former.partitions}, or add a topic with another name and move its clients`,
+            ),
+          ]
+        : []),
+      ...(topic.partitions > former.partitions ? [partitions(Effect.CONTENTS, MORE_PARTITIONS)] : []),
+      ...(topic.replicas !== former.replicas
+        ? [
+            replicas(
+              Effect.IGNORED,
+              `the Job doesn't move copies. ${HELD}. Write replicationFactor: ${former.replicas}, or let kafka-reassign-partitions.sh change the copies first, and then let this rule through`,
+            ),
+          ]
+        : []),
     ];
   });
 }
 
 /** topics.sh refuses before it changes anything, and tasks.sh continues with the other tasks. */
-const HELD = 'The Job fails, and creates or changes no topic of this cluster until this change is reverted; it still updates users and rights';
+const HELD =
+  'The Job fails, and creates or changes no topic of this cluster until this change is reverted; it still updates users and rights';
 
 /** Also used for the topics of an operator. */
-export const MORE_PARTITIONS = 'records with the same key go to another partition from now on, so that consumers may read them out of order';
+export const MORE_PARTITIONS =
+  'records with the same key go to another partition from now on, so that consumers may read them out of order';
 
 function userChanges(was: Contents, is: Contents): InCluster[] {
   return [...was.users].flatMap(([principal, former]): InCluster[] => {
@@ -99,12 +142,14 @@ function userChanges(was: Contents, is: Contents): InCluster[] {
       }));
     }
     if (is.revoked.includes(principal)) return [];
-    return [{
-      ...user,
-      path: [],
-      effect: Effect.IGNORED,
-      todo: `Kafka keeps it: it can still log in, and has all its rights. If its clients have stopped, add revoke('${principal}') to the cluster in this change; if not, let this rule through, and add it in the next change`,
-    }];
+    return [
+      {
+        ...user,
+        path: [],
+        effect: Effect.IGNORED,
+        todo: `Kafka keeps it: it can still log in, and has all its rights. If its clients have stopped, add revoke('${principal}') to the cluster in this change; if not, let this rule through, and add it in the next change`,
+      },
+    ];
   });
 }
 

@@ -11,7 +11,13 @@ export type Settings = Readonly<Record<string, unknown>>;
 
 /** The settings of topics and of brokers that define how long records are kept. */
 const TOPIC_KEYS = ['cleanup.policy', 'retention.bytes', 'retention.ms'];
-export const BROKER_KEYS = ['log.cleanup.policy', 'log.retention.bytes', 'log.retention.hours', 'log.retention.minutes', 'log.retention.ms'];
+export const BROKER_KEYS = [
+  'log.cleanup.policy',
+  'log.retention.bytes',
+  'log.retention.hours',
+  'log.retention.minutes',
+  'log.retention.ms',
+];
 
 /** A topic, and the settings of the brokers, which apply if the topic has none. */
 export interface Kept {
@@ -31,14 +37,33 @@ export interface Loss {
 export function lossesOf(before: Kept, after: Kept): Loss[] {
   const [was, is] = [keepingOf(before), keepingOf(after)];
   const policy = { key: 'cleanup.policy', keep: was.policy };
-  const limits = (key: string, former: number) => was.deletes ? { key, keep: former === Infinity ? '-1' : String(former) } : policy;
+  const limits = (key: string, former: number) =>
+    was.deletes ? { key, keep: former === Infinity ? '-1' : String(former) } : policy;
   return [
-    ...is.compacts && !was.compacts
-      ? [{ ...policy, what: 'Kafka keeps only the last record of each key, and deletes all others and those without a key' }] : [],
-    ...is.milliseconds < was.milliseconds
-      ? [{ ...limits('retention.ms', was.milliseconds), what: `Kafka deletes all records that are older than ${time(is.milliseconds)} (before: ${time(was.milliseconds)})` }] : [],
-    ...is.bytes < was.bytes
-      ? [{ ...limits('retention.bytes', was.bytes), what: `Kafka deletes the oldest records of each partition that is larger than ${bytes(is.bytes)} (before: ${size(was.bytes)})` }] : [],
+    ...(is.compacts && !was.compacts
+      ? [
+          {
+            ...policy,
+            what: 'Kafka keeps only the last record of each key, and deletes all others and those without a key',
+          },
+        ]
+      : []),
+    ...(is.milliseconds < was.milliseconds
+      ? [
+          {
+            ...limits('retention.ms', was.milliseconds),
+            what: `Kafka deletes all records that are older than ${time(is.milliseconds)} (before: ${time(was.milliseconds)})`,
+          },
+        ]
+      : []),
+    ...(is.bytes < was.bytes
+      ? [
+          {
+            ...limits('retention.bytes', was.bytes),
+            what: `Kafka deletes the oldest records of each partition that is larger than ${bytes(is.bytes)} (before: ${size(was.bytes)})`,
+          },
+        ]
+      : []),
   ];
 }
 
@@ -53,7 +78,11 @@ export const ACCEPT = 'If these records are not needed, let this rule through';
 /** Returns the changed settings of a topic that delete records. */
 export function topicLosses(before: Kept, after: Kept): { readonly key: string; readonly todo: string }[] {
   return ownsChange(before.topic, after.topic)
-    ? lossesOf(before, after).map(({ key, what, keep }) => ({ key, todo: `${what}. Write '${key}': '${keep}'. ${ACCEPT}` })) : [];
+    ? lossesOf(before, after).map(({ key, what, keep }) => ({
+        key,
+        todo: `${what}. Write '${key}': '${keep}'. ${ACCEPT}`,
+      }))
+    : [];
 }
 
 interface Keeping {
@@ -91,7 +120,13 @@ function limit(value: unknown): number {
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
-const UNITS: [number, string][] = [[24 * HOUR, 'day'], [HOUR, 'hour'], [MINUTE, 'minute'], [1000, 'second'], [1, 'millisecond']];
+const UNITS: [number, string][] = [
+  [24 * HOUR, 'day'],
+  [HOUR, 'hour'],
+  [MINUTE, 'minute'],
+  [1000, 'second'],
+  [1, 'millisecond'],
+];
 
 function time(milliseconds: number): string {
   if (milliseconds === Infinity) return 'no limit';

@@ -12,7 +12,9 @@ const DEFAULT = 1048588;
 
 /** Describes what happens to producers if a topic only accepts smaller batches than before. Returns undefined otherwise. */
 export function refusedSizes(before: Kept, after: Kept): string | undefined {
-  return before.topic[TOPIC_SIZE] === after.topic[TOPIC_SIZE] ? undefined : lowered(largestOf(before), largestOf(after));
+  return before.topic[TOPIC_SIZE] === after.topic[TOPIC_SIZE]
+    ? undefined
+    : lowered(largestOf(before), largestOf(after));
 }
 
 /** Returns the same for a changed setting of the brokers, for topics without their own setting. */
@@ -27,8 +29,10 @@ function largestOf({ topic, brokers }: Kept): number {
 
 function lowered(was: number, is: number): string | undefined {
   if (!(is < was)) return undefined;
-  return `the brokers refuse batches of records that are larger than ${size(is)} (before: ${size(was)}), and running producers may send them. `
-    + `Set max.request.size of the producers to ${is} or less first, and then let this rule through`;
+  return (
+    `the brokers refuse batches of records that are larger than ${size(is)} (before: ${size(was)}), and running producers may send them. ` +
+    `Set max.request.size of the producers to ${is} or less first, and then let this rule through`
+  );
 }
 
 /** Kafka's default is 12 bytes more than 1 MiB. */

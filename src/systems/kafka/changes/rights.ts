@@ -27,7 +27,12 @@ export function lostRights(was: Right[], is: Right[]): LostRight[] {
     const key = `${type} ${name}`;
     const instead = gained.find((other) => other.type === type && other.operation === operation)?.name;
     const former = lost.get(key);
-    lost.set(key, { type, name, operations: [...former?.operations ?? [], operation], instead: former?.instead ?? instead });
+    lost.set(key, {
+      type,
+      name,
+      operations: [...(former?.operations ?? []), operation],
+      instead: former?.instead ?? instead,
+    });
   }
   return [...lost.values()];
 }
@@ -40,7 +45,9 @@ function without(rights: Right[], others: Right[]): Right[] {
 }
 
 function covers(given: Right, asked: Right): boolean {
-  const named = given.name === '*' || (given.prefixed ? asked.name.startsWith(given.name) : given.name === asked.name && !asked.prefixed);
+  const named =
+    given.name === '*' ||
+    (given.prefixed ? asked.name.startsWith(given.name) : given.name === asked.name && !asked.prefixed);
   return given.type === asked.type && ['ALL', asked.operation].includes(given.operation) && named;
 }
 
@@ -50,11 +57,13 @@ const WORDS: Record<string, string> = { GROUP: 'consumer group', TOPIC: 'topic',
 export function lostText({ type, name, instead }: LostRight): string {
   const what = `${WORDS[type] ?? type.toLowerCase()} ${name}`;
   if (instead !== undefined && type === 'GROUP') {
-    return `clients that run now still use ${what}, and are refused at once. A new group has no offsets, so that its consumers skip records or read them again (auto.offset.reset). `
-      + `Write ${name} again, or declare the rights on both, stop the consumers, and copy the offsets to ${instead} with kafka-consumer-groups.sh --reset-offsets --from-file`;
+    return (
+      `clients that run now still use ${what}, and are refused at once. A new group has no offsets, so that its consumers skip records or read them again (auto.offset.reset). ` +
+      `Write ${name} again, or declare the rights on both, stop the consumers, and copy the offsets to ${instead} with kafka-consumer-groups.sh --reset-offsets --from-file`
+    );
   }
   return instead === undefined
     ? `clients that still use ${what} are refused at once: deploy clients that no longer need it first`
-    : `clients that run now still use ${what}, and are refused at once, before they restart with ${instead}. `
-      + `Declare the rights on both, move the clients to ${instead}, and remove those on ${name} in a later change`;
+    : `clients that run now still use ${what}, and are refused at once, before they restart with ${instead}. ` +
+        `Declare the rights on both, move the clients to ${instead}, and remove those on ${name} in a later change`;
 }

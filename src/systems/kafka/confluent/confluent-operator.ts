@@ -44,7 +44,12 @@ export class ConfluentOperator extends InstalledOperator implements IClusterOper
     const { licenseSecret } = props;
     // the value is not printed, because it may be the licence itself
     if (licenseSecret !== undefined && !isNamespaceName(licenseSecret)) {
-      refuse({ path, what: 'licenseSecret', problem: 'it is not a name of at most 63 lower-case letters, digits and hyphens', change: "write the name of the Secret, such as 'confluent-license'" });
+      refuse({
+        path,
+        what: 'licenseSecret',
+        problem: 'it is not a name of at most 63 lower-case letters, digits and hyphens',
+        change: "write the name of the Secret, such as 'confluent-license'",
+      });
     }
     this.globalLicense = licenseSecret !== undefined;
     this._install(CONFLUENT, props, (asked) => {
@@ -69,7 +74,10 @@ export class ConfluentOperator extends InstalledOperator implements IClusterOper
 }
 
 class ExistingConfluent extends ExistingOperator implements IClusterOperator {
-  constructor(inCharge: InCharge, private readonly globalLicense: boolean) {
+  constructor(
+    inCharge: InCharge,
+    private readonly globalLicense: boolean,
+  ) {
     super(inCharge);
   }
 

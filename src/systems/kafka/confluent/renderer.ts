@@ -17,7 +17,11 @@ import { Renderer } from '../../../render/renderer';
  * @throws if the operator does not watch the namespace, or does not support the Kubernetes version
  */
 export function confluentRenderer(
-  path: string, operator: IInstalledOperator, namespaceName: string, site: SitePlan, globalLicense: boolean,
+  path: string,
+  operator: IInstalledOperator,
+  namespaceName: string,
+  site: SitePlan,
+  globalLicense: boolean,
 ): Renderer {
   checkSees(operator, path, namespaceName, site);
   const name = `${operator.operatorName} ${operator.version}`;
@@ -29,7 +33,12 @@ export function confluentRenderer(
     render: (scope, plan) => {
       checkPlan(path, plan);
       isRunBy(scope, operator, namespaceName);
-      const workload = new ConfluentWorkload(scope, plan, { name, version: operator.version, namespaceName: operator.namespaceName, globalLicense });
+      const workload = new ConfluentWorkload(scope, plan, {
+        name,
+        version: operator.version,
+        namespaceName: operator.namespaceName,
+        globalLicense,
+      });
       if (!globalLicense) warnOfTrial(scope);
       return workload;
     },
@@ -42,6 +51,8 @@ const warned = new WeakSet<IConstruct>();
 function warnOfTrial({ node: { root, path } }: Construct): void {
   if (warned.has(root)) return;
   warned.add(root);
-  warn(`${path}: operator: Confluent for Kubernetes needs a commercial licence after 30 days (${LATEST_DOCS}/co-license.md). `
-    + 'If you have one, write licenseSecret in ConfluentOperator, or globalLicense: true in ConfluentOperator.existing().');
+  warn(
+    `${path}: operator: Confluent for Kubernetes needs a commercial licence after 30 days (${LATEST_DOCS}/co-license.md). ` +
+      'If you have one, write licenseSecret in ConfluentOperator, or globalLicense: true in ConfluentOperator.existing().',
+  );
 }

@@ -14,24 +14,37 @@ import { withNodeSelector } from '../custom-resources';
 export const OPERATOR_LABELS = { app: 'confluent-operator' };
 
 /** Returns the values for the chart. */
-export function confluentValues({ path, replicas, site }: Asked, props: ConfluentOperatorProps, watched: Watched): Fields {
+export function confluentValues(
+  { path, replicas, site }: Asked,
+  props: ConfluentOperatorProps,
+  watched: Watched,
+): Fields {
   const { pods, imageRegistry, licenseSecret } = props;
   const { nodeSelector, ...placement } = podValues(path, pods);
   const [pullSecret, ...more] = pods?.imagePullSecrets ?? [];
   if (more.length > 0) {
-    refuse({ path, what: 'pods.imagePullSecrets', got: `${more.length + 1}`, expected: 'only one, because the chart supports no more', change: 'put the credentials of all registries into one Secret' });
+    refuse({
+      path,
+      what: 'pods.imagePullSecrets',
+      got: `${more.length + 1}`,
+      expected: 'only one, because the chart supports no more',
+      change: 'put the credentials of all registries into one Secret',
+    });
   }
   return {
     // kRaftEnabled lets the operator write the cluster ID into PersistentVolumes, which needs cluster-wide permissions
-    ...watched === 'all' ? { namespaced: false, kRaftEnabled: true } : { namespaced: true, namespaceList: watched },
-    ...licenseSecret === undefined ? {} : { license: { secretRef: licenseSecret } },
-    ...imageRegistry === undefined ? {} : { image: { registry: imageRegistry } },
-    ...pullSecret === undefined ? {} : { imagePullSecretRef: pullSecret },
-    ...replicas === undefined ? {} : { replicas },
+    ...(watched === 'all' ? { namespaced: false, kRaftEnabled: true } : { namespaced: true, namespaceList: watched }),
+    ...(licenseSecret === undefined ? {} : { license: { secretRef: licenseSecret } }),
+    ...(imageRegistry === undefined ? {} : { image: { registry: imageRegistry } }),
+    ...(pullSecret === undefined ? {} : { imagePullSecretRef: pullSecret }),
+    ...(replicas === undefined ? {} : { replicas }),
     ...unlessEmpty('resources', quantities(path, props.resources)),
-    ...unlessEmpty('affinity', withNodeSelector((replicas ?? 1) > 1 ? apartByAffinity(OPERATOR_LABELS, site) : undefined, nodeSelector)),
+    ...unlessEmpty(
+      'affinity',
+      withNodeSelector((replicas ?? 1) > 1 ? apartByAffinity(OPERATOR_LABELS, site) : undefined, nodeSelector),
+    ),
     // https://github.com/confluentinc/confluent-kubernetes-examples/tree/master/security/openshift-security
-    ...site.admission?.assignsUsers ? { podSecurity: { enabled: false } } : {},
+    ...(site.admission?.assignsUsers ? { podSecurity: { enabled: false } } : {}),
     ...placement,
     ...unlessEmpty('pod', { ...unlessEmpty('annotations', pods?.annotations), ...unlessEmpty('labels', pods?.labels) }),
     ...unlessEmpty('customEnvVars', variables(pods)),
@@ -39,7 +52,10 @@ export function confluentValues({ path, replicas, site }: Asked, props: Confluen
 }
 
 /** Returns the version of the chart. */
-export function chartVersionOf(path: string, { version, chartVersion = CHART_VERSIONS[version] }: ConfluentOperatorProps): string {
+export function chartVersionOf(
+  path: string,
+  { version, chartVersion = CHART_VERSIONS[version] }: ConfluentOperatorProps,
+): string {
   // the operator's own version is the likely mistake, and no chart has it
   if (isVersion(String(chartVersion)) && chartVersion !== version) return chartVersion;
   const { repository, name } = CONFLUENT.chart!;

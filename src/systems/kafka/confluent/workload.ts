@@ -28,8 +28,19 @@ export class ConfluentWorkload extends CustomWorkload {
     const { path } = scope.node;
     const image = toolsImage(plan);
     const bootstrap = `${dnsName(plan.site, headlessName(plan, BROKER))}:${PORTS.internal}`;
-    const task = (planned: TaskPlan): TaskPlan => ({ ...planned, image, environment: { ...planned.environment, BOOTSTRAP: bootstrap } });
-    const operating = { name: operator.name, duties: DUTIES, allowsJobs: true, content: topic, task, pods: connections(plan) };
+    const task = (planned: TaskPlan): TaskPlan => ({
+      ...planned,
+      image,
+      environment: { ...planned.environment, BOOTSTRAP: bootstrap },
+    });
+    const operating = {
+      name: operator.name,
+      duties: DUTIES,
+      allowsJobs: true,
+      content: topic,
+      task,
+      pods: connections(plan),
+    };
     super(scope, plan, operating, confluentCluster(path, plan, operator));
     this.clusterPath = path;
   }

@@ -15,7 +15,12 @@ function portOf(address: string): number {
  * Allows the workers to connect to the ports of addresses outside of the program, if the platform asks for egress rules. A NetworkPolicy can't name a host,
  * so it allows all hosts.
  */
-export function allowEgress(scope: Construct, plan: WorkloadPlan, podLabels: Record<string, string>, addresses: string[]): void {
+export function allowEgress(
+  scope: Construct,
+  plan: WorkloadPlan,
+  podLabels: Record<string, string>,
+  addresses: string[],
+): void {
   if (!plan.site.egress) return;
   for (const port of addresses.map(portOf)) {
     const name = `${plan.name}-egress-to-${port}`;

@@ -1,5 +1,11 @@
 import { ApiObject } from 'cdk8s';
-import { INetworkPolicyPeer, IPodSelector, LabelSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
+import {
+  INetworkPolicyPeer,
+  IPodSelector,
+  LabelSelector,
+  NetworkPolicyPeerConfig,
+  PodSelectorConfig,
+} from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { KafkaCaptureOptions } from './capture/capture-options';
 import { DEBEZIUM, hasDebezium } from './capture/debezium';
@@ -55,21 +61,33 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
     super(scope, id);
     const { path } = this.node;
     const kafka = required(path, 'kafka', props?.kafka, '_clientOf', "new KafkaCluster(chart, 'events', { ... })");
-    const name = this.connectName = word(path, 'connectName', props.connectName ?? id, 'connect');
+    const name = (this.connectName = word(path, 'connectName', props.connectName ?? id, 'connect'));
     this.namespaceName = namespaceOf(this);
     this.onStrimzi = kafka._operator?.operatorName === STRIMZI.name;
-    this.podLabels = this.onStrimzi ? connectPods(name) : { [NAME_LABEL]: SYSTEM, [INSTANCE_LABEL]: name, [COMPONENT_LABEL]: WORKER };
+    this.podLabels = this.onStrimzi
+      ? connectPods(name)
+      : { [NAME_LABEL]: SYSTEM, [INSTANCE_LABEL]: name, [COMPONENT_LABEL]: WORKER };
     const grantee = jobGrantee(this, this.namespaceName, name);
     const declared = this.request(props);
     const delivery = declared.promise.delivery!;
-    const asClient = { path, name, namespaceName: this.namespaceName, peer: this, delivery, whenPlanned: grantee.whenPlanned };
+    const asClient = {
+      path,
+      name,
+      namespaceName: this.namespaceName,
+      peer: this,
+      delivery,
+      whenPlanned: grantee.whenPlanned,
+    };
     const clientOf = (cluster: KafkaCluster) => cluster._clientOf(asClient);
     const client = clientOf(kafka);
     this.addInternalTopics(kafka, client.user);
-    const request = this.declared = withResolvedTokens(this, { ...declared, kafka: client.common });
+    const request = (this.declared = withResolvedTokens(this, { ...declared, kafka: client.common }));
     const plan = workersPlan(request);
     const renderer = this.onStrimzi ? strimziConnectRenderer(request, kafka._operator!, client.user) : BUILTIN;
-    const naming = { prop: `connectName '${name}'`, change: 'give one of them another connectName, and its connectors other names' };
+    const naming = {
+      prop: `connectName '${name}'`,
+      change: 'give one of them another connectName, and its connectors other names',
+    };
     this.workload = new PlannedWorkload(this, plan, renderer, naming, request.pods);
     this.workload.addTask('connectors', () => connectorsTask(plan, [...this.connectors.values()]));
     this.workload.addTask('restart', () => restartTask(plan));
@@ -123,7 +141,12 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
     const what = `addCapture('${name}')`;
     this.checkName('addCapture', name);
     if (typeof options?.database?._connectCapture !== 'function') {
-      refuse({ path: this.node.path, what: `${what}.database`, problem: 'only the changes of a PostgreSQL database of this program can be captured', change: 'pass the result of PostgresCluster.addDatabase()' });
+      refuse({
+        path: this.node.path,
+        what: `${what}.database`,
+        problem: 'only the changes of a PostgreSQL database of this program can be captured',
+        change: 'pass the result of PostgresCluster.addDatabase()',
+      });
     }
     this.addDebezium(what);
     return KafkaCapture._of(this.home, name, options);
@@ -164,7 +187,13 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
 
   private request(given: KafkaConnectProps): Omit<WorkersRequest, 'kafka'> {
     const { path } = this.node;
-    const site = required(path, 'platform', given.platform ?? Platform.of(this), 'toSite', 'Platform.onPrem()').toSite();
+    const site = required(
+      path,
+      'platform',
+      given.platform ?? Platform.of(this),
+      'toSite',
+      'Platform.onPrem()',
+    ).toSite();
     const props = withDefaults(path, site, given);
     const { version, promise: ofKafka } = props.kafka.plan;
     const { survives = ofKafka.survives, delivery = Delivery.EXACTLY_ONCE } = props.guarantees ?? {};
@@ -190,13 +219,23 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
 
   /** Declares the workers' topics and permissions in Kafka. */
   private addInternalTopics(kafka: KafkaCluster, user?: KafkaUser): void {
-    const { connectName: name, node: { path } } = this;
+    const {
+      connectName: name,
+      node: { path },
+    } = this;
     const topics = Object.keys(INTERNAL_TOPICS).map((kind) => internalTopic(name, kind));
     const taken = topics.find((topic) => kafka._topic(topic));
     if (taken !== undefined) {
-      refuse({ path, what: 'connectName', problem: `the workers need the topic '${taken}', which is already declared`, change: `write connectName: '${name}-2'` });
+      refuse({
+        path,
+        what: 'connectName',
+        problem: `the workers need the topic '${taken}', which is already declared`,
+        change: `write connectName: '${name}-2'`,
+      });
     }
-    Object.values(INTERNAL_TOPICS).forEach((partitions, at) => kafka.addTopic(topics[at], { partitions, config: { 'cleanup.policy': 'compact' } }));
+    Object.values(INTERNAL_TOPICS).forEach((partitions, at) =>
+      kafka.addTopic(topics[at], { partitions, config: { 'cleanup.policy': 'compact' } }),
+    );
     user?._allowConnectWorkers(name, topics);
   }
 
@@ -208,19 +247,33 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       const change = `build an image from Strimzi's Kafka image with ${DEBEZIUM.url} unpacked in /opt/kafka/plugins, and write image`;
       refuse({ path, what, problem: "Strimzi's image lacks Debezium, and its workers can't download plugins", change });
     }
-    this.workload.changePods(WORKER, (worker) => ({ ...worker, environment: { ...worker.environment, ...pluginVariables([...plugins, DEBEZIUM]) } }));
+    this.workload.changePods(WORKER, (worker) => ({
+      ...worker,
+      environment: { ...worker.environment, ...pluginVariables([...plugins, DEBEZIUM]) },
+    }));
     this.home.allowEgress([DEBEZIUM.url]);
   }
 
   private checkName(method: string, name: string): void {
     if (typeof name === 'string' && /^[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?$/.test(name)) return;
-    refuse({ path: this.node.path, what: method, got: `the name ${shown(name)}`, expected: 'at most 40 lower-case letters, digits and hyphens', change: `write ${method}('orders', ...)` });
+    refuse({
+      path: this.node.path,
+      what: method,
+      got: `the name ${shown(name)}`,
+      expected: 'at most 40 lower-case letters, digits and hyphens',
+      change: `write ${method}('orders', ...)`,
+    });
   }
 
   private add(declared: ContentPlan): void {
     const connector = withResolvedTokens(this, declared);
     if (this.connectors.has(connector.name)) {
-      refuse({ path: this.node.path, what: `connector '${connector.name}'`, problem: 'the name is declared twice', change: 'give one of them another name' });
+      refuse({
+        path: this.node.path,
+        what: `connector '${connector.name}'`,
+        problem: 'the name is declared twice',
+        change: 'give one of them another name',
+      });
     }
     this.connectors.set(connector.name, connector);
     this.workload.addContent(() => connector);

@@ -97,7 +97,12 @@ export const OF_OPTIONS: OwnedSettings = [
   [/^tasks\.max$/, 'it follows from parallelism'],
 ];
 
-const OF_READS: OwnedSettings = [[/^(topics|topics\.regex|consumer\.override\.group\.id)$/, 'it follows from reads, which also grants the permissions']];
+const OF_READS: OwnedSettings = [
+  [
+    /^(topics|topics\.regex|consumer\.override\.group\.id)$/,
+    'it follows from reads, which also grants the permissions',
+  ],
+];
 
 /**
  * A connector of a `KafkaConnect`. It takes grants, such as `database.grantReadWriteData(connector)`. Their files and variables go to the workers, so all
@@ -108,16 +113,28 @@ export class KafkaConnector extends Construct {
   public static _of(home: ConnectorHome, name: string, options: KafkaConnectorOptions): KafkaConnector {
     const { path } = home.scope.node;
     const what = `addConnector('${name}')`;
-    const { className, parallelism = 1, suspended } = required(path, what, options, 'className', "{ className: 'com.example.SinkConnector' }");
+    const {
+      className,
+      parallelism = 1,
+      suspended,
+    } = required(path, what, options, 'className', "{ className: 'com.example.SinkConnector' }");
     if (typeof className !== 'string' || !/^[\w.$]+$/.test(className)) {
-      refuse({ path, what: `${what}.className`, got: shown(className), expected: 'the name of a Java class', change: "write className: 'com.example.SinkConnector'" });
+      refuse({
+        path,
+        what: `${what}.className`,
+        got: shown(className),
+        expected: 'the name of a Java class',
+        change: "write className: 'com.example.SinkConnector'",
+      });
     }
-    const [reads, writes] = (['reads', 'writes'] as const).map((prop) => topicNames(home, `${what}.${prop}`, options[prop]));
+    const [reads, writes] = (['reads', 'writes'] as const).map((prop) =>
+      topicNames(home, `${what}.${prop}`, options[prop]),
+    );
     const group = sinkGroup(home.connectName, name);
     const settings = {
       'connector.class': className,
       'tasks.max': String(wholeNumber(path, `${what}.parallelism`, parallelism, 1)),
-      ...reads.length > 0 && { 'topics': reads.join(','), 'consumer.override.group.id': group },
+      ...(reads.length > 0 && { 'topics': reads.join(','), 'consumer.override.group.id': group }),
       ...userSettings(home, what, options, reads.length > 0 ? [...OF_OPTIONS, ...OF_READS] : OF_OPTIONS),
     };
     checkOwnSlot(path, what, options.config);
@@ -127,24 +144,53 @@ export class KafkaConnector extends Construct {
     return new KafkaConnector(home.scope, name);
   }
 
-  private constructor(scope: Construct, /** Its name in Kafka Connect. */ public readonly connectorName: string) {
+  private constructor(
+    scope: Construct,
+    /** Its name in Kafka Connect. */ public readonly connectorName: string,
+  ) {
     super(scope, `connector-${connectorName}`);
   }
 }
 
 /** Returns the checked `config` of a connector with the references to its Secrets, and mounts these. */
-export function userSettings(home: ConnectorHome, what: string, options: CommonConnectorOptions, owned: OwnedSettings): Record<string, string> {
+export function userSettings(
+  home: ConnectorHome,
+  what: string,
+  options: CommonConnectorOptions,
+  owned: OwnedSettings,
+): Record<string, string> {
   const { path } = home.scope.node;
   const { config = {}, secrets = [] } = options;
   const example = "{ setting: 'connection.password', secretName: 'warehouse', key: 'password' }";
-  if (!Array.isArray(secrets)) refuse({ path, what: `${what}.secrets`, got: shown(secrets), expected: 'a list', change: `write secrets: [${example}]` });
+  if (!Array.isArray(secrets)) {
+    refuse({
+      path,
+      what: `${what}.secrets`,
+      got: shown(secrets),
+      expected: 'a list',
+      change: `write secrets: [${example}]`,
+    });
+  }
   const settings = { ...config };
   secrets.forEach((secret, at) => {
     const { setting, secretName, key } = secret ?? {};
     if (![setting, secretName, key].every((text) => typeof text === 'string' && /^[\w.-]+$/.test(text))) {
-      refuse({ path, what: `${what}.secrets[${at}]`, got: shown(secret), expected: 'a setting, the name of a Secret and a key', change: `write ${example}` });
+      refuse({
+        path,
+        what: `${what}.secrets[${at}]`,
+        got: shown(secret),
+        expected: 'a setting, the name of a Secret and a key',
+        change: `write ${example}`,
+      });
     }
-    if (Object.hasOwn(settings, setting)) refuse({ path, what: `${what}.secrets[${at}]`, problem: `'${setting}' is set twice`, change: 'remove one of them' });
+    if (Object.hasOwn(settings, setting)) {
+      refuse({
+        path,
+        what: `${what}.secrets[${at}]`,
+        problem: `'${setting}' is set twice`,
+        change: 'remove one of them',
+      });
+    }
     settings[setting] = `\${directory:${mountSecret(home, secretName)}:${key}}`;
   });
   checkSettings(path, `${what}.config`, settings, owned);
@@ -155,7 +201,7 @@ export function userSettings(home: ConnectorHome, what: string, options: CommonC
 export function mountSecret(home: ConnectorHome, secretName: string, key?: string): string {
   const folder = key === undefined ? secretName : `${secretName}_${key}`;
   const path = `${SECRETS_PATH}/${folder}`;
-  home.mount({ name: `secret-${contentHash(folder, 10)}`, secretName, path, ...key !== undefined && { key } });
+  home.mount({ name: `secret-${contentHash(folder, 10)}`, secretName, path, ...(key !== undefined && { key }) });
   return path;
 }
 
@@ -163,11 +209,21 @@ export function mountSecret(home: ConnectorHome, secretName: string, key?: strin
 function checkOwnSlot(path: string, what: string, config: Record<string, string> = {}): void {
   const setting = ['slot.name', 'publication.name'].find((name) => config[name]?.startsWith(CAPTURE_PREFIX));
   if (setting === undefined) return;
-  refuse({ path, what: `${what}.config['${setting}']`, problem: `names that begin with ${CAPTURE_PREFIX} belong to captures`, change: 'use another name, or call addCapture()' });
+  refuse({
+    path,
+    what: `${what}.config['${setting}']`,
+    problem: `names that begin with ${CAPTURE_PREFIX} belong to captures`,
+    change: 'use another name, or call addCapture()',
+  });
 }
 
 function topicNames({ scope, kafka }: ConnectorHome, what: string, topics: KafkaTopic[] = []): string[] {
   const isOwn = (topic?: KafkaTopic) => topic && kafka._topic(topic.topicName) === topic;
   if (Array.isArray(topics) && topics.every(isOwn)) return topics.map(({ topicName }) => topicName);
-  return refuse({ path: scope.node.path, what, problem: `it must be a list of topics of the cluster ${kafka.clusterName}`, change: 'pass the results of its addTopic()' });
+  return refuse({
+    path: scope.node.path,
+    what,
+    problem: `it must be a list of topics of the cluster ${kafka.clusterName}`,
+    change: 'pass the results of its addTopic()',
+  });
 }

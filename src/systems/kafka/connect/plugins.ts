@@ -16,11 +16,14 @@ const EXAMPLE = "{ url: 'https://repo.example.com/s3-sink.zip', sha256: '...' }"
 
 /** @throws if a plugin has no valid address or no checksum */
 export function checkedPlugins(path: string, plugins: ConnectPlugin[] = []): ConnectPlugin[] {
-  if (!Array.isArray(plugins)) refuse({ path, what: 'plugins', got: shown(plugins), expected: 'a list', change: `write plugins: [${EXAMPLE}]` });
+  if (!Array.isArray(plugins)) {
+    refuse({ path, what: 'plugins', got: shown(plugins), expected: 'a list', change: `write plugins: [${EXAMPLE}]` });
+  }
   return plugins.map((plugin, at) => {
     const { url, sha256 } = plugin ?? {};
     if (typeof url !== 'string' || !ADDRESS.test(url)) {
-      const expected = 'an HTTP or HTTPS address without a password or a query, of a file that ends in .jar, .zip, .tar.gz or .tgz';
+      const expected =
+        'an HTTP or HTTPS address without a password or a query, of a file that ends in .jar, .zip, .tar.gz or .tgz';
       refuse({ path, what: `plugins[${at}].url`, problem: `it must be ${expected}`, change: `write ${EXAMPLE}` });
     }
     if (typeof sha256 !== 'string' || !/^[0-9a-f]{64}$/i.test(sha256)) {

@@ -23,18 +23,28 @@ export const JSON_CONVERTERS = {
 const OWNED: OwnedSettings = [
   [/^(group\.id|(config|offset|status)\.storage\.)/, 'it follows from connectName and the Kafka cluster'],
   [/^((producer|consumer|admin)\.)?(bootstrap\.servers$|ssl\.|sasl\.|security\.)/, 'it follows from the Kafka cluster'],
-  [/^(listeners|admin\.listeners|rest\.|plugin\.path$|config\.providers$|connector\.client\.config\.override\.policy$)/, 'the manifests and the connectors depend on it'],
+  [
+    /^(listeners|admin\.listeners|rest\.|plugin\.path$|config\.providers$|connector\.client\.config\.override\.policy$)/,
+    'the manifests and the connectors depend on it',
+  ],
   [/^(exactly\.once\.source\.support|producer\.(acks|enable\.idempotence))$/, 'it follows from guarantees.delivery'],
 ];
 
 /** Returns the settings of the workers that apply with every renderer. */
-export function workerSettings(path: string, name: string, delivery: Delivery, config: Record<string, string> = {}): Record<string, string> {
+export function workerSettings(
+  path: string,
+  name: string,
+  delivery: Delivery,
+  config: Record<string, string> = {},
+): Record<string, string> {
   checkSettings(path, 'config', config, OWNED);
   return {
     ...PROVIDERS,
     ...JSON_CONVERTERS,
     'group.id': name,
-    ...Object.fromEntries(Object.keys(INTERNAL_TOPICS).map((kind) => [`${kind}.storage.topic`, internalTopic(name, kind)])),
+    ...Object.fromEntries(
+      Object.keys(INTERNAL_TOPICS).map((kind) => [`${kind}.storage.topic`, internalTopic(name, kind)]),
+    ),
     // From `disabled`, workers would need two rolling restarts to reach `enabled`: https://kafka.apache.org/43/kafka-connect/user-guide/
     'exactly.once.source.support': delivery === Delivery.EXACTLY_ONCE ? 'enabled' : 'preparing',
     // Sink connectors must not see the records of aborted transactions.
@@ -47,16 +57,24 @@ export function workerSettings(path: string, name: string, delivery: Delivery, c
 
 /** Returns the settings with which a worker and the clients of its connectors connect. `client`: the properties of a client of the cluster. */
 export function connectionSettings(client: Record<string, string>): Record<string, string> {
-  return Object.assign({}, ...['', 'producer.', 'consumer.', 'admin.'].map((prefix) => prefixedConnection(prefix, client)));
+  return Object.assign(
+    {},
+    ...['', 'producer.', 'consumer.', 'admin.'].map((prefix) => prefixedConnection(prefix, client)),
+  );
 }
 
 /** Returns the address and the credentials in the properties of a client, with a prefix before each name. */
 export function prefixedConnection(prefix: string, client: Record<string, string>): Record<string, string> {
-  return Object.fromEntries(Object.entries(client).filter(([key]) => /^(bootstrap|ssl|sasl|security)\./.test(key)).map(([key, value]) => [prefix + key, value]));
+  return Object.fromEntries(
+    Object.entries(client)
+      .filter(([key]) => /^(bootstrap|ssl|sasl|security)\./.test(key))
+      .map(([key, value]) => [prefix + key, value]),
+  );
 }
 
 /** Names of settings that usually hold a secret. */
-const SECRET_NAME = /(password|passphrase|secret|token|(secret|private|api|account)[._-]?(access[._-]?)?key|keystore\.key|jaas\.config|user\.info)$/i;
+const SECRET_NAME =
+  /(password|passphrase|secret|token|(secret|private|api|account)[._-]?(access[._-]?)?key|keystore\.key|jaas\.config|user\.info)$/i;
 /** Passwords inside of addresses. */
 const SECRET_VALUE = /:\/\/[^/\s:@]*:[^/\s@]+@|[?&;]password=[^&;\s]/i;
 const REFERENCE = /\$\{[^}]+\}/g;
@@ -65,16 +83,33 @@ const REFERENCE = /\$\{[^}]+\}/g;
 export function checkSettings(path: string, prop: string, config: Record<string, string>, owned: OwnedSettings): void {
   for (const [key, value] of Object.entries(config)) {
     const what = `${prop}['${key}']`;
-    if (!/^[^\s=:#!]+$/.test(key)) refuse({ path, what: prop, got: `the name ${shown(key)}`, expected: 'a name without spaces and separators', change: 'correct it' });
+    if (!/^[^\s=:#!]+$/.test(key)) {
+      refuse({
+        path,
+        what: prop,
+        got: `the name ${shown(key)}`,
+        expected: 'a name without spaces and separators',
+        change: 'correct it',
+      });
+    }
     const reason = owned.find(([pattern]) => pattern.test(key))?.[1];
-    if (reason !== undefined) refuse({ path, what, problem: `it can't be set, because ${reason}`, change: 'remove it' });
+    if (reason !== undefined) {
+      refuse({ path, what, problem: `it can't be set, because ${reason}`, change: 'remove it' });
+    }
     if (typeof value !== 'string' || (prop === 'config' && /[^ -~]/.test(value))) {
-      refuse({ path, what, got: shown(value), expected: prop === 'config' ? 'one line of ASCII text' : 'a text', change: `write '${key}': ${writtenText(value)}` });
+      refuse({
+        path,
+        what,
+        got: shown(value),
+        expected: prop === 'config' ? 'one line of ASCII text' : 'a text',
+        change: `write '${key}': ${writtenText(value)}`,
+      });
     }
     if (containsSecret(key, value)) {
-      const change = prop === 'config'
-        ? 'write the value as ${env:NAME}, and declare the variable in pods.secretVariables'
-        : `remove it, and write secrets: [{ setting: '${key}', secretName: '...', key: '...' }]`;
+      const change =
+        prop === 'config'
+          ? 'write the value as ${env:NAME}, and declare the variable in pods.secretVariables'
+          : `remove it, and write secrets: [{ setting: '${key}', secretName: '...', key: '...' }]`;
       refuse({ path, what, problem: 'a secret would be readable in the manifests and in the stored settings', change });
     }
   }

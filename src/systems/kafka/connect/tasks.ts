@@ -10,7 +10,12 @@ import { headlessName } from '../../../workloads/cluster/members/addresses';
 const REFUSED = 3;
 
 /** The tasks only need bash, and use the image that the nodes already have. */
-function task(plan: WorkloadPlan, name: string, environment: Record<string, string> = {}, files: FilePlan[] = []): Omit<TaskPlan, 'when'> {
+function task(
+  plan: WorkloadPlan,
+  name: string,
+  environment: Record<string, string> = {},
+  files: FilePlan[] = [],
+): Omit<TaskPlan, 'when'> {
   const [{ image, user }] = plan.components;
   return {
     name,
@@ -30,9 +35,23 @@ function task(plan: WorkloadPlan, name: string, environment: Record<string, stri
 
 /** The task that makes the declared connectors the only ones. */
 export function connectorsTask(plan: WorkloadPlan, connectors: ContentPlan[]): TaskPlan {
-  const suspended = connectors.filter((connector) => connector.suspended).map(({ name }) => name).sort().join(' ');
-  const environment = { MEMBER_DIR: '/run/task', CURRENT_FILE: '/etc/task/current/name', ...suspended === '' ? {} : { SUSPENDED: suspended } };
-  return { ...task(plan, 'connectors', environment, connectors.map(connectorFile)), when: TaskWhen.ONCE, job: 'sync', exclusive: true, fatalExitCodes: [REFUSED] };
+  const suspended = connectors
+    .filter((connector) => connector.suspended)
+    .map(({ name }) => name)
+    .sort()
+    .join(' ');
+  const environment = {
+    MEMBER_DIR: '/run/task',
+    CURRENT_FILE: '/etc/task/current/name',
+    ...(suspended === '' ? {} : { SUSPENDED: suspended }),
+  };
+  return {
+    ...task(plan, 'connectors', environment, connectors.map(connectorFile)),
+    when: TaskWhen.ONCE,
+    job: 'sync',
+    exclusive: true,
+    fatalExitCodes: [REFUSED],
+  };
 }
 
 /** The task that restarts failed connectors and tasks, which Kafka Connect never does. */

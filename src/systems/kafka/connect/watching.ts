@@ -3,7 +3,14 @@ import { RECORDS_CLASS } from './mirror/mirror-maker';
 import type { WorkersRequest } from './workers-plan';
 import { Rule } from '../../../core/guarantees/rule';
 import { Alert, manualPage, MINUTE, withRunbooks } from '../../../core/metrics/alerts';
-import { agentOption, AgentSetup, gauge, jmxExporterFile, jmxExporterSettings, METRICS_PORT } from '../../../core/metrics/jmx-exporter';
+import {
+  agentOption,
+  AgentSetup,
+  gauge,
+  jmxExporterFile,
+  jmxExporterSettings,
+  METRICS_PORT,
+} from '../../../core/metrics/jmx-exporter';
 import { MetricsRequest } from '../../../core/metrics/metrics';
 import { warnOfMissingDashboard } from '../../../core/metrics/panels';
 import { AlertSeverity, FilePlan, MonitoringPlan } from '../../../core/plan';
@@ -15,18 +22,48 @@ const LABEL = 'kafka_connect';
 
 const OF_WORKER = 'kafka.connect:type=connect-worker-metrics';
 const OF_CONNECTOR = `${OF_WORKER},connector=*`;
-const CONNECTORS = gauge('kafka_connect_worker_connectors', OF_WORKER, 'Connectors that the worker runs.', 'connector-count');
-const FAILED_TASKS = gauge('kafka_connect_failed_tasks', OF_CONNECTOR, 'Failed tasks of the connector on this worker.', 'connector-failed-task-count');
+const CONNECTORS = gauge(
+  'kafka_connect_worker_connectors',
+  OF_WORKER,
+  'Connectors that the worker runs.',
+  'connector-count',
+);
+const FAILED_TASKS = gauge(
+  'kafka_connect_failed_tasks',
+  OF_CONNECTOR,
+  'Failed tasks of the connector on this worker.',
+  'connector-failed-task-count',
+);
 const counter = (...metric: Parameters<typeof gauge>) => ({ ...gauge(...metric), type: 'COUNTER' as const });
 /** A mirror's consumer fetches twice a second, also from quiet topics. Its task does not fail if the source is gone. */
-const FETCHES = counter('kafka_connect_mirror_fetches_total', 'kafka.consumer:type=consumer-fetch-manager-metrics,client-id=*', 'Answers of the source to a mirror.', 'fetch-total');
+const FETCHES = counter(
+  'kafka_connect_mirror_fetches_total',
+  'kafka.consumer:type=consumer-fetch-manager-metrics,client-id=*',
+  'Answers of the source to a mirror.',
+  'fetch-total',
+);
 const EXPORTED = [
   FETCHES,
   CONNECTORS,
   FAILED_TASKS,
-  gauge('kafka_connect_running_tasks', OF_CONNECTOR, 'Running tasks of the connector on this worker.', 'connector-running-task-count'),
-  counter('kafka_connect_written_records_total', 'kafka.connect:type=source-task-metrics,connector=*,task=*', 'Records that the task has written to Kafka.', 'source-record-write-total'),
-  counter('kafka_connect_read_records_total', 'kafka.connect:type=sink-task-metrics,connector=*,task=*', 'Records that the task has read from Kafka.', 'sink-record-read-total'),
+  gauge(
+    'kafka_connect_running_tasks',
+    OF_CONNECTOR,
+    'Running tasks of the connector on this worker.',
+    'connector-running-task-count',
+  ),
+  counter(
+    'kafka_connect_written_records_total',
+    'kafka.connect:type=source-task-metrics,connector=*,task=*',
+    'Records that the task has written to Kafka.',
+    'source-record-write-total',
+  ),
+  counter(
+    'kafka_connect_read_records_total',
+    'kafka.connect:type=sink-task-metrics,connector=*,task=*',
+    'Records that the task has read from Kafka.',
+    'sink-record-read-total',
+  ),
 ];
 
 /** A series that exists while an attribute of a connector has a text. */
@@ -36,16 +73,37 @@ interface TextMetric {
   readonly help: string;
 }
 
-const FAILED_CONNECTOR = { name: 'kafka_connect_failed_connector', text: 'status: failed', help: '1 if the connector itself has failed.' };
-const RUNNING_CONNECTOR = { name: 'kafka_connect_running_connector', text: 'status: running', help: '1 if the connector itself runs.' };
-const MIRROR_CONNECTOR = { name: 'kafka_connect_mirror_connector', text: `connector-class: ${RECORDS_CLASS}`, help: '1 if the connector copies the records of a mirror.' };
+const FAILED_CONNECTOR = {
+  name: 'kafka_connect_failed_connector',
+  text: 'status: failed',
+  help: '1 if the connector itself has failed.',
+};
+const RUNNING_CONNECTOR = {
+  name: 'kafka_connect_running_connector',
+  text: 'status: running',
+  help: '1 if the connector itself runs.',
+};
+const MIRROR_CONNECTOR = {
+  name: 'kafka_connect_mirror_connector',
+  text: `connector-class: ${RECORDS_CLASS}`,
+  help: '1 if the connector copies the records of a mirror.',
+};
 
 const workersOf = ({ namespaceName, name }: WorkersRequest) => `${namespaceName}/${name}`;
 
 function exporterRules(request: WorkersRequest): FilePlan {
-  const { objectNames, rules } = jmxExporterSettings(EXPORTED, { [LABEL]: workersOf(request) }, { 'client-id': ['.+replication-consumer.*'] });
-  const { name, content } = jmxExporterFile({ objectNames: [...objectNames, 'kafka.connect:type=connector-metrics,connector=*'], rules });
-  const ofTexts = [FAILED_CONNECTOR, RUNNING_CONNECTOR, MIRROR_CONNECTOR].flatMap((metric) => textRule(request, metric));
+  const { objectNames, rules } = jmxExporterSettings(
+    EXPORTED,
+    { [LABEL]: workersOf(request) },
+    { 'client-id': ['.+replication-consumer.*'] },
+  );
+  const { name, content } = jmxExporterFile({
+    objectNames: [...objectNames, 'kafka.connect:type=connector-metrics,connector=*'],
+    rules,
+  });
+  const ofTexts = [FAILED_CONNECTOR, RUNNING_CONNECTOR, MIRROR_CONNECTOR].flatMap((metric) =>
+    textRule(request, metric),
+  );
   return { name, content: `${content}${ofTexts.join('\n')}\n` };
 }
 
@@ -86,42 +144,49 @@ function alerts(request: WorkersRequest): Alert[] {
   const series = (name: string) => `${name}{${LABEL}="${workersOf(request)}"}`;
   // A restart hides a failure for a moment.
   const recently = (name: string) => `max by (connector) (max_over_time(${series(name)}[5m])) > 0`;
-  return [{
-    name: 'KafkaConnectorFailed',
-    rule: Rule.AVAILABILITY_PAUSE.id,
-    severity: AlertSeverity.CRITICAL,
-    expression: `${recently(FAILED_TASKS.name)} or ${recently(FAILED_CONNECTOR.name)}`,
-    forSeconds: 15 * MINUTE,
-    summary: 'The connector {{ $labels.connector }} or one of its tasks fails, and restarts do not help.',
-  }, {
-    name: 'KafkaMirrorStalled',
-    rule: Rule.RECOVERY_PROVIDED.id,
-    severity: AlertSeverity.CRITICAL,
-    expression: `sum by (client_id) (rate(${series(FETCHES.name)}[5m])) == 0`,
-    forSeconds: 5 * MINUTE,
-    summary: 'The mirror {{ $labels.client_id }} gets no answer from its source, or can not write to its target.',
-  }, {
-    name: 'KafkaMirrorWithoutTasks',
-    rule: Rule.RECOVERY_PROVIDED.id,
-    severity: AlertSeverity.CRITICAL,
-    // A worker has the series of failed tasks for each connector of which it has any task.
-    expression: `max by (connector) (${series(MIRROR_CONNECTOR.name)} and ${series(RUNNING_CONNECTOR.name)}) unless on (connector) ${series(FAILED_TASKS.name)}`,
-    forSeconds: 10 * MINUTE,
-    summary: 'The mirror {{ $labels.connector }} copies nothing, because it has found none of its topics at the source.',
-  }, {
-    name: 'KafkaConnectWorkersMissing',
-    rule: Rule.AVAILABILITY_SINGLE_POINT.id,
-    severity: AlertSeverity.WARNING,
-    numberOf: WORKER,
-    expression: `count(${series(CONNECTORS.name)}) < ${request.replicas}`,
-    forSeconds: 15 * MINUTE,
-    summary: `{{ $value }} of ${request.replicas} workers run.`,
-  }, {
-    name: 'KafkaConnectNotRunning',
-    rule: Rule.AVAILABILITY_SINGLE_POINT.id,
-    severity: AlertSeverity.CRITICAL,
-    expression: `absent(${series(CONNECTORS.name)})`,
-    forSeconds: 5 * MINUTE,
-    summary: 'No worker runs, or none is scraped.',
-  }];
+  return [
+    {
+      name: 'KafkaConnectorFailed',
+      rule: Rule.AVAILABILITY_PAUSE.id,
+      severity: AlertSeverity.CRITICAL,
+      expression: `${recently(FAILED_TASKS.name)} or ${recently(FAILED_CONNECTOR.name)}`,
+      forSeconds: 15 * MINUTE,
+      summary: 'The connector {{ $labels.connector }} or one of its tasks fails, and restarts do not help.',
+    },
+    {
+      name: 'KafkaMirrorStalled',
+      rule: Rule.RECOVERY_PROVIDED.id,
+      severity: AlertSeverity.CRITICAL,
+      expression: `sum by (client_id) (rate(${series(FETCHES.name)}[5m])) == 0`,
+      forSeconds: 5 * MINUTE,
+      summary: 'The mirror {{ $labels.client_id }} gets no answer from its source, or can not write to its target.',
+    },
+    {
+      name: 'KafkaMirrorWithoutTasks',
+      rule: Rule.RECOVERY_PROVIDED.id,
+      severity: AlertSeverity.CRITICAL,
+      // A worker has the series of failed tasks for each connector of which it has any task.
+      expression: `max by (connector) (${series(MIRROR_CONNECTOR.name)} and ${series(RUNNING_CONNECTOR.name)}) unless on (connector) ${series(FAILED_TASKS.name)}`,
+      forSeconds: 10 * MINUTE,
+      summary:
+        'The mirror {{ $labels.connector }} copies nothing, because it has found none of its topics at the source.',
+    },
+    {
+      name: 'KafkaConnectWorkersMissing',
+      rule: Rule.AVAILABILITY_SINGLE_POINT.id,
+      severity: AlertSeverity.WARNING,
+      numberOf: WORKER,
+      expression: `count(${series(CONNECTORS.name)}) < ${request.replicas}`,
+      forSeconds: 15 * MINUTE,
+      summary: `{{ $value }} of ${request.replicas} workers run.`,
+    },
+    {
+      name: 'KafkaConnectNotRunning',
+      rule: Rule.AVAILABILITY_SINGLE_POINT.id,
+      severity: AlertSeverity.CRITICAL,
+      expression: `absent(${series(CONNECTORS.name)})`,
+      forSeconds: 5 * MINUTE,
+      summary: 'No worker runs, or none is scraped.',
+    },
+  ];
 }

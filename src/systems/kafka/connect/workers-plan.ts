@@ -9,8 +9,25 @@ import { constant } from '../../../core/guarantees/words';
 import { watchedComponent } from '../../../core/metrics/jmx-exporter';
 import { MetricsRequest } from '../../../core/metrics/metrics';
 import {
-  AcceptedRiskPlan, Audience, ComponentLife, ComponentPlan, ConflictPlan, Delivery, Failure, FlowDirection, FlowEnd, GroupPlan, LossEffect, PodFact,
-  PodPlan, PromisePlan, ResourcePlan, SitePlan, Takeover, UpdateOrder, WorkloadPlan,
+  AcceptedRiskPlan,
+  Audience,
+  ComponentLife,
+  ComponentPlan,
+  ConflictPlan,
+  Delivery,
+  Failure,
+  FlowDirection,
+  FlowEnd,
+  GroupPlan,
+  LossEffect,
+  PodFact,
+  PodPlan,
+  PromisePlan,
+  ResourcePlan,
+  SitePlan,
+  Takeover,
+  UpdateOrder,
+  WorkloadPlan,
 } from '../../../core/plan';
 import { GIB, MIB } from '../../../core/props/bytes';
 import { checkedImage } from '../../../core/props/image';
@@ -71,7 +88,7 @@ export function workersPlan(request: WorkersRequest): WorkloadPlan {
     endpoints: [],
     certificates: [],
     tasks: [],
-    ...metrics && { monitoring: monitoring(request, metrics) },
+    ...(metrics && { monitoring: monitoring(request, metrics) }),
     acceptedRisks,
     conflicts: conflicts(request),
   };
@@ -82,7 +99,7 @@ function worker(request: WorkersRequest): ComponentPlan {
   const resources = workerResources(request);
   const settings = {
     // Other plugins may lack the manifests by which Kafka finds its own and Debezium's without scanning all classes.
-    ...image === undefined && plugins.length === 0 && { 'plugin.discovery': 'service_load' },
+    ...(image === undefined && plugins.length === 0 && { 'plugin.discovery': 'service_load' }),
     ...workerSettings(path, name, promise.delivery!, request.config),
   };
   return {
@@ -102,7 +119,10 @@ function worker(request: WorkersRequest): ComponentPlan {
       script('start.sh'),
       script('renew.sh'),
       kafkaScript('log4j2.yaml'),
-      { name: 'worker.properties', content: propertiesFile({ ...connectionSettings(kafka.server!.clientSettings), ...settings }) },
+      {
+        name: 'worker.properties',
+        content: propertiesFile({ ...connectionSettings(kafka.server!.clientSettings), ...settings }),
+      },
     ],
     volumes: [{ name: 'plugins', path: '/var/lib/kafka-connect', durable: false, bytes: 2 * GIB }],
     temporaryBytes: MEMBER_TEMPORARY,
@@ -114,7 +134,7 @@ function worker(request: WorkersRequest): ComponentPlan {
     placement: memberPlacement(promise, site, replicas),
     // With one worker on each node, an additional pod might find no node.
     update: { order: UpdateOrder.SERIAL },
-    ...pods && { pod: pods },
+    ...(pods && { pod: pods }),
   };
 }
 
@@ -130,12 +150,23 @@ function workerResources({ path, resources }: WorkersRequest): ResourcePlan {
     });
   }
   const heapBytes = halfOf(memoryBytes, Infinity);
-  return { cpuMillis: requestedCpuMillis(resources, 500), ...cpuLimitMillis !== undefined && { cpuLimitMillis }, memoryBytes, heapBytes };
+  return {
+    cpuMillis: requestedCpuMillis(resources, 500),
+    ...(cpuLimitMillis !== undefined && { cpuLimitMillis }),
+    memoryBytes,
+    heapBytes,
+  };
 }
 
 /** Any worker can run any task. The tasks of a lost worker pause, and continue from their positions in Kafka. */
 function groups(replicas: number): GroupPlan[] {
-  const common = { components: [WORKER], copies: replicas, servesWith: 1, takeover: Takeover.NOT_NEEDED, holdsState: false };
+  const common = {
+    components: [WORKER],
+    copies: replicas,
+    servesWith: 1,
+    takeover: Takeover.NOT_NEEDED,
+    holdsState: false,
+  };
   return [
     { ...common, name: 'workers', lossOfOne: LossEffect.NOTHING },
     // `offset.flush.interval.ms`; transactions store the position with each batch
@@ -147,5 +178,12 @@ function conflicts({ promise: { survives }, kafka }: WorkersRequest): ConflictPl
   const { name, survives: ofKafka } = kafka.server!;
   const order = [Failure.NONE, Failure.NODE, Failure.ZONE];
   if (order.indexOf(ofKafka) >= order.indexOf(survives)) return [];
-  return [{ setting: `guarantees.survives of the Kafka cluster ${name}`, got: constant('Failure', ofKafka), expected: constant('Failure', survives), guarantee: 'survives' }];
+  return [
+    {
+      setting: `guarantees.survives of the Kafka cluster ${name}`,
+      got: constant('Failure', ofKafka),
+      expected: constant('Failure', survives),
+      guarantee: 'survives',
+    },
+  ];
 }

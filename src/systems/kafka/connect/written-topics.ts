@@ -11,11 +11,17 @@ export class WrittenTopics {
   private readonly topics = new Map<string, KafkaTopic>();
 
   /** `what`: the call that declares them. `writer`: the capture or mirror in the messages of rules. */
-  constructor(private readonly home: ConnectorHome, private readonly what: string, private readonly writer: string) {}
+  constructor(
+    private readonly home: ConnectorHome,
+    private readonly what: string,
+    private readonly writer: string,
+  ) {}
 
   /** The settings with which the connector can write the largest records that a topic accepts. */
   public get producerSettings(): Record<string, string> {
-    const largest = Math.max(...[...this.topics.values()].map(({ options }) => Number(options.config?.['max.message.bytes'] ?? 0)));
+    const largest = Math.max(
+      ...[...this.topics.values()].map(({ options }) => Number(options.config?.['max.message.bytes'] ?? 0)),
+    );
     return largest > LARGEST_REQUEST ? { 'producer.override.max.request.size': String(largest) } : {};
   }
 
@@ -24,18 +30,39 @@ export class WrittenTopics {
     const { scope, kafka } = this.home;
     if (kafka._topic(topicName)) {
       const change = 'remove its addTopic(), or choose another name in this call';
-      refuse({ path: scope.node.path, what: this.what, problem: `it declares the topic '${topicName}', which ${kafka.node.path} already has`, change });
+      refuse({
+        path: scope.node.path,
+        what: this.what,
+        problem: `it declares the topic '${topicName}', which ${kafka.node.path} already has`,
+        change,
+      });
     }
     this.use(key, kafka.addTopic(topicName, options));
   }
 
   /** Lets the workers write a topic, and records for the rules of its readers how records reach it. */
   public use(key: string, topic: KafkaTopic): void {
-    const { scope: { node: { path } }, user, exactlyOnce, keepsAcknowledgedWrites } = this.home;
+    const {
+      scope: {
+        node: { path },
+      },
+      user,
+      exactlyOnce,
+      keepsAcknowledgedWrites,
+    } = this.home;
     if (topic._upstream) {
-      refuse({ path, what: this.what, problem: `${topic._upstream.name} already writes the topic '${topic.topicName}'`, change: 'remove the topic from one of them' });
+      refuse({
+        path,
+        what: this.what,
+        problem: `${topic._upstream.name} already writes the topic '${topic.topicName}'`,
+        change: 'remove the topic from one of them',
+      });
     }
-    topic._upstream = { name: `${this.writer} of ${path}`, repeats: !exactlyOnce, losesWrites: !keepsAcknowledgedWrites };
+    topic._upstream = {
+      name: `${this.writer} of ${path}`,
+      repeats: !exactlyOnce,
+      losesWrites: !keepsAcknowledgedWrites,
+    };
     user?.allowProduce(topic.topicName);
     this.topics.set(key, topic);
   }
@@ -43,8 +70,15 @@ export class WrittenTopics {
   /** @throws if there is no such topic */
   public get(key: string): KafkaTopic {
     const names = [...this.topics.keys()];
-    return this.topics.get(key) ?? refuse({
-      path: this.home.scope.node.path, what: `${this.what}.topic`, got: shown(key), expected: `one of ${names.join(', ')}`, change: `write topic('${names[0]}')`,
-    });
+    return (
+      this.topics.get(key) ??
+      refuse({
+        path: this.home.scope.node.path,
+        what: `${this.what}.topic`,
+        got: shown(key),
+        expected: `one of ${names.join(', ')}`,
+        change: `write topic('${names[0]}')`,
+      })
+    );
   }
 }

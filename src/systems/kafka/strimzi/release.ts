@@ -8,11 +8,14 @@ import { CatalogueEntry } from '../../../operators/vendor/entry';
 export const STRIMZI: CatalogueEntry = {
   name: 'strimzi',
   construct: 'StrimziOperator',
-  sources: [{
-    since: '1.0.0',
-    manifests: 'https://github.com/strimzi/strimzi-kafka-operator/releases/download/{version}/strimzi-cluster-operator-{version}.yaml',
-    leastKubernetesMinor: 30,
-  }],
+  sources: [
+    {
+      since: '1.0.0',
+      manifests:
+        'https://github.com/strimzi/strimzi-kafka-operator/releases/download/{version}/strimzi-cluster-operator-{version}.yaml',
+      leastKubernetesMinor: 30,
+    },
+  ],
   oldestBecause: 'the library needs an operator that uses the API kafka.strimzi.io/v1',
   chart: {
     repository: 'oci://quay.io/strimzi-helm',
@@ -20,11 +23,24 @@ export const STRIMZI: CatalogueEntry = {
     limitedResources: ['resources'],
   },
   definitions: [
-    'kafkabridges.kafka.strimzi.io', 'kafkaconnectors.kafka.strimzi.io', 'kafkaconnects.kafka.strimzi.io', 'kafkamirrormaker2s.kafka.strimzi.io',
-    'kafkanodepools.kafka.strimzi.io', 'kafkarebalances.kafka.strimzi.io', 'kafkas.kafka.strimzi.io', 'kafkatopics.kafka.strimzi.io',
-    'kafkausers.kafka.strimzi.io', 'strimzipodsets.core.strimzi.io',
+    'kafkabridges.kafka.strimzi.io',
+    'kafkaconnectors.kafka.strimzi.io',
+    'kafkaconnects.kafka.strimzi.io',
+    'kafkamirrormaker2s.kafka.strimzi.io',
+    'kafkanodepools.kafka.strimzi.io',
+    'kafkarebalances.kafka.strimzi.io',
+    'kafkas.kafka.strimzi.io',
+    'kafkatopics.kafka.strimzi.io',
+    'kafkausers.kafka.strimzi.io',
+    'strimzipodsets.core.strimzi.io',
   ],
-  writtenAs: { 'kafkanodepools.kafka.strimzi.io': 'v1', 'kafkarebalances.kafka.strimzi.io': 'v1', 'kafkas.kafka.strimzi.io': 'v1', 'kafkatopics.kafka.strimzi.io': 'v1', 'kafkausers.kafka.strimzi.io': 'v1' },
+  writtenAs: {
+    'kafkanodepools.kafka.strimzi.io': 'v1',
+    'kafkarebalances.kafka.strimzi.io': 'v1',
+    'kafkas.kafka.strimzi.io': 'v1',
+    'kafkatopics.kafka.strimzi.io': 'v1',
+    'kafkausers.kafka.strimzi.io': 'v1',
+  },
   namespaces: ['myproject'],
   versionedImages: ['quay.io/strimzi/operator', 'quay.io/strimzi/kafka'],
   imageVariables: /^STRIMZI_\w+_(IMAGE|IMAGES|MAVEN_BUILDER)$/,
@@ -36,7 +52,10 @@ export const STRIMZI: CatalogueEntry = {
     bindings: [
       { name: 'strimzi-cluster-operator', nameForAll: 'strimzi-cluster-operator-namespaced' },
       { name: 'strimzi-cluster-operator-watched', nameForAll: 'strimzi-cluster-operator-watched' },
-      { name: 'strimzi-cluster-operator-entity-operator-delegation', nameForAll: 'strimzi-cluster-operator-entity-operator-delegation' },
+      {
+        name: 'strimzi-cluster-operator-entity-operator-delegation',
+        nameForAll: 'strimzi-cluster-operator-entity-operator-delegation',
+      },
     ],
   },
   // The first five are from KafkaCluster.generateNetworkPolicy and similar methods: Strimzi creates these policies itself. The last is from

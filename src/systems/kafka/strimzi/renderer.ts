@@ -9,7 +9,14 @@ import { IInstalledOperator } from '../../../render/operator/installed-operator'
 import { Renderer } from '../../../render/renderer';
 
 /** The duties that Strimzi fulfills itself, so that the library renders no Jobs for them. */
-const DUTIES: readonly Duty[] = [Duty.CONTENTS, Duty.PRINCIPALS, Duty.PASSWORDS, Duty.SPREAD, Duty.STATE_VERSION, Duty.SETTINGS];
+const DUTIES: readonly Duty[] = [
+  Duty.CONTENTS,
+  Duty.PRINCIPALS,
+  Duty.PASSWORDS,
+  Duty.SPREAD,
+  Duty.STATE_VERSION,
+  Duty.SETTINGS,
+];
 
 /** Returns the renderer for clusters on a version of Strimzi. `path`: the cluster's path, for messages. */
 export function strimziRenderer(path: string, operator: IInstalledOperator, drainCleaner: boolean): Renderer {
@@ -30,7 +37,12 @@ export function strimziRenderer(path: string, operator: IInstalledOperator, drai
         return topic(cluster, declared);
       };
       const operating = { name, duties: DUTIES, allowsJobs: true, content, principal: user, pods: connections(plan) };
-      return new CustomWorkload(scope, plan, operating, strimziCluster(scope.node.path, version, plan, () => topicCopies));
+      return new CustomWorkload(
+        scope,
+        plan,
+        operating,
+        strimziCluster(scope.node.path, version, plan, () => topicCopies),
+      );
     },
   };
 }

@@ -60,8 +60,12 @@ export class StrimziOperator extends Construct implements IClusterOperator {
         watched,
         environment: {
           // otherwise Strimzi's network policies allow pods with its label from all namespaces
-          ...elsewhere ? { STRIMZI_OPERATOR_NAMESPACE_LABELS: `kubernetes.io/metadata.name=${asked.namespaceName}` } : {},
-          ...props.pods?.imagePullSecrets?.length ? { STRIMZI_IMAGE_PULL_SECRETS: props.pods.imagePullSecrets.join(',') } : {},
+          ...(elsewhere
+            ? { STRIMZI_OPERATOR_NAMESPACE_LABELS: `kubernetes.io/metadata.name=${asked.namespaceName}` }
+            : {}),
+          ...(props.pods?.imagePullSecrets?.length
+            ? { STRIMZI_IMAGE_PULL_SECRETS: props.pods.imagePullSecrets.join(',') }
+            : {}),
         },
         controllers: { 'strimzi-cluster-operator': { replicas: asked.replicas, resources } },
         values: (inherited) => strimziValues(asked, { ...props, ...inherited }, watched, elsewhere, resources),
@@ -74,10 +78,19 @@ export class StrimziOperator extends Construct implements IClusterOperator {
     this.definitions = definitions;
     const { drainCleanerVersion } = props;
     if (drainCleanerVersion !== undefined && props.drainCleaner) {
-      refuse({ path: this.node.path, what: 'drainCleaner', got: `true together with drainCleanerVersion: '${drainCleanerVersion}'`, expected: 'only one of them: drainCleaner is for an existing installation', change: 'remove one of them' });
+      refuse({
+        path: this.node.path,
+        what: 'drainCleaner',
+        got: `true together with drainCleanerVersion: '${drainCleanerVersion}'`,
+        expected: 'only one of them: drainCleaner is for an existing installation',
+        change: 'remove one of them',
+      });
     }
     installs(this, this);
-    const besides = drainCleanerVersion === undefined ? [] : [installDrainCleaner(this, drainCleanerVersion, props, props.certManager)];
+    const besides =
+      drainCleanerVersion === undefined
+        ? []
+        : [installDrainCleaner(this, drainCleanerVersion, props, props.certManager)];
     this.installations = [this.installation, ...besides];
     this.drainCleaner = this.installations.length > 1 || (props.drainCleaner ?? false);
   }
@@ -105,7 +118,10 @@ export class StrimziOperator extends Construct implements IClusterOperator {
 }
 
 class ExistingStrimzi extends ExistingOperator implements IClusterOperator {
-  constructor(inCharge: InCharge, private readonly drainCleaner: boolean) {
+  constructor(
+    inCharge: InCharge,
+    private readonly drainCleaner: boolean,
+  ) {
     super(inCharge);
   }
 
@@ -114,7 +130,13 @@ class ExistingStrimzi extends ExistingOperator implements IClusterOperator {
   }
 }
 
-function mechanismOf(operator: IInstalledOperator, path: string, namespaceName: string, site: SitePlan, drainCleaner: boolean): Renderer {
+function mechanismOf(
+  operator: IInstalledOperator,
+  path: string,
+  namespaceName: string,
+  site: SitePlan,
+  drainCleaner: boolean,
+): Renderer {
   operator.checkWatches(path, namespaceName);
   operator.checkKubernetes(path, site.kubernetesMinor);
   return strimziRenderer(path, operator, drainCleaner);

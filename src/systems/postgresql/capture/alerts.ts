@@ -15,42 +15,57 @@ const RUNBOOKS = manualPage('kafka/capture.md');
  * `keptBytes`: the most log that a slot keeps.
  */
 export function captureAlerts(plan: WorkloadPlan, keptBytes: number, operated: boolean): AlertPlan[] {
-  const { name, namespaceName, components: [{ replicas }], monitoring } = plan;
+  const {
+    name,
+    namespaceName,
+    components: [{ replicas }],
+    monitoring,
+  } = plan;
   const ours = `slot_name=~"${CAPTURE_PREFIX}.+"`;
-  const slots = (column: string) => operated
-    ? `cnpg_pg_replication_slots_${column}{namespace="${namespaceName}", pod=~"${name}-[0-9]+", ${ours}}`
-    : exported(plan, `pg_replication_slots_${column}`, ours);
+  const slots = (column: string) =>
+    operated
+      ? `cnpg_pg_replication_slots_${column}{namespace="${namespaceName}", pod=~"${name}-[0-9]+", ${ours}}`
+      : exported(plan, `pg_replication_slots_${column}`, ours);
   const limit = `${Math.floor(keptBytes / MIB)} MiB`;
-  const alerts: Alert[] = [{
-    name: 'PostgresCaptureStopped',
-    rule: Rule.AVAILABILITY_PAUSE.id,
-    severity: AlertSeverity.WARNING,
-    expression: `max by (slot_name) (${slots('active')}) == 0`,
-    forSeconds: 15 * MINUTE,
-    summary: `No connector reads the slot {{ $labels.slot_name }}. It is lost after ${limit} of log.`,
-  }, {
-    name: 'PostgresCaptureBehind',
-    rule: Rule.DELIVERY_END_TO_END.id,
-    severity: AlertSeverity.CRITICAL,
-    expression: `max by (slot_name) (${slots('pg_wal_lsn_diff')}) > ${Math.floor(keptBytes / 2)}`,
-    forSeconds: MINUTE,
-    summary: `The slot {{ $labels.slot_name }} keeps {{ $value | humanize1024 }}B of log, and is lost at ${limit}.`,
-  }, {
-    name: 'PostgresCaptureBroken',
-    rule: Rule.DELIVERY_END_TO_END.id,
-    severity: AlertSeverity.CRITICAL,
-    // each run is another Job
-    expression: `count(${failedStarts(namespaceName, partName(plan, CAPTURES))})`,
-    forSeconds: 12 * MINUTE,
-    summary: `A slot is missing or lost, or a table is not published. The log of the CronJob ${partName(plan, CAPTURES)} has the reason.`,
-  }, ...replicas === 1 ? [] : [{
-    name: 'PostgresCaptureNotCopied',
-    rule: Rule.REPLICATION_COPIES.id,
-    severity: AlertSeverity.WARNING,
-    // the operator exports no slot that is still temporary
-    expression: `count by (slot_name) (${slots('active')}) < ${replicas}`,
-    forSeconds: 10 * MINUTE,
-    summary: `Only {{ $value }} of ${replicas} instances have the slot {{ $labels.slot_name }}. Changes wait for a missing standby, and a fail-over may lose the slot.`,
-  }]];
+  const alerts: Alert[] = [
+    {
+      name: 'PostgresCaptureStopped',
+      rule: Rule.AVAILABILITY_PAUSE.id,
+      severity: AlertSeverity.WARNING,
+      expression: `max by (slot_name) (${slots('active')}) == 0`,
+      forSeconds: 15 * MINUTE,
+      summary: `No connector reads the slot {{ $labels.slot_name }}. It is lost after ${limit} of log.`,
+    },
+    {
+      name: 'PostgresCaptureBehind',
+      rule: Rule.DELIVERY_END_TO_END.id,
+      severity: AlertSeverity.CRITICAL,
+      expression: `max by (slot_name) (${slots('pg_wal_lsn_diff')}) > ${Math.floor(keptBytes / 2)}`,
+      forSeconds: MINUTE,
+      summary: `The slot {{ $labels.slot_name }} keeps {{ $value | humanize1024 }}B of log, and is lost at ${limit}.`,
+    },
+    {
+      name: 'PostgresCaptureBroken',
+      rule: Rule.DELIVERY_END_TO_END.id,
+      severity: AlertSeverity.CRITICAL,
+      // each run is another Job
+      expression: `count(${failedStarts(namespaceName, partName(plan, CAPTURES))})`,
+      forSeconds: 12 * MINUTE,
+      summary: `A slot is missing or lost, or a table is not published. The log of the CronJob ${partName(plan, CAPTURES)} has the reason.`,
+    },
+    ...(replicas === 1
+      ? []
+      : [
+          {
+            name: 'PostgresCaptureNotCopied',
+            rule: Rule.REPLICATION_COPIES.id,
+            severity: AlertSeverity.WARNING,
+            // the operator exports no slot that is still temporary
+            expression: `count by (slot_name) (${slots('active')}) < ${replicas}`,
+            forSeconds: 10 * MINUTE,
+            summary: `Only {{ $value }} of ${replicas} instances have the slot {{ $labels.slot_name }}. Changes wait for a missing standby, and a fail-over may lose the slot.`,
+          },
+        ]),
+  ];
   return withRunbooks(alerts, monitoring?.runbooks ?? RUNBOOKS);
 }

@@ -76,7 +76,10 @@ export class Captures {
     this.checkSlot(reader, slot);
     const user = this.home.addUser(name);
     database.allowRead(user);
-    const { secretName, trustSecretName } = users.clients.copies.secretsIn({ what: `connect(${path})`, chart, namespaceName }, user);
+    const { secretName, trustSecretName } = users.clients.copies.secretsIn(
+      { what: `connect(${path})`, chart, namespaceName },
+      user,
+    );
     users.clients.admitClient({ name, peer, namespaceName }, user);
     this.all.push({ slot, database: database.databaseName, role: user.roleName, tables, wholeRows });
     const isReplica = plan.pair?.isPrimary === false;
@@ -101,7 +104,11 @@ export class Captures {
     const { cluster, plan, operated } = this.home;
     this.home.addTask(CAPTURES, () => capturesTask(plan, this.all, operated));
     if (plan.monitoring) {
-      new PlainObject(cluster, 'capture-alerts', alertRules(plan, { ...plan.monitoring, alerts: captureAlerts(plan, this.keptBytes, operated) }, CAPTURES));
+      new PlainObject(
+        cluster,
+        'capture-alerts',
+        alertRules(plan, { ...plan.monitoring, alerts: captureAlerts(plan, this.keptBytes, operated) }, CAPTURES),
+      );
     } else {
       const problem = `${cluster.node.path} has no metrics, so no alert fires before its slot is lost. Only the CronJob ${plan.name}-${CAPTURES} fails`;
       warn({ path, what, problem, change: 'write metrics: Metrics.ofSystem() on that cluster' });
@@ -109,15 +116,30 @@ export class Captures {
   }
 
   private checkServer(call: Pick<CaptureReader, 'path' | 'what'>): void {
-    const { major, cluster: { node: { path: cluster } } } = this.home;
+    const {
+      major,
+      cluster: {
+        node: { path: cluster },
+      },
+    } = this.home;
     if (this.standbys > 0 && major < FAILOVER_SLOTS) {
       const problem = `the standbys of ${cluster} run PostgreSQL ${major}, which does not copy a slot to them, so a fail-over would lose changes`;
       refuse({ ...call, problem, change: 'move the database to a cluster with version: PostgresVersion.V17' });
     }
-    const needed = { wal_level: /^logical$/i, ...this.standbys > 0 && { hot_standby_feedback: /^(on|true|yes|1)$/i, sync_replication_slots: /^(on|true|yes|1)$/i } };
+    const needed = {
+      wal_level: /^logical$/i,
+      ...(this.standbys > 0 && {
+        hot_standby_feedback: /^(on|true|yes|1)$/i,
+        sync_replication_slots: /^(on|true|yes|1)$/i,
+      }),
+    };
     for (const [name, valid] of Object.entries(needed)) {
       if (this.settings[name] === undefined || valid.test(this.settings[name])) continue;
-      refuse({ ...call, problem: `${cluster} has config['${name}']: '${this.settings[name]}', with which it can't keep a slot`, change: 'remove that setting' });
+      refuse({
+        ...call,
+        problem: `${cluster} has config['${name}']: '${this.settings[name]}', with which it can't keep a slot`,
+        change: 'remove that setting',
+      });
     }
     if (!(this.keptBytes > 0 && this.keptBytes <= this.home.plan.components[0].volumes![0].bytes! / 2)) {
       const problem = `with config['max_slot_wal_keep_size']: '${this.settings.max_slot_wal_keep_size}', a slot of ${cluster} keeps no log, or may fill more than half of the volume`;
@@ -126,21 +148,49 @@ export class Captures {
   }
 
   private checkSlot({ path, what, name }: CaptureReader, slot: string): void {
-    const { users, cluster: { node: { path: cluster } } } = this.home;
+    const {
+      users,
+      cluster: {
+        node: { path: cluster },
+      },
+    } = this.home;
     if (slot.length > LONGEST_NAME) {
-      refuse({ path, what, got: `the slot ${slot} with ${slot.length} characters`, expected: `at most ${LONGEST_NAME}`, change: 'shorten the name of the capture' });
+      refuse({
+        path,
+        what,
+        got: `the slot ${slot} with ${slot.length} characters`,
+        expected: `at most ${LONGEST_NAME}`,
+        change: 'shorten the name of the capture',
+      });
     }
     if (this.all.some((other) => other.slot === slot)) {
-      refuse({ path, what, problem: `another capture already uses the slot ${slot} of ${cluster}, and each would get only some changes`, change: 'give the capture another name' });
+      refuse({
+        path,
+        what,
+        problem: `another capture already uses the slot ${slot} of ${cluster}, and each would get only some changes`,
+        change: 'give the capture another name',
+      });
     }
     if (users.all.some(({ userName }) => userName === name)) {
-      refuse({ path, what, problem: `it needs the user '${name}', which ${cluster} already has`, change: 'give the capture another name' });
+      refuse({
+        path,
+        what,
+        problem: `it needs the user '${name}', which ${cluster} already has`,
+        change: 'give the capture another name',
+      });
     }
     // A new standby copies the data through two further connections.
     const needed = this.all.length + 1 + (this.standbys > 0 ? this.standbys + 2 : 0);
-    const scarce = ['max_wal_senders', 'max_replication_slots'].filter((setting) => Number(this.settings[setting] ?? DEFAULT_SENDERS) < needed);
+    const scarce = ['max_wal_senders', 'max_replication_slots'].filter(
+      (setting) => Number(this.settings[setting] ?? DEFAULT_SENDERS) < needed,
+    );
     if (scarce.length === 0) return;
     const change = `write config: { ${scarce.map((setting) => `${setting}: '${2 * needed}'`).join(', ')} } on that cluster, or capture more tables in one capture`;
-    refuse({ path, what, problem: `the captures and standbys of ${cluster} need ${needed} slots and replication connections, which is more than it allows`, change });
+    refuse({
+      path,
+      what,
+      problem: `the captures and standbys of ${cluster} need ${needed} slots and replication connections, which is more than it allows`,
+      change,
+    });
   }
 }

@@ -118,7 +118,12 @@ function variables({ slot, tables, wholeRows }: Capture): string[] {
 
 /** Returns the statements of the scheduled task for one capture. It only adds, because a run of an earlier declaration may still be active. */
 export function watchCapture(capture: Capture): string[] {
-  return [`\\connect ${capture.database}`, ...variables(capture), `\\ir ${REPORT_FILE.name}`, `\\ir ${PUBLISH_FILE.name}`];
+  return [
+    `\\connect ${capture.database}`,
+    ...variables(capture),
+    `\\ir ${REPORT_FILE.name}`,
+    `\\ir ${PUBLISH_FILE.name}`,
+  ];
 }
 
 /** Returns the statements of the setup Job for one database. `all`: the captures of the whole cluster, because slots of removed databases must go too. */
@@ -128,15 +133,15 @@ export function setUpCaptures(database: string, all: readonly Capture[], operate
   WHERE starts_with(slot_name, '${CAPTURE_PREFIX}') AND database || '.' || slot_name <> ALL ('{${all.map((one) => `${one.database}.${one.slot}`)}}')`;
   return [
     // The server does not start with a slot and a lower level, so the level must outlast the declaration.
-    ...operated || all.length === 0 ? [] : ['ALTER SYSTEM SET wal_level = logical;'],
-    ...operated ? [] : own.map(({ role }) => `ALTER ROLE ${role} REPLICATION BYPASSRLS;`),
+    ...(operated || all.length === 0 ? [] : ['ALTER SYSTEM SET wal_level = logical;']),
+    ...(operated ? [] : own.map(({ role }) => `ALTER ROLE ${role} REPLICATION BYPASSRLS;`)),
     // Without its publication, a connector that still runs can't create its slot again.
     `
 SELECT format('DROP PUBLICATION %I', pubname) FROM pg_publication
   WHERE starts_with(pubname, '${CAPTURE_PREFIX}') AND pubname <> ALL ('{${own.map(({ slot }) => slot)}}') \\gexec`,
     `SELECT pg_terminate_backend(active_pid, 10000) FROM ${undeclaredSlots};`,
     `SELECT pg_drop_replication_slot(slot_name) FROM ${undeclaredSlots};`,
-    ...operated || all.length > 0 ? [] : ['ALTER SYSTEM RESET wal_level;'],
+    ...(operated || all.length > 0 ? [] : ['ALTER SYSTEM RESET wal_level;']),
     ...own.flatMap((capture) => [...variables(capture), UNPUBLISH, `\\ir ${PUBLISH_FILE.name}`]),
   ];
 }

@@ -26,13 +26,16 @@ export function capturesTask(plan: WorkloadPlan, captures: readonly Capture[], o
     memoryBytes: 64 * MIB,
     cpuMillis: 50,
     temporaryBytes: 16 * MIB,
-    environment: { ...login.environment, ...standbys > 0 && { STANDBYS: String(standbys), STANDBY_HOST: dnsName(plan.site, hostName(plan, 'ro')) } },
+    environment: {
+      ...login.environment,
+      ...(standbys > 0 && { STANDBYS: String(standbys), STANDBY_HOST: dnsName(plan.site, hostName(plan, 'ro')) }),
+    },
     secrets: login.secrets,
     secretVariables: login.secretVariables,
     files: [
       script('captures.sh'),
       ...[PUBLISH_FILE, REPORT_FILE].map(({ name, parts }) => sqlFile(name, parts)),
-      ...standbys > 0 ? [sqlFile('drop-stale.sql', [DROP_STALE])] : [],
+      ...(standbys > 0 ? [sqlFile('drop-stale.sql', [DROP_STALE])] : []),
       ...captures.map((capture) => sqlFile(`${capture.slot}.capture.sql`, watchCapture(capture))),
     ],
     deadlineSeconds: 240,

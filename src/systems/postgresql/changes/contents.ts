@@ -17,11 +17,21 @@ interface Contents {
 function contentsOf({ workloads, files }: DeclaredSystem): Contents {
   const mounted = workloads.filter(({ component }) => component === SETUP).flatMap(({ configMaps }) => configMaps);
   const all = new Map(mounted.flatMap((name) => Object.entries(files[name] ?? {})));
-  const sql = [...all].filter(([name]) => /^(setup|roles|.*\.database)\.sql$/.test(name)).map(([, text]) => text).join('\n');
-  const locales = new Map([...sql.matchAll(/CREATE DATABASE (\w+) .*LOCALE ''([^']*)''/g)].map(([, name, locale]) => [name, locale]));
+  const sql = [...all]
+    .filter(([name]) => /^(setup|roles|.*\.database)\.sql$/.test(name))
+    .map(([, text]) => text)
+    .join('\n');
+  const locales = new Map(
+    [...sql.matchAll(/CREATE DATABASE (\w+) .*LOCALE ''([^']*)''/g)].map(([, name, locale]) => [name, locale]),
+  );
   const grants = [...sql.matchAll(new RegExp(`GRANT (${DECLARED_USERS}[\\w, ]*) TO (\\w+);`, 'g'))];
   return {
-    databases: new Map([...sql.matchAll(/^\\connect (\w+)$/gm)].map(([, name]) => [name, { locale: locales.get(name), initSql: all.get(`${name}.init.sql`) }])),
+    databases: new Map(
+      [...sql.matchAll(/^\\connect (\w+)$/gm)].map(([, name]) => [
+        name,
+        { locale: locales.get(name), initSql: all.get(`${name}.init.sql`) },
+      ]),
+    ),
     users: new Map(grants.map(([, groups, name]) => [name, groups.split(', ')])),
   };
 }
@@ -30,23 +40,35 @@ function contentsOf({ workloads, files }: DeclaredSystem): Contents {
 export function contentChanges(previous: DeclaredSystem, next: DeclaredSystem): OfContent[] {
   const [was, is] = [previous, next].map(contentsOf);
   const builtin = [previous, next].every(({ resources }) => !resources.Cluster);
-  return [...removedDatabases(was, is), ...editedInitSql(was, is), ...builtin ? [...otherLocales(was, is), ...userChanges(was, is)] : []];
+  return [
+    ...removedDatabases(was, is),
+    ...editedInitSql(was, is),
+    ...(builtin ? [...otherLocales(was, is), ...userChanges(was, is)] : []),
+  ];
 }
 
 function removedDatabases({ databases: was }: Contents, { databases: is }: Contents): OfContent[] {
   const added = [...is.keys()].filter((database) => !was.has(database));
-  const renamed = added.length === 0 ? '' : `, and ${added.join(', ')} ${added.length === 1 ? 'starts' : 'start'} empty, because a database is not renamed`;
+  const renamed =
+    added.length === 0
+      ? ''
+      : `, and ${added.join(', ')} ${added.length === 1 ? 'starts' : 'start'} empty, because a database is not renamed`;
   const todo = `it stays in PostgreSQL with its data, but its users lose access${renamed}: keep it, or move its data and clients first and let this rule through`;
-  return [...was.keys()].filter((name) => !is.has(name)).map((name) => ({ kind: 'PostgresDatabase', name, path: [], effect: Effect.ENDPOINT, todo }));
+  return [...was.keys()]
+    .filter((name) => !is.has(name))
+    .map((name) => ({ kind: 'PostgresDatabase', name, path: [], effect: Effect.ENDPOINT, todo }));
 }
 
 function editedInitSql(was: Contents, is: Contents): OfContent[] {
   const withoutLayout = (sql: string) => sql.replace(/\s+/g, ' ').trim();
-  const todo = 'initSql runs once, so the database does not get this change: make it in a migration. Let this rule through if you have, or if initSql has failed so far';
+  const todo =
+    'initSql runs once, so the database does not get this change: make it in a migration. Let this rule through if you have, or if initSql has failed so far';
   return [...is.databases].flatMap(([name, { initSql }]) => {
     const former = was.databases.get(name)?.initSql;
     if (former === undefined || initSql === undefined || withoutLayout(former) === withoutLayout(initSql)) return [];
-    return [{ kind: 'PostgresDatabase', name, path: ['initSql'], was: former, is: initSql, effect: Effect.IGNORED, todo }];
+    return [
+      { kind: 'PostgresDatabase', name, path: ['initSql'], was: former, is: initSql, effect: Effect.IGNORED, todo },
+    ];
   });
 }
 
@@ -54,7 +76,19 @@ function otherLocales(was: Contents, is: Contents): OfContent[] {
   const todo = 'an existing database keeps its locale: keep the old value, or add another database and copy the tables';
   return [...is.databases].flatMap(([name, { locale }]) => {
     const former = was.databases.get(name);
-    return former && former.locale !== locale ? [{ kind: 'PostgresDatabase', name, path: ['locale'], was: former.locale, is: locale, effect: Effect.IGNORED, todo }] : [];
+    return former && former.locale !== locale
+      ? [
+          {
+            kind: 'PostgresDatabase',
+            name,
+            path: ['locale'],
+            was: former.locale,
+            is: locale,
+            effect: Effect.IGNORED,
+            todo,
+          },
+        ]
+      : [];
   });
 }
 
@@ -65,9 +99,20 @@ function userChanges(was: Contents, is: Contents): OfContent[] {
   return [...was.users].flatMap(([name, former]): OfContent[] => {
     const user = { kind: 'PostgresUser', name };
     const groups = is.users.get(name);
-    if (!groups) return [{ ...user, path: [], effect: Effect.CONTENTS, todo: 'it can no longer log in, and its sessions end; its role and its Secret stay' }];
+    if (!groups) {
+      return [
+        {
+          ...user,
+          path: [],
+          effect: Effect.CONTENTS,
+          todo: 'it can no longer log in, and its sessions end; its role and its Secret stay',
+        },
+      ];
+    }
     const lost = lostGroups(former, groups).filter(stillExists);
     const todo = `${name} loses the rights of ${lost.join(', ')}, and its sessions end: change its clients first, then let this rule through`;
-    return lost.length === 0 ? [] : [{ ...user, path: ['groups'], was: former.join(', '), is: groups.join(', '), effect: Effect.ENDPOINT, todo }];
+    return lost.length === 0
+      ? []
+      : [{ ...user, path: ['groups'], was: former.join(', '), is: groups.join(', '), effect: Effect.ENDPOINT, todo }];
   });
 }

@@ -11,20 +11,29 @@ import { familyOf, ImageFamily } from '../images';
 type InCluster = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
 
 /** The effects of a changed declaration on the data, the backups and the clients, with and without an operator. */
-export const postgresChanges: CompareSystems = (previous, next) => [...clusterChanges(previous, next), ...captureChanges(previous, next)];
+export const postgresChanges: CompareSystems = (previous, next) => [
+  ...clusterChanges(previous, next),
+  ...captureChanges(previous, next),
+];
 
-const clusterChanges: CompareSystems = (previous, next) => next.flatMap((is) => {
-  const was = sameSystem(is, previous);
-  if (!was || imageOf(was) === undefined || imageOf(is) === undefined) return [];
-  const { name, namespace } = is;
-  const place = namespace === undefined ? {} : { namespace };
-  // The backups of an operator are fields of its custom resources, which have their own rules.
-  const backups = is.resources.Cluster ? [] : backupChanges(was, is);
-  return [
-    ...[...otherFamily(imageOf(was)!, imageOf(is)!), ...backups, ...emptyVolume(was, is)].map((change) => ({ ...place, kind: 'PostgresCluster', name, ...change })),
-    ...contentChanges(was, is).map((change) => ({ ...place, ...change, name: `${name}/${change.name}` })),
-  ];
-});
+const clusterChanges: CompareSystems = (previous, next) =>
+  next.flatMap((is) => {
+    const was = sameSystem(is, previous);
+    if (!was || imageOf(was) === undefined || imageOf(is) === undefined) return [];
+    const { name, namespace } = is;
+    const place = namespace === undefined ? {} : { namespace };
+    // The backups of an operator are fields of its custom resources, which have their own rules.
+    const backups = is.resources.Cluster ? [] : backupChanges(was, is);
+    return [
+      ...[...otherFamily(imageOf(was)!, imageOf(is)!), ...backups, ...emptyVolume(was, is)].map((change) => ({
+        ...place,
+        kind: 'PostgresCluster',
+        name,
+        ...change,
+      })),
+      ...contentChanges(was, is).map((change) => ({ ...place, ...change, name: `${name}/${change.name}` })),
+    ];
+  });
 
 function imageOf({ workloads, resources }: DeclaredSystem): string | undefined {
   const server = workloads.find(({ component }) => component === SERVER);
@@ -39,9 +48,14 @@ function otherFamily(was: string, is: string): InCluster[] {
   // The official image has no extension that an image based on it could lack.
   if (sameBase && (from.name === to.name || from.name === 'postgres')) return [];
   const indexes = 'if its C library sorts text differently, indexes silently miss rows and accept duplicates';
-  const steps = 'restore a backup into a new cluster with this image; or stop the clients, let this rule through, and run REINDEX DATABASE in each database';
-  const extensions = 'tables that use an extension which the new image lacks can\'t be read: check that it has all of them, then let this rule through';
-  const todo = sameBase && baseOf(to) !== undefined ? extensions : `${indexes}: ${steps}. It must also contain all extensions that are in use`;
+  const steps =
+    'restore a backup into a new cluster with this image; or stop the clients, let this rule through, and run REINDEX DATABASE in each database';
+  const extensions =
+    "tables that use an extension which the new image lacks can't be read: check that it has all of them, then let this rule through";
+  const todo =
+    sameBase && baseOf(to) !== undefined
+      ? extensions
+      : `${indexes}: ${steps}. It must also contain all extensions that are in use`;
   return [{ path: ['image'], was, is, effect: Effect.IMAGE_FAMILY, todo }];
 }
 
@@ -56,9 +70,19 @@ function emptyVolume(previous: DeclaredSystem, next: DeclaredSystem): InCluster[
   const [, restores] = variable(SERVER, 'BACKUPS');
   const [recorded, records] = variable(SETUP, 'INITIALIZED');
   const changes = restoreChanges(previous, next, SERVER);
-  if (recorded !== undefined && records !== undefined && records !== recorded && records !== initializedSecret(next.name)) {
+  if (
+    recorded !== undefined &&
+    records !== undefined &&
+    records !== recorded &&
+    records !== initializedSecret(next.name)
+  ) {
     const todo = `if its volume is empty, the server starts ${restores === undefined ? 'without data' : 'from the backup'}, although the cluster had data`;
-    changes.push({ path: ['initializeAgain'], is: records.slice(initializedSecret(next.name, '').length), effect: Effect.CONTENTS, todo });
+    changes.push({
+      path: ['initializeAgain'],
+      is: records.slice(initializedSecret(next.name, '').length),
+      effect: Effect.CONTENTS,
+      todo,
+    });
   }
   return changes;
 }

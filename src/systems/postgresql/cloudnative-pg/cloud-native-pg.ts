@@ -39,7 +39,9 @@ export class CloudNativePg extends InstalledOperator implements IClusterOperator
   public static existing(options: ExistingCloudNativePgOptions): IClusterOperator {
     const path = 'CloudNativePg.existing';
     const { version, namespaceName = 'cnpg-system', watches } = options;
-    return new ExistingCloudNativePg(existing(path, CLOUD_NATIVE_PG, version, namespaceName, watchedBy(path, watches, namespaceName)));
+    return new ExistingCloudNativePg(
+      existing(path, CLOUD_NATIVE_PG, version, namespaceName, watchedBy(path, watches, namespaceName)),
+    );
   }
 
   private readonly backupPlugin?: Installation;
@@ -53,10 +55,22 @@ export class CloudNativePg extends InstalledOperator implements IClusterOperator
     const { backupPluginVersion, pods } = props;
     const unused = (['backupPluginChartVersion', 'certManager'] as const).find((name) => props[name] !== undefined);
     if (backupPluginVersion === undefined && unused !== undefined) {
-      refuse({ path, what: unused, got: 'a value without backupPluginVersion', expected: 'none, because only the backup plugin uses it', change: 'remove it, or write backupPluginVersion' });
+      refuse({
+        path,
+        what: unused,
+        got: 'a value without backupPluginVersion',
+        expected: 'none, because only the backup plugin uses it',
+        change: 'remove it, or write backupPluginVersion',
+      });
     }
     if (pods?.environment?.[WATCH] !== undefined) {
-      refuse({ path, what: `pods.environment.${WATCH}`, got: shown(pods.environment[WATCH]), expected: 'no value, because the library checks which namespaces the operator watches', change: 'write watches' });
+      refuse({
+        path,
+        what: `pods.environment.${WATCH}`,
+        got: shown(pods.environment[WATCH]),
+        expected: 'no value, because the library checks which namespaces the operator watches',
+        change: 'write watches',
+      });
     }
     this._install(CLOUD_NATIVE_PG, props, (asked) => {
       const told = watchedBy(path, props.watches, asked.namespaceName);
@@ -69,13 +83,21 @@ export class CloudNativePg extends InstalledOperator implements IClusterOperator
         environment,
         controllers: { [CLOUD_NATIVE_PG.controllers[0].name]: { replicas: asked.replicas, resources } },
         chartVersion: chartVersionOf(asked, 'chartVersion', props.chartVersion, CLOUD_NATIVE_PG, props.version),
-        values: (inherited) => cloudNativePgValues(asked, { ...props, ...inherited }, [
-          ...mergedEnvironment(path, id, environment, inherited.pods?.environment), ...addedSecretVariables(inherited.pods),
-        ], resources),
+        values: (inherited) =>
+          cloudNativePgValues(
+            asked,
+            { ...props, ...inherited },
+            [
+              ...mergedEnvironment(path, id, environment, inherited.pods?.environment),
+              ...addedSecretVariables(inherited.pods),
+            ],
+            resources,
+          ),
       };
     });
     installs(this, this);
-    this.backupPlugin = backupPluginVersion === undefined ? undefined : installBackupPlugin(this, backupPluginVersion, props);
+    this.backupPlugin =
+      backupPluginVersion === undefined ? undefined : installBackupPlugin(this, backupPluginVersion, props);
   }
 
   /** The CustomResourceDefinitions of the operator and of its backup plugin. Empty if a GitOps tool installs them. */
@@ -97,7 +119,7 @@ export class CloudNativePg extends InstalledOperator implements IClusterOperator
   }
 
   private installations(): Installation[] {
-    return [this._installation, ...this.backupPlugin ? [this.backupPlugin] : []];
+    return [this._installation, ...(this.backupPlugin ? [this.backupPlugin] : [])];
   }
 }
 
@@ -108,11 +130,25 @@ class ExistingCloudNativePg extends ExistingOperator implements IClusterOperator
 }
 
 function watchedBy(path: string, watches: string[] | undefined, own: string): Watched {
-  if (watches?.length === 0) refuse({ path, what: 'watches', got: 'no namespace', expected: 'at least one', change: 'name the namespaces of the clusters, or remove watches for all' });
+  if (watches?.length === 0) {
+    refuse({
+      path,
+      what: 'watches',
+      got: 'no namespace',
+      expected: 'at least one',
+      change: 'name the namespaces of the clusters, or remove watches for all',
+    });
+  }
   return watches === undefined ? 'all' : watchedOf(path, watches, false, own);
 }
 
-function rendererOf(operator: IInstalledOperator, path: string, namespaceName: string, site: SitePlan, lacksPlugin: boolean): Renderer {
+function rendererOf(
+  operator: IInstalledOperator,
+  path: string,
+  namespaceName: string,
+  site: SitePlan,
+  lacksPlugin: boolean,
+): Renderer {
   operator.checkWatches(path, namespaceName);
   operator.checkKubernetes(path, site.kubernetesMinor);
   return cloudNativePgRenderer(path, operator, lacksPlugin);

@@ -10,11 +10,14 @@ export const CHARTS = 'https://cloudnative-pg.github.io/charts';
 export const CLOUD_NATIVE_PG: CatalogueEntry = {
   name: 'cloudnative-pg',
   construct: 'CloudNativePg',
-  sources: [{
-    since: '1.30.0',
-    manifests: 'https://raw.githubusercontent.com/cloudnative-pg/cloudnative-pg/v{version}/releases/cnpg-{version}.yaml',
-    leastKubernetesMinor: 29,
-  }],
+  sources: [
+    {
+      since: '1.30.0',
+      manifests:
+        'https://raw.githubusercontent.com/cloudnative-pg/cloudnative-pg/v{version}/releases/cnpg-{version}.yaml',
+      leastKubernetesMinor: 29,
+    },
+  ],
   oldestBecause: 'the library uses fields that older versions lack, such as the phase of a Pooler',
   alsoUnlisted: true,
   chart: {
@@ -24,10 +27,21 @@ export const CLOUD_NATIVE_PG: CatalogueEntry = {
     fixedIds: ['containerSecurityContext.runAsGroup', 'containerSecurityContext.runAsUser'],
   },
   definitions: [
-    'backups', 'clusterimagecatalogs', 'clusters', 'databaseroles', 'databases', 'failoverquorums', 'imagecatalogs', 'poolers', 'publications', 'scheduledbackups',
+    'backups',
+    'clusterimagecatalogs',
+    'clusters',
+    'databaseroles',
+    'databases',
+    'failoverquorums',
+    'imagecatalogs',
+    'poolers',
+    'publications',
+    'scheduledbackups',
     'subscriptions',
   ].map((plural) => `${plural}.postgresql.cnpg.io`),
-  writtenAs: Object.fromEntries(['clusters', 'databases', 'poolers', 'scheduledbackups'].map((plural) => [`${plural}.postgresql.cnpg.io`, 'v1'])),
+  writtenAs: Object.fromEntries(
+    ['clusters', 'databases', 'poolers', 'scheduledbackups'].map((plural) => [`${plural}.postgresql.cnpg.io`, 'v1']),
+  ),
   namespaces: ['cnpg-system'],
   versionedImages: ['ghcr.io/cloudnative-pg/cloudnative-pg'],
   imageVariables: /^OPERATOR_IMAGE_NAME$/,

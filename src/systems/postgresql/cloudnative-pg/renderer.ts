@@ -37,7 +37,12 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
       const operating = { name, duties: [], allowsJobs: true, content, pods: connections(plan) };
       const workload: CustomWorkload = new CustomWorkload(scope, plan, operating, [
         networkPolicy(plan, operator.namespaceName, () => workload.principals),
-        cluster(path, plan, () => workload.principals, () => [...extensions]),
+        cluster(
+          path,
+          plan,
+          () => workload.principals,
+          () => [...extensions],
+        ),
         ...backupObjects(plan),
         ...poolerObjects(path, plan, () => workload.principals),
         ...monitoringObjects(plan),

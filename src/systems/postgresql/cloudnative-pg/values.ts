@@ -14,13 +14,16 @@ export const OPERATOR_LABELS = { 'app.kubernetes.io/name': 'cloudnative-pg' };
 
 /** Returns the values for the operator's chart: charts/cloudnative-pg/values.yaml 0.29.0. */
 export function cloudNativePgValues(
-  asked: Asked, { version, pods, imageRegistry }: CloudNativePgProps, additionalEnv: Fields[], resources: Quantities | undefined,
+  asked: Asked,
+  { version, pods, imageRegistry }: CloudNativePgProps,
+  additionalEnv: Fields[],
+  resources: Quantities | undefined,
 ): Fields {
   return {
     image: { ...moved(imageRegistry, 'cloudnative-pg/cloudnative-pg'), tag: version },
-    ...asked.replicas === undefined ? {} : { replicaCount: asked.replicas },
-    ...(asked.replicas ?? 1) > 1 ? { topologySpreadConstraints: apart(OPERATOR_LABELS, asked.site) } : {},
-    ...resources ? { resources } : {},
+    ...(asked.replicas === undefined ? {} : { replicaCount: asked.replicas }),
+    ...((asked.replicas ?? 1) > 1 ? { topologySpreadConstraints: apart(OPERATOR_LABELS, asked.site) } : {}),
+    ...(resources ? { resources } : {}),
     ...podsValues(asked.path, pods),
     ...unlessEmpty('additionalEnv', additionalEnv),
   };
@@ -28,15 +31,30 @@ export function cloudNativePgValues(
 
 /** Returns the values for pods that the charts of the operator and of its plugin share. */
 export function podsValues(path: string, pods: PodPlan | undefined): Fields {
-  return { ...podValues(path, pods), ...pullSecrets(pods), ...unlessEmpty('podLabels', pods?.labels), ...unlessEmpty('podAnnotations', pods?.annotations) };
+  return {
+    ...podValues(path, pods),
+    ...pullSecrets(pods),
+    ...unlessEmpty('podLabels', pods?.labels),
+    ...unlessEmpty('podAnnotations', pods?.annotations),
+  };
 }
 
 /** Checks the version of a chart. The project numbers its charts independently of the releases that they install. */
 export function chartVersionOf(
-  { path, byHelm }: Asked, what: string, given: string | undefined, { name }: CatalogueEntry, appVersion: string,
+  { path, byHelm }: Asked,
+  what: string,
+  given: string | undefined,
+  { name }: CatalogueEntry,
+  appVersion: string,
 ): string | undefined {
   if (!byHelm && given !== undefined) {
-    refuse({ path, what, got: shown(given), expected: 'no value, because a vendored release has no chart', change: 'remove it, or write install: OperatorInstall.argoCd()' });
+    refuse({
+      path,
+      what,
+      got: shown(given),
+      expected: 'no value, because a vendored release has no chart',
+      change: 'remove it, or write install: OperatorInstall.argoCd()',
+    });
   }
   if (byHelm && !isVersion(String(given))) {
     refuse({

@@ -1,9 +1,14 @@
 /** The fields that CloudNativePG requires: PgControldataTokenContent in pkg/utils/parser.go. */
 const FIELDS = [
-  'latestCheckpointTimelineID', 'redoWalFile', 'databaseSystemIdentifier', 'latestCheckpointREDOLocation', 'timeOfLatestCheckpoint', 'operatorVersion',
+  'latestCheckpointTimelineID',
+  'redoWalFile',
+  'databaseSystemIdentifier',
+  'latestCheckpointREDOLocation',
+  'timeOfLatestCheckpoint',
+  'operatorVersion',
 ] as const;
 
-type DemotionToken = Record<typeof FIELDS[number], string>;
+type DemotionToken = Record<(typeof FIELDS)[number], string>;
 
 /** Returns the content of a `status.demotionToken`, or undefined if the value is no such token. */
 export function readDemotionToken(token: unknown): DemotionToken | undefined {

@@ -13,7 +13,11 @@ export function atSite<Options extends PostgresOptions>(path: string, options: O
   if (site === undefined) return options;
   required(path, 'site', site, '_clusters', "new PostgresSites({ ... }).site('aws')");
   if (options.backup !== undefined) checkOwnStore(path, site, options.backup.store);
-  return { ...options, backup: options.backup ?? { store: site.store }, restore: site.isPrimary ? options.restore : undefined };
+  return {
+    ...options,
+    backup: options.backup ?? { store: site.store },
+    restore: site.isPrimary ? options.restore : undefined,
+  };
 }
 
 /**
@@ -28,7 +32,12 @@ export function siteSettings({ replicas, promise }: PlanRequest): Record<string,
 export function pairPlan(request: PlanRequest, site: PostgresSite): SitePairPlan {
   const { path } = request;
   if (request.operatorName === undefined) {
-    refuse({ path, what: 'site', problem: 'only CloudNativePG archives and replays the log', change: fixes(request).operator });
+    refuse({
+      path,
+      what: 'site',
+      problem: 'only CloudNativePG archives and replays the log',
+      change: fixes(request).operator,
+    });
   }
   const { name, isPrimary, _other: other, _primary: primary } = site;
   return {
@@ -37,7 +46,7 @@ export function pairPlan(request: PlanRequest, site: PostgresSite): SitePairPlan
     otherStore: otherStoreOf(path, site, request.site),
     isPrimary,
     state: primary._state,
-    ...isPrimary && primary._token !== undefined && { promotionToken: primary._token },
-    ...isPrimary && primary._storeLost && { isOtherStoreLost: true },
+    ...(isPrimary && primary._token !== undefined && { promotionToken: primary._token }),
+    ...(isPrimary && primary._storeLost && { isOtherStoreLost: true }),
   };
 }

@@ -42,7 +42,8 @@ export class PostgresPrimary {
         what: 'token',
         got: shown(token),
         expected: 'the token of the demoted site',
-        change: "apply PostgresPrimary.demoted() first, and copy the output of kubectl get clusters.postgresql.cnpg.io <name> -o jsonpath='{.status.demotionToken}' there",
+        change:
+          "apply PostgresPrimary.demoted() first, and copy the output of kubectl get clusters.postgresql.cnpg.io <name> -o jsonpath='{.status.demotionToken}' there",
       });
     }
     return new PostgresPrimary(PairState.PROMOTED, site, token);

@@ -68,7 +68,12 @@ export class PostgresSites {
  */
 export class PostgresSite {
   /** @internal */
-  public static _of(own: PostgresSiteOptions, other: PostgresSiteOptions, primary: PostgresPrimary, clusters: SiteClusters): PostgresSite {
+  public static _of(
+    own: PostgresSiteOptions,
+    other: PostgresSiteOptions,
+    primary: PostgresPrimary,
+    clusters: SiteClusters,
+  ): PostgresSite {
     return new PostgresSite(own.name, own.store, primary._site === own.name, other, primary, clusters);
   }
 
@@ -91,7 +96,13 @@ export class PostgresSite {
 function checkNames(sites: PostgresSiteOptions[]): void {
   if (!Array.isArray(sites) || sites.length !== 2) {
     const got = Array.isArray(sites) ? `a list of ${sites.length}` : shown(sites);
-    refuse({ path: PATH, what: 'sites', got, expected: 'two sites', change: "write sites: [{ name: 'aws', store }, { name: 'azure', store }]" });
+    refuse({
+      path: PATH,
+      what: 'sites',
+      got,
+      expected: 'two sites',
+      change: "write sites: [{ name: 'aws', store }, { name: 'azure', store }]",
+    });
   }
   for (const name of sites.map((site) => site?.name)) {
     // The Cluster lists the sites and the source of `restore` by their names.
@@ -100,10 +111,23 @@ function checkNames(sites: PostgresSiteOptions[]): void {
       refuse({ path: PATH, what: 'name of a site', got: shown(name), expected, change: "write name: 'aws'" });
     }
   }
-  if (sites[0].name === sites[1].name) refuse({ path: PATH, what: 'sites', problem: `both have the name '${sites[0].name}'`, change: 'rename one of them' });
+  if (sites[0].name === sites[1].name) {
+    refuse({
+      path: PATH,
+      what: 'sites',
+      problem: `both have the name '${sites[0].name}'`,
+      change: 'rename one of them',
+    });
+  }
 }
 
 function checkIsSite(what: string, name: string | undefined, sites: { readonly name: string }[]): void {
   if (sites.some((site) => site.name === name)) return;
-  refuse({ path: PATH, what, got: shown(name), expected: sites.map((site) => `'${site.name}'`).join(' or '), change: 'name one of the sites' });
+  refuse({
+    path: PATH,
+    what,
+    got: shown(name),
+    expected: sites.map((site) => `'${site.name}'`).join(' or '),
+    change: 'name one of the sites',
+  });
 }

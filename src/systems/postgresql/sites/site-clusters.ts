@@ -14,7 +14,13 @@ export interface SiteCluster {
 }
 
 /** A replica stops replaying if one of them is lower than on the primary: https://www.postgresql.org/docs/17/hot-standby.html#HOT-STANDBY-ADMIN */
-const SHARED_SETTINGS = ['max_connections', 'max_locks_per_transaction', 'max_prepared_transactions', 'max_wal_senders', 'max_worker_processes'];
+const SHARED_SETTINGS = [
+  'max_connections',
+  'max_locks_per_transaction',
+  'max_prepared_transactions',
+  'max_wal_senders',
+  'max_worker_processes',
+];
 
 /** The clusters of two sites. It checks that each can take the place of the other. */
 export class SiteClusters {
@@ -41,17 +47,24 @@ export class SiteClusters {
     const { name } = site._other;
     const other = this.bySite.get(name);
     if (!other) {
-      return [`site: ${sentences({
-        problem: `no cluster has the site ${name} of the same PostgresSites, so the program could have two primaries or none`,
-        change: 'create PostgresSites once, and declare the clusters of both sites before you synthesize either app',
-      })}`];
+      return [
+        `site: ${sentences({
+          problem: `no cluster has the site ${name} of the same PostgresSites, so the program could have two primaries or none`,
+          change: 'create PostgresSites once, and declare the clusters of both sites before you synthesize either app',
+        })}`,
+      ];
     }
     const there = new Set(other.declared());
     const missing = declared().filter((each) => !there.has(each));
-    return missing.length === 0 ? [] : [`site: ${sentences({
-      problem: `${name} lacks ${missing.join(', ')}, so clients would fail after a promotion`,
-      change: 'declare databases, users and grants in one function for both sites; use addUser() and allowRead() or allowReadWrite() for a client that runs at only one',
-    })}`];
+    return missing.length === 0
+      ? []
+      : [
+          `site: ${sentences({
+            problem: `${name} lacks ${missing.join(', ')}, so clients would fail after a promotion`,
+            change:
+              'declare databases, users and grants in one function for both sites; use addUser() and allowRead() or allowReadWrite() for a client that runs at only one',
+          })}`,
+        ];
   }
 }
 
@@ -59,13 +72,31 @@ function checkSameServers(own: SiteCluster, other: SiteCluster): void {
   const compare = (what: string, valueOf: (plan: WorkloadPlan) => string, because: string) => {
     const [got, there] = [valueOf(own.plan), valueOf(other.plan)];
     if (got === there) return;
-    refuse({ path: own.scope.node.path, what, got, expected: `${there} as at the site ${other.site.name}, because ${because}`, change: 'write the same at both sites' });
+    refuse({
+      path: own.scope.node.path,
+      what,
+      got,
+      expected: `${there} as at the site ${other.site.name}, because ${because}`,
+      change: 'write the same at both sites',
+    });
   };
-  compare('version', ({ version }) => `PostgreSQL ${majorOf(version)}`, 'another major version can\'t replay its log');
+  compare('version', ({ version }) => `PostgreSQL ${majorOf(version)}`, "another major version can't replay its log");
   compare('clusterName', ({ name }) => `'${name}'`, 'the folders in the stores have this name');
   for (const setting of SHARED_SETTINGS) {
-    compare(`config['${setting}']`, ({ components }) => components[0].settings![setting] ?? 'the default', 'a replica with a lower value stops replaying the log');
+    compare(
+      `config['${setting}']`,
+      ({ components }) => components[0].settings![setting] ?? 'the default',
+      'a replica with a lower value stops replaying the log',
+    );
   }
-  compare('metrics', ({ monitoring }) => monitoring ? 'metrics' : 'none', 'the delay of the replica is measured with commits that the exporter of the primary makes');
-  compare('backup.drill', ({ backup }) => backup?.drill ? 'a drill' : 'none', 'a drill measures the age of the data with heartbeats that the primary commits');
+  compare(
+    'metrics',
+    ({ monitoring }) => (monitoring ? 'metrics' : 'none'),
+    'the delay of the replica is measured with commits that the exporter of the primary makes',
+  );
+  compare(
+    'backup.drill',
+    ({ backup }) => (backup?.drill ? 'a drill' : 'none'),
+    'a drill measures the age of the data with heartbeats that the primary commits',
+  );
 }

@@ -47,15 +47,26 @@ export function checkStores(path: string, sites: PostgresSiteOptions[]): void {
 export function checkOwnStore(path: string, site: PostgresSite, declared: ObjectStore): void {
   const [is, expected] = [declared, site.store].map((store) => storeOf(path, 'backup.store', store));
   if (isSamePlace(is, expected)) return;
-  refuse({ path, what: 'backup.store', problem: `it is not the store of the site ${site.name}, from which the other site replicates`, change: 'write backup: { store: site.store }' });
+  refuse({
+    path,
+    what: 'backup.store',
+    problem: `it is not the store of the site ${site.name}, from which the other site replicates`,
+    change: 'write backup: { store: site.store }',
+  });
 }
 
 /** Returns the store of the other site, as this site reads it. @throws if its platform can't have that cloud identity */
-export function otherStoreOf(path: string, site: PostgresSite, { platform, identityAnnotations }: SitePlan): ObjectStoreRequest {
+export function otherStoreOf(
+  path: string,
+  site: PostgresSite,
+  { platform, identityAnnotations }: SitePlan,
+): ObjectStoreRequest {
   const { name, store, _other: other } = site;
   const [own, read] = [store, other.remoteAccess ?? other.store].map((each) => storeOf(path, 'site', each));
   // With remoteAccess the user states that it works, for example through the other provider's webhook.
-  const foreign = Object.keys(read.identity?.annotations ?? {}).find((key) => identityAnnotations && !identityAnnotations.includes(key));
+  const foreign = Object.keys(read.identity?.annotations ?? {}).find(
+    (key) => identityAnnotations && !identityAnnotations.includes(key),
+  );
   if (foreign !== undefined && other.remoteAccess === undefined) {
     refuse({
       path,

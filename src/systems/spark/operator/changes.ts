@@ -20,10 +20,22 @@ const APPLICATION: KnownKind = {
     const fields = fieldsOf(change).filter((field) => !LIVE_FIELDS.includes(field));
     const [restarts] = change.values('restartPolicy.type');
     return [
-      ...change.has(Effect.RESTARTED, 'suspend', 'the operator deletes the driver of a suspended application, and submits it again when it is resumed'),
-      ...restarts === 'Always'
-        ? change.has(Effect.RESTARTED, fields, 'the operator deletes the driver and submits the program again; a stream continues from its checkpoint')
-        : change.has(Effect.RUN_AGAIN, fields, 'the operator stops the run and starts it from its beginning, even if it has already succeeded: to do that on purpose, declare another run'),
+      ...change.has(
+        Effect.RESTARTED,
+        'suspend',
+        'the operator deletes the driver of a suspended application, and submits it again when it is resumed',
+      ),
+      ...(restarts === 'Always'
+        ? change.has(
+            Effect.RESTARTED,
+            fields,
+            'the operator deletes the driver and submits the program again; a stream continues from its checkpoint',
+          )
+        : change.has(
+            Effect.RUN_AGAIN,
+            fields,
+            'the operator stops the run and starts it from its beginning, even if it has already succeeded: to do that on purpose, declare another run',
+          )),
     ];
   }),
 };
@@ -31,9 +43,21 @@ const APPLICATION: KnownKind = {
 const SCHEDULE: KnownKind = {
   gone: 'its runs are deleted with it, including an active one',
   consequences: SpecChange.consequences((change) => [
-    ...change.has(Effect.CONTENTS, ['schedule', 'timeZone'], 'the operator starts the next run at the time that it has already planned, and uses the new schedule after that'),
-    ...change.has(Effect.CONTENTS, 'suspend', 'a schedule that is resumed starts a run immediately if it has missed one'),
-    ...change.has(Effect.CONTENTS, fieldsOf(change).filter((field) => !['schedule', 'suspend', 'timeZone'].includes(field)), 'it applies from the next run on'),
+    ...change.has(
+      Effect.CONTENTS,
+      ['schedule', 'timeZone'],
+      'the operator starts the next run at the time that it has already planned, and uses the new schedule after that',
+    ),
+    ...change.has(
+      Effect.CONTENTS,
+      'suspend',
+      'a schedule that is resumed starts a run immediately if it has missed one',
+    ),
+    ...change.has(
+      Effect.CONTENTS,
+      fieldsOf(change).filter((field) => !['schedule', 'suspend', 'timeZone'].includes(field)),
+      'it applies from the next run on',
+    ),
   ]),
 };
 

@@ -16,9 +16,19 @@ export const SPARK_OPERATOR: CatalogueEntry = {
     resources: ['controller.resources', 'webhook.resources'],
     fixedIds: ['controller.podSecurityContext.fsGroup', 'webhook.podSecurityContext.fsGroup'],
   },
-  definitions: ['scheduledsparkapplications.sparkoperator.k8s.io', 'sparkapplications.sparkoperator.k8s.io', 'sparkconnects.sparkoperator.k8s.io'],
-  writtenAs: { 'scheduledsparkapplications.sparkoperator.k8s.io': 'v1beta2', 'sparkapplications.sparkoperator.k8s.io': 'v1beta2' },
-  controllers: [{ name: 'spark-operator-controller', mayHaveReplicas: true }, { name: 'spark-operator-webhook', mayHaveReplicas: true }],
+  definitions: [
+    'scheduledsparkapplications.sparkoperator.k8s.io',
+    'sparkapplications.sparkoperator.k8s.io',
+    'sparkconnects.sparkoperator.k8s.io',
+  ],
+  writtenAs: {
+    'scheduledsparkapplications.sparkoperator.k8s.io': 'v1beta2',
+    'sparkapplications.sparkoperator.k8s.io': 'v1beta2',
+  },
+  controllers: [
+    { name: 'spark-operator-controller', mayHaveReplicas: true },
+    { name: 'spark-operator-webhook', mayHaveReplicas: true },
+  ],
   watchedByChart: true,
   ports: [
     { number: 9443, from: 'API server', to: 'webhook' },

@@ -9,7 +9,7 @@ export function sparkRenderer(version: string, volcano: boolean): Renderer {
   return {
     name,
     issuesCertificates: false,
-    operationsOf: ({ components }) => components.some(({ finish }) => finish) ? BATCH_OPERATIONS : STREAM_OPERATIONS,
+    operationsOf: ({ components }) => (components.some(({ finish }) => finish) ? BATCH_OPERATIONS : STREAM_OPERATIONS),
     render: (scope, plan) => customJob(scope, plan, name, (current) => sparkObjects(scope.node.path, current, volcano)),
   };
 }

@@ -45,7 +45,10 @@ export class SparkOperator extends InstalledOperator implements ISparkOperator {
     super(scope, id);
     const { path } = this.node;
     this.volcano = props.volcano ?? false;
-    const resources = { controller: quantities(path, props.resources), webhook: quantities(path, props.webhookResources) };
+    const resources = {
+      controller: quantities(path, props.resources),
+      webhook: quantities(path, props.webhookResources),
+    };
     this._install(SPARK_OPERATOR, props, (asked) => {
       const watched = watchedOf(asked.path, props.watches, props.watchesAll, asked.namespaceName);
       return {
@@ -65,7 +68,10 @@ export class SparkOperator extends InstalledOperator implements ISparkOperator {
 }
 
 class ExistingSparkOperator extends ExistingOperator implements ISparkOperator {
-  constructor(inCharge: InCharge, private readonly volcano: boolean) {
+  constructor(
+    inCharge: InCharge,
+    private readonly volcano: boolean,
+  ) {
     super(inCharge);
   }
 

@@ -83,7 +83,9 @@ export const TF_JOB: Runner = {
     ...ONLY_ONCE,
   },
   sources: [
-    `${TRAINER_1}/pkg/controller.v1/tensorflow/tfjob_controller.go`, `${TRAINER_1}/pkg/controller.v1/common/pod.go`, `${TRAINER_1}/pkg/core/job.go`,
+    `${TRAINER_1}/pkg/controller.v1/tensorflow/tfjob_controller.go`,
+    `${TRAINER_1}/pkg/controller.v1/common/pod.go`,
+    `${TRAINER_1}/pkg/core/job.go`,
     `${TRAINER_1}/pkg/webhooks/tensorflow/tfjob_webhook.go`,
   ],
 };
@@ -106,7 +108,8 @@ export const PYTORCH_JOB: Runner = {
     ...ONLY_ONCE,
   },
   sources: [
-    `${TRAINER_1}/pkg/controller.v1/pytorch/pytorchjob_controller.go`, `${TRAINER_1}/pkg/controller.v1/pytorch/envvar.go`,
+    `${TRAINER_1}/pkg/controller.v1/pytorch/pytorchjob_controller.go`,
+    `${TRAINER_1}/pkg/controller.v1/pytorch/envvar.go`,
     `${TRAINER_1}/pkg/webhooks/pytorch/pytorchjob_webhook.go`,
   ],
 };
@@ -128,7 +131,11 @@ export const TRAIN_JOB: Runner = {
     [Ability.ROLES]: not('has no roles'),
     ...ONLY_ONCE,
   },
-  sources: [`${TRAINER_2}/pkg/runtime/framework/plugins/torch/torch.go`, `${TRAINER_2}/manifests/base/crds`, `${TRAINER_2}/manifests/base/runtimes/torch_distributed.yaml`],
+  sources: [
+    `${TRAINER_2}/pkg/runtime/framework/plugins/torch/torch.go`,
+    `${TRAINER_2}/manifests/base/crds`,
+    `${TRAINER_2}/manifests/base/runtimes/torch_distributed.yaml`,
+  ],
 };
 
 export const JOB_SET: Runner = {
@@ -148,7 +155,10 @@ export const JOB_SET: Runner = {
     [Ability.ROLES]: can('replicatedJobs'),
     ...ONLY_ONCE,
   },
-  sources: [`${JOBSET_SOURCE}/api/jobset/v1alpha2/jobset_types.go`, `${JOBSET_SOURCE}/pkg/controllers/failure_policy.go`],
+  sources: [
+    `${JOBSET_SOURCE}/api/jobset/v1alpha2/jobset_types.go`,
+    `${JOBSET_SOURCE}/pkg/controllers/failure_policy.go`,
+  ],
 };
 
 export const VOLCANO_JOB: Runner = {
@@ -169,7 +179,8 @@ export const VOLCANO_JOB: Runner = {
     ...ONLY_ONCE,
   },
   sources: [
-    `${VOLCANO_SOURCE}/pkg/controllers/job/job_controller_util.go`, `${VOLCANO_SOURCE}/pkg/webhooks/admission/jobs/validate/admit_job.go`,
+    `${VOLCANO_SOURCE}/pkg/controllers/job/job_controller_util.go`,
+    `${VOLCANO_SOURCE}/pkg/webhooks/admission/jobs/validate/admit_job.go`,
     `${VOLCANO_SOURCE}/pkg/controllers/job/plugins/svc/svc.go`,
   ],
 };

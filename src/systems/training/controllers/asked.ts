@@ -17,19 +17,39 @@ export function trainingOf(path: string, runner: Runner, name: string, plan: Wor
   // a sweep has no ranks, and is refused below with the reason
   const ranks = component?.sweep ? { strategy: 'sweep', roles: [], port: '' } : component?.ranks;
   if (!ranks || others.length > 0) {
-    refuse({ path, what: 'operator', got: `${name} for ${plan.system}`, expected: 'a training job', change: 'remove operator' });
+    refuse({
+      path,
+      what: 'operator',
+      got: `${name} for ${plan.system}`,
+      expected: 'a training job',
+      change: 'remove operator',
+    });
   }
   const training = { component, ranks: ranks!, startOvers: startOversOf(plan, component) };
   const all = neededAbilities(component);
-  const able = RUNNERS.filter((one) => one.systems.includes(plan.system) && all.every(([ability]) => one.abilities[ability].can)).map(named);
+  const able = RUNNERS.filter(
+    (one) => one.systems.includes(plan.system) && all.every(([ability]) => one.abilities[ability].can),
+  ).map(named);
   const instead = able.length > 0 ? `: ${able.join(', ')}` : ', but no controller supports all options of this job';
   if (!runner.systems.includes(plan.system)) {
-    refuse({ path, what: 'operator', got: `${runner.kind} for ${plan.system}`, expected: `a controller that supports ${plan.system}${instead}`, change: changeTo(able) });
+    refuse({
+      path,
+      what: 'operator',
+      got: `${runner.kind} for ${plan.system}`,
+      expected: `a controller that supports ${plan.system}${instead}`,
+      change: changeTo(able),
+    });
   }
   const missing = all.find(([ability]) => !runner.abilities[ability].can);
   if (missing) {
     const [ability, what, got] = missing;
-    refuse({ path, what, got: `${got} for a ${runner.kind}`, expected: `a controller that supports ${ability}${instead}; a ${runner.kind} ${runner.abilities[ability].how}`, change: `remove ${what}${able.length > 0 ? `, or ${changeTo(able)}` : ''}` });
+    refuse({
+      path,
+      what,
+      got: `${got} for a ${runner.kind}`,
+      expected: `a controller that supports ${ability}${instead}; a ${runner.kind} ${runner.abilities[ability].how}`,
+      change: `remove ${what}${able.length > 0 ? `, or ${changeTo(able)}` : ''}`,
+    });
   }
   return training;
 }

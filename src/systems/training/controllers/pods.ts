@@ -38,10 +38,13 @@ export interface Wanted {
 /** Returns a role as a separate component, with its own resources and additions. Only workers need the folders of drivers, and a TPU slice. */
 function ofRole({ site }: WorkloadPlan, { component }: Training, role: RolePlan): ComponentPlan {
   const { ranks: _, nodeFolders, exclusiveBy, temporaryBytes, ...rest } = component;
-  const inherited = role.resources && !role.resources.devices && temporaryBytes ? admittedVolumeBytes(site, temporaryBytes) : temporaryBytes;
+  const inherited =
+    role.resources && !role.resources.devices && temporaryBytes
+      ? admittedVolumeBytes(site, temporaryBytes)
+      : temporaryBytes;
   return {
     ...rest,
-    ...role.resources ? {} : { nodeFolders, exclusiveBy },
+    ...(role.resources ? {} : { nodeFolders, exclusiveBy }),
     resources: role.resources ?? component.resources,
     temporaryBytes: role.resources?.diskBytes ?? inherited,
     pod: role.pod ?? component.pod,
@@ -49,24 +52,39 @@ function ofRole({ site }: WorkloadPlan, { component }: Training, role: RolePlan)
 }
 
 /** Returns the pod template of a role. */
-export function rankTemplate(path: string, plan: WorkloadPlan, training: Training, role: RolePlan, wanted: Wanted): any {
+export function rankTemplate(
+  path: string,
+  plan: WorkloadPlan,
+  training: Training,
+  role: RolePlan,
+  wanted: Wanted,
+): any {
   const { container, port, indexField, addresses } = wanted;
   const waits = addresses !== undefined && waitsForPods(training.component);
-  const start = waits ? startVariables(training.component, addresses.firstHost, addresses.service, role === training.ranks.roles[0]) : {};
+  const start = waits
+    ? startVariables(training.component, addresses.firstHost, addresses.service, role === training.ranks.roles[0])
+    : {};
   const told = { ...wanted.told, ...start };
   const indexed = Object.fromEntries(Object.entries(told).filter(([, value]) => value.includes('{index}')));
   const plain = Object.fromEntries(Object.entries(told).filter(([name]) => indexed[name] === undefined));
   const component = ofRole(plan, training, role);
-  const template = podTemplate(path, plan, { ...component, environment: { ...component.environment, ...plain }, indexedEnvironment: indexed });
+  const template = podTemplate(path, plan, {
+    ...component,
+    environment: { ...component.environment, ...plain },
+    indexedEnvironment: indexed,
+  });
   const [first, ...sidecars] = template.spec.containers;
   const meeting = training.ranks.port;
   const main = {
     ...first,
     name: container,
     command: waits ? supervisedCommand(training.component)?.map(literal) : first.command,
-    ports: first.ports?.map((one: any) => one.name === meeting && port !== undefined ? { ...one, name: port } : one),
-    env: first.env?.map((one: any) => indexField !== undefined && one.name === 'JOB_COMPLETION_INDEX'
-      ? { name: one.name, valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: indexField } } } : one),
+    ports: first.ports?.map((one: any) => (one.name === meeting && port !== undefined ? { ...one, name: port } : one)),
+    env: first.env?.map((one: any) =>
+      indexField !== undefined && one.name === 'JOB_COMPLETION_INDEX'
+        ? { name: one.name, valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: indexField } } }
+        : one,
+    ),
   };
   return { ...template, spec: { ...template.spec, containers: [main, ...sidecars] } };
 }
@@ -76,11 +94,16 @@ export function rankTemplate(path: string, plan: WorkloadPlan, training: Trainin
  * omitted.
  */
 export function toldTo(
-  { ranks }: Training, role: RolePlan, host: (role: RolePlan, index: number) => string, itself: (name: string) => boolean = () => false,
+  { ranks }: Training,
+  role: RolePlan,
+  host: (role: RolePlan, index: number) => string,
+  itself: (name: string) => boolean = () => false,
 ): Record<string, string> {
   const hosts = ranks.roles.flatMap((each) => Array.from({ length: each.replicas }, (_, index) => host(each, index)));
   const all = Object.entries({ ...ranks.environment, ...role.environment }).filter(([name]) => !itself(name));
-  return Object.fromEntries(all.map(([name, value]) => [name, value.replace(/\{host:(\d+)\}/g, (_, index) => hosts[Number(index)])]));
+  return Object.fromEntries(
+    all.map(([name, value]) => [name, value.replace(/\{host:(\d+)\}/g, (_, index) => hosts[Number(index)])]),
+  );
 }
 
 /** Renders the claims, the ServiceAccount, the network policies and the monitoring of a training job. */
@@ -88,7 +111,7 @@ export function around(path: string, plan: WorkloadPlan, { component }: Training
   return [
     ...sharedClaims(plan),
     serviceAccount(plan, component.name, component.identity),
-    ...component.ports.length > 0 ? [networkPolicy(path, plan, component, () => [])] : [],
+    ...(component.ports.length > 0 ? [networkPolicy(path, plan, component, () => [])] : []),
     ...monitoringObjects(plan),
   ];
 }

@@ -37,9 +37,18 @@ class JaxFramework implements ITrainingFramework {
   public plan(request: TrainingRequest): WorkloadPlan {
     const { nodes } = this;
     if (/(^|\/)torchrun$/.test(request.command[0])) {
-      refuse({ path: request.path, what: 'command', problem: "torchrun is PyTorch's launcher, and JAX needs none", change: "write command: ['python', 'train.py']" });
+      refuse({
+        path: request.path,
+        what: 'command',
+        problem: "torchrun is PyTorch's launcher, and JAX needs none",
+        change: "write command: ['python', 'train.py']",
+      });
     }
-    const environment = { JAX_COORDINATOR_ADDRESS: `{host:0}:${PORT}`, JAX_NUM_PROCESSES: String(nodes), JAX_PROCESS_ID: '{index}' };
+    const environment = {
+      JAX_COORDINATOR_ADDRESS: `{host:0}:${PORT}`,
+      JAX_NUM_PROCESSES: String(nodes),
+      JAX_PROCESS_ID: '{index}',
+    };
     return gangPlan(request, {
       system: 'jax',
       component: 'node',

@@ -39,7 +39,17 @@ const FLAGS = ['standalone', 'm', 'module', 'no-python', 'run-path', 'use-env', 
 
 /** Options of DeepSpeed's launcher without a value: deepspeed/launcher/runner.py of https://github.com/deepspeedai/DeepSpeed */
 const DEEPSPEED_FLAGS = [
-  '--module', '--no_python', '--no_local_rank', '--no_ssh', '--no_ssh_check', '--force_multi', '--save_pid', '--elastic_training', '--bind_cores_to_rank', '-q', '--quiet',
+  '--module',
+  '--no_python',
+  '--no_local_rank',
+  '--no_ssh',
+  '--no_ssh_check',
+  '--force_multi',
+  '--save_pid',
+  '--elastic_training',
+  '--bind_cores_to_rank',
+  '-q',
+  '--quiet',
 ];
 
 /** Returns how a command starts the processes. */
@@ -50,7 +60,9 @@ export function startOf([program, ...args]: string[]): Start {
   if (MPI.test(program)) return { by: 'mpi' };
   if (!PYTHON.test(program)) return { by: 'other' };
   for (let at = 0; at < args.length; at++) {
-    if (args[at] === '-m' && MODULES.includes(args[at + 1])) return { by: 'torchrun', options: optionsOf(args.slice(at + 2)) };
+    if (args[at] === '-m' && MODULES.includes(args[at + 1])) {
+      return { by: 'torchrun', options: optionsOf(args.slice(at + 2)) };
+    }
     if (args[at] === '-m' && args[at + 1] === 'accelerate.commands.launch') return { by: 'accelerate' };
     if (args[at] === '-m' || !args[at].startsWith('-')) return { by: 'python', program: args.slice(at) };
     if (args[at] === '-c') return { by: 'other' };
@@ -64,10 +76,20 @@ export function startOf([program, ...args]: string[]): Start {
  * variables and conditions of the script are not evaluated.
  */
 export function launcherOf(command: string[]): Start | undefined {
-  const words = command.slice(Math.max(0, command.findIndex((word) => !PREFIX.test(word))));
+  const words = command.slice(
+    Math.max(
+      0,
+      command.findIndex((word) => !PREFIX.test(word)),
+    ),
+  );
   if (SHELL.test(words[0])) {
     const option = words.findIndex((word) => SCRIPT_OPTION.test(word));
-    return option < 0 ? undefined : commandsOf(words[option + 1] ?? '').map(launcherOf).filter((found) => found !== undefined).pop();
+    return option < 0
+      ? undefined
+      : commandsOf(words[option + 1] ?? '')
+          .map(launcherOf)
+          .filter((found) => found !== undefined)
+          .pop();
   }
   const start = startOf(words);
   return start.by === 'python' || start.by === 'other' ? undefined : start;
@@ -76,7 +98,10 @@ export function launcherOf(command: string[]): Start | undefined {
 /** Splits a script into commands, and these into words without quotes. */
 function commandsOf(script: string): string[][] {
   const commands: string[][] = [[]];
-  for (const token of script.replace(/(^|\s)#.*/g, '$1').replace(/\\\n/g, ' ').match(TOKEN) ?? []) {
+  for (const token of script
+    .replace(/(^|\s)#.*/g, '$1')
+    .replace(/\\\n/g, ' ')
+    .match(TOKEN) ?? []) {
     if (';&|\n'.includes(token)) commands.push([]);
     else commands[commands.length - 1].push(token.replace(/['"]/g, ''));
   }
@@ -86,8 +111,10 @@ function commandsOf(script: string): string[][] {
 /** Returns the trainer and its arguments in the form that torchrun accepts. */
 function programOfDeepSpeed(args: string[]): string[] {
   let at = 0;
-  while (at < args.length && args[at].startsWith('-')) at += DEEPSPEED_FLAGS.includes(args[at]) || args[at].includes('=') ? 1 : 2;
-  return [...args.slice(0, at).includes('--module') ? ['-m'] : [], ...args.slice(at)];
+  while (at < args.length && args[at].startsWith('-')) {
+    at += DEEPSPEED_FLAGS.includes(args[at]) || args[at].includes('=') ? 1 : 2;
+  }
+  return [...(args.slice(0, at).includes('--module') ? ['-m'] : []), ...args.slice(at)];
 }
 
 /** Returns the options before the trainer, which has separate options. Hyphens and underscores in the names are equivalent. */
@@ -96,7 +123,7 @@ function optionsOf(args: string[]): Map<string, string> {
   for (let at = 0; at < args.length && args[at].startsWith('-') && args[at] !== '--'; at++) {
     const [, name, value] = /^--?([^=]*)(?:=(.*))?$/.exec(args[at])!;
     const plain = name.replace(/_/g, '-');
-    options.set(plain, value ?? (FLAGS.includes(plain) ? '' : args[++at] ?? ''));
+    options.set(plain, value ?? (FLAGS.includes(plain) ? '' : (args[++at] ?? '')));
   }
   return options;
 }
@@ -112,8 +139,9 @@ export function checkOptions(path: string, options: Map<string, string>, derived
     refuse({
       path,
       what: 'command',
-      problem: `the torchrun argument --${name}${got === '' ? '' : `=${got}`} overrides `
-        + (right.length > 0 ? `the value that the library sets (${right.join(' or ')})` : 'a setting of the library'),
+      problem:
+        `the torchrun argument --${name}${got === '' ? '' : `=${got}`} overrides ` +
+        (right.length > 0 ? `the value that the library sets (${right.join(' or ')})` : 'a setting of the library'),
       change: `remove the argument${change === '' ? '' : `, or ${change}`}`,
     });
   }

@@ -84,7 +84,12 @@ export class PyTorch {
     const { processesPerNode, elastic } = options;
     const nodes = wholeNumber(path, 'nodes', options.nodes, 1);
     if (processesPerNode !== undefined) wholeNumber(path, 'processesPerNode', processesPerNode, 1);
-    return new PyTorchFramework(nodes, processesPerNode, elastic && bounds(path, nodes, elastic), canWaitLonger(path, options.torchVersion));
+    return new PyTorchFramework(
+      nodes,
+      processesPerNode,
+      elastic && bounds(path, nodes, elastic),
+      canWaitLonger(path, options.torchVersion),
+    );
   }
 
   private constructor() {}
@@ -93,16 +98,28 @@ export class PyTorch {
 /** Returns whether torchrun can be configured to wait longer than 30 seconds. Undefined if the version is unknown. */
 function canWaitLonger(path: string, version?: string): boolean | undefined {
   if (version === undefined) return undefined;
-  const [, major, minor] = /^(\d+)\.(\d+)(\.\d+)?$/.exec(version) ?? refuse({
-    path, what: 'torchVersion', got: shown(version), expected: 'a version of PyTorch', change: "write torchVersion: '2.12'",
-  });
-  return Number(major) > 2 || Number(major) === 2 && Number(minor) >= MINOR_WITH_SHUTDOWN_TIMEOUT;
+  const [, major, minor] =
+    /^(\d+)\.(\d+)(\.\d+)?$/.exec(version) ??
+    refuse({
+      path,
+      what: 'torchVersion',
+      got: shown(version),
+      expected: 'a version of PyTorch',
+      change: "write torchVersion: '2.12'",
+    });
+  return Number(major) > 2 || (Number(major) === 2 && Number(minor) >= MINOR_WITH_SHUTDOWN_TIMEOUT);
 }
 
 function bounds(path: string, nodes: number, { minNodes, maxRestarts = MAX_RESTARTS }: ElasticOptions): ElasticPlan {
   wholeNumber(path, 'elastic.minNodes', minNodes, 1);
   if (minNodes > nodes) {
-    refuse({ path, what: 'elastic.minNodes', got: `${minNodes} of ${nodes} nodes`, expected: `${nodes} or fewer`, change: `write nodes: ${minNodes}, or minNodes: ${nodes}` });
+    refuse({
+      path,
+      what: 'elastic.minNodes',
+      got: `${minNodes} of ${nodes} nodes`,
+      expected: `${nodes} or fewer`,
+      change: `write nodes: ${minNodes}, or minNodes: ${nodes}`,
+    });
   }
   return { fewest: minNodes, most: nodes, restarts: wholeNumber(path, 'elastic.maxRestarts', maxRestarts, 0) };
 }
@@ -110,7 +127,9 @@ function bounds(path: string, nodes: number, { minNodes, maxRestarts = MAX_RESTA
 /** Nodes that are connected by torchrun. */
 class PyTorchFramework implements ITrainingFramework {
   constructor(
-    private readonly nodes: number, private readonly processesPerNode?: number, private readonly elastic?: ElasticPlan,
+    private readonly nodes: number,
+    private readonly processesPerNode?: number,
+    private readonly elastic?: ElasticPlan,
     private readonly waitsLonger?: boolean,
   ) {}
 
@@ -121,19 +140,29 @@ class PyTorchFramework implements ITrainingFramework {
     this.check(request, processes, devices);
     const environment = withoutOverridden(request, {
       PET_NPROC_PER_NODE: String(processes),
-      ...elastic ? elasticEnvironment(request.name, elastic) : staticEnvironment(nodes),
-      ...!elastic && processes === 1 ? processEnvironment(nodes) : {},
+      ...(elastic ? elasticEnvironment(request.name, elastic) : staticEnvironment(nodes)),
+      ...(!elastic && processes === 1 ? processEnvironment(nodes) : {}),
       ...this.shutdownEnvironment(request),
     });
-    return gangPlan({ ...request, farewell: this.farewell(request) }, {
-      system: 'pytorch',
-      component: 'node',
-      port: elastic ? ELASTIC_PORT : STATIC_PORT,
-      ranks: { strategy: 'distributed', roles: [{ name: 'node', replicas: nodes }], port: 'rendezvous', processes, ...elastic ? { elastic } : {}, environment },
-      // Elastic nodes connect through the first node. When that one is done, a node that joins late would wait for it until the timeout.
-      doneWhen: elastic ? DoneWhen.FIRST : DoneWhen.ALL,
-      ...!elastic && processes === 1 ? { copiedVariables: LIGHTNING } : {},
-    });
+    return gangPlan(
+      { ...request, farewell: this.farewell(request) },
+      {
+        system: 'pytorch',
+        component: 'node',
+        port: elastic ? ELASTIC_PORT : STATIC_PORT,
+        ranks: {
+          strategy: 'distributed',
+          roles: [{ name: 'node', replicas: nodes }],
+          port: 'rendezvous',
+          processes,
+          ...(elastic ? { elastic } : {}),
+          environment,
+        },
+        // Elastic nodes connect through the first node. When that one is done, a node that joins late would wait for it until the timeout.
+        doneWhen: elastic ? DoneWhen.FIRST : DoneWhen.ALL,
+        ...(!elastic && processes === 1 ? { copiedVariables: LIGHTNING } : {}),
+      },
+    );
   }
 
   /** Returns the variable that makes torchrun wait for a last checkpoint, if its default is too short. */
@@ -149,21 +178,28 @@ class PyTorchFramework implements ITrainingFramework {
       warn({
         path,
         what: 'command',
-        problem: 'the deepspeed launcher exits on SIGTERM without passing it to the trainer, so no last checkpoint is written',
+        problem:
+          'the deepspeed launcher exits on SIGTERM without passing it to the trainer, so no last checkpoint is written',
         change: 'start the trainer with torchrun, which DeepSpeed supports too',
       });
     }
-    if (by !== 'torchrun' && by !== 'accelerate' || this.waitsLonger || farewell.stopSeconds <= SHUTDOWN_SECONDS) return farewell;
+    if ((by !== 'torchrun' && by !== 'accelerate') || this.waitsLonger || farewell.stopSeconds <= SHUTDOWN_SECONDS) {
+      return farewell;
+    }
     // The rule can refuse the job, so it only gets a limit that is certain.
-    if (this.waitsLonger === false && startOf(command).by === 'torchrun') return { ...farewell, killedAfterSeconds: SHUTDOWN_SECONDS };
+    if (this.waitsLonger === false && startOf(command).by === 'torchrun') {
+      return { ...farewell, killedAfterSeconds: SHUTDOWN_SECONDS };
+    }
     warn({
       path,
       what: 'checkpoints.takes',
-      problem: `${by === 'accelerate' ? 'accelerate launch uses torchrun, and ' : ''}torchrun of PyTorch before 2.12 kills its processes after `
-        + `${SHUTDOWN_SECONDS} s, so a last checkpoint of ${farewell.stopSeconds} s is lost`,
-      change: this.waitsLonger === false
-        ? 'use PyTorch 2.12 or later and write its version in torchVersion, or make checkpoints faster'
-        : "write torchVersion: '2.12' in PyTorch.distributed if the image has that version or a later one",
+      problem:
+        `${by === 'accelerate' ? 'accelerate launch uses torchrun, and ' : ''}torchrun of PyTorch before 2.12 kills its processes after ` +
+        `${SHUTDOWN_SECONDS} s, so a last checkpoint of ${farewell.stopSeconds} s is lost`,
+      change:
+        this.waitsLonger === false
+          ? 'use PyTorch 2.12 or later and write its version in torchVersion, or make checkpoints faster'
+          : "write torchVersion: '2.12' in PyTorch.distributed if the image has that version or a later one",
     });
     return farewell;
   }
@@ -172,7 +208,7 @@ class PyTorchFramework implements ITrainingFramework {
   private checkLauncher(path: string, command: string[], processes: number): void {
     const launcher = launcherOf(command);
     const mentions = (text: RegExp) => command.some((word) => text.test(word));
-    if (this.nodes === 1 || startOf(command).by === 'other' && mentions(NODE_NUMBER)) return;
+    if (this.nodes === 1 || (startOf(command).by === 'other' && mentions(NODE_NUMBER))) return;
     if (launcher?.by === 'deepspeed') {
       warn({
         path,
@@ -199,7 +235,11 @@ class PyTorchFramework implements ITrainingFramework {
     }
   }
 
-  private check({ path, command, fatalExitCodes, resources }: TrainingRequest, processes: number, devices: number): void {
+  private check(
+    { path, command, fatalExitCodes, resources }: TrainingRequest,
+    processes: number,
+    devices: number,
+  ): void {
     if (devices > 0 && processes > devices && resources.devices?.[NEURON] === undefined) {
       refuse({
         path,
@@ -251,14 +291,23 @@ class PyTorchFramework implements ITrainingFramework {
     const none = { right: [], change: '' };
     const common: Derived = {
       'nnodes': elastic
-        ? { right: [`${elastic.fewest}:${elastic.most}`], change: 'set nodes and elastic.minNodes in PyTorch.distributed()' }
+        ? {
+            right: [`${elastic.fewest}:${elastic.most}`],
+            change: 'set nodes and elastic.minNodes in PyTorch.distributed()',
+          }
         : { right: [String(nodes), `${nodes}:${nodes}`], change: 'set nodes in PyTorch.distributed()' },
-      'nproc-per-node': { right: [String(processes), ...processes === devices ? ['gpu', 'auto'] : []], change: 'set processesPerNode in PyTorch.distributed()' },
+      'nproc-per-node': {
+        right: [String(processes), ...(processes === devices ? ['gpu', 'auto'] : [])],
+        change: 'set processesPerNode in PyTorch.distributed()',
+      },
     };
     if (elastic) {
       return {
         ...common,
-        'max-restarts': { right: [String(elastic.restarts)], change: 'set elastic.maxRestarts in PyTorch.distributed()' },
+        'max-restarts': {
+          right: [String(elastic.restarts)],
+          change: 'set elastic.maxRestarts in PyTorch.distributed()',
+        },
         'rdzv-backend': { right: ['c10d'], change: '' },
         'rdzv-endpoint': none,
         'rdzv-id': none,
@@ -272,7 +321,7 @@ class PyTorchFramework implements ITrainingFramework {
       'master-port': { right: [String(STATIC_PORT)], change: '' },
       'rdzv-backend': { right: ['static'], change: 'write elastic if nodes can join and leave' },
       'rdzv-endpoint': none,
-      ...nodes === 1 ? {} : { standalone: none },
+      ...(nodes === 1 ? {} : { standalone: none }),
     };
   }
 }
@@ -309,7 +358,13 @@ function staticEnvironment(nodes: number): Record<string, string> {
  * https://docs.pytorch.org/docs/stable/distributed.html#environment-variable-initialization
  */
 function processEnvironment(nodes: number): Record<string, string> {
-  return { MASTER_ADDR: '{host:0}', MASTER_PORT: String(STATIC_PORT), RANK: '{index}', WORLD_SIZE: String(nodes), LOCAL_RANK: '0' };
+  return {
+    MASTER_ADDR: '{host:0}',
+    MASTER_PORT: String(STATIC_PORT),
+    RANK: '{index}',
+    WORLD_SIZE: String(nodes),
+    LOCAL_RANK: '0',
+  };
 }
 
 function elasticEnvironment(name: string, { fewest, most, restarts }: ElasticPlan): Record<string, string> {

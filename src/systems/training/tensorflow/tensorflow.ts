@@ -72,17 +72,25 @@ export class TensorFlow {
       { name: 'chief', replicas: 1 },
       { name: 'worker', replicas: wholeNumber(path, 'workers', options.workers, 1) },
       { name: 'ps', replicas: wholeNumber(path, 'parameterServers', options.parameterServers, 1) },
-      ...options.evaluator ? [{ name: 'evaluator', replicas: 1 }] : [],
+      ...(options.evaluator ? [{ name: 'evaluator', replicas: 1 }] : []),
     ];
     const { alike = false, chiefResources, parameterServerResources } = options;
-    const others: Record<string, PodResources> = alike ? {} : {
-      chief: podResourcesOf(path, chiefResources, 'chiefResources'),
-      ps: podResourcesOf(path, parameterServerResources, 'parameterServerResources'),
-      evaluator: {},
-    };
+    const others: Record<string, PodResources> = alike
+      ? {}
+      : {
+          chief: podResourcesOf(path, chiefResources, 'chiefResources'),
+          ps: podResourcesOf(path, parameterServerResources, 'parameterServerResources'),
+          evaluator: {},
+        };
     const own = alike && [chiefResources, parameterServerResources].find((resources) => resources !== undefined);
     if (own) {
-      refuse({ path, what: 'alike', got: 'true and the resources of a role', expected: 'only one of them', change: 'remove alike, or the resources of the roles' });
+      refuse({
+        path,
+        what: 'alike',
+        got: 'true and the resources of a role',
+        expected: 'only one of them',
+        change: 'remove alike, or the resources of the roles',
+      });
     }
     return new TensorFlowFramework('parameter-server', tasks, DoneWhen.FIRST, others);
   }
@@ -93,16 +101,22 @@ export class TensorFlow {
 /** A cluster of tasks with roles. */
 class TensorFlowFramework implements ITrainingFramework {
   constructor(
-    private readonly strategy: string, private readonly tasks: Tasks[], private readonly doneWhen: DoneWhen,
+    private readonly strategy: string,
+    private readonly tasks: Tasks[],
+    private readonly doneWhen: DoneWhen,
     /** The resources of the roles that differ from those of the workers. */
     private readonly others: Record<string, PodResources>,
   ) {}
 
   public plan(request: TrainingRequest): WorkloadPlan {
     const { devices, ...bare } = request.resources;
-    const other = (resources: PodResources): Pick<RolePlan, 'resources' | 'pod'> =>
-      ({ resources: { ...bare, ...given(resources) }, ...devices ? { pod: request.podsWithoutDevices } : {} });
-    const ranks = rolesOf(this.tasks).map((role) => this.others[role.name] ? { ...role, ...other(this.others[role.name]) } : role);
+    const other = (resources: PodResources): Pick<RolePlan, 'resources' | 'pod'> => ({
+      resources: { ...bare, ...given(resources) },
+      ...(devices ? { pod: request.podsWithoutDevices } : {}),
+    });
+    const ranks = rolesOf(this.tasks).map((role) =>
+      this.others[role.name] ? { ...role, ...other(this.others[role.name]) } : role,
+    );
     const apart = ranks.find((role) => role.resources && sortedJson(role.resources) !== sortedJson(request.resources));
     if (apart && request.oneTemplate) {
       refuse({
@@ -110,7 +124,8 @@ class TensorFlowFramework implements ITrainingFramework {
         what: 'framework',
         got: `different resources for the role ${apart.name}${devices ? ', which has no accelerators' : ''}`,
         expected: 'the same resources for all roles, because all pods of a Kubernetes Job have the same template',
-        change: 'write alike: true in TensorFlow.parameterServer({ ... }), without resources of the roles, or operator: JobSetController.existing({ ... })',
+        change:
+          'write alike: true in TensorFlow.parameterServer({ ... }), without resources of the roles, or operator: JobSetController.existing({ ... })',
       });
     }
     // The training can start without the evaluator.
@@ -119,7 +134,12 @@ class TensorFlowFramework implements ITrainingFramework {
       system: 'tensorflow',
       component: 'task',
       port: TASK_PORT,
-      ranks: { strategy: this.strategy, roles: ranks, port: 'grpc', startPods: training.reduce((sum, { replicas }) => sum + replicas, 0) },
+      ranks: {
+        strategy: this.strategy,
+        roles: ranks,
+        port: 'grpc',
+        startPods: training.reduce((sum, { replicas }) => sum + replicas, 0),
+      },
       doneWhen: this.doneWhen,
     });
   }

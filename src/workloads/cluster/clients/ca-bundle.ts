@@ -35,9 +35,18 @@ export function addAuthority(grantee: Grantee, secretName: string): void {
 }
 
 /** Gives containers one file with the authorities of all grants of their workload. */
-export function addCaBundle(call: Call, grantee: Grantee, containers: GranteeContainer[], options: CaBundleOptions, defaultImage: string): void {
+export function addCaBundle(
+  call: Call,
+  grantee: Grantee,
+  containers: GranteeContainer[],
+  options: CaBundleOptions,
+  defaultImage: string,
+): void {
   checkVariableName(call, 'caBundle.variable', options?.variable, "caBundle: { variable: 'NODE_EXTRA_CA_CERTS' }");
-  const image = options.scriptImage === undefined ? defaultImage : checkedImage(call.path, 'caBundle.scriptImage', options.scriptImage);
+  const image =
+    options.scriptImage === undefined
+      ? defaultImage
+      : checkedImage(call.path, 'caBundle.scriptImage', options.scriptImage);
   const bundle = bundleOf(grantee);
   if (bundle.image === undefined && grantee.object) addWhenWritten(grantee.object, bundle);
   bundle.image ??= image;
@@ -60,19 +69,29 @@ function updatePlans(bundle: Bundle): void {
 function addWhenWritten(object: ApiObject, bundle: Bundle): void {
   const site = Platform.of(object).toSite();
   const pullSecrets = site.pods?.imagePullSecrets ?? [];
-  const security = withoutIds(site, { runAsNonRoot: true, runAsUser: USER, seccompProfile: { type: 'RuntimeDefault' } });
+  const security = withoutIds(site, {
+    runAsNonRoot: true,
+    runAsUser: USER,
+    seccompProfile: { type: 'RuntimeDefault' },
+  });
   changePodTemplates(object, ({ spec }) => {
     const names = [...bundle.containers].map(({ name }) => name);
-    const readers = [...mapsOf(spec.initContainers), ...mapsOf(spec.containers)].filter(({ name }) => names.includes(name));
+    const readers = [...mapsOf(spec.initContainers), ...mapsOf(spec.containers)].filter(({ name }) =>
+      names.includes(name),
+    );
     if (readers.length === 0) return;
     addBundleToPod(spec, readers, planOf(bundle), security);
     limitJoiningContainer(site, spec);
     const missing = pullSecrets.filter((name) => !mapsOf(spec.imagePullSecrets).some((secret) => secret.name === name));
-    if (missing.length > 0) spec.imagePullSecrets = [...mapsOf(spec.imagePullSecrets), ...missing.map((name) => ({ name }))];
+    if (missing.length > 0) {
+      spec.imagePullSecrets = [...mapsOf(spec.imagePullSecrets), ...missing.map((name) => ({ name }))];
+    }
   });
 }
 
 /** In a pod without a limit of ephemeral storage, that of the init container would become the limit of the whole pod. */
 function limitJoiningContainer(site: SitePlan, { initContainers: [joining], containers }: Fields): void {
-  joining.resources = mapsOf(containers).some(hasDiskLimit) ? limited(site, joining.resources) : withCpuLimit(site, joining.resources);
+  joining.resources = mapsOf(containers).some(hasDiskLimit)
+    ? limited(site, joining.resources)
+    : withCpuLimit(site, joining.resources);
 }

@@ -1,5 +1,13 @@
 import { Chart } from 'cdk8s';
-import { ConfigMap, INetworkPolicyPeer, IPodSelector, Namespaces, NetworkPolicy, NetworkPolicyPort, Pods } from 'cdk8s-plus-27';
+import {
+  ConfigMap,
+  INetworkPolicyPeer,
+  IPodSelector,
+  Namespaces,
+  NetworkPolicy,
+  NetworkPolicyPort,
+  Pods,
+} from 'cdk8s-plus-27';
 import { Construct, IConstruct } from 'constructs';
 import { addAuthority } from './ca-bundle';
 import { ClientEgress, ClientPods } from './client-egress';
@@ -40,8 +48,11 @@ export class ClientAccess<User extends ClientUser> {
   private readonly containers = new Map<GranteeContainer, User>();
 
   constructor(
-    private readonly cluster: ClientTarget, system: string, private readonly protocol: ClientProtocol<User>,
-    public readonly copies: SecretCopies<User>, private readonly egress: ClientEgress,
+    private readonly cluster: ClientTarget,
+    system: string,
+    private readonly protocol: ClientProtocol<User>,
+    public readonly copies: SecretCopies<User>,
+    private readonly egress: ClientEgress,
   ) {
     this.mounts = new ClientMounts(cluster, system, cluster.clusterName);
   }
@@ -61,7 +72,8 @@ export class ClientAccess<User extends ClientUser> {
 
   /** The path of the workload that is connected as the user of this name. */
   public holderOf(userName: string): string | undefined {
-    return [...this.workloads].find(([, users]) => [...users.keys()].some((user) => user.userName === userName))?.[0].construct.node.path;
+    return [...this.workloads].find(([, users]) => [...users.keys()].some((user) => user.userName === userName))?.[0]
+      .construct.node.path;
   }
 
   /** Whether any client may use the port that accepts the credentials of the user. */
@@ -79,7 +91,9 @@ export class ClientAccess<User extends ClientUser> {
    * @throws if the workload can't get the user's Secret in its namespace, or a container is connected as another user
    */
   public connect(grantee: Grantee, containers: GranteeContainer[], user: User): void {
-    const other = containers.map((container) => this.connectedUser(grantee, container)).find((known) => known !== undefined && known !== user);
+    const other = containers
+      .map((container) => this.connectedUser(grantee, container))
+      .find((known) => known !== undefined && known !== user);
     if (other) {
       this.refuse({
         what: `connect(${grantee.construct.node.path})`,
@@ -110,7 +124,12 @@ export class ClientAccess<User extends ClientUser> {
     const what = `share('${user.userName}')`;
     if (!Chart.isChart(chart)) {
       const got = Construct.isConstruct(chart) ? 'another construct' : shown(chart);
-      this.refuse({ what, got, expected: 'a chart for the namespace of the clients', change: "write new Chart(app, 'for-finance', { namespace: 'finance' })" });
+      this.refuse({
+        what,
+        got,
+        expected: 'a chart for the namespace of the clients',
+        change: "write new Chart(app, 'for-finance', { namespace: 'finance' })",
+      });
     }
     const place = this.placeOf(what, chart);
     if (place.namespaceName === this.cluster.namespaceName) {
@@ -141,7 +160,7 @@ export class ClientAccess<User extends ClientUser> {
   }
 
   private portsOf(user?: User): number[] {
-    return [this.protocol.port(user), ...this.protocol.morePorts ?? []];
+    return [this.protocol.port(user), ...(this.protocol.morePorts ?? [])];
   }
 
   /**
@@ -154,11 +173,15 @@ export class ClientAccess<User extends ClientUser> {
   private admitAs(name: string, peer: INetworkPolicyPeer, user?: User, numbered = true): void {
     const ports = this.portsOf(user).map((number) => NetworkPolicyPort.tcp(number));
     this.openPorts.add(this.protocol.port(user));
-    const policy = (number: number) => new NetworkPolicy(this.cluster, `policy-${name}-${number}`, {
-      metadata: { name: `${this.cluster.clusterName}-${name === 'admitted' || number > 1 ? `${name}-${number}` : name}`, namespace: this.cluster.namespaceName },
-      selector: this.cluster,
-      ingress: { rules: [{ peer, ports }] },
-    });
+    const policy = (number: number) =>
+      new NetworkPolicy(this.cluster, `policy-${name}-${number}`, {
+        metadata: {
+          name: `${this.cluster.clusterName}-${name === 'admitted' || number > 1 ? `${name}-${number}` : name}`,
+          namespace: this.cluster.namespaceName,
+        },
+        selector: this.cluster,
+        ingress: { rules: [{ peer, ports }] },
+      });
     const group = this.policies.get(name);
     const peers = (group?.peers ?? 0) + (numbered ? 1 : 0);
     group?.first.addIngressRule(peer, ports);
@@ -179,7 +202,11 @@ export class ClientAccess<User extends ClientUser> {
     const isBeside = place.namespaceName === this.cluster.namespaceName;
     const configMapName = isBeside ? this.configMapBeside(grantee, user) : this.configMapElsewhere(place, user);
     addAuthority(grantee, trustSecretName ?? secretName);
-    this.admitClient({ peer: grantee.peer(), namespaceName: place.namespaceName, name: user.userName }, user, grantee.plusKind !== undefined);
+    this.admitClient(
+      { peer: grantee.peer(), namespaceName: place.namespaceName, name: user.userName },
+      user,
+      grantee.plusKind !== undefined,
+    );
     return { secretName, trustSecretName, configMapName };
   }
 
@@ -197,7 +224,9 @@ export class ClientAccess<User extends ClientUser> {
   private configMapElsewhere({ chart, namespaceName }: ClientPlace, user: User): string {
     const name = copyName(this.cluster, user.userName);
     const id = `ConfigMap-${name}-in-${namespaceName}`;
-    if (!this.configsElsewhere.has(id)) new ConfigMap(chart, id, { metadata: { name, namespace: namespaceName }, data: this.protocol.files(user) });
+    if (!this.configsElsewhere.has(id)) {
+      new ConfigMap(chart, id, { metadata: { name, namespace: namespaceName }, data: this.protocol.files(user) });
+    }
     this.configsElsewhere.add(id);
     return name;
   }
@@ -220,7 +249,12 @@ export class ClientAccess<User extends ClientUser> {
     const { clusterName, namespaceName } = this.cluster;
     const name = `${clusterName}-${user.userName}-client${number > 1 ? `-${number}` : ''}`;
     const id = `config-${user.userName}.${number}`;
-    if (!this.configs.has(id)) new ConfigMap(this.cluster, id, { metadata: { name, namespace: namespaceName }, data: this.protocol.files(user) });
+    if (!this.configs.has(id)) {
+      new ConfigMap(this.cluster, id, {
+        metadata: { name, namespace: namespaceName },
+        data: this.protocol.files(user),
+      });
+    }
     this.configs.add(id);
     return name;
   }

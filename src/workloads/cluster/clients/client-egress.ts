@@ -22,7 +22,10 @@ export interface ClientPods {
 export class ClientEgress {
   private readonly policies = new Set<string>();
 
-  constructor(private readonly cluster: IPodSelector & ClusterName, private readonly site: SitePlan) {}
+  constructor(
+    private readonly cluster: IPodSelector & ClusterName,
+    private readonly site: SitePlan,
+  ) {}
 
   /**
    * Adds a policy to the chart of the client. An egress policy refuses all other connections of its pods, so only the platform of the client's own
@@ -39,12 +42,16 @@ export class ClientEgress {
     const id = `NetworkPolicy-${policyName}-in-${namespaceName}`;
     if (this.policies.has(id)) return;
     this.policies.add(id);
-    const members = { ...isBeside ? {} : namespacePeer(cluster.namespaceName), podSelector: selectorOf(cluster) };
+    const members = { ...(isBeside ? {} : namespacePeer(cluster.namespaceName)), podSelector: selectorOf(cluster) };
     new PlainObject(Chart.of(peer), id, {
       apiVersion: 'networking.k8s.io/v1',
       kind: 'NetworkPolicy',
       metadata: { name: policyName, namespace: namespaceName, labels: { [MANAGED_BY_LABEL]: MANAGER } },
-      spec: { egress: [toDns(withResolvedTokens(peer, egress)), { to: [members], ports: tcp(ports) }], podSelector, policyTypes: ['Egress'] },
+      spec: {
+        egress: [toDns(withResolvedTokens(peer, egress)), { to: [members], ports: tcp(ports) }],
+        podSelector,
+        policyTypes: ['Egress'],
+      },
     });
   }
 }
@@ -52,5 +59,5 @@ export class ClientEgress {
 /** The NetworkPolicy of cdk8s-plus can't express a rule for all addresses. It reads the selectors of all versions with this internal method too. */
 function selectorOf(pods: IPodSelector): object {
   const { matchLabels, matchExpressions } = (pods.toPodSelectorConfig().labelSelector as any)._toKube();
-  return { ...matchLabels && { matchLabels }, ...matchExpressions?.length > 0 && { matchExpressions } };
+  return { ...(matchLabels && { matchLabels }), ...(matchExpressions?.length > 0 && { matchExpressions }) };
 }

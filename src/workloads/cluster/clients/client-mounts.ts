@@ -20,7 +20,11 @@ export class ClientMounts {
   /** The workloads with a grant that names no containers, and so is meant for all of them. */
   private readonly grantedAsWhole = new Set<Grantee>();
 
-  constructor(private readonly scope: Construct, system: string, clusterName: string) {
+  constructor(
+    private readonly scope: Construct,
+    system: string,
+    clusterName: string,
+  ) {
     this.path = `/etc/${system}/${clusterName}`;
     this.volumeName = `${system}-${clusterName}`;
     scope.node.addValidation({ validate: () => this.lateContainers() });
@@ -32,12 +36,14 @@ export class ClientMounts {
    */
   public containersOf(grantees: Grantee[], names?: string[]): Map<Grantee, GranteeContainer[]> {
     if (names !== undefined) this.checkNames(grantees, names);
-    return new Map(grantees.map((grantee) => {
-      const containers = grantee.containers().filter(({ name, longRunning }) => names?.includes(name) ?? longRunning);
-      if (containers.length === 0) this.refuseWithoutContainers(grantee, names);
-      if (names === undefined) this.grantedAsWhole.add(grantee);
-      return [grantee, containers];
-    }));
+    return new Map(
+      grantees.map((grantee) => {
+        const containers = grantee.containers().filter(({ name, longRunning }) => names?.includes(name) ?? longRunning);
+        if (containers.length === 0) this.refuseWithoutContainers(grantee, names);
+        if (names === undefined) this.grantedAsWhole.add(grantee);
+        return [grantee, containers];
+      }),
+    );
   }
 
   /** Mounts `config/`, `user/` and `trust/`, unless the container has them. */
@@ -47,12 +53,15 @@ export class ClientMounts {
   }
 
   private folders({ configMapName, secretName, trustSecretName, position = 0 }: ClientFiles): GrantedFolder[] {
-    const folder = (name: string, source: GrantedFolder['source']) =>
-      ({ volumeName: `${this.volumeName}-${name}${position > 0 ? `-${position + 1}` : ''}`, path: `${this.path}/${name}`, source });
+    const folder = (name: string, source: GrantedFolder['source']) => ({
+      volumeName: `${this.volumeName}-${name}${position > 0 ? `-${position + 1}` : ''}`,
+      path: `${this.path}/${name}`,
+      source,
+    });
     return [
       folder('config', { configMapName }),
       folder('user', { secretName }),
-      ...trustSecretName === undefined ? [] : [folder('trust', { secretName: trustSecretName, key: 'ca.crt' })],
+      ...(trustSecretName === undefined ? [] : [folder('trust', { secretName: trustSecretName, key: 'ca.crt' })]),
     ];
   }
 
@@ -83,11 +92,15 @@ export class ClientMounts {
     return [...this.grantedAsWhole].flatMap((grantee) => {
       const containers = grantee.containers().filter(({ longRunning }) => longRunning);
       const granted = containers.filter((container) => this.mounted.has(container));
-      return granted.length === 0 || granted.length === containers.length ? [] : [`grant(${grantee.construct.node.path}): ${sentences({
-        got: `${containers.length} containers, but only ${granted.length} at the time of the grant`,
-        expected: 'all containers before the grant, which mounts the credentials into existing containers',
-        change: 'call addContainer() first',
-      })}`];
+      return granted.length === 0 || granted.length === containers.length
+        ? []
+        : [
+            `grant(${grantee.construct.node.path}): ${sentences({
+              got: `${containers.length} containers, but only ${granted.length} at the time of the grant`,
+              expected: 'all containers before the grant, which mounts the credentials into existing containers',
+              change: 'call addContainer() first',
+            })}`,
+          ];
     });
   }
 }

@@ -21,25 +21,49 @@ const NAME = /^[A-Za-z_]\w*$/;
 const setBy = once<Map<string, IConstruct>, GranteeContainer>(() => new Map());
 
 /** Returns the variables with the prefix, and with the name of the Secret that has the credentials. */
-export function prefixed({ path, what }: Call, variables: ClientVariables, secretName: string, prefix = ''): Record<string, GrantedValue> {
+export function prefixed(
+  { path, what }: Call,
+  variables: ClientVariables,
+  secretName: string,
+  prefix = '',
+): Record<string, GrantedValue> {
   if (typeof prefix !== 'string' || (prefix !== '' && !NAME.test(prefix))) {
-    refuse({ path, what, got: `the variablePrefix ${shown(prefix)}`, expected: 'letters, digits and underscores that begin with no digit', change: "write variablePrefix: 'ORDERS_'" });
+    refuse({
+      path,
+      what,
+      got: `the variablePrefix ${shown(prefix)}`,
+      expected: 'letters, digits and underscores that begin with no digit',
+      change: "write variablePrefix: 'ORDERS_'",
+    });
   }
-  return Object.fromEntries(Object.entries(variables)
-    .map(([name, value]) => [`${prefix}${name}`, typeof value === 'string' ? value : { secretName, key: value.secretKey }]));
+  return Object.fromEntries(
+    Object.entries(variables).map(([name, value]) => [
+      `${prefix}${name}`,
+      typeof value === 'string' ? value : { secretName, key: value.secretKey },
+    ]),
+  );
 }
 
 /**
  * Sets the usual variables of a grant. A variable that the program or an earlier grant of the same cluster has set is kept.
  * @throws if a grant of another cluster has set one of the variables
  */
-export function setVariables(grant: SettingGrant, container: GranteeContainer, variables: Record<string, GrantedValue>): void {
+export function setVariables(
+  grant: SettingGrant,
+  container: GranteeContainer,
+  variables: Record<string, GrantedValue>,
+): void {
   const { path, what, cluster } = grant;
   const owners = setBy(container);
   const taken = Object.keys(variables).find((name) => (owners.get(name) ?? cluster) !== cluster);
   if (taken !== undefined) {
     const prefix = `${cluster.node.id.toUpperCase().replace(/\W/g, '_')}_`;
-    refuse({ path, what, problem: `a grant of ${owners.get(taken)!.node.path} has already set the variable ${taken}`, change: grant.prefixFix(prefix) });
+    refuse({
+      path,
+      what,
+      problem: `a grant of ${owners.get(taken)!.node.path} has already set the variable ${taken}`,
+      change: grant.prefixFix(prefix),
+    });
   }
   const missing = Object.entries(variables).filter(([name]) => !container.hasVariable(name));
   for (const [name] of missing) owners.set(name, cluster);
@@ -53,10 +77,20 @@ const named = once<Map<string, string>, GranteeContainer>(() => new Map());
  * Sets a variable that an option of the grant names. It replaces a value of the program, because charts have defaults for such variables.
  * @throws if another grant has set it to another value
  */
-export function setNamedVariable({ path, what }: Call, container: GranteeContainer, name: string, value: GrantedValue): void {
+export function setNamedVariable(
+  { path, what }: Call,
+  container: GranteeContainer,
+  name: string,
+  value: GrantedValue,
+): void {
   const text = JSON.stringify(value);
   if (setBy(container).has(name) || (named(container).get(name) ?? text) !== text) {
-    refuse({ path, what, problem: `a grant has already set the variable ${name} to another value`, change: `use another name than '${name}' in this grant` });
+    refuse({
+      path,
+      what,
+      problem: `a grant has already set the variable ${name} to another value`,
+      change: `use another name than '${name}' in this grant`,
+    });
   }
   named(container).set(name, text);
   container.setVariables({ [name]: value });
@@ -65,5 +99,11 @@ export function setNamedVariable({ path, what }: Call, container: GranteeContain
 /** Checks an option that names a variable. */
 export function checkVariableName({ path, what }: Call, option: string, name: string, example: string): void {
   if (typeof name === 'string' && NAME.test(name)) return;
-  refuse({ path, what, got: `the ${option} ${shown(name)}`, expected: 'the name of an environment variable', change: `write ${example}` });
+  refuse({
+    path,
+    what,
+    got: `the ${option} ${shown(name)}`,
+    expected: 'the name of an environment variable',
+    change: `write ${example}`,
+  });
 }

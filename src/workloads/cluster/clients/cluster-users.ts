@@ -41,7 +41,11 @@ export class ClusterUsers<User extends ClientUser> {
   private readonly ownTrust = new Set<User>();
   private hasTask = false;
 
-  constructor(private readonly cluster: ClientTarget, private readonly home: UsersHome, private readonly protocol: ClientProtocol<User>) {
+  constructor(
+    private readonly cluster: ClientTarget,
+    private readonly home: UsersHome,
+    private readonly protocol: ClientProtocol<User>,
+  ) {
     const copies = new SecretCopies<User>(cluster, home.secretSync, (user) => this.readableTrust(user));
     this.clients = new ClientAccess(cluster, home.system, protocol, copies, new ClientEgress(cluster, home.site));
     this.secrets = new ConnectionSecrets(protocol.addSecretsTask);
@@ -62,7 +66,12 @@ export class ClusterUsers<User extends ClientUser> {
     const { home, protocol } = this;
     checkedUser(this.cluster.node.path, name, protocol.reservedUsers);
     if (this.users.has(name)) {
-      this.refuse({ what: `addUser('${name}')`, got: 'the same name twice', expected: 'a unique name', change: 'use the result of the first call' });
+      this.refuse({
+        what: `addUser('${name}')`,
+        got: 'the same name twice',
+        expected: 'a unique name',
+        change: 'use the result of the first call',
+      });
     }
     const credentials = credentialsOf(home, name, authentication, protocol.serverCertificate, home.access);
     const user = create(credentials);
@@ -70,9 +79,17 @@ export class ClusterUsers<User extends ClientUser> {
     this.users.set(name, user);
     if (credentials.issued) home.addCertificate(credentials.issued);
     const { password, secretName: passwordSecret } = authentication;
-    if (password && passwordSecret === undefined && !protocol.createsPasswords) home.addPassword(credentials.secretName);
+    if (password && passwordSecret === undefined && !protocol.createsPasswords) {
+      home.addPassword(credentials.secretName);
+    }
     const given = passwordSecret === undefined ? {} : { passwordSecret };
-    home.addPrincipal(() => ({ name, credentials: credentials.kind, ...given, rights: protocol.rights(user), ...protocol.principal?.(user) }));
+    home.addPrincipal(() => ({
+      name,
+      credentials: credentials.kind,
+      ...given,
+      rights: protocol.rights(user),
+      ...protocol.principal?.(user),
+    }));
     return user;
   }
 
@@ -107,7 +124,9 @@ export class ClusterUsers<User extends ClientUser> {
       });
     }
     checkedUser(this.cluster.node.path, name, this.protocol.reservedUsers, {
-      what, got: 'a processor whose name is used as the user name ', written: (other) => `processorName: '${other}'`,
+      what,
+      got: 'a processor whose name is used as the user name ',
+      written: (other) => `processorName: '${other}'`,
     });
     const user = this.protocol.addUser(name);
     this.clients.connectedByFlows(granteesOf({ path, what }, peer)[0], user);
@@ -117,13 +136,18 @@ export class ClusterUsers<User extends ClientUser> {
   /** @throws if the user belongs to another cluster */
   public checkIsOwn(what: string, user: User): void {
     if (typeof user?.userName !== 'string') {
-      this.refuse({ what, got: typeof user === 'string' ? `the name '${user}'` : 'no user', expected: 'a user', change: 'pass the result of addUser()' });
+      this.refuse({
+        what,
+        got: typeof user === 'string' ? `the name '${user}'` : 'no user',
+        expected: 'a user',
+        change: 'pass the result of addUser()',
+      });
     }
     if (this.has(user)) return;
     this.refuse({
       what,
       got: `the user '${user.userName}' of another cluster`,
-      expected: 'a user of this cluster, because clusters don\'t share certificates and passwords',
+      expected: "a user of this cluster, because clusters don't share certificates and passwords",
       change: `write addUser('${user.userName}') on this cluster`,
     });
   }
@@ -146,7 +170,9 @@ export class ClusterUsers<User extends ClientUser> {
       });
     }
     checkedUser(this.cluster.node.path, name, this.protocol.reservedUsers, {
-      what, got: 'a workload whose ID is used as the user name ', written: (other) => `{ user: cluster.addUser('${other}') }`,
+      what,
+      got: 'a workload whose ID is used as the user name ',
+      written: (other) => `{ user: cluster.addUser('${other}') }`,
     });
     return this.protocol.addUser(name);
   }
@@ -157,11 +183,17 @@ export class ClusterUsers<User extends ClientUser> {
    * certificate too, of which only `ca.crt` is copied.
    */
   private readableTrust(user: User): string | undefined {
-    const { userName, _credentials: { trustSecretName } } = user;
+    const {
+      userName,
+      _credentials: { trustSecretName },
+    } = user;
     if (this.home.access?.credentials || trustSecretName === undefined) return trustSecretName;
     const certificate = userCertificate(this.home, userName);
     if (!this.ownTrust.has(user)) {
-      this.checkSecretIsGiven(userName, `also a Secret for '${userName}' with only ca.crt, because other namespaces must not read the Secret of the members`);
+      this.checkSecretIsGiven(
+        userName,
+        `also a Secret for '${userName}' with only ca.crt, because other namespaces must not read the Secret of the members`,
+      );
       this.home.addCertificate(certificate);
       this.ownTrust.add(user);
     }
@@ -171,7 +203,12 @@ export class ClusterUsers<User extends ClientUser> {
   private checkSecretIsGiven(name: string, expected: string): void {
     const given = this.home.secretNames;
     if (!given || Object.hasOwn(given, name)) return;
-    this.refuse({ what: `addUser('${name}')`, got: `Secrets for ${Object.keys(given).join(', ') || 'nothing'}`, expected, change: `add '${name}' to Certificates.secrets()` });
+    this.refuse({
+      what: `addUser('${name}')`,
+      got: `Secrets for ${Object.keys(given).join(', ') || 'nothing'}`,
+      expected,
+      change: `add '${name}' to Certificates.secrets()`,
+    });
   }
 
   private refuse(problem: Omit<Complaint, 'path'>): never {
@@ -196,11 +233,27 @@ function checkedUser(path: string, name: string, reserved: string[], origin: Use
   const what = origin.what ?? `addUser('${name}')`;
   const got = `${origin.got}'${name}'`;
   if (!/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(name) || name.length > 63) {
-    const valid = name.toLowerCase().replace(/[^a-z0-9]+/g, '-').slice(0, 40).replace(/^-|-$/g, '');
+    const valid = name
+      .toLowerCase()
+      .replace(/[^a-z0-9]+/g, '-')
+      .slice(0, 40)
+      .replace(/^-|-$/g, '');
     const free = reserved.includes(valid) ? `${valid}-app` : valid;
-    refuse({ path, what, got, expected: 'lower-case letters, digits and hyphens, at most 63', change: `write ${origin.written(free || 'shop')}` });
+    refuse({
+      path,
+      what,
+      got,
+      expected: 'lower-case letters, digits and hyphens, at most 63',
+      change: `write ${origin.written(free || 'shop')}`,
+    });
   }
   if (reserved.includes(name)) {
-    refuse({ path, what, got, expected: `a name other than ${reserved.join(', ')}, which the cluster uses itself`, change: `write ${origin.written(`${name}-app`)}` });
+    refuse({
+      path,
+      what,
+      got,
+      expected: `a name other than ${reserved.join(', ')}, which the cluster uses itself`,
+      change: `write ${origin.written(`${name}-app`)}`,
+    });
   }
 }

@@ -44,7 +44,11 @@ export class ConnectionSecrets {
     const added = { secretName, key, passwordSecret: user._credentials.secretName, text };
     const earlier = this.keys.get(`${secretName} ${key}`) ?? added;
     if (earlier.text !== text || earlier.passwordSecret !== added.passwordSecret) {
-      refuse({ ...call, problem: `another grant writes another value to the key ${key} of the Secret ${secretName}`, change: 'use another key, or another secret.name' });
+      refuse({
+        ...call,
+        problem: `another grant writes another value to the key ${key} of the Secret ${secretName}`,
+        change: 'use another key, or another secret.name',
+      });
     }
     this.keys.set(`${secretName} ${key}`, added);
   }
@@ -74,7 +78,12 @@ export class ConnectionSecrets {
   public addedTo(task: TaskPlan, insteadOfOpenssl?: FilePlan): TaskPlan {
     if (this.keys.size === 0) return task;
     const keys = [...this.keys.keys()].sort().map((name) => this.keys.get(name)!);
-    const secrets = (verb: string, names: string[]) => ({ apiGroup: '', resource: 'secrets', verbs: [verb], resourceNames: [...new Set(names)].sort() });
+    const secrets = (verb: string, names: string[]) => ({
+      apiGroup: '',
+      resource: 'secrets',
+      verbs: [verb],
+      resourceNames: [...new Set(names)].sort(),
+    });
     const permissions = task.permissions ?? [];
     const creates = permissions.some(({ resource, verbs }) => resource === 'secrets' && verbs.includes('create'));
     return {
@@ -83,15 +92,21 @@ export class ConnectionSecrets {
       files: [
         ...task.files.filter(({ name }) => name !== OPENSSL_API.name),
         OPENSSL_API,
-        ...insteadOfOpenssl ? [insteadOfOpenssl] : [],
+        ...(insteadOfOpenssl ? [insteadOfOpenssl] : []),
         { name: SCRIPT, content: memberScript(SCRIPT) },
         { name: KEYS_FILE, content: keys.map(line).join('') },
       ],
       permissions: [
         ...permissions,
-        ...creates ? [] : [{ apiGroup: '', resource: 'secrets', verbs: ['create'] }],
-        secrets('get', keys.map(({ passwordSecret }) => passwordSecret)),
-        secrets('patch', keys.map(({ secretName }) => secretName)),
+        ...(creates ? [] : [{ apiGroup: '', resource: 'secrets', verbs: ['create'] }]),
+        secrets(
+          'get',
+          keys.map(({ passwordSecret }) => passwordSecret),
+        ),
+        secrets(
+          'patch',
+          keys.map(({ secretName }) => secretName),
+        ),
       ],
     };
   }
@@ -103,16 +118,38 @@ function line({ secretName, key, passwordSecret, text }: Key): string {
 }
 
 /** Checks the option `secret`, and returns its keys with all values but the password filled in. */
-export function filledKeys(call: Call, secret: GrantSecretOptions, values: ConnectionValues): [key: string, text: string][] {
+export function filledKeys(
+  call: Call,
+  secret: GrantSecretOptions,
+  values: ConnectionValues,
+): [key: string, text: string][] {
   const change = "write secret: { name: 'wiki-db', keys: { password: '{password}' } }";
-  if (typeof secret?.name !== 'string' || !isObjectName(secret.name) || !isMap(secret.keys) || Object.keys(secret.keys).length === 0) {
-    refuse({ ...call, got: `the secret ${shown(secret)}`, expected: 'the name of a Secret in lower case, and at least one key', change });
+  if (
+    typeof secret?.name !== 'string' ||
+    !isObjectName(secret.name) ||
+    !isMap(secret.keys) ||
+    Object.keys(secret.keys).length === 0
+  ) {
+    refuse({
+      ...call,
+      got: `the secret ${shown(secret)}`,
+      expected: 'the name of a Secret in lower case, and at least one key',
+      change,
+    });
   }
   return Object.entries(secret.keys).map(([key, text]) => {
     if (!/^[-._a-zA-Z0-9]{1,253}$/.test(key) || typeof text !== 'string') {
-      refuse({ ...call, got: `the key '${key}' with ${shown(text)}`, expected: 'letters, digits, dots, hyphens and underscores, with a text', change });
+      refuse({
+        ...call,
+        got: `the key '${key}' with ${shown(text)}`,
+        expected: 'letters, digits, dots, hyphens and underscores, with a text',
+        change,
+      });
     }
-    return [key, text.replace(/(?<!\$)\{([a-zA-Z]+)\}/g, (placeholder, name) => valueOf(call, placeholder, name, values))];
+    return [
+      key,
+      text.replace(/(?<!\$)\{([a-zA-Z]+)\}/g, (placeholder, name) => valueOf(call, placeholder, name, values)),
+    ];
   });
 }
 
@@ -120,5 +157,10 @@ function valueOf(call: Call, placeholder: string, name: string, values: Connecti
   if ([PASSWORD, ENCODED_PASSWORD].includes(placeholder)) return placeholder;
   if (Object.hasOwn(values, name)) return values[name];
   const known = [...Object.keys(values).map((other) => `{${other}}`), PASSWORD, ENCODED_PASSWORD];
-  return refuse({ ...call, got: `the placeholder ${placeholder} in secret.keys`, expected: `one of ${known.join(', ')}`, change: 'use one of them' });
+  return refuse({
+    ...call,
+    got: `the placeholder ${placeholder} in secret.keys`,
+    expected: `one of ${known.join(', ')}`,
+    change: 'use one of them',
+  });
 }

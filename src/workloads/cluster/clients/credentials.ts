@@ -26,7 +26,11 @@ export interface UserCredentials extends CredentialFiles {
 }
 
 /** Returns the authentication of a user with a random password, or with one from an existing Secret. */
-export function passwordOf(path: string, user: string, options: { readonly passwordSecret?: { readonly name: string } }): Authentication {
+export function passwordOf(
+  path: string,
+  user: string,
+  options: { readonly passwordSecret?: { readonly name: string } },
+): Authentication {
   const { passwordSecret } = options;
   if ('password' in options || (passwordSecret !== undefined && typeof passwordSecret?.name !== 'string')) {
     refuse({
@@ -46,12 +50,25 @@ export function tlsSecret(owner: Owner, holder: string): string {
 
 /** Returns the certificate of a component, or of the administrator. */
 export function ownCertificate(owner: Owner, holder: string, dnsNames: string[]): CertificatePlan {
-  return { name: holder, secretName: tlsSecret(owner, holder), commonName: `${owner.name}-${holder}`, organization: owner.namespaceName, dnsNames };
+  return {
+    name: holder,
+    secretName: tlsSecret(owner, holder),
+    commonName: `${owner.name}-${holder}`,
+    organization: owner.namespaceName,
+    dnsNames,
+  };
 }
 
 /** Returns the certificate of a user. Its organizational unit is the cluster, so that several clusters can share an issuer. */
 export function userCertificate(owner: Owner, user: string): CertificatePlan {
-  return { name: user, secretName: tlsSecret(owner, user), commonName: user, organization: owner.namespaceName, unit: owner.name, dnsNames: [] };
+  return {
+    name: user,
+    secretName: tlsSecret(owner, user),
+    commonName: user,
+    organization: owner.namespaceName,
+    unit: owner.name,
+    dnsNames: [],
+  };
 }
 
 /**
@@ -59,12 +76,24 @@ export function userCertificate(owner: Owner, user: string): CertificatePlan {
  * @param server the short name of the certificate that the members show to clients
  * @param access the names that an operator defines
  */
-export function credentialsOf(owner: Owner, user: string, authentication: Authentication, server: string, access?: Access): UserCredentials {
+export function credentialsOf(
+  owner: Owner,
+  user: string,
+  authentication: Authentication,
+  server: string,
+  access?: Access,
+): UserCredentials {
   const { password, secretName } = authentication;
   const kind = password ? Credentials.PASSWORD : Credentials.CERTIFICATE;
   if (access?.credentials) return { kind, ...access.credentials(user, kind) };
   const files = { kind, systemName: user, certificate: 'tls.crt', key: 'tls.key', password: 'password' };
-  if (password) return { ...files, secretName: secretName ?? `${owner.name}-${user}-password`, trustSecretName: tlsSecret(owner, server) };
+  if (password) {
+    return {
+      ...files,
+      secretName: secretName ?? `${owner.name}-${user}-password`,
+      trustSecretName: tlsSecret(owner, server),
+    };
+  }
   const issued = userCertificate(owner, user);
   return { ...files, secretName: issued.secretName, issued };
 }

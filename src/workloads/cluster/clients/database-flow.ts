@@ -27,10 +27,19 @@ export function databaseFlow(database: FlowDatabase): DatabaseFlow {
     // Only the program can tell whether it inserts or upserts.
     _connectSink: (client: FlowClient, { end }: SinkUse = { end: FlowEnd.PLAIN }): FlowConnection => {
       if (end === FlowEnd.TRANSACTIONAL && withoutTransactions) {
-        refuse({ path: client.path, what: 'writes', problem: `${name} is declared as transactional, but ${withoutTransactions.because}`, change: withoutTransactions.change });
+        refuse({
+          path: client.path,
+          what: 'writes',
+          problem: `${name} is declared as transactional, but ${withoutTransactions.because}`,
+          change: withoutTransactions.change,
+        });
       }
       client.whenPlanned(() => database.grantReadWrite(client.peer));
-      return { flow: { name, direction: FlowDirection.OUT, end, ...keepsAcknowledgedWrites ? {} : { losesWrites: true } }, secrets: [], configs: [] };
+      return {
+        flow: { name, direction: FlowDirection.OUT, end, ...(keepsAcknowledgedWrites ? {} : { losesWrites: true }) },
+        secrets: [],
+        configs: [],
+      };
     },
   });
 }

@@ -31,7 +31,9 @@ export interface ClusterGrant<User> extends Omit<UrlGrantOptions, 'urlDialect' |
 /** Gives connected containers the variables and Secrets of a grant. */
 export class GrantValues<User extends ClientUser> {
   constructor(
-    private readonly cluster: ClientTarget, private readonly clients: ClientAccess<User>, private readonly secrets: ConnectionSecrets,
+    private readonly cluster: ClientTarget,
+    private readonly clients: ClientAccess<User>,
+    private readonly secrets: ConnectionSecrets,
     private readonly scriptImage: string,
   ) {}
 
@@ -41,19 +43,31 @@ export class GrantValues<User extends ClientUser> {
     const connection = grant.connection?.(user, `${this.clients.mountPath}/trust/ca.crt`);
     if (!connection) return;
     const place = this.clients.placeOfWorkload(grantee);
-    const variables = prefixed(call, connection.variables, this.clients.copies.secretsIn(place, user).secretName, grant.variablePrefix);
-    const prefixFix = (prefix: string) => grant.ofFlow
-      ? `write .withOptions({ variablePrefix: '${prefix}' }) after this entry of reads or writes`
-      : `write { variablePrefix: '${prefix}' } in this grant`;
-    for (const container of containers) setVariables({ ...call, cluster: this.cluster, prefixFix }, container, variables);
+    const variables = prefixed(
+      call,
+      connection.variables,
+      this.clients.copies.secretsIn(place, user).secretName,
+      grant.variablePrefix,
+    );
+    const prefixFix = (prefix: string) =>
+      grant.ofFlow
+        ? `write .withOptions({ variablePrefix: '${prefix}' }) after this entry of reads or writes`
+        : `write { variablePrefix: '${prefix}' } in this grant`;
+    for (const container of containers) {
+      setVariables({ ...call, cluster: this.cluster, prefixFix }, container, variables);
+    }
     if (grant.url !== undefined && connection.urlKey !== undefined) {
       checkVariableName(call, 'url', grant.url, "url: 'DATABASE_URL'");
       const secretName = this.urlSecretName(grantee, user);
       this.addKey(call, grantee, user, secretName, connection.urlKey, connection.values.url);
-      for (const container of containers) setNamedVariable(call, container, grant.url, { secretName, key: connection.urlKey });
+      for (const container of containers) {
+        setNamedVariable(call, container, grant.url, { secretName, key: connection.urlKey });
+      }
     }
     if (grant.secret !== undefined) {
-      for (const [key, text] of filledKeys(call, grant.secret, connection.values)) this.addKey(call, grantee, user, grant.secret.name, key, text);
+      for (const [key, text] of filledKeys(call, grant.secret, connection.values)) {
+        this.addKey(call, grantee, user, grant.secret.name, key, text);
+      }
       addSecretWriter(call, this.cluster, { name: grant.secret.name, namespaceName: place.namespaceName });
     }
   }
@@ -65,6 +79,12 @@ export class GrantValues<User extends ClientUser> {
   }
 
   private addKey(call: Call, grantee: Grantee, user: User, secretName: string, key: string, text: string): void {
-    this.secrets.add(call, this.clients.copies.originalOf(this.clients.placeOfWorkload(grantee), secretName), key, user, text);
+    this.secrets.add(
+      call,
+      this.clients.copies.originalOf(this.clients.placeOfWorkload(grantee), secretName),
+      key,
+      user,
+      text,
+    );
   }
 }

@@ -32,7 +32,8 @@ export function copyName({ clusterName, namespaceName }: ClusterName, userName: 
   return `${userName}.${clusterName}.${namespaceName}`;
 }
 
-const SYNC = 'write secretSync: SecretSync.externalSecrets() on the cluster, so that the External Secrets Operator copies the credentials';
+const SYNC =
+  'write secretSync: SecretSync.externalSecrets() on the cluster, so that the External Secrets Operator copies the credentials';
 
 /** The copies of each app. */
 const copiesOf = once<Set<string>, IConstruct>(() => new Set());
@@ -41,7 +42,8 @@ const copiesOf = once<Set<string>, IConstruct>(() => new Set());
 export class SecretCopies<User extends ClientUser> {
   /** `trust` returns a Secret with the certificate authority that other namespaces may read. */
   constructor(
-    private readonly cluster: Construct & ClusterName, private readonly sync: SecretSync | undefined,
+    private readonly cluster: Construct & ClusterName,
+    private readonly sync: SecretSync | undefined,
     private readonly trust: (user: User) => string | undefined,
   ) {}
 
@@ -69,20 +71,31 @@ export class SecretCopies<User extends ClientUser> {
     if (place.namespaceName === cluster.namespaceName) return targetName;
     const original = `${targetName}.for-${place.namespaceName}`;
     const refreshMinutes = this.refreshMinutes(place);
-    this.copy(place, { name: `${targetName}.from-${cluster.namespaceName}`, targetName, roleName: original, secretName: original, refreshMinutes });
+    this.copy(place, {
+      name: `${targetName}.from-${cluster.namespaceName}`,
+      targetName,
+      roleName: original,
+      secretName: original,
+      refreshMinutes,
+    });
     return original;
   }
 
   private refreshMinutes({ what, chart, namespaceName }: ClientPlace): number {
     // Helm renders `.Release.Namespace` as `default`, whatever the namespace of the cdk8s chart is.
     const mayBeFromHelm = namespaceName === 'default' && chart.namespace === this.cluster.namespaceName;
-    return this.sync?._refreshMinutes ?? refuse({
-      path: this.cluster.node.path,
-      what,
-      got: `a workload in the namespace ${namespaceName}`,
-      expected: `${this.cluster.namespaceName}, because a pod can't mount a Secret of another namespace`,
-      change: mayBeFromHelm ? `write namespace: '${chart.namespace}' in the props of its Helm, or in its metadata. If it must stay there, ${SYNC}` : SYNC,
-    });
+    return (
+      this.sync?._refreshMinutes ??
+      refuse({
+        path: this.cluster.node.path,
+        what,
+        got: `a workload in the namespace ${namespaceName}`,
+        expected: `${this.cluster.namespaceName}, because a pod can't mount a Secret of another namespace`,
+        change: mayBeFromHelm
+          ? `write namespace: '${chart.namespace}' in the props of its Helm, or in its metadata. If it must stay there, ${SYNC}`
+          : SYNC,
+      })
+    );
   }
 
   /** Clusters of one namespace may write keys of the same Secret, which is copied once. */

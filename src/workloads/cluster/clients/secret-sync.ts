@@ -25,11 +25,23 @@ export class SecretSync {
    */
   public static externalSecrets(options: ExternalSecretsOptions = {}): SecretSync {
     const path = 'SecretSync.externalSecrets';
-    const every = required(path, 'refreshEvery', options.refreshEvery ?? Duration.minutes(5), 'toMinutes', 'Duration.minutes(5)');
+    const every = required(
+      path,
+      'refreshEvery',
+      options.refreshEvery ?? Duration.minutes(5),
+      'toMinutes',
+      'Duration.minutes(5)',
+    );
     const minutes = every.toMinutes({ integral: false });
     if (!Number.isInteger(minutes) || minutes < 1) {
       const got = `${every.toSeconds({ integral: false })} s`;
-      refuse({ path, what: 'refreshEvery', got, expected: 'whole minutes, at least one', change: `write Duration.minutes(${Math.max(1, Math.ceil(minutes))})` });
+      refuse({
+        path,
+        what: 'refreshEvery',
+        got,
+        expected: 'whole minutes, at least one',
+        change: `write Duration.minutes(${Math.max(1, Math.ceil(minutes))})`,
+      });
     }
     return new SecretSync(minutes);
   }

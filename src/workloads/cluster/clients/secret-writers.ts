@@ -25,14 +25,25 @@ export function addSecretWriter(call: Call, cluster: IConstruct & ClusterName, s
   const first = writers.get(id);
   if (first === undefined) {
     writers.set(id, cluster);
-    if (cluster.namespaceName !== secret.namespaceName) cluster.node.addValidation({ validate: () => declaredToo(call, cluster.node.root, secret) });
+    if (cluster.namespaceName !== secret.namespaceName) {
+      cluster.node.addValidation({ validate: () => declaredToo(call, cluster.node.root, secret) });
+    }
   } else if (first.namespaceName !== cluster.namespaceName) {
-    refuse({ ...call, problem: `${first.node.path} writes the Secret ${id} too, and ${REPLACES}`, change: 'use another secret.name in this grant' });
+    refuse({
+      ...call,
+      problem: `${first.node.path} writes the Secret ${id} too, and ${REPLACES}`,
+      change: 'use another secret.name in this grant',
+    });
   }
 }
 
 function declaredToo({ what }: Call, app: IConstruct, { name, namespaceName }: NamedSecret): string[] {
-  return app.node.findAll().filter(ApiObject.isApiObject)
+  return app.node
+    .findAll()
+    .filter(ApiObject.isApiObject)
     .filter((object) => object.kind === 'Secret' && object.name === name && object.metadata.namespace === namespaceName)
-    .map(({ node }) => `${what}: ${sentences({ problem: `${node.path} declares the Secret ${name} too, and ${REPLACES}`, change: 'use another secret.name in this grant' })}`);
+    .map(
+      ({ node }) =>
+        `${what}: ${sentences({ problem: `${node.path} declares the Secret ${name} too, and ${REPLACES}`, change: 'use another secret.name in this grant' })}`,
+    );
 }

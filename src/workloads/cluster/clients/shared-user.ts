@@ -36,7 +36,12 @@ export interface SharedUserProps {
   readonly userName: string;
 }
 
-const EXAMPLE: SharedUserProps = { system: 'kafka', clusterName: 'events', clusterNamespace: 'orders', userName: 'report' };
+const EXAMPLE: SharedUserProps = {
+  system: 'kafka',
+  clusterName: 'events',
+  clusterNamespace: 'orders',
+  userName: 'report',
+};
 
 /**
  * A user of a cluster that another program declares. That program calls `share()` for this namespace, which creates the credentials, the
@@ -57,9 +62,18 @@ export class SharedUser extends Construct {
     for (const [what, example] of Object.entries(EXAMPLE)) {
       const name = props?.[what as keyof SharedUserProps];
       if (typeof name === 'string' && isNamespaceName(name)) continue;
-      refuse({ path: this.node.path, what, got: shown(name), expected: 'lower-case letters, digits and hyphens, at most 63', change: `write ${what}: '${example}'` });
+      refuse({
+        path: this.node.path,
+        what,
+        got: shown(name),
+        expected: 'lower-case letters, digits and hyphens, at most 63',
+        change: `write ${what}: '${example}'`,
+      });
     }
-    this.objectName = copyName({ clusterName: props.clusterName, namespaceName: props.clusterNamespace }, props.userName);
+    this.objectName = copyName(
+      { clusterName: props.clusterName, namespaceName: props.clusterNamespace },
+      props.userName,
+    );
     this.mounts = new ClientMounts(this, props.system, props.clusterName);
     this.mountPath = this.mounts.path;
   }
@@ -74,7 +88,10 @@ export class SharedUser extends Construct {
     const files = { configMapName: this.objectName, secretName: this.objectName, trustSecretName: this.objectName };
     const { images = {}, imageRegistry } = Platform.of(this).toSite();
     const scriptImage = replaced(images, imageName(IMAGES.bash, imageRegistry));
-    for (const [grantee, containers] of this.mounts.containersOf(granteesOf(call, workload, options.workloads), options.containers)) {
+    for (const [grantee, containers] of this.mounts.containersOf(
+      granteesOf(call, workload, options.workloads),
+      options.containers,
+    )) {
       for (const container of containers) this.mounts.mount(container, files);
       addAuthority(grantee, this.objectName);
       if (options.caBundle !== undefined) addCaBundle(call, grantee, containers, options.caBundle, scriptImage);

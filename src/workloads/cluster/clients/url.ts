@@ -10,10 +10,20 @@ export function authority(userName: string, host: string, port: number): string 
 }
 
 /** Returns the dialect of a grant. @throws if the system does not have it */
-export function dialectOf(path: string, { urlDialect = UrlDialect.STANDARD }: UrlGrantOptions, dialects: UrlDialect[]): UrlDialect {
+export function dialectOf(
+  path: string,
+  { urlDialect = UrlDialect.STANDARD }: UrlGrantOptions,
+  dialects: UrlDialect[],
+): UrlDialect {
   if (dialects.includes(urlDialect)) return urlDialect;
   const expected = `one of ${dialects.map((dialect) => constant('UrlDialect', dialect)).join(', ')}`;
-  return refuse({ path, what: 'urlDialect', got: shown(urlDialect), expected, change: 'use one of them, or remove urlDialect' });
+  return refuse({
+    path,
+    what: 'urlDialect',
+    got: shown(urlDialect),
+    expected,
+    change: 'use one of them, or remove urlDialect',
+  });
 }
 
 /** @throws if a grant asks for connections without TLS, and the cluster accepts none */
@@ -23,6 +33,7 @@ export function checkPlaintext(path: string, { plaintext }: UrlGrantOptions, acc
     path,
     what: 'grant(workload)',
     problem: 'the grant has plaintext: true, but the cluster accepts only TLS',
-    change: "write acceptsPlaintext: true and acceptedRisks: [Risk.accept(Rule.SECURITY_ENCRYPTED, 'the chart has no setting for TLS')] on the cluster",
+    change:
+      "write acceptsPlaintext: true and acceptedRisks: [Risk.accept(Rule.SECURITY_ENCRYPTED, 'the chart has no setting for TLS')] on the cluster",
   });
 }

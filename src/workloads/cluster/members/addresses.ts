@@ -14,7 +14,12 @@ export function headlessName({ name, namespaceName }: Owner, component: string):
 }
 
 /** The address of each member of a component: `events-broker-0.events-broker.orders.svc:9093`. */
-export function memberAddresses(owner: Owner & { readonly site: SitePlan }, component: string, replicas: number, port: number): string[] {
+export function memberAddresses(
+  owner: Owner & { readonly site: SitePlan },
+  component: string,
+  replicas: number,
+  port: number,
+): string[] {
   const headless = dnsName(owner.site, headlessName(owner, component));
   return Array.from({ length: replicas }, (_, i) => `${owner.name}-${component}-${i}.${headless}:${port}`);
 }

@@ -7,7 +7,13 @@ import { shown } from '../../../core/props/values';
  * @param prop the prop that lists them
  * @throws if they are not the highest ordinals
  */
-export function drainingOrdinals(path: string, members: string, replicas: number, given: readonly number[], prop = 'draining'): number[] {
+export function drainingOrdinals(
+  path: string,
+  members: string,
+  replicas: number,
+  given: readonly number[],
+  prop = 'draining',
+): number[] {
   const draining = [...new Set(given)].sort((a, b) => a - b);
   const highest = draining.map((_, i) => replicas - draining.length + i);
   if (draining.every((ordinal, i) => ordinal === highest[i])) return draining;

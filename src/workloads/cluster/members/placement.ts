@@ -8,6 +8,8 @@ export function memberPlacement(promise: PromisePlan, site: SitePlan, replicas: 
   const zones = site.zones.length;
   return [
     ...(replicas > 1 ? [{ over: Domain.HOST, atMost: 1, hard: promise.survives !== Failure.NONE }] : []),
-    ...(replicas > 1 && zones > 1 ? [{ over: Domain.ZONE, atMost: Math.ceil(replicas / zones), hard: promise.survives === Failure.ZONE }] : []),
+    ...(replicas > 1 && zones > 1
+      ? [{ over: Domain.ZONE, atMost: Math.ceil(replicas / zones), hard: promise.survives === Failure.ZONE }]
+      : []),
   ];
 }

@@ -46,13 +46,25 @@ const PAGE_KIB = 2048;
 /** Checks the options, and returns the function that configures a job. */
 export function efa({ instanceType, interfaces, hugePages }: EfaOptions): (request: FabricRequest) => Fabric {
   const known = instanceOf(instanceType, interfaces);
-  const pages = hugePages && Math.ceil(required(PATH, 'hugePages', hugePages, 'toKibibytes', 'Size.gibibytes(5)').toKibibytes() / PAGE_KIB);
+  const pages =
+    hugePages &&
+    Math.ceil(required(PATH, 'hugePages', hugePages, 'toKibibytes', 'Size.gibibytes(5)').toKibibytes() / PAGE_KIB);
   return ({ path, site, accelerators, gpus, nccl }) => {
     if (['aks', 'gke'].includes(site.platform)) {
-      refuse({ path, what: 'network', problem: `EFA exists only on AWS, but the platform is ${site.platform}`, change: `write network: Network.${site.platform === 'aks' ? 'rdma' : 'gpuDirect'}({ ... })` });
+      refuse({
+        path,
+        what: 'network',
+        problem: `EFA exists only on AWS, but the platform is ${site.platform}`,
+        change: `write network: Network.${site.platform === 'aks' ? 'rdma' : 'gpuDirect'}({ ... })`,
+      });
     }
     if (known && accelerators > 0 && gpus === NEURON.test(instanceType)) {
-      refuse({ path, what: 'network', problem: `${instanceType} has no ${gpus ? 'GPUs' : 'Neuron devices'}`, change: 'write another instanceType, or other accelerators' });
+      refuse({
+        path,
+        what: 'network',
+        problem: `${instanceType} has no ${gpus ? 'GPUs' : 'Neuron devices'}`,
+        change: 'write another instanceType, or other accelerators',
+      });
     }
     if (known && accelerators > known.accelerators) {
       refuse({
@@ -67,14 +79,14 @@ export function efa({ instanceType, interfaces, hugePages }: EfaOptions): (reque
     return {
       resources: {
         'vpc.amazonaws.com/efa': String(interfaces ?? Math.max(1, Math.floor(known!.interfaces * share))),
-        ...requested > 0 ? { 'hugepages-2Mi': bytes(requested * PAGE_KIB * 1024) } : {},
+        ...(requested > 0 ? { 'hugepages-2Mi': bytes(requested * PAGE_KIB * 1024) } : {}),
       },
       environment: {
         FI_PROVIDER: 'efa',
-        ...requested > 0 ? {} : { FI_EFA_USE_HUGE_PAGE: '0' },
+        ...(requested > 0 ? {} : { FI_EFA_USE_HUGE_PAGE: '0' }),
         // With the name of a network, NCCL fails instead of falling back to TCP. All versions of the plugin accept this name:
         // src/nccl_ofi_interface_nvidia.cpp of https://github.com/aws/aws-ofi-nccl
-        ...nccl ? { NCCL_NET: 'AWS Libfabric' } : {},
+        ...(nccl ? { NCCL_NET: 'AWS Libfabric' } : {}),
       },
       nodeSelector: { 'node.kubernetes.io/instance-type': instanceType },
       // https://docs.aws.amazon.com/eks/latest/userguide/device-management-efa.html: EFA connects only the nodes of one zone
@@ -87,8 +99,14 @@ export function efa({ instanceType, interfaces, hugePages }: EfaOptions): (reque
 function instanceOf(instanceType: string, given?: number): { accelerators: number; interfaces: number } | undefined {
   const complaint = { path: PATH, what: 'instanceType' };
   // nodes of SageMaker HyperPod have the prefix ml
-  const [, family, size] = /^(?:ml\.)?([a-z][-a-z0-9]*)\.([-a-z0-9]+)$/.exec(String(instanceType))
-    ?? refuse({ ...complaint, got: shown(instanceType), expected: 'an instance type of EC2', change: "write instanceType: 'p5.48xlarge'" });
+  const [, family, size] =
+    /^(?:ml\.)?([a-z][-a-z0-9]*)\.([-a-z0-9]+)$/.exec(String(instanceType)) ??
+    refuse({
+      ...complaint,
+      got: shown(instanceType),
+      expected: 'an instance type of EC2',
+      change: "write instanceType: 'p5.48xlarge'",
+    });
   if (given !== undefined) wholeNumber(PATH, 'interfaces', given, 1);
   if (!Object.hasOwn(FAMILIES, family)) {
     if (given !== undefined) return undefined;
@@ -100,12 +118,24 @@ function instanceOf(instanceType: string, given?: number): { accelerators: numbe
   }
   const sizes = FAMILIES[family];
   if (!Object.hasOwn(sizes, size)) {
-    const others = Object.keys(sizes).map((each) => `${family}.${each}`).join(', ');
-    refuse({ ...complaint, problem: `${instanceType} has no EFA`, change: `${others === '' ? '' : `use one of ${others}, or `}write network: Network.tcp()` });
+    const others = Object.keys(sizes)
+      .map((each) => `${family}.${each}`)
+      .join(', ');
+    refuse({
+      ...complaint,
+      problem: `${instanceType} has no EFA`,
+      change: `${others === '' ? '' : `use one of ${others}, or `}write network: Network.tcp()`,
+    });
   }
   const [accelerators, interfaces] = sizes[size];
   if (given !== undefined && given > interfaces) {
-    refuse({ path: PATH, what: 'interfaces', got: String(given), expected: `at most the ${interfaces} of ${instanceType}`, change: 'remove interfaces' });
+    refuse({
+      path: PATH,
+      what: 'interfaces',
+      got: String(given),
+      expected: `at most the ${interfaces} of ${instanceType}`,
+      change: 'remove interfaces',
+    });
   }
   return { accelerators, interfaces };
 }

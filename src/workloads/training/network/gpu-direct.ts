@@ -18,7 +18,8 @@ const MACHINES: Record<string, { readonly model: string; readonly tuner: string 
 /** Each of these machines has eight GPUs, and an adapter for each. */
 const ADAPTERS = 8;
 const NETWORKS = Array.from({ length: ADAPTERS }, (_, at) => `rdma-${at}`);
-const PLUGIN = '/usr/local/gib', DRIVER = '/usr/local/nvidia';
+const PLUGIN = '/usr/local/gib',
+  DRIVER = '/usr/local/nvidia';
 
 /** The values of Google's examples that don't run its script set_nccl_env.sh. */
 const TUNING = {
@@ -36,14 +37,34 @@ const TUNING = {
 export function gpuDirect({ machineType, networks = NETWORKS }: GpuDirectOptions): (request: FabricRequest) => Fabric {
   if (!Object.hasOwn(MACHINES, machineType)) {
     const expected = Object.keys(MACHINES).join(' or ');
-    refuse({ path: PATH, what: 'machineType', got: shown(machineType), expected, change: 'write network: Network.tcp() if your nodes have another type' });
+    refuse({
+      path: PATH,
+      what: 'machineType',
+      got: shown(machineType),
+      expected,
+      change: 'write network: Network.tcp() if your nodes have another type',
+    });
   }
   const { model, tuner } = MACHINES[machineType];
-  if (!Array.isArray(networks) || new Set(networks).size !== ADAPTERS || networks.length !== ADAPTERS || networks.some((name) => !/^[a-z0-9][-a-z0-9.]*$/.test(name))) {
-    refuse({ path: PATH, what: 'networks', got: shown(networks), expected: `the names of ${ADAPTERS} networks, one for each GPU`, change: 'write those that `kubectl get networks` shows for RDMA' });
+  if (
+    !Array.isArray(networks) ||
+    new Set(networks).size !== ADAPTERS ||
+    networks.length !== ADAPTERS ||
+    networks.some((name) => !/^[a-z0-9][-a-z0-9.]*$/.test(name))
+  ) {
+    refuse({
+      path: PATH,
+      what: 'networks',
+      got: shown(networks),
+      expected: `the names of ${ADAPTERS} networks, one for each GPU`,
+      change: 'write those that `kubectl get networks` shows for RDMA',
+    });
   }
   // eth1 is the name of the machines' second ordinary interface
-  const interfaces = [{ interfaceName: 'eth0', network: 'default' }, ...networks.map((network, at) => ({ interfaceName: `eth${at + 2}`, network }))];
+  const interfaces = [
+    { interfaceName: 'eth0', network: 'default' },
+    ...networks.map((network, at) => ({ interfaceName: `eth${at + 2}`, network })),
+  ];
   return ({ path, site, accelerators, gpus, nccl }) => {
     if (site.platform !== 'gke') {
       refuse({
@@ -61,13 +82,24 @@ export function gpuDirect({ machineType, networks = NETWORKS }: GpuDirectOptions
         change: `write accelerators: Accelerator.nvidia({ perWorker: ${ADAPTERS} })`,
       });
     }
-    const tuned = { ...TUNING, NCCL_NET: 'gIB', NCCL_SOCKET_IFNAME: 'eth0', NCCL_TUNER_CONFIG_PATH: `${PLUGIN}/configs/tuner_config_${tuner}.txtpb` };
+    const tuned = {
+      ...TUNING,
+      NCCL_NET: 'gIB',
+      NCCL_SOCKET_IFNAME: 'eth0',
+      NCCL_TUNER_CONFIG_PATH: `${PLUGIN}/configs/tuner_config_${tuner}.txtpb`,
+    };
     return {
       // Google's manifests request the adapters only through the annotations.
       resources: {},
-      annotations: { 'networking.gke.io/default-interface': 'eth0', 'networking.gke.io/interfaces': JSON.stringify(interfaces) },
-      nodeFolders: [{ name: 'nvidia', source: '/home/kubernetes/bin/nvidia', path: DRIVER }, { name: 'gib', source: '/home/kubernetes/bin/gib', path: PLUGIN }],
-      environment: { LD_LIBRARY_PATH: `${DRIVER}/lib64`, ...nccl ? tuned : {} },
+      annotations: {
+        'networking.gke.io/default-interface': 'eth0',
+        'networking.gke.io/interfaces': JSON.stringify(interfaces),
+      },
+      nodeFolders: [
+        { name: 'nvidia', source: '/home/kubernetes/bin/nvidia', path: DRIVER },
+        { name: 'gib', source: '/home/kubernetes/bin/gib', path: PLUGIN },
+      ],
+      environment: { LD_LIBRARY_PATH: `${DRIVER}/lib64`, ...(nccl ? tuned : {}) },
       nodeSelector: { 'cloud.google.com/gke-accelerator': model, 'node.kubernetes.io/instance-type': machineType },
       // a network for RDMA belongs to one zone
       togetherBy: site.zoneLabel,

@@ -4,26 +4,48 @@ import { refuse } from '../../../core/guarantees/message';
 import { shown, wholeNumber } from '../../../core/props/values';
 
 const PATH = 'Network.rdma';
-const NAME = '[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?', DOMAIN = '[a-z0-9]([-a-z0-9.]*[a-z0-9])?';
+const NAME = '[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?',
+  DOMAIN = '[a-z0-9]([-a-z0-9.]*[a-z0-9])?';
 
 /** The platforms on which a device plugin is not enough. */
 const UNSUPPORTED: Record<string, { readonly problem: string; readonly change: string }> = {
-  eks: { problem: 'AWS has neither InfiniBand nor RoCE', change: "write network: Network.efa({ instanceType: 'p5.48xlarge' })" },
-  gke: { problem: 'GKE needs its own networks and its own plugin for NCCL', change: "write network: Network.gpuDirect({ machineType: 'a4-highgpu-8g' })" },
+  eks: {
+    problem: 'AWS has neither InfiniBand nor RoCE',
+    change: "write network: Network.efa({ instanceType: 'p5.48xlarge' })",
+  },
+  gke: {
+    problem: 'GKE needs its own networks and its own plugin for NCCL',
+    change: "write network: Network.gpuDirect({ machineType: 'a4-highgpu-8g' })",
+  },
 };
 
 /** On AKS, InfiniBand connects the nodes of one node pool: https://azure.github.io/aks-rdma-infiniband/getting-started/prerequisites */
 const AKS_POOL = 'kubernetes.azure.com/agentpool';
 
 function checked(what: string, got: string, pattern: string, expected: string, example: string): void {
-  if (typeof got !== 'string' || !new RegExp(`^${pattern}$`).test(got)) refuse({ path: PATH, what, got: shown(got), expected, change: `write ${what}: ${example}` });
+  if (typeof got !== 'string' || !new RegExp(`^${pattern}$`).test(got)) {
+    refuse({ path: PATH, what, got: shown(got), expected, change: `write ${what}: ${example}` });
+  }
 }
 
 /** Checks the options, and returns the function that configures a job. */
-export function rdma({ resource, perWorker, networks = [], fabricLabel }: RdmaOptions): (request: FabricRequest) => Fabric {
-  checked('resource', resource, `${DOMAIN}/${NAME}`, 'an extended resource, as `kubectl describe node` shows it', "'rdma/ib'");
+export function rdma({
+  resource,
+  perWorker,
+  networks = [],
+  fabricLabel,
+}: RdmaOptions): (request: FabricRequest) => Fabric {
+  checked(
+    'resource',
+    resource,
+    `${DOMAIN}/${NAME}`,
+    'an extended resource, as `kubectl describe node` shows it',
+    "'rdma/ib'",
+  );
   wholeNumber(PATH, 'perWorker', perWorker, 1);
-  if (fabricLabel !== undefined) checked('fabricLabel', fabricLabel, `(${DOMAIN}/)?${NAME}`, 'the key of a node label', "'example.com/fabric'");
+  if (fabricLabel !== undefined) {
+    checked('fabricLabel', fabricLabel, `(${DOMAIN}/)?${NAME}`, 'the key of a node label', "'example.com/fabric'");
+  }
   for (const network of Array.isArray(networks) ? networks : [undefined!]) {
     checked('networks', network, `(${DOMAIN}/)?${DOMAIN}`, 'names of NetworkAttachmentDefinitions', "['roce']");
   }

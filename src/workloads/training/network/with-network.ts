@@ -12,17 +12,33 @@ export function withNetwork(path: string, site: SitePlan, component: ComponentPl
     return component;
   }
   const { resources, pod, secretVariables = [] } = component;
-  const fabric = required(path, 'network', network, '_fabric', "Network.efa({ instanceType: 'p5.48xlarge' })")
-    ._fabric({ path, site, accelerators: acceleratorsOf(component), gpus: hasGpus(component), nccl: hasGpus(component) && workersOf(component) > 1 });
+  const fabric = required(path, 'network', network, '_fabric', "Network.efa({ instanceType: 'p5.48xlarge' })")._fabric({
+    path,
+    site,
+    accelerators: acceleratorsOf(component),
+    gpus: hasGpus(component),
+    nccl: hasGpus(component) && workersOf(component) > 1,
+  });
   if (!fabric.resources) return component;
   for (const [label, value] of Object.entries(fabric.nodeSelector ?? {})) {
     const selected = pod?.nodeSelector?.[label] ?? value;
     if (selected === value) continue;
     const isModel = site.accelerators?.some(({ modelLabel }) => modelLabel === label);
-    refuse({ path, what: isModel ? 'accelerators.model' : 'pods.nodeSelector', got: `${label}: ${selected}`, expected: `${value}, as in network`, change: 'remove it' });
+    refuse({
+      path,
+      what: isModel ? 'accelerators.model' : 'pods.nodeSelector',
+      got: `${label}: ${selected}`,
+      expected: `${value}, as in network`,
+      change: 'remove it',
+    });
   }
   if (pod?.environment?.NCCL_IB_DISABLE === '1' && fabric.environment?.NCCL_NET === 'IB') {
-    warn({ path, what: 'environment.NCCL_IB_DISABLE', problem: 'it forbids NCCL to use the declared network', change: 'remove it, or write network: Network.tcp()' });
+    warn({
+      path,
+      what: 'environment.NCCL_IB_DISABLE',
+      problem: 'it forbids NCCL to use the declared network',
+      change: 'remove it, or write network: Network.tcp()',
+    });
   }
   const set = [...variableNames(pod), ...secretVariables.map(({ name }) => name)];
   return {
@@ -32,13 +48,20 @@ export function withNetwork(path: string, site: SitePlan, component: ComponentPl
       ...component.environment,
       ...Object.fromEntries(Object.entries(fabric.environment ?? {}).filter(([name]) => !set.includes(name))),
     },
-    pod: { ...pod, annotations: { ...fabric.annotations, ...pod?.annotations }, nodeSelector: { ...pod?.nodeSelector, ...fabric.nodeSelector } },
-    ...fabric.nodeFolders ? { nodeFolders: fabric.nodeFolders } : {},
-    ...fabric.togetherBy !== undefined && workersOf(component) > 1 ? { togetherBy: fabric.togetherBy } : {},
+    pod: {
+      ...pod,
+      annotations: { ...fabric.annotations, ...pod?.annotations },
+      nodeSelector: { ...pod?.nodeSelector, ...fabric.nodeSelector },
+    },
+    ...(fabric.nodeFolders ? { nodeFolders: fabric.nodeFolders } : {}),
+    ...(fabric.togetherBy !== undefined && workersOf(component) > 1 ? { togetherBy: fabric.togetherBy } : {}),
   };
 }
 
-const FAST: Record<string, string> = { eks: "Network.efa({ instanceType: '...' })", gke: "Network.gpuDirect({ machineType: '...' })" };
+const FAST: Record<string, string> = {
+  eks: "Network.efa({ instanceType: '...' })",
+  gke: "Network.gpuDirect({ machineType: '...' })",
+};
 
 /** In a ring all-reduce, each node sends the gradients up to twice: 2 x 2 GB for a billion parameters of 16 bits, which is 32 Gbit. */
 function warnAboutTcp(path: string, { platform }: SitePlan, component: ComponentPlan): void {
@@ -48,8 +71,9 @@ function warnAboutTcp(path: string, { platform }: SitePlan, component: Component
   warn({
     path,
     what: 'network',
-    problem: `the ${workers} workers exchange gradients over TCP. For each billion parameters of 16 bits, their ${workers * acceleratorsOf(component)} GPUs `
-      + 'wait for up to 1.3 s in each step at 25 Gbit/s, and 0.08 s at 400 Gbit/s',
+    problem:
+      `the ${workers} workers exchange gradients over TCP. For each billion parameters of 16 bits, their ${workers * acceleratorsOf(component)} GPUs ` +
+      'wait for up to 1.3 s in each step at 25 Gbit/s, and 0.08 s at 400 Gbit/s',
     change: `write network: ${fast}, or Network.tcp() to accept this`,
   });
 }

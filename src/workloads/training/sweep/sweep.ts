@@ -63,7 +63,7 @@ export class Sweep {
    */
   public static grid(parameters: Record<string, string[]>, options: SweepOptions = {}): Sweep {
     const path = 'Sweep.grid';
-    const lists = Object.entries(parameters ?? {}).sort(([a], [b]) => a < b ? -1 : 1);
+    const lists = Object.entries(parameters ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
     const empty = lists.find(([, values]) => !Array.isArray(values) || values.length === 0);
     if (empty || lists.length === 0) {
       refuse({
@@ -73,9 +73,14 @@ export class Sweep {
         change: `write { ${empty?.[0] ?? 'lr'}: ['0.1', '0.01'] }`,
       });
     }
-    checkCount(path, lists.reduce((product, [, values]) => product * values.length, 1));
+    checkCount(
+      path,
+      lists.reduce((product, [, values]) => product * values.length, 1),
+    );
     const trials = lists.reduce<Record<string, string>[]>(
-      (all, [name, values]) => all.flatMap((trial) => values.map((value) => ({ ...trial, [name]: value }))), [{}]);
+      (all, [name, values]) => all.flatMap((trial) => values.map((value) => ({ ...trial, [name]: value }))),
+      [{}],
+    );
     return new Sweep(path, trials, options);
   }
 
@@ -86,7 +91,12 @@ export class Sweep {
   public static list(trials: Record<string, string>[], options: SweepOptions = {}): Sweep {
     const path = 'Sweep.list';
     if (!Array.isArray(trials) || trials.length === 0) {
-      refuse({ path, what: 'trials', problem: 'the sweep has no trials', change: "write [{ lr: '0.1' }, { lr: '0.01' }]" });
+      refuse({
+        path,
+        what: 'trials',
+        problem: 'the sweep has no trials',
+        change: "write [{ lr: '0.1' }, { lr: '0.01' }]",
+      });
     }
     checkCount(path, trials.length);
     return new Sweep(path, trials, options);
@@ -99,19 +109,39 @@ export class Sweep {
   public static numbered(trials: number, options: SweepOptions = {}): Sweep {
     const path = 'Sweep.numbered';
     checkCount(path, wholeNumber(path, 'trials', trials, 1));
-    return new Sweep(path, Array.from({ length: trials }, () => ({})), options);
+    return new Sweep(
+      path,
+      Array.from({ length: trials }, () => ({})),
+      options,
+    );
   }
 
   private readonly request: SweepRequest;
 
-  private constructor(path: string, trials: Record<string, string>[], { atOnce, maxFailed, best, trialDeadline }: SweepOptions) {
+  private constructor(
+    path: string,
+    trials: Record<string, string>[],
+    { atOnce, maxFailed, best, trialDeadline }: SweepOptions,
+  ) {
     checkParameters(path, trials);
     if (atOnce !== undefined) wholeNumber(path, 'atOnce', atOnce, 1);
     if (maxFailed !== undefined && wholeNumber(path, 'maxFailed', maxFailed, 0) >= trials.length) {
-      refuse({ path, what: 'maxFailed', got: String(maxFailed), expected: `fewer than the ${trials.length} trials`, change: 'remove maxFailed' });
+      refuse({
+        path,
+        what: 'maxFailed',
+        got: String(maxFailed),
+        expected: `fewer than the ${trials.length} trials`,
+        change: 'remove maxFailed',
+      });
     }
     if (best !== undefined && !Object.values(BestScore).includes(best)) {
-      refuse({ path, what: 'best', got: shown(best), expected: 'BestScore.LOWEST or BestScore.HIGHEST', change: 'write best: BestScore.LOWEST' });
+      refuse({
+        path,
+        what: 'best',
+        got: shown(best),
+        expected: 'BestScore.LOWEST or BestScore.HIGHEST',
+        change: 'write best: BestScore.LOWEST',
+      });
     }
     const trialSeconds = trialDeadline && wholeSeconds(path, 'trialDeadline', trialDeadline, 'Duration.hours(4)');
     this.request = { trials, atOnce, maxFailed, best, trialSeconds };
@@ -124,22 +154,51 @@ export class Sweep {
 }
 
 function checkCount(path: string, trials: number): void {
-  if (trials > MOST_TRIALS) refuse({ path, what: 'trials', got: String(trials), expected: `at most ${MOST_TRIALS}`, change: 'split the sweep into several jobs' });
+  if (trials > MOST_TRIALS) {
+    refuse({
+      path,
+      what: 'trials',
+      got: String(trials),
+      expected: `at most ${MOST_TRIALS}`,
+      change: 'split the sweep into several jobs',
+    });
+  }
 }
 
 function checkParameters(path: string, trials: Record<string, string>[]): void {
-  const namesOf = (trial: Record<string, string>) => Object.keys(trial ?? {}).sort().join(', ') || 'none';
+  const namesOf = (trial: Record<string, string>) =>
+    Object.keys(trial ?? {})
+      .sort()
+      .join(', ') || 'none';
   const names = namesOf(trials[0]);
   trials.forEach((trial, index) => {
     if (namesOf(trial) !== names) {
-      refuse({ path, what: `trial ${index}`, got: `the parameters ${namesOf(trial)}`, expected: `those of the first trial: ${names}`, change: 'give all trials the same parameters' });
+      refuse({
+        path,
+        what: `trial ${index}`,
+        got: `the parameters ${namesOf(trial)}`,
+        expected: `those of the first trial: ${names}`,
+        change: 'give all trials the same parameters',
+      });
     }
     for (const [name, value] of Object.entries(trial ?? {})) {
       if (!/^[a-z][a-z0-9_]*$/.test(name) || RESERVED.includes(name)) {
-        refuse({ path, what: 'parameter', got: shown(name), expected: `lower-case letters, digits and underscores, other than ${RESERVED.join(' and ')}`, change: 'rename it' });
+        refuse({
+          path,
+          what: 'parameter',
+          got: shown(name),
+          expected: `lower-case letters, digits and underscores, other than ${RESERVED.join(' and ')}`,
+          change: 'rename it',
+        });
       }
       if (typeof value !== 'string' || /[\n\r\0]/.test(value)) {
-        refuse({ path, what: name, got: shown(value), expected: 'a string of one line', change: typeof value === 'number' ? `write '${value}'` : 'change the value' });
+        refuse({
+          path,
+          what: name,
+          got: shown(value),
+          expected: 'a string of one line',
+          change: typeof value === 'number' ? `write '${value}'` : 'change the value',
+        });
       }
     }
   });

@@ -9,7 +9,11 @@ const variableOf = (parameter: string) => `TRIAL_${parameter.toUpperCase()}`;
 const placeholderOf = (parameter: string) => new RegExp(`(?<!\\$)\\{${parameter}\\}`, 'g');
 
 /** Returns a component of one pod as a sweep, in which each trial is such a pod. */
-export function withSweep({ path, shell, queue }: TrainingRequest, component: ComponentPlan, sweep: Sweep): ComponentPlan {
+export function withSweep(
+  { path, shell, queue }: TrainingRequest,
+  component: ComponentPlan,
+  sweep: Sweep,
+): ComponentPlan {
   const declared = required(path, 'sweep', sweep, '_toRequest', "Sweep.grid({ lr: ['0.1', '0.01'] })")._toRequest();
   const { trials, atOnce = trials.length, maxFailed, best, trialSeconds } = declared;
   if (queue && declared.atOnce === undefined) {
@@ -20,7 +24,11 @@ export function withSweep({ path, shell, queue }: TrainingRequest, component: Co
       change: 'write atOnce in the options of the sweep',
     });
   }
-  const { ranks, environment: { CHECKPOINT_DIR: folder, OUTPUT_DIR: output, ...environment } = {}, ...rest } = component;
+  const {
+    ranks,
+    environment: { CHECKPOINT_DIR: folder, OUTPUT_DIR: output, ...environment } = {},
+    ...rest
+  } = component;
   if (component.replicas > 1 || ranks?.elastic) {
     refuse({
       path,
@@ -30,36 +38,56 @@ export function withSweep({ path, shell, queue }: TrainingRequest, component: Co
     });
   }
   if (shell === false) {
-    refuse({ path, what: 'shell', problem: 'a sweep needs a shell, because a script sets the parameters of each trial', change: 'add sh to the image and remove shell' });
+    refuse({
+      path,
+      what: 'shell',
+      problem: 'a sweep needs a shell, because a script sets the parameters of each trial',
+      change: 'add sh to the image and remove shell',
+    });
   }
   const names = Object.keys(trials[0] ?? {}).sort();
   const taken = names.map(variableOf).find((name) => component.pod?.environment?.[name] !== undefined);
-  if (taken !== undefined) refuse({ path, what: 'environment', problem: `${taken} is a parameter of the sweep`, change: `remove ${taken}` });
+  if (taken !== undefined) {
+    refuse({ path, what: 'environment', problem: `${taken} is a parameter of the sweep`, change: `remove ${taken}` });
+  }
   checkPlaceholders(path, component.command ?? [], names);
-  const [shared, parameter] = Object.entries(component.pod?.environment ?? {})
-    .flatMap(([variable, value]) => names.filter((name) => placeholderOf(name).test(value)).map((name) => [variable, name]))[0] ?? [];
+  const [shared, parameter] =
+    Object.entries(component.pod?.environment ?? {}).flatMap(([variable, value]) =>
+      names.filter((name) => placeholderOf(name).test(value)).map((name) => [variable, name]),
+    )[0] ?? [];
   if (shared !== undefined) {
-    warn({ path, what: `environment.${shared}`, problem: `all trials get the text {${parameter}}, because only the command has placeholders`, change: `read ${variableOf(parameter)} in the trainer` });
+    warn({
+      path,
+      what: `environment.${shared}`,
+      problem: `all trials get the text {${parameter}}, because only the command has placeholders`,
+      change: `read ${variableOf(parameter)} in the trainer`,
+    });
   }
   // each trial is the first and only node of its framework
-  const alone = Object.entries({ ...ranks?.environment, ...ranks?.roles[0].environment })
-    .map(([name, value]) => [name, value.replace(/\{index\}/g, '0').replace(/\{host:0\}/g, 'localhost')]);
+  const alone = Object.entries({ ...ranks?.environment, ...ranks?.roles[0].environment }).map(([name, value]) => [
+    name,
+    value.replace(/\{index\}/g, '0').replace(/\{host:0\}/g, 'localhost'),
+  ]);
   return {
     ...rest,
     replicas: Math.min(atOnce, trials.length),
-    command: component.command?.map((word) => names.reduce((text, name) => text.replace(placeholderOf(name), `@${variableOf(name)}@`), word)),
+    command: component.command?.map((word) =>
+      names.reduce((text, name) => text.replace(placeholderOf(name), `@${variableOf(name)}@`), word),
+    ),
     environment: { ...environment, ...Object.fromEntries(alone) },
     indexedEnvironment: {
       TRIAL_INDEX: '{index}',
-      ...folder === undefined ? {} : { CHECKPOINT_DIR: `${folder}/trial-{index}` },
-      ...output === undefined ? {} : { OUTPUT_DIR: `${output}/trial-{index}` },
+      ...(folder === undefined ? {} : { CHECKPOINT_DIR: `${folder}/trial-{index}` }),
+      ...(output === undefined ? {} : { OUTPUT_DIR: `${output}/trial-{index}` }),
     },
     finish: { ...component.finish, doneWhen: DoneWhen.ALL },
     sweep: {
-      trials: trials.map((trial) => ({ environment: Object.fromEntries(names.map((name) => [variableOf(name), trial[name]])) })),
-      ...maxFailed === undefined ? {} : { maxFailed },
-      ...trialSeconds === undefined ? {} : { trialSeconds },
-      ...best === undefined ? {} : { ranking: rankingOf(path, best, folder) },
+      trials: trials.map((trial) => ({
+        environment: Object.fromEntries(names.map((name) => [variableOf(name), trial[name]])),
+      })),
+      ...(maxFailed === undefined ? {} : { maxFailed }),
+      ...(trialSeconds === undefined ? {} : { trialSeconds }),
+      ...(best === undefined ? {} : { ranking: rankingOf(path, best, folder) }),
     },
   };
 }
@@ -70,7 +98,13 @@ function checkPlaceholders(path: string, command: string[], names: string[]): vo
     // Other braces may belong to the trainer, as in a pattern for file names.
     const [, name] = /^(?:[-+\w.]+=)?\{([a-z]\w*)\}$/i.exec(word) ?? [];
     if (name === undefined || names.includes(name)) continue;
-    refuse({ path, what: 'command', got: word, expected: `a parameter of the sweep: ${names.join(', ') || 'it has none'}`, change: `add ${name} to the sweep, or correct the name` });
+    refuse({
+      path,
+      what: 'command',
+      got: word,
+      expected: `a parameter of the sweep: ${names.join(', ') || 'it has none'}`,
+      change: `add ${name} to the sweep, or correct the name`,
+    });
   }
 }
 
@@ -80,7 +114,8 @@ function rankingOf(path: string, best: BestScore, folder?: string): RankingPlan 
       path,
       what: 'sweep.best',
       problem: `the ranking is a file beside the checkpoints, but ${folder === undefined ? 'the job has none' : 'they are in an object store'}`,
-      change: "write checkpoints: Checkpoints.claim('<claim>', { ... }), or remove best and compare the metric training_loss",
+      change:
+        "write checkpoints: Checkpoints.claim('<claim>', { ... }), or remove best and compare the metric training_loss",
     });
   }
   return { folder: folder!, highestFirst: best === BestScore.HIGHEST };

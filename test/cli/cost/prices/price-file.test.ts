@@ -21,27 +21,42 @@ function withPrices(text: string): string[] {
 }
 
 test('each list price has a source, a region and a date', () => {
-  const rates = readPrices().clouds.flatMap((cloud) => [cloud, ...cloud.services]).flatMap((owner) => [...owner.rates.values()]);
+  const rates = readPrices()
+    .clouds.flatMap((cloud) => [cloud, ...cloud.services])
+    .flatMap((owner) => [...owner.rates.values()]);
   expect(rates.length).toBeGreaterThan(35);
   expect(rates.filter(({ source, region }) => !source?.startsWith('https://') || !region)).toEqual([]);
 });
 
 test('a file replaces all list prices, and a rate that it lacks is not counted', () => {
   expect(itemOf([postgres()], ...withPrices(OWN)).cost).toEqual({
-    basement: expect.objectContaining({ total: expect.closeTo((6 * 0.01 + 24 * 0.001) * 730), missingRates: ['volume'], managed: null }),
+    basement: expect.objectContaining({
+      total: expect.closeTo((6 * 0.01 + 24 * 0.001) * 730),
+      missingRates: ['volume'],
+      managed: null,
+    }),
   });
-  expect(textOf([postgres()], ...withPrices(OWN))).toMatch(/^EUR for a month basement.*the rate volume on basement, for db/s);
+  expect(textOf([postgres()], ...withPrices(OWN))).toMatch(
+    /^EUR for a month basement.*the rate volume on basement, for db/s,
+  );
 });
 
 test('the example of the manual is a valid file', () => {
-  const [, example] = /```yaml\n(currency.*?)```/s.exec(readFileSync(join(__dirname, '../../../../docs/commands/cost.md'), 'utf8'))!;
-  expect(Object.values<any>(itemOf([postgres()], ...withPrices(example)).cost)).toMatchObject([{ missingRates: [], managed: { instances: 2 } }]);
+  const [, example] = /```yaml\n(currency.*?)```/s.exec(
+    readFileSync(join(__dirname, '../../../../docs/commands/cost.md'), 'utf8'),
+  )!;
+  expect(Object.values<any>(itemOf([postgres()], ...withPrices(example)).cost)).toMatchObject([
+    { missingRates: [], managed: { instances: 2 } },
+  ]);
 });
 
 test('a rate is flagged from the day after its first anniversary, if it is used', () => {
-  const on = (day: string) => textOf([web()], ...withPrices(`${OWN}      bucket: { price: 1, date: 2001-01-01 }\n`), '--today', day);
+  const on = (day: string) =>
+    textOf([web()], ...withPrices(`${OWN}      bucket: { price: 1, date: 2001-01-01 }\n`), '--today', day);
   expect(on('2027-11-01')).not.toContain('older');
-  expect(on('2027-11-02')).toContain('2 of the 2 rates used are older than a year, back to 2026-11-01: basement core, basement memory');
+  expect(on('2027-11-02')).toContain(
+    '2 of the 2 rates used are older than a year, back to 2026-11-01: basement core, basement memory',
+  );
 });
 
 test.each([
@@ -58,9 +73,17 @@ test.each([
   ['date: 2026-11-01', 'region: here', 'own.yaml:6: core: got a price without a date'],
   ['currency: EUR\n', '', 'own.yaml:1: prices: got no currency'],
   ['    rates:', '    services: { Ours: { rates: { core: 1 } } }\n    rates:', 'own.yaml:5: Ours: got no engines'],
-  ['    rates:', '    services: { Ours: { engines: [postgres], rates: { core: 1 } } }\n    rates:', "own.yaml:5: engines: got 'postgres', expected one of"],
+  [
+    '    rates:',
+    '    services: { Ours: { engines: [postgres], rates: { core: 1 } } }\n    rates:',
+    "own.yaml:5: engines: got 'postgres', expected one of",
+  ],
   [OWN, '', 'own.yaml:1: prices: got nothing'],
 ])('%j as %j is an error with its line', (right, written, error) => {
   write('dist/all.yaml', web());
-  expect(cost(...withPrices(OWN.replace(right, written)))).toEqual({ exitCode: 2, out: '', err: expect.stringContaining(error) });
+  expect(cost(...withPrices(OWN.replace(right, written)))).toEqual({
+    exitCode: 2,
+    out: '',
+    err: expect.stringContaining(error),
+  });
 });

@@ -4,7 +4,11 @@ import { usageOfObjects } from '../../../../src/cli/cost/read/usage';
 import { appsOf } from '../../../examples/programs';
 
 function sizesOf(example: string, name: string): number[] {
-  const { items, unknown } = usageOfObjects(appsOf(example).flatMap((app) => app.charts).flatMap((chart) => Testing.synth(chart)));
+  const { items, unknown } = usageOfObjects(
+    appsOf(example)
+      .flatMap((app) => app.charts)
+      .flatMap((chart) => Testing.synth(chart)),
+  );
   expect(unknown).toEqual([]);
   const { pods } = items.find((item) => item.name === name && item.period === 'month')!;
   return [

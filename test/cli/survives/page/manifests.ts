@@ -15,11 +15,32 @@ interface Options {
 
 /** A StatefulSet with claims and a budget. By default it is an etcd with one member in each zone, which survives all events. */
 export function statefulSet(options: Options): string {
-  const { name, image = 'quay.io/coreos/etcd:v3.6.4', replicas = 3, namespace = 'shop', maxUnavailable = 1, annotations, spread = true } = options;
+  const {
+    name,
+    image = 'quay.io/coreos/etcd:v3.6.4',
+    replicas = 3,
+    namespace = 'shop',
+    maxUnavailable = 1,
+    annotations,
+    spread = true,
+  } = options;
   const selector = { matchLabels: { app: name } };
   const placement = {
-    affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'kubernetes.io/hostname', labelSelector: selector }] } },
-    topologySpreadConstraints: [{ maxSkew: 1, topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'DoNotSchedule', labelSelector: selector }],
+    affinity: {
+      podAntiAffinity: {
+        requiredDuringSchedulingIgnoredDuringExecution: [
+          { topologyKey: 'kubernetes.io/hostname', labelSelector: selector },
+        ],
+      },
+    },
+    topologySpreadConstraints: [
+      {
+        maxSkew: 1,
+        topologyKey: 'topology.kubernetes.io/zone',
+        whenUnsatisfiable: 'DoNotSchedule',
+        labelSelector: selector,
+      },
+    ],
   };
   const container = {
     name: 'server',
@@ -28,7 +49,10 @@ export function statefulSet(options: Options): string {
     readinessProbe: { httpGet: { path: '/readyz', port: 2379 } },
     volumeMounts: [{ name: 'data', mountPath: '/var/lib/etcd' }],
   };
-  const claim = { metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } };
+  const claim = {
+    metadata: { name: 'data' },
+    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+  };
   const volumes = options.volatile ? [{ name: 'data', emptyDir: {} }] : undefined;
   return [
     {
@@ -39,10 +63,20 @@ export function statefulSet(options: Options): string {
         replicas,
         podManagementPolicy: 'Parallel',
         selector,
-        template: { metadata: { labels: selector.matchLabels }, spec: { containers: [container], volumes, ...spread && placement } },
+        template: {
+          metadata: { labels: selector.matchLabels },
+          spec: { containers: [container], volumes, ...(spread && placement) },
+        },
         volumeClaimTemplates: options.volatile ? undefined : [claim],
       },
     },
-    { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name, namespace }, spec: { selector, maxUnavailable } },
-  ].map((object) => `---\n${JSON.stringify(object)}\n`).join('');
+    {
+      apiVersion: 'policy/v1',
+      kind: 'PodDisruptionBudget',
+      metadata: { name, namespace },
+      spec: { selector, maxUnavailable },
+    },
+  ]
+    .map((object) => `---\n${JSON.stringify(object)}\n`)
+    .join('');
 }

@@ -17,12 +17,18 @@ const MARKUP = '</script></template><img src=x onerror="document.title=1">\'"&am
 const SPREAD = statefulSet({ name: 'locks' });
 /** Systems with all six verdicts. */
 const MIXED = [
-  statefulSet({ name: 'crowded', spread: false, annotations: { [RISKS_ANNOTATION]: '[{"rule":"storage/durable","reason":"rebuilt in 5 minutes"}]' } }),
+  statefulSet({
+    name: 'crowded',
+    spread: false,
+    annotations: { [RISKS_ANNOTATION]: '[{"rule":"storage/durable","reason":"rebuilt in 5 minutes"}]' },
+  }),
   statefulSet({ name: 'guarded', maxUnavailable: 0 }),
   statefulSet({ name: 'single', replicas: 1 }),
   statefulSet({ name: 'wide', image: 'cassandra:5.0' }),
 ].join('');
-const ACCEPTED = [{ system: 'shop/crowded', event: 'zone-loss', verdict: 'stops-until-repaired', reason: 'the region has one zone' }];
+const ACCEPTED = [
+  { system: 'shop/crowded', event: 'zone-loss', verdict: 'stops-until-repaired', reason: 'the region has one zone' },
+];
 
 let browser: Browser;
 let folder: string;
@@ -45,9 +51,18 @@ afterAll(async () => {
   await browser?.close();
 });
 
-async function open(manifests: string, options: BrowserContextOptions = {}, accepted: object[] = [], ...words: string[]): Promise<Page> {
+async function open(
+  manifests: string,
+  options: BrowserContextOptions = {},
+  accepted: object[] = [],
+  ...words: string[]
+): Promise<Page> {
   writeFileSync(join(folder, 'accepted'), JSON.stringify(accepted));
-  execFileSync(process.execPath, [COMMAND, 'survives', '-', '--accepted', 'accepted', '--html', 'report.html', ...words], { cwd: folder, input: manifests });
+  execFileSync(
+    process.execPath,
+    [COMMAND, 'survives', '-', '--accepted', 'accepted', '--html', 'report.html', ...words],
+    { cwd: folder, input: manifests },
+  );
   const url = pathToFileURL(join(folder, 'report.html')).href;
   const page = await (await browser.newContext({ viewport: { width: 1280, height: 800 }, ...options })).newPage();
   page.setDefaultTimeout(100_000); // for a busy machine, and within jest's limit, so that an error names the step
@@ -62,17 +77,24 @@ const button = (within: Page | Locator, name: string) => within.getByRole('butto
 const system = (page: Page, name: string) => page.getByRole('article', { name });
 const status = async (within: Page | Locator) => (await within.getByRole('status').innerText()).replace(/\s+/g, ' ');
 const focused = (page: Page) => page.locator(':focus').getAttribute('aria-label');
-const overflow = (page: Page) => page.evaluate<number>('document.documentElement.scrollWidth - document.documentElement.clientWidth');
+const overflow = (page: Page) =>
+  page.evaluate<number>('document.documentElement.scrollWidth - document.documentElement.clientWidth');
 
 /** The marked members of the visible picture, with their states. */
 async function marked(within: Page | Locator): Promise<string[]> {
-  const members = await within.locator('.member:visible').filter({ hasText: /restarts|stays|evicted/ }).allInnerTexts();
+  const members = await within
+    .locator('.member:visible')
+    .filter({ hasText: /restarts|stays|evicted/ })
+    .allInnerTexts();
   return members.map((text) => text.replace(/\s+/g, ' '));
 }
 
 /** For each text, the number of the first printed page that has it, or 0. Spaces are ignored, because pdftotext guesses them from the font. */
 async function printed(page: Page, texts: string[]): Promise<number[]> {
-  const output = execFileSync('pdftotext', ['-raw', '-', '-'], { input: await page.pdf({ format: 'A4' }), encoding: 'utf8' });
+  const output = execFileSync('pdftotext', ['-raw', '-', '-'], {
+    input: await page.pdf({ format: 'A4' }),
+    encoding: 'utf8',
+  });
   const sheets = output.split('\f').map((sheet) => sheet.replace(/\s/g, ''));
   return texts.map((text) => sheets.findIndex((sheet) => sheet.includes(text.replace(/\s/g, ''))) + 1);
 }
@@ -101,14 +123,18 @@ describe('what-ifs', () => {
   test('a blocked drain names the member that is not evicted, and leaves other systems alone', async () => {
     const page = await open(MIXED);
     await button(system(page, 'guarded'), 'Drain node-1').click();
-    expect(await status(system(page, 'guarded'))).toMatch(/^node-1 drained drain blocked .* 3 of 3 members; guarded-0 is not evicted\.$/);
+    expect(await status(system(page, 'guarded'))).toMatch(
+      /^node-1 drained drain blocked .* 3 of 3 members; guarded-0 is not evicted\.$/,
+    );
     expect(await marked(page)).toHaveLength(1);
   });
 
   test('a harmless choice names the worst case of its event', async () => {
     const crowded = system(await open(MIXED), 'crowded');
     await button(crowded, 'Lose zone-3').click();
-    expect(await status(crowded)).toMatch(/^zone-3 lost serves .* not the worst case of the event, which is stops until repaired/);
+    expect(await status(crowded)).toMatch(
+      /^zone-3 lost serves .* not the worst case of the event, which is stops until repaired/,
+    );
   });
 
   test('each finding shows a picture with its verdict', async () => {
@@ -132,14 +158,20 @@ test('a finding has its fields, and accepted findings and risks have their reaso
   const crowded = system(await open(MIXED, {}, ACCEPTED), 'crowded');
   const finding = crowded.locator('.finding', { hasText: 'zone lost' });
   await finding.getByText('deciding fields').click();
-  expect(await finding.innerText()).toMatch(/Accepted: the region has one zone.*Change: .*topologySpreadConstraints not set/s);
+  expect(await finding.innerText()).toMatch(
+    /Accepted: the region has one zone.*Change: .*topologySpreadConstraints not set/s,
+  );
   expect(await crowded.locator('.risks').innerText()).toMatch(/storage\/durable\s+rebuilt in 5 minutes/);
 });
 
 test('markup in the manifests stays text, also after a choice', async () => {
   const annotations = { [RISKS_ANNOTATION]: JSON.stringify([{ rule: MARKUP, reason: MARKUP }]) };
   const accepted = [{ system: `${MARKUP}/${MARKUP}`, event: 'volume-loss', verdict: 'loses-data', reason: MARKUP }];
-  const page = await open(statefulSet({ name: MARKUP, namespace: MARKUP, replicas: 1, annotations }) + SPREAD, {}, accepted);
+  const page = await open(
+    statefulSet({ name: MARKUP, namespace: MARKUP, replicas: 1, annotations }) + SPREAD,
+    {},
+    accepted,
+  );
   const article = system(page, MARKUP);
   await button(article, 'Lose zone-1').click();
   expect(await status(article)).toContain(`${MARKUP}-0 stays down`);
@@ -148,7 +180,7 @@ test('markup in the manifests stays text, also after a choice', async () => {
   expect(await page.title()).toBe('What the data systems survive: standard input');
 });
 
-test('the policy stops a script and a request that are not the page\'s', async () => {
+test("the policy stops a script and a request that are not the page's", async () => {
   const page = await open(SPREAD);
   const directives = await page.evaluate(`new Promise((resolve) => {
     const seen = [];
@@ -195,19 +227,35 @@ describe('with a keyboard', () => {
   });
 });
 
-test.each(['light', 'dark'] as const)('axe finds no fault in %s colours, with each state of a member shown', async (colorScheme) => {
-  const page = await open(MIXED + statefulSet({ name: 'cache', volatile: true }), { colorScheme }, ACCEPTED);
-  const background = await page.evaluate<string>('getComputedStyle(document.body).backgroundColor');
-  expect(Number(/\d+/.exec(background)) < 128).toBe(colorScheme === 'dark');
-  for (const [name, choice] of [['crowded', 'Lose zone-1'], ['guarded', 'Drain node-1'], ['single', 'Lose node-1'], ['cache', 'Drain node-1']]) {
-    await button(system(page, name), choice).click();
-  }
-  await page.evaluate('document.querySelectorAll("details").forEach((details) => details.open = true)');
-  await page.evaluate(axeSource);
-  const { violations, passes } = await page.evaluate<AxeResults>('axe.run({ rules: { "target-size": { enabled: true } } })');
-  expect(violations.flatMap(({ id, nodes }) => nodes.map(({ html, failureSummary }) => `${id}: ${html}: ${failureSummary}`))).toEqual([]);
-  expect(passes.map(({ id }) => id)).toEqual(expect.arrayContaining(['color-contrast', 'button-name', 'target-size']));
-});
+test.each(['light', 'dark'] as const)(
+  'axe finds no fault in %s colours, with each state of a member shown',
+  async (colorScheme) => {
+    const page = await open(MIXED + statefulSet({ name: 'cache', volatile: true }), { colorScheme }, ACCEPTED);
+    const background = await page.evaluate<string>('getComputedStyle(document.body).backgroundColor');
+    expect(Number(/\d+/.exec(background)) < 128).toBe(colorScheme === 'dark');
+    for (const [name, choice] of [
+      ['crowded', 'Lose zone-1'],
+      ['guarded', 'Drain node-1'],
+      ['single', 'Lose node-1'],
+      ['cache', 'Drain node-1'],
+    ]) {
+      await button(system(page, name), choice).click();
+    }
+    await page.evaluate('document.querySelectorAll("details").forEach((details) => details.open = true)');
+    await page.evaluate(axeSource);
+    const { violations, passes } = await page.evaluate<AxeResults>(
+      'axe.run({ rules: { "target-size": { enabled: true } } })',
+    );
+    expect(
+      violations.flatMap(({ id, nodes }) =>
+        nodes.map(({ html, failureSummary }) => `${id}: ${html}: ${failureSummary}`),
+      ),
+    ).toEqual([]);
+    expect(passes.map(({ id }) => id)).toEqual(
+      expect.arrayContaining(['color-contrast', 'button-name', 'target-size']),
+    );
+  },
+);
 
 test('without scripts, the page has its picture and verdicts, and no buttons', async () => {
   const page = await open(SPREAD, { javaScriptEnabled: false });
@@ -216,14 +264,16 @@ test('without scripts, the page has its picture and verdicts, and no buttons', a
   expect(await page.getByRole('button').count()).toBe(0);
 });
 
-test.each([320, 800, 1280])('long names don\'t widen a window of %d pixels', async (width) => {
+test.each([320, 800, 1280])("long names don't widen a window of %d pixels", async (width) => {
   const page = await open(MIXED + statefulSet({ name: 'x'.repeat(200) }), { viewport: { width, height: 800 } });
   await button(system(page, 'xxx'), 'Lose zone-1').click();
   expect(await overflow(page)).toBe(0);
 });
 
 test('with fifty systems, a verdict of the overview leads to its finding', async () => {
-  const page = await open(Array.from({ length: 50 }, (_, n) => statefulSet({ name: `locks${n + 10}`, spread: n % 5 > 0 })).join(''));
+  const page = await open(
+    Array.from({ length: 50 }, (_, n) => statefulSet({ name: `locks${n + 10}`, spread: n % 5 > 0 })).join(''),
+  );
   expect(await page.getByRole('columnheader', { name: 'zone lost' }).innerText()).toContain('40 of 50 serve');
   await page.getByRole('row', { name: 'locks55' }).getByRole('link', { name: 'stops until repaired' }).click();
   await page.keyboard.press('Tab');
@@ -241,11 +291,14 @@ test('with sixty members, the result stays in the window', async () => {
 
 describe('costs', () => {
   const PRICED = [kafka(), postgres()].map((object) => `---\n${JSON.stringify(object)}\n`).join('');
-  const openPriced = (options: BrowserContextOptions) => open(PRICED, options, [], '--on', 'aws', '--writes', 'events=10MB/s');
+  const openPriced = (options: BrowserContextOptions) =>
+    open(PRICED, options, [], '--on', 'aws', '--writes', 'events=10MB/s');
 
   test.each([320, 1280])('in a window of %d pixels, all bars have one scale', async (width) => {
     const page = await openPriced({ viewport: { width, height: 800 } });
-    const boxes = await Promise.all((await page.locator('.estimate rect').all()).map(async (bar) => (await bar.boundingBox())!));
+    const boxes = await Promise.all(
+      (await page.locator('.estimate rect').all()).map(async (bar) => (await bar.boundingBox())!),
+    );
     const [cores, memory, traffic, , coresOfDatabase] = boxes;
     expect(traffic.width / cores.width).toBeCloseTo(1752 / 151.77, 0);
     expect(traffic.x).toBeCloseTo(cores.x + cores.width + memory.width, 0);
@@ -256,7 +309,9 @@ describe('costs', () => {
 
   test('a bar names its parts, axe finds no fault, and the amounts are printed together', async () => {
     const page = await openPriced({ colorScheme: 'dark' });
-    expect(await page.getByRole('img', { name: 'cores 152, memory 68.99, traffic between zones 1,752' }).count()).toBe(1);
+    expect(await page.getByRole('img', { name: 'cores 152, memory 68.99, traffic between zones 1,752' }).count()).toBe(
+      1,
+    );
     await page.evaluate(axeSource);
     expect((await page.evaluate<AxeResults>('axe.run("#cost")')).violations.map(({ id }) => id)).toEqual([]);
     const sheets = await printed(page, ['in USD a month', '1,973', '273+', 'running it yourself saves nothing']);
@@ -274,9 +329,21 @@ describe('on paper', () => {
     const page = await open(MIXED, {}, ACCEPTED);
     await button(system(page, 'guarded'), 'Drain node-1').click();
     const [legend, crowded, accepted, risk, guarded, incident] = await printed(page, [
-      'Acknowledged writes are lost.', 'crowded in shop', 'the region has one zone', 'rebuilt in 5 minutes', 'guarded in shop', 'guarded-0 is not evicted',
+      'Acknowledged writes are lost.',
+      'crowded in shop',
+      'the region has one zone',
+      'rebuilt in 5 minutes',
+      'guarded in shop',
+      'guarded-0 is not evicted',
     ]);
-    expect({ legend, crowded, accepted, risk, guarded, incident }).toEqual({ legend: 1, crowded: 2, accepted: 2, risk: 2, guarded: 3, incident: 3 });
+    expect({ legend, crowded, accepted, risk, guarded, incident }).toEqual({
+      legend: 1,
+      crowded: 2,
+      accepted: 2,
+      risk: 2,
+      guarded: 3,
+      incident: 3,
+    });
   });
 
   test('a dark screen prints dark text', async () => {

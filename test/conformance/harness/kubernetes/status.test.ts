@@ -12,12 +12,15 @@ const pod = (phase: string, prepare: object) => ({
 });
 
 test('a pod that waits for its init container is described with that container', () => {
-  expect(describeStates([pod('Pending', { running: { startedAt: '2026-01-01T08:00:50Z' } })]))
-    .toBe('Pod controller-0 Pending prepare runs since 2026-01-01T08:00:50Z, controller not ready (0 restarts)');
+  expect(describeStates([pod('Pending', { running: { startedAt: '2026-01-01T08:00:50Z' } })])).toBe(
+    'Pod controller-0 Pending prepare runs since 2026-01-01T08:00:50Z, controller not ready (0 restarts)',
+  );
 });
 
 test('an init container that has ended is omitted', () => {
-  expect(describeStates([pod('Running', { terminated: { exitCode: 0 } })])).toBe('Pod controller-0 Running controller not ready (0 restarts)');
+  expect(describeStates([pod('Running', { terminated: { exitCode: 0 } })])).toBe(
+    'Pod controller-0 Running controller not ready (0 restarts)',
+  );
 });
 
 test('an empty list is described as nothing', () => {

@@ -1,13 +1,18 @@
 import { lasting, samples, valuesOf } from '../../../../conformance/harness/watching/scraped';
 
 const ANSWER = [
-  'HTTP/1.1 200 OK\r', 'Content-Type: text/plain; version=0.0.4; charset=utf-8\r', '\r',
-  '# HELP kafka_a What it is.', '# TYPE kafka_a gauge',
+  'HTTP/1.1 200 OK\r',
+  'Content-Type: text/plain; version=0.0.4; charset=utf-8\r',
+  '\r',
+  '# HELP kafka_a What it is.',
+  '# TYPE kafka_a gauge',
   'kafka_a{kafka_cluster="orders/events"} 3.0',
   'kafka_b_total{kafka_cluster="orders/events",topic="a"} 1.7E12',
   'kafka_c{kafka_cluster="orders/events",} -1.0',
   'kafka_d{kafka_cluster="orders/events"} NaN',
-  'jmx_scrape_error 0.0', 'jvm_threads_current{state="x"} 9.0', '',
+  'jmx_scrape_error 0.0',
+  'jvm_threads_current{state="x"} 9.0',
+  '',
 ].join('\n');
 const seen = samples('kafka', 'events-broker-0', ANSWER);
 

@@ -3,12 +3,21 @@ import { counted } from '../../../../conformance/systems/flink/counted';
 /** Returns the records of one split of the source, which are counted for two keys, as the job writes them. */
 function lines(from: number, to: number, before: readonly [number, number] = [0, 0], said = 'a 1'): string[] {
   const counts = [...before];
-  return Array.from({ length: to - from }, (_, i) => from + i).map((number) => `${number} ${number % 2} ${++counts[number % 2]} ${said}`);
+  return Array.from({ length: to - from }, (_, i) => from + i).map(
+    (number) => `${number} ${number % 2} ${++counts[number % 2]} ${said}`,
+  );
 }
 
 describe('the output of the counting job', () => {
   test('is correct if each number occurs once, in any order, and the counts of each key have no gap', () => {
-    expect(counted(lines(0, 100).reverse(), 1)).toEqual({ records: 100, twice: 0, missing: 0, miscounted: 0, graphs: { a: 100 }, codes: { 1: 100 } });
+    expect(counted(lines(0, 100).reverse(), 1)).toEqual({
+      records: 100,
+      twice: 0,
+      missing: 0,
+      miscounted: 0,
+      graphs: { a: 100 },
+      codes: { 1: 100 },
+    });
   });
 
   test('shows a number that was written twice, even with another count', () => {

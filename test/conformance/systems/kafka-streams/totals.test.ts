@@ -1,6 +1,7 @@
 import { faultsOf } from '../../../../conformance/systems/kafka-streams/totals';
 
-const totals = (...lines: string[]) => lines.map((line) => line.split(' ')).map(([order, key, count]) => ({ order, key, count: Number(count) }));
+const totals = (...lines: string[]) =>
+  lines.map((line) => line.split(' ')).map(([order, key, count]) => ({ order, key, count: Number(count) }));
 
 test.each([
   ['each order once', totals('a k1 1', 'b k2 1', 'c k1 2'), { twice: 0, wrong: 0 }],

@@ -16,7 +16,11 @@ test('each moment has a different description', () => {
 
 test('a healthy cluster has all metrics of the alerts, and none of them fires', () => {
   const [well] = MOMENTS;
-  const asked = new Set(alerts.flatMap(({ expr }) => [...expr.matchAll(/\b(kafka|kubelet|certmanager|kube_job)_\w+(?=\{)/g)].map(([name]: string[]) => name)));
+  const asked = new Set(
+    alerts.flatMap(({ expr }) =>
+      [...expr.matchAll(/\b(kafka|kubelet|certmanager|kube_job)_\w+(?=\{)/g)].map(([name]: string[]) => name),
+    ),
+  );
   expect([...asked].filter((name) => !Object.keys(well.series).some((one) => one.startsWith(`${name}{`)))).toEqual([]);
   expect(well.firing).toEqual([]);
 });

@@ -8,10 +8,18 @@ function ledger(...lines: string[]): Ledger {
 }
 
 // Two pods write, so the lines are not in the order of their times.
-const written = ledger('1000000 acknowledged a-1', '9000000 acknowledged a-2', '2000000 acknowledged b-1', '3000000 psql: FATAL:  shutting down', '3000000 NOTICE:  exists');
+const written = ledger(
+  '1000000 acknowledged a-1',
+  '9000000 acknowledged a-2',
+  '2000000 acknowledged b-1',
+  '3000000 psql: FATAL:  shutting down',
+  '3000000 NOTICE:  exists',
+);
 
 test('an acknowledged row that is not stored breaks the guarantee', () => {
-  expect(() => written.keptIn(['a-1', 'a-2'], 10_000)).toThrow(new Broken('1 of 3 acknowledged rows are lost, such as b-1'));
+  expect(() => written.keptIn(['a-1', 'a-2'], 10_000)).toThrow(
+    new Broken('1 of 3 acknowledged rows are lost, such as b-1'),
+  );
 });
 
 test('rows that were acknowledged later, or never, are not compared', () => {

@@ -4,14 +4,21 @@ import { ChangeClass } from '../../../../src/cli/check/change-class';
 import { compare } from '../../../../src/cli/check/compare';
 
 describe.each([RELEASED_CACHE, RELEASED_STORE])('the released cluster in $namespace', (declaration) => {
-  const before = releasedCluster(declaration), now = declare(declaration);
+  const before = releasedCluster(declaration),
+    now = declare(declaration);
 
   test('is updated by a rolling restart, and nothing worse', () => {
-    expect([...new Set(compare(before, now).map((finding) => finding.class))].sort()).toEqual([ChangeClass.IN_PLACE, ChangeClass.ROLLING_RESTART]);
+    expect([...new Set(compare(before, now).map((finding) => finding.class))].sort()).toEqual([
+      ChangeClass.IN_PLACE,
+      ChangeClass.ROLLING_RESTART,
+    ]);
   });
 
   test('finds all its files until it restarts, and the users in the format that its scripts read', () => {
-    const [was, is] = [before, now].map((objects) => objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === 'sessions-server')!.data);
+    const [was, is] = [before, now].map(
+      (objects) =>
+        objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === 'sessions-server')!.data,
+    );
     expect(Object.keys(is)).toEqual(expect.arrayContaining(Object.keys(was)));
     expect(is.users).toBe(was.users);
   });

@@ -34,7 +34,9 @@ test('an app of another copy of cdk8s has the same manifests', () => {
     cpSync(dirname(require.resolve('cdk8s/package.json')), join(folder, 'node_modules/cdk8s'), { recursive: true });
     symlinkSync(dirname(require.resolve('constructs/package.json')), join(folder, 'node_modules/constructs'));
     writeFileSync(join(folder, 'main.js'), PROGRAM);
-    const { separate, yaml } = JSON.parse(execFileSync(process.execPath, ['--import', 'tsx', join(folder, 'main.js')], { cwd: ROOT, encoding: 'utf8' }));
+    const { separate, yaml } = JSON.parse(
+      execFileSync(process.execPath, ['--import', 'tsx', join(folder, 'main.js')], { cwd: ROOT, encoding: 'utf8' }),
+    );
     expect(separate).toBe(true);
     expect(yaml[0]).toContain('UMASK: "0o022"');
     expect(yaml[1]).toBe(yaml[0]);

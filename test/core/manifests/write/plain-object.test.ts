@@ -14,30 +14,43 @@ test.each(Object.entries(plans))('the manifests of %s are the same as those of c
 });
 
 function object(spec: any, app = new App()): PlannedObject {
-  return new PlannedObject(new Chart(app, 'chart'), 'object', { apiVersion: 'v1', kind: 'Thing', metadata: { name: 'thing', namespace: 'here' }, spec });
+  return new PlannedObject(new Chart(app, 'chart'), 'object', {
+    apiVersion: 'v1',
+    kind: 'Thing',
+    metadata: { name: 'thing', namespace: 'here' },
+    spec,
+  });
 }
 
 test.each([
   ['empty maps and lists', { b: {}, a: [] }],
   ['missing values in lists', { list: [1, undefined, null, { a: undefined }] }],
   ['missing values in maps', { a: null, b: undefined, c: false, d: 0, e: '' }],
-  ['lazy values', { list: Lazy.any({ produce: () => [{ b: 1, a: Lazy.any({ produce: () => 'x' }) }] }), gone: Lazy.any({ produce: () => undefined }) }],
+  [
+    'lazy values',
+    {
+      list: Lazy.any({ produce: () => [{ b: 1, a: Lazy.any({ produce: () => 'x' }) }] }),
+      gone: Lazy.any({ produce: () => undefined }),
+    },
+  ],
   ['tokens', { a: { resolve: () => 'resolved' } }],
 ])('%s are rendered in the same way as by cdk8s', (_, spec) => {
   expect(JSON.stringify(object(spec).toJson())).toBe(JSON.stringify(slow(object(spec))));
 });
 
-test('a value that can\'t be rendered is refused with the error of cdk8s', () => {
+test("a value that can't be rendered is refused with the error of cdk8s", () => {
   expect(() => object({ when: new Date(0) }).toJson()).toThrow("can't render non-simple object of type 'Date'");
 });
 
 test('custom resolvers are called for every value', () => {
   const app = new App({
-    resolvers: [{
-      resolve: (context: ResolutionContext) => {
-        if (context.value === 'old') context.replaceValue('new');
+    resolvers: [
+      {
+        resolve: (context: ResolutionContext) => {
+          if (context.value === 'old') context.replaceValue('new');
+        },
       },
-    }],
+    ],
   });
   expect(object({ a: 'old' }, app).toJson().spec).toEqual({ a: 'new' });
 });

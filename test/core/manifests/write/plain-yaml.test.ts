@@ -5,9 +5,42 @@ import { fc } from '../../../seeded';
 
 const ofCdk8s = (document: unknown) => Yaml.stringify(document);
 
-const PIECES = ['a', 'e', 'E', '1', '00000', '.', '-', '_', '/', ' ', '  ', '\n', '\n\n', '\t', ':', '#', '"', "'", '|', '---', '%', 'false', 'null', 'y', 'é', 'x'.repeat(90)];
+const PIECES = [
+  'a',
+  'e',
+  'E',
+  '1',
+  '00000',
+  '.',
+  '-',
+  '_',
+  '/',
+  ' ',
+  '  ',
+  '\n',
+  '\n\n',
+  '\t',
+  ':',
+  '#',
+  '"',
+  "'",
+  '|',
+  '---',
+  '%',
+  'false',
+  'null',
+  'y',
+  'é',
+  'x'.repeat(90),
+];
 const text = fc.array(fc.constantFrom(...PIECES), { maxLength: 6 }).map((pieces) => pieces.join(''));
-const key = fc.oneof({ arbitrary: fc.constantFrom('name', 'on', 'y', '1', '0x1f', 'app.kubernetes.io/name', 'e100000', '2001-01-01'), weight: 20 }, { arbitrary: text, weight: 1 });
+const key = fc.oneof(
+  {
+    arbitrary: fc.constantFrom('name', 'on', 'y', '1', '0x1f', 'app.kubernetes.io/name', 'e100000', '2001-01-01'),
+    weight: 20,
+  },
+  { arbitrary: text, weight: 1 },
+);
 const other = fc.oneof(fc.integer(), fc.double(), fc.boolean(), fc.constantFrom(0, -0, null, undefined));
 const { value } = fc.letrec((tie) => ({
   value: fc.oneof(
@@ -20,9 +53,12 @@ const { value } = fc.letrec((tie) => ({
 
 test('any document has the same bytes as with cdk8s', () => {
   const write = fasterWriter(ofCdk8s);
-  fc.assert(fc.property(value, (spec) => {
-    expect(write(plainDocument({ spec }))).toBe(ofCdk8s({ spec }));
-  }), { numRuns: 3000 });
+  fc.assert(
+    fc.property(value, (spec) => {
+      expect(write(plainDocument({ spec }))).toBe(ofCdk8s({ spec }));
+    }),
+    { numRuns: 3000 },
+  );
 });
 
 test('cdk8s is asked once for each text that may need quotes, and for no whole document', () => {
@@ -38,7 +74,10 @@ test('documents of others keep their aliases', () => {
   expect(fasterWriter(ofCdk8s)({ first: shared, second: shared })).toContain('second: *');
 });
 
-test.each([{ indentSeq: false, lineWidth: 0 }, { lineWidth: 80 }, { indent: 4, lineWidth: 0 }])('a cdk8s with the layout %j writes everything itself', (layout) => {
-  const writer = (document: unknown) => stringify(document, layout);
-  expect(fasterWriter(writer)).toBe(writer);
-});
+test.each([{ indentSeq: false, lineWidth: 0 }, { lineWidth: 80 }, { indent: 4, lineWidth: 0 }])(
+  'a cdk8s with the layout %j writes everything itself',
+  (layout) => {
+    const writer = (document: unknown) => stringify(document, layout);
+    expect(fasterWriter(writer)).toBe(writer);
+  },
+);

@@ -22,22 +22,33 @@ test('an app with many charts is validated as often as one with a single chart',
 
 test('charts, nested charts and dependencies give the same text as with cdk8s alone', () => {
   const below = fc.nat(100);
-  const [scopesOfObjects, pairs] = [fc.array(below, { minLength: 2, maxLength: 9 }), fc.array(fc.tuple(below, below), { maxLength: 4 })];
-  fc.assert(fc.property(scopesOfObjects, pairs, (parents, dependencies) => {
-    const outcome = (synthesize: (app: App) => string) => {
-      const app = new App();
-      const [first, second] = [new Chart(app, 'first'), new Chart(app, 'second')];
-      const scopes = [first, second, new Chart(second, 'nested'), new Construct(second, 'group')];
-      const constructs = [...parents.map((parent, i) => configMap(scopes[parent % scopes.length], `object-${i}`)), ...scopes];
-      for (const [from, to] of dependencies) constructs[from % constructs.length].node.addDependency(constructs[to % constructs.length]);
-      try {
-        return synthesize(app);
-      } catch (error) {
-        return (error as Error).message;
-      }
-    };
-    expect(outcome((app) => validatedOnce(app, () => app.synthYaml()))).toBe(outcome((app) => app.synthYaml()));
-  }), { seed: 1, numRuns: 200 });
+  const [scopesOfObjects, pairs] = [
+    fc.array(below, { minLength: 2, maxLength: 9 }),
+    fc.array(fc.tuple(below, below), { maxLength: 4 }),
+  ];
+  fc.assert(
+    fc.property(scopesOfObjects, pairs, (parents, dependencies) => {
+      const outcome = (synthesize: (app: App) => string) => {
+        const app = new App();
+        const [first, second] = [new Chart(app, 'first'), new Chart(app, 'second')];
+        const scopes = [first, second, new Chart(second, 'nested'), new Construct(second, 'group')];
+        const constructs = [
+          ...parents.map((parent, i) => configMap(scopes[parent % scopes.length], `object-${i}`)),
+          ...scopes,
+        ];
+        for (const [from, to] of dependencies) {
+          constructs[from % constructs.length].node.addDependency(constructs[to % constructs.length]);
+        }
+        try {
+          return synthesize(app);
+        } catch (error) {
+          return (error as Error).message;
+        }
+      };
+      expect(outcome((app) => validatedOnce(app, () => app.synthYaml()))).toBe(outcome((app) => app.synthYaml()));
+    }),
+    { seed: 1, numRuns: 200 },
+  );
 });
 
 test('a chart that is converted after the synthesis, or belongs to another app, is validated', () => {

@@ -1,8 +1,26 @@
 import { App, Chart } from 'cdk8s';
 import { Deployment, Namespaces } from 'cdk8s-plus-27';
 import { mayConnect, Pod } from './policies';
-import { CloudNativePg, ObjectStore, OperatorInstall, Platform, SecretSync, StrimziOperator, ValkeyCluster, ValkeyVersion } from '../../../../src';
-import { chartOn, collectWarnings, flink, KINDS, manifestsOf, postgres, spark, training } from '../../../core/platform/stack';
+import {
+  CloudNativePg,
+  ObjectStore,
+  OperatorInstall,
+  Platform,
+  SecretSync,
+  StrimziOperator,
+  ValkeyCluster,
+  ValkeyVersion,
+} from '../../../../src';
+import {
+  chartOn,
+  collectWarnings,
+  flink,
+  KINDS,
+  manifestsOf,
+  postgres,
+  spark,
+  training,
+} from '../../../core/platform/stack';
 import { podTemplates } from '../../../examples/programs';
 import { strimzi, vendored } from '../../../operators/vendor/stand-ins';
 
@@ -13,7 +31,11 @@ const METADATA = '169.254.169.254/32';
 
 const pod = (labels: Record<string, string>, namespace = 'shop'): Pod => ({ namespace, labels });
 const part = (system: string, instance: string, component: string) =>
-  pod({ 'app.kubernetes.io/name': system, 'app.kubernetes.io/instance': instance, 'app.kubernetes.io/component': component });
+  pod({
+    'app.kubernetes.io/name': system,
+    'app.kubernetes.io/instance': instance,
+    'app.kubernetes.io/component': component,
+  });
 const BACKUP = part('postgresql', 'db', 'backup');
 const SERVER = part('postgresql', 'db', 'server');
 const egressOf = (manifests: any[]) => manifests.filter(({ spec }) => spec?.policyTypes?.includes('Egress'));
@@ -39,12 +61,20 @@ test('only the backup of PostgreSQL reaches the store, and the server reaches no
 });
 
 test('a server that restores a backup reaches its store', () => {
-  const manifests = onPrem((chart) => postgres(chart, {}, { backup: undefined, restore: { store: compatible('http://s3.example.com'), clusterName: 'old' } }));
+  const manifests = onPrem((chart) =>
+    postgres(
+      chart,
+      {},
+      { backup: undefined, restore: { store: compatible('http://s3.example.com'), clusterName: 'old' } },
+    ),
+  );
   expect(mayConnect(manifests, SERVER, OUTSIDE, 80)).toBe(true);
 });
 
 test.each([
-  ['http://minio.storage.svc:80', 'storage'], ['https://a.minio.storage.svc.example.org', 'storage'], ['http://minio:9000', 'shop'],
+  ['http://minio.storage.svc:80', 'storage'],
+  ['https://a.minio.storage.svc.example.org', 'storage'],
+  ['http://minio:9000', 'shop'],
 ])('the store %s is allowed by its namespace, because its pods may have another port', (endpoint, namespace) => {
   const manifests = manifestsOf('postgres', ON, { store: compatible(endpoint) });
   expect(mayConnect(manifests, BACKUP, pod({}, namespace), 9001)).toBe(true);
@@ -52,7 +82,11 @@ test.each([
 });
 
 describe('cloud identities', () => {
-  const azure = ObjectStore.abfs({ account: 'shop', container: 'state', clientId: '00000000-0000-0000-0000-000000000000' });
+  const azure = ObjectStore.abfs({
+    account: 'shop',
+    container: 'state',
+    clientId: '00000000-0000-0000-0000-000000000000',
+  });
   const DRIVER = part('spark', 'report-r1', 'driver');
 
   test.each([
@@ -61,27 +95,55 @@ describe('cloud identities', () => {
     ['GKE with Dataplane V2', ObjectStore.gcs({ bucket: 'shop' }), METADATA, 80],
     ['GKE without it', ObjectStore.gcs({ bucket: 'shop' }), '169.254.169.252/32', 988],
   ])('pods get their token with %s', (_, store, address, port) => {
-    expect(mayConnect(onPrem((chart) => spark(chart, { store })), DRIVER, address, port)).toBe(true);
+    expect(
+      mayConnect(
+        onPrem((chart) => spark(chart, { store })),
+        DRIVER,
+        address,
+        port,
+      ),
+    ).toBe(true);
   });
 
   test.each([
-    ['a role', ObjectStore.s3({ bucket: 'shop', roleArn: 'arn:aws:iam::111122223333:role/shop' })], ['an identity of Azure', azure], ['keys', compatible('https://a.example.com')],
+    ['a role', ObjectStore.s3({ bucket: 'shop', roleArn: 'arn:aws:iam::111122223333:role/shop' })],
+    ['an identity of Azure', azure],
+    ['keys', compatible('https://a.example.com')],
   ])('pods with %s reach their store, but not the credentials of the node', (_, store) => {
     const manifests = onPrem((chart) => training(chart, 'train', { store }));
     const worker = part('pytorch', 'train-r1', 'node');
-    expect([mayConnect(manifests, worker, OUTSIDE, 443), mayConnect(manifests, worker, METADATA, 80)]).toEqual([true, false]);
+    expect([mayConnect(manifests, worker, OUTSIDE, 443), mayConnect(manifests, worker, METADATA, 80)]).toEqual([
+      true,
+      false,
+    ]);
   });
 
   test('Flink reaches the identity of its node on Azure', () => {
-    expect(mayConnect(onPrem((chart) => flink(chart, { store: azure })), part('flink', 'fraud', 'worker'), METADATA, 80)).toBe(true);
+    expect(
+      mayConnect(
+        onPrem((chart) => flink(chart, { store: azure })),
+        part('flink', 'fraud', 'worker'),
+        METADATA,
+        80,
+      ),
+    ).toBe(true);
   });
 });
 
 test('addresses narrow the rules', () => {
-  const egress = { dnsAddresses: ['169.254.20.10/32'], apiServerAddresses: ['10.0.0.1/32'], apiServerPorts: [8443], storeAddresses: ['10.9.0.0/16'] };
+  const egress = {
+    dnsAddresses: ['169.254.20.10/32'],
+    apiServerAddresses: ['10.0.0.1/32'],
+    apiServerPorts: [8443],
+    storeAddresses: ['10.9.0.0/16'],
+  };
   const manifests = manifestsOf('postgres', { egress });
   const allowed: [Pod | string, number, string?][] = [
-    ['169.254.20.10/32', 53, 'UDP'], [pod({}, 'kube-system'), 53], [pod({}, 'openshift-dns'), 5353, 'UDP'], ['10.0.0.1/32', 8443], ['10.9.0.0/16', 443],
+    ['169.254.20.10/32', 53, 'UDP'],
+    [pod({}, 'kube-system'), 53],
+    [pod({}, 'openshift-dns'), 5353, 'UDP'],
+    ['10.0.0.1/32', 8443],
+    ['10.9.0.0/16', 443],
   ];
   expect(allowed.filter((to) => !mayConnect(manifests, BACKUP, ...to))).toEqual([]);
   expect([53, 443, 6443, 8443].filter((port) => mayConnect(manifests, BACKUP, OUTSIDE, port))).toEqual([]);
@@ -91,22 +153,35 @@ describe("the operators' pods", () => {
   test.each([
     ['cloudNativePg', { 'cnpg.io/cluster': 'db' }, part('postgresql', 'db', 'setup'), [443, 6443]],
     ['k8ssandra', { 'cassandra.datastax.com/cluster': 'users' }, part('cassandra', 'users', 'setup'), [443]],
-    ['k8ssandra', { 'cassandra.datastax.com/cluster': 'users' }, pod({ 'k8ssandra.io/reaper': 'users-dc1-reaper' }), [443]],
+    [
+      'k8ssandra',
+      { 'cassandra.datastax.com/cluster': 'users' },
+      pod({ 'k8ssandra.io/reaper': 'users-dc1-reaper' }),
+      [443],
+    ],
     ['strimzi', { 'strimzi.io/cluster': 'events', 'strimzi.io/kind': 'Kafka' }, undefined, [6443]],
     ['confluent', part('kafka', 'events', 'broker').labels, part('kafka', 'events', 'sync'), [6443]],
-  ] as const)('of %s reach each other and their services, and are reached by their helpers', (kind, labels, helper, ports) => {
-    const manifests = manifestsOf(kind, ON), member = pod(labels);
-    expect([member, helper ?? member].filter((from) => !mayConnect(manifests, from, member, 7000))).toEqual([]);
-    expect(ports.filter((port) => !mayConnect(manifests, member, OUTSIDE, port))).toEqual([]);
-  });
+  ] as const)(
+    'of %s reach each other and their services, and are reached by their helpers',
+    (kind, labels, helper, ports) => {
+      const manifests = manifestsOf(kind, ON),
+        member = pod(labels);
+      expect([member, helper ?? member].filter((from) => !mayConnect(manifests, from, member, 7000))).toEqual([]);
+      expect(ports.filter((port) => !mayConnect(manifests, member, OUTSIDE, port))).toEqual([]);
+    },
+  );
 
   test('a vendored operator reaches the API server and the namespaces that it watches', async () => {
     const chart = chartOn(ON);
     const install = OperatorInstall.vendored({ folder: await vendored({ 'strimzi@1.2.0': strimzi() }) });
     new StrimziOperator(chart, 'strimzi', { version: '1.2.0', install, watches: ['orders'] });
-    const manifests = chart.toJson(), operator = pod(podTemplates(manifests)[0].template.metadata.labels);
+    const manifests = chart.toJson(),
+      operator = pod(podTemplates(manifests)[0].template.metadata.labels);
     expect(mayConnect(manifests, operator, OUTSIDE, 6443)).toBe(true);
-    expect(['orders', 'other'].map((namespace) => mayConnect(manifests, operator, pod({}, namespace), 9091))).toEqual([true, false]);
+    expect(['orders', 'other'].map((namespace) => mayConnect(manifests, operator, pod({}, namespace), 9091))).toEqual([
+      true,
+      false,
+    ]);
   });
 
   test('an operator from a chart causes a warning, until the program says that it has no policies', () => {
@@ -119,31 +194,49 @@ describe("the operators' pods", () => {
 });
 
 describe('clients', () => {
-  const cache = (chart: Chart, more = {}) => new ValkeyCluster(chart, 'cache', { version: ValkeyVersion.V8, replicas: 3, ...more });
+  const cache = (chart: Chart, more = {}) =>
+    new ValkeyCluster(chart, 'cache', { version: ValkeyVersion.V8, replicas: 3, ...more });
   const web = (chart: Chart, id = 'web') => new Deployment(chart, id, { containers: [{ image: 'web:1' }] });
   const podOf = (workload: Deployment, namespace = 'shop') => pod(workload.matchLabels, namespace);
   const MEMBER = part('valkey', 'cache', 'server');
 
   test('each workload of a user reaches DNS and its grant, on the port of the Service and that of the pods', () => {
-    const chart = chartOn(ON), cluster = cache(chart), user = cluster.addUser('app'), clients = [web(chart), web(chart, 'worker')];
+    const chart = chartOn(ON),
+      cluster = cache(chart),
+      user = cluster.addUser('app'),
+      clients = [web(chart), web(chart, 'worker')];
     for (const client of [...clients, clients[0]]) cluster.grantFullAccess(client, { user });
     for (const client of clients.map((one) => podOf(one))) {
-      expect([6379, 6380, 6381].map((port) => mayConnect(chart.toJson(), client, MEMBER, port))).toEqual([true, true, false]);
+      expect([6379, 6380, 6381].map((port) => mayConnect(chart.toJson(), client, MEMBER, port))).toEqual([
+        true,
+        true,
+        false,
+      ]);
       expect(mayConnect(chart.toJson(), client, OUTSIDE, 53, 'UDP')).toBe(true);
     }
   });
 
   test('a client beside a cluster with its own platform gets its rule', () => {
-    const chart = new Chart(new App(), 'shop', { namespace: 'shop' }), client = web(chart);
+    const chart = new Chart(new App(), 'shop', { namespace: 'shop' }),
+      client = web(chart);
     cache(chart, { platform: Platform.onPrem({ ...ON, zones: ['a', 'b', 'c'] }) }).grantFullAccess(client);
     expect(mayConnect(chart.toJson(), podOf(client), MEMBER, 6380)).toBe(true);
   });
 
-  test.each([[true, true], [false, true], [true, false]])('the platform of another namespace decides alone (cluster: %s, client: %s)', (ofCluster, ofClient) => {
+  test.each([
+    [true, true],
+    [false, true],
+    [true, false],
+  ])('the platform of another namespace decides alone (cluster: %s, client: %s)', (ofCluster, ofClient) => {
     const app = new App();
-    const [home, other] = ([['shop', ofCluster], ['finance', ofClient]] as const).map(([namespace, denies]) => {
+    const [home, other] = (
+      [
+        ['shop', ofCluster],
+        ['finance', ofClient],
+      ] as const
+    ).map(([namespace, denies]) => {
       const chart = new Chart(app, namespace, { namespace });
-      Platform.onPrem({ zones: ['a', 'b', 'c'], ...denies && ON }).applyTo(chart);
+      Platform.onPrem({ zones: ['a', 'b', 'c'], ...(denies && ON) }).applyTo(chart);
       return chart;
     });
     const client = web(other);
@@ -153,7 +246,9 @@ describe('clients', () => {
   });
 
   test('a peer that is only admitted gets no rule, which would cut its other connections', () => {
-    const chart = chartOn(ON), cluster = cache(chart), before = egressOf(chart.toJson());
+    const chart = chartOn(ON),
+      cluster = cache(chart),
+      before = egressOf(chart.toJson());
     cluster.admit(Namespaces.select(chart, 'finance', { names: ['finance'] }));
     expect(egressOf(chart.toJson())).toEqual(before);
   });

@@ -36,5 +36,10 @@ export function apiServer(sandbox: Sandbox): Record<string, string> {
   });
   sandbox.write('account/token', 'secret-token');
   sandbox.write('account/namespace', 'orders');
-  return { SERVICE_ACCOUNT_DIR: sandbox.path('account'), KUBE_API_PAUSE: '0', KUBE_API_TRIES: '2', KUBE_API_SECONDS: '5' };
+  return {
+    SERVICE_ACCOUNT_DIR: sandbox.path('account'),
+    KUBE_API_PAUSE: '0',
+    KUBE_API_TRIES: '2',
+    KUBE_API_SECONDS: '5',
+  };
 }

@@ -16,7 +16,11 @@ const secret = (name: string) => pod.read(`api/api_v1_namespaces_orders_secrets_
 test('each Secret gets a different password, and labels', () => {
   expect(passwords().code).toBe(0);
   const [shop, billing] = ['events-shop', 'events-billing'].map((name) => JSON.parse(secret(name)));
-  expect(shop).toMatchObject({ kind: 'Secret', type: 'Opaque', metadata: { name: 'events-shop', labels: { 'app.kubernetes.io/name': 'kafka' } } });
+  expect(shop).toMatchObject({
+    kind: 'Secret',
+    type: 'Opaque',
+    metadata: { name: 'events-shop', labels: { 'app.kubernetes.io/name': 'kafka' } },
+  });
   expect(shop.stringData.password).toMatch(/^[A-Za-z0-9]{40}$/);
   expect(shop.stringData.password).not.toBe(billing.stringData.password);
 });

@@ -16,7 +16,10 @@ afterEach(() => pod.remove());
 function start(ordinal: number, environment = {}) {
   const volume = pod.path(`volume-${ordinal}`);
   const { code, out } = pod.run('render/builtin/scripts/prepare-voter.sh', {
-    HOSTNAME: `events-controller-${ordinal}`, FOUNDING_DIR: `${volume}/founding`, JOINED_FILES: `${volume}/log/*.log`, ...environment,
+    HOSTNAME: `events-controller-${ordinal}`,
+    FOUNDING_DIR: `${volume}/founding`,
+    JOINED_FILES: `${volume}/log/*.log`,
+    ...environment,
   });
   expect(code).toBe(0);
   return { founds: pod.read('member/founder').trim() === 'yes', out };
@@ -31,7 +34,10 @@ test('the first member bootstraps a new system, also if others have formatted th
 
 test('after the Kubernetes cluster was lost, the first member does not bootstrap again when its volume is replaced', () => {
   pod.write('volume-0/founding/founding.decision', 'spent\n');
-  expect(start(0)).toMatchObject({ founds: false, out: expect.stringContaining('orders/founded was missing, and is created again') });
+  expect(start(0)).toMatchObject({
+    founds: false,
+    out: expect.stringContaining('orders/founded was missing, and is created again'),
+  });
   rmSync(pod.path('volume-0'), { recursive: true });
   expect(start(0).founds).toBe(false);
 });
@@ -67,20 +73,26 @@ describe('with reports of empty volumes', () => {
   const REPORTS = { EMPTY_REPORTS: 'empty-1 empty-2' };
   const reportOf = (ordinal: number) => MARKER.replace('founded', `empty-${ordinal}`);
   /** The file appears during the third pause of the first member. */
-  const appearsLate = (file: string) => pod.command('bin/sleep', {
-    run: `echo >>${pod.path('pauses')}; (($(wc -l <${pod.path('pauses')}) < 3)) || echo '{}' >${pod.path(file)}`,
-  });
+  const appearsLate = (file: string) =>
+    pod.command('bin/sleep', {
+      run: `echo >>${pod.path('pauses')}; (($(wc -l <${pod.path('pauses')}) < 3)) || echo '{}' >${pod.path(file)}`,
+    });
 
   test('the first member without its volume waits for one with data that starts later, and joins it', () => {
     appearsLate(MARKER);
     const { founds, out } = start(0, REPORTS);
     expect(founds).toBe(false);
-    expect(out.match(/waiting: .*/g)).toEqual([expect.stringMatching(/may have data: events-controller-1 events-controller-2$/)]);
+    expect(out.match(/waiting: .*/g)).toEqual([
+      expect.stringMatching(/may have data: events-controller-1 events-controller-2$/),
+    ]);
   });
 
   test('it bootstraps when all others are empty, and logs the empty start', () => {
     for (const ordinal of [1, 2]) start(ordinal, REPORTS);
-    expect(start(0, REPORTS)).toMatchObject({ founds: true, out: expect.stringContaining('starting a new cluster without data') });
+    expect(start(0, REPORTS)).toMatchObject({
+      founds: true,
+      out: expect.stringContaining('starting a new cluster without data'),
+    });
     expect(start(0, REPORTS).out).not.toContain('without data');
   });
 
@@ -112,6 +124,9 @@ describe('with reports of empty volumes', () => {
   test('an empty member does not start without its report', () => {
     pod.write('api/mode', '503');
     const environment = { ...REPORTS, HOSTNAME: 'events-controller-1', FOUNDING_DIR: pod.path('volume-1') };
-    expect(pod.run('render/builtin/scripts/prepare-voter.sh', environment)).toMatchObject({ code: 1, out: expect.stringContaining("empty-1 can't be created") });
+    expect(pod.run('render/builtin/scripts/prepare-voter.sh', environment)).toMatchObject({
+      code: 1,
+      out: expect.stringContaining("empty-1 can't be created"),
+    });
   });
 });

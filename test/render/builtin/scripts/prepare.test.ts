@@ -18,7 +18,8 @@ beforeEach(() => {
 });
 afterEach(() => pod.remove());
 
-const prepare = (more: Record<string, string> = {}) => pod.run('render/builtin/scripts/prepare.sh', { ...base, ...more });
+const prepare = (more: Record<string, string> = {}) =>
+  pod.run('render/builtin/scripts/prepare.sh', { ...base, ...more });
 const NODE = 'api/api_v1_nodes_node-a';
 const MARKER = 'api/api_v1_namespaces_orders_configmaps_founded';
 
@@ -54,20 +55,35 @@ describe('zone', () => {
     ['indented, as the API server writes it for wget', 2],
     ['in one line', undefined],
   ])('the zone is read from the node (%s), not from text in its annotations', (_, indent) => {
-    pod.write(NODE, JSON.stringify({
-      metadata: { // in the order in which the API server writes it
-        labels: { 'topology.kubernetes.io/region': 'eastus', 'topology.kubernetes.io/zone': 'eastus-3' },
-        annotations: { 'note': JSON.stringify({ 'topology.kubernetes.io/zone': 'wrong' }), 'topology.kubernetes.io/zone': 'wrong' },
-        managedFields: [{ fieldsV1: { 'f:topology.kubernetes.io/zone': {} } }],
-      },
-    }, undefined, indent));
+    pod.write(
+      NODE,
+      JSON.stringify(
+        {
+          metadata: {
+            // in the order in which the API server writes it
+            labels: { 'topology.kubernetes.io/region': 'eastus', 'topology.kubernetes.io/zone': 'eastus-3' },
+            annotations: {
+              'note': JSON.stringify({ 'topology.kubernetes.io/zone': 'wrong' }),
+              'topology.kubernetes.io/zone': 'wrong',
+            },
+            managedFields: [{ fieldsV1: { 'f:topology.kubernetes.io/zone': {} } }],
+          },
+        },
+        undefined,
+        indent,
+      ),
+    );
     expect(prepare({ ...zones, NODE_NAME: 'node-a' }).code).toBe(0);
     expect(pod.read('member/zone')).toBe('eastus-3\n');
     expect(pod.calls()[0]).toContain('as=PartialObjectMetadata');
   });
 
   test('the zone can be in another label', () => {
-    pod.command('bin/wget', { out: JSON.stringify({ metadata: { labels: { 'topology.kubernetes.io/zone': 'eastus-1', 'example.com/rack': 'r2' } } }) });
+    pod.command('bin/wget', {
+      out: JSON.stringify({
+        metadata: { labels: { 'topology.kubernetes.io/zone': 'eastus-1', 'example.com/rack': 'r2' } },
+      }),
+    });
     expect(prepare({ ZONES: 'r1 r2', NODE_NAME: 'node-a', ZONE_LABEL: 'example.com/rack' }).code).toBe(0);
     expect(pod.read('member/zone')).toBe('r2\n');
   });
@@ -86,7 +102,7 @@ describe('zone', () => {
     expect(done.out).toContain('has no label topology.kubernetes.io/zone');
   });
 
-  test('part of a zone\'s name is not the zone', () => {
+  test("part of a zone's name is not the zone", () => {
     expect(prepare({ ...zones, ZONE: 'eastus' }).code).toBe(1);
   });
 
@@ -99,7 +115,11 @@ describe('zone', () => {
 });
 
 describe('bootstrap', () => {
-  const founding = () => ({ FOUNDING_MARKER: 'founded', FOUNDING_DIR: pod.path('disk'), FOUNDING_LABELS: 'app.kubernetes.io/name=kafka\nx=y\n' });
+  const founding = () => ({
+    FOUNDING_MARKER: 'founded',
+    FOUNDING_DIR: pod.path('disk'),
+    FOUNDING_LABELS: 'app.kubernetes.io/name=kafka\nx=y\n',
+  });
   const prepared = (more: Record<string, string> = {}) => prepare({ ...founding(), ...more });
   const founder = () => pod.read('member/founder').trim();
   const emptyTheDisk = () => {
@@ -110,7 +130,11 @@ describe('bootstrap', () => {
     expect(prepared().code).toBe(0);
     expect(founder()).toBe('yes');
     const marker = JSON.parse(pod.read(MARKER));
-    expect(marker).toMatchObject({ kind: 'ConfigMap', immutable: true, metadata: { name: 'founded', labels: { 'app.kubernetes.io/name': 'kafka', 'x': 'y' } } });
+    expect(marker).toMatchObject({
+      kind: 'ConfigMap',
+      immutable: true,
+      metadata: { name: 'founded', labels: { 'app.kubernetes.io/name': 'kafka', 'x': 'y' } },
+    });
     expect(marker.data.token).toMatch(/^[0-9a-f]{32}$/);
     expect(marker.data.token).toBe(pod.read('disk/founding.token').trim());
   });
@@ -159,14 +183,17 @@ describe('bootstrap', () => {
     expect(pod.calls()).toEqual([]);
   });
 
-  test.each(['403', '401', '500', '503', 'silent', 'hang'])('if the API server answers %s, the first member neither bootstraps the system nor joins it', (mode) => {
-    pod.write('api/mode', mode);
-    const done = prepared({ KUBE_API_SECONDS: '0.3' });
-    expect(done.code).toBe(1);
-    expect(done.seconds).toBeLessThan(10);
-    expect(pod.has('member/founder')).toBe(false);
-    expect(pod.has('disk/founding.decision')).toBe(false);
-  });
+  test.each(['403', '401', '500', '503', 'silent', 'hang'])(
+    'if the API server answers %s, the first member neither bootstraps the system nor joins it',
+    (mode) => {
+      pod.write('api/mode', mode);
+      const done = prepared({ KUBE_API_SECONDS: '0.3' });
+      expect(done.code).toBe(1);
+      expect(done.seconds).toBeLessThan(10);
+      expect(pod.has('member/founder')).toBe(false);
+      expect(pod.has('disk/founding.decision')).toBe(false);
+    },
+  );
 
   test('a marker without a token, which was created by hand, prevents the bootstrap', () => {
     pod.write(MARKER, '{"metadata":{"name":"founded"},"data":{}}');

@@ -32,7 +32,11 @@ function run(own: string, current: string, jobs: string[], status = 200) {
 }
 
 test('the Job of a changed declaration deletes the finished ones, so that a return to them runs them again', () => {
-  expect(run(C, C, [A, B, C])).toMatchObject({ code: 0, deleted: [A, B], out: expect.stringContaining('topics: created') });
+  expect(run(C, C, [A, B, C])).toMatchObject({
+    code: 0,
+    deleted: [A, B],
+    out: expect.stringContaining('topics: created'),
+  });
 });
 
 test('a Job that starts after its declaration was reverted deletes only itself, so that it runs when it is declared again', () => {
@@ -46,5 +50,9 @@ test('Jobs with other names stay', () => {
 });
 
 test('the tasks run with a warning if the API server refuses', () => {
-  expect(run(B, B, [A, B], 403)).toMatchObject({ code: 0, deleted: [], out: expect.stringMatching(/created[^]*warning: the Jobs of other|warning: the Jobs of other[^]*created/) });
+  expect(run(B, B, [A, B], 403)).toMatchObject({
+    code: 0,
+    deleted: [],
+    out: expect.stringMatching(/created[^]*warning: the Jobs of other|warning: the Jobs of other[^]*created/),
+  });
 });

@@ -1,5 +1,16 @@
 import { spawnSync } from 'node:child_process';
-import { chmodSync, closeSync, existsSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  closeSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { plainScriptFolder } from '../../../../src/core/script/script-folder';
@@ -38,7 +49,9 @@ export class Sandbox {
       PROC: this.path('proc'),
       ...environment,
     };
-    for (const folder of ['bin', 'tmp', 'member', 'kafka/bin', 'proc/net', 'proc/1/fd']) mkdirSync(this.path(folder), { recursive: true });
+    for (const folder of ['bin', 'tmp', 'member', 'kafka/bin', 'proc/net', 'proc/1/fd']) {
+      mkdirSync(this.path(folder), { recursive: true });
+    }
   }
 
   public path(name: string): string {
@@ -61,7 +74,10 @@ export class Sandbox {
   /** Simulates the process with PID 1. A different start time means a restart. */
   public process(start: number): void {
     const name = 'java (old) 1'; // proc(5) allows spaces and brackets in it
-    this.write('proc/1/stat', `1 (${name}) S 0 1 1 0 -1 4194560 45082 0 2 0 443 39 191 33 20 0 23 0 ${start} 2812518400 38660\n`);
+    this.write(
+      'proc/1/stat',
+      `1 (${name}) S 0 1 1 0 -1 4194560 45082 0 2 0 443 39 191 33 20 0 23 0 ${start} 2812518400 38660\n`,
+    );
   }
 
   /** Simulates sockets that listen on the ports. */
@@ -72,21 +88,31 @@ export class Sandbox {
 
   /** Simulates established connections from and to the ports. They must not count as listening sockets. */
   public connected(...ports: number[]): void {
-    this.write('proc/net/tcp', socketTable(ports.flatMap((port) => [`0100007F:C350 0100007F:${hex(port)} 01`, `0100007F:${hex(port)} 0100007F:C350 01`])));
+    this.write(
+      'proc/net/tcp',
+      socketTable(
+        ports.flatMap((port) => [`0100007F:C350 0100007F:${hex(port)} 01`, `0100007F:${hex(port)} 0100007F:C350 01`]),
+      ),
+    );
   }
 
   /** Creates a stand-in at `name`. It gives the first answer that matches, and otherwise succeeds without output. */
   public command(name: string, ...answers: Answer[]): void {
     const cases = answers.map((answer, i) => {
       if (answer.out !== undefined) this.write(`answers/${name}.${i}.out`, answer.out);
-      const text = answer.run ?? [
-        answer.out === undefined ? ':' : `cat '${this.path(`answers/${name}.${i}.out`)}'`,
-        answer.err === undefined ? ':' : `printf '%s\\n' ${quote(answer.err)} >&2`,
-        `exit ${answer.code ?? 0}`,
-      ].join('; ');
+      const text =
+        answer.run ??
+        [
+          answer.out === undefined ? ':' : `cat '${this.path(`answers/${name}.${i}.out`)}'`,
+          answer.err === undefined ? ':' : `printf '%s\\n' ${quote(answer.err)} >&2`,
+          `exit ${answer.code ?? 0}`,
+        ].join('; ');
       return `case "$*" in *${answer.when === undefined ? '' : quote(answer.when)}*) ${text} ;; esac`;
     });
-    this.write(name, ['#!/usr/bin/env bash', `printf '%s\\n' "\${0##*/} $*" >>'${this.path('calls')}'`, ...cases, ''].join('\n'));
+    this.write(
+      name,
+      ['#!/usr/bin/env bash', `printf '%s\\n' "\${0##*/} $*" >>'${this.path('calls')}'`, ...cases, ''].join('\n'),
+    );
     chmodSync(this.path(name), 0o755);
   }
 
@@ -101,7 +127,12 @@ export class Sandbox {
   }
 
   /** Runs a script as in a pod: without comments, and in one folder with the scripts of all `folders` of src/. */
-  public runBeside(folders: readonly string[], script: string, environment: Record<string, string> = {}, args: readonly string[] = []): Outcome {
+  public runBeside(
+    folders: readonly string[],
+    script: string,
+    environment: Record<string, string> = {},
+    args: readonly string[] = [],
+  ): Outcome {
     for (const folder of folders) {
       const read = plainScriptFolder(join(SOURCES, folder));
       for (const name of readdirSync(join(SOURCES, folder))) this.write(`files/${name}`, read(name));
@@ -150,10 +181,12 @@ function hex(port: number): string {
 }
 
 function socketTable(sockets: string[]): string {
-  const rows = sockets.map((socket, i) => `   ${i}: ${socket} 00000000:00000000 00:00000000 00000000     0        0 99126 1 0 100 0 0 10 0\n`);
+  const rows = sockets.map(
+    (socket, i) => `   ${i}: ${socket} 00000000:00000000 00:00000000 00000000     0        0 99126 1 0 100 0 0 10 0\n`,
+  );
   return `  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode\n${rows.join('')}`;
 }
 
 function quote(text: string): string {
-  return `'${text.replace(/'/g, '\'\\\'\'')}'`;
+  return `'${text.replace(/'/g, "'\\''")}'`;
 }

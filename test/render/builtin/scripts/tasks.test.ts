@@ -4,7 +4,12 @@ import { Sandbox } from './sandbox';
 
 let pod: Sandbox;
 beforeEach(() => {
-  pod = new Sandbox({ WAIT_SECONDS: '60', PAUSE_SECONDS: '0.1', CURRENT_TASK: 'events-sync-1', CURRENT_FILE: 'current' });
+  pod = new Sandbox({
+    WAIT_SECONDS: '60',
+    PAUSE_SECONDS: '0.1',
+    CURRENT_TASK: 'events-sync-1',
+    CURRENT_FILE: 'current',
+  });
   pod.environment.CURRENT_FILE = pod.path('current');
   newest('events-sync-1');
 });
@@ -13,7 +18,9 @@ afterEach(() => pod.remove());
 const newest = (job: string) => pod.write('current', job);
 /** Writes tasks as shell text, and runs them. */
 function run(tasks: Record<string, string>, more: Record<string, string> = {}) {
-  for (const [name, text] of Object.entries(tasks)) pod.write(`files/${name}.sh`, `echo ${name} >>'${pod.path('order')}'\n${text}\n`);
+  for (const [name, text] of Object.entries(tasks)) {
+    pod.write(`files/${name}.sh`, `echo ${name} >>'${pod.path('order')}'\n${text}\n`);
+  }
   return pod.runBeside(['render/builtin/scripts'], 'tasks.sh', more, Object.keys(tasks));
 }
 const order = () => pod.read('order').trim().split('\n').join(' ');
@@ -24,7 +31,10 @@ test('tasks run one after the other, and each line of their output begins with t
 });
 
 test('a task that waits does not block the others and prints its reason only once, and all tasks run again at the end', () => {
-  const { code, out } = run({ features: `echo waiting; [ "$(grep -c features '${pod.path('order')}')" -ge 3 ]`, topics: 'true' });
+  const { code, out } = run({
+    features: `echo waiting; [ "$(grep -c features '${pod.path('order')}')" -ge 3 ]`,
+    topics: 'true',
+  });
   expect([code, order()]).toEqual([0, 'features topics features features features topics']);
   expect(out.match(/waiting/g)).toHaveLength(1);
 });
@@ -37,7 +47,13 @@ test('a refused task does not block the others, and the Job fails without a retr
 });
 
 test('a task that makes progress does not time out, and the others run meanwhile', () => {
-  const { code } = run({ topics: `[ "$(grep -c topics '${pod.path('order')}')" -ge 2 ]`, rebalance: `sleep 1; [ "$(grep -c rebalance '${pod.path('order')}')" -ge 3 ] || exit 4` }, { WAIT_SECONDS: '1' });
+  const { code } = run(
+    {
+      topics: `[ "$(grep -c topics '${pod.path('order')}')" -ge 2 ]`,
+      rebalance: `sleep 1; [ "$(grep -c rebalance '${pod.path('order')}')" -ge 3 ] || exit 4`,
+    },
+    { WAIT_SECONDS: '1' },
+  );
   expect([code, order()]).toEqual([0, 'topics rebalance topics rebalance rebalance topics rebalance']);
 });
 
@@ -63,13 +79,22 @@ test('the tasks run from a copy, because a mounted ConfigMap can change while th
 });
 
 test('a pod that is stopped lets the running task clean up', async () => {
-  pod.write('files/rebalance.sh', `. "$(dirname "$0")/task.sh"\ntrap 'echo cancelled; exit 143' TERM\ntouch '${pod.path('begun')}'\nPAUSE_SECONDS=60 pause\n`);
+  pod.write(
+    'files/rebalance.sh',
+    `. "$(dirname "$0")/task.sh"\ntrap 'echo cancelled; exit 143' TERM\ntouch '${pod.path('begun')}'\nPAUSE_SECONDS=60 pause\n`,
+  );
   pod.runBeside(['render/builtin/scripts'], 'tasks.sh', {}, []);
   const job = spawn('bash', [pod.path('files/tasks.sh'), 'rebalance'], { env: pod.environment });
   let out = '';
-  job.stdout.on('data', (text) => { out += text; });
+  job.stdout.on('data', (text) => {
+    out += text;
+  });
   const ended = once(job, 'exit');
-  while (!pod.has('begun')) await new Promise((resolve) => { setTimeout(resolve, 20); });
+  while (!pod.has('begun')) {
+    await new Promise((resolve) => {
+      setTimeout(resolve, 20);
+    });
+  }
   job.kill('SIGTERM');
   expect((await ended)[0]).toBe(143);
   expect(out).toBe('rebalance: cancelled\n');

@@ -12,28 +12,52 @@ let folder: string;
 /** The machine may run other programs. */
 jest.setTimeout(60_000);
 
-beforeEach(() => folder = mkdtempSync(join(tmpdir(), 'trial-')));
+beforeEach(() => (folder = mkdtempSync(join(tmpdir(), 'trial-'))));
 afterEach(() => rmSync(folder, { recursive: true }));
 
 /** Runs one trial of a sweep with the parameter TRIAL_X. */
 function trial(
-  values: string[], index: number, command: string[], highestFirst = false, trialSeconds?: number,
+  values: string[],
+  index: number,
+  command: string[],
+  highestFirst = false,
+  trialSeconds?: number,
 ): Promise<{ out: string; code: number | null }> {
   const trials = values.map((TRIAL_X) => ({ environment: { TRIAL_X } }));
   const variables = sweepVariables({ trials, ranking: { folder, highestFirst }, trialSeconds });
-  const env = { ...variables, PATH: process.env.PATH, JOB_COMPLETION_INDEX: String(index), TRIAL_SCORE_FILE: join(folder, `score-${index}`) };
+  const env = {
+    ...variables,
+    PATH: process.env.PATH,
+    JOB_COMPLETION_INDEX: String(index),
+    TRIAL_SCORE_FILE: join(folder, `score-${index}`),
+  };
   const shell = spawn('sh', ['-c', SCRIPT, 'run', ...command], { env });
   let out = '';
-  for (const stream of [shell.stdout, shell.stderr]) stream.on('data', (data) => out += data);
+  for (const stream of [shell.stdout, shell.stderr]) stream.on('data', (data) => (out += data));
   return new Promise((done) => shell.on('close', (code) => done({ out, code })));
 }
 
-const ranked = () => readFileSync(join(folder, 'ranking'), 'utf8').trim().split('\n').map((line) => line.split(' ')[1]);
+const ranked = () =>
+  readFileSync(join(folder, 'ranking'), 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => line.split(' ')[1]);
 
-test.each(['0.1', "it's $(id) * \"a\\n\" `b`", '', '@TRIAL_X@'])('the value %j reaches the variable and the arguments unchanged', async (value) => {
-  const { out } = await trial(['other', value], 1, ['sh', '-c', 'printf "%s|" "$TRIAL_X" "$@"', 'x', '--x=@TRIAL_X@,@TRIAL_X@', '', '{y} *']);
-  expect(out).toContain(`\n${value}|--x=${value},${value}||{y} *|`);
-});
+test.each(['0.1', 'it\'s $(id) * "a\\n" `b`', '', '@TRIAL_X@'])(
+  'the value %j reaches the variable and the arguments unchanged',
+  async (value) => {
+    const { out } = await trial(['other', value], 1, [
+      'sh',
+      '-c',
+      'printf "%s|" "$TRIAL_X" "$@"',
+      'x',
+      '--x=@TRIAL_X@,@TRIAL_X@',
+      '',
+      '{y} *',
+    ]);
+    expect(out).toContain(`\n${value}|--x=${value},${value}||{y} *|`);
+  },
+);
 
 test('trials that end at the same time are all in the ranking, by the value of their numbers', async () => {
   const values = ['10', '9', '1e-3', '-2', '0.5', '100', '2E1', '3'];

@@ -1,5 +1,14 @@
 import { App, Chart, Size, Testing } from 'cdk8s';
-import { CassandraCluster, CassandraClusterProps, CassandraVersion, DataStorage, Failure, K8ssandraOperator, ObjectStore, Platform } from '../../../../src';
+import {
+  CassandraCluster,
+  CassandraClusterProps,
+  CassandraVersion,
+  DataStorage,
+  Failure,
+  K8ssandraOperator,
+  ObjectStore,
+  Platform,
+} from '../../../../src';
 
 export const OPERATOR = K8ssandraOperator.existing({ version: '1.32.5', watches: ['shop'] });
 export const STORE = ObjectStore.s3({ bucket: 'shop-backups' });
@@ -20,6 +29,7 @@ export function declare(props: Partial<CassandraClusterProps> = {}, zones = ZONE
     ...props,
   });
   const objects = () => Testing.synth(chart);
-  const find = (kind: string, name = '') => objects().find((object) => object.kind === kind && object.metadata.name.startsWith(name));
+  const find = (kind: string, name = '') =>
+    objects().find((object) => object.kind === kind && object.metadata.name.startsWith(name));
   return { chart, users, objects, find, spec: () => find('K8ssandraCluster').spec };
 }

@@ -6,7 +6,12 @@ function install(props: Partial<K8ssandraOperatorProps> = {}) {
   const app = new App();
   const chart = new Chart(app, 'operators', { namespace: 'k8ssandra' });
   const certManager = CertManager.existing({ version: '1.21.1' });
-  const operator = new K8ssandraOperator(chart, 'k8ssandra', { version: '1.32.5', install: OperatorInstall.flux(), certManager, ...props });
+  const operator = new K8ssandraOperator(chart, 'k8ssandra', {
+    version: '1.32.5',
+    install: OperatorInstall.flux(),
+    certManager,
+    ...props,
+  });
   return { operator, objects: Testing.synth(chart) };
 }
 
@@ -14,23 +19,42 @@ test('Flux installs the chart for its own namespace, without the Job that downlo
   const [repository, release] = install().objects;
   expect(repository.spec.url).toBe('https://helm.k8ssandra.io/stable');
   expect(release.spec.chart.spec).toMatchObject({ chart: 'k8ssandra-operator', version: '1.32.5' });
-  expect(release.spec.values).toMatchObject({ global: { clusterScoped: false }, image: { tag: 'v1.32.5' }, disableCrdUpgraderJob: true });
+  expect(release.spec.values).toMatchObject({
+    global: { clusterScoped: false },
+    image: { tag: 'v1.32.5' },
+    disableCrdUpgraderJob: true,
+  });
 });
 
 test('with other namespaces it has cluster-wide permissions and still watches its own, and their clusters admit the operators', () => {
   const { operator, objects } = install({ watches: ['shop'] });
   expect(objects[1].spec.values.global).toEqual({ clusterScoped: true, watchNamespaces: ['k8ssandra', 'shop'] });
-  expect(declare({ operator }).find('NetworkPolicy', 'users').spec.ingress[1].from[0].namespaceSelector.matchLabels).toEqual({ 'kubernetes.io/metadata.name': 'k8ssandra' });
+  expect(
+    declare({ operator }).find('NetworkPolicy', 'users').spec.ingress[1].from[0].namespaceSelector.matchLabels,
+  ).toEqual({ 'kubernetes.io/metadata.name': 'k8ssandra' });
 });
 
 test('Argo CD gives both operators the registry, the resources and the settings of pods', () => {
   const pods = { nodeSelector: { pool: 'system' }, imagePullSecrets: ['mirror'], labels: { team: 'data' } };
   const resources = { memory: { limit: Size.mebibytes(512) } };
-  const values = install({ install: OperatorInstall.argoCd(), watchesAll: true, imageRegistry: 'mirror.example.com', pods, resources }).objects[0].spec.source.helm.valuesObject;
-  expect(values.global).toEqual({ clusterScoped: true, commonLabels: { team: 'data' }, imageConfig: { defaults: { registry: 'mirror.example.com' } } });
+  const values = install({
+    install: OperatorInstall.argoCd(),
+    watchesAll: true,
+    imageRegistry: 'mirror.example.com',
+    pods,
+    resources,
+  }).objects[0].spec.source.helm.valuesObject;
+  expect(values.global).toEqual({
+    clusterScoped: true,
+    commonLabels: { team: 'data' },
+    imageConfig: { defaults: { registry: 'mirror.example.com' } },
+  });
   for (const each of [values, values['cass-operator']]) {
     expect(each).toMatchObject({
-      image: { registry: 'mirror.example.com' }, imagePullSecrets: [{ name: 'mirror' }], nodeSelector: { pool: 'system' }, resources: { limits: { memory: '512Mi' } },
+      image: { registry: 'mirror.example.com' },
+      imagePullSecrets: [{ name: 'mirror' }],
+      nodeSelector: { pool: 'system' },
+      resources: { limits: { memory: '512Mi' } },
     });
   }
 });

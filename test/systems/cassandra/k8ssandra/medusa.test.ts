@@ -8,24 +8,45 @@ import { CassandraClusterProps, Failure, ObjectStore } from '../../../../src';
 import { encryptedStore, KMS_KEY, privateStore } from '../../../fixtures/stores';
 
 const storage = (props: Partial<CassandraClusterProps>) => declare(props).spec().medusa.storageProperties;
-const schedules = (props: Partial<CassandraClusterProps>) => declare(props).objects().filter(({ kind }) => kind === 'MedusaBackupSchedule').map(({ spec }) => spec);
-const compatible = (endpoint: string) => ({ backup: { store: ObjectStore.s3Compatible({ endpoint, bucket: 'backups', secretName: 'keys' }) } });
+const schedules = (props: Partial<CassandraClusterProps>) =>
+  declare(props)
+    .objects()
+    .filter(({ kind }) => kind === 'MedusaBackupSchedule')
+    .map(({ spec }) => spec);
+const compatible = (endpoint: string) => ({
+  backup: { store: ObjectStore.s3Compatible({ endpoint, bucket: 'backups', secretName: 'keys' }) },
+});
 
 test('without backup and restore the members have no Medusa', () => {
   expect([declare().spec().medusa, schedules({})]).toEqual([undefined, []]);
 });
 
 test.each<[string, Partial<CassandraClusterProps>, object]>([
-  ['S3', { backup: { store: STORE } }, { storageProvider: 's3', bucketName: 'shop-backups', credentialsType: 'role-based', prefix: 'shop-users' }],
-  ['a folder of Google Cloud Storage', { backup: { store: ObjectStore.gcs({ bucket: 'backups', path: 'live' }) } }, { storageProvider: 'google_storage', prefix: 'live' }],
-  ['a store with TLS', compatible('https://s3.example.com'), { storageProvider: 's3_compatible', host: 's3.example.com', port: 443, secure: true, sslVerify: true }],
+  [
+    'S3',
+    { backup: { store: STORE } },
+    { storageProvider: 's3', bucketName: 'shop-backups', credentialsType: 'role-based', prefix: 'shop-users' },
+  ],
+  [
+    'a folder of Google Cloud Storage',
+    { backup: { store: ObjectStore.gcs({ bucket: 'backups', path: 'live' }) } },
+    { storageProvider: 'google_storage', prefix: 'live' },
+  ],
+  [
+    'a store with TLS',
+    compatible('https://s3.example.com'),
+    { storageProvider: 's3_compatible', host: 's3.example.com', port: 443, secure: true, sslVerify: true },
+  ],
   ['a store without TLS', compatible('http://s3.shop.svc:7070'), { host: 's3.shop.svc', port: 7070, secure: false }],
 ])('backups go to %s', (_, props, expected) => {
   expect(storage(props)).toMatchObject(expected);
 });
 
 test('the recovery point sets the schedule, and the store keeps the backups of the declared days', () => {
-  const props = { guarantees: { survives: Failure.ZONE, recoveryPoint: Duration.hours(7) }, backup: { store: STORE, keep: Duration.days(10) } };
+  const props = {
+    guarantees: { survives: Failure.ZONE, recoveryPoint: Duration.hours(7) },
+    backup: { store: STORE, keep: Duration.days(10) },
+  };
   expect(schedules(props)).toMatchObject([
     { operationType: 'backup', cronSchedule: '0 */6 * * *', backupSpec: { cassandraDatacenter: 'users' } },
     { operationType: 'purge', backupSpec: { cassandraDatacenter: 'users' } },
@@ -35,52 +56,79 @@ test('the recovery point sets the schedule, and the store keeps the backups of t
 });
 
 test("a speed above Medusa's limit raises the limit", () => {
-  expect([10, 200].map((speed) => storage({ backup: { store: STORE, speed: Size.mebibytes(speed) } }).transferMaxBandwidth)).toEqual([undefined, '200MB/s']);
+  expect(
+    [10, 200].map((speed) => storage({ backup: { store: STORE, speed: Size.mebibytes(speed) } }).transferMaxBandwidth),
+  ).toEqual([undefined, '200MB/s']);
 });
 
 test('the credentials file prints the keys of the Secret that the webhook mounts', () => {
   const { find, spec } = declare(compatible('https://s3.example.com'));
   const [{ name, path }] = JSON.parse(spec().cassandra.metadata.pods.annotations['k8ssandra.io/inject-secret']);
   expect(name).toBe('keys');
-  const file = Buffer.from(find('Secret', spec().medusa.storageProperties.storageSecretRef.name).data.credentials, 'base64').toString();
+  const file = Buffer.from(
+    find('Secret', spec().medusa.storageProperties.storageSecretRef.name).data.credentials,
+    'base64',
+  ).toString();
   const folder = mkdtempSync(join(tmpdir(), 'keys-'));
   try {
     writeFileSync(join(folder, 'access-key'), 'id\n');
     writeFileSync(join(folder, 'secret-key'), 'a/b+%s');
-    const printed = execFileSync('sh', ['-c', /credential_process = (.*)/.exec(file)![1].replaceAll(path, folder)], { encoding: 'utf8' });
+    const printed = execFileSync('sh', ['-c', /credential_process = (.*)/.exec(file)![1].replaceAll(path, folder)], {
+      encoding: 'utf8',
+    });
     expect(JSON.parse(printed)).toEqual({ Version: 1, AccessKeyId: 'id', SecretAccessKey: 'a/b+%s' });
   } finally {
     rmSync(folder, { recursive: true });
   }
 });
 
-test.each(['minio-ca', 'keys'])('certifi returns the file of the CA in the Secret %s, which the webhook mounts once', (caSecretName) => {
-  const { find, spec } = declare({ backup: { store: privateStore({ caSecretName, caKey: 'root.pem' }) } });
-  const mounts: { name: string; path: string }[] = JSON.parse(spec().cassandra.metadata.pods.annotations['k8ssandra.io/inject-secret']);
-  const [ca, ...again] = mounts.filter(({ name }) => name === caSecretName);
-  const module = find('Secret', mounts.find(({ path }) => path.endsWith('/certifi'))!.name).data['__init__.py'];
-  expect([Buffer.from(module, 'base64').toString(), again]).toEqual([expect.stringContaining(`return "${ca.path}/root.pem"`), []]);
-});
+test.each(['minio-ca', 'keys'])(
+  'certifi returns the file of the CA in the Secret %s, which the webhook mounts once',
+  (caSecretName) => {
+    const { find, spec } = declare({ backup: { store: privateStore({ caSecretName, caKey: 'root.pem' }) } });
+    const mounts: { name: string; path: string }[] = JSON.parse(
+      spec().cassandra.metadata.pods.annotations['k8ssandra.io/inject-secret'],
+    );
+    const [ca, ...again] = mounts.filter(({ name }) => name === caSecretName);
+    const module = find('Secret', mounts.find(({ path }) => path.endsWith('/certifi'))!.name).data['__init__.py'];
+    expect([Buffer.from(module, 'base64').toString(), again]).toEqual([
+      expect.stringContaining(`return "${ca.path}/root.pem"`),
+      [],
+    ]);
+  },
+);
 
 test('a CA in a Secret that the webhook can not mount is refused', () => {
-  expect(() => declare({ backup: { store: privateStore({ caSecretName: 'ca.example.com' }) } }).objects()).toThrow('Put the CA into a Secret with another name');
+  expect(() => declare({ backup: { store: privateStore({ caSecretName: 'ca.example.com' }) } }).objects()).toThrow(
+    'Put the CA into a Secret with another name',
+  );
 });
 
-test.each([[10, '50MB/s'], [200, '200MB/s']])('with a speed of %i MiB, the KMS key is a line of medusa.ini after the limit', (speed, limit) => {
-  expect(storage({ backup: { store: encryptedStore(), speed: Size.mebibytes(speed) } }).transferMaxBandwidth).toBe(`${limit}\n    kms_id = ${KMS_KEY}`);
+test.each([
+  [10, '50MB/s'],
+  [200, '200MB/s'],
+])('with a speed of %i MiB, the KMS key is a line of medusa.ini after the limit', (speed, limit) => {
+  expect(storage({ backup: { store: encryptedStore(), speed: Size.mebibytes(speed) } }).transferMaxBandwidth).toBe(
+    `${limit}\n    kms_id = ${KMS_KEY}`,
+  );
 });
 
 describe('a restore', () => {
   const restore = { store: STORE, clusterName: 'old', before: '2026-12-25T10:00:00Z' };
 
   test('reads the folder of the other cluster, and purges nothing without backups', () => {
-    expect([storage({ restore }), schedules({ restore })]).toEqual([expect.objectContaining({ prefix: 'shop-old' }), []]);
+    expect([storage({ restore }), schedules({ restore })]).toEqual([
+      expect.objectContaining({ prefix: 'shop-old' }),
+      [],
+    ]);
     expect(storage({ restore }).maxBackupCount).toBeUndefined();
   });
 
   test('that is removed changes the pods, so that the operator removes the name of the backup from them', () => {
     const own = { ...restore, clusterName: 'users' };
-    const [during, after] = [own, undefined].map((each) => declare({ backup: { store: STORE }, restore: each }).spec().cassandra);
+    const [during, after] = [own, undefined].map(
+      (each) => declare({ backup: { store: STORE }, restore: each }).spec().cassandra,
+    );
     expect(during).not.toEqual(after);
   });
 
@@ -88,7 +136,12 @@ describe('a restore', () => {
     const { find, objects } = declare({ restore });
     const [{ command, env }] = find('Job', 'users-setup').spec.template.spec.containers;
     expect(command.join(' ')).toMatch(/restore\.py && .*contents\.py$/);
-    expect(env).toEqual(expect.arrayContaining([{ name: 'SOURCE_PODS', value: 'old-old-' }, { name: 'BEFORE', value: restore.before }]));
+    expect(env).toEqual(
+      expect.arrayContaining([
+        { name: 'SOURCE_PODS', value: 'old-old-' },
+        { name: 'BEFORE', value: restore.before },
+      ]),
+    );
     expect(objects().filter(({ kind }) => kind.startsWith('Medusa'))).toEqual([]);
   });
 });
@@ -100,20 +153,35 @@ describe('the setup Job', () => {
   test.each<[string, Parameters<typeof declare>[0], string[], string[]]>([
     ['without a store', {}, ['started', 'contents'], []],
     ['with backups', { backup }, ['started', 'refuse-empty', 'contents'], ['medusabackups', 'medusatasks']],
-    ['with a trial restore', { restore: back }, ['started', 'restore', 'contents'], ['medusabackups', 'medusarestorejobs', 'medusatasks']],
-    ['with an older backup of its own', { backup, restore: back }, ['started', 'restore', 'contents', 'record-restore'],
-      ['medusabackups', 'medusabackupjobs', 'medusarestorejobs', 'medusatasks']],
+    [
+      'with a trial restore',
+      { restore: back },
+      ['started', 'restore', 'contents'],
+      ['medusabackups', 'medusarestorejobs', 'medusatasks'],
+    ],
+    [
+      'with an older backup of its own',
+      { backup, restore: back },
+      ['started', 'restore', 'contents', 'record-restore'],
+      ['medusabackups', 'medusabackupjobs', 'medusarestorejobs', 'medusatasks'],
+    ],
   ])('of a cluster %s has its steps and their permissions', (_, props, steps, resources) => {
     const { find } = declare(props);
     const { metadata, spec } = find('Job', 'users-setup');
     expect(spec.template.spec.containers[0].command.join(' ').match(/[-\w]+(?=\.py)/g)).toEqual(steps);
-    expect(Object.keys(find('ConfigMap', metadata.name).data)).toEqual(expect.arrayContaining(steps.map((step) => `${step}.py`)));
-    const permitted = find('Role', 'users-setup').rules.flatMap((rule: any) => rule.resources).filter((name: string) => name.startsWith('medusa'));
+    expect(Object.keys(find('ConfigMap', metadata.name).data)).toEqual(
+      expect.arrayContaining(steps.map((step) => `${step}.py`)),
+    );
+    const permitted = find('Role', 'users-setup')
+      .rules.flatMap((rule: any) => rule.resources)
+      .filter((name: string) => name.startsWith('medusa'));
     expect([...new Set(permitted)]).toEqual(resources);
   });
 
   test('runs again with another folder, in which a refused cluster starts empty', () => {
-    const [first, second] = [STORE, ObjectStore.s3({ bucket: 'shop-backups', path: 'again' })].map((store) => declare({ backup: { store } }).find('Job', 'users-setup'));
+    const [first, second] = [STORE, ObjectStore.s3({ bucket: 'shop-backups', path: 'again' })].map((store) =>
+      declare({ backup: { store } }).find('Job', 'users-setup'),
+    );
     expect(first.metadata.name).not.toBe(second.metadata.name);
   });
 });

@@ -23,16 +23,33 @@ let server: Server;
 
 function certificate(name: string, ...options: string[]): void {
   const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-keyout', `${name}.key`];
-  execFileSync('openssl', ['req', '-x509', ...key, '-subj', `/CN=${name}`, '-out', `${name}.crt`, ...options], { cwd: folder, stdio: 'pipe' });
+  execFileSync('openssl', ['req', '-x509', ...key, '-subj', `/CN=${name}`, '-out', `${name}.crt`, ...options], {
+    cwd: folder,
+    stdio: 'pipe',
+  });
 }
 
 beforeAll(async () => {
   writeFileSync(join(folder, 'sitecustomize.py'), SITE);
   certificate('ca');
-  const extensions = ['subjectAltName=DNS:api.test', 'basicConstraints=CA:FALSE', 'authorityKeyIdentifier=none', 'subjectKeyIdentifier=none'];
-  certificate('server', '-CA', 'ca.crt', '-CAkey', 'ca.key', ...extensions.flatMap((extension) => ['-addext', extension]));
+  const extensions = [
+    'subjectAltName=DNS:api.test',
+    'basicConstraints=CA:FALSE',
+    'authorityKeyIdentifier=none',
+    'subjectKeyIdentifier=none',
+  ];
+  certificate(
+    'server',
+    '-CA',
+    'ca.crt',
+    '-CAkey',
+    'ca.key',
+    ...extensions.flatMap((extension) => ['-addext', extension]),
+  );
   const [cert, key] = ['server.crt', 'server.key'].map((file) => readFileSync(join(folder, file)));
-  server = createServer({ cert, key }, (socket) => socket.once('data', (request) => socket.end(`answer to ${request}`)));
+  server = createServer({ cert, key }, (socket) =>
+    socket.once('data', (request) => socket.end(`answer to ${request}`)),
+  );
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
 });
 afterAll(() => {
@@ -41,8 +58,16 @@ afterAll(() => {
 });
 
 function send(host: string): Promise<string> {
-  const env = { ...process.env, PYTHONPATH: folder, TEST_PORT: String((server.address() as AddressInfo).port), API_HOST: host, API_DIR: folder };
-  return new Promise((done) => execFile('bash', ['-c', `. '${SCRIPT}'; printf request | api_connect`], { env }, (_, out, err) => done(out + err)));
+  const env = {
+    ...process.env,
+    PYTHONPATH: folder,
+    TEST_PORT: String((server.address() as AddressInfo).port),
+    API_HOST: host,
+    API_DIR: folder,
+  };
+  return new Promise((done) =>
+    execFile('bash', ['-c', `. '${SCRIPT}'; printf request | api_connect`], { env }, (_, out, err) => done(out + err)),
+  );
 }
 
 test('an API server whose certificate has no key identifiers answers', async () => {

@@ -2,9 +2,12 @@ import { simulate, Situation } from './world';
 import { users } from '../users';
 
 const { find, objects } = users({}, (cluster, shop) =>
-  cluster.addKeyspace('profiles', { schema: ['CREATE TABLE IF NOT EXISTS t (id int PRIMARY KEY)'] }).grantRead(shop));
+  cluster.addKeyspace('profiles', { schema: ['CREATE TABLE IF NOT EXISTS t (id int PRIMARY KEY)'] }).grantRead(shop),
+);
 const job: any = objects.filter(({ kind }) => kind === 'Job').pop();
-const environment = Object.fromEntries(job.spec.template.spec.containers[0].env.flatMap(({ name, value }: any) => value ? [[name, value]] : []));
+const environment = Object.fromEntries(
+  job.spec.template.spec.containers[0].env.flatMap(({ name, value }: any) => (value ? [[name, value]] : [])),
+);
 
 type Roles = Record<string, string[] | null>;
 
@@ -15,7 +18,12 @@ function listed(roles: Roles, others: object[] = []): string {
 }
 
 function run(roles: Roles, situation: Situation = {}, scripts = find('ConfigMap', 'users-node').data) {
-  const result = simulate('contents.py', scripts, { environment, files: { 'users/shop/password': "it's" }, answers: { cqlsh: [listed(roles)] }, ...situation });
+  const result = simulate('contents.py', scripts, {
+    environment,
+    files: { 'users/shop/password': "it's" },
+    answers: { cqlsh: [listed(roles)] },
+    ...situation,
+  });
   return { ...result, statements: result.cql.slice(1).flat() as string[] };
 }
 
@@ -24,7 +32,7 @@ test('the first Job creates keyspace, roles and tables', () => {
     exit: 0,
     statements: [
       'CREATE ROLE IF NOT EXISTS declared_users',
-      'CREATE KEYSPACE IF NOT EXISTS "profiles" WITH replication = {\'class\': \'NetworkTopologyStrategy\', \'dc1\': 3}',
+      "CREATE KEYSPACE IF NOT EXISTS \"profiles\" WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}",
       "CREATE ROLE IF NOT EXISTS 'profiles_reader'",
       'GRANT SELECT ON KEYSPACE "profiles" TO \'profiles_reader\'',
       "CREATE ROLE IF NOT EXISTS 'profiles_writer'",
@@ -39,21 +47,35 @@ test('the first Job creates keyspace, roles and tables', () => {
 });
 
 test('a later Job takes away what is not declared, but only from its own users', () => {
-  const { statements } = run({ shop: ['declared_users', 'profiles_writer'], gone: ['declared_users'], by_hand: ['profiles_writer'] });
+  const { statements } = run({
+    shop: ['declared_users', 'profiles_writer'],
+    gone: ['declared_users'],
+    by_hand: ['profiles_writer'],
+  });
   expect(statements.filter((text: string) => /shop|gone|by_hand/.test(text))).toEqual([
-    "ALTER ROLE 'shop' WITH LOGIN = true AND PASSWORD = 'it''s'", "GRANT 'profiles_reader' TO 'shop'", "REVOKE 'profiles_writer' FROM 'shop'", "DROP ROLE 'gone'",
+    "ALTER ROLE 'shop' WITH LOGIN = true AND PASSWORD = 'it''s'",
+    "GRANT 'profiles_reader' TO 'shop'",
+    "REVOKE 'profiles_writer' FROM 'shop'",
+    "DROP ROLE 'gone'",
   ]);
 });
 
 describe('the permissions on a table that a user has created', () => {
   const ALL = ['ALTER', 'AUTHORIZE', 'DROP', 'MODIFY', 'SELECT'];
   const WRITERS = { profiles_writer: null, shop: ['declared_users', 'profiles_writer'] };
-  const asWriter = users({}, (cluster, shop) => cluster.addKeyspace('profiles').grantReadWrite(shop)).find('ConfigMap', 'users-node').data;
-  const owns = (role: string, keyspace = 'profiles', permissions = ALL) =>
-    [{ role, resource: `data/${keyspace}/Notes`, permissions }, { keyspace_name: keyspace, table_name: 'Notes' }];
+  const asWriter = users({}, (cluster, shop) => cluster.addKeyspace('profiles').grantReadWrite(shop)).find(
+    'ConfigMap',
+    'users-node',
+  ).data;
+  const owns = (role: string, keyspace = 'profiles', permissions = ALL) => [
+    { role, resource: `data/${keyspace}/Notes`, permissions },
+    { keyspace_name: keyspace, table_name: 'Notes' },
+  ];
 
   function changes(roles: Roles, rows: object[], scripts?: Record<string, string>): string[] {
-    return run({}, { answers: { cqlsh: [listed(roles, rows)] } }, scripts).statements.filter((text: string) => /Notes|_owner|DROP ROLE/.test(text));
+    return run({}, { answers: { cqlsh: [listed(roles, rows)] } }, scripts).statements.filter((text: string) =>
+      /Notes|_owner|DROP ROLE/.test(text),
+    );
   }
 
   test('move to a role that nobody has if the user becomes a reader', () => {
@@ -65,17 +87,33 @@ describe('the permissions on a table that a user has created', () => {
   });
 
   test('move there before a removed user is dropped', () => {
-    expect(changes({ ...WRITERS, gone: WRITERS.shop }, owns('gone')).join()).toMatch(/GRANT .* TO 'gone_profiles_owner'.*DROP ROLE 'gone'$/);
+    expect(changes({ ...WRITERS, gone: WRITERS.shop }, owns('gone')).join()).toMatch(
+      /GRANT .* TO 'gone_profiles_owner'.*DROP ROLE 'gone'$/,
+    );
   });
 
   test('are not revoked if they could not be copied', () => {
-    const { statements, exit } = run({}, { answers: { cqlsh: Array(5).fill([listed(WRITERS, owns('shop')), null]).flat() }, pauses: 20 });
+    const { statements, exit } = run(
+      {},
+      {
+        answers: {
+          cqlsh: Array(5)
+            .fill([listed(WRITERS, owns('shop')), null])
+            .flat(),
+        },
+        pauses: 20,
+      },
+    );
     expect([exit, statements.filter((text: string) => /REVOKE/.test(text))]).toEqual([1, []]);
   });
 
   test('come back with the right to write, and go with it again', () => {
-    expect(changes({ profiles_writer: null, shop_profiles_owner: null }, [], asWriter)).toEqual(["GRANT 'shop_profiles_owner' TO 'shop'"]);
-    expect(changes({ shop: ['declared_users', 'shop_profiles_owner'], shop_profiles_owner: null }, [])).toEqual(["REVOKE 'shop_profiles_owner' FROM 'shop'"]);
+    expect(changes({ profiles_writer: null, shop_profiles_owner: null }, [], asWriter)).toEqual([
+      "GRANT 'shop_profiles_owner' TO 'shop'",
+    ]);
+    expect(changes({ shop: ['declared_users', 'shop_profiles_owner'], shop_profiles_owner: null }, [])).toEqual([
+      "REVOKE 'shop_profiles_owner' FROM 'shop'",
+    ]);
   });
 
   test.each<[string, Roles, object[], Record<string, string>?]>([
@@ -104,7 +142,10 @@ test('the Job fails if the ring has another password for the superuser, so that 
 });
 
 test('a password with a line break is refused, because nobody could log in with it', () => {
-  expect(run({}, { files: { 'users/shop/password': 'secret\n' } })).toMatchObject({ exit: expect.stringMatching(/line break/), statements: [] });
+  expect(run({}, { files: { 'users/shop/password': 'secret\n' } })).toMatchObject({
+    exit: expect.stringMatching(/line break/),
+    statements: [],
+  });
 });
 
 test('the Job deletes those of other declarations, so that a return to one of them runs it again', () => {
@@ -112,5 +153,9 @@ test('the Job deletes those of other declarations, so that a return to one of th
 });
 
 test('a Job that starts after its declaration was reverted deletes only itself', () => {
-  expect(run({}, { jobs: ['users-setup-0', 'users-setup-1'], newest: 'users-setup-0' })).toMatchObject({ exit: 0, deleted: ['users-setup-1'], cql: [] });
+  expect(run({}, { jobs: ['users-setup-0', 'users-setup-1'], newest: 'users-setup-0' })).toMatchObject({
+    exit: 0,
+    deleted: ['users-setup-1'],
+    cql: [],
+  });
 });

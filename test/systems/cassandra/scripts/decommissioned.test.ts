@@ -4,16 +4,22 @@ import { users } from '../users';
 const { find, objects } = users({ replicas: 6, decommissioned: [3, 4, 5] });
 const job: any = objects.filter(({ kind }) => kind === 'Job').pop();
 const [{ command, env }] = job.spec.template.spec.containers;
-const environment = Object.fromEntries(env.flatMap(({ name, value }: any) => value ? [[name, value]] : []));
+const environment = Object.fromEntries(env.flatMap(({ name, value }: any) => (value ? [[name, value]] : [])));
 
 function run(ordinals?: number[]) {
-  const ring = ordinals && Object.fromEntries(ordinals.map((ordinal) => [`users-node-${ordinal}`, `member a 10.0.0.${ordinal}`]));
+  const ring =
+    ordinals && Object.fromEntries(ordinals.map((ordinal) => [`users-node-${ordinal}`, `member a 10.0.0.${ordinal}`]));
   return simulate('decommissioned.py', find('ConfigMap', 'users-node').data, { environment, ring });
 }
 
 test('the setup Job reads the record after it has set up the users', () => {
   expect(command.join(' ')).toMatch(/contents\.py && .*decommissioned\.py$/);
-  expect(find('Role', 'users-setup').rules).toContainEqual({ apiGroups: [''], resources: ['configmaps'], resourceNames: ['users-ring'], verbs: ['get'] });
+  expect(find('Role', 'users-setup').rules).toContainEqual({
+    apiGroups: [''],
+    resources: ['configmaps'],
+    resourceNames: ['users-ring'],
+    verbs: ['get'],
+  });
 });
 
 test('it succeeds when the declared members have left the ring', () => {

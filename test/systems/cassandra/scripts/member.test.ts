@@ -11,18 +11,41 @@ const POD_ADDRESS = '10.1.0.9';
 
 /** The record of the ring, from the state of each ordinal. The racks are a, b, c, a, b, c. */
 const ring = (...states: string[]) =>
-  Object.fromEntries(states.flatMap((state, at) => state ? [[pod(at), `${state} ${'abc'[at % 3]} ${address(at)}`]] : []));
+  Object.fromEntries(
+    states.flatMap((state, at) => (state ? [[pod(at), `${state} ${'abc'[at % 3]} ${address(at)}`]] : [])),
+  );
 const serving = (...ordinals: number[]) => ordinals.map((ordinal) => `${address(ordinal)}:9042`);
-const M = 'member', THREE = ring(M, M, M), WITH_DATA = { 'data/joined': 'a\n' };
+const M = 'member',
+  THREE = ring(M, M, M),
+  WITH_DATA = { 'data/joined': 'a\n' };
 
 /** An empty record, in which all pods have reported an empty volume. */
 const NEW = { ring: {}, empty: ORDINALS.map(pod) };
 
 function start(ordinal: number, situation: Situation) {
-  const names = { ...Object.fromEntries(ORDINALS.map((at) => [`${pod(at)}.shop.svc`, [address(at)]])), 'users-node.shop.svc': ['10.1.0.1'] };
-  const result = simulate('member.py', scripts, {
-    names, zones: { nodes: 'abc'[ordinal % 3] }, ...situation, environment: { ...environment, ZONE_LABEL: 'zone', HOSTNAME: pod(ordinal), ...situation.environment },
-  }, ['home/conf/cassandra.yaml', 'home/conf/cassandra-rackdc.properties', 'home/ready', 'home/keystore.pem', 'data/joined', 'data/unrepaired', 'data/decommissioned']);
+  const names = {
+    ...Object.fromEntries(ORDINALS.map((at) => [`${pod(at)}.shop.svc`, [address(at)]])),
+    'users-node.shop.svc': ['10.1.0.1'],
+  };
+  const result = simulate(
+    'member.py',
+    scripts,
+    {
+      names,
+      zones: { nodes: 'abc'[ordinal % 3] },
+      ...situation,
+      environment: { ...environment, ZONE_LABEL: 'zone', HOSTNAME: pod(ordinal), ...situation.environment },
+    },
+    [
+      'home/conf/cassandra.yaml',
+      'home/conf/cassandra-rackdc.properties',
+      'home/ready',
+      'home/keystore.pem',
+      'data/joined',
+      'data/unrepaired',
+      'data/decommissioned',
+    ],
+  );
   const settings = parse(result.files['home/conf/cassandra.yaml'] ?? '{}');
   return {
     ...result,
@@ -35,7 +58,12 @@ function start(ordinal: number, situation: Situation) {
 
 describe('a pod with an empty volume', () => {
   test('founds the ring if all volumes are empty, whatever its ordinal is', () => {
-    expect(start(4, NEW)).toMatchObject({ started: true, seeds: [address(4)], ring: ring('', '', '', '', 'joining'), server: { MAX_HEAP_SIZE: '4096M' } });
+    expect(start(4, NEW)).toMatchObject({
+      started: true,
+      seeds: [address(4)],
+      ring: ring('', '', '', '', 'joining'),
+      server: { MAX_HEAP_SIZE: '4096M' },
+    });
   });
 
   test('reports its empty volume in a new record', () => {
@@ -43,7 +71,10 @@ describe('a pod with an empty volume', () => {
   });
 
   test('founds the ring after five minutes if one zone is missing', () => {
-    expect(start(0, { ring: {}, empty: [1, 3, 4].map(pod), secondsPerPause: 200 })).toMatchObject({ started: true, seeds: [address(0)] });
+    expect(start(0, { ring: {}, empty: [1, 3, 4].map(pod), secondsPerPause: 200 })).toMatchObject({
+      started: true,
+      seeds: [address(0)],
+    });
   });
 
   test('founds it again if its first try ended before another member joined', () => {
@@ -52,27 +83,49 @@ describe('a pod with an empty volume', () => {
 
   test('joins with the others as its seeds, and never with itself', () => {
     const { files, ...result } = start(1, { ring: ring(M, '', M), listening: serving(0, 2) });
-    expect(result).toMatchObject({ started: true, address: address(1), seeds: [address(0), address(2)], replaces: undefined, ring: ring(M, 'joining', M) });
-    expect(files).toMatchObject({ 'home/conf/cassandra-rackdc.properties': 'dc=dc1\nrack=b\n', 'home/keystore.pem': 'key\ncertificate\n' });
+    expect(result).toMatchObject({
+      started: true,
+      address: address(1),
+      seeds: [address(0), address(2)],
+      replaces: undefined,
+      ring: ring(M, 'joining', M),
+    });
+    expect(files).toMatchObject({
+      'home/conf/cassandra-rackdc.properties': 'dc=dc1\nrack=b\n',
+      'home/keystore.pem': 'key\ncertificate\n',
+    });
   });
 
   test('reads the zone from its own pod if Kubernetes has copied it', () => {
-    expect(start(0, { ...NEW, zones: { pods: 'c' }, environment: { READS_NODE: '' } }).ring).toEqual({ [pod(0)]: `joining c ${address(0)}` });
+    expect(start(0, { ...NEW, zones: { pods: 'c' }, environment: { READS_NODE: '' } }).ring).toEqual({
+      [pod(0)]: `joining c ${address(0)}`,
+    });
   });
 
   test('replaces the member that it was, under the address of its pod', () => {
     expect(start(0, { ring: THREE, listening: serving(2) })).toMatchObject({
-      address: POD_ADDRESS, seeds: [address(2)], replaces: address(0), ring: ring('replacing', M, M), files: { 'data/unrepaired': 'a\n' },
+      address: POD_ADDRESS,
+      seeds: [address(2)],
+      replaces: address(0),
+      ring: ring('replacing', M, M),
+      files: { 'data/unrepaired': 'a\n' },
     });
   });
 
   test('does not wait for the schema of another lost member', () => {
-    expect(start(0, { ring: THREE, listening: serving(2) }).server.JVM_EXTRA_OPTS).toMatch(/skip_schema_check_for_endpoints=10.0.0.1$/);
-    expect(start(0, { ring: THREE, listening: serving(1, 2) }).server.JVM_EXTRA_OPTS).not.toContain('skip_schema_check');
+    expect(start(0, { ring: THREE, listening: serving(2) }).server.JVM_EXTRA_OPTS).toMatch(
+      /skip_schema_check_for_endpoints=10.0.0.1$/,
+    );
+    expect(start(0, { ring: THREE, listening: serving(1, 2) }).server.JVM_EXTRA_OPTS).not.toContain(
+      'skip_schema_check',
+    );
   });
 
   test('replaces an earlier replacement under the address of its Service', () => {
-    expect(start(0, { ring: { ...THREE, [pod(0)]: 'member a 10.1.0.5' }, listening: serving(1) })).toMatchObject({ address: address(0), replaces: '10.1.0.5' });
+    expect(start(0, { ring: { ...THREE, [pod(0)]: 'member a 10.1.0.5' }, listening: serving(1) })).toMatchObject({
+      address: address(0),
+      replaces: '10.1.0.5',
+    });
   });
 
   test('repeats an interrupted replacement, and does not wait for a new member that needs it', () => {
@@ -84,18 +137,58 @@ describe('a pod with an empty volume', () => {
     ['another pod wrote the record first', 1, { conflict: true }, /409/],
     ['the API server is down', 0, { apiDown: true }, /no API server/],
     ['the record is lost, but a member runs', 0, { ...NEW, listening: ['10.1.0.1:7000'] }, /must not found a ring/],
-    ['the record is lost, and a member writes it again', 0, { ...NEW, appearing: ring('', M) }, /must not found a ring/],
-    ['the record is lost, and all members are down', 0, { secondsPerPause: 400 }, /users-node-1, .* has not started, and may have the data/],
-    ['the record is lost, and half of the members are down', 0, { ring: {}, empty: [1, 2].map(pod), secondsPerPause: 400 }, /users-node-3, .* has not started/],
-    ['one other pod is late', 0, { ring: {}, empty: [1, 2, 3, 4].map(pod), secondsPerPause: 3 }, /users-node-5 has not started/],
-    ['another member is replaced', 3, { ring: ring(M, 'replacing', M), listening: serving(0, 2) }, /users-node-1 is replacing/],
+    [
+      'the record is lost, and a member writes it again',
+      0,
+      { ...NEW, appearing: ring('', M) },
+      /must not found a ring/,
+    ],
+    [
+      'the record is lost, and all members are down',
+      0,
+      { secondsPerPause: 400 },
+      /users-node-1, .* has not started, and may have the data/,
+    ],
+    [
+      'the record is lost, and half of the members are down',
+      0,
+      { ring: {}, empty: [1, 2].map(pod), secondsPerPause: 400 },
+      /users-node-3, .* has not started/,
+    ],
+    [
+      'one other pod is late',
+      0,
+      { ring: {}, empty: [1, 2, 3, 4].map(pod), secondsPerPause: 3 },
+      /users-node-5 has not started/,
+    ],
+    [
+      'another member is replaced',
+      3,
+      { ring: ring(M, 'replacing', M), listening: serving(0, 2) },
+      /users-node-1 is replacing/,
+    ],
     ['a member is down', 3, { ring: THREE, listening: serving(0, 1) }, /users-node-2 does not serve/],
-    ['its rack would get a second member before another has one', 3, { ring: ring(M, M), listening: serving(0, 1) }, /a member in c must join first/],
+    [
+      'its rack would get a second member before another has one',
+      3,
+      { ring: ring(M, M), listening: serving(0, 1) },
+      /a member in c must join first/,
+    ],
     ['all volumes are lost', 0, { ring: THREE }, /no other member serves.*delete the ConfigMap users-ring/],
     ['the volume of the only member is lost', 0, { ring: ring(M) }, /no other member serves/],
-    ['its new volume is in another zone', 0, { ring: THREE, listening: serving(1, 2), zones: { nodes: 'b' } }, /lost volume was in a, but the new one is in b/],
+    [
+      'its new volume is in another zone',
+      0,
+      { ring: THREE, listening: serving(1, 2), zones: { nodes: 'b' } },
+      /lost volume was in a, but the new one is in b/,
+    ],
     ['its node has no declared zone', 0, { zones: { nodes: '0' } }, /zone of host is 0, but must be one of a b c/],
-    ['a line of the record has a typo', 0, { ring: { [pod(1)]: 'member b' } }, /users-node-1 in the ConfigMap users-ring must be/],
+    [
+      'a line of the record has a typo',
+      0,
+      { ring: { [pod(1)]: 'member b' } },
+      /users-node-1 in the ConfigMap users-ring must be/,
+    ],
     ['it has no Service', 0, { names: {} }, /kubectl scale does not create it/],
   ])('waits while %s', (_, ordinal, situation, reason) => {
     expect(start(ordinal, situation)).toMatchObject({ started: false, log: expect.stringMatching(reason) });
@@ -106,19 +199,29 @@ describe('a pod with data', () => {
   test('starts in its rack without the API server and without other members, and is not Ready yet', () => {
     const { files, ...result } = start(4, { apiDown: true, files: { ...WITH_DATA, 'home/ready': '' } });
     expect(result).toMatchObject({ started: true, seeds: [4, 0, 1, 2].map(address), replaces: undefined });
-    expect([files['home/conf/cassandra-rackdc.properties'], files['home/ready']]).toEqual(['dc=dc1\nrack=a\n', undefined]);
+    expect([files['home/conf/cassandra-rackdc.properties'], files['home/ready']]).toEqual([
+      'dc=dc1\nrack=a\n',
+      undefined,
+    ]);
   });
 
   test('writes a lost record again before it starts', () => {
     expect(start(0, { files: WITH_DATA }).ring).toEqual(ring(M));
   });
 
-  test.each([[9, '3', true], [11, '3', false], [11, '1', true]])('that was down for %d days, with %s copies, starts: %s', (daysLater, COPIES, started) => {
+  test.each([
+    [9, '3', true],
+    [11, '3', false],
+    [11, '1', true],
+  ])('that was down for %d days, with %s copies, starts: %s', (daysLater, COPIES, started) => {
     expect(start(0, { ring: THREE, files: WITH_DATA, daysLater, environment: { COPIES } }).started).toBe(started);
   });
 
   test('does not start after it was decommissioned', () => {
-    expect(start(3, { ring: THREE, files: { ...WITH_DATA, 'data/decommissioned': '' } })).toMatchObject({ exit: expect.stringMatching(/was decommissioned/), ring: THREE });
+    expect(start(3, { ring: THREE, files: { ...WITH_DATA, 'data/decommissioned': '' } })).toMatchObject({
+      exit: expect.stringMatching(/was decommissioned/),
+      ring: THREE,
+    });
   });
 });
 
@@ -134,7 +237,12 @@ describe('beside the server', () => {
   test('the founder replaces the default superuser and replicates the roles, before another member may join', () => {
     const { cql, ring: record, files } = start(0, { ...beside, answers: normal });
     expect(cql.flat().map((text: string) => text.split(' WITH ')[0])).toEqual([
-      '-ucassandra', '-pcassandra', 'CREATE ROLE admin', 'ALTER ROLE cassandra', 'ALTER KEYSPACE system_traces', 'ALTER KEYSPACE system_distributed',
+      '-ucassandra',
+      '-pcassandra',
+      'CREATE ROLE admin',
+      'ALTER ROLE cassandra',
+      'ALTER KEYSPACE system_traces',
+      'ALTER KEYSPACE system_distributed',
       'ALTER KEYSPACE system_auth',
     ]);
     expect([record, files['data/joined'], files['home/ready']]).toEqual([ring(M), 'a\n', '']);
@@ -146,11 +254,18 @@ describe('beside the server', () => {
   });
 
   test('a founder that restarts after the last statement does not log in, because that needs a second member', () => {
-    expect(start(0, { ...beside, answers: { ...normal, describecluster: [secured] } })).toMatchObject({ cql: [], ring: ring(M) });
+    expect(start(0, { ...beside, answers: { ...normal, describecluster: [secured] } })).toMatchObject({
+      cql: [],
+      ring: ring(M),
+    });
   });
 
   test('a joining member is not Ready, although it answers', () => {
-    const { ring: record, files } = start(0, { ...beside, ring: ring('', M, M), answers: { netstats: ['Mode: JOINING\n'] } });
+    const { ring: record, files } = start(0, {
+      ...beside,
+      ring: ring('', M, M),
+      answers: { netstats: ['Mode: JOINING\n'] },
+    });
     expect([record, files['home/ready']]).toEqual([ring('joining', M, M), undefined]);
   });
 
@@ -161,13 +276,26 @@ describe('beside the server', () => {
   });
 
   test('a replacement is Ready when a repair has succeeded', () => {
-    const { commands, files, ring: record } = start(0, { ...beside, ring: THREE, answers: { ...normal, repair: [null, ''] } });
+    const {
+      commands,
+      files,
+      ring: record,
+    } = start(0, { ...beside, ring: THREE, answers: { ...normal, repair: [null, ''] } });
     expect(commands).toEqual(['netstats', 'repair --full', 'repair --full']);
-    expect([files['data/unrepaired'], files['home/ready'], record[pod(0)]]).toEqual([undefined, '', `member a ${POD_ADDRESS}`]);
+    expect([files['data/unrepaired'], files['home/ready'], record[pod(0)]]).toEqual([
+      undefined,
+      '',
+      `member a ${POD_ADDRESS}`,
+    ]);
   });
 
   test('a restart does not skip that repair', () => {
-    const { files } = start(0, { ...beside, ring: THREE, files: { ...WITH_DATA, 'data/unrepaired': '' }, answers: { ...normal, repair: [null] } });
+    const { files } = start(0, {
+      ...beside,
+      ring: THREE,
+      files: { ...WITH_DATA, 'data/unrepaired': '' },
+      answers: { ...normal, repair: [null] },
+    });
     expect([files['data/unrepaired'], files['home/ready']]).toEqual(['', undefined]);
   });
 });
@@ -179,17 +307,27 @@ describe('a cluster whose Services have IPv6 addresses', () => {
 
   test.each([[['fd01::9']], [[POD_ADDRESS, 'fd01::9']]])('is joined by a pod with the addresses %j', (own) => {
     const started = start(1, { ...FOUNDED, names: names(1, ...own) });
-    expect(started).toMatchObject({ address: 'fd00::a1', seeds: ['fd00::a0'], ring: { [pod(1)]: 'joining b fd00::a1' } });
+    expect(started).toMatchObject({
+      address: 'fd00::a1',
+      seeds: ['fd00::a0'],
+      ring: { [pod(1)]: 'joining b fd00::a1' },
+    });
     expect(parse(started.files['home/conf/cassandra.yaml']).listen_address).toBe('fd01::9');
     expect(started.server.JVM_EXTRA_OPTS).toContain('-Djava.net.preferIPv4Stack=false');
   });
 
   test('lets a pod with only an IPv4 address wait with that reason', () => {
-    expect(start(1, { ...FOUNDED, names: names(1, POD_ADDRESS) })).toMatchObject({ started: false, log: expect.stringContaining('no address of the same family') });
+    expect(start(1, { ...FOUNDED, names: names(1, POD_ADDRESS) })).toMatchObject({
+      started: false,
+      log: expect.stringContaining('no address of the same family'),
+    });
   });
 
   test('keeps its IPv4 addresses if the Services have both', () => {
-    const started = start(0, { ring: ring('joining'), names: { [`${pod(0)}.shop.svc`]: ['fd00::a0', address(0)], [pod(0)]: ['fd01::9', POD_ADDRESS] } });
+    const started = start(0, {
+      ring: ring('joining'),
+      names: { [`${pod(0)}.shop.svc`]: ['fd00::a0', address(0)], [pod(0)]: ['fd01::9', POD_ADDRESS] },
+    });
     expect(started.address).toBe(address(0));
     expect(started.server.JVM_EXTRA_OPTS).not.toContain('preferIPv4Stack');
   });

@@ -12,7 +12,12 @@ export interface Situation {
 }
 
 /** Runs a script of the manifests in world.py. `read` lists the files whose content the result contains. */
-export function simulate(script: string, scripts: Record<string, string>, { files, environment, ...world }: Situation, read: string[] = []) {
+export function simulate(
+  script: string,
+  scripts: Record<string, string>,
+  { files, environment, ...world }: Situation,
+  read: string[] = [],
+) {
   const folder = mkdtempSync(join(tmpdir(), 'cassandra-'));
   const at = (name: string) => join(folder, name);
   try {
@@ -30,10 +35,31 @@ export function simulate(script: string, scripts: Record<string, string>, { file
       mkdirSync(dirname(at(name)), { recursive: true });
       writeFileSync(at(name), text);
     }
-    const folders = { HOME: at('home'), TLS_DIR: at('tls'), ADMIN_DIR: at('admin'), DATA_DIR: at('data'), IMAGE_CONF: at('image'), USERS_DIR: at('users') };
-    const env = { PATH: process.env.PATH, PYENV_ROOT: process.env.PYENV_ROOT, CURRENT_TASK: 'users-setup-1', ...environment, ...folders };
-    const lines = execFileSync('python3', [join(__dirname, 'world.py'), folder, script], { env, input: JSON.stringify(world), encoding: 'utf8' }).trim().split('\n');
-    const left = Object.fromEntries(read.filter((name) => existsSync(at(name))).map((name) => [name, readFileSync(at(name), 'utf8')]));
+    const folders = {
+      HOME: at('home'),
+      TLS_DIR: at('tls'),
+      ADMIN_DIR: at('admin'),
+      DATA_DIR: at('data'),
+      IMAGE_CONF: at('image'),
+      USERS_DIR: at('users'),
+    };
+    const env = {
+      PATH: process.env.PATH,
+      PYENV_ROOT: process.env.PYENV_ROOT,
+      CURRENT_TASK: 'users-setup-1',
+      ...environment,
+      ...folders,
+    };
+    const lines = execFileSync('python3', [join(__dirname, 'world.py'), folder, script], {
+      env,
+      input: JSON.stringify(world),
+      encoding: 'utf8',
+    })
+      .trim()
+      .split('\n');
+    const left = Object.fromEntries(
+      read.filter((name) => existsSync(at(name))).map((name) => [name, readFileSync(at(name), 'utf8')]),
+    );
     return { ...JSON.parse(lines.pop()!), log: lines.join('\n'), files: left };
   } finally {
     rmSync(folder, { recursive: true });

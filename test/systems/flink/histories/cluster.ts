@@ -103,7 +103,8 @@ export class Cluster {
 
   /** Returns the checkpoints and savepoints of earlier runs, with their state. */
   public earlierStates(): { path: string; state: string }[] {
-    return this.files().filter((file) => /(chk|savepoint)-\d+\/_metadata$/.test(file) && !file.includes(this.jobId))
+    return this.files()
+      .filter((file) => /(chk|savepoint)-\d+\/_metadata$/.test(file) && !file.includes(this.jobId))
       .map((file) => ({ path: `${MOUNT}/${file.replace('/_metadata', '')}`, state: this.pod.read(`store/${file}`) }));
   }
 
@@ -113,7 +114,8 @@ export class Cluster {
 
   /** Returns the state that the leader restores. A checkpoint in its ConfigMap comes before the path that it is given. */
   private startLeader(): string | undefined {
-    const record = this.leaders.spec.template.spec.volumes.find(({ name }: any) => name.includes('savepoint'))?.configMap.name;
+    const record = this.leaders.spec.template.spec.volumes.find(({ name }: any) => name.includes('savepoint'))
+      ?.configMap.name;
     if (this.pod.has(this.inStore(this.result)) || (record !== undefined && !this.configMap(record))) return undefined;
     if (!this.pointers()) {
       const given = record === undefined ? this.environment(this.leaders).SAVEPOINT : this.configMap(record)!.path;
@@ -128,12 +130,18 @@ export class Cluster {
 
   private runInWorker(script: string): string {
     const { pod } = this;
-    const files = this.objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === 'fraud-worker').data;
+    const files = this.objects.find(
+      ({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === 'fraud-worker',
+    ).data;
     for (const [name, text] of Object.entries<string>(files)) pod.write(`member/files/${name}`, text);
     rmSync(pod.path('started'), { force: true });
     const { SAVEPOINT } = this.environment(this.workers);
     const variables: Record<string, string> = SAVEPOINT === undefined ? {} : { SAVEPOINT: this.local(SAVEPOINT) };
-    const { out } = pod.run(relative(SOURCES, pod.path(`member/files/${script}`)), variables, this.words.map((word) => this.local(word)));
+    const { out } = pod.run(
+      relative(SOURCES, pod.path(`member/files/${script}`)),
+      variables,
+      this.words.map((word) => this.local(word)),
+    );
     this.stamp();
     return out;
   }

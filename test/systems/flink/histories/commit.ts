@@ -25,12 +25,18 @@ const synthesized = new WeakMap<Commit, any[]>();
 export function manifestsOf(commit: Commit): any[] {
   const { image, restoreFrom, upgrade, suspended } = commit;
   if (!synthesized.has(commit)) {
-    synthesized.set(commit, synth({
-      state: SharedVolume.create(Size.gibibytes(1)),
-      restoreFrom: restoreFrom && Savepoint[restoreFrom[0]](restoreFrom[1], restoreFrom[2]),
-      upgrade: upgrade === undefined ? undefined : Savepoint.to(upgrade),
-      suspended,
-    }, { image: `registry.example.com/fraud:${image}` }).objects);
+    synthesized.set(
+      commit,
+      synth(
+        {
+          state: SharedVolume.create(Size.gibibytes(1)),
+          restoreFrom: restoreFrom && Savepoint[restoreFrom[0]](restoreFrom[1], restoreFrom[2]),
+          upgrade: upgrade === undefined ? undefined : Savepoint.to(upgrade),
+          suspended,
+        },
+        { image: `registry.example.com/fraud:${image}` },
+      ).objects,
+    );
   }
   return synthesized.get(commit)!;
 }
@@ -38,7 +44,8 @@ export function manifestsOf(commit: Commit): any[] {
 /** Runs `check`, and returns its texts. Those about the processor come before those about its objects. */
 export function check(was: Commit, is: Commit): { stops: boolean; says: string } {
   const { exitCode, findings } = verdictOf(compare(manifestsOf(was), manifestsOf(is)), []);
-  const texts = (ofProcessor: boolean) => findings.filter(({ object }) => (object.kind === 'StreamProcessor') === ofProcessor).map(({ todo }) => todo ?? '');
+  const texts = (ofProcessor: boolean) =>
+    findings.filter(({ object }) => (object.kind === 'StreamProcessor') === ofProcessor).map(({ todo }) => todo ?? '');
   return { stops: exitCode !== 0, says: [...texts(true), ...texts(false)].join('\n') };
 }
 
@@ -46,5 +53,8 @@ export function check(was: Commit, is: Commit): { stops: boolean; says: string }
 export function advised(text: string, newName: string): Call | undefined {
   const [, method, words] = /[Ww]rite restoreFrom: Savepoint\.(\w+)\(([^)]*)\)/.exec(text) ?? [];
   if (method === undefined) return undefined;
-  return [method as Call[0], ...words.split(', ').map((word) => word.slice(1, -1).replace(/^(<new name>|\.\.\.)$/, newName))];
+  return [
+    method as Call[0],
+    ...words.split(', ').map((word) => word.slice(1, -1).replace(/^(<new name>|\.\.\.)$/, newName)),
+  ];
 }

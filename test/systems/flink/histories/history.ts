@@ -137,7 +137,8 @@ export class History {
   /** Only the user knows that no worker has started. Without the hint, a run that continues the last state would get advice in its log. */
   private followHint(commit: Commit, says: string): Commit {
     const [hint] = /If no worker of .* has ever started.*/.exec(says) ?? [];
-    const getsLog = this.now.restoreFrom === undefined || (this.now.restoreFrom[0] === 'named' && this.now.restoreFrom.length === 2);
+    const getsLog =
+      this.now.restoreFrom === undefined || (this.now.restoreFrom[0] === 'named' && this.now.restoreFrom.length === 2);
     if (hint === undefined || this.hasStarted || (getsLog && this.images % 2 === 0)) return commit;
     this.story.push(`check says: ${hint}`);
     const corrected = { ...commit, restoreFrom: advised(hint, runOf(commit)) };
@@ -163,7 +164,9 @@ export class History {
 
   private work({ image, upgrade }: Commit, restored?: string): void {
     if (restored === undefined) throw new Error('the job does not run, and no log says why');
-    if (restored !== this.last) throw new Error(`the job starts with '${restored}', but the manual promises '${this.last}'`);
+    if (restored !== this.last) {
+      throw new Error(`the job starts with '${restored}', but the manual promises '${this.last}'`);
+    }
     if (image.startsWith('good')) this.last = this.cluster.checkpoint();
     if (upgrade === undefined) return;
     this.last = this.cluster.stop(upgrade);

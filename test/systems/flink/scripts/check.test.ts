@@ -1,7 +1,9 @@
 import { FlinkPod } from './flink';
 
 let pod: FlinkPod;
-beforeEach(() => { pod = new FlinkPod(); });
+beforeEach(() => {
+  pod = new FlinkPod();
+});
 afterEach(() => pod.remove());
 
 const check = (what: string) => pod.script('check', [what]).code;
@@ -20,12 +22,15 @@ test('a process that listens on another port is not ready', () => {
   expect(check('ready')).toBe(1);
 });
 
-test.each(['alive', 'ready'])('a process that no longer listens is not alive, if the probe %s has seen it listen', (seen) => {
-  pod.listen(6122);
-  check(seen);
-  pod.listen();
-  expect(check('alive')).toBe(1);
-});
+test.each(['alive', 'ready'])(
+  'a process that no longer listens is not alive, if the probe %s has seen it listen',
+  (seen) => {
+    pod.listen(6122);
+    check(seen);
+    pod.listen();
+    expect(check('alive')).toBe(1);
+  },
+);
 
 test('a new process in the container is alive before it listens', () => {
   pod.listen(6122);

@@ -14,11 +14,18 @@ export class FlinkPod extends Sandbox {
       ...more,
     });
     for (const program of ['standalone-job.sh', 'taskmanager.sh']) {
-      const told = ['FLINK_CONF_DIR', 'FLINK_PLUGINS_DIR', 'FLINK_PID_DIR', 'JVM_ARGS'].map((name) => `echo "${name}=$${name}"`).join('; ');
-      this.command(`flink/bin/${program}`, { run: `printf '<%s>\\n' "$@" >'${this.path('started')}'; { ${told}; } >'${this.path('environment')}'` });
+      const told = ['FLINK_CONF_DIR', 'FLINK_PLUGINS_DIR', 'FLINK_PID_DIR', 'JVM_ARGS']
+        .map((name) => `echo "${name}=$${name}"`)
+        .join('; ');
+      this.command(`flink/bin/${program}`, {
+        run: `printf '<%s>\\n' "$@" >'${this.path('started')}'; { ${told}; } >'${this.path('environment')}'`,
+      });
     }
     this.command('bin/hostname', { when: '-i', out: '10.1.2.3 fd00::3\n' });
-    this.write('flink/conf/config.yaml', 'env:\n  java:\n    opts:\n      all: --add-exports=java.rmi/sun.rmi.registry=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED\n');
+    this.write(
+      'flink/conf/config.yaml',
+      'env:\n  java:\n    opts:\n      all: --add-exports=java.rmi/sun.rmi.registry=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED\n',
+    );
     this.write('flink/plugins/metrics-prometheus/reporter.jar', '');
     this.write('flink/opt/flink-s3-fs-hadoop-2.3.0.jar', 'the jar');
     this.write('leaders/image', 'fraud:1\n');
@@ -29,7 +36,10 @@ export class FlinkPod extends Sandbox {
 
   /** Returns the arguments with which Flink's program was started. */
   public started(): string[] {
-    return this.read('started').trim().split('\n').map((line) => line.slice(1, -1));
+    return this.read('started')
+      .trim()
+      .split('\n')
+      .map((line) => line.slice(1, -1));
   }
 
   public folder(name: string, mode = 0o755): void {

@@ -1,7 +1,8 @@
 import { readFileSync, utimesSync } from 'node:fs';
 import { FlinkPod } from './flink';
 
-const JOB = 'a07c1e5e6f0b4c1d9d0e3f6a7b8c9d01', FORMER_JOB = 'b18d2f6f701c5d2eae1f407b8c9dae12';
+const JOB = 'a07c1e5e6f0b4c1d9d0e3f6a7b8c9d01',
+  FORMER_JOB = 'b18d2f6f701c5d2eae1f407b8c9dae12';
 
 let pod: FlinkPod;
 let clock: number;
@@ -20,7 +21,10 @@ afterEach(() => pod.remove());
 const root = () => `file://${pod.path('state')}`;
 
 function configMap(status: number, text: string): void {
-  pod.command('bin/curl', { when: `/configmaps/fraud-${JOB}-config-map`, run: `while [ "$1" != --output ]; do shift; done; echo '${text}' >"$2"; printf ${status}` });
+  pod.command('bin/curl', {
+    when: `/configmaps/fraud-${JOB}-config-map`,
+    run: `while [ "$1" != --output ]; do shift; done; echo '${text}' >"$2"; printf ${status}`,
+  });
 }
 
 /** Creates a checkpoint or savepoint that is later than the others, and returns its path. */
@@ -33,7 +37,10 @@ function state(folder: string): string {
 /** Runs the script with the configuration that the operator writes for Flink 2. `declared`: the path and the name in `restoreFrom`. */
 function guard(start?: string, declared: string[] = [], folder = root()) {
   const path = start === undefined ? '' : `  savepoint:\n    path: ${start}\n`;
-  pod.write('config/config.yaml', `$internal:\n  pipeline:\n    job-id: ${JOB}\nexecution:\n  target: kubernetes-application\n${path}s3:\n  path:\n    style:\n      access: 'true'\n`);
+  pod.write(
+    'config/config.yaml',
+    `$internal:\n  pipeline:\n    job-id: ${JOB}\nexecution:\n  target: kubernetes-application\n${path}s3:\n  path:\n    style:\n      access: 'true'\n`,
+  );
   const { code, out } = pod.script('guard-leader', [folder, 'fraud', ...declared]);
   return { starts: code === 0, out };
 }
@@ -71,17 +78,25 @@ describe('a leader starts', () => {
     expect(guard().starts).toBe(true);
   });
 
-  test('with a warning if the store can\'t be read, but the operator has taken a savepoint', () => {
+  test("with a warning if the store can't be read, but the operator has taken a savepoint", () => {
     pod.command('bin/java', { err: 'ls: access denied', code: 1 });
-    expect(guard('s3://b/savepoints/savepoint-1', [], 's3://b')).toEqual({ starts: true, out: expect.stringContaining('warning') });
-    expect(pod.read('member/store/core-site.xml')).toContain('<name>fs.s3a.path.style.access</name><value>true</value>');
+    expect(guard('s3://b/savepoints/savepoint-1', [], 's3://b')).toEqual({
+      starts: true,
+      out: expect.stringContaining('warning'),
+    });
+    expect(pod.read('member/store/core-site.xml')).toContain(
+      '<name>fs.s3a.path.style.access</name><value>true</value>',
+    );
   });
 });
 
 describe('after the loss of the Kubernetes cluster, a leader waits', () => {
   test('instead of starting without state, and the advice in its log works', () => {
     const last = state(`checkpoints/${FORMER_JOB}/chk-7`);
-    expect(guard()).toEqual({ starts: false, out: expect.stringContaining(`write restoreFrom: Savepoint.at('${last}', '<new name>', { redeploy: true })`) });
+    expect(guard()).toEqual({
+      starts: false,
+      out: expect.stringContaining(`write restoreFrom: Savepoint.at('${last}', '<new name>', { redeploy: true })`),
+    });
     expect(guard(last, [last, 'r2']).starts).toBe(true);
   });
 
@@ -100,9 +115,12 @@ describe('after the loss of the Kubernetes cluster, a leader waits', () => {
     expect(codes).toEqual([null, 0]);
   });
 
-  test('while it can\'t read the store', () => {
+  test("while it can't read the store", () => {
     pod.command('bin/java', { err: 'ls: access denied', code: 1 });
-    expect(guard(undefined, [], 's3://b')).toEqual({ starts: false, out: expect.stringContaining('Give the ServiceAccount of the leaders access') });
+    expect(guard(undefined, [], 's3://b')).toEqual({
+      starts: false,
+      out: expect.stringContaining('Give the ServiceAccount of the leaders access'),
+    });
   });
 
   test('while the API server does not answer', () => {
@@ -118,7 +136,10 @@ describe('a run that replaces the state', () => {
     expect([guard(good, [good, 'r2']).starts, guard(good, [good, 'r2']).starts]).toEqual([true, true]);
     clock += 1000;
     const last = state(`checkpoints/${JOB}/chk-3`);
-    expect(guard(good, [good, 'r2'])).toEqual({ starts: false, out: expect.stringContaining(`Savepoint.at('${last}'`) });
+    expect(guard(good, [good, 'r2'])).toEqual({
+      starts: false,
+      out: expect.stringContaining(`Savepoint.at('${last}'`),
+    });
   });
 
   test('with none gets a savepoint without operators', () => {

@@ -10,7 +10,8 @@ const JOB = '00000000b4c81ca80000000000000000';
 const OTHER_JOB = 'ffffffffcef3f54e0000000000000000';
 const HA = '/streams/fraud.r8';
 const NO_PODS = '200 {"kind":"PodList","apiVersion":"v1","metadata":{"resourceVersion":"7"},"items":[]}';
-const POD = '200 {"kind":"PodList","apiVersion":"v1","metadata":{"resourceVersion":"7"},"items":[{"metadata":{"name":"fraud-leader-x7k2p"}}]}';
+const POD =
+  '200 {"kind":"PodList","apiVersion":"v1","metadata":{"resourceVersion":"7"},"items":[{"metadata":{"name":"fraud-leader-x7k2p"}}]}';
 
 let pod: FlinkPod;
 beforeEach(() => {
@@ -20,10 +21,15 @@ beforeEach(() => {
   pod.write('account/namespace', 'streams');
   pod.command('bin/timeout', { code: 1 });
   pod.write('calls', '');
-  pod.command('flink/bin/taskmanager.sh', { run: `until (($(wc -l <'${pod.path('calls')}') > 12)); do sleep 0.01; done` });
+  pod.command('flink/bin/taskmanager.sh', {
+    run: `until (($(wc -l <'${pod.path('calls')}') > 12)); do sleep 0.01; done`,
+  });
   plays({});
   // wait-for-state.sh and note-start.sh have their own tests
-  pod.write('bin/bash', '#!/bin/sh\ncase $1 in *wait-for-state.sh | *note-start.sh) exit 0 ;; esac\nexec /bin/bash "$@"\n');
+  pod.write(
+    'bin/bash',
+    '#!/bin/sh\ncase $1 in *wait-for-state.sh | *note-start.sh) exit 0 ;; esac\nexec /bin/bash "$@"\n',
+  );
   chmodSync(pod.path('bin/bash'), 0o755);
 });
 afterEach(() => pod.remove());
@@ -47,8 +53,13 @@ function plays(answers: Partial<Record<'read' | 'create' | 'pods', string[]>>): 
 }
 
 const root = () => `file://${pod.path('state')}`;
-const work = (record?: string) => pod.script('start-worker', [root(), HA, JOB, 'fraud', 'fraud-leader-r8', ...record === undefined ? [] : [record]]);
-const created = () => pod.calls().filter((call) => call.includes('--data {')).map((call) => /"path":"([^"]*)"/.exec(call)![1]);
+const work = (record?: string) =>
+  pod.script('start-worker', [root(), HA, JOB, 'fraud', 'fraud-leader-r8', ...(record === undefined ? [] : [record])]);
+const created = () =>
+  pod
+    .calls()
+    .filter((call) => call.includes('--data {'))
+    .map((call) => /"path":"([^"]*)"/.exec(call)![1]);
 
 /** Creates a complete checkpoint or savepoint. `second`: the time at which it was written. */
 function state(folder: string, second: number): void {
@@ -109,10 +120,15 @@ describe('a run without a savepoint', () => {
     expect(out.match(/waiting until pod fraud-leader-x7k2p of the previous run has ended/g)).toHaveLength(1);
     expect(created()).toHaveLength(1);
     expect(pod.calls().filter((call) => call.endsWith('/pods'))).toHaveLength(3);
-    expect(pod.calls().find((call) => call.endsWith('/pods'))).toContain('app.kubernetes.io/instance=fraud,app.kubernetes.io/component=leader,job-name!=fraud-leader-r8');
+    expect(pod.calls().find((call) => call.endsWith('/pods'))).toContain(
+      'app.kubernetes.io/instance=fraud,app.kubernetes.io/component=leader,job-name!=fraud-leader-r8',
+    );
   });
 
-  test.each([['no answer', '000 '], ['a refusal', '403 {}']])('records nothing if the API server gives %s to the request for pods', (_, answer) => {
+  test.each([
+    ['no answer', '000 '],
+    ['a refusal', '403 {}'],
+  ])('records nothing if the API server gives %s to the request for pods', (_, answer) => {
     plays({ pods: [answer] });
     state('checkpoints/b/chk-10', 200);
     expect(work('fraud-savepoint-r8').out).toContain('the API server answers');
@@ -142,26 +158,43 @@ test('a run starts from its recorded savepoint, even if there are later checkpoi
 });
 
 describe('the result of a job that ended', () => {
-  const JOB_RESULT = `state/ha/job-result-store${HA}/${JOB}.json`, APPLICATION = `state/ha/application-result-store${HA}/${JOB}.json`;
+  const JOB_RESULT = `state/ha/job-result-store${HA}/${JOB}.json`,
+    APPLICATION = `state/ha/application-result-store${HA}/${JOB}.json`;
   const ended = (job: string | undefined, application: string | undefined) => {
-    if (job) pod.write(JOB_RESULT, `{"result":{"id":"${JOB}","name":"fraud","application-status":"${job}","accumulator-results":{},"net-runtime":7},"version":1}`);
-    if (application) pod.write(APPLICATION, `{"result":{"application-id":"${JOB}","application-state":"${application}","application-name":"fraud"},"version":1}`);
+    if (job) {
+      pod.write(
+        JOB_RESULT,
+        `{"result":{"id":"${JOB}","name":"fraud","application-status":"${job}","accumulator-results":{},"net-runtime":7},"version":1}`,
+      );
+    }
+    if (application) {
+      pod.write(
+        APPLICATION,
+        `{"result":{"application-id":"${JOB}","application-state":"${application}","application-name":"fraud"},"version":1}`,
+      );
+    }
   };
   const kept = () => [JOB_RESULT, APPLICATION].filter((file) => existsSync(pod.path(file)));
 
-  test.each([['main() failed', undefined, 'FAILED'], ['the savepoint could not be read', 'FAILED', 'FAILED'], ['the same on Flink 1.20', 'FAILED', undefined]])(
-    'is deleted if the start failed, so that leaders try again: %s', (_, job, application) => {
-      ended(job, application);
-      expect(work().out).toContain('the last start of the job failed, and the leaders try again');
-      expect(kept()).toEqual([]);
-    });
+  test.each([
+    ['main() failed', undefined, 'FAILED'],
+    ['the savepoint could not be read', 'FAILED', 'FAILED'],
+    ['the same on Flink 1.20', 'FAILED', undefined],
+  ])('is deleted if the start failed, so that leaders try again: %s', (_, job, application) => {
+    ended(job, application);
+    expect(work().out).toContain('the last start of the job failed, and the leaders try again');
+    expect(kept()).toEqual([]);
+  });
 
-  test.each([['stopped with a savepoint', 'SUCCEEDED', 'FINISHED'], ['canceled', 'CANCELED', 'CANCELED'], ['stopped, after which main() failed', 'SUCCEEDED', 'FAILED']])(
-    'is kept if the job was %s, because a standby would run it again', (_, job, application) => {
-      ended(job, application);
-      work();
-      expect(kept()).toEqual([JOB_RESULT, APPLICATION]);
-    });
+  test.each([
+    ['stopped with a savepoint', 'SUCCEEDED', 'FINISHED'],
+    ['canceled', 'CANCELED', 'CANCELED'],
+    ['stopped, after which main() failed', 'SUCCEEDED', 'FAILED'],
+  ])('is kept if the job was %s, because a standby would run it again', (_, job, application) => {
+    ended(job, application);
+    work();
+    expect(kept()).toEqual([JOB_RESULT, APPLICATION]);
+  });
 
   test('is kept if the job had checkpoints, because another start would not use them', () => {
     ended('FAILED', 'FAILED');
@@ -188,14 +221,26 @@ describe('in an object store', () => {
   const [OLD, NEW] = ['a/chk-9', 'b/chk-2'].map((folder) => `s3a://b/checkpoints/${folder}/_metadata`);
   const RESULTS = ['job', 'application'].map((kind) => `s3a://b/ha/${kind}-result-store${HA}/${JOB}.json`);
   const MISSING = { code: 1, err: "ls: `s3a://b/savepoints/savepoint-*/_metadata': No such file or directory" };
-  const FAILED_START = [{ when: '-cat', out: '{"application-status":"FAILED"}' }, { when: '-ls -C s3a://b/ha', out: `${RESULTS.join('\n')}\n` }];
-  const requests = (command: string) => pod.calls().filter((call) => call.includes(`FsShell ${command}`)).map((call) => call.replace(/.*FsShell /, ''));
+  const FAILED_START = [
+    { when: '-cat', out: '{"application-status":"FAILED"}' },
+    { when: '-ls -C s3a://b/ha', out: `${RESULTS.join('\n')}\n` },
+  ];
+  const requests = (command: string) =>
+    pod
+      .calls()
+      .filter((call) => call.includes(`FsShell ${command}`))
+      .map((call) => call.replace(/.*FsShell /, ''));
 
   /** Runs a worker. `answers` are those of Hadoop's shell. */
   function inBucket(answers: Answer[], ...record: string[]) {
     pod.command('bin/java', ...answers);
-    pod.write('member/files/config.yaml', 'fs.s3a.a: 1\ns3.b: "x&y"\ngs.c: 3\nazure.d: 4\nfs.azure.e: 5\nrest.port: 8081\n');
-    return pod.script('start-worker', ['s3://b', HA, JOB, 'fraud', 'fraud-leader-r8', ...record], { ENABLE_BUILT_IN_PLUGINS: 'flink-s3-fs-hadoop-2.3.0.jar' });
+    pod.write(
+      'member/files/config.yaml',
+      'fs.s3a.a: 1\ns3.b: "x&y"\ngs.c: 3\nazure.d: 4\nfs.azure.e: 5\nrest.port: 8081\n',
+    );
+    return pod.script('start-worker', ['s3://b', HA, JOB, 'fraud', 'fraud-leader-r8', ...record], {
+      ENABLE_BUILT_IN_PLUGINS: 'flink-s3-fs-hadoop-2.3.0.jar',
+    });
   }
 
   /** Lets the leaders answer the first probes, and ends the worker five probes later. */
@@ -206,16 +251,43 @@ describe('in an object store', () => {
   }
 
   test('a run starts from the last checkpoint, and Hadoop gets the settings of the store', () => {
-    inBucket([{ when: '-ls', out: `a line of a log\n${OLD}\n${NEW}\n`, ...MISSING }, { when: '-stat', out: '1000\n2000\n' }], 'fraud-savepoint-r8');
+    inBucket(
+      [
+        { when: '-ls', out: `a line of a log\n${OLD}\n${NEW}\n`, ...MISSING },
+        { when: '-stat', out: '1000\n2000\n' },
+      ],
+      'fraud-savepoint-r8',
+    );
     expect(created()).toEqual(['s3://b/checkpoints/b/chk-2']);
-    expect([...pod.read('member/store/core-site.xml').matchAll(/<name>(.*)<\/name><value>(.*)<\/value>/g)].map(([, name, value]) => `${name}=${value}`))
-      .toEqual(['fs.s3a.a=1', 'fs.s3a.b=x&amp;y', 'fs.gs.c=3', 'fs.azure.d=4', 'fs.azure.e=5']);
+    expect(
+      [...pod.read('member/store/core-site.xml').matchAll(/<name>(.*)<\/name><value>(.*)<\/value>/g)].map(
+        ([, name, value]) => `${name}=${value}`,
+      ),
+    ).toEqual(['fs.s3a.a=1', 'fs.s3a.b=x&amp;y', 'fs.gs.c=3', 'fs.azure.d=4', 'fs.azure.e=5']);
   });
 
   test.each<[string, Answer[]]>([
-    ['Java is killed while it lists the checkpoints', [{ when: '-ls', out: `${OLD}\n`, code: 137 }, { when: '-stat', out: '1000\n' }]],
-    ['the store refuses a part of the list', [{ when: '-ls', out: `${OLD}\n`, code: 1, err: `${MISSING.err}\nls: Access Denied` }, { when: '-stat', out: '1000\n' }]],
-    ['a listed checkpoint is deleted', [{ when: '-ls', out: `${OLD}\n${NEW}\n` }, { when: '-stat', out: '2000\n', ...MISSING }]],
+    [
+      'Java is killed while it lists the checkpoints',
+      [
+        { when: '-ls', out: `${OLD}\n`, code: 137 },
+        { when: '-stat', out: '1000\n' },
+      ],
+    ],
+    [
+      'the store refuses a part of the list',
+      [
+        { when: '-ls', out: `${OLD}\n`, code: 1, err: `${MISSING.err}\nls: Access Denied` },
+        { when: '-stat', out: '1000\n' },
+      ],
+    ],
+    [
+      'a listed checkpoint is deleted',
+      [
+        { when: '-ls', out: `${OLD}\n${NEW}\n` },
+        { when: '-stat', out: '2000\n', ...MISSING },
+      ],
+    ],
   ])('no older state is recorded if %s', (_, answers) => {
     inBucket(answers, 'fraud-savepoint-r8');
     expect(created()).toEqual([]);
@@ -229,13 +301,20 @@ describe('in an object store', () => {
 
   test('the results are kept if it is unknown whether the job had checkpoints', () => {
     leadersAnswer(2);
-    expect(inBucket([...FAILED_START, { when: '-ls', code: 137 }]).out).toContain('the request to the store failed: exit code 137');
+    expect(inBucket([...FAILED_START, { when: '-ls', code: 137 }]).out).toContain(
+      'the request to the store failed: exit code 137',
+    );
     expect(requests('-rm')).toEqual([]);
   });
 
   test('a short absence of the leaders starts no Java process beside a busy worker', () => {
     leadersAnswer(24);
     inBucket(FAILED_START);
-    expect(pod.calls().slice(0, 32).filter((call) => call.startsWith('java'))).toEqual([]);
+    expect(
+      pod
+        .calls()
+        .slice(0, 32)
+        .filter((call) => call.startsWith('java')),
+    ).toEqual([]);
   });
 });

@@ -19,7 +19,9 @@ const root = () => `file://${pod.path('state')}`;
 
 /** Runs the script for a run whose ConfigMap has the path. */
 function note(path: string, state = root()) {
-  pod.command('bin/curl', { run: `while [ "$1" != --output ]; do shift; done; echo '{"data":{"path":"${path}"}}' >"$2"; printf 200` });
+  pod.command('bin/curl', {
+    run: `while [ "$1" != --output ]; do shift; done; echo '{"data":{"path":"${path}"}}' >"$2"; printf 200`,
+  });
   return pod.script('note-start', [state, '/streams/fraud.r8', JOB, 'fraud', 'fraud-leader-r8', 'fraud-savepoint-r8']);
 }
 
@@ -47,7 +49,13 @@ test('in an object store Hadoop writes the start', () => {
   expect(pod.calls().pop()).toContain('FsShell -put -f -d - s3a://b/runs/fraud-leader-r8.start');
 });
 
-test.each(['put: Access Denied', "put: `s3a://b/runs': No such file or directory"])('the worker starts with a warning after "%s"', (err) => {
-  pod.command('bin/java', { when: '-put', err, code: 1 });
-  expect(note('s3://b/checkpoints/a/chk-1', 's3://b')).toMatchObject({ code: 0, out: expect.stringContaining("warning: the start of this run can't be written") });
-});
+test.each(['put: Access Denied', "put: `s3a://b/runs': No such file or directory"])(
+  'the worker starts with a warning after "%s"',
+  (err) => {
+    pod.command('bin/java', { when: '-put', err, code: 1 });
+    expect(note('s3://b/checkpoints/a/chk-1', 's3://b')).toMatchObject({
+      code: 0,
+      out: expect.stringContaining("warning: the start of this run can't be written"),
+    });
+  },
+);

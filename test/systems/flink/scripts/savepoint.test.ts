@@ -9,14 +9,20 @@ const LOCATION = 's3://shop-flink/streams/fraud/savepoints/r8/savepoint-000000-4
 const requestName = (number: number) => createHash('md5').update(`fraud-savepoint-r8 ${number}`).digest('hex');
 
 const COMPLETED = `{"status":{"id":"COMPLETED"},"operation":{"location":"${LOCATION}"}}`;
-const FAILED = '{"status":{"id":"COMPLETED"},"operation":{"failure-cause":{"class":"java.util.concurrent.CompletionException","stack-trace":"java.util.concurrent.CompletionException: a task is not running\\n\\tat x","serialized-throwable":"rO0A"}}}';
+const FAILED =
+  '{"status":{"id":"COMPLETED"},"operation":{"failure-cause":{"class":"java.util.concurrent.CompletionException","stack-trace":"java.util.concurrent.CompletionException: a task is not running\\n\\tat x","serialized-throwable":"rO0A"}}}';
 const IN_PROGRESS = '{"status":{"id":"IN_PROGRESS"},"operation":null}';
 const state = (status: string) => `{"jobs":[{"id":"${JOB}","status":"${status}"}]}`;
 
 let pod: FlinkPod;
 beforeEach(() => {
   pod = new FlinkPod({
-    NAMESPACE: 'streams', RECORD: 'fraud-savepoint-r8', REST: 'http://fraud-rest.streams.svc:8081', TARGET: 's3://shop-flink/streams/fraud/savepoints/r8', PAUSE_SECONDS: '0.01', WAIT_SECONDS: '100',
+    NAMESPACE: 'streams',
+    RECORD: 'fraud-savepoint-r8',
+    REST: 'http://fraud-rest.streams.svc:8081',
+    TARGET: 's3://shop-flink/streams/fraud/savepoints/r8',
+    PAUSE_SECONDS: '0.01',
+    WAIT_SECONDS: '100',
   });
   Object.assign(pod.environment, { JOB_ID: JOB, SERVICE_ACCOUNT_DIR: pod.path('account') });
   pod.write('account/token', 'the-token');
@@ -29,7 +35,14 @@ afterEach(() => pod.remove());
  * defines its kind.
  */
 function plays(answers: Partial<Record<'record' | 'make' | 'jobs' | 'look' | 'stop', string[]>>): void {
-  const all = { record: ['404 {}'], make: ['201 {}'], jobs: [`200 ${state('RUNNING')}`], look: ['404 {}'], stop: ['202 {"request-id":"x"}'], ...answers };
+  const all = {
+    record: ['404 {}'],
+    make: ['201 {}'],
+    jobs: [`200 ${state('RUNNING')}`],
+    look: ['404 {}'],
+    stop: ['202 {"request-id":"x"}'],
+    ...answers,
+  };
   for (const [kind, list] of Object.entries(all)) list.forEach((answer, i) => pod.write(`play/${kind}.${i}`, answer));
   pod.command('bin/curl', {
     run: [
@@ -59,14 +72,22 @@ test('the job is stopped with one request, and a ConfigMap with the location of 
   expect(out).toContain(`the job has stopped with the savepoint ${LOCATION}`);
   expect(code).toBe(0);
   expect(calls(`/jobs/${JOB}/stop`)).toHaveLength(1);
-  expect(calls('/stop')[0]).toContain(`{"drain":false,"targetDirectory":"s3://shop-flink/streams/fraud/savepoints/r8","triggerId":"${requestName(1)}"}`);
-  expect(calls('/namespaces/streams/configmaps').filter((call) => call.includes('--data')).at(-1)).toContain(`"immutable":true,"data":{"path":"${LOCATION}"}`);
+  expect(calls('/stop')[0]).toContain(
+    `{"drain":false,"targetDirectory":"s3://shop-flink/streams/fraud/savepoints/r8","triggerId":"${requestName(1)}"}`,
+  );
+  expect(
+    calls('/namespaces/streams/configmaps')
+      .filter((call) => call.includes('--data'))
+      .at(-1),
+  ).toContain(`"immutable":true,"data":{"path":"${LOCATION}"}`);
 });
 
 test('the ConfigMap has no labels of the workload, so that GitOps tools do not delete it', () => {
   plays({ look: [`200 ${COMPLETED}`] });
   stop();
-  expect(calls('/namespaces/streams/configmaps').filter((call) => call.includes('--data'))[0]).toContain('"labels":{"app.kubernetes.io/managed-by":"cdk8s-data"}');
+  expect(calls('/namespaces/streams/configmaps').filter((call) => call.includes('--data'))[0]).toContain(
+    '"labels":{"app.kubernetes.io/managed-by":"cdk8s-data"}',
+  );
 });
 
 test('Flink gets no request if the ConfigMap exists', () => {
@@ -103,21 +124,30 @@ test.each(['CREATED', 'RESTARTING', 'FAILING'])('the script waits for a job that
   expect(calls('/stop')).toHaveLength(1);
 });
 
-test.each(['FINISHED', 'CANCELED', 'FAILED'])('a job that is already %s cannot be stopped, and the Job does not retry', (status) => {
-  plays({ jobs: [`200 ${state(status)}`] });
-  const { code, out } = stop();
-  expect(code).toBe(3);
-  expect(out).toContain(`refused: the job is ${status}`);
-});
+test.each(['FINISHED', 'CANCELED', 'FAILED'])(
+  'a job that is already %s cannot be stopped, and the Job does not retry',
+  (status) => {
+    plays({ jobs: [`200 ${state(status)}`] });
+    const { code, out } = stop();
+    expect(code).toBe(3);
+    expect(out).toContain(`refused: the job is ${status}`);
+  },
+);
 
-test.each([['no leader', '000 '], ['a leader without a job', '200 {"jobs":[]}'], ['no elected leader', '503 {"errors":["Service temporarily unavailable due to an ongoing leader election. Please refresh."]}']])(
-  'the script waits for a limited time if there is %s', (_, answer) => {
-    plays({ jobs: [answer] });
-    const { code, out } = stop({ WAIT_SECONDS: '1' });
-    expect(code).toBe(1);
-    expect(out).toContain('no savepoint after 1 s');
-    expect(out.match(/waiting:/g)).toHaveLength(1);
-  });
+test.each([
+  ['no leader', '000 '],
+  ['a leader without a job', '200 {"jobs":[]}'],
+  [
+    'no elected leader',
+    '503 {"errors":["Service temporarily unavailable due to an ongoing leader election. Please refresh."]}',
+  ],
+])('the script waits for a limited time if there is %s', (_, answer) => {
+  plays({ jobs: [answer] });
+  const { code, out } = stop({ WAIT_SECONDS: '1' });
+  expect(code).toBe(1);
+  expect(out).toContain('no savepoint after 1 s');
+  expect(out.match(/waiting:/g)).toHaveLength(1);
+});
 
 test('the job is not stopped if the status of the savepoint is unknown', () => {
   plays({ look: ['500 {}'] });
@@ -129,7 +159,9 @@ test('the error contains the location of the savepoint if the ConfigMap cannot b
   plays({ look: [`200 ${COMPLETED}`], make: ['403 {}'] });
   const { code, out } = stop({ WAIT_SECONDS: '1' });
   expect(code).toBe(3);
-  expect(out).toContain(`the job has stopped with the savepoint ${LOCATION}, but the API server answers 403 for the new ConfigMap fraud-savepoint-r8`);
+  expect(out).toContain(
+    `the job has stopped with the savepoint ${LOCATION}, but the API server answers 403 for the new ConfigMap fraud-savepoint-r8`,
+  );
 });
 
 test('a ConfigMap that was created in the meantime is used', () => {

@@ -4,7 +4,10 @@ import { FlinkPod } from './flink';
 const JOB = '00000000b4c81ca80000000000000000';
 const NO_RECORD = '{"items":[]}';
 /** The ConfigMap of the leaders as Flink 2.3.0 writes it. It has no counter before the first checkpoint or restore. */
-const record = (counter?: number) => JSON.stringify({ items: [{ metadata: { name: `fraud-${JOB}-config-map` }, data: { counter: counter?.toString() } }] });
+const record = (counter?: number) =>
+  JSON.stringify({
+    items: [{ metadata: { name: `fraud-${JOB}-config-map` }, data: { counter: counter?.toString() } }],
+  });
 
 let pod: FlinkPod;
 beforeEach(() => {
@@ -70,9 +73,12 @@ describe('a worker starts', () => {
     expect(work([NO_RECORD, record(), record(11)]).started).toBe(true);
   });
 
-  test('with a warning if it can\'t read the store, but the leaders have state', () => {
+  test("with a warning if it can't read the store, but the leaders have state", () => {
     pod.command('bin/java', { err: 'ls: access denied', code: 1 });
-    expect(work([record(11)], 's3://bucket/fraud')).toMatchObject({ started: true, out: expect.stringContaining("can't be listed") });
+    expect(work([record(11)], 's3://bucket/fraud')).toMatchObject({
+      started: true,
+      out: expect.stringContaining("can't be listed"),
+    });
   });
 });
 
@@ -91,6 +97,9 @@ describe('after the loss of the Kubernetes cluster, a worker waits until it is s
 
   test('if only the leaders have access to the store yet', () => {
     pod.command('bin/java', { err: 'ls: access denied', code: 1 });
-    expect(work([record()], 's3://bucket/fraud')).toMatchObject({ started: false, out: expect.stringContaining('access denied') });
+    expect(work([record()], 's3://bucket/fraud')).toMatchObject({
+      started: false,
+      out: expect.stringContaining('access denied'),
+    });
   });
 });

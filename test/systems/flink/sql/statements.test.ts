@@ -5,7 +5,10 @@ const INSERT = 'INSERT INTO a SELECT * FROM b;';
 const check = (script: unknown) => complaint(() => checkedStatements('sql', script as string));
 
 test('semicolons in comments, texts and names end no statement', () => {
-  expect(statementsOf("SELECT 'a;''--', `b;` -- it's; c\nFROM /* ;\n' */ d;;\nEND")).toEqual(["SELECT 'a;''--', `b;` FROM d", 'END']);
+  expect(statementsOf("SELECT 'a;''--', `b;` -- it's; c\nFROM /* ;\n' */ d;;\nEND")).toEqual([
+    "SELECT 'a;''--', `b;` FROM d",
+    'END',
+  ]);
 });
 
 test.each([
@@ -23,9 +26,21 @@ test.each([
   ['no text', undefined, 'expected a text with SQL'],
   ['only a comment', '-- later', 'expected a text with SQL'],
   ['the name of a file', '/opt/job.sql', "Write statements: readFileSync('/opt/job.sql', 'utf8')"],
-  ['two INSERTs', `${INSERT}\n${INSERT}`, 'they start 2 jobs, but a processor runs one. Write all INSERT statements into one EXECUTE STATEMENT SET'],
-  ['an INSERT after a statement set', `EXECUTE STATEMENT SET BEGIN ${INSERT}${INSERT} END; ${INSERT}`, 'they start 2 jobs'],
-  ['a setting on which a guarantee depends', `set 'execution.checkpointing.interval'='1 h'; ${INSERT}`, "they change the setting 'execution.checkpointing.interval'"],
+  [
+    'two INSERTs',
+    `${INSERT}\n${INSERT}`,
+    'they start 2 jobs, but a processor runs one. Write all INSERT statements into one EXECUTE STATEMENT SET',
+  ],
+  [
+    'an INSERT after a statement set',
+    `EXECUTE STATEMENT SET BEGIN ${INSERT}${INSERT} END; ${INSERT}`,
+    'they start 2 jobs',
+  ],
+  [
+    'a setting on which a guarantee depends',
+    `set 'execution.checkpointing.interval'='1 h'; ${INSERT}`,
+    "they change the setting 'execution.checkpointing.interval'",
+  ],
 ])('a script with %s is refused', (_, script, message) => {
   expect(check(script)).toContain(message);
 });
@@ -33,7 +48,9 @@ test.each([
 test('a password in an option gives a warning that does not repeat it, and a reference to a file gives none', () => {
   const warned = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
   try {
-    check(`CREATE TABLE a WITH ('properties.ssl.key.password' = '\${directory:/a:b}', 'key.format' = 'raw'); ${INSERT}`);
+    check(
+      `CREATE TABLE a WITH ('properties.ssl.key.password' = '\${directory:/a:b}', 'key.format' = 'raw'); ${INSERT}`,
+    );
     expect(warned).not.toHaveBeenCalled();
     check(`CREATE TABLE a WITH ('password' = 'hunter2'); ${INSERT}`);
     expect(warned.mock.calls.join()).toContain("the value of 'password' is readable in the manifests");

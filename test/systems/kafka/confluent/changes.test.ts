@@ -16,7 +16,9 @@ function manifests({ topic = {}, user, ...props }: Program) {
   return objects();
 }
 
-const sized = (gibibytes: number, storageClass?: string) => ({ storage: DataStorage.persistent(Size.gibibytes(gibibytes), { storageClass }) });
+const sized = (gibibytes: number, storageClass?: string) => ({
+  storage: DataStorage.persistent(Size.gibibytes(gibibytes), { storageClass }),
+});
 
 test.each<[string, Program, Program, string, string]>([
   ['more brokers', {}, { replicas: 9 }, 'moved', 'Self-Balancing'],
@@ -32,31 +34,54 @@ test.each<[string, Program, Program, string, string]>([
   ['an older release', {}, { version: KafkaVersion.V4_2_0 }, 'ignored', 'metadata version is 4.3'],
   ['a shorter retention of the brokers', {}, { config: { 'log.retention.ms': '1000' } }, 'expiry', 'orders'],
   ['a shorter retention of a topic', {}, { topic: { config: { 'retention.ms': '1000' } } }, 'expiry', 'records'],
-  ['a removed setting of a topic', { topic: { config: { 'retention.ms': '1000' } } }, {}, 'ignored', 'may leave retention.ms=1000'],
-  ['a removed setting that deletes records if it is reset', { topic: { config: { 'retention.ms': '-1' } } }, {}, 'expiry', 'records'],
+  [
+    'a removed setting of a topic',
+    { topic: { config: { 'retention.ms': '1000' } } },
+    {},
+    'ignored',
+    'may leave retention.ms=1000',
+  ],
+  [
+    'a removed setting that deletes records if it is reset',
+    { topic: { config: { 'retention.ms': '-1' } } },
+    {},
+    'expiry',
+    'records',
+  ],
   ['smaller records', {}, { topic: { config: { 'max.message.bytes': '1000' } } }, 'endpoint', '1000'],
   ['more partitions', {}, { topic: { partitions: 24 } }, 'ignored', 'existing topic'],
   ['a removed topic', {}, { topic: false }, 'removed-state', 'with all its records'],
   ['a removed user', {}, { user: false }, 'ignored', "revoke('User:CN=shop,OU=events,O=orders')"],
 ])('%s', (_, was, is, rule, says) => {
   const findings = compare(manifests(was), manifests(is));
-  expect(findings).toContainEqual(expect.objectContaining({ rule: `change/${rule}`, todo: expect.stringContaining(says) }));
+  expect(findings).toContainEqual(
+    expect.objectContaining({ rule: `change/${rule}`, todo: expect.stringContaining(says) }),
+  );
   expect(findings.filter((finding) => finding.rule === 'change/unknown-kind')).toEqual([]);
 });
 
-test.each([['built-in objects', undefined], ['Strimzi', STRIMZI]])('a move to %s leaves the data behind, although the resources are kept', (_, operator) => {
-  expect(compare(manifests({ topic: false }), manifests({ topic: false, operator })))
-    .toContainEqual(expect.objectContaining({ rule: 'change/removed-state', todo: expect.stringContaining('takes its place') }));
+test.each([
+  ['built-in objects', undefined],
+  ['Strimzi', STRIMZI],
+])('a move to %s leaves the data behind, although the resources are kept', (_, operator) => {
+  expect(compare(manifests({ topic: false }), manifests({ topic: false, operator }))).toContainEqual(
+    expect.objectContaining({ rule: 'change/removed-state', todo: expect.stringContaining('takes its place') }),
+  );
 });
 
 test('a removed cluster is kept if the added one has another name', () => {
-  const findings = compare(manifests({ topic: false }), manifests({ topic: false, operator: undefined, clusterName: 'other' }));
+  const findings = compare(
+    manifests({ topic: false }),
+    manifests({ topic: false, operator: undefined, clusterName: 'other' }),
+  );
   expect(findings.filter(({ object }) => object.kind === 'Kafka').map(({ rule }) => rule)).toEqual(['change/kept']);
 });
 
 test('without Self-Balancing no partitions move to new brokers', () => {
   const config = { 'confluent.balancer.enable': 'false' };
-  expect(compare(manifests({ config }), manifests({ config, replicas: 9 })).map(({ rule }) => rule)).not.toContain('change/moved');
+  expect(compare(manifests({ config }), manifests({ config, replicas: 9 })).map(({ rule }) => rule)).not.toContain(
+    'change/moved',
+  );
 });
 
 test('a shorter retention of the brokers deletes nothing in a topic with its own', () => {

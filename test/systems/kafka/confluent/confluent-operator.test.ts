@@ -1,24 +1,43 @@
 import { App, Chart, Size, Testing } from 'cdk8s';
 import { declare } from './declare';
-import { ConfluentOperator, ConfluentOperatorProps, DataStorage, KafkaCluster, KafkaVersion, OperatorInstall, Platform } from '../../../../src';
+import {
+  ConfluentOperator,
+  ConfluentOperatorProps,
+  DataStorage,
+  KafkaCluster,
+  KafkaVersion,
+  OperatorInstall,
+  Platform,
+} from '../../../../src';
 
 function install(props: Partial<ConfluentOperatorProps> = {}) {
   const app = new App();
   Platform.onPrem({ kubernetesVersion: '1.34' }).applyTo(app);
   const chart = new Chart(app, 'operators', { namespace: 'confluent' });
-  const operator = new ConfluentOperator(chart, 'confluent', { version: '3.4.0', install: OperatorInstall.flux(), ...props });
+  const operator = new ConfluentOperator(chart, 'confluent', {
+    version: '3.4.0',
+    install: OperatorInstall.flux(),
+    ...props,
+  });
   return { operator, objects: Testing.synth(chart) };
 }
 
 let stderr: jest.SpyInstance;
-beforeEach(() => { stderr = jest.spyOn(process.stderr, 'write').mockReturnValue(true); });
+beforeEach(() => {
+  stderr = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
+});
 afterEach(() => stderr.mockRestore());
 const licenceWarnings = () => stderr.mock.calls.filter(([text]) => /licence after 30 days/.test(text));
 
 test('an app with two clusters warns of the trial once', () => {
   const operator = ConfluentOperator.existing({ version: '3.4.0', watches: ['orders'] });
   const { chart, brokers } = declare({ operator });
-  new KafkaCluster(chart, 'audit', { version: KafkaVersion.V4_3_1, replicas: 3, storage: DataStorage.persistent(Size.gibibytes(1)), operator });
+  new KafkaCluster(chart, 'audit', {
+    version: KafkaVersion.V4_3_1,
+    replicas: 3,
+    storage: DataStorage.persistent(Size.gibibytes(1)),
+    operator,
+  });
   expect(brokers().spec.license).toBeUndefined();
   expect(licenceWarnings()).toHaveLength(1);
 });
@@ -27,7 +46,10 @@ test("with the operator's licence, the members use it and nothing is printed", (
   const { operator, objects } = install({ watches: ['orders'], licenseSecret: 'confluent-license' });
   const { brokers, controllers } = declare({ operator });
   expect(objects[1].spec.values.license).toEqual({ secretRef: 'confluent-license' });
-  expect([brokers().spec.license, controllers().spec.license]).toEqual([{ globalLicense: true }, { globalLicense: true }]);
+  expect([brokers().spec.license, controllers().spec.license]).toEqual([
+    { globalLicense: true },
+    { globalLicense: true },
+  ]);
   expect(licenceWarnings()).toEqual([]);
 });
 
@@ -47,8 +69,20 @@ test('Flux installs the chart that belongs to the version, and the operator also
 });
 
 test('Argo CD installs it for all namespaces, with the settings of its pods', () => {
-  const pods = { nodeSelector: { pool: 'system' }, imagePullSecrets: ['mirror'], labels: { team: 'data' }, environment: { TZ: 'UTC' }, priorityClass: 'high' };
-  const [{ spec }] = install({ install: OperatorInstall.argoCd(), watchesAll: true, replicas: 2, imageRegistry: 'mirror.example.com', pods }).objects;
+  const pods = {
+    nodeSelector: { pool: 'system' },
+    imagePullSecrets: ['mirror'],
+    labels: { team: 'data' },
+    environment: { TZ: 'UTC' },
+    priorityClass: 'high',
+  };
+  const [{ spec }] = install({
+    install: OperatorInstall.argoCd(),
+    watchesAll: true,
+    replicas: 2,
+    imageRegistry: 'mirror.example.com',
+    pods,
+  }).objects;
   expect(spec.source.helm.valuesObject).toEqual({
     namespaced: false,
     kRaftEnabled: true,
@@ -67,7 +101,11 @@ test.each<[string, Partial<ConfluentOperatorProps>, RegExp]>([
   ['a version with an unknown chart', { version: '3.4.1' }, /chartVersion: got none.*helm search repo/],
   ["the operator's version as that of the chart", { chartVersion: '3.4.0' }, /numbers its charts separately/],
   ['two pull Secrets', { pods: { imagePullSecrets: ['a', 'b'] } }, /only one/],
-  ['a licence instead of its Secret, without printing it', { licenseSecret: 'eyJhbGci.eyJpc3Mi' }, /^(?!.*eyJ).*licenseSecret: /],
+  [
+    'a licence instead of its Secret, without printing it',
+    { licenseSecret: 'eyJhbGci.eyJpc3Mi' },
+    /^(?!.*eyJ).*licenseSecret: /,
+  ],
 ])('refuses %s', (_, props, error) => {
   expect(() => install(props)).toThrow(error);
 });

@@ -15,6 +15,10 @@ export function declare(props: Partial<KafkaClusterProps> = {}) {
 }
 
 /** Returns the environment of a pod's first container. */
-export function variablesOf({ spec }: { spec: { containers: { env: { name: string; value?: string }[] }[] } }): Record<string, string | undefined> {
+export function variablesOf({
+  spec,
+}: {
+  spec: { containers: { env: { name: string; value?: string }[] }[] };
+}): Record<string, string | undefined> {
   return Object.fromEntries(spec.containers[0].env.map(({ name, value }) => [name, value]));
 }

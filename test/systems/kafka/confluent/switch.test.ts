@@ -25,20 +25,36 @@ describe('one program has on built-in objects, Strimzi and Confluent', () => {
     const [builtin, strimzi, confluent] = onAll(shop);
     const topic = ({ objects }: Declared) => objects().find(({ kind }) => kind === 'KafkaTopic').spec;
     expect(variablesOf(builtin.job()).TOPICS).toBe('Orders_v2 12 3 retention.ms=1000\n');
-    expect(topic(strimzi)).toEqual({ topicName: 'Orders_v2', partitions: 12, replicas: 3, config: { 'retention.ms': '1000' } });
-    expect(topic(confluent)).toMatchObject({ name: 'Orders_v2', partitionCount: 12, replicas: 3, configs: { 'retention.ms': '1000' } });
+    expect(topic(strimzi)).toEqual({
+      topicName: 'Orders_v2',
+      partitions: 12,
+      replicas: 3,
+      config: { 'retention.ms': '1000' },
+    });
+    expect(topic(confluent)).toMatchObject({
+      name: 'Orders_v2',
+      partitionCount: 12,
+      replicas: 3,
+      configs: { 'retention.ms': '1000' },
+    });
     expect(variablesOf(confluent.job()).TOPICS).toBeUndefined();
   });
 
   test('the same address, with a Service behind it', () => {
-    const addresses = onAll((declared) => [declared.cluster.bootstrapServers(shop(declared).web), declared.object('Service', 'events').spec.ports[0].port]);
+    const addresses = onAll((declared) => [
+      declared.cluster.bootstrapServers(shop(declared).web),
+      declared.object('Service', 'events').spec.ports[0].port,
+    ]);
     expect(addresses).toEqual(Array(3).fill(['events.orders.svc:9092', 9092]));
   });
 
   test('the same grants', () => {
     const all = onAll(shop);
     const [builtin, strimzi, confluent] = all.map(({ cluster }) => cluster.plan.principals);
-    expect(builtin!.map(({ name, rights }) => [name, rights.length])).toEqual([['web', 1], ['billing', 2]]);
+    expect(builtin!.map(({ name, rights }) => [name, rights.length])).toEqual([
+      ['web', 1],
+      ['billing', 2],
+    ]);
     expect([strimzi, confluent]).toEqual([builtin, builtin]);
     expect(variablesOf(all[2].job()).ACLS).toBe(variablesOf(all[0].job()).ACLS);
   });
@@ -69,8 +85,14 @@ describe('one program has on built-in objects, Strimzi and Confluent', () => {
 });
 
 test('clients on Confluent get the same objects as on built-in objects', () => {
-  const [builtin, , confluent] = onAll((declared) => shop(declared).objects().filter(({ metadata }) => /web|billing/.test(metadata.name)));
-  expect(builtin.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['Certificate', 'ConfigMap', 'Deployment', 'NetworkPolicy']));
+  const [builtin, , confluent] = onAll((declared) =>
+    shop(declared)
+      .objects()
+      .filter(({ metadata }) => /web|billing/.test(metadata.name)),
+  );
+  expect(builtin.map(({ kind }) => kind)).toEqual(
+    expect.arrayContaining(['Certificate', 'ConfigMap', 'Deployment', 'NetworkPolicy']),
+  );
   expect(confluent).toEqual(builtin);
 });
 

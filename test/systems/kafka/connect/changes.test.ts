@@ -18,7 +18,10 @@ function without(db: Captured['db']): Chart {
   return chart;
 }
 
-describe.each([['one instance', {}], ['CloudNativePG', STANDBYS]])('a capture of %s', (_, db) => {
+describe.each([
+  ['one instance', {}],
+  ['CloudNativePG', STANDBYS],
+])('a capture of %s', (_, db) => {
   const restore = { store: ObjectStore.s3({ bucket: 'shop-backups' }), clusterName: 'db' };
 
   test('is added and suspended without a stop', () => {
@@ -26,7 +29,8 @@ describe.each([['one instance', {}], ['CloudNativePG', STANDBYS]])('a capture of
     expect(checked(capture({ db }), capture({ db, options: { suspended: true } })).stops).toBe(false);
   });
 
-  test('loses its slot with its name', () => expect(checked(capture({ db }), capture({ db, name: 'sales' }))).toEqual(stopped('its slot is dropped')));
+  test('loses its slot with its name', () =>
+    expect(checked(capture({ db }), capture({ db, name: 'sales' }))).toEqual(stopped('its slot is dropped')));
 
   test('needs allowsCaptures when it is the last one to go', () => {
     expect(checked(capture({ db }), without(db))).toEqual(stopped('write allowsCaptures: true'));
@@ -35,12 +39,18 @@ describe.each([['one instance', {}], ['CloudNativePG', STANDBYS]])('a capture of
   });
 
   test('lacks the existing rows of an added table', () => {
-    expect(checked(capture({ db }), capture({ db, options: { tables: ['public.orders', 'public.items'] } }))).toEqual(stopped('existing rows of public.items are not copied'));
+    expect(checked(capture({ db }), capture({ db, options: { tables: ['public.orders', 'public.items'] } }))).toEqual(
+      stopped('existing rows of public.items are not copied'),
+    );
   });
 
   test('has no slot after a restore, in place or in another cluster', () => {
-    expect(checked(capture({ db }), capture({ db: { ...db, restore } }))).toEqual(stopped('has no slot, and the connector fails'));
-    expect(checked(capture({ db }), capture({ db: { ...db, restore }, dbId: 'db2' }))).toEqual(stopped('no other cluster has the slot'));
+    expect(checked(capture({ db }), capture({ db: { ...db, restore } }))).toEqual(
+      stopped('has no slot, and the connector fails'),
+    );
+    expect(checked(capture({ db }), capture({ db: { ...db, restore }, dbId: 'db2' }))).toEqual(
+      stopped('no other cluster has the slot'),
+    );
   });
 });
 
@@ -54,7 +64,10 @@ test.each([
 
 test('a capture has no connector at a replica site, and its slot does not move to the other site', () => {
   function east(primary: PostgresPrimary) {
-    const stores = (name: string) => ({ store: ObjectStore.s3({ bucket: `shop-${name}` }), remoteAccess: ObjectStore.s3({ bucket: `shop-${name}` }) });
+    const stores = (name: string) => ({
+      store: ObjectStore.s3({ bucket: `shop-${name}` }),
+      remoteAccess: ObjectStore.s3({ bucket: `shop-${name}` }),
+    });
     const sites = new PostgresSites({ primary, sites: ['east', 'west'].map((name) => ({ name, ...stores(name) })) });
     const [declared] = ['east', 'west'].map((name) => captured({ db: { ...STANDBYS, site: sites.site(name) } }));
     return declared;
@@ -64,7 +77,10 @@ test('a capture has no connector at a replica site, and its slot does not move t
   expect(checked(before.chart, after.chart)).toEqual(stopped('the slot does not move to west'));
 });
 
-describe.each<[string, Workers]>([['built-in objects', {}], ['Strimzi', { cluster: STRIMZI }]])('on %s', (_, on) => {
+describe.each<[string, Workers]>([
+  ['built-in objects', {}],
+  ['Strimzi', { cluster: STRIMZI }],
+])('on %s', (_, on) => {
   function sink(name?: string, connectName?: string): Chart {
     const { chart, events, connect } = workers({ ...on, props: { connectName } });
     const orders = events.addTopic('orders', { partitions: 1 });
@@ -80,11 +96,15 @@ describe.each<[string, Workers]>([['built-in objects', {}], ['Strimzi', { cluste
     return chart;
   }
 
-  test('a removed connector keeps its positions', () => expect(checked(sink('archive'), sink()).text).toContain('Its positions stay in Kafka'));
+  test('a removed connector keeps its positions', () =>
+    expect(checked(sink('archive'), sink()).text).toContain('Its positions stay in Kafka'));
 
-  test('a renamed connector starts again', () => expect(checked(sink('archive'), sink('lake'))).toEqual(stopped('lake starts without its positions')));
+  test('a renamed connector starts again', () =>
+    expect(checked(sink('archive'), sink('lake'))).toEqual(stopped('lake starts without its positions')));
 
-  test('renamed workers start again', () => expect(checked(sink('archive'), sink('archive', 'other'))).toEqual(stopped('if other replaces it')));
+  test('renamed workers start again', () =>
+    expect(checked(sink('archive'), sink('archive', 'other'))).toEqual(stopped('if other replaces it')));
 
-  test('a mirror must not continue in another source', () => expect(checked(mirror('old'), mirror('older'))).toEqual(stopped('offsets of the old source')));
+  test('a mirror must not continue in another source', () =>
+    expect(checked(mirror('old'), mirror('older'))).toEqual(stopped('offsets of the old source')));
 });

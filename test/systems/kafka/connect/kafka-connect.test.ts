@@ -4,34 +4,51 @@ import { Delivery, Failure, KafkaConnectorOptions, Metrics, Risk, Rule } from '.
 
 const CHECKSUM = 'a'.repeat(64);
 const PLUGIN = { url: 'https://repo.example.com/sink.zip', sha256: CHECKSUM };
-const properties = (change?: Workers): string => synth(workers(change).chart).find('ConfigMap', 'connect-worker').data['worker.properties'];
+const properties = (change?: Workers): string =>
+  synth(workers(change).chart).find('ConfigMap', 'connect-worker').data['worker.properties'];
 
 describe('workers', () => {
   test('keep their state in compacted topics with the copies of the cluster, and may use nothing else', () => {
     const { topics, rights } = synth(workers().chart);
-    expect(topics('events')).toEqual(['config 1', 'offset 5', 'status 5'].map((topic) => `connect-${topic} 3 cleanup.policy=compact`));
-    expect(new Set(rights('events').map((right) => right.replace(/^\S+ /, '')))).toEqual(new Set([
-      'GROUP LITERAL connect', 'TOPIC LITERAL connect-config', 'TOPIC LITERAL connect-offset', 'TOPIC LITERAL connect-status',
-      'TRANSACTIONAL_ID LITERAL connect-cluster-connect', 'TRANSACTIONAL_ID PREFIXED connect-',
-    ]));
+    expect(topics('events')).toEqual(
+      ['config 1', 'offset 5', 'status 5'].map((topic) => `connect-${topic} 3 cleanup.policy=compact`),
+    );
+    expect(new Set(rights('events').map((right) => right.replace(/^\S+ /, '')))).toEqual(
+      new Set([
+        'GROUP LITERAL connect',
+        'TOPIC LITERAL connect-config',
+        'TOPIC LITERAL connect-offset',
+        'TOPIC LITERAL connect-status',
+        'TRANSACTIONAL_ID LITERAL connect-cluster-connect',
+        'TRANSACTIONAL_ID PREFIXED connect-',
+      ]),
+    );
   });
 
   test('admit only each other and their Jobs at the REST API', () => {
     const [{ from, ports }, ...others] = synth(workers().chart).find('NetworkPolicy', 'connect-worker').spec.ingress;
     expect([ports, others]).toEqual([[{ port: 8083, protocol: 'TCP' }], []]);
-    expect(from.map(({ podSelector }: any) => podSelector.matchLabels['app.kubernetes.io/component'])).toEqual(['worker', 'connectors', 'restart', 'sync']);
+    expect(from.map(({ podSelector }: any) => podSelector.matchLabels['app.kubernetes.io/component'])).toEqual([
+      'worker',
+      'connectors',
+      'restart',
+      'sync',
+    ]);
   });
 
   test('spread over the zones if their cluster survives one, and are evicted one at a time', () => {
     const { pod, find } = synth(workers({ cluster: { guarantees: { survives: Failure.ZONE } } }).chart);
     expect(pod('Deployment', 'connect-worker').topologySpreadConstraints).toContainEqual(
-      expect.objectContaining({ topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'DoNotSchedule' }));
+      expect.objectContaining({ topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'DoNotSchedule' }),
+    );
     expect(find('PodDisruptionBudget', 'connect-worker').spec.maxUnavailable).toBe(1);
   });
 
   test('use transactions by default, and stay one restart away from them otherwise', () => {
     expect(properties()).toContain('exactly.once.source.support=enabled\n');
-    expect(properties({ props: { guarantees: { delivery: Delivery.AT_LEAST_ONCE } } })).toContain('exactly.once.source.support=preparing\n');
+    expect(properties({ props: { guarantees: { delivery: Delivery.AT_LEAST_ONCE } } })).toContain(
+      'exactly.once.source.support=preparing\n',
+    );
   });
 
   test('scan for plugins only if the user has some', () => {
@@ -40,13 +57,24 @@ describe('workers', () => {
   });
 
   test('run on a cluster without TLS and users', () => {
-    const acceptedRisks = [Rule.SECURITY_ENCRYPTED, Rule.SECURITY_AUTHENTICATED].map((rule) => Risk.accept(rule, 'it runs on a laptop'));
-    expect(properties({ cluster: { plaintext: true, acceptedRisks } })).toContain('producer.security.protocol=PLAINTEXT\n');
+    const acceptedRisks = [Rule.SECURITY_ENCRYPTED, Rule.SECURITY_AUTHENTICATED].map((rule) =>
+      Risk.accept(rule, 'it runs on a laptop'),
+    );
+    expect(properties({ cluster: { plaintext: true, acceptedRisks } })).toContain(
+      'producer.security.protocol=PLAINTEXT\n',
+    );
   });
 
   test('may download their plugins in a namespace that denies egress', () => {
-    const { find } = synth(workers({ props: { plugins: [PLUGIN, { ...PLUGIN, url: 'http://nexus:8081/a.jar' }] }, platform: { egress: {} } }).chart);
-    for (const port of [443, 8081]) expect(find('NetworkPolicy', `connect-egress-to-${port}`).spec.egress).toEqual([{ ports: [{ port, protocol: 'TCP' }] }]);
+    const { find } = synth(
+      workers({ props: { plugins: [PLUGIN, { ...PLUGIN, url: 'http://nexus:8081/a.jar' }] }, platform: { egress: {} } })
+        .chart,
+    );
+    for (const port of [443, 8081]) {
+      expect(find('NetworkPolicy', `connect-egress-to-${port}`).spec.egress).toEqual([
+        { ports: [{ port, protocol: 'TCP' }] },
+      ]);
+    }
   });
 
   test('have their tasks restarted although a pod hangs on a lost node, and keep no failed run until KubeJobFailed fires', () => {
@@ -56,9 +84,15 @@ describe('workers', () => {
   });
 
   test('get alerts with metrics', () => {
-    const { rules } = synth(workers({ props: { metrics: Metrics.ofSystem() } }).chart).find('PrometheusRule', 'connect').spec.groups[0];
+    const { rules } = synth(workers({ props: { metrics: Metrics.ofSystem() } }).chart).find('PrometheusRule', 'connect')
+      .spec.groups[0];
     expect(rules.map(({ alert }: any) => alert)).toEqual([
-      'KafkaConnectorFailed', 'KafkaMirrorStalled', 'KafkaMirrorWithoutTasks', 'KafkaConnectWorkersMissing', 'KafkaConnectNotRunning', 'KafkaConnectJobFailed',
+      'KafkaConnectorFailed',
+      'KafkaMirrorStalled',
+      'KafkaMirrorWithoutTasks',
+      'KafkaConnectWorkersMissing',
+      'KafkaConnectNotRunning',
+      'KafkaConnectJobFailed',
     ]);
   });
 
@@ -71,13 +105,29 @@ describe('workers', () => {
   });
 
   test.each<[string, Workers['props'], RegExp]>([
-    ['a plugin without a checksum', { plugins: [{ url: PLUGIN.url } as any] }, /plugins\[0\]\.sha256: got nothing.*curl -fsSL https:\/\/repo\.example\.com\/sink\.zip \| sha256sum/],
-    ['a password in the address of a plugin', { plugins: [{ ...PLUGIN, url: 'https://me:pw@repo.example.com/a.zip' }] }, /plugins\[0\]\.url: (?!.*me:pw)/],
+    [
+      'a plugin without a checksum',
+      { plugins: [{ url: PLUGIN.url } as any] },
+      /plugins\[0\]\.sha256: got nothing.*curl -fsSL https:\/\/repo\.example\.com\/sink\.zip \| sha256sum/,
+    ],
+    [
+      'a password in the address of a plugin',
+      { plugins: [{ ...PLUGIN, url: 'https://me:pw@repo.example.com/a.zip' }] },
+      /plugins\[0\]\.url: (?!.*me:pw)/,
+    ],
     ['no cluster', { kafka: undefined }, /kafka: got nothing/],
     ['one worker that must survive a node', { replicas: 1 }, /availability\/single-point/],
-    ['more than the cluster survives', { guarantees: { survives: Failure.ZONE } }, /guarantees.survives of the Kafka cluster events/],
+    [
+      'more than the cluster survives',
+      { guarantees: { survives: Failure.ZONE } },
+      /guarantees.survives of the Kafka cluster events/,
+    ],
     ['another group', { config: { 'group.id': 'x' } }, /config\['group.id'\]: it can't be set/],
-    ['a password as text', { config: { 'value.converter.basic.auth.user.info': 'me:pw' } }, /a secret would be readable.*\$\{env:NAME\}/],
+    [
+      'a password as text',
+      { config: { 'value.converter.basic.auth.user.info': 'me:pw' } },
+      /a secret would be readable.*\$\{env:NAME\}/,
+    ],
     ['too little memory', { resources: { memory: { limit: Size.mebibytes(256) } } }, /at least 512 MiB/],
   ])('refuse %s', (_, props, error) => expect(() => synth(workers({ props }).chart)).toThrow(error));
 });
@@ -92,16 +142,28 @@ describe('a connector', () => {
   test('reads its topics in a group of its own', () => {
     const { settings, rights } = synth(declared({ parallelism: 3 }).chart);
     expect(settings('archive')).toEqual({
-      'name': 'archive', 'connector.class': SINK.className, 'tasks.max': '3', 'topics': 'orders', 'consumer.override.group.id': 'connect-archive',
+      'name': 'archive',
+      'connector.class': SINK.className,
+      'tasks.max': '3',
+      'topics': 'orders',
+      'consumer.override.group.id': 'connect-archive',
     });
-    expect(rights('events')).toEqual(expect.arrayContaining(['READ GROUP LITERAL connect-archive', 'READ TOPIC LITERAL orders']));
+    expect(rights('events')).toEqual(
+      expect.arrayContaining(['READ GROUP LITERAL connect-archive', 'READ TOPIC LITERAL orders']),
+    );
   });
 
   test('refers to the file of a Secret, which is mounted once', () => {
     const secrets = ['user', 'password'].map((key) => ({ setting: `connection.${key}`, secretName: 'warehouse', key }));
     const { settings, pod } = synth(declared({ secrets }).chart);
-    expect(settings('archive')['connection.password']).toBe('${directory:/etc/kafka-connect/secrets/warehouse:password}');
-    expect(pod('Deployment', 'connect-worker').containers[0].volumeMounts.filter(({ mountPath }: any) => mountPath.endsWith('/warehouse'))).toHaveLength(1);
+    expect(settings('archive')['connection.password']).toBe(
+      '${directory:/etc/kafka-connect/secrets/warehouse:password}',
+    );
+    expect(
+      pod('Deployment', 'connect-worker').containers[0].volumeMounts.filter(({ mountPath }: any) =>
+        mountPath.endsWith('/warehouse'),
+      ),
+    ).toHaveLength(1);
   });
 
   test('takes a grant, which reaches the workers', () => {
@@ -109,26 +171,46 @@ describe('a connector', () => {
     postgres(chart, 'db').addDatabase('reports').grantReadWriteData(connector);
     const { variables, find } = synth(chart);
     expect(variables('Deployment', 'connect-worker')).toMatchObject({ PGDATABASE: 'reports', PGUSER: 'connect' });
-    expect(find('NetworkPolicy', 'db-client-connect').spec.ingress[0].from[0].podSelector.matchLabels['app.kubernetes.io/component']).toBe('worker');
+    expect(
+      find('NetworkPolicy', 'db-client-connect').spec.ingress[0].from[0].podSelector.matchLabels[
+        'app.kubernetes.io/component'
+      ],
+    ).toBe('worker');
   });
 
-  test.each<Partial<KafkaConnectorOptions>>([{ suspended: true }, { config: { 'flush.size': '9' } }])('changes by a new Job and no new workers: %j', (options) => {
-    const [before, after] = [{}, options].map((each) => synth(declared(each).chart));
-    expect(after.find('Job', 'connect-sync').metadata.name).not.toBe(before.find('Job', 'connect-sync').metadata.name);
-    expect(after.find('Deployment', 'connect-worker')).toEqual(before.find('Deployment', 'connect-worker'));
-  });
+  test.each<Partial<KafkaConnectorOptions>>([{ suspended: true }, { config: { 'flush.size': '9' } }])(
+    'changes by a new Job and no new workers: %j',
+    (options) => {
+      const [before, after] = [{}, options].map((each) => synth(declared(each).chart));
+      expect(after.find('Job', 'connect-sync').metadata.name).not.toBe(
+        before.find('Job', 'connect-sync').metadata.name,
+      );
+      expect(after.find('Deployment', 'connect-worker')).toEqual(before.find('Deployment', 'connect-worker'));
+    },
+  );
 
   test.each([
-    ['connection.password', 'hunter2'], ['aws.secret.access.key', 'hunter2'], ['snowflake.private.key', 'hunter2'], ['splunk.hec.token', 'hunter2'],
-    ['connection.uri', 'mongodb://me:hunter2@mongo/db'], ['connection.url', 'jdbc:postgresql://db/x?user=${env:PGUSER}&password=hunter2'],
+    ['connection.password', 'hunter2'],
+    ['aws.secret.access.key', 'hunter2'],
+    ['snowflake.private.key', 'hunter2'],
+    ['splunk.hec.token', 'hunter2'],
+    ['connection.uri', 'mongodb://me:hunter2@mongo/db'],
+    ['connection.url', 'jdbc:postgresql://db/x?user=${env:PGUSER}&password=hunter2'],
   ])('refuses the secret in %s, without printing it', (key, value) => {
-    expect(() => declared({ config: { [key]: value } })).toThrow(/^(?!.*hunter2).*a secret would be readable.*write secrets:/);
+    expect(() => declared({ config: { [key]: value } })).toThrow(
+      /^(?!.*hunter2).*a secret would be readable.*write secrets:/,
+    );
   });
 
   test.each([
-    ['connection.uri', 'mongodb://me:${env:PASSWORD}@mongo/db'], ['aws.access.key.id', 'AKIA'], ['key.field', 'id'], ['use.token', 'true'],
+    ['connection.uri', 'mongodb://me:${env:PASSWORD}@mongo/db'],
+    ['aws.access.key.id', 'AKIA'],
+    ['key.field', 'id'],
+    ['use.token', 'true'],
     ['sasl.jaas.config', 'software.amazon.msk.auth.iam.IAMLoginModule required;'],
-  ])('accepts %s: %s', (key, value) => expect(synth(declared({ config: { [key]: value } }).chart).settings('archive')[key]).toBe(value));
+  ])('accepts %s: %s', (key, value) =>
+    expect(synth(declared({ config: { [key]: value } }).chart).settings('archive')[key]).toBe(value),
+  );
 
   test.each<[string, Partial<KafkaConnectorOptions>, RegExp]>([
     ['a number as a setting', { config: { 'flush.size': 3 as any } }, /Write 'flush.size': '3'/],
@@ -140,6 +222,8 @@ describe('a connector', () => {
   test('refuses a name twice, and a topic of another cluster', () => {
     const { chart, connect } = declared();
     expect(() => connect.addConnector('archive', SINK)).toThrow(/declared twice/);
-    expect(() => connect.addConnector('b', { ...SINK, reads: [kafka(chart, 'other').addTopic('orders', { partitions: 3 })] })).toThrow(/topics of the cluster events/);
+    expect(() =>
+      connect.addConnector('b', { ...SINK, reads: [kafka(chart, 'other').addTopic('orders', { partitions: 3 })] }),
+    ).toThrow(/topics of the cluster events/);
   });
 });

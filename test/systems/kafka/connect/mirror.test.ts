@@ -1,21 +1,43 @@
 import { chartOf, kafka, synth, workers } from './declare';
-import { KafkaAuthentication, KafkaCluster, KafkaConnect, KafkaExternalAccess, KafkaMirrorOptions, KafkaMirrorSource } from '../../../../src';
+import {
+  KafkaAuthentication,
+  KafkaCluster,
+  KafkaConnect,
+  KafkaExternalAccess,
+  KafkaMirrorOptions,
+  KafkaMirrorSource,
+} from '../../../../src';
 
-const ORDERS = { partitions: 6, config: { 'cleanup.policy': 'compact', 'max.message.bytes': '4000000', 'message.timestamp.type': 'LogAppendTime' } };
+const ORDERS = {
+  partitions: 6,
+  config: { 'cleanup.policy': 'compact', 'max.message.bytes': '4000000', 'message.timestamp.type': 'LogAppendTime' },
+};
 const COPIED = { topics: ['orders.v1'], groups: ['billing'] };
 const outside = (name: string) => ({
-  externalAccess: KafkaExternalAccess.loadBalancer({ bootstrapHost: `${name}.example.com`, brokerHost: `${name}-{ordinal}.example.com`, authentication: KafkaAuthentication.scram() }),
+  externalAccess: KafkaExternalAccess.loadBalancer({
+    bootstrapHost: `${name}.example.com`,
+    brokerHost: `${name}-{ordinal}.example.com`,
+    authentication: KafkaAuthentication.scram(),
+  }),
 });
 
 function mirrored(options: Partial<KafkaMirrorOptions> = {}) {
   const declared = workers();
   const old = kafka(declared.chart, 'old');
   old.addTopic('orders.v1', ORDERS);
-  return { ...declared, old, mirror: declared.connect.addMirror('from-old', { source: KafkaMirrorSource.cluster(old), ...COPIED, ...options }) };
+  return {
+    ...declared,
+    old,
+    mirror: declared.connect.addMirror('from-old', { source: KafkaMirrorSource.cluster(old), ...COPIED, ...options }),
+  };
 }
 
 function mirrorInto(target: KafkaCluster, source: KafkaMirrorSource, topics = COPIED.topics): void {
-  new KafkaConnect(target.node.scope!, `into-${target.clusterName}`, { kafka: target, replicas: 2 }).addMirror('copy', { source, topics, groups: [] });
+  new KafkaConnect(target.node.scope!, `into-${target.clusterName}`, { kafka: target, replicas: 2 }).addMirror('copy', {
+    source,
+    topics,
+    groups: [],
+  });
 }
 
 describe('a mirror', () => {
@@ -27,13 +49,18 @@ describe('a mirror', () => {
 
   test('copies only committed records of exactly its topics, also large ones, and writes the positions of groups', () => {
     const { settings } = synth(mirrored().chart);
-    expect(settings('from-old')).toMatchObject({ 'topics': 'orders\\.v1', 'source.consumer.isolation.level': 'read_committed', 'producer.override.max.request.size': '4000000' });
+    expect(settings('from-old')).toMatchObject({
+      'topics': 'orders\\.v1',
+      'source.consumer.isolation.level': 'read_committed',
+      'producer.override.max.request.size': '4000000',
+    });
     expect(settings('from-old-positions')).toMatchObject({ 'groups': 'billing', 'sync.group.offsets.enabled': 'true' });
   });
 
   test('can change nothing at the source', () => {
     expect(synth(mirrored().chart).rights('old')).toEqual([
-      'DESCRIBE GROUP LITERAL billing', ...['DESCRIBE', 'DESCRIBE_CONFIGS', 'READ'].map((operation) => `${operation} TOPIC LITERAL orders.v1`),
+      'DESCRIBE GROUP LITERAL billing',
+      ...['DESCRIBE', 'DESCRIBE_CONFIGS', 'READ'].map((operation) => `${operation} TOPIC LITERAL orders.v1`),
     ]);
   });
 
@@ -42,24 +69,33 @@ describe('a mirror', () => {
   });
 
   test('reads another site at its external address, as a user of that site', () => {
-    const east = chartOf(), source = kafka(east, 'events', outside('east')), { chart, connect } = workers();
+    const east = chartOf(),
+      source = kafka(east, 'events', outside('east')),
+      { chart, connect } = workers();
     source.addTopic('orders.v1', ORDERS);
     const user = source.addUser('mirror', { authentication: KafkaAuthentication.scram() });
     connect.addMirror('east', { source: KafkaMirrorSource.otherSite(source, { user, secretName: 'east' }), ...COPIED });
     expect(synth(chart).settings('east')).toMatchObject({
       'source.cluster.bootstrap.servers': 'east.example.com:9095',
-      'source.cluster.sasl.jaas.config': expect.stringContaining('username="mirror" password="${directory:/etc/kafka-connect/mirror-east/user:password}"'),
+      'source.cluster.sasl.jaas.config': expect.stringContaining(
+        'username="mirror" password="${directory:/etc/kafka-connect/mirror-east/user:password}"',
+      ),
     });
     expect(synth(east).variables('Job', 'events-sync').ACLS).toContain('READ TOPIC LITERAL orders.v1 User:mirror');
   });
 
   test('reads an external cluster into topics that the target declares', () => {
     const { chart, events, connect } = workers();
-    const options = { source: KafkaMirrorSource.external({ bootstrapServers: 'a.example.com:9094', secretName: 'legacy' }), ...COPIED };
+    const options = {
+      source: KafkaMirrorSource.external({ bootstrapServers: 'a.example.com:9094', secretName: 'legacy' }),
+      ...COPIED,
+    };
     expect(() => connect.addMirror('legacy', options)).toThrow(/partitions of 'orders.v1' are unknown. Call addTopic/);
     events.addTopic('orders.v1', ORDERS);
     connect.addMirror('legacy', options);
-    expect(synth(chart).settings('legacy')['source.cluster.ssl.keystore.key']).toBe('${directory:/etc/kafka-connect/mirror-legacy/user:tls.key}');
+    expect(synth(chart).settings('legacy')['source.cluster.ssl.keystore.key']).toBe(
+      '${directory:/etc/kafka-connect/mirror-legacy/user:tls.key}',
+    );
   });
 
   test.each<[string, Partial<KafkaMirrorOptions>, RegExp]>([
@@ -74,8 +110,12 @@ describe('a mirror', () => {
     const { events, old, connect } = mirrored();
     old.addTopic('returns', { partitions: 2 });
     events.addTopic('returns', { partitions: 3 });
-    expect(() => connect.addMirror('returns', { source: KafkaMirrorSource.cluster(old), topics: ['returns'], groups: [] })).toThrow(/2 partitions at the source and 3 at the target/);
-    expect(() => connect.addMirror('again', { source: KafkaMirrorSource.cluster(old), ...COPIED })).toThrow(/the mirror from-old of shop\/connect already writes/);
+    expect(() =>
+      connect.addMirror('returns', { source: KafkaMirrorSource.cluster(old), topics: ['returns'], groups: [] }),
+    ).toThrow(/2 partitions at the source and 3 at the target/);
+    expect(() => connect.addMirror('again', { source: KafkaMirrorSource.cluster(old), ...COPIED })).toThrow(
+      /the mirror from-old of shop\/connect already writes/,
+    );
   });
 });
 
@@ -84,10 +124,13 @@ describe('a loop', () => {
 
   test('is refused from a cluster to itself, between two, and through a third', () => {
     const self = workers();
-    expect(() => self.connect.addMirror('self', { source: KafkaMirrorSource.cluster(self.events), ...COPIED })).toThrow(LOOP);
+    expect(() => self.connect.addMirror('self', { source: KafkaMirrorSource.cluster(self.events), ...COPIED })).toThrow(
+      LOOP,
+    );
     const two = mirrored();
     expect(() => mirrorInto(two.old, KafkaMirrorSource.cluster(two.events))).toThrow(LOOP);
-    const { chart, events, old } = mirrored(), third = kafka(chart, 'third');
+    const { chart, events, old } = mirrored(),
+      third = kafka(chart, 'third');
     mirrorInto(third, KafkaMirrorSource.cluster(events));
     expect(() => mirrorInto(old, KafkaMirrorSource.cluster(third))).toThrow(LOOP);
   });
@@ -95,8 +138,16 @@ describe('a loop', () => {
   test('is refused between two apps, also if one is named by its address', () => {
     const [east, west] = ['east', 'west'].map((name) => kafka(chartOf(), 'events', outside(name)));
     east.addTopic('orders.v1', ORDERS);
-    mirrorInto(west, KafkaMirrorSource.otherSite(east, { user: east.addUser('mirror', { authentication: KafkaAuthentication.scram() }), secretName: 'east' }));
-    expect(() => mirrorInto(east, KafkaMirrorSource.external({ bootstrapServers: 'west.example.com:9095' }))).toThrow(LOOP);
+    mirrorInto(
+      west,
+      KafkaMirrorSource.otherSite(east, {
+        user: east.addUser('mirror', { authentication: KafkaAuthentication.scram() }),
+        secretName: 'east',
+      }),
+    );
+    expect(() => mirrorInto(east, KafkaMirrorSource.external({ bootstrapServers: 'west.example.com:9095' }))).toThrow(
+      LOOP,
+    );
   });
 
   test('is not seen in different topics that go in opposite directions', () => {

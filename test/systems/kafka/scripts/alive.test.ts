@@ -1,7 +1,9 @@
 import { Member } from './member';
 
 let broker: Member;
-beforeEach(() => { broker = new Member('broker', 1); });
+beforeEach(() => {
+  broker = new Member('broker', 1);
+});
 afterEach(() => broker.remove());
 
 const alive = (more = {}) => broker.script('alive', more).code;

@@ -10,19 +10,32 @@ const DERIVED = 'min.insync.replicas=2\nunclean.leader.election.enable=false\n';
 
 let job: Member;
 beforeEach(() => {
-  job = new Member('broker', 0, { BOOTSTRAP: 'events-broker.orders.svc:9091', WAIT_SECONDS: '0', PAUSE_SECONDS: '0.1' });
+  job = new Member('broker', 0, {
+    BOOTSTRAP: 'events-broker.orders.svc:9091',
+    WAIT_SECONDS: '0',
+    PAUSE_SECONDS: '0.1',
+  });
 });
 afterEach(() => job.remove());
 
 /** `found`: the existing cluster-wide settings. */
-function config(found: Record<string, string>, declared: string[] = [], more: { state?: object; env?: Record<string, string> } = {}) {
+function config(
+  found: Record<string, string>,
+  declared: string[] = [],
+  more: { state?: object; env?: Record<string, string> } = {},
+) {
   job.write('state', JSON.stringify({ cluster: found, ...more.state }));
-  job.command('kafka/bin/kafka-configs.sh', { run: `exec '${process.execPath}' '${PLAYED}' '${job.path('state')}' "\${0##*/}" "$@"` });
+  job.command('kafka/bin/kafka-configs.sh', {
+    run: `exec '${process.execPath}' '${PLAYED}' '${job.path('state')}' "\${0##*/}" "$@"`,
+  });
   const outcome = run(declared, more.env);
   return { ...outcome, cluster: JSON.parse(job.read('state')).cluster as Record<string, string> };
 }
 function run(declared: string[], more: Record<string, string> = {}) {
-  const { files } = configTask({ name: 'events', namespaceName: 'orders', image: 'kafka', plaintext: false, site: Platform.onPrem().toSite() }, {});
+  const { files } = configTask(
+    { name: 'events', namespaceName: 'orders', image: 'kafka', plaintext: false, site: Platform.onPrem().toSite() },
+    {},
+  );
   job.write('files/live-settings.txt', files.find(({ name }) => name === 'live-settings.txt')!.content);
   return job.script('config', { SETTINGS: DERIVED + declared.map((line) => `${line}\n`).join(''), ...more });
 }
@@ -45,7 +58,13 @@ test('settings with the declared values are not touched, including the min.insyn
 });
 
 test('two calls are enough: different values are set, and settings that are not declared are reset to the default', () => {
-  const found = { 'min.insync.replicas': '2', 'log.retention.ms': '1000', 'message.max.bytes': '9', 'compression.type': 'lz4', 'max.connections': '5' };
+  const found = {
+    'min.insync.replicas': '2',
+    'log.retention.ms': '1000',
+    'message.max.bytes': '9',
+    'compression.type': 'lz4',
+    'max.connections': '5',
+  };
   const { code, cluster } = config(found, ['log.retention.ms=2000', 'max.connections=5']);
   expect(code).toBe(0);
   expect(cluster).toEqual({ 'min.insync.replicas': '2', 'log.retention.ms': '2000', 'max.connections': '5' });
@@ -54,7 +73,11 @@ test('two calls are enough: different values are set, and settings that are not 
 });
 
 test.each([
-  'max.connections.per.ip.overrides=host a:10, b:20', 'log.cleanup.policy=compact,delete', 'compression.type=', 'compression.type=a\\b=c #d', 'compression.type=a=',
+  'max.connections.per.ip.overrides=host a:10, b:20',
+  'log.cleanup.policy=compact,delete',
+  'compression.type=',
+  'compression.type=a\\b=c #d',
+  'compression.type=a=',
   'message.max.bytes=5 ',
 ])('a value is set exactly as declared, and the next run changes nothing: %j', (line) => {
   const [key, ...value] = line.split('=');
@@ -81,12 +104,16 @@ describe('a cluster-wide value that overrides the files of the members', () => {
   });
 
   test('is set to false for unclean.leader.election.enable', () => {
-    expect(config({ 'unclean.leader.election.enable': 'true' }).cluster).toEqual({ 'unclean.leader.election.enable': 'false' });
+    expect(config({ 'unclean.leader.election.enable': 'true' }).cluster).toEqual({
+      'unclean.leader.election.enable': 'false',
+    });
   });
 });
 
-test('a value that Kafka refuses fails the task permanently, with Kafka\'s message and without any change', () => {
-  const { code, out, cluster } = config({ 'message.max.bytes': '9' }, ['log.retention.ms=x', 'max.connections=5'], { state: { refuses: 'log.retention.ms' } });
+test("a value that Kafka refuses fails the task permanently, with Kafka's message and without any change", () => {
+  const { code, out, cluster } = config({ 'message.max.bytes': '9' }, ['log.retention.ms=x', 'max.connections=5'], {
+    state: { refuses: 'log.retention.ms' },
+  });
   expect(code).toBe(3);
   expect(out).toContain('refused: by Kafka, nothing was changed: Invalid value for configuration log.retention.ms');
   expect(cluster).toEqual({ 'message.max.bytes': '9' });
@@ -95,9 +122,14 @@ test('a value that Kafka refuses fails the task permanently, with Kafka\'s messa
 
 test('a setting that was removed in the meantime is not a permanent error, so the task tries again', () => {
   const words = 'org.apache.kafka.common.errors.InvalidConfigurationException: Invalid config(s): message.max.bytes';
-  job.command('kafka/bin/kafka-configs.sh',
-    { when: '--describe', out: 'Default configs for brokers in the cluster are:\n  message.max.bytes=9 sensitive=false synonyms={}\n' },
-    { err: `Error while executing config command with args '...'\n${words}`, code: 1 });
+  job.command(
+    'kafka/bin/kafka-configs.sh',
+    {
+      when: '--describe',
+      out: 'Default configs for brokers in the cluster are:\n  message.max.bytes=9 sensitive=false synonyms={}\n',
+    },
+    { err: `Error while executing config command with args '...'\n${words}`, code: 1 },
+  );
   const { code, out } = run([]);
   expect(code).toBe(1);
   expect(out).not.toContain('refused');
@@ -119,5 +151,7 @@ test('a task that was superseded by a newer Job changes nothing', () => {
   expect(code).toBe(3);
   expect(out).toContain('refused: superseded by a newer Job');
   expect(cluster).toEqual({});
-  expect(config({}, ['log.retention.ms=1'], { env: { ...env, CURRENT_TASK: 'events-config-2222222222' } }).code).toBe(0);
+  expect(config({}, ['log.retention.ms=1'], { env: { ...env, CURRENT_TASK: 'events-config-2222222222' } }).code).toBe(
+    0,
+  );
 });

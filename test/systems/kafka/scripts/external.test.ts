@@ -54,13 +54,19 @@ test('with node ports, each broker advertises its own port, and all can share th
 test('a broker waits until its internal name resolves, but not for the external one', () => {
   prepare(1);
   start();
-  expect(member.calls().filter((call) => call.startsWith('getent'))).toEqual(['getent hosts events-broker-1.events-broker.orders.svc']);
+  expect(member.calls().filter((call) => call.startsWith('getent'))).toEqual([
+    'getent hosts events-broker-1.events-broker.orders.svc',
+  ]);
 });
 
 describe('a certificate', () => {
   test.each([
     ['that contains the name', 1, 'broker-{ordinal}.kafka.example.com'],
-    ['that contains the name of more than 127 characters, whose length is encoded in two bytes,', 1, `broker-{ordinal}.${LABEL}.${LABEL}.example.com`],
+    [
+      'that contains the name of more than 127 characters, whose length is encoded in two bytes,',
+      1,
+      `broker-{ordinal}.${LABEL}.${LABEL}.example.com`,
+    ],
     ['with a wildcard that covers the name', 7, 'broker-{ordinal}.wild.example.com'],
   ])('%s is accepted', (_, ordinal, host) => {
     prepare(ordinal, host);
@@ -71,8 +77,18 @@ describe('a certificate', () => {
   test.each([
     ['with only the names of other brokers', 2, 'broker-{ordinal}.kafka.example.com', 'broker-2.kafka.example.com'],
     ['that contains the name only as the end of another one', 2, '{ordinal}.kafka.example.com', '2.kafka.example.com'],
-    ['that contains the name only as the beginning of another one', 1, 'broker-{ordinal}.kafka.example', 'broker-1.kafka.example'],
-    ['with a wildcard for a different subdomain', 1, 'broker-{ordinal}.more.wild.example.com', 'broker-1.more.wild.example.com'],
+    [
+      'that contains the name only as the beginning of another one',
+      1,
+      'broker-{ordinal}.kafka.example',
+      'broker-1.kafka.example',
+    ],
+    [
+      'with a wildcard for a different subdomain',
+      1,
+      'broker-{ordinal}.more.wild.example.com',
+      'broker-1.more.wild.example.com',
+    ],
   ])('%s is refused', (_, ordinal, host, name) => {
     prepare(ordinal, host);
     const outcome = start();
@@ -83,7 +99,10 @@ describe('a certificate', () => {
 
   test('that is not the first one of the chain is ignored', () => {
     prepare(1);
-    member.write('tls/member/tls.crt', `-----BEGIN CERTIFICATE-----\n${Buffer.from('another').toString('base64')}\n-----END CERTIFICATE-----\n${CERTIFICATE}`);
+    member.write(
+      'tls/member/tls.crt',
+      `-----BEGIN CERTIFICATE-----\n${Buffer.from('another').toString('base64')}\n-----END CERTIFICATE-----\n${CERTIFICATE}`,
+    );
     expect(start().code).toBe(1);
   });
 
@@ -91,7 +110,10 @@ describe('a certificate', () => {
     prepare(1);
     member.write('tls/member/tls.crt', '');
     // the kubelet renews the mounted Secret
-    member.command('bin/sleep', { when: '2', run: `[ ! -s '${member.path('tls/member/tls.crt')}' ] || exit 1; printf '%s' '${CERTIFICATE}' >'${member.path('tls/member/tls.crt')}'; exit 0` });
+    member.command('bin/sleep', {
+      when: '2',
+      run: `[ ! -s '${member.path('tls/member/tls.crt')}' ] || exit 1; printf '%s' '${CERTIFICATE}' >'${member.path('tls/member/tls.crt')}'; exit 0`,
+    });
     expect(start({ CERTIFICATE_WAIT_SECONDS: '60' }).code).toBe(0);
     expect(started()).toBe(true);
   });

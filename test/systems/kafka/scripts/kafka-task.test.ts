@@ -5,7 +5,10 @@ import { Member, recorded } from './member';
 
 /** Starts a server on a free port that the kernel chooses. The port is free again when the server ends. */
 async function listener(): Promise<{ server: ChildProcess; address: string }> {
-  const server = spawn(process.execPath, ['-e', "const s = require('net').createServer().listen(0, '127.0.0.1', () => console.log(s.address().port))"]);
+  const server = spawn(process.execPath, [
+    '-e',
+    "const s = require('net').createServer().listen(0, '127.0.0.1', () => console.log(s.address().port))",
+  ]);
   const [port] = await once(server.stdout, 'data');
   return { server, address: `127.0.0.1:${String(port).trim()}` };
 }
@@ -21,7 +24,10 @@ test('until a broker listens, a task starts no tool and reports the address that
 
     server.kill();
     await once(server, 'exit');
-    expect(topics()).toMatchObject({ code: 1, out: expect.stringContaining(`waiting: no broker listens at ${address}`) });
+    expect(topics()).toMatchObject({
+      code: 1,
+      out: expect.stringContaining(`waiting: no broker listens at ${address}`),
+    });
     expect(job.calls()).toEqual([]);
 
     const again = await listener();

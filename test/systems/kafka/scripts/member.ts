@@ -36,9 +36,14 @@ export class Member extends Sandbox {
   /** Runs an action while another process holds a lock. */
   public locked<T>(name: string, action: () => T): T {
     const file = this.path(`member/${name}`);
-    const holder = spawn('flock', [file, 'sh', '-c', `touch '${file}.held'; sleep 30`], { detached: true, stdio: 'ignore' });
+    const holder = spawn('flock', [file, 'sh', '-c', `touch '${file}.held'; sleep 30`], {
+      detached: true,
+      stdio: 'ignore',
+    });
     try {
-      for (let i = 0; !existsSync(`${file}.held`) && i < 500; i++) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+      for (let i = 0; !existsSync(`${file}.held`) && i < 500; i++) {
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+      }
       return action();
     } finally {
       process.kill(-holder.pid!);
@@ -46,6 +51,11 @@ export class Member extends Sandbox {
   }
 
   public script(name: string, more: Record<string, string> = {}, args: readonly string[] = []) {
-    return this.runBeside(['render/builtin/scripts', 'workloads/cluster/scripts', 'systems/kafka/scripts'], `${name}.sh`, more, args);
+    return this.runBeside(
+      ['render/builtin/scripts', 'workloads/cluster/scripts', 'systems/kafka/scripts'],
+      `${name}.sh`,
+      more,
+      args,
+    );
   }
 }

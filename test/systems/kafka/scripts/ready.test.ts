@@ -27,7 +27,9 @@ describe('broker', () => {
     partitions('');
     member.write('proc/listening', member.read('proc/net/tcp6'));
     member.listen();
-    member.command('bin/sleep', { run: `cp '${member.path('proc/listening')}' '${member.path('proc/net/tcp6')}'; exit` });
+    member.command('bin/sleep', {
+      run: `cp '${member.path('proc/listening')}' '${member.path('proc/net/tcp6')}'; exit`,
+    });
     expect(ready({ READY_LISTEN_SECONDS: '20' }).code).toBe(0);
     expect(member.calls()[0]).toBe('sleep 1');
   });
@@ -38,7 +40,10 @@ describe('broker', () => {
     expect(ready().code).toBe(0);
     member.listen();
     member.command('bin/sleep', { run: 'kill $PPID' });
-    expect(ready({ READY_LISTEN_SECONDS: '20' })).toMatchObject({ code: 1, out: 'not ready: the server does not listen yet\n' });
+    expect(ready({ READY_LISTEN_SECONDS: '20' })).toMatchObject({
+      code: 1,
+      out: 'not ready: the server does not listen yet\n',
+    });
   });
 
   test('a broker is ready if no partition is under-replicated', () => {
@@ -55,7 +60,9 @@ describe('broker', () => {
     partitions(UNDER_REPLICATED);
     const outcome = ready();
     expect(outcome.code).toBe(1);
-    expect(outcome.out).toContain('not ready: 18 partitions are not in sync on this broker, such as axb-0 axb-1 orders-0\n');
+    expect(outcome.out).toContain(
+      'not ready: 18 partitions are not in sync on this broker, such as axb-0 axb-1 orders-0\n',
+    );
   });
 
   test('a broker is ready although another broker is missing', () => {
@@ -72,20 +79,30 @@ describe('broker', () => {
 
   test('the output may have fields in any order, unknown fields and log lines', () => {
     broker(2);
-    partitions('[2026-11-22 21:55:44,040] WARN Isr: Replicas: (x)\n\tPartition: 0\tIsr: 0,1\tNew: 2\tElr: 2\tReplicas: 0,1,2\tTopic: a\n');
+    partitions(
+      '[2026-11-22 21:55:44,040] WARN Isr: Replicas: (x)\n\tPartition: 0\tIsr: 0,1\tNew: 2\tElr: 2\tReplicas: 0,1,2\tTopic: a\n',
+    );
     expect(ready().out).toContain('not ready: 1 partition is not in sync on this broker, such as a-0\n');
   });
 
   test('a broker is ready although a reassignment is still adding a replica to it', () => {
     broker(3);
-    partitions('\tTopic: a\tPartition: 0\tLeader: 0\tReplicas: 0,1,2,3\tIsr: 0,1\tAdding Replicas: 3\tRemoving Replicas: 2\tElr: \tLastKnownElr: \n');
+    partitions(
+      '\tTopic: a\tPartition: 0\tLeader: 0\tReplicas: 0,1,2,3\tIsr: 0,1\tAdding Replicas: 3\tRemoving Replicas: 2\tElr: \tLastKnownElr: \n',
+    );
     expect(ready().code).toBe(0);
   });
 
   test('if the tool fails, the broker is not ready, and one line of output contains the reason', () => {
     broker(0);
-    partitions('', { code: 1, err: '[2026-11-22 21:55:44,040] WARN x\norg.apache.kafka.common.errors.TimeoutException: gone\n\tat java.base/x' });
-    expect(ready()).toMatchObject({ code: 1, out: 'not ready: kafka-topics.sh failed (1): org.apache.kafka.common.errors.TimeoutException: gone\n' });
+    partitions('', {
+      code: 1,
+      err: '[2026-11-22 21:55:44,040] WARN x\norg.apache.kafka.common.errors.TimeoutException: gone\n\tat java.base/x',
+    });
+    expect(ready()).toMatchObject({
+      code: 1,
+      out: 'not ready: kafka-topics.sh failed (1): org.apache.kafka.common.errors.TimeoutException: gone\n',
+    });
   });
 
   test('if the tool fails after a part of its output, the broker is not ready', () => {
@@ -107,14 +124,16 @@ describe('broker', () => {
     partitions('Terminating due to java.lang.OutOfMemoryError: Java heap space\n', { code: 3 });
     expect(ready()).toMatchObject({
       code: 1,
-      out: 'not ready: kafka-topics.sh ran out of memory. Its heap may use 12.5 % of the container\'s memory: raise the memory limit\n',
+      out: "not ready: kafka-topics.sh ran out of memory. Its heap may use 12.5 % of the container's memory: raise the memory limit\n",
     });
   });
 
   test('if the kernel kills the tool, the output reports that and not a timeout', () => {
     broker(0);
     partitions('', { code: 137 });
-    expect(ready().out).toBe('not ready: kafka-topics.sh was killed, probably because the container ran out of memory\n');
+    expect(ready().out).toBe(
+      'not ready: kafka-topics.sh was killed, probably because the container ran out of memory\n',
+    );
   });
 
   test('a broker that was ready once stays ready without another call while it listens, even if it lags', () => {
@@ -148,7 +167,13 @@ describe('broker', () => {
   test('the tool runs with a small heap and without the agents and ports of the server', () => {
     broker(0);
     member.command('kafka/bin/kafka-topics.sh', { run: `env >'${member.path('env')}'; exit 0` });
-    ready({ KAFKA_OPTS: '-javaagent:x', JMX_PORT: '9999', KAFKA_HEAP_OPTS: '-Xmx6g', KAFKA_LOG4J_OPTS: '-Dx', JAVA_TOOL_OPTIONS: '-javaagent:y' });
+    ready({
+      KAFKA_OPTS: '-javaagent:x',
+      JMX_PORT: '9999',
+      KAFKA_HEAP_OPTS: '-Xmx6g',
+      KAFKA_LOG4J_OPTS: '-Dx',
+      JAVA_TOOL_OPTIONS: '-javaagent:y',
+    });
     const environment = member.read('env');
     expect(environment).not.toMatch(/^(KAFKA_OPTS|JMX_PORT|KAFKA_LOG4J_OPTS|JAVA_TOOL_OPTIONS)=/m);
     expect(environment).toMatch(/^KAFKA_HEAP_OPTS=-Xms32m -Xmn16m -XX:MaxRAMPercentage=12.5$/m);
@@ -159,7 +184,12 @@ describe('broker', () => {
     member.command('kafka/bin/kafka-topics.sh', { run: `env >'${member.path('env')}'; exit 0` });
     member.write('kafka/kafka.jsa', '');
     ready();
-    expect(member.read('env')).toMatch(new RegExp(`^KAFKA_JVM_PERFORMANCE_OPTS=.* -Xlog:disable -XX:SharedArchiveFile=${member.path('kafka/kafka.jsa')}$`, 'm'));
+    expect(member.read('env')).toMatch(
+      new RegExp(
+        `^KAFKA_JVM_PERFORMANCE_OPTS=.* -Xlog:disable -XX:SharedArchiveFile=${member.path('kafka/kafka.jsa')}$`,
+        'm',
+      ),
+    );
   });
 
   test('with TLS, each call uses the current admin certificate', () => {
@@ -170,7 +200,9 @@ describe('broker', () => {
     member.write('tls/admin/tls.crt', 'renewed\n');
     ready({ TLS: 'true' });
     expect(member.read('member/admin.pem')).toBe('first tls.key\nrenewed\n');
-    expect(member.read('member/admin.properties')).toContain(`ssl.keystore.location=${member.path('member/admin.pem')}\n`);
+    expect(member.read('member/admin.properties')).toContain(
+      `ssl.keystore.location=${member.path('member/admin.pem')}\n`,
+    );
   });
 });
 
@@ -192,7 +224,9 @@ describe('controller', () => {
   test('a controller with an emptied disk is not ready while the quorum only lists its former disk', () => {
     controller(2, 'BBBBBBBBBBBBBBBBBBBBBB');
     quorum(QUORUM);
-    expect(ready().out).toBe('not ready: the metadata quorum does not list this controller with its current disk yet\n');
+    expect(ready().out).toBe(
+      'not ready: the metadata quorum does not list this controller with its current disk yet\n',
+    );
   });
 
   test('a controller with an emptied disk is ready once it is a voter with its new disk', () => {

@@ -4,7 +4,14 @@ import { Member } from './member';
 const PLAYED = resolve(__dirname, 'played/kafka.cjs');
 const TOOLS = ['topics', 'configs', 'reassign-partitions', 'log-dirs', 'cluster'];
 
-interface Partition { topic: string; number: number; replicas: number[]; bytes: number; target?: number[]; behind?: number[] }
+interface Partition {
+  topic: string;
+  number: number;
+  replicas: number[];
+  bytes: number;
+  target?: number[];
+  behind?: number[];
+}
 interface State {
   brokers: { id: number; rack: string; state: string }[];
   partitions: Partition[];
@@ -14,7 +21,11 @@ interface State {
 
 let job: Member;
 beforeEach(() => {
-  job = new Member('broker', 0, { BOOTSTRAP: 'events-broker.orders.svc:9091', WAIT_SECONDS: '1', PAUSE_SECONDS: '0.1' });
+  job = new Member('broker', 0, {
+    BOOTSTRAP: 'events-broker.orders.svc:9091',
+    WAIT_SECONDS: '1',
+    PAUSE_SECONDS: '0.1',
+  });
 });
 afterEach(() => job.remove());
 
@@ -22,7 +33,9 @@ afterEach(() => job.remove());
 function kafka(brokers: number, partitions: string, more: Partial<State> = {}): State {
   return {
     brokers: Array.from({ length: brokers }, (_, id) => ({ id, rack: `zone-${'abc'[id % 3]}`, state: 'unfenced' })),
-    partitions: partitions.split(' ').map((word, number) => ({ topic: 'facts', number, replicas: [...word].map(Number), bytes: 1000 })),
+    partitions: partitions
+      .split(' ')
+      .map((word, number) => ({ topic: 'facts', number, replicas: [...word].map(Number), bytes: 1000 })),
     configs: {},
     ...more,
   };
@@ -30,7 +43,11 @@ function kafka(brokers: number, partitions: string, more: Partial<State> = {}): 
 
 function rebalance(before: State, more: Record<string, string>) {
   job.write('state', JSON.stringify(before));
-  for (const tool of TOOLS) job.command(`kafka/bin/kafka-${tool}.sh`, { run: `exec '${process.execPath}' '${PLAYED}' '${job.path('state')}' "\${0##*/}" "$@"` });
+  for (const tool of TOOLS) {
+    job.command(`kafka/bin/kafka-${tool}.sh`, {
+      run: `exec '${process.execPath}' '${PLAYED}' '${job.path('state')}' "\${0##*/}" "$@"`,
+    });
+  }
   const outcome = job.script('rebalance', more);
   return { ...outcome, state: JSON.parse(job.read('state')) as State };
 }
@@ -47,7 +64,11 @@ test('in a balanced cluster, the task ends at once and changes nothing', () => {
 });
 
 test('after three brokers were added, the replicas are balanced with a throttle that is removed at the end', () => {
-  const { code, state } = rebalance(kafka(6, '012 120 201 012 120 201'), { BROKERS: '0 1 2 3 4 5', MOVES: '2', THROTTLE: '1234' });
+  const { code, state } = rebalance(kafka(6, '012 120 201 012 120 201'), {
+    BROKERS: '0 1 2 3 4 5',
+    MOVES: '2',
+    THROTTLE: '1234',
+  });
   expect(code).toBe(0);
   expect([0, 1, 2, 3, 4, 5].map((id) => load(state, id))).toEqual([3, 3, 3, 3, 3, 3]);
   expect(executed().length).toBeGreaterThan(1);
@@ -109,7 +130,10 @@ test('zones whose numbers of remaining brokers differ by more than one fail the 
   expect(code).toBe(0);
   expect(out).not.toContain('refused');
   before.brokers[4].rack = 'zone-c'; // a: 0, 3, 5; b: 1; c: 2, 4. Without broker 1, zone b would be empty.
-  const refused = rebalance({ ...before, partitions: kafka(6, '025').partitions }, { BROKERS: '0 2 3 4 5', DRAINING: '1' });
+  const refused = rebalance(
+    { ...before, partitions: kafka(6, '025').partitions },
+    { BROKERS: '0 2 3 4 5', DRAINING: '1' },
+  );
   expect(refused.code).toBe(3);
   expect(refused.out).toContain('zone-b would keep 0 of its brokers (1), others 3');
 });
@@ -118,9 +142,12 @@ test('the task waits for a running reassignment, then it does the remaining move
   const before = kafka(4, '012 120 201 012');
   before.partitions[0].target = [3, 1, 2];
   job.command('bin/sleep', { run: `exec '${process.execPath}' '${job.path('finish.cjs')}'` });
-  job.write('finish.cjs', `const fs = require('fs'); const f = '${job.path('state')}'; const s = JSON.parse(fs.readFileSync(f));
+  job.write(
+    'finish.cjs',
+    `const fs = require('fs'); const f = '${job.path('state')}'; const s = JSON.parse(fs.readFileSync(f));
 for (const p of s.partitions) if (p.target) { p.replicas = p.target; delete p.target; }
-fs.writeFileSync(f, JSON.stringify(s));`);
+fs.writeFileSync(f, JSON.stringify(s));`,
+  );
   const { code, out, state } = rebalance(before, { BROKERS: '0 1 2 3' });
   expect(code).toBe(0);
   expect(out).toContain('waiting: moving partitions: 1, such as facts-0');
@@ -135,15 +162,22 @@ test('throttles of a run that was killed are removed even if nothing needs to mo
   expect(throttles(state)).toEqual([]);
 });
 
-test('the task fails if throttles can\'t be removed', () => {
-  const before = kafka(3, '012 120 201', { keepsThrottles: true, configs: { brokers: { 1: { 'leader.replication.throttled.rate': '1' } } } });
+test("the task fails if throttles can't be removed", () => {
+  const before = kafka(3, '012 120 201', {
+    keepsThrottles: true,
+    configs: { brokers: { 1: { 'leader.replication.throttled.rate': '1' } } },
+  });
   const { code, out } = rebalance(before, { BROKERS: '0 1 2' });
   expect(code).toBe(1);
   expect(out).toContain('throttles are still there');
 });
 
 test('after a run was stopped, Kafka finishes its batch, and the next run finds the throttle and does the remaining moves', () => {
-  const begun = rebalance(kafka(6, '012 120 201 012 120 201'), { BROKERS: '0 1 2 3 4 5', MOVES: '1', WAIT_SECONDS: '0' });
+  const begun = rebalance(kafka(6, '012 120 201 012 120 201'), {
+    BROKERS: '0 1 2 3 4 5',
+    MOVES: '1',
+    WAIT_SECONDS: '0',
+  });
   expect(begun.code).toBe(4);
   expect(throttles(begun.state).length).toBeGreaterThan(0);
   const { code, state } = rebalance(begun.state, { BROKERS: '0 1 2 3 4 5' });

@@ -10,7 +10,13 @@ const NOON = 1_795_392_000; // a multiple of six hours, the period of the checks
  * Prepares the start of a broker. `turns`: a command for each wait of renew.sh; the server ends after the last one, or when it gets SIGTERM.
  */
 function life(ordinal: number, turns: string[], more: Record<string, string> = {}) {
-  member = new Member('broker', ordinal, { CLUSTER_ID: 'x', ADVERTISED: 'INTERNAL:9091', TLS: 'true', STOP_WAIT_SECONDS: '0', ...more });
+  member = new Member('broker', ordinal, {
+    CLUSTER_ID: 'x',
+    ADVERTISED: 'INTERNAL:9091',
+    TLS: 'true',
+    STOP_WAIT_SECONDS: '0',
+    ...more,
+  });
   member.listen(9091);
   for (const store of STORES) {
     member.write(`tls/member/${store}`, `first ${store}\n`);
@@ -41,17 +47,20 @@ function life(ordinal: number, turns: string[], more: Record<string, string> = {
 const restarted = () => member.has('server');
 const questions = () => member.calls().filter((call) => call.startsWith('kafka-topics.sh'));
 
-test.each(['tls.key', 'tls.crt'])('a member whose certificate expires soon restarts at the next check if %s has changed', (store) => {
-  const start = life(0, ['true', `echo renewed >'@/${store}'`]);
-  member.command('kafka/bin/kafka-topics.sh');
-  const { code, out } = start();
-  expect(code).toBe(143);
-  expect(restarted()).toBe(true);
-  expect(out).toContain('renew: restarting to load the new certificate\n');
-});
+test.each(['tls.key', 'tls.crt'])(
+  'a member whose certificate expires soon restarts at the next check if %s has changed',
+  (store) => {
+    const start = life(0, ['true', `echo renewed >'@/${store}'`]);
+    member.command('kafka/bin/kafka-topics.sh');
+    const { code, out } = start();
+    expect(code).toBe(143);
+    expect(restarted()).toBe(true);
+    expect(out).toContain('renew: restarting to load the new certificate\n');
+  },
+);
 
 test('a new certificate causes no restart while the one in use is valid for long enough', () => {
-  const start = life(0, ['echo renewed >\'@/tls.crt\'', 'true']);
+  const start = life(0, ["echo renewed >'@/tls.crt'", 'true']);
   member.command('kafka/bin/kafka-topics.sh');
   member.command('bin/openssl', { code: 0 });
   start();
@@ -61,7 +70,7 @@ test('a new certificate causes no restart while the one in use is valid for long
 });
 
 test('without openssl, any new certificate causes a restart, because the expiry date is unknown', () => {
-  const start = life(0, ['echo renewed >\'@/tls.crt\'']);
+  const start = life(0, ["echo renewed >'@/tls.crt'"]);
   member.command('kafka/bin/kafka-topics.sh');
   member.command('bin/openssl', { code: 127 });
   start();
@@ -69,27 +78,31 @@ test('without openssl, any new certificate causes a restart, because the expiry 
 });
 
 test('without a new certificate, a member does not restart, although its certificate expires soon', () => {
-  const start = life(0, ['true', 'true', 'touch \'@/tls.crt\'']);
+  const start = life(0, ['true', 'true', "touch '@/tls.crt'"]);
   member.command('kafka/bin/kafka-topics.sh');
   expect(start().code).toBe(0);
   expect(restarted()).toBe(false);
   expect(questions()).toEqual([]);
 });
 
-test('a member that can\'t stop safely waits for the next check', () => {
-  const start = life(0, ['echo renewed >\'@/tls.crt\'', 'true', 'touch \'@/back\'']);
+test("a member that can't stop safely waits for the next check", () => {
+  const start = life(0, ["echo renewed >'@/tls.crt'", 'true', "touch '@/back'"]);
   const views = ['under-replicated', 'at-min-isr'].map((view) => {
     member.write(view, recorded(`4.3.1-${view}-broker-2-dead`));
     return `*${view}*) cat '${member.path(view)}' ;;`;
   });
-  member.command('kafka/bin/kafka-topics.sh', { run: `[ -e '${member.path('tls/member/back')}' ] || case $* in ${views.join(' ')} esac; exit 0` });
-  expect(start().out).toMatch(/(a new one is available\n(?!renew: restarting).*){2}a new one is available\nrenew: restarting to load the new certificate\n/);
+  member.command('kafka/bin/kafka-topics.sh', {
+    run: `[ -e '${member.path('tls/member/back')}' ] || case $* in ${views.join(' ')} esac; exit 0`,
+  });
+  expect(start().out).toMatch(
+    /(a new one is available\n(?!renew: restarting).*){2}a new one is available\nrenew: restarting to load the new certificate\n/,
+  );
   expect(restarted()).toBe(true);
   expect(member.read('proc/1/fd/1')).toContain('stop: restart postponed: still unsafe after 0 s');
 });
 
 test('a member does not restart if the state of the cluster is unknown', () => {
-  const start = life(0, ['echo renewed >\'@/tls.crt\'']);
+  const start = life(0, ["echo renewed >'@/tls.crt'"]);
   member.command('kafka/bin/kafka-topics.sh', { code: 1, err: 'no' });
   start();
   expect(questions()).not.toEqual([]);
@@ -97,7 +110,7 @@ test('a member does not restart if the state of the cluster is unknown', () => {
 });
 
 test('a missing file does not count as a new certificate', () => {
-  const start = life(0, ['rm \'@/tls.crt\'']);
+  const start = life(0, ["rm '@/tls.crt'"]);
   member.command('kafka/bin/kafka-topics.sh');
   start();
   expect(restarted()).toBe(false);

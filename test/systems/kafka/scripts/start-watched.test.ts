@@ -13,12 +13,17 @@ const agent = () => `-javaagent:/opt/jmx-exporter/agent.jar=9404:${member.path('
 
 function start(more: Record<string, string> = {}, command?: string[]) {
   member = new Member('broker', 0, {
-    CLUSTER_ID: '-Qx0sEsBTWGH7pVJ_a8bcQ', ADVERTISED: 'INTERNAL:9091', METRICS_AGENT: '/opt/jmx-exporter/agent.jar', METRICS_PORT: '9404',
+    CLUSTER_ID: '-Qx0sEsBTWGH7pVJ_a8bcQ',
+    ADVERTISED: 'INTERNAL:9091',
+    METRICS_AGENT: '/opt/jmx-exporter/agent.jar',
+    METRICS_PORT: '9404',
   });
   member.write('member/files/server.properties', 'process.roles=broker');
   member.write('member/files/metadata-version', '4.3\n');
   member.command('bin/getent', { out: '10.0.0.1 x\n' });
-  member.command('kafka/bin/kafka-storage.sh', { run: `env >'${member.path('tool-environment')}'; echo cluster.id=x >'${member.path('data/log/meta.properties')}'; exit 0` });
+  member.command('kafka/bin/kafka-storage.sh', {
+    run: `env >'${member.path('tool-environment')}'; echo cluster.id=x >'${member.path('data/log/meta.properties')}'; exit 0`,
+  });
   member.command('kafka/bin/kafka-server-start.sh', { run: `env >'${member.path('server-environment')}'; exit 0` });
   expect(member.script('start-watched', more, command ?? ['bash', member.path('files/start.sh')]).code).toBe(0);
 }
@@ -58,11 +63,21 @@ test('with TLS, the exporter also exports the start and the end of the certifica
   member.write('tls/member/tls.crt', certificate);
   const { out } = member.script('start-watched', {}, ['bash', '-c', 'echo "$KAFKA_OPTS"']);
   expect(out).toContain(`-javaagent:/agent.jar=9404:${member.path('member')}/jmx-exporter.yaml\n`);
-  const [before, after] = [exporterRules('orders/events').content, member.read('member/jmx-exporter.yaml')].map((text) => parse(text));
+  const [before, after] = [exporterRules('orders/events').content, member.read('member/jmx-exporter.yaml')].map(
+    (text) => parse(text),
+  );
   expect(after.includeObjectNames).toEqual([...before.includeObjectNames, 'java.lang:type=Runtime']);
   const { validFrom, validTo } = new X509Certificate(certificate);
   const rule = (name: string, attribute: string, date: string) => ({
-    pattern: `^java\\.lang<type=Runtime><>${attribute}:`, name, type: 'GAUGE', value: Date.parse(date) / 1000, labels: { kafka_cluster: 'orders/events' },
+    pattern: `^java\\.lang<type=Runtime><>${attribute}:`,
+    name,
+    type: 'GAUGE',
+    value: Date.parse(date) / 1000,
+    labels: { kafka_cluster: 'orders/events' },
   });
-  expect(after.rules).toEqual([...before.rules, rule(CERTIFICATE_START, 'StartTime', validFrom), rule(CERTIFICATE_END, 'Uptime', validTo)]);
+  expect(after.rules).toEqual([
+    ...before.rules,
+    rule(CERTIFICATE_START, 'StartTime', validFrom),
+    rule(CERTIFICATE_END, 'Uptime', validTo),
+  ]);
 });

@@ -16,7 +16,9 @@ function prepare(role: 'broker' | 'controller', ordinal: number, founder = 'no')
   member.write('member/files/metadata-version', '4.3\n');
   member.write('member/founder', `${founder}\n`);
   member.command('bin/getent', { out: '10.0.0.1 x\n' });
-  member.command('kafka/bin/kafka-storage.sh', { run: `printf 'cluster.id=${ID}\\ndirectory.id=x\\n' >'${member.path('data/log/meta.properties')}'; exit 0` });
+  member.command('kafka/bin/kafka-storage.sh', {
+    run: `printf 'cluster.id=${ID}\\ndirectory.id=x\\n' >'${member.path('data/log/meta.properties')}'; exit 0`,
+  });
   member.command('kafka/bin/kafka-server-start.sh', { run: `env >'${member.path('server-environment')}'; exit 0` });
 }
 const start = (more = {}) => member.script('start', more);
@@ -43,7 +45,9 @@ test('node IDs of controllers start at 1000, and they have no rack', () => {
   member.write('member/zone', 'eastus-3\n');
   start();
   expect(properties()).toContain('node.id=1001');
-  expect(properties()).toContain('advertised.listeners=CONTROLLER://events-controller-1.events-controller.orders.svc:9093');
+  expect(properties()).toContain(
+    'advertised.listeners=CONTROLLER://events-controller-1.events-controller.orders.svc:9093',
+  );
   expect(properties().join()).not.toContain('broker.rack');
 });
 
@@ -147,7 +151,9 @@ test('the server logs only to standard output, and opens no JMX or debug port', 
   const environment = member.read('server-environment').split('\n');
   expect(environment).toContain('EXTRA_ARGS=-name kafkaServer');
   expect(environment).toContain('KAFKA_JMX_OPTS= ');
-  expect(environment).toContain(`KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=${member.path('member/files/log4j2.yaml')}`);
+  expect(environment).toContain(
+    `KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=${member.path('member/files/log4j2.yaml')}`,
+  );
   expect(environment.join()).not.toContain('KAFKA_DEBUG');
 });
 

@@ -29,8 +29,12 @@ describe('broker', () => {
     expect(outcome.code).toBe(0);
     expect(outcome.seconds).toBeGreaterThanOrEqual(1); // bash counts whole seconds
     // the seconds until the check answered are subtracted
-    expect(log()).toMatch(/stop: delayed for up to [1-4] s: 18 partitions would have fewer than min\.insync\.replicas in-sync replicas, such as axb-0 axb-1 orders-0/);
-    expect(log()).toContain('stop: no longer delayed, although still unsafe after 4 s: bring back the members that are down');
+    expect(log()).toMatch(
+      /stop: delayed for up to [1-4] s: 18 partitions would have fewer than min\.insync\.replicas in-sync replicas, such as axb-0 axb-1 orders-0/,
+    );
+    expect(log()).toContain(
+      'stop: no longer delayed, although still unsafe after 4 s: bring back the members that are down',
+    );
   });
 
   test('the reason for the delay is logged once', () => {
@@ -112,7 +116,8 @@ describe('controller', () => {
     member.write('data/log/meta.properties', `directory.id=${directory}\n`);
     member.command('kafka/bin/kafka-metadata-quorum.sh', { out: quorum });
   };
-  const lags = (node: number) => QUORUM.replace(new RegExp(`^(${node}\\s+\\S+\\s+\\d+\\s+\\d+\\s+\\d+\\s+)\\d+`, 'm'), '$11795384600000');
+  const lags = (node: number) =>
+    QUORUM.replace(new RegExp(`^(${node}\\s+\\S+\\s+\\d+\\s+\\d+\\s+\\d+\\s+)\\d+`, 'm'), '$11795384600000');
 
   test('a controller stops at once when a majority remains', () => {
     controller(0, QUORUM);
@@ -147,7 +152,12 @@ describe('controller', () => {
 
   test('a single controller stops at once', () => {
     const leader = /^(\d+).*Leader/m.exec(QUORUM)!;
-    controller(Number(leader[1]) - 1000, QUORUM.split('\n').filter((line) => /NodeId|Leader/.test(line)).join('\n'));
+    controller(
+      Number(leader[1]) - 1000,
+      QUORUM.split('\n')
+        .filter((line) => /NodeId|Leader/.test(line))
+        .join('\n'),
+    );
     stop();
     expect(log()).toBe('stop: safe to stop\n');
   });

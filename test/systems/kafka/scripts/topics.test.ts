@@ -3,7 +3,11 @@ import { Answer } from '../../../render/builtin/scripts/sandbox';
 
 let job: Member;
 beforeEach(() => {
-  job = new Member('broker', 0, { BOOTSTRAP: 'events-broker.orders.svc:9091', WAIT_SECONDS: '1', PAUSE_SECONDS: '0.2' });
+  job = new Member('broker', 0, {
+    BOOTSTRAP: 'events-broker.orders.svc:9091',
+    WAIT_SECONDS: '1',
+    PAUSE_SECONDS: '0.2',
+  });
   tools();
 });
 afterEach(() => job.remove());
@@ -15,9 +19,17 @@ function tools(topics: Answer[] = [], configs: Answer[] = []) {
 }
 const topics = (...lines: string[]) => job.script('topics', { TOPICS: lines.join('\n') + '\n' });
 /** Returns the options of each changing call, without those of the connection. */
-const changes = () => job.calls().filter((call) => !call.includes('--describe')).map((call) => call.replace(/^kafka-(\w+)\.sh.*admin\.properties/, '$1'));
+const changes = () =>
+  job
+    .calls()
+    .filter((call) => !call.includes('--describe'))
+    .map((call) => call.replace(/^kafka-(\w+)\.sh.*admin\.properties/, '$1'));
 
-const AS_IT_IS = ['a.b 4 3 retention.ms=1000000', 'orders 6 3 min.insync.replicas=2 retention.ms=-1 cleanup.policy=compact', 'axb 2 3'];
+const AS_IT_IS = [
+  'a.b 4 3 retention.ms=1000000',
+  'orders 6 3 min.insync.replicas=2 retention.ms=-1 cleanup.policy=compact',
+  'axb 2 3',
+];
 
 test('topics that equal the declared ones are not changed, and two calls are enough', () => {
   expect(topics(...AS_IT_IS).code).toBe(0);
@@ -38,9 +50,11 @@ test('partitions are added only to the declared topic, because the dot in its na
 });
 
 test('only settings with different values are set', () => {
-  job.command('kafka/bin/kafka-configs.sh',
+  job.command(
+    'kafka/bin/kafka-configs.sh',
     { when: '--describe', out: recorded('4.3.1-topic-configs') },
-    { when: '--add-config-file', run: `cat "\${@: -1}" >'${job.path('added')}'; exit 0` });
+    { when: '--add-config-file', run: `cat "\${@: -1}" >'${job.path('added')}'; exit 0` },
+  );
   expect(topics('orders 6 3 min.insync.replicas=2 cleanup.policy=compact,delete retention.ms=-1').code).toBe(0);
   expect(changes()).toHaveLength(1);
   expect(job.read('added')).toBe('cleanup.policy=compact,delete\n');
@@ -52,7 +66,15 @@ test('a setting that is not declared is reset to the default', () => {
 });
 
 test('the throttle of a running reassignment is not removed', () => {
-  tools([], [{ when: '--describe', out: 'Dynamic configs for topic axb are:\n  leader.replication.throttled.replicas=0:1,1:2 sensitive=false synonyms={}\n' }]);
+  tools(
+    [],
+    [
+      {
+        when: '--describe',
+        out: 'Dynamic configs for topic axb are:\n  leader.replication.throttled.replicas=0:1,1:2 sensitive=false synonyms={}\n',
+      },
+    ],
+  );
   expect(topics('axb 2 3').code).toBe(0);
   expect(changes()).toEqual([]);
 });
@@ -60,7 +82,7 @@ test('the throttle of a running reassignment is not removed', () => {
 test('fewer partitions are refused, and no other topic is changed either', () => {
   const outcome = topics('new 1 3', 'orders 3 3');
   expect(outcome.code).toBe(3);
-  expect(outcome.out).toContain('topic orders has 6 partitions, and Kafka can\'t reduce them to 3');
+  expect(outcome.out).toContain("topic orders has 6 partitions, and Kafka can't reduce them to 3");
   expect(changes()).toEqual([]);
 });
 
@@ -71,16 +93,25 @@ test('a different replication factor is refused', () => {
 });
 
 test('a running reassignment does not count as a different replication factor', () => {
-  tools([{
-    when: '--describe',
-    out: 'Topic: axb\tTopicId: x\tPartitionCount: 1\tReplicationFactor: 4\tConfigs: \n'
-    + '\tTopic: axb\tPartition: 0\tLeader: 0\tReplicas: 0,1,2,3\tIsr: 0,1,2\tAdding Replicas: 3\tRemoving Replicas: 0\tElr: \tLastKnownElr: \n',
-  }]);
+  tools([
+    {
+      when: '--describe',
+      out:
+        'Topic: axb\tTopicId: x\tPartitionCount: 1\tReplicationFactor: 4\tConfigs: \n' +
+        '\tTopic: axb\tPartition: 0\tLeader: 0\tReplicas: 0,1,2,3\tIsr: 0,1,2\tAdding Replicas: 3\tRemoving Replicas: 0\tElr: \tLastKnownElr: \n',
+    },
+  ]);
   expect(topics('axb 1 3').code).toBe(0);
 });
 
 test('a setting that Kafka calls invalid is not retried', () => {
-  tools([{ when: '--create', code: 1, err: '[x] ERROR org.apache.kafka.common.errors.InvalidConfigurationException: Unknown topic config name: no.such' }]);
+  tools([
+    {
+      when: '--create',
+      code: 1,
+      err: '[x] ERROR org.apache.kafka.common.errors.InvalidConfigurationException: Unknown topic config name: no.such',
+    },
+  ]);
   expect(topics('new 1 3 no.such=1').code).toBe(3);
   expect(changes()).toHaveLength(1);
 });
@@ -97,5 +128,10 @@ test('the pause between attempts grows up to four times its initial length', () 
   job.command('kafka/bin/kafka-topics.sh', { code: 1 });
   job.command('bin/sleep', { when: '20', run: '/bin/sleep 0.4; exit 0' });
   job.script('topics', { TOPICS: 'orders 6 3\n', PAUSE_SECONDS: '5', WAIT_SECONDS: '3' });
-  expect(job.calls().filter((call) => call.startsWith('sleep')).slice(0, 6)).toEqual(['5', '7.5', '11.25', '16.875', '20', '20'].map((s) => `sleep ${s}`));
+  expect(
+    job
+      .calls()
+      .filter((call) => call.startsWith('sleep'))
+      .slice(0, 6),
+  ).toEqual(['5', '7.5', '11.25', '16.875', '20', '20'].map((s) => `sleep ${s}`));
 });

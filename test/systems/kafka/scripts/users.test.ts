@@ -3,7 +3,11 @@ import { Answer } from '../../../render/builtin/scripts/sandbox';
 
 let job: Member;
 beforeEach(() => {
-  job = new Member('broker', 0, { BOOTSTRAP: 'events-broker.orders.svc:9091', WAIT_SECONDS: '1', PAUSE_SECONDS: '0.2' });
+  job = new Member('broker', 0, {
+    BOOTSTRAP: 'events-broker.orders.svc:9091',
+    WAIT_SECONDS: '1',
+    PAUSE_SECONDS: '0.2',
+  });
   job.environment.USERS_DIR = job.path('users');
   tools();
 });
@@ -14,7 +18,12 @@ function tools(acls = recorded('4.3.1-acls'), configs: Answer[] = []) {
   job.command('kafka/bin/kafka-configs.sh', ...configs);
 }
 const users = (environment: Record<string, string>) => job.script('users', environment);
-const changes = () => job.calls().filter((call) => !/--list|--describe/.test(call)).map((call) => call.replace(/^kafka-(\w+)\.sh.*admin\.properties/, '$1')).sort();
+const changes = () =>
+  job
+    .calls()
+    .filter((call) => !/--list|--describe/.test(call))
+    .map((call) => call.replace(/^kafka-(\w+)\.sh.*admin\.properties/, '$1'))
+    .sort();
 
 /** The ACLs of recorded/4.3.1-acls.txt in the format of the declaration. */
 const AS_THEY_ARE = [
@@ -36,7 +45,11 @@ test('ACLs that equal the declared ones are not changed', () => {
 });
 
 test('operations and resource types may be in upper case, as in the output of the tool', () => {
-  expect(users(acls(...AS_THEY_ARE.map((line) => line.replace('TransactionalId', 'TRANSACTIONAL_ID').replace('Read', 'READ')))).code).toBe(0);
+  expect(
+    users(
+      acls(...AS_THEY_ARE.map((line) => line.replace('TransactionalId', 'TRANSACTIONAL_ID').replace('Read', 'READ'))),
+    ).code,
+  ).toBe(0);
   expect(changes()).toEqual([]);
 });
 
@@ -67,7 +80,10 @@ test('an ACL that is not declared is removed', () => {
 });
 
 test('the last ACL of a principal is removed if PRINCIPALS lists the principal', () => {
-  users({ ...acls(...AS_THEY_ARE.filter((line) => !line.includes('audit'))), PRINCIPALS: 'User:CN=audit,OU=events,O=orders\n' });
+  users({
+    ...acls(...AS_THEY_ARE.filter((line) => !line.includes('audit'))),
+    PRINCIPALS: 'User:CN=audit,OU=events,O=orders\n',
+  });
   expect(changes()).toEqual([
     'acls --remove --force --allow-principal User:CN=audit,OU=events,O=orders --allow-host * --resource-pattern-type LITERAL --operation Read --topic orders',
   ]);
@@ -85,7 +101,12 @@ test('DENY rules are kept, because only people create them', () => {
 });
 
 test('a revoked principal loses its ACLs and its password', () => {
-  tools(undefined, [{ when: '--describe', out: "SCRAM credential configs for user-principal 'billing' are SCRAM-SHA-512=iterations=4096\n" }]);
+  tools(undefined, [
+    {
+      when: '--describe',
+      out: "SCRAM credential configs for user-principal 'billing' are SCRAM-SHA-512=iterations=4096\n",
+    },
+  ]);
   expect(users({ REVOKED: 'User:billing\nUser:CN=audit,OU=events,O=orders\n' }).code).toBe(0);
   expect(changes()).toEqual([
     'acls --remove --force --allow-principal User:CN=audit,OU=events,O=orders --allow-host * --resource-pattern-type LITERAL --operation Read --topic orders',
@@ -97,7 +118,10 @@ test('a revoked principal loses its ACLs and its password', () => {
 
 test('passwords are neither on a command line nor in the log', () => {
   job.write('users/shop/password', 'Secret123');
-  job.command('kafka/bin/kafka-configs.sh', { when: '--add-config-file', run: `cat "\${@: -1}" >'${job.path('given')}'; exit 0` });
+  job.command('kafka/bin/kafka-configs.sh', {
+    when: '--add-config-file',
+    run: `cat "\${@: -1}" >'${job.path('given')}'; exit 0`,
+  });
   const outcome = users({ SCRAM_USERS: 'shop\n' });
   expect(outcome.code).toBe(0);
   expect(job.read('given')).toBe('SCRAM-SHA-512=password=Secret123\n');
@@ -105,14 +129,18 @@ test('passwords are neither on a command line nor in the log', () => {
   expect(job.calls()[0]).toContain('--entity-type users --entity-name shop --add-config-file');
 });
 
-test('if the ACLs can\'t be listed, nothing is removed', () => {
+test("if the ACLs can't be listed, nothing is removed", () => {
   job.command('kafka/bin/kafka-acls.sh', { when: '--list', out: recorded('4.3.1-acls'), code: 1, err: 'gone' });
   expect(users({ PRINCIPALS: 'User:billing\n' }).code).toBe(1);
   expect(changes()).toEqual([]);
 });
 
 test('if a call fails, the task fails with its message', () => {
-  job.command('kafka/bin/kafka-acls.sh', { when: '--list', out: '' }, { when: '--add', code: 1, err: 'NotControllerException' });
+  job.command(
+    'kafka/bin/kafka-acls.sh',
+    { when: '--list', out: '' },
+    { when: '--add', code: 1, err: 'NotControllerException' },
+  );
   const outcome = users(acls('Read Topic LITERAL orders User:shop'));
   expect(outcome.code).toBe(1);
   expect(outcome.out).toContain('NotControllerException');

@@ -9,21 +9,31 @@ describe('Kafka Connect on Strimzi', () => {
     expect(find('KafkaConnect', 'connect')).toMatchObject({
       metadata: { annotations: { 'strimzi.io/use-connector-resources': 'true' } },
       spec: {
-        authentication: { type: 'tls', certificateAndKey: { secretName: 'events-connect', certificate: 'user.crt', key: 'user.key' } },
+        authentication: {
+          type: 'tls',
+          certificateAndKey: { secretName: 'events-connect', certificate: 'user.crt', key: 'user.key' },
+        },
         tls: { trustedCertificates: [{ secretName: 'events-cluster-ca-cert', certificate: 'ca.crt' }] },
         groupId: 'connect',
         offsetStorageTopic: 'connect-offset',
       },
     });
     expect(objects.filter(({ kind }) => /Job|Deployment/.test(kind))).toEqual([]);
-    expect(find('NetworkPolicy', 'events-client-connect').spec.ingress[0].from[0].podSelector.matchLabels).toEqual({ 'strimzi.io/cluster': 'connect', 'strimzi.io/kind': 'KafkaConnect' });
+    expect(find('NetworkPolicy', 'events-client-connect').spec.ingress[0].from[0].podSelector.matchLabels).toEqual({
+      'strimzi.io/cluster': 'connect',
+      'strimzi.io/kind': 'KafkaConnect',
+    });
   });
 
   test('has a KafkaConnector for each connector, which Strimzi restarts or stops', () => {
     const { chart, connect } = workers({ cluster: STRIMZI });
     connect.addConnector('archive', { ...SINK, parallelism: 2, suspended: true, config: { 'flush.size': '9' } });
     expect(synth(chart).find('KafkaConnector', 'archive').spec).toEqual({
-      autoRestart: { enabled: true }, class: SINK.className, config: { 'flush.size': '9' }, state: 'stopped', tasksMax: 2,
+      autoRestart: { enabled: true },
+      class: SINK.className,
+      config: { 'flush.size': '9' },
+      state: 'stopped',
+      tasksMax: 2,
     });
   });
 
@@ -32,12 +42,18 @@ describe('Kafka Connect on Strimzi', () => {
     const old = kafka(chart, 'old');
     old.addTopic('returns', { partitions: 1 });
     connect.addMirror('copy', { source: KafkaMirrorSource.cluster(old), topics: ['returns'], groups: ['billing'] });
-    database.grantReadWriteData(connect.addConnector('sink', { ...SINK, config: { ca: '/etc/postgresql/db/trust/ca.crt' } }));
+    database.grantReadWriteData(
+      connect.addConnector('sink', { ...SINK, config: { ca: '/etc/postgresql/db/trust/ca.crt' } }),
+    );
     const { objects, find } = synth(chart);
     const { env, volumeMounts } = find('KafkaConnect', 'connect').spec.template.connectContainer;
-    const named = JSON.stringify([env, objects.filter(({ kind }) => kind === 'KafkaConnector')]).match(/(\/mnt)?\/etc\/[\w./-]+/g)!;
+    const named = JSON.stringify([env, objects.filter(({ kind }) => kind === 'KafkaConnector')]).match(
+      /(\/mnt)?\/etc\/[\w./-]+/g,
+    )!;
     expect(named.length).toBeGreaterThan(10);
-    expect(named.filter((path) => !volumeMounts.some(({ mountPath }: any) => `${path}/`.startsWith(`${mountPath}/`)))).toEqual([]);
+    expect(
+      named.filter((path) => !volumeMounts.some(({ mountPath }: any) => `${path}/`.startsWith(`${mountPath}/`))),
+    ).toEqual([]);
   });
 
   test('needs an image for plugins and for a capture', () => {
@@ -48,7 +64,9 @@ describe('Kafka Connect on Strimzi', () => {
 
   test('refuses one name for connectors of two groups of workers', () => {
     const { chart, events, connect } = workers({ cluster: STRIMZI });
-    for (const each of [connect, new KafkaConnect(chart, 'other', { kafka: events, replicas: 2 })]) each.addConnector('archive', SINK);
+    for (const each of [connect, new KafkaConnect(chart, 'other', { kafka: events, replicas: 2 })]) {
+      each.addConnector('archive', SINK);
+    }
     expect(() => synth(chart)).toThrow(/KafkaConnector.*archive/);
   });
 });

@@ -1,6 +1,14 @@
 import { App, Chart, Size, Testing } from 'cdk8s';
 import { Deployment } from 'cdk8s-plus-27';
-import { DataStorage, Failure, KafkaCluster, KafkaClusterProps, KafkaVersion, Platform, StrimziOperator } from '../../../../src';
+import {
+  DataStorage,
+  Failure,
+  KafkaCluster,
+  KafkaClusterProps,
+  KafkaVersion,
+  Platform,
+  StrimziOperator,
+} from '../../../../src';
 
 export const STRIMZI = StrimziOperator.existing({ version: '1.2.0', watches: ['orders'] });
 
@@ -17,7 +25,8 @@ export function declare(props: Partial<KafkaClusterProps> = {}) {
     operator: STRIMZI,
     ...props,
   });
-  const workload = (id: string) => new Deployment(chart, id, { metadata: { name: id }, containers: [{ name: 'main', image: 'x' }] });
+  const workload = (id: string) =>
+    new Deployment(chart, id, { metadata: { name: id }, containers: [{ name: 'main', image: 'x' }] });
   const objects = (): any[] => Testing.synth(chart);
   const object = (kind: string, name: string) => objects().find((o) => o.kind === kind && o.metadata.name === name);
   return { chart, cluster, workload, objects, object };

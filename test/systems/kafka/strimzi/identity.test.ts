@@ -3,7 +3,9 @@ import { declare } from './declare';
 import { KafkaAuthentication, Metrics } from '../../../../src';
 
 test('the objects of a Kafka cluster on Strimzi keep their names', () => {
-  const { cluster, objects } = declare({ metrics: Metrics.jmxExporter({ image: 'registry.example.com/jmx-exporter-agent:1.6.0' }) });
+  const { cluster, objects } = declare({
+    metrics: Metrics.jmxExporter({ image: 'registry.example.com/jmx-exporter-agent:1.6.0' }),
+  });
   cluster.addTopic('orders', { partitions: 1 });
   cluster.addTopic('Order_Lines', { partitions: 1 });
   cluster.addUser('web');
@@ -25,8 +27,20 @@ test('the objects of a Kafka cluster on Strimzi keep their names', () => {
 });
 
 test('nodes keep their IDs, and volumes keep theirs', () => {
-  const pools = declare().objects().filter(({ kind }) => kind === 'KafkaNodePool');
-  expect(pools.map(({ metadata: { annotations }, spec: { roles, storage: { volumes } } }) => [roles, annotations['strimzi.io/next-node-ids'], volumes.map(({ id }: any) => id)])).toEqual([
+  const pools = declare()
+    .objects()
+    .filter(({ kind }) => kind === 'KafkaNodePool');
+  expect(
+    pools.map(
+      ({
+        metadata: { annotations },
+        spec: {
+          roles,
+          storage: { volumes },
+        },
+      }) => [roles, annotations['strimzi.io/next-node-ids'], volumes.map(({ id }: any) => id)],
+    ),
+  ).toEqual([
     [['controller'], '[900-999]', [0]],
     [['broker'], '[0-899]', [0]],
   ]);
@@ -35,5 +49,8 @@ test('nodes keep their IDs, and volumes keep theirs', () => {
 test('users keep their principals and Secrets', () => {
   const { cluster } = declare();
   const users = [cluster.addUser('web'), cluster.addUser('report', { authentication: KafkaAuthentication.scram() })];
-  expect(users.map(({ principal, secretName }) => [principal, secretName])).toEqual([['User:CN=events-web', 'events-web'], ['User:events-report', 'events-report']]);
+  expect(users.map(({ principal, secretName }) => [principal, secretName])).toEqual([
+    ['User:CN=events-web', 'events-web'],
+    ['User:events-report', 'events-report'],
+  ]);
 });

@@ -22,26 +22,45 @@ function installed(props: Partial<StrimziOperatorProps> = {}, chart = newChart()
   return chart.toJson();
 }
 
-const named = (objects: any[]) => objects.map(({ kind, metadata: { namespace, name } }) => `${kind} ${namespace === undefined ? '' : `${namespace}/`}${name}`);
-const controller = (objects: any[]) => objects.find(({ kind }) => kind === 'Deployment').spec.template.spec.containers[0];
+const named = (objects: any[]) =>
+  objects.map(
+    ({ kind, metadata: { namespace, name } }) => `${kind} ${namespace === undefined ? '' : `${namespace}/`}${name}`,
+  );
+const controller = (objects: any[]) =>
+  objects.find(({ kind }) => kind === 'Deployment').spec.template.spec.containers[0];
 const variable = (objects: any[], name: string) => controller(objects).env.find((one: any) => one.name === name)?.value;
 
 describe('from a vendored release', () => {
   test('the objects match the snapshot, except CRDs', () => {
-    const objects = installed({ watches: ['shop', 'orders'], replicas: 2, imageRegistry: 'registry.example.com/mirror', resources: { memory: { limit: Size.mebibytes(512) }, cpu: { request: Cpu.millis(300) } } });
-    expect(objects.filter(({ kind }) => kind !== 'CustomResourceDefinition').map((object) => stringify(object)).join('---\n')).toMatchSnapshot();
+    const objects = installed({
+      watches: ['shop', 'orders'],
+      replicas: 2,
+      imageRegistry: 'registry.example.com/mirror',
+      resources: { memory: { limit: Size.mebibytes(512) }, cpu: { request: Cpu.millis(300) } },
+    });
+    expect(
+      objects
+        .filter(({ kind }) => kind !== 'CustomResourceDefinition')
+        .map((object) => stringify(object))
+        .join('---\n'),
+    ).toMatchSnapshot();
   });
 
   test('cluster-scoped objects have no namespace, although the chart has one', () => {
     for (const { kind, metadata } of installed()) {
-      expect([kind, metadata.namespace]).toEqual([kind, /^(Cluster|CustomResource)/.test(kind) ? undefined : 'strimzi']);
+      expect([kind, metadata.namespace]).toEqual([
+        kind,
+        /^(Cluster|CustomResource)/.test(kind) ? undefined : 'strimzi',
+      ]);
     }
   });
 
   test("the subject of each binding is the operator's ServiceAccount in its namespace", () => {
     const subjects = installed({ watches: ['orders'] }).flatMap((object) => object.subjects ?? []);
     expect(subjects).toHaveLength(5);
-    expect(new Set(subjects.map(({ namespace, name }) => `${namespace}/${name}`))).toEqual(new Set(['strimzi/strimzi-cluster-operator']));
+    expect(new Set(subjects.map(({ namespace, name }) => `${namespace}/${name}`))).toEqual(
+      new Set(['strimzi/strimzi-cluster-operator']),
+    );
   });
 
   const bindings = (objects: any[]) => named(objects).filter((name) => /Binding/.test(name));
@@ -50,7 +69,9 @@ describe('from a vendored release', () => {
     const objects = installed();
     expect(variable(objects, 'STRIMZI_NAMESPACE')).toBe('strimzi');
     expect(variable(objects, 'STRIMZI_OPERATOR_NAMESPACE_LABELS')).toBeUndefined();
-    expect(bindings(objects).filter((name) => !name.includes(' strimzi/'))).toEqual(['ClusterRoleBinding strimzi-cluster-operator']);
+    expect(bindings(objects).filter((name) => !name.includes(' strimzi/'))).toEqual([
+      'ClusterRoleBinding strimzi-cluster-operator',
+    ]);
   });
 
   test('the operator has permissions only in the namespaces that it watches', () => {
@@ -59,7 +80,10 @@ describe('from a vendored release', () => {
     expect(variable(objects, 'STRIMZI_OPERATOR_NAMESPACE_LABELS')).toBe('kubernetes.io/metadata.name=strimzi');
     expect(bindings(objects)).toEqual([
       'ClusterRoleBinding strimzi-cluster-operator',
-      ...['strimzi-cluster-operator', 'strimzi-cluster-operator-entity-operator-delegation'].flatMap((name) => [`RoleBinding orders/${name}`, `RoleBinding shop/${name}`]),
+      ...['strimzi-cluster-operator', 'strimzi-cluster-operator-entity-operator-delegation'].flatMap((name) => [
+        `RoleBinding orders/${name}`,
+        `RoleBinding shop/${name}`,
+      ]),
       'RoleBinding strimzi/strimzi-cluster-operator-leader-election',
       'RoleBinding orders/strimzi-cluster-operator-watched',
       'RoleBinding shop/strimzi-cluster-operator-watched',
@@ -70,8 +94,10 @@ describe('from a vendored release', () => {
     const objects = installed({ watchesAll: true });
     expect(variable(objects, 'STRIMZI_NAMESPACE')).toBe('*');
     expect(bindings(objects)).toEqual([
-      'ClusterRoleBinding strimzi-cluster-operator', 'ClusterRoleBinding strimzi-cluster-operator-namespaced',
-      'ClusterRoleBinding strimzi-cluster-operator-entity-operator-delegation', 'RoleBinding strimzi/strimzi-cluster-operator-leader-election',
+      'ClusterRoleBinding strimzi-cluster-operator',
+      'ClusterRoleBinding strimzi-cluster-operator-namespaced',
+      'ClusterRoleBinding strimzi-cluster-operator-entity-operator-delegation',
+      'RoleBinding strimzi/strimzi-cluster-operator-leader-election',
       'ClusterRoleBinding strimzi-cluster-operator-watched',
     ]);
   });
@@ -79,17 +105,24 @@ describe('from a vendored release', () => {
   test('another image registry applies to all images', () => {
     const text = JSON.stringify(installed({ imageRegistry: 'registry.example.com/mirror' }));
     expect(text).not.toContain('quay.io');
-    expect(text).toContain('4.2.1=registry.example.com/mirror/strimzi/kafka:1.2.0-kafka-4.2.1\\n4.3.1=registry.example.com/mirror/strimzi/kafka:1.2.0-kafka-4.3.1\\n');
+    expect(text).toContain(
+      '4.2.1=registry.example.com/mirror/strimzi/kafka:1.2.0-kafka-4.2.1\\n4.3.1=registry.example.com/mirror/strimzi/kafka:1.2.0-kafka-4.3.1\\n',
+    );
   });
 
   test('pull Secrets also apply to the Kafka clusters', () => {
-    expect(variable(installed({ pods: { imagePullSecrets: ['one', 'two'] } }), 'STRIMZI_IMAGE_PULL_SECRETS')).toBe('one,two');
+    expect(variable(installed({ pods: { imagePullSecrets: ['one', 'two'] } }), 'STRIMZI_IMAGE_PULL_SECRETS')).toBe(
+      'one,two',
+    );
   });
 
   test('CRDs can be in a separate chart', () => {
     const chart = newChart();
     const definitions = new Chart(chart.node.root, 'definitions');
-    const operator = new StrimziOperator(chart, 'strimzi', { version: '1.2.0', install: OperatorInstall.vendored({ folder, definitionsIn: definitions }) });
+    const operator = new StrimziOperator(chart, 'strimzi', {
+      version: '1.2.0',
+      install: OperatorInstall.vendored({ folder, definitionsIn: definitions }),
+    });
     expect(operator.definitions).toHaveLength(10);
     expect(new Set(definitions.toJson().map(({ kind }: any) => kind))).toEqual(new Set(['CustomResourceDefinition']));
     expect(chart.toJson().map(({ kind }: any) => kind)).not.toContain('CustomResourceDefinition');
@@ -99,8 +132,13 @@ describe('from a vendored release', () => {
     const chart = newChart();
     const operator = new StrimziOperator(chart, 'strimzi', { version: '1.2.0', install });
     operator.object('Deployment', 'strimzi-cluster-operator').addJsonPatch(JsonPatch.replace('/spec/replicas', 3));
-    expect(chart.toJson().find(({ kind }: any) => kind === 'Deployment')).toMatchObject({ metadata: { annotations: { 'cdk8s-data/patched': 'true' } }, spec: { replicas: 3 } });
-    expect(() => operator.object('Deployment', 'other')).toThrow(/object: got Deployment other, expected one of CustomResourceDefinition kafkabridges.*Deployment strimzi-cluster-operator, NetworkPolicy strimzi-cluster-operator\. Use an existing object/);
+    expect(chart.toJson().find(({ kind }: any) => kind === 'Deployment')).toMatchObject({
+      metadata: { annotations: { 'cdk8s-data/patched': 'true' } },
+      spec: { replicas: 3 },
+    });
+    expect(() => operator.object('Deployment', 'other')).toThrow(
+      /object: got Deployment other, expected one of CustomResourceDefinition kafkabridges.*Deployment strimzi-cluster-operator, NetworkPolicy strimzi-cluster-operator\. Use an existing object/,
+    );
   });
 
   test('the order of the watched namespaces does not change the output', () => {
@@ -112,8 +150,14 @@ describe('from a vendored release', () => {
     try {
       expect(installed().find(({ kind }) => kind === 'Deployment').metadata.annotations).toBeUndefined();
       expect(written).not.toHaveBeenCalled();
-      expect(installed({ version: '1.3.0' }).find(({ kind }) => kind === 'Deployment').metadata.annotations).toEqual({ 'cdk8s-data/unproven': 'strimzi 1.3.0' });
-      expect(written.mock.calls.flat()).toEqual([expect.stringContaining("warning: operators/strimzi: version: strimzi 1.3.0 is not covered by this library's tests")]);
+      expect(installed({ version: '1.3.0' }).find(({ kind }) => kind === 'Deployment').metadata.annotations).toEqual({
+        'cdk8s-data/unproven': 'strimzi 1.3.0',
+      });
+      expect(written.mock.calls.flat()).toEqual([
+        expect.stringContaining(
+          "warning: operators/strimzi: version: strimzi 1.3.0 is not covered by this library's tests",
+        ),
+      ]);
     } finally {
       written.mockRestore();
     }
@@ -126,29 +170,54 @@ describe('with Helm', () => {
     replicas: 2,
     imageRegistry: 'registry.example.com/mirror',
     resources: { memory: { limit: Size.mebibytes(512) } },
-    pods: { labels: { team: 'a' }, annotations: { note: 'b' }, nodeSelector: { pool: 'c' }, tolerations: [{ key: 'd' }], priorityClass: 'e', imagePullSecrets: ['f'], environment: { G: 'h' } },
+    pods: {
+      labels: { team: 'a' },
+      annotations: { note: 'b' },
+      nodeSelector: { pool: 'c' },
+      tolerations: [{ key: 'd' }],
+      priorityClass: 'e',
+      imagePullSecrets: ['f'],
+      environment: { G: 'h' },
+    },
   };
 
   test('the Application for Argo CD matches the snapshot', () => {
-    expect(installed({ install: OperatorInstall.argoCd(), ...props }).map((object) => stringify(object)).join('---\n')).toMatchSnapshot();
+    expect(
+      installed({ install: OperatorInstall.argoCd(), ...props })
+        .map((object) => stringify(object))
+        .join('---\n'),
+    ).toMatchSnapshot();
   });
 
   test('the HelmRelease for Flux and its source match the snapshot', () => {
-    expect(installed({ install: OperatorInstall.flux({ every: Duration.minutes(5) }), ...props }).map((object) => stringify(object)).join('---\n')).toMatchSnapshot();
+    expect(
+      installed({ install: OperatorInstall.flux({ every: Duration.minutes(5) }), ...props })
+        .map((object) => stringify(object))
+        .join('---\n'),
+    ).toMatchSnapshot();
   });
 
   test('props that are not set add no values', () => {
-    const [application] = installed({ install: OperatorInstall.argoCd({ namespaceName: 'gitops', project: 'platform' }) });
+    const [application] = installed({
+      install: OperatorInstall.argoCd({ namespaceName: 'gitops', project: 'platform' }),
+    });
     expect(application.metadata).toEqual({ name: 'strimzi', namespace: 'gitops' });
     expect(application.spec.project).toBe('platform');
     expect(application.spec.source.helm).toEqual({ releaseName: 'strimzi', valuesObject: {} });
-    expect(installed({ install: OperatorInstall.argoCd(), watchesAll: true })[0].spec.source.helm.valuesObject).toEqual({
-      watchAnyNamespace: true, image: { operatorNamespaceLabels: 'kubernetes.io/metadata.name=strimzi' },
-    });
+    expect(installed({ install: OperatorInstall.argoCd(), watchesAll: true })[0].spec.source.helm.valuesObject).toEqual(
+      {
+        watchAnyNamespace: true,
+        image: { operatorNamespaceLabels: 'kubernetes.io/metadata.name=strimzi' },
+      },
+    );
   });
 
   test('the operator also watches its own namespace, because the chart always adds it', () => {
-    const operator = new StrimziOperator(newChart(), 'strimzi', { version: '1.2.0', watches: ['orders'], install: OperatorInstall.flux() });
+    const operator = new StrimziOperator(newChart(), 'strimzi', {
+      version: '1.2.0',
+      watches: ['orders'],
+      install: OperatorInstall.flux(),
+    });
     expect(operator.watchedNamespaces).toEqual(['orders', 'strimzi']);
     expect(operator.definitions).toEqual([]);
     expect(() => operator.checkWatches('shop/events', 'strimzi')).not.toThrow();
@@ -158,7 +227,10 @@ describe('with Helm', () => {
     const home = process.cwd();
     process.chdir('/');
     try {
-      expect(named(installed({ install: OperatorInstall.flux() }))).toEqual(['OCIRepository strimzi/strimzi', 'HelmRelease strimzi/strimzi']);
+      expect(named(installed({ install: OperatorInstall.flux() }))).toEqual([
+        'OCIRepository strimzi/strimzi',
+        'HelmRelease strimzi/strimzi',
+      ]);
     } finally {
       process.chdir(home);
     }
@@ -175,13 +247,21 @@ describe('an existing operator', () => {
 
   test('has its default namespace and watches the declared namespaces', () => {
     const operator = StrimziOperator.existing({ version: '1.2.0', watches: ['orders'] });
-    expect([operator.operatorName, operator.version, operator.namespaceName, operator.watchedNamespaces]).toEqual(['strimzi', '1.2.0', 'strimzi', ['orders']]);
+    expect([operator.operatorName, operator.version, operator.namespaceName, operator.watchedNamespaces]).toEqual([
+      'strimzi',
+      '1.2.0',
+      'strimzi',
+      ['orders'],
+    ]);
     expect(StrimziOperator.existing({ version: '1.2.0', namespaceName: 'kafka' }).watchedNamespaces).toEqual(['kafka']);
     expect(StrimziOperator.existing({ version: '1.2.0', watchesAll: true }).watchedNamespaces).toBeUndefined();
   });
 
   test.each([
-    ['installed', () => new StrimziOperator(newChart(), 'strimzi', { version: '1.2.0', install, watches: ['shop', 'orders'] })],
+    [
+      'installed',
+      () => new StrimziOperator(newChart(), 'strimzi', { version: '1.2.0', install, watches: ['shop', 'orders'] }),
+    ],
     ['existing', () => StrimziOperator.existing({ version: '1.2.0', watches: ['shop', 'orders'] })],
   ])('or an installed one checks the namespace and the Kubernetes version: %s', (_, make) => {
     const operator = make();
@@ -190,7 +270,9 @@ describe('an existing operator', () => {
       "a/events: operator: got StrimziOperator in strimzi, which watches orders, shop, expected an operator that watches billing, because it ignores objects in other namespaces. Write watches: ['billing', 'orders', 'shop']",
     );
     expect(() => operator.checkKubernetes('a/events', 30)).not.toThrow();
-    expect(() => operator.checkKubernetes('a/events', 29)).toThrow('a/events: kubernetesVersion: got 1.29, expected 1.30 or later, which StrimziOperator 1.2.0 requires');
+    expect(() => operator.checkKubernetes('a/events', 29)).toThrow(
+      'a/events: kubernetesVersion: got 1.29, expected 1.30 or later, which StrimziOperator 1.2.0 requires',
+    );
   });
 
   test('of an untested version prints a warning', () => {
@@ -199,41 +281,83 @@ describe('an existing operator', () => {
       StrimziOperator.existing({ version: '1.2.3' });
       expect(written).not.toHaveBeenCalled();
       StrimziOperator.existing({ version: '2.0.0' });
-      expect(written.mock.calls.flat()).toEqual([expect.stringContaining('warning: StrimziOperator.existing: version: strimzi 2.0.0')]);
+      expect(written.mock.calls.flat()).toEqual([
+        expect.stringContaining('warning: StrimziOperator.existing: version: strimzi 2.0.0'),
+      ]);
     } finally {
       written.mockRestore();
     }
   });
 
   test('with watchesAll watches every namespace', () => {
-    expect(() => StrimziOperator.existing({ version: '1.2.0', watchesAll: true }).checkWatches('a/events', 'billing')).not.toThrow();
+    expect(() =>
+      StrimziOperator.existing({ version: '1.2.0', watchesAll: true }).checkWatches('a/events', 'billing'),
+    ).not.toThrow();
   });
 });
 
 describe('the operator is refused', () => {
   test.each<[string, Partial<StrimziOperatorProps>, string]>([
-    ['with a version that is too old', { version: '0.45.0' }, "operators/strimzi: version: got '0.45.0', expected 1.0.0 or later, because the library needs an operator that uses the API kafka.strimzi.io/v1. Write version: '1.2.0'"],
-    ['with a version that is not a number', { version: 'latest' }, "version: got 'latest', expected a version in the form 1.2.0. Write version: '1.2.0'"],
+    [
+      'with a version that is too old',
+      { version: '0.45.0' },
+      "operators/strimzi: version: got '0.45.0', expected 1.0.0 or later, because the library needs an operator that uses the API kafka.strimzi.io/v1. Write version: '1.2.0'",
+    ],
+    [
+      'with a version that is not a number',
+      { version: 'latest' },
+      "version: got 'latest', expected a version in the form 1.2.0. Write version: '1.2.0'",
+    ],
     ['with a version with a letter', { version: 'v1.2.0' }, "Write version: '1.2.0'"],
-    ['with a version that was not vendored', { version: '1.1.0' }, "got strimzi 1.2.0, 1.3.0, expected strimzi 1.1.0. Write version: '1.3.0', or run npx cdk8s-data vendor strimzi@1.1.0"],
-    ['with both watches and watchesAll', { watches: ['orders'], watchesAll: true }, 'watches: got orders and watchesAll, expected only one of them'],
+    [
+      'with a version that was not vendored',
+      { version: '1.1.0' },
+      "got strimzi 1.2.0, 1.3.0, expected strimzi 1.1.0. Write version: '1.3.0', or run npx cdk8s-data vendor strimzi@1.1.0",
+    ],
+    [
+      'with both watches and watchesAll',
+      { watches: ['orders'], watchesAll: true },
+      'watches: got orders and watchesAll, expected only one of them',
+    ],
     ['without a namespace to watch', { watches: [] }, 'watches: got no namespace, expected at least one'],
     ['with a namespace that is listed twice', { watches: ['orders', 'orders'] }, "watches: got 'orders' twice"],
-    ['with an invalid namespace to watch', { watches: ['Orders'] }, "watches: got 'Orders', expected the name of a namespace"],
+    [
+      'with an invalid namespace to watch',
+      { watches: ['Orders'] },
+      "watches: got 'Orders', expected the name of a namespace",
+    ],
     ['with an invalid namespace for the operator', { namespaceName: 'a.b' }, "namespaceName: got 'a.b'"],
     ['with a fraction of a pod', { replicas: 1.5 }, 'replicas: got 1.5, expected a whole number of 1 or more'],
     ['with a URL as registry', { imageRegistry: 'https://registry.example.com' }, 'imageRegistry: got'],
-    ['with an environment variable that permissions depend on', { pods: { environment: { STRIMZI_NAMESPACE: '*' } } }, "pods.environment.STRIMZI_NAMESPACE: got '*', expected no value, because permissions depend on it. Write watches"],
-    ['with sidecars and Helm', { install: OperatorInstall.argoCd(), pods: { sidecars: [{ name: 'x' }] } }, 'pods.sidecars: got 1, expected none, because the chart does not support additional containers'],
+    [
+      'with an environment variable that permissions depend on',
+      { pods: { environment: { STRIMZI_NAMESPACE: '*' } } },
+      "pods.environment.STRIMZI_NAMESPACE: got '*', expected no value, because permissions depend on it. Write watches",
+    ],
+    [
+      'with sidecars and Helm',
+      { install: OperatorInstall.argoCd(), pods: { sidecars: [{ name: 'x' }] } },
+      'pods.sidecars: got 1, expected none, because the chart does not support additional containers',
+    ],
   ])('%s', (_, props, error) => expect(() => installed(props)).toThrow(error));
 
   test('on a Kubernetes version that is too old', () => {
-    expect(() => installed({}, newChart('1.29'))).toThrow("operators/strimzi: kubernetesVersion: got 1.29, expected 1.30 or later, which StrimziOperator 1.2.0 requires. Write kubernetesVersion: '1.34' in the platform");
-    expect(() => new StrimziOperator(new Chart(new App(), 'operators', { namespace: 'strimzi' }), 'strimzi', { version: '1.2.0', install })).toThrow('got 1.27');
+    expect(() => installed({}, newChart('1.29'))).toThrow(
+      "operators/strimzi: kubernetesVersion: got 1.29, expected 1.30 or later, which StrimziOperator 1.2.0 requires. Write kubernetesVersion: '1.34' in the platform",
+    );
+    expect(
+      () =>
+        new StrimziOperator(new Chart(new App(), 'operators', { namespace: 'strimzi' }), 'strimzi', {
+          version: '1.2.0',
+          install,
+        }),
+    ).toThrow('got 1.27');
   });
 
   test('without a namespace', () => {
-    expect(() => new StrimziOperator(new Chart(newChart().node.root, 'other'), 'strimzi', { version: '1.2.0', install })).toThrow("namespace: got none, expected the namespace for the operator. Write namespaceName: 'strimzi'");
+    expect(
+      () => new StrimziOperator(new Chart(newChart().node.root, 'other'), 'strimzi', { version: '1.2.0', install }),
+    ).toThrow("namespace: got none, expected the namespace for the operator. Write namespaceName: 'strimzi'");
   });
 
   test.each<[string, Partial<StrimziOperatorProps>, Partial<StrimziOperatorProps>, string]>([
@@ -253,15 +377,28 @@ describe('the operator is refused', () => {
   test('if it is a second one for other namespaces, because its CRDs and ClusterRoles have the same names', () => {
     const chart = newChart();
     new StrimziOperator(chart, 'one', { version: '1.2.0', install, watches: ['orders'] });
-    expect(() => new StrimziOperator(new Chart(chart.node.root, 'more', { namespace: 'more' }), 'two', { version: '1.2.0', install, watches: ['shop'] })).toThrow(
+    expect(
+      () =>
+        new StrimziOperator(new Chart(chart.node.root, 'more', { namespace: 'more' }), 'two', {
+          version: '1.2.0',
+          install,
+          watches: ['shop'],
+        }),
+    ).toThrow(
       "more/two: operator: got a second StrimziOperator, expected only one in a Kubernetes cluster, because operators/one has cluster-scoped CRDs and ClusterRoles with the same names. Remove it, and write watches: ['orders', 'shop'] there",
     );
   });
 
   test('with invalid options of OperatorInstall', () => {
     expect(() => OperatorInstall.vendored({ folder: '' })).toThrow('folder: got an empty string');
-    expect(() => OperatorInstall.argoCd({ namespaceName: 'Argo CD' })).toThrow("namespaceName: got 'Argo CD', expected the name of a namespace");
-    expect(() => OperatorInstall.argoCd({ project: '' })).toThrow("project: got '', expected the name of an Argo CD project");
-    expect(() => OperatorInstall.flux({ every: Duration.seconds(5) })).toThrow('every: got 5 seconds, expected a whole number of seconds, at least 60');
+    expect(() => OperatorInstall.argoCd({ namespaceName: 'Argo CD' })).toThrow(
+      "namespaceName: got 'Argo CD', expected the name of a namespace",
+    );
+    expect(() => OperatorInstall.argoCd({ project: '' })).toThrow(
+      "project: got '', expected the name of an Argo CD project",
+    );
+    expect(() => OperatorInstall.flux({ every: Duration.seconds(5) })).toThrow(
+      'every: got 5 seconds, expected a whole number of seconds, at least 60',
+    );
   });
 });

@@ -5,7 +5,10 @@ import { mechanismsMarkdown } from '../../../../build/mechanisms-md';
 import { KafkaAuthentication, KafkaClusterProps } from '../../../../src';
 
 /** Runs the same program with Strimzi and with built-in objects. */
-function both<T>(program: (declared: ReturnType<typeof declare>) => T, props: Partial<KafkaClusterProps> = {}): { strimzi: T; builtin: T } {
+function both<T>(
+  program: (declared: ReturnType<typeof declare>) => T,
+  props: Partial<KafkaClusterProps> = {},
+): { strimzi: T; builtin: T } {
   return { strimzi: program(declare(props)), builtin: program(declare({ ...props, operator: undefined })) };
 }
 
@@ -23,7 +26,10 @@ describe('the same declaration has on Strimzi and on built-in objects', () => {
     const { tasks, certificates, ...same } = plan.builtin;
     expect(plan.strimzi).toMatchObject(JSON.parse(JSON.stringify(same)));
     expect(plan.strimzi.contents).toEqual([{ name: 'orders', pieces: 12, copies: 3 }]);
-    expect(plan.strimzi.principals!.map(({ name, rights }) => [name, rights.length])).toEqual([['web', 1], ['report', 2]]);
+    expect(plan.strimzi.principals!.map(({ name, rights }) => [name, rights.length])).toEqual([
+      ['web', 1],
+      ['report', 2],
+    ]);
   });
 
   test('the same addresses', () => {
@@ -44,14 +50,26 @@ describe('the same declaration has on Strimzi and on built-in objects', () => {
       const builtin = properties.builtin[i];
       return Object.keys({ ...strimzi, ...builtin }).filter((key) => strimzi[key] !== builtin[key]);
     });
-    expect(differing.flat().sort()).toEqual(['sasl.jaas.config', 'ssl.keystore.certificate.chain', 'ssl.keystore.key', 'ssl.truststore.certificates']);
+    expect(differing.flat().sort()).toEqual([
+      'sasl.jaas.config',
+      'ssl.keystore.certificate.chain',
+      'ssl.keystore.key',
+      'ssl.truststore.certificates',
+    ]);
   });
 
   test('the same error if a guarantee can not be fulfilled', () => {
-    const messages = both(({ objects }) => {
-      try { objects(); } catch (error) { return (error as Error).message; }
-      return 'none';
-    }, { replicas: 4 });
+    const messages = both(
+      ({ objects }) => {
+        try {
+          objects();
+        } catch (error) {
+          return (error as Error).message;
+        }
+        return 'none';
+      },
+      { replicas: 4 },
+    );
     expect(messages.strimzi).toBe(messages.builtin);
     expect(messages.strimzi).toContain('placement/equal-zones');
   });

@@ -10,7 +10,8 @@ function alone(db: Captured['db'] = {}) {
 }
 
 describe('a server on built-in objects', () => {
-  const command = ({ pod }: ReturnType<typeof synth>): string[] => pod('StatefulSet', 'db-server').containers[0].command;
+  const command = ({ pod }: ReturnType<typeof synth>): string[] =>
+    pod('StatefulSet', 'db-server').containers[0].command;
   const sql = ({ find }: ReturnType<typeof synth>): string => find('ConfigMap', 'db-setup').data['orders.database.sql'];
 
   test('decodes its log only for captures', () => {
@@ -39,23 +40,39 @@ describe('a cluster of CloudNativePG', () => {
       postgresql: { parameters: { hot_standby_feedback: 'on', sync_replication_slots: 'on' } },
     });
     expect(alone(STANDBYS).find('Cluster', 'db').spec.replicationSlots).toBeUndefined();
-    expect(spec({ replicas: 1, guarantees: { survives: Failure.NONE, servesDuringMaintenance: false } }).replicationSlots).toBeUndefined();
+    expect(
+      spec({ replicas: 1, guarantees: { survives: Failure.NONE, servesDuringMaintenance: false } }).replicationSlots,
+    ).toBeUndefined();
   });
 
   test('lets the capture read all rows, and the Jobs drop slots', () => {
     const role = (name: string) => spec().managed.roles.find((each: any) => each.name === name);
-    expect(role('connect_orders')).toMatchObject({ replication: true, bypassrls: true, inRoles: ['cdk8s_data_users', 'orders_reader'] });
-    expect(role('cdk8s_data_setup')).toMatchObject({ replication: true, inRoles: expect.arrayContaining(['pg_signal_backend']) });
+    expect(role('connect_orders')).toMatchObject({
+      replication: true,
+      bypassrls: true,
+      inRoles: ['cdk8s_data_users', 'orders_reader'],
+    });
+    expect(role('cdk8s_data_setup')).toMatchObject({
+      replication: true,
+      inRoles: expect.arrayContaining(['pg_signal_backend']),
+    });
   });
 
   test('does not count a capture as a standby in its alerts', () => {
     const { rules } = objects({ db: STANDBYS }).find('PrometheusRule', 'db').spec.groups[0];
     const counting = rules.filter(({ expr }: any) => expr.includes('streaming_replicas'));
-    expect(counting.map(({ alert, expr }: any) => [alert, / - \(sum\(.*slot_type="logical"/.test(expr)])).toEqual([['PostgresCommitsWait', true], ['PostgresStandbyMissing', true]]);
+    expect(counting.map(({ alert, expr }: any) => [alert, / - \(sum\(.*slot_type="logical"/.test(expr)])).toEqual([
+      ['PostgresCommitsWait', true],
+      ['PostgresStandbyMissing', true],
+    ]);
   });
 
   test('checks its slots although a pod hangs on a lost node, and keeps a failed run until the next one has failed', () => {
-    const { concurrencyPolicy, schedule, jobTemplate: { spec: job } } = objects().find('CronJob', 'db-captures').spec;
+    const {
+      concurrencyPolicy,
+      schedule,
+      jobTemplate: { spec: job },
+    } = objects().find('CronJob', 'db-captures').spec;
     expect([concurrencyPolicy, schedule]).toEqual(['Allow', '*/5 * * * *']);
     expect(job.ttlSecondsAfterFinished).toBeGreaterThan(5 * 60 + job.activeDeadlineSeconds);
   });
@@ -63,14 +80,19 @@ describe('a cluster of CloudNativePG', () => {
   test('admits the task that looks after the standbys each minute', () => {
     const { find } = objects({ db: STANDBYS });
     expect(find('CronJob', 'db-captures').spec.schedule).toBe('* * * * *');
-    expect(JSON.stringify(find('NetworkPolicy', 'db').spec.ingress)).toContain('"app.kubernetes.io/component":"captures"');
+    expect(JSON.stringify(find('NetworkPolicy', 'db').spec.ingress)).toContain(
+      '"app.kubernetes.io/component":"captures"',
+    );
   });
 });
 
 test('the alerts read the exporter of each renderer, and fire at half of the log that a slot keeps', () => {
-  const rules = (db?: Captured['db']): any[] => objects({ db }).find('PrometheusRule', 'db-captures').spec.groups[0].rules;
+  const rules = (db?: Captured['db']): any[] =>
+    objects({ db }).find('PrometheusRule', 'db-captures').spec.groups[0].rules;
   const behind = (db?: Captured['db']) => rules(db).find(({ alert }) => alert === 'PostgresCaptureBehind').expr;
   expect(behind()).toMatch(new RegExp(`\\(pg_replication_slots_pg_wal_lsn_diff.* > ${12.5 * 1024 ** 3}$`));
   expect(behind(STANDBYS)).toContain('cnpg_pg_replication_slots_pg_wal_lsn_diff');
-  expect([rules(), rules(STANDBYS)].map((all) => all.some(({ alert }) => alert === 'PostgresCaptureNotCopied'))).toEqual([false, true]);
+  expect(
+    [rules(), rules(STANDBYS)].map((all) => all.some(({ alert }) => alert === 'PostgresCaptureNotCopied')),
+  ).toEqual([false, true]);
 });

@@ -1,48 +1,174 @@
 import { compare } from '../../../../src/cli/check/compare';
 import { object } from '../../../cli/check/objects';
 
-const kind = (name: string, base: object = {}, group = 'postgresql.cnpg.io') => (spec: object = {}, id = 'shop') => object(`${group}/v1`, name, id, { spec: { ...base, ...spec } });
+const kind =
+  (name: string, base: object = {}, group = 'postgresql.cnpg.io') =>
+  (spec: object = {}, id = 'shop') =>
+    object(`${group}/v1`, name, id, { spec: { ...base, ...spec } });
 const SYNCHRONOUS = { method: 'any', number: 1, failoverQuorum: true };
-const cluster = kind('Cluster', { instances: 3, primaryUpdateMethod: 'switchover', postgresql: { synchronous: SYNCHRONOUS } });
-const database = kind('Database', { name: 'orders' }), pooler = kind('Pooler'), schedule = kind('ScheduledBackup'), store = kind('ObjectStore', {}, 'barmancloud.cnpg.io');
-const image = (tag: string, parameters = {}) => ({ imageName: `ghcr.io/cloudnative-pg/postgresql:${tag}-standard-trixie`, postgresql: { parameters } });
-const archive = (parameters: object) => ({ plugins: [{ name: 'barman-cloud.cloudnative-pg.io', isWALArchiver: true, parameters: { barmanObjectName: 'shop', ...parameters } }] });
+const cluster = kind('Cluster', {
+  instances: 3,
+  primaryUpdateMethod: 'switchover',
+  postgresql: { synchronous: SYNCHRONOUS },
+});
+const database = kind('Database', { name: 'orders' }),
+  pooler = kind('Pooler'),
+  schedule = kind('ScheduledBackup'),
+  store = kind('ObjectStore', {}, 'barmancloud.cnpg.io');
+const image = (tag: string, parameters = {}) => ({
+  imageName: `ghcr.io/cloudnative-pg/postgresql:${tag}-standard-trixie`,
+  postgresql: { parameters },
+});
+const archive = (parameters: object) => ({
+  plugins: [
+    {
+      name: 'barman-cloud.cloudnative-pg.io',
+      isWALArchiver: true,
+      parameters: { barmanObjectName: 'shop', ...parameters },
+    },
+  ],
+});
 const roles = (...list: object[]) => ({ managed: { roles: [{ name: 'other' }, ...list] } });
 const initdb = (more: object) => ({ bootstrap: { initdb: { localeCollate: 'C.UTF-8', ...more } } });
 const sized = (size: string, storageClass = 'fast') => ({ storage: { size, storageClass } });
 
 test.each<[string, typeof cluster, object, object, string, string]>([
-  ['another bootstrap', cluster, { bootstrap: { initdb: {} } }, { bootstrap: { recovery: { source: 'old' } } }, 'ignored', 'only when it creates the cluster'],
-  ['the built-in provider for the same locale', cluster, initdb({}), initdb({ localeProvider: 'builtin', builtinLocale: 'C.UTF-8' }), 'contents', 'only a new cluster'],
+  [
+    'another bootstrap',
+    cluster,
+    { bootstrap: { initdb: {} } },
+    { bootstrap: { recovery: { source: 'old' } } },
+    'ignored',
+    'only when it creates the cluster',
+  ],
+  [
+    'the built-in provider for the same locale',
+    cluster,
+    initdb({}),
+    initdb({ localeProvider: 'builtin', builtinLocale: 'C.UTF-8' }),
+    'contents',
+    'only a new cluster',
+  ],
   ['more instances', cluster, {}, { instances: 4 }, 'moved', 'copies all data'],
-  ['fewer instances with a standby to spare', cluster, { instances: 5 }, {}, 'contents', 'deletes standbys with their claims'],
+  [
+    'fewer instances with a standby to spare',
+    cluster,
+    { instances: 5 },
+    {},
+    'contents',
+    'deletes standbys with their claims',
+  ],
   ['fewer instances without a standby to spare', cluster, {}, { instances: 2 }, 'scale-in-unknown', 'keep 3 instances'],
-  ['a single instance', cluster, { postgresql: {} }, { postgresql: {}, instances: 1 }, 'scale-in-unknown', 'the only copy'],
+  [
+    'a single instance',
+    cluster,
+    { postgresql: {} },
+    { postgresql: {}, instances: 1 },
+    'scale-in-unknown',
+    'the only copy',
+  ],
   ['smaller volumes', cluster, sized('2Gi'), sized('1500Mi'), 'ignored', 'write 2Gi again'],
   ['larger volumes', cluster, sized('1500Mi'), sized('2Gi'), 'contents', 'enlarges the claims'],
   ['another storage class', cluster, sized('2Gi'), sized('2Gi', 'slow'), 'ignored', 'existing claims keep their class'],
   ['asynchronous replication', cluster, {}, { postgresql: {} }, 'endpoint', 'can lose commits'],
-  ['a failover without a quorum', cluster, {}, { postgresql: { synchronous: { ...SYNCHRONOUS, failoverQuorum: false } } }, 'endpoint', 'can lose commits'],
+  [
+    'a failover without a quorum',
+    cluster,
+    {},
+    { postgresql: { synchronous: { ...SYNCHRONOUS, failoverQuorum: false } } },
+    'endpoint',
+    'can lose commits',
+  ],
   ['another minor version', cluster, image('17.2'), image('17.4'), 'restarted', 'one of them becomes the primary'],
   ['another major version', cluster, image('17.2'), image('18.1'), 'version-step', 'pg_upgrade'],
   ['another setting', cluster, image('17.2'), image('17.2', { work_mem: '8MB' }), 'restarted', 'reloads its settings'],
-  ['more memory for the only instance', cluster, { instances: 1 }, { instances: 1, resources: { limits: { memory: '2Gi' } } }, 'restarted', 'clients wait'],
-  ['another folder in the archive', cluster, archive({}), archive({ serverName: 'shop-2' }), 'unprepared', 'take a backup at once'],
+  [
+    'more memory for the only instance',
+    cluster,
+    { instances: 1 },
+    { instances: 1, resources: { limits: { memory: '2Gi' } } },
+    'restarted',
+    'clients wait',
+  ],
+  [
+    'another folder in the archive',
+    cluster,
+    archive({}),
+    archive({ serverName: 'shop-2' }),
+    'unprepared',
+    'take a backup at once',
+  ],
   ['no archive', cluster, archive({}), {}, 'unprepared', 'no longer archived'],
   ['a first archive', cluster, {}, archive({}), 'restarted', 'standbys restart'],
   ['an added role', cluster, roles(), roles({ name: 'web' }), 'contents', 'creates the role web'],
   ['a role that is no longer listed', cluster, roles({ name: 'web' }), roles(), 'ignored', 'web stays in PostgreSQL'],
-  ['a role with fewer rights', cluster, roles({ name: 'web', inRoles: ['a', 'b'] }), roles({ name: 'web', inRoles: ['a'] }), 'endpoint', 'web loses the rights of b'],
+  [
+    'a role with fewer rights',
+    cluster,
+    roles({ name: 'web', inRoles: ['a', 'b'] }),
+    roles({ name: 'web', inRoles: ['a'] }),
+    'endpoint',
+    'web loses the rights of b',
+  ],
   ['a renamed database', database, {}, { name: 'sales' }, 'ignored', 'the API server refuses it'],
   ['a provider for the same locale', database, {}, { localeProvider: 'libc' }, 'contents', 'keeps its provider'],
-  ['another locale provider', database, { localeProvider: 'libc' }, { localeProvider: 'builtin' }, 'ignored', 'the API server refuses it'],
+  [
+    'another locale provider',
+    database,
+    { localeProvider: 'libc' },
+    { localeProvider: 'builtin' },
+    'ignored',
+    'the API server refuses it',
+  ],
   ['an absent database', database, {}, { ensure: 'absent' }, 'removed-state', 'dropped with all its tables'],
-  ['a database that is dropped with its object', database, {}, { databaseReclaimPolicy: 'delete' }, 'retention', 'keep retain'],
-  ['an added extension', database, {}, { extensions: [{ name: 'vector' }] }, 'contents', 'creates or changes the listed extensions'],
-  ['an absent extension', database, { extensions: [{ name: 'vector' }] }, { extensions: [{ name: 'vector', ensure: 'absent' }] }, 'endpoint', 'drops vector'],
-  ['pooling of transactions', pooler, { pgbouncer: { poolMode: 'session' } }, { pgbouncer: { poolMode: 'transaction' } }, 'endpoint', 'advisory locks'],
-  ['another schedule', schedule, { schedule: '0 0 1 * * *' }, { schedule: '0 0 1 * * 0' }, 'contents', 'takes longer with fewer backups'],
-  ['another path of the archive', store, { configuration: { destinationPath: 's3://a' } }, { configuration: { destinationPath: 's3://b' } }, 'unprepared', 'no base backup'],
+  [
+    'a database that is dropped with its object',
+    database,
+    {},
+    { databaseReclaimPolicy: 'delete' },
+    'retention',
+    'keep retain',
+  ],
+  [
+    'an added extension',
+    database,
+    {},
+    { extensions: [{ name: 'vector' }] },
+    'contents',
+    'creates or changes the listed extensions',
+  ],
+  [
+    'an absent extension',
+    database,
+    { extensions: [{ name: 'vector' }] },
+    { extensions: [{ name: 'vector', ensure: 'absent' }] },
+    'endpoint',
+    'drops vector',
+  ],
+  [
+    'pooling of transactions',
+    pooler,
+    { pgbouncer: { poolMode: 'session' } },
+    { pgbouncer: { poolMode: 'transaction' } },
+    'endpoint',
+    'advisory locks',
+  ],
+  [
+    'another schedule',
+    schedule,
+    { schedule: '0 0 1 * * *' },
+    { schedule: '0 0 1 * * 0' },
+    'contents',
+    'takes longer with fewer backups',
+  ],
+  [
+    'another path of the archive',
+    store,
+    { configuration: { destinationPath: 's3://a' } },
+    { configuration: { destinationPath: 's3://b' } },
+    'unprepared',
+    'no base backup',
+  ],
   ['a shorter retention', store, { retentionPolicy: '2w' }, { retentionPolicy: '10d' }, 'expiry', 'the last 10d'],
   ['a first retention', store, {}, { retentionPolicy: '30d' }, 'expiry', 'the last 30d'],
   ['a longer retention', store, { retentionPolicy: '10d' }, { retentionPolicy: '2w' }, 'contents', 'at least as long'],
@@ -53,20 +179,30 @@ test.each<[string, typeof cluster, object, object, string, string]>([
 });
 
 test('a removed role is reported once, although another role was its member, and its tables are moved before anything is dropped', () => {
-  const found = compare([cluster(roles({ name: 'web' }, { name: 'setup', inRoles: ['web'] }))], [cluster(roles({ name: 'setup' }))]);
+  const found = compare(
+    [cluster(roles({ name: 'web' }, { name: 'setup', inRoles: ['web'] }))],
+    [cluster(roles({ name: 'setup' }))],
+  );
   expect(found.map(({ rule }) => rule).sort()).toEqual(['change/contents', 'change/ignored']);
   expect(found.map(({ todo }) => todo).join()).toMatch(/REASSIGN OWNED BY web .* then DROP OWNED BY web/);
 });
 
 test('a new image together with new settings is refused by the operator', () => {
   const found = compare([cluster(image('17.2'))], [cluster(image('17.4', { work_mem: '8MB' }))]);
-  expect(found).toContainEqual(expect.objectContaining({ rule: 'change/ignored', todo: expect.stringContaining('change the image first') }));
+  expect(found).toContainEqual(
+    expect.objectContaining({ rule: 'change/ignored', todo: expect.stringContaining('change the image first') }),
+  );
 });
 
 test.each([
   ['a Cluster deletes its claims', cluster(), 'removed-state', 'its claims are deleted with it'],
   ['a Database stays', database(), 'removed', 'stays in PostgreSQL'],
-  ['a Database is dropped if its policy says so', database({ databaseReclaimPolicy: 'delete' }), 'removed-state', 'orders is dropped'],
+  [
+    'a Database is dropped if its policy says so',
+    database({ databaseReclaimPolicy: 'delete' }),
+    'removed-state',
+    'orders is dropped',
+  ],
   ['an ObjectStore keeps its backups', store(), 'removed', 'backups stay in the store'],
 ])('removed: %s', (_, removed, rule, says) => {
   expect(compare([removed], [])).toMatchObject([{ rule: `change/${rule}`, todo: expect.stringContaining(says) }]);

@@ -9,7 +9,11 @@ function deployment(name: string, labels: Record<string, string>, container: obj
     apiVersion: 'apps/v1',
     kind: 'Deployment',
     metadata: { name, namespace },
-    spec: { replicas: 1, selector: { matchLabels: labels }, template: { metadata: { labels }, spec: { containers: [{ name: 'manager', ...container }] } } },
+    spec: {
+      replicas: 1,
+      selector: { matchLabels: labels },
+      template: { metadata: { labels }, spec: { containers: [{ name: 'manager', ...container }] } },
+    },
   };
 }
 
@@ -19,12 +23,18 @@ export function operatorRelease(version = '1.30.2'): Files {
   return {
     [`cnpg-${version}.yaml`]: [
       ...CLOUD_NATIVE_PG.definitions.map((name) => definition(name)),
-      deployment('cnpg-controller-manager', { 'app.kubernetes.io/name': 'cloudnative-pg' }, { image, env: [{ name: 'OPERATOR_IMAGE_NAME', value: image }] }),
+      deployment(
+        'cnpg-controller-manager',
+        { 'app.kubernetes.io/name': 'cloudnative-pg' },
+        { image, env: [{ name: 'OPERATOR_IMAGE_NAME', value: image }] },
+      ),
       {
         apiVersion: 'admissionregistration.k8s.io/v1',
         kind: 'ValidatingWebhookConfiguration',
         metadata: { name: 'cnpg-validating-webhook-configuration' },
-        webhooks: [{ name: 'vcluster.cnpg.io', clientConfig: { service: { name: 'cnpg-webhook-service', namespace } } }],
+        webhooks: [
+          { name: 'vcluster.cnpg.io', clientConfig: { service: { name: 'cnpg-webhook-service', namespace } } },
+        ],
       },
     ],
   };
@@ -36,12 +46,26 @@ export function pluginRelease(sidecar = 'ghcr.io/cloudnative-pg/plugin-barman-cl
   return {
     'manifest.yaml': [
       definition(BACKUP_PLUGIN.definitions[0]),
-      { apiVersion: 'v1', kind: 'Secret', metadata: { name: secret, namespace }, data: { SIDECAR_IMAGE: Buffer.from(sidecar).toString('base64').replace(/.{70}/, '$&\n') } },
-      deployment('barman-cloud', { app: 'barman-cloud' }, {
-        image: 'ghcr.io/cloudnative-pg/plugin-barman-cloud:v0.15.0',
-        env: [{ name: 'SIDECAR_IMAGE', valueFrom: { secretKeyRef: { name: secret, key: 'SIDECAR_IMAGE' } } }],
-      }),
-      { apiVersion: 'cert-manager.io/v1', kind: 'Issuer', metadata: { name: 'selfsigned-issuer', namespace }, spec: { selfSigned: {} } },
+      {
+        apiVersion: 'v1',
+        kind: 'Secret',
+        metadata: { name: secret, namespace },
+        data: { SIDECAR_IMAGE: Buffer.from(sidecar).toString('base64').replace(/.{70}/, '$&\n') },
+      },
+      deployment(
+        'barman-cloud',
+        { app: 'barman-cloud' },
+        {
+          image: 'ghcr.io/cloudnative-pg/plugin-barman-cloud:v0.15.0',
+          env: [{ name: 'SIDECAR_IMAGE', valueFrom: { secretKeyRef: { name: secret, key: 'SIDECAR_IMAGE' } } }],
+        },
+      ),
+      {
+        apiVersion: 'cert-manager.io/v1',
+        kind: 'Issuer',
+        metadata: { name: 'selfsigned-issuer', namespace },
+        spec: { selfSigned: {} },
+      },
     ],
   };
 }

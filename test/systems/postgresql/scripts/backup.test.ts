@@ -5,9 +5,14 @@ const box = sandboxOfEachTest((one) => {
   one.command('bin/pg_isready');
   one.command('bin/pg_dumpall');
   one.command('bin/pg_dump');
-  one.command('bin/rclone', { when: 'lsf', out: '20200101T030000Z-42/\n20200101T030000Z-7/\n29990101T030000Z-42/\n' }, { when: 'rcat', run: 'cat >/dev/null' });
+  one.command(
+    'bin/rclone',
+    { when: 'lsf', out: '20200101T030000Z-42/\n20200101T030000Z-7/\n29990101T030000Z-42/\n' },
+    { when: 'rcat', run: 'cat >/dev/null' },
+  );
 });
-const backup = (environment = {}) => box().runBeside(SCRIPTS, 'backup.sh', { BACKUPS: 'store', RCLONE: 'rclone', KEEP_DAYS: '30', ...environment });
+const backup = (environment = {}) =>
+  box().runBeside(SCRIPTS, 'backup.sh', { BACKUPS: 'store', RCLONE: 'rclone', KEEP_DAYS: '30', ...environment });
 const written = () => callsOf(box(), 'rclone rcat').map((call) => call.replace(/^.*Z-42\//, ''));
 
 test('a backup contains the roles and all databases, and is marked as complete last', () => {
@@ -25,12 +30,15 @@ test('old backups of the same data are deleted, but not those of data that was l
   expect(callsOf(box(), 'rclone purge')).toEqual(['rclone purge store/20200101T030000Z-42/']);
 });
 
-test.each(['pg_dump', 'pg_dumpall', 'psql'])('if %s fails, the backup is not complete and none is deleted', (program) => {
-  box().command(`bin/${program}`, { code: 1 });
-  expect(backup().code).toBe(1);
-  expect(written()).not.toContain('complete');
-  expect(callsOf(box(), 'rclone purge')).toEqual([]);
-});
+test.each(['pg_dump', 'pg_dumpall', 'psql'])(
+  'if %s fails, the backup is not complete and none is deleted',
+  (program) => {
+    box().command(`bin/${program}`, { code: 1 });
+    expect(backup().code).toBe(1);
+    expect(written()).not.toContain('complete');
+    expect(callsOf(box(), 'rclone purge')).toEqual([]);
+  },
+);
 
 describe('a server that refuses the new pod', () => {
   beforeEach(() => {
@@ -46,6 +54,9 @@ describe('a server that refuses the new pod', () => {
   });
 
   test('ends the backup with the reason after the limit', () => {
-    expect(backup({ WAIT_SECONDS: '0' })).toMatchObject({ code: 2, out: expect.stringContaining('Connection refused') });
+    expect(backup({ WAIT_SECONDS: '0' })).toMatchObject({
+      code: 2,
+      out: expect.stringContaining('Connection refused'),
+    });
   });
 });

@@ -25,7 +25,9 @@ export function simulateApi(box: Sandbox, answers: ApiAnswers): void {
   box.write('api/namespace', 'shop');
   box.write('api/token', 'token');
   Object.assign(box.environment, { API_DIR: box.path('api'), API_PAUSE_SECONDS: '0', PAUSE_SECONDS: '0' });
-  const cases = Object.entries(answers).map(([pattern, answer]) => `${pattern}) echo "HTTP/1.0 ${answer.replace(/"/g, '\\"')}" ;;`).join(' ');
+  const cases = Object.entries(answers)
+    .map(([pattern, answer]) => `${pattern}) echo "HTTP/1.0 ${answer.replace(/"/g, '\\"')}" ;;`)
+    .join(' ');
   const run = `request=$(cat); echo "\${request%% HTTP*} \${request##*$'\\n'}" >>${box.path('calls')}
     case $request in ${cases} *) echo 'HTTP/1.0 200 OK' ;; esac; exit`;
   box.command('bin/openssl', { when: 'rand', out: 'random\n' }, { run });

@@ -9,10 +9,13 @@ beforeEach(() => {
 });
 afterEach(() => box.remove());
 
-const run = (environment: Record<string, string> = {}) => box.runBeside(['systems/postgresql/scripts'], 'captures.sh', environment);
+const run = (environment: Record<string, string> = {}) =>
+  box.runBeside(['systems/postgresql/scripts'], 'captures.sh', environment);
 
 test('waits while the network refuses its new pod', () => {
-  box.command('bin/psql', { run: `[ -e ${box.path('known')} ] || { touch ${box.path('known')}; echo 'Connection refused' >&2; exit 2; }` });
+  box.command('bin/psql', {
+    run: `[ -e ${box.path('known')} ] || { touch ${box.path('known')}; echo 'Connection refused' >&2; exit 2; }`,
+  });
   expect(run()).toMatchObject({ code: 0, out: expect.stringContaining('all slots are safe') });
 });
 
@@ -24,7 +27,10 @@ test('fails with the reason if the server stays away', () => {
 test('fails for one capture, and still looks after the others and the standbys', () => {
   box.command('bin/psql', { when: 'a.capture.sql', out: 'a is lost\n' }, { when: 'string_agg', out: 'b\n' });
   expect(run({ STANDBYS: '1', STANDBY_HOST: 'db-ro' })).toMatchObject({ code: 1, out: 'a is lost\n' });
-  expect(box.calls()).toEqual(expect.arrayContaining([
-    expect.stringContaining('b.capture.sql'), expect.stringContaining('--host=db-ro --set=usable=b --set=declared=a,b,'),
-  ]));
+  expect(box.calls()).toEqual(
+    expect.arrayContaining([
+      expect.stringContaining('b.capture.sql'),
+      expect.stringContaining('--host=db-ro --set=usable=b --set=declared=a,b,'),
+    ]),
+  );
 });

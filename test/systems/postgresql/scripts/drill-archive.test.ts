@@ -20,7 +20,12 @@ const box = sandboxOfEachTest((one) => {
     one.write(fileOf(name), '');
     writeFileSync(one.path(fileOf(name)), gzipSync(name));
   }
-  one.command('bin/rclone', { when: '--include', run: 'cd "${@: -1}"; ls ${3#/}; exit' }, { when: 'lsf', run: 'ls "${@: -1}"; exit' }, { run: 'cat "$2" || exit 3' });
+  one.command(
+    'bin/rclone',
+    { when: '--include', run: 'cd "${@: -1}"; ls ${3#/}; exit' },
+    { when: 'lsf', run: 'ls "${@: -1}"; exit' },
+    { run: 'cat "$2" || exit 3' },
+  );
   one.command('bin/tar', { run: 'cat; echo label > "$PGDATA/backup_label"' });
   // A background job of a script ignores SIGINT, and bash can't change that.
   one.write('server.sh', server(one.path('ready')));
@@ -31,8 +36,20 @@ const box = sandboxOfEachTest((one) => {
 
 /** Returns the exit code and the last line of the log. */
 function drill(values = 't\n'): string {
-  box().command('bin/psql', { when: '--command', out: values }, { run: 'case $(cat) in *epoch*) date +%s ;; *) echo on ;; esac' });
-  const environment = { RCLONE: 'rclone', BACKUPS: box().path('store'), VOLUME: box().path('volume'), DATABASE: 'orders', CHECK: 'query', ROOM_BYTES: '1000000', OLDEST_SECONDS: '600' };
+  box().command(
+    'bin/psql',
+    { when: '--command', out: values },
+    { run: 'case $(cat) in *epoch*) date +%s ;; *) echo on ;; esac' },
+  );
+  const environment = {
+    RCLONE: 'rclone',
+    BACKUPS: box().path('store'),
+    VOLUME: box().path('volume'),
+    DATABASE: 'orders',
+    CHECK: 'query',
+    ROOM_BYTES: '1000000',
+    OLDEST_SECONDS: '600',
+  };
   const { code, out } = box().runBeside(FOLDERS, 'drill-archive.sh', environment, ['--archive_mode=on']);
   return `${code} ${out.trim().split('\n').at(-1)}`;
 }
@@ -40,8 +57,12 @@ function drill(values = 't\n'): string {
 test('the newest backup that has ended is restored, by servers that archive nothing and listen on no port', () => {
   expect(drill()).toBe('0 passed');
   expect(box().calls()).toContain(`rclone cat ${box().path('store/base/20261224T030000/data.tar.gz')}`);
-  const servers = box().calls().filter((call) => call.startsWith('postgres '));
-  expect(servers).toEqual(Array(2).fill(expect.stringMatching(/--archive_mode=on --listen_addresses= .*--archive_mode=off/)));
+  const servers = box()
+    .calls()
+    .filter((call) => call.startsWith('postgres '));
+  expect(servers).toEqual(
+    Array(2).fill(expect.stringMatching(/--archive_mode=on --listen_addresses= .*--archive_mode=off/)),
+  );
 });
 
 test('a missing file of the log is not taken for its end', () => {
@@ -59,6 +80,12 @@ test('damaged pages fail the drill', () => {
   expect(drill()).toMatch(/^1 .*damaged pages/);
 });
 
-test.each([['t|t\nt\n', 0], ['t|f\n', 1], ['t\nNULL\n', 1], ['', 1], ['1\n', 1]])('the values %j of a check', (values, code) => {
+test.each([
+  ['t|t\nt\n', 0],
+  ['t|f\n', 1],
+  ['t\nNULL\n', 1],
+  ['', 1],
+  ['1\n', 1],
+])('the values %j of a check', (values, code) => {
   expect(drill(values)).toMatch(new RegExp(`^${code} `));
 });

@@ -1,16 +1,25 @@
 import { callsOf, sandboxOfEachTest, SCRIPTS, simulateApi } from './box';
 
 const box = sandboxOfEachTest((one) => simulateApi(one, { 'POST*': '409 Conflict' }));
-const find = (environment = {}) => box().runBeside(SCRIPTS, 'find-backup.sh', {
-  BACKUPS: 'store', RCLONE: 'rclone', NEWEST_BACKUP: 'db-newest-backup', QUESTION: 'key', RECORD_DIR: box().path('record'), ...environment,
-});
+const find = (environment = {}) =>
+  box().runBeside(SCRIPTS, 'find-backup.sh', {
+    BACKUPS: 'store',
+    RCLONE: 'rclone',
+    NEWEST_BACKUP: 'db-newest-backup',
+    QUESTION: 'key',
+    RECORD_DIR: box().path('record'),
+    ...environment,
+  });
 const answers = () => callsOf(box(), 'PATCH').map((call) => JSON.parse(call.slice(call.indexOf('{'))).data.key);
 
 const [OLDER, NEWER] = ['20261223T030000Z-9', '20261224T030000Z-1'];
 const USED = [`${NEWER}/complete`, `${OLDER}/initialized-lost`, `${OLDER}/complete`];
 
 /** The answer of rclone to a write. It reads its input, because the script's pipe fails if the reader ends first. */
-const acceptsWrites = () => ({ when: 'rcat', run: `cat > /dev/null; echo "\${2#store/}" >> ${box().path('listing')}; exit` });
+const acceptsWrites = () => ({
+  when: 'rcat',
+  run: `cat > /dev/null; echo "\${2#store/}" >> ${box().path('listing')}; exit`,
+});
 
 test.each<[string, string[], string, string]>([
   ['an empty store', [], '', 'none'],
@@ -46,7 +55,9 @@ test('a bucket that does not exist has no backups', () => {
 });
 
 test('a store that denies access does not count as empty', () => {
-  box().command('bin/rclone', { run: `test -e ${box().path('denied')} && echo ${NEWER}/complete && exit; touch ${box().path('denied')}; exit 1` });
+  box().command('bin/rclone', {
+    run: `test -e ${box().path('denied')} && echo ${NEWER}/complete && exit; touch ${box().path('denied')}; exit 1`,
+  });
   expect(find()).toMatchObject({ code: 0, out: expect.stringContaining("the store can't be read") });
   expect(answers()).toEqual([NEWER]);
 });

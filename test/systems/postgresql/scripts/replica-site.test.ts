@@ -7,10 +7,17 @@ const box = sandboxOfEachTest((one) => {
 });
 
 test('the Job of a replica site creates the passwords, and ends without a connection', () => {
-  const { data } = pair().west.objects().find(({ kind, data: files }) => kind === 'ConfigMap' && files['setup.sh']);
+  const { data } = pair()
+    .west.objects()
+    .find(({ kind, data: files }) => kind === 'ConfigMap' && files['setup.sh']);
   for (const [name, content] of Object.entries<string>(data)) box().write(`files/${name}`, content);
   const result = box().runFile('files/setup.sh', {
-    CURRENT_TASK: 'db-setup-1111111111', CURRENT_MAP: 'db-setup-current', TASK_JOBS: 'instance=db', GENERATED: 'web=db-web-password', CLUSTER: 'db', OTHER_SITE: 'east',
+    CURRENT_TASK: 'db-setup-1111111111',
+    CURRENT_MAP: 'db-setup-current',
+    TASK_JOBS: 'instance=db',
+    GENERATED: 'web=db-web-password',
+    CLUSTER: 'db',
+    OTHER_SITE: 'east',
   });
   expect(result).toMatchObject({ code: 0, out: expect.stringContaining('this site is a replica of east') });
   expect(callsOf(box(), 'POST').join()).toContain('"name":"db-web-password"');

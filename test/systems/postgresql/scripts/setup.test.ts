@@ -11,7 +11,13 @@ const box = sandboxOfEachTest((one) => {
 
 function psql(answers: Answer[], one = box()): void {
   const lock = `read -r sql; echo "$sql" >>${one.path('calls')}; echo locked; cat; echo unlocked >>${one.path('calls')}`;
-  one.command('bin/psql', ...answers, { when: 'to_regnamespace', out: 'f\n' }, { when: 'password', run: `cat >>${one.path('passwords')}` }, { when: '--tuples-only', run: lock });
+  one.command(
+    'bin/psql',
+    ...answers,
+    { when: 'to_regnamespace', out: 'f\n' },
+    { when: 'password', run: `cat >>${one.path('passwords')}` },
+    { when: '--tuples-only', run: lock },
+  );
 }
 
 function api(answers: ApiAnswers, one = box()): void {
@@ -23,26 +29,38 @@ function api(answers: ApiAnswers, one = box()): void {
   });
 }
 
-const setup = (environment = {}) => box().runBeside(SCRIPTS, 'setup.sh', {
-  USERS_DIR: box().path('users'),
-  CURRENT_TASK: OWN,
-  CURRENT_MAP: 'db-setup-current',
-  TASK_JOBS: 'instance=db',
-  DATABASES: 'archive orders',
-  GENERATED: 'shop=db-shop-password',
-  INITIALIZED: 'db-initialized',
-  NEWEST_BACKUP: 'db-newest-backup',
-  CLUSTER: 'db',
-  ...environment,
-});
-const position = (text: string) => box().calls().findIndex((call) => call.includes(text));
-const deletedJobs = () => callsOf(box(), 'DELETE').flatMap((call) => /jobs\/(.*)\?propagationPolicy=Background/.exec(call)?.[1] ?? []);
+const setup = (environment = {}) =>
+  box().runBeside(SCRIPTS, 'setup.sh', {
+    USERS_DIR: box().path('users'),
+    CURRENT_TASK: OWN,
+    CURRENT_MAP: 'db-setup-current',
+    TASK_JOBS: 'instance=db',
+    DATABASES: 'archive orders',
+    GENERATED: 'shop=db-shop-password',
+    INITIALIZED: 'db-initialized',
+    NEWEST_BACKUP: 'db-newest-backup',
+    CLUSTER: 'db',
+    ...environment,
+  });
+const position = (text: string) =>
+  box()
+    .calls()
+    .findIndex((call) => call.includes(text));
+const deletedJobs = () =>
+  callsOf(box(), 'DELETE').flatMap((call) => /jobs\/(.*)\?propagationPolicy=Background/.exec(call)?.[1] ?? []);
 
 test('other Jobs are deleted first, the volume is recorded before users exist, and their passwords are set last, in no command line', () => {
   expect(setup().code).toBe(0);
   const steps = [
-    `jobs/${OTHER}`, '"name":"db-shop-password"', 'pg_advisory_lock', '"name":"db-initialized"', 'configmaps/db-newest-backup', 'roles.sql', 'orders.database.sql',
-    '\\password shop', 'unlocked',
+    `jobs/${OTHER}`,
+    '"name":"db-shop-password"',
+    'pg_advisory_lock',
+    '"name":"db-initialized"',
+    'configmaps/db-newest-backup',
+    'roles.sql',
+    'orders.database.sql',
+    '\\password shop',
+    'unlocked',
   ].map(position);
   expect(steps[0]).toBeGreaterThan(-1);
   expect(steps).toEqual([...steps].sort((a, b) => a - b));
@@ -60,7 +78,10 @@ test('an existing password is kept', () => {
 
 test('a password with a line break is reported, because clients would send it and the Job would not', () => {
   box().write('users/report/password', 'typed\n');
-  expect(setup()).toMatchObject({ code: 1, out: expect.stringContaining('the password of report contains a line break') });
+  expect(setup()).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('the password of report contains a line break'),
+  });
 });
 
 test('a password that exists but is not mounted yet is left to the next pod', () => {
@@ -69,15 +90,21 @@ test('a password that exists but is not mounted yet is left to the next pod', ()
   expect(box().has('passwords')).toBe(false);
 });
 
-test.each(['201 Created', '409 Conflict'])('with an operator, neither roles nor passwords are set, nor is the volume recorded (answer %s)', (post) => {
-  api({ 'POST*': post });
-  expect(setup({ INITIALIZED: '' }).code).toBe(0);
-  expect(['roles.sql', '\\password', 'db-initialized'].map(position)).toEqual([-1, -1, -1]);
-});
+test.each(['201 Created', '409 Conflict'])(
+  'with an operator, neither roles nor passwords are set, nor is the volume recorded (answer %s)',
+  (post) => {
+    api({ 'POST*': post });
+    expect(setup({ INITIALIZED: '' }).code).toBe(0);
+    expect(['roles.sql', '\\password', 'db-initialized'].map(position)).toEqual([-1, -1, -1]);
+  },
+);
 
 test('no user is created if the volume can not be recorded', () => {
   api({ 'POST*': '403 Forbidden' });
-  expect(setup({ GENERATED: '' })).toMatchObject({ code: 1, out: expect.stringContaining('POST /api/v1/namespaces/shop/secrets (status: 403)') });
+  expect(setup({ GENERATED: '' })).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('POST /api/v1/namespaces/shop/secrets (status: 403)'),
+  });
   expect(position('.sql')).toBe(-1);
 });
 
@@ -106,9 +133,16 @@ test.each([
 
 test('a failing database is repeated and fails the pod, but delays neither the next database nor the passwords', () => {
   psql([{ when: 'archive.database.sql', code: 3 }]);
-  expect(setup({ TRIES: '2' })).toMatchObject({ code: 1, out: expect.stringContaining('failed to set up the database archive') });
+  expect(setup({ TRIES: '2' })).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('failed to set up the database archive'),
+  });
   const round = ['roles.sql', 'archive.database.sql', 'orders.database.sql', 'password shop'];
-  expect(callsOf(box(), 'psql').flatMap((call) => round.filter((step) => call.endsWith(step)))).toEqual([...round, ...round, ...round]);
+  expect(callsOf(box(), 'psql').flatMap((call) => round.filter((step) => call.endsWith(step)))).toEqual([
+    ...round,
+    ...round,
+    ...round,
+  ]);
 });
 
 test.each(['roles.sql', 'password'])('the pod fails if %s fails', (when) => {
@@ -120,7 +154,10 @@ describe('a new cluster of the operator', () => {
   /** The server is closed, and gives these answers to the attempts to open it. */
   function closed(...answers: string[]): void {
     box().write('states', `${answers.join('\n')}\n`);
-    psql([{ when: 'to_regnamespace', out: 't\n' }, { when: 'open()', run: `head -n 1 ${box().path('states')}; sed -i 1d ${box().path('states')}; exit` }]);
+    psql([
+      { when: 'to_regnamespace', out: 't\n' },
+      { when: 'open()', run: `head -n 1 ${box().path('states')}; sed -i 1d ${box().path('states')}; exit` },
+    ]);
   }
 
   test('is set up when its log is archived', () => {
@@ -133,18 +170,24 @@ describe('a new cluster of the operator', () => {
     closed('waiting', 'failing', 'failing', 'open');
     const { code, out } = setup({ INITIALIZED: '' });
     expect([code, out.match(/^refused: /gm)]).toEqual([0, ['refused: ']]);
-    expect(out).toMatch(/kubectl delete clusters.postgresql.cnpg.io,scheduledbackups db, .* clusterName: 'db' }.* a new path/);
+    expect(out).toMatch(
+      /kubectl delete clusters.postgresql.cnpg.io,scheduledbackups db, .* clusterName: 'db' }.* a new path/,
+    );
   });
 
   test('stays closed if restore was added without deleting it, although the new path accepts its log', () => {
     closed('open');
     box().command('bin/sleep', { run: `echo ${OTHER} >${box().path('newest')}` });
-    expect(setup({ INITIALIZED: '', RESTORE: 'hash' }).out).toContain('refused: the cluster was created empty before the program had restore');
+    expect(setup({ INITIALIZED: '', RESTORE: 'hash' }).out).toContain(
+      'refused: the cluster was created empty before the program had restore',
+    );
     expect(['open()', 'orders.database.sql'].map(position)).toEqual([-1, -1]);
   });
 
-  test('with restore, has the meaning of the plugin\'s refusal in the log while no server runs', () => {
+  test("with restore, has the meaning of the plugin's refusal in the log while no server runs", () => {
     psql([{ when: '--command=', run: `echo ${OTHER} >${box().path('newest')}; exit 2` }]);
-    expect(setup({ INITIALIZED: '', RESTORE: 'hash' }).out).toMatch(/db-1-full-recovery fails with 'Expected empty archive', the store has later backups/);
+    expect(setup({ INITIALIZED: '', RESTORE: 'hash' }).out).toMatch(
+      /db-1-full-recovery fails with 'Expected empty archive', the store has later backups/,
+    );
   });
 });

@@ -27,15 +27,27 @@ test('the first start initializes the volume with checksums, and starts the serv
   expect(starts()).toEqual([expect.stringMatching(/--ssl=on .* --work_mem=4MB$/)]);
 });
 
-test.each([['15.19', false], ['16.15', false], ['17.12', true], ['18.6', true]])('version %s gets the built-in locale provider: %s', (version, builtin) => {
+test.each([
+  ['15.19', false],
+  ['16.15', false],
+  ['17.12', true],
+  ['18.6', true],
+])('version %s gets the built-in locale provider: %s', (version, builtin) => {
   box().command('bin/postgres', { when: '--version', out: `postgres (PostgreSQL) ${version}\n` });
   start();
   expect(callsOf(box(), 'initdb').map((call) => call.includes('--locale-provider=builtin'))).toEqual([builtin]);
 });
 
-test.each([['', 'pg_stat_statements'], ['timescaledb', 'timescaledb,pg_stat_statements']])('with the libraries "%s" in its files, the server loads %s', (own, all) => {
+test.each([
+  ['', 'pg_stat_statements'],
+  ['timescaledb', 'timescaledb,pg_stat_statements'],
+])('with the libraries "%s" in its files, the server loads %s', (own, all) => {
   box().write('lib/pg_stat_statements.so', '');
-  box().command('bin/postgres', { when: '--version', out: 'postgres (PostgreSQL) 17.12\n' }, { when: '-C shared_preload_libraries', out: `${own}\n` });
+  box().command(
+    'bin/postgres',
+    { when: '--version', out: 'postgres (PostgreSQL) 17.12\n' },
+    { when: '-C shared_preload_libraries', out: `${own}\n` },
+  );
   expect(start().code).toBe(0);
   expect(starts()).toEqual([expect.stringMatching(`^postgres --shared_preload_libraries=${all} .* --work_mem=4MB$`)]);
 });
@@ -43,7 +55,10 @@ test.each([['', 'pg_stat_statements'], ['timescaledb', 'timescaledb,pg_stat_stat
 describe('with backups', () => {
   test('an empty volume is refused if the store has one, because the record is lost with the Kubernetes cluster', () => {
     newestBackupIs('20261224T030000Z-1');
-    expect(start()).toMatchObject({ code: 1, out: expect.stringMatching(/has the backup 20261224T030000Z-1 .* clusterName: 'db'/) });
+    expect(start()).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(/has the backup 20261224T030000Z-1 .* clusterName: 'db'/),
+    });
     expect(callsOf(box(), 'initdb')).toEqual([]);
   });
 
@@ -52,7 +67,11 @@ describe('with backups', () => {
     box().write('files/backup-question', 'other');
     box().command('bin/sleep', { when: '10', code: 1 }, { run: `echo none >${box().path('newest-backup/other')}` });
     expect(start()).toMatchObject({ code: 0, out: expect.stringContaining('waiting until the Job db-backup-') });
-    expect(box().calls().filter((call) => /^(sleep 1$|initdb)/.test(call))).toEqual(['sleep 1', expect.stringMatching(/^initdb/)]);
+    expect(
+      box()
+        .calls()
+        .filter((call) => /^(sleep 1$|initdb)/.test(call)),
+    ).toEqual(['sleep 1', expect.stringMatching(/^initdb/)]);
   });
 
   test('a volume with data needs no answer', () => {
@@ -70,7 +89,10 @@ test('a volume with data is not initialized, whatever the record says', () => {
   expect(box().has('volume/pgdata/postmaster.pid')).toBe(false);
 });
 
-test.each([['the cluster', 'initialized/username'], ['the same pod', 'run/started']])('an empty volume is refused if %s had data', (_, record) => {
+test.each([
+  ['the cluster', 'initialized/username'],
+  ['the same pod', 'run/started'],
+])('an empty volume is refused if %s had data', (_, record) => {
   box().write(record, '');
   expect(start()).toMatchObject({ code: 1, out: expect.stringContaining('initializeAgain') });
   expect([...callsOf(box(), 'initdb'), ...starts()]).toEqual([]);
@@ -93,18 +115,27 @@ test('a second server on the same volume is refused', () => {
 
 test('binaries of 17 refuse data of 18', () => {
   box().write('volume/pgdata/PG_VERSION', '18\n');
-  expect(start()).toMatchObject({ code: 1, out: expect.stringContaining("data of PostgreSQL 18, which version 17 can't read") });
+  expect(start()).toMatchObject({
+    code: 1,
+    out: expect.stringContaining("data of PostgreSQL 18, which version 17 can't read"),
+  });
   expect(starts()).toEqual([]);
 });
 
 // Perl, because a shell in the background can't handle SIGINT.
 test('SIGTERM becomes a fast shutdown, and the script waits for its end', () => {
-  server(box(), 'exec perl -e \'$SIG{INT} = sub { sleep 1; print "fast shutdown"; exit 0 }; sleep 1; kill "TERM", getppid; sleep 60; exit 1\'');
+  server(
+    box(),
+    'exec perl -e \'$SIG{INT} = sub { sleep 1; print "fast shutdown"; exit 0 }; sleep 1; kill "TERM", getppid; sleep 60; exit 1\'',
+  );
   expect(start()).toMatchObject({ code: 0, out: 'fast shutdown' });
 });
 
 test('a renewed certificate is loaded', () => {
-  server(box(), `sleep 1; exec perl -e '$SIG{HUP} = sub { print "reload"; exit 0 }; system "echo second >${box().path('tls/tls.crt')}"; sleep 60; exit 1'`);
+  server(
+    box(),
+    `sleep 1; exec perl -e '$SIG{HUP} = sub { print "reload"; exit 0 }; system "echo second >${box().path('tls/tls.crt')}"; sleep 60; exit 1'`,
+  );
   expect(start({ WATCH_SECONDS: '0.1' })).toMatchObject({ code: 0, out: 'reload' });
 });
 
@@ -116,21 +147,33 @@ test('the container fails with the server', () => {
 describe('a restore', () => {
   const restore = (environment = {}) => start({ BACKUPS: 'store', RCLONE: 'rclone', ...environment });
   beforeEach(() => {
-    box().command('bin/postgres',
+    box().command(
+      'bin/postgres',
       { when: '--version', out: 'postgres (PostgreSQL) 17.12\n' },
-      { when: '--port=5433', run: `exec perl -e '$SIG{INT} = sub { exit 0 }; system "touch ${box().path('up')}"; sleep 60; exit 1'` });
+      {
+        when: '--port=5433',
+        run: `exec perl -e '$SIG{INT} = sub { exit 0 }; system "touch ${box().path('up')}"; sleep 60; exit 1'`,
+      },
+    );
     box().command('bin/pg_isready', { run: `test -e ${box().path('up')}; exit` });
-    box().command('bin/rclone',
+    box().command(
+      'bin/rclone',
       { when: '/complete', out: '20261224T030000Z-1/complete\n20261223T030000Z-1/complete\n' },
       { when: '*.dump', out: 'orders.16384.dump\npostgres.5.dump\n' },
-      { when: 'cat', out: 'content\n' });
+      { when: 'cat', out: 'content\n' },
+    );
     for (const program of ['psql', 'pg_restore']) box().command(`bin/${program}`, { run: 'cat >/dev/null' });
     box().command('bin/vacuumdb');
   });
 
-  test.each([[{}, '20261224T030000Z-1'], [{ BEFORE: '20261224T025959Z' }, '20261223T030000Z-1']])('with %j reads the backup %s', (environment, backup) => {
+  test.each([
+    [{}, '20261224T030000Z-1'],
+    [{ BEFORE: '20261224T025959Z' }, '20261223T030000Z-1'],
+  ])('with %j reads the backup %s', (environment, backup) => {
     expect(restore(environment).code).toBe(0);
-    expect(callsOf(box(), 'rclone cat')).toEqual(['roles.sql', 'orders.16384.dump', 'postgres.5.dump'].map((file) => `rclone cat store/${backup}/${file}`));
+    expect(callsOf(box(), 'rclone cat')).toEqual(
+      ['roles.sql', 'orders.16384.dump', 'postgres.5.dump'].map((file) => `rclone cat store/${backup}/${file}`),
+    );
     expect(callsOf(box(), 'pg_restore').map((call) => call.includes('--create'))).toEqual([true, false]);
   });
 
@@ -139,31 +182,49 @@ describe('a restore', () => {
     ['of the same data', '20261224T030000Z-1', { BEFORE: '20261224T025959Z' }],
   ])('that stayed in the program is refused if the cluster has a newest backup %s', (_, newest, environment) => {
     newestBackupIs(newest);
-    expect(restore(environment)).toMatchObject({ code: 1, out: expect.stringContaining(`the newest backup of this cluster is ${newest}`) });
+    expect(restore(environment)).toMatchObject({
+      code: 1,
+      out: expect.stringContaining(`the newest backup of this cluster is ${newest}`),
+    });
     expect(callsOf(box(), 'initdb')).toEqual([]);
   });
 
-  test.each(['none', '20261224T030000Z-1', '20261223T030000Z-1'])('of the newest backup runs after the answer %s', (newest) => {
-    newestBackupIs(newest);
-    expect(restore()).toMatchObject({ code: 0, out: expect.stringContaining('restoring the backup 20261224T030000Z-1') });
-  });
+  test.each(['none', '20261224T030000Z-1', '20261223T030000Z-1'])(
+    'of the newest backup runs after the answer %s',
+    (newest) => {
+      newestBackupIs(newest);
+      expect(restore()).toMatchObject({
+        code: 0,
+        out: expect.stringContaining('restoring the backup 20261224T030000Z-1'),
+      });
+    },
+  );
 
   test('overrides the setting of a read-only database, but the server that follows does not inherit that', () => {
     const options = (file: string) => `cat >/dev/null; echo "$PGPORT $PGOPTIONS" >${box().path(file)}`;
     box().command('bin/pg_restore', { run: options('restore') });
     box().command('bin/sync', { run: options('later') });
     restore();
-    expect([box().read('restore'), box().read('later')]).toEqual([expect.stringMatching(/^5433 .*default_transaction_read_only=off/), ' \n']);
+    expect([box().read('restore'), box().read('later')]).toEqual([
+      expect.stringMatching(/^5433 .*default_transaction_read_only=off/),
+      ' \n',
+    ]);
   });
 
   test('without a backup does not start an empty database', () => {
-    expect(restore({ BEFORE: '20260101T000000Z' })).toMatchObject({ code: 1, out: expect.stringContaining('has no complete backup') });
+    expect(restore({ BEFORE: '20260101T000000Z' })).toMatchObject({
+      code: 1,
+      out: expect.stringContaining('has no complete backup'),
+    });
     expect(box().has('volume/pgdata')).toBe(false);
   });
 
   test('asks for a time if the cluster was initialized again, because the newest backup may be empty', () => {
     box().command('bin/rclone', { out: '20261223T030000Z-1/complete\n20261224T030000Z-2/complete\n' });
-    expect(restore()).toMatchObject({ code: 1, out: expect.stringMatching(/restore.before: 20261223T030000Z-1\s20261224T030000Z-2/) });
+    expect(restore()).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(/restore.before: 20261223T030000Z-1\s20261224T030000Z-2/),
+    });
   });
 
   test('that fails does not start a partial database', () => {

@@ -13,8 +13,10 @@ type Site = ReturnType<typeof cluster>;
 
 /** The rules that stop a change, and `unjudged` for a field that no rule knows. */
 function stopped(before: Site, after: Site): string[] {
-  const found = compare(before.objects(), after.objects()).filter((finding) => stops(finding.class) || finding.judged === false);
-  return [...new Set(found.map((finding) => stops(finding.class) ? finding.rule : `unjudged ${finding.path}`))];
+  const found = compare(before.objects(), after.objects()).filter(
+    (finding) => stops(finding.class) || finding.judged === false,
+  );
+  return [...new Set(found.map((finding) => (stops(finding.class) ? finding.rule : `unjudged ${finding.path}`)))];
 }
 
 const STOP = ['change/promotion'];
@@ -88,8 +90,13 @@ async function output(command: string, site: Site, ...options: string[]): Promis
 
 test('survives judges the loss of each site, and of no single cluster', async () => {
   const { east, west } = pair();
-  expect(await output('survives', east)).toMatch(/site lost +LOSES DATA +the other site serves after a person promotes it, .* about the last 90s/);
-  expect(JSON.parse(await output('survives', west, '--json')).systems[0].siteLoss).toMatchObject({ verdict: 'serves', reason: expect.stringContaining('replica of east') });
+  expect(await output('survives', east)).toMatch(
+    /site lost +LOSES DATA +the other site serves after a person promotes it, .* about the last 90s/,
+  );
+  expect(JSON.parse(await output('survives', west, '--json')).systems[0].siteLoss).toMatchObject({
+    verdict: 'serves',
+    reason: expect.stringContaining('replica of east'),
+  });
   expect(await output('survives', cluster({ backup: { store: EAST.store } }))).not.toContain('site lost');
 });
 

@@ -1,7 +1,17 @@
 import { App, Chart, Duration, Size, Testing } from 'cdk8s';
 import { stringify } from 'yaml';
 import {
-  Accelerator, Checkpoints, ITrainingController, ITrainingFramework, Platform, PyTorch, Risk, Rule, TensorFlow, TrainingJob, TrainingJobProps,
+  Accelerator,
+  Checkpoints,
+  ITrainingController,
+  ITrainingFramework,
+  Platform,
+  PyTorch,
+  Risk,
+  Rule,
+  TensorFlow,
+  TrainingJob,
+  TrainingJobProps,
 } from '../../../../src';
 
 export const FRAMEWORKS: Record<string, ITrainingFramework> = {
@@ -13,7 +23,11 @@ export const FRAMEWORKS: Record<string, ITrainingFramework> = {
 };
 
 /** Returns a chart with a training job. By default it needs only features that all controllers support. */
-export function training(framework: string, controller: ITrainingController | undefined, props: Partial<TrainingJobProps> = {}): Chart {
+export function training(
+  framework: string,
+  controller: ITrainingController | undefined,
+  props: Partial<TrainingJobProps> = {},
+): Chart {
   const app = new App();
   Platform.aks({ region: 'eastus', zones: ['1', '2', '3'], kubernetesVersion: '1.34' }).applyTo(app);
   const chart = new Chart(app, 'training', { namespace: 'research' });
@@ -37,15 +51,26 @@ export const rendered = (...all: Parameters<typeof training>): any[] => Testing.
 
 /** Returns the objects of some kinds as YAML. Of each pod template it contains only the name, command and port of the container, and the restart policy. */
 export function written(objects: any[], ...kinds: string[]): string {
-  return objects.filter(({ kind }) => kinds.includes(kind)).map((object) => stringify(outline(object))).join('---\n');
+  return objects
+    .filter(({ kind }) => kinds.includes(kind))
+    .map((object) => stringify(outline(object)))
+    .join('---\n');
 }
 
 function outline(value: any): any {
   if (Array.isArray(value)) return value.map(outline);
   if (typeof value !== 'object' || value === null) return value;
   if (!value.containers) return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, outline(inner)]));
-  const { containers: [{ name, command, ports }], restartPolicy } = value;
-  return { container: name, command: command.join(' '), port: ports[0].name, ...restartPolicy ? { restartPolicy } : {} };
+  const {
+    containers: [{ name, command, ports }],
+    restartPolicy,
+  } = value;
+  return {
+    container: name,
+    command: command.join(' '),
+    port: ports[0].name,
+    ...(restartPolicy ? { restartPolicy } : {}),
+  };
 }
 
 export const ACCELERATOR = Accelerator.nvidia({ perWorker: 1 });

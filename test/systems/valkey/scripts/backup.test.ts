@@ -4,20 +4,37 @@ import { FOLDERS, simulateStore, storeBackup } from './store';
 import { Answer, Sandbox } from '../../../render/builtin/scripts/sandbox';
 
 let pod: Sandbox;
-beforeEach(() => pod = new Sandbox());
+beforeEach(() => (pod = new Sandbox()));
 afterEach(() => pod.remove());
 
-const info = (host: string, ...lines: string[]): Answer => ({ when: `-h ${host} info`, out: lines.map((line) => `${line}\r\n`).join('') });
+const info = (host: string, ...lines: string[]): Answer => ({
+  when: `-h ${host} info`,
+  out: lines.map((line) => `${line}\r\n`).join(''),
+});
 const replica = (host: string, offset: number, link = 'up', silent = 1) =>
-  info(host, 'role:slave', `master_link_status:${link}`, `master_last_io_seconds_ago:${silent}`, `slave_repl_offset:${offset}`);
-const PRIMARY = info('a', 'role:master'), KNOWN = { when: 'function list', out: 'library_name\ncdk8s_data_backups_a1\n' };
+  info(
+    host,
+    'role:slave',
+    `master_link_status:${link}`,
+    `master_last_io_seconds_ago:${silent}`,
+    `slave_repl_offset:${offset}`,
+  );
+const PRIMARY = info('a', 'role:master'),
+  KNOWN = { when: 'function list', out: 'library_name\ncdk8s_data_backups_a1\n' };
 
 function backUp(answers: Answer[], environment = {}) {
   pod.command('bin/valkey-cli', ...answers, { when: '--rdb', run: 'printf %s "${@: -3:1}" > "${@: -1}"' });
-  return pod.runBeside(FOLDERS, 'backup.sh', { ...simulateStore(pod), SERVERS: 'a b c', BACKUP_USER: 'u', KEEP_DAYS: '30', VOLUME: pod.path('tmp'), ...environment });
+  return pod.runBeside(FOLDERS, 'backup.sh', {
+    ...simulateStore(pod),
+    SERVERS: 'a b c',
+    BACKUP_USER: 'u',
+    KEEP_DAYS: '30',
+    VOLUME: pod.path('tmp'),
+    ...environment,
+  });
 }
 
-const backups = () => pod.has('store') ? readdirSync(pod.path('store')).sort() : [];
+const backups = () => (pod.has('store') ? readdirSync(pod.path('store')).sort() : []);
 const newest = (file: string) => pod.read(`store/${backups().at(-1)}/${file}`);
 
 test('the snapshot comes from the replica with the most writes, and is complete with its checksum', () => {
@@ -52,7 +69,9 @@ test('data without an identifier gets one on the primary, and deletes no backup'
   storeBackup(pod, '20200101T030000Z-a1');
   backUp([PRIMARY, replica('b', 5)]);
   expect(backups()).toHaveLength(2);
-  expect(pod.calls().join()).toContain(`-h a function load #!lua name=cdk8s_data_backups_${backups()[1].split('-')[1]}`);
+  expect(pod.calls().join()).toContain(
+    `-h a function load #!lua name=cdk8s_data_backups_${backups()[1].split('-')[1]}`,
+  );
 });
 
 test('a failed snapshot deletes nothing', () => {

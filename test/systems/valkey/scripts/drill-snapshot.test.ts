@@ -14,8 +14,19 @@ const HAS_KEYS = { when: 'info keyspace', out: 'db0:keys=3,expires=0\n' };
 
 /** Returns the exit code and the last line of the log. */
 function drill(environment = {}, ...answers: Answer[]): string {
-  pod.command('bin/valkey-cli', { when: 'ping', run: `test -s ${pod.path('environment')} && echo PONG; exit` }, ...answers, HAS_KEYS);
-  const { code, out } = pod.runBeside(FOLDERS, 'drill-snapshot.sh', { ...simulateStore(pod), VOLUME: pod.path('volume'), ROOM_BYTES: '1000000', OLDEST_SECONDS: '9999999999', ...environment });
+  pod.command(
+    'bin/valkey-cli',
+    { when: 'ping', run: `test -s ${pod.path('environment')} && echo PONG; exit` },
+    ...answers,
+    HAS_KEYS,
+  );
+  const { code, out } = pod.runBeside(FOLDERS, 'drill-snapshot.sh', {
+    ...simulateStore(pod),
+    VOLUME: pod.path('volume'),
+    ROOM_BYTES: '1000000',
+    OLDEST_SECONDS: '9999999999',
+    ...environment,
+  });
   expect(pod.has('volume/data')).toBe(false);
   return `${code} ${out.trim().split('\n').at(-1)}`;
 }
@@ -41,9 +52,17 @@ test('a full volume is named as the cause', () => {
 });
 
 test('an empty backup is a failure, even if it is also old', () => {
-  expect(drill({ OLDEST_SECONDS: '1' }, { when: 'info keyspace', out: '# Keyspace\n' })).toBe('1 failed: the backup is empty');
+  expect(drill({ OLDEST_SECONDS: '1' }, { when: 'info keyspace', out: '# Keyspace\n' })).toBe(
+    '1 failed: the backup is empty',
+  );
 });
 
-test.each([['"OK"\n1', 0], ['1\n0', 1], ['NULL', 1], ['1\n', 1], ['ERROR,"ERR unknown command"', 1]])('the replies %j to a check', (replies, code) => {
+test.each([
+  ['"OK"\n1', 0],
+  ['1\n0', 1],
+  ['NULL', 1],
+  ['1\n', 1],
+  ['ERROR,"ERR unknown command"', 1],
+])('the replies %j to a check', (replies, code) => {
   expect(drill({ CHECK: 'commands' }, { when: '--csv', out: `${replies}\n"PONG"\n` })).toMatch(new RegExp(`^${code} `));
 });

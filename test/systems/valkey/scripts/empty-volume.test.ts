@@ -18,7 +18,12 @@ afterEach(() => pod.remove());
 /** Returns `started`, or the reason why the server waits. */
 function outcome(environment: Record<string, string> = {}, answers: Answer[] = []): string {
   pod.command('bin/valkey-cli', ...answers);
-  const { out } = pod.runBeside(FOLDERS, 'server.sh', { REPLICAS: '1', CLUSTER: 's', RECORD: pod.path('record'), ...environment });
+  const { out } = pod.runBeside(FOLDERS, 'server.sh', {
+    REPLICAS: '1',
+    CLUSTER: 's',
+    RECORD: pod.path('record'),
+    ...environment,
+  });
   return pod.calls().some((call) => call.startsWith('valkey-server')) ? 'started' : out;
 }
 
@@ -30,8 +35,16 @@ function restoring(backups: string[], environment = {}): string {
 test.each<[string, Record<string, string>, RegExp]>([
   ['waits for the answer of the store', { 'older-question': 'none' }, /has not looked for backups yet/],
   ['starts if the store has no backup', { question: 'none' }, /^started$/],
-  ['refuses if the store has a backup', { question: NEWEST }, /the store has the backup 20261224T030000Z-a1.*restore: \{ store/],
-  ['refuses if the cluster had data, even without a backup', { question: 'none', initialized: 'true' }, /this cluster had data/],
+  [
+    'refuses if the store has a backup',
+    { question: NEWEST },
+    /the store has the backup 20261224T030000Z-a1.*restore: \{ store/,
+  ],
+  [
+    'refuses if the cluster had data, even without a backup',
+    { question: 'none', initialized: 'true' },
+    /this cluster had data/,
+  ],
 ])('an empty primary %s', (_, record, expected) => {
   for (const [key, value] of Object.entries(record)) pod.write(`record/${key}`, value);
   expect(outcome()).toMatch(expected);
@@ -39,7 +52,13 @@ test.each<[string, Record<string, string>, RegExp]>([
 
 test('a new word permits one start', () => {
   pod.write('files/backup-question', 'question initialized-lost\n');
-  for (const [key, value] of [['question', 'none'], ['initialized', 'true'], ['initialized-used', 'true']]) pod.write(`record/${key}`, value);
+  for (const [key, value] of [
+    ['question', 'none'],
+    ['initialized', 'true'],
+    ['initialized-used', 'true'],
+  ]) {
+    pod.write(`record/${key}`, value);
+  }
   expect(outcome()).toBe('started');
 });
 
@@ -50,7 +69,11 @@ test('a server with data needs no record, and ignores restore', () => {
 });
 
 describe('one of three empty servers', () => {
-  const naming = (primary: number) => [1, 2].flatMap((ordinal) => [sentinel(ordinal, 'master', 'config-epoch', '0'), sentinel(ordinal, 'get-master', host(primary))]);
+  const naming = (primary: number) =>
+    [1, 2].flatMap((ordinal) => [
+      sentinel(ordinal, 'master', 'config-epoch', '0'),
+      sentinel(ordinal, 'get-master', host(primary)),
+    ]);
 
   test('restores nothing as a replica', () => {
     storeBackup(pod, NEWEST);
@@ -61,7 +84,9 @@ describe('one of three empty servers', () => {
   test('restores nothing while another server has data', () => {
     storeBackup(pod, NEWEST);
     pod.write('record/question', NEWEST);
-    expect(outcome({ REPLICAS: '3', ...simulateStore(pod) }, [...naming(0), ...peer(1, 1000), ...peer(2, 0)])).toMatch(/has newer data/);
+    expect(outcome({ REPLICAS: '3', ...simulateStore(pod) }, [...naming(0), ...peer(1, 1000), ...peer(2, 0)])).toMatch(
+      /has newer data/,
+    );
   });
 });
 
@@ -72,7 +97,9 @@ describe('a restore', () => {
     pod.write(`store/${LATER}/dump.rdb`, 'incomplete');
     expect(restoring([OLDER, NEWEST])).toBe('started');
     expect(pod.read(BASE)).toBe(NEWEST);
-    expect(pod.read('data/appendonlydir/appendonly.aof.manifest')).toBe('file appendonly.aof.1.base.rdb seq 1 type b\n');
+    expect(pod.read('data/appendonlydir/appendonly.aof.manifest')).toBe(
+      'file appendonly.aof.1.base.rdb seq 1 type b\n',
+    );
     expect(statSync(pod.path('data/appendonlydir/current')).mtime.toJSON()).toBe('2026-12-24T03:00:00.000Z');
   });
 

@@ -3,7 +3,7 @@ import { FOLDERS, simulateStore, storeBackup } from './store';
 import { Sandbox } from '../../../render/builtin/scripts/sandbox';
 
 let pod: Sandbox;
-beforeEach(() => pod = new Sandbox());
+beforeEach(() => (pod = new Sandbox()));
 afterEach(() => pod.remove());
 
 const [OLDER, NEWER] = ['20261223T030000Z-b2', '20261224T030000Z-a1'];
@@ -13,22 +13,44 @@ function recorded(environment = {}): object[] {
   const serving = pod.path('serving');
   for (const file of ['api/namespace', 'api/token', 'patches']) pod.write(file, '');
   pod.command('bin/sleep', { run: `touch ${serving}` });
-  pod.command('bin/openssl',
+  pod.command(
+    'bin/openssl',
     { when: 's.shop.svc:6379', run: `test -e ${serving} && echo '-NOAUTH Authentication required.'; exit` },
-    { run: `if grep '^{"data"' >> ${pod.path('patches')}; then echo 'HTTP/1.0 200 OK'; else echo 'HTTP/1.0 409 Conflict'; fi` });
-  const variables = { ...simulateStore(pod), API_DIR: pod.path('api'), SERVICE: 's.shop.svc:6379', RECORD: 's-initialized', QUESTION: 'key', ...environment };
+    {
+      run: `if grep '^{"data"' >> ${pod.path('patches')}; then echo 'HTTP/1.0 200 OK'; else echo 'HTTP/1.0 409 Conflict'; fi`,
+    },
+  );
+  const variables = {
+    ...simulateStore(pod),
+    API_DIR: pod.path('api'),
+    SERVICE: 's.shop.svc:6379',
+    RECORD: 's-initialized',
+    QUESTION: 'key',
+    ...environment,
+  };
   expect(pod.runBeside(FOLDERS, 'find-backup.sh', variables).code).toBe(0);
-  return pod.read('patches').trim().split('\n').map((line) => JSON.parse(line).data);
+  return pod
+    .read('patches')
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line).data);
 }
 
 test('a new cluster may start, and is recorded when it serves', () => {
   expect(recorded()).toEqual([{ key: 'none' }, { initialized: 'true' }]);
 });
 
-test.each([['lost', NEWER], ['los', 'none']])('the answer for the word %s, if a backup was made under "lost"', (word, key) => {
+test.each([
+  ['lost', NEWER],
+  ['los', 'none'],
+])('the answer for the word %s, if a backup was made under "lost"', (word, key) => {
   for (const name of [OLDER, NEWER]) storeBackup(pod, name);
   pod.write(`store/${OLDER}/initialized-lost`, '');
-  expect(recorded({ INITIALIZE_AGAIN: word })).toEqual([{ key }, { initialized: 'true' }, { [`initialized-${word}`]: 'true' }]);
+  expect(recorded({ INITIALIZE_AGAIN: word })).toEqual([
+    { key },
+    { initialized: 'true' },
+    { [`initialized-${word}`]: 'true' },
+  ]);
 });
 
 test('a word permits no second start if the Kubernetes cluster is lost before the next backup', () => {

@@ -1,6 +1,9 @@
 import { Pod } from './pod';
 
-test.each([['', 3300], ['maxclients 1000\n', 300]])('with the settings %j, three proxies leave connections for the health checks', (settings, each) => {
+test.each([
+  ['', 3300],
+  ['maxclients 1000\n', 300],
+])('with the settings %j, three proxies leave connections for the health checks', (settings, each) => {
   const pod = new Pod();
   pod.write('files/valkey.conf', settings);
   pod.command('bin/haproxy');

@@ -2,21 +2,37 @@ import { here, known, MOMENT, peer, Pod, sentinel } from './pod';
 import { Answer } from '../../../render/builtin/scripts/sandbox';
 
 let pod: Pod;
-beforeEach(() => pod = new Pod());
+beforeEach(() => (pod = new Pod()));
 afterEach(() => pod.remove());
 
 const PROXY = { when: 'localhost -p 6380 ping', out: 'PONG\n' };
 const SYNCED = ['loading:0', 'role:slave', 'master_link_status:up'];
 const sees = (state = {}) => sentinel(1, 'replicas', ...known(0, state), ...known(2));
-const probe = (info: string[], ...answers: Answer[]) => pod.start('ready.sh', [here('info', ...info), here('config set', 'OK'), ...answers]);
+const probe = (info: string[], ...answers: Answer[]) =>
+  pod.start('ready.sh', [here('info', ...info), here('config set', 'OK'), ...answers]);
 
 test.each<[string, string[], Answer[], string]>([
   ['a server that waits to start', [], [PROXY], 'has not started'],
   ['a server that loads its volume', ['loading:1', 'async_loading:0', 'role:master'], [PROXY], 'is loading'],
-  ['a replica that has never reached the primary', ['loading:0', 'role:slave', 'master_link_down_since_seconds:-1'], [PROXY], 'has not copied'],
+  [
+    'a replica that has never reached the primary',
+    ['loading:0', 'role:slave', 'master_link_down_since_seconds:-1'],
+    [PROXY],
+    'has not copied',
+  ],
   ['a pod whose proxy leads nowhere', SYNCED, [], 'the proxy finds no primary'],
-  ['a replica whose name a Sentinel does not resolve', SYNCED, [PROXY, sees({ flags: 'slave,disconnected' })], 'is not connected'],
-  ['a replica that a Sentinel looks for at its former address', SYNCED, [PROXY, sees({ replyAge: 9000 })], 'is not connected'],
+  [
+    'a replica whose name a Sentinel does not resolve',
+    SYNCED,
+    [PROXY, sees({ flags: 'slave,disconnected' })],
+    'is not connected',
+  ],
+  [
+    'a replica that a Sentinel looks for at its former address',
+    SYNCED,
+    [PROXY, sees({ replyAge: 9000 })],
+    'is not connected',
+  ],
 ])('%s is not Ready', (_, info, answers, reason) => {
   expect(probe(info, ...answers)).toMatchObject({ code: 1, out: expect.stringContaining(reason) });
 });
@@ -55,7 +71,11 @@ test.each<[string, Answer[], string[]]>([
 test.each<[string, string[], boolean]>([
   ['deleted when the replica follows its primary', SYNCED, false],
   ['deleted while the replica loads it', ['loading:1', 'role:slave', 'master_link_status:down'], false],
-  ['kept until the replica has opened it', ['loading:0', 'role:slave', 'master_link_status:down', 'master_sync_in_progress:1'], true],
+  [
+    'kept until the replica has opened it',
+    ['loading:0', 'role:slave', 'master_link_status:down', 'master_sync_in_progress:1'],
+    true,
+  ],
 ])('a received snapshot is %s', (_, info, kept) => {
   pod.write('data/sync.rdb', '');
   probe(info);

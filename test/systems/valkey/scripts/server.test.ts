@@ -9,8 +9,10 @@ beforeEach(() => {
 });
 afterEach(() => pod.remove());
 
-const names = (ordinal: number, primary: number, epoch: number) =>
-  [sentinel(ordinal, 'master', 'name', 'primary', 'config-epoch', String(epoch)), sentinel(ordinal, 'get-master', host(primary), '6379')];
+const names = (ordinal: number, primary: number, epoch: number) => [
+  sentinel(ordinal, 'master', 'name', 'primary', 'config-epoch', String(epoch)),
+  sentinel(ordinal, 'get-master', host(primary), '6379'),
+];
 const NAMED = [...names(1, 0, 3), ...names(2, 0, 3)];
 
 /** Returns how the server started, or why it waits. */
@@ -32,7 +34,7 @@ test('a server waits for a majority of the Sentinels', () => {
   expect(outcome(names(0, 1, 3))).toBe('waiting: only 1 of 3 Sentinels answer');
 });
 
-test('a replica can\'t be promoted when it starts, and shows the age of its volume', () => {
+test("a replica can't be promoted when it starts, and shows the age of its volume", () => {
   pod.withData();
   outcome([...names(1, 1, 3), ...names(2, 1, 3)]);
   expect(pod.read('tmp/server.conf')).toContain(`replica-priority 0\ncluster-node-timeout ${MOMENT}\n`);
@@ -52,7 +54,9 @@ describe('an empty server that the Sentinels name as the primary', () => {
   });
 
   test('does not count an empty server twice if it has the former address of a missing one', () => {
-    expect(outcome([...NAMED, ...peer(1, 0), identity(2, 1), ...peer(2, 0)])).toContain('waiting: only 2 of 3 servers answer');
+    expect(outcome([...NAMED, ...peer(1, 0), identity(2, 1), ...peer(2, 0)])).toContain(
+      'waiting: only 2 of 3 servers answer',
+    );
   });
 
   test('lets the Sentinels promote the only volume with data, once all servers answer', () => {
@@ -89,15 +93,26 @@ describe('a server with data that the Sentinels name as the primary', () => {
 test('the users have derived passwords, and no command line contains one', () => {
   pod.write('files/users', 'shop ~a* +@all\n');
   outcome([...NAMED, ...peer(1, 0), ...peer(2, 0)]);
-  expect(pod.read('tmp/server.acl')).toBe(`user default on #${sha256(ADMIN_PASSWORD)} ~* &* +@all\nuser shop on #${sha256(sha256(`shop:${ADMIN_PASSWORD}`))} ~a* +@all\n`);
+  expect(pod.read('tmp/server.acl')).toBe(
+    `user default on #${sha256(ADMIN_PASSWORD)} ~* &* +@all\nuser shop on #${sha256(sha256(`shop:${ADMIN_PASSWORD}`))} ~a* +@all\n`,
+  );
   expect(pod.calls().join()).not.toContain(ADMIN_PASSWORD);
 });
 
 test('changed users are loaded again until the server accepts them, and then no more', () => {
   const count = (name: string) => `echo >>'${pod.path(name)}'; n=$(wc -l <'${pod.path(name)}')`;
-  pod.command('bin/sleep', { run: `${count('rounds')}; echo 'report +@all' >"$FILES/users"; ((n < 5)) || { touch "$RUN/ended"; exit 1; }` });
+  pod.command('bin/sleep', {
+    run: `${count('rounds')}; echo 'report +@all' >"$FILES/users"; ((n < 5)) || { touch "$RUN/ended"; exit 1; }`,
+  });
   pod.command('bin/valkey-server', { run: 'until [ -f "$RUN/ended" ]; do /bin/sleep 0.05; done' });
-  pod.start('server.sh', [{ when: 'acl load', run: `${count('loads')}; ((n > 1)) && echo OK || echo LOADING; exit` }, here('config set', 'OK')], { REPLICAS: '1' });
+  pod.start(
+    'server.sh',
+    [
+      { when: 'acl load', run: `${count('loads')}; ((n > 1)) && echo OK || echo LOADING; exit` },
+      here('config set', 'OK'),
+    ],
+    { REPLICAS: '1' },
+  );
   expect(pod.read('loads')).toBe('\n\n');
   expect(pod.read('tmp/server.acl')).toContain('user report on');
 });
@@ -111,30 +126,43 @@ describe('a user with passwordSecret', () => {
     expect(pod.read('tmp/server.acl')).toContain(`user report on #${sha256('two "words"\n')} +@all\n`);
   });
 
-  test.each([['no key', 'other'], ['an empty password', 'password']])('can\'t log in if its Secret has %s, not even with the derived password', (_, key) => {
+  test.each([
+    ['no key', 'other'],
+    ['an empty password', 'password'],
+  ])("can't log in if its Secret has %s, not even with the derived password", (_, key) => {
     pod.write(`passwords/report/${key}`, '');
-    expect(pod.start('server.sh', [], { REPLICAS: '1' }).out).toContain('the user report can\'t log in');
+    expect(pod.start('server.sh', [], { REPLICAS: '1' }).out).toContain("the user report can't log in");
     expect(pod.read('tmp/server.acl').match(/^user \S+/gm)).toEqual(['user default', 'user shop']);
   });
 
   test('is the only one that is disconnected when its password changes', () => {
     pod.write('passwords/report/password', 'former');
-    pod.command('bin/sleep', { run: '[ "$(cat "$PASSWORDS/report/password")" = former ] || { touch "$RUN/ended"; exit 1; }; printf new >"$PASSWORDS/report/password"' });
+    pod.command('bin/sleep', {
+      run: '[ "$(cat "$PASSWORDS/report/password")" = former ] || { touch "$RUN/ended"; exit 1; }; printf new >"$PASSWORDS/report/password"',
+    });
     pod.command('bin/valkey-server', { run: 'until [ -f "$RUN/ended" ]; do /bin/sleep 0.05; done' });
     pod.start('server.sh', [here('acl load', 'OK'), here('config set', 'OK')], { REPLICAS: '1' });
     expect(pod.read('tmp/server.acl')).toContain(`user report on #${sha256('new')} `);
-    expect(pod.calls().flatMap((call) => /client kill .*/.exec(call) ?? [])).toEqual(['client kill user report type normal', 'client kill user report type pubsub']);
+    expect(pod.calls().flatMap((call) => /client kill .*/.exec(call) ?? [])).toEqual([
+      'client kill user report type normal',
+      'client kill user report type pubsub',
+    ]);
   });
 
   test('also logs in without its name if its grant says so, until that is removed', () => {
     pod.write('passwords/report/password', 'secret');
     pod.write('files/password-only', 'report\n');
-    pod.command('bin/sleep', { run: '[ -e "$FILES/password-only" ] || { touch "$RUN/ended"; exit 1; }; cp "$RUN/server.acl" "$RUN/first.acl"; rm "$FILES/password-only"' });
+    pod.command('bin/sleep', {
+      run: '[ -e "$FILES/password-only" ] || { touch "$RUN/ended"; exit 1; }; cp "$RUN/server.acl" "$RUN/first.acl"; rm "$FILES/password-only"',
+    });
     pod.command('bin/valkey-server', { run: 'until [ -f "$RUN/ended" ]; do /bin/sleep 0.05; done' });
     pod.start('server.sh', [here('acl load', 'OK'), here('config set', 'OK')], { REPLICAS: '1' });
     expect(pod.read('tmp/first.acl')).toContain(`user default on #${sha256(ADMIN_PASSWORD)} #${sha256('secret')} ~*`);
     expect(pod.read('tmp/server.acl')).toContain(`user default on #${sha256(ADMIN_PASSWORD)} ~*`);
-    expect(pod.calls().flatMap((call) => /client kill .*/.exec(call) ?? [])).toEqual(['client kill user default type normal', 'client kill user default type pubsub']);
+    expect(pod.calls().flatMap((call) => /client kill .*/.exec(call) ?? [])).toEqual([
+      'client kill user default type normal',
+      'client kill user default type pubsub',
+    ]);
   });
 });
 

@@ -5,12 +5,14 @@ export const FOLDERS = ['render/builtin/scripts', 'workloads/cluster/scripts', '
 
 /** Simulates rclone with the folder `store` of the sandbox, and returns its variables. */
 export function simulateStore(box: Sandbox): Record<string, string> {
-  box.command('bin/rclone',
+  box.command(
+    'bin/rclone',
     { when: 'lsf --dirs-only', run: 'cd "${@: -1}" && ls -d -- */; exit' },
     { when: 'lsf', run: 'cd "${@: -1}" || exit 3; find . -type f -printf "%P\\n"; exit' },
     { when: 'rcat', run: 'mkdir -p "${2%/*}" && cat > "$2"; exit' },
     { when: 'cat', run: 'cat "$2"; exit' },
-    { when: 'purge', run: 'rm -r "$2"; exit' });
+    { when: 'purge', run: 'rm -r "$2"; exit' },
+  );
   return { RCLONE: 'rclone', BACKUPS: box.path('store') };
 }
 

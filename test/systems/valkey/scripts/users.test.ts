@@ -3,18 +3,29 @@ import { apiServer } from '../../../render/builtin/scripts/api-server';
 import { Sandbox } from '../../../render/builtin/scripts/sandbox';
 
 let pod: Sandbox;
-beforeEach(() => pod = new Sandbox());
+beforeEach(() => (pod = new Sandbox()));
 afterEach(() => pod.remove());
 
 const file = (user: string) => `api/api_v1_namespaces_orders_secrets_s-${user}-password`;
 
 function job() {
-  return pod.runBeside(['render/builtin/scripts', 'systems/valkey/scripts'], 'users.sh', { ...apiServer(pod), CLUSTER: 's', USERS: 'report shop' });
+  return pod.runBeside(['render/builtin/scripts', 'systems/valkey/scripts'], 'users.sh', {
+    ...apiServer(pod),
+    CLUSTER: 's',
+    USERS: 'report shop',
+  });
 }
 
 /** Stores the administrator's Secret as the API server returns it. */
 function storeAdmin(password: string): void {
-  pod.write(file('admin'), JSON.stringify({ metadata: { fieldsV1: { 'f:password': {} } }, data: { password: Buffer.from(password).toString('base64') } }, undefined, 2));
+  pod.write(
+    file('admin'),
+    JSON.stringify(
+      { metadata: { fieldsV1: { 'f:password': {} } }, data: { password: Buffer.from(password).toString('base64') } },
+      undefined,
+      2,
+    ),
+  );
 }
 
 const created = (user: string) => JSON.parse(pod.read(file(user))).stringData.password;
@@ -23,7 +34,10 @@ test('the passwords of users are derived from the stored one of the administrato
   storeAdmin(ADMIN_PASSWORD);
   const { code, out } = job();
   expect(code).toBe(0);
-  expect(['report', 'shop'].map(created)).toEqual([sha256(`report:${ADMIN_PASSWORD}`), sha256(`shop:${ADMIN_PASSWORD}`)]);
+  expect(['report', 'shop'].map(created)).toEqual([
+    sha256(`report:${ADMIN_PASSWORD}`),
+    sha256(`shop:${ADMIN_PASSWORD}`),
+  ]);
   for (const password of [ADMIN_PASSWORD, created('shop')]) expect(out + pod.calls().join()).not.toContain(password);
 });
 
@@ -41,7 +55,7 @@ test('the Secret of a user is kept', () => {
 
 test('a refused creation fails the Job', () => {
   pod.write('api/mode', '403');
-  expect(job()).toMatchObject({ code: 1, out: expect.stringContaining('s-admin-password can\'t be made (403)') });
+  expect(job()).toMatchObject({ code: 1, out: expect.stringContaining("s-admin-password can't be made (403)") });
 });
 
 test('a short password of the administrator is refused, because users could guess it from theirs', () => {

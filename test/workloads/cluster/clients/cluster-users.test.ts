@@ -11,15 +11,22 @@ test('a grant of another engine than Kafka creates a user with a password, mount
   const shop = new Deployment(chart, 'shop', { containers: [{ image: 'shop' }] });
   for (const stream of ['logins', 'payments']) log.grantAppend(stream, shop);
   const objects = Testing.synth(chart);
-  const find = (kind: string, name = '') => objects.find((object) => object.kind === kind && object.metadata.name.startsWith(name));
+  const find = (kind: string, name = '') =>
+    objects.find((object) => object.kind === kind && object.metadata.name.startsWith(name));
   const container = (kind: string, name?: string) => find(kind, name).spec.template.spec.containers[0];
 
   expect(container('Job', 'audit-users').command).toEqual(['/log', 'set-users', 'shop=logins,payments']);
   expect(container('Job', 'audit-passwords').env).toContainEqual({ name: 'SECRETS', value: 'audit-shop-password\n' });
-  expect(container('Deployment').volumeMounts.map(({ mountPath }: any) => mountPath)).toEqual(['/etc/log/audit/config', '/etc/log/audit/user', '/etc/log/audit/trust']);
+  expect(container('Deployment').volumeMounts.map(({ mountPath }: any) => mountPath)).toEqual([
+    '/etc/log/audit/config',
+    '/etc/log/audit/user',
+    '/etc/log/audit/trust',
+  ]);
   expect(find('ConfigMap', 'audit-shop-client').data).toEqual({ url: 'log://shop@audit.orders.svc:7000' });
   expect(find('NetworkPolicy', 'audit-client-shop').spec.ingress[0].ports).toEqual([{ port: 7000, protocol: 'TCP' }]);
-  expect(log.plan.principals).toMatchObject([{ name: 'shop', credentials: 'password', rights: [{ name: 'logins' }, { name: 'payments' }] }]);
+  expect(log.plan.principals).toMatchObject([
+    { name: 'shop', credentials: 'password', rights: [{ name: 'logins' }, { name: 'payments' }] },
+  ]);
 });
 
 test('a user can be revoked before the first one is declared', () => {

@@ -1,26 +1,62 @@
 import { ApiObject, Chart, Testing } from 'cdk8s';
-import { CloudNativePg, KafkaAuthentication, Risk, Rule, SecretSync, StrimziOperator, UrlDialect } from '../../../../src';
+import {
+  CloudNativePg,
+  KafkaAuthentication,
+  Risk,
+  Rule,
+  SecretSync,
+  StrimziOperator,
+  UrlDialect,
+} from '../../../../src';
 import { cassandra, deployment, find, kafka, postgres, shop, valkey, variables } from '../../grantees/shop';
 
-const PLAINTEXT = { acceptsPlaintext: true, acceptedRisks: [Risk.accept(Rule.SECURITY_ENCRYPTED, 'the chart has no setting for TLS')] };
-const PASSWORD_ONLY = { acceptsPasswordOnly: true, acceptedRisks: [Risk.accept(Rule.SECURITY_AUTHENTICATED, 'the chart has no setting for a user')] };
+const PLAINTEXT = {
+  acceptsPlaintext: true,
+  acceptedRisks: [Risk.accept(Rule.SECURITY_ENCRYPTED, 'the chart has no setting for TLS')],
+};
+const PASSWORD_ONLY = {
+  acceptsPasswordOnly: true,
+  acceptedRisks: [Risk.accept(Rule.SECURITY_AUTHENTICATED, 'the chart has no setting for a user')],
+};
 const CA = '/etc/postgresql/db/trust/ca.crt';
 
-const files = (chart: Chart) => Object.assign({}, ...Testing.synth(chart).filter(({ kind }) => kind === 'ConfigMap').map(({ data }) => data));
+const files = (chart: Chart) =>
+  Object.assign(
+    {},
+    ...Testing.synth(chart)
+      .filter(({ kind }) => kind === 'ConfigMap')
+      .map(({ data }) => data),
+  );
 const web = (chart: Chart) => variables(find(chart, 'Deployment').spec.template.spec.containers[0]);
 
 /** The texts that the Jobs write, by `<Secret>/<key>`. */
 function written(chart: Chart): Record<string, string> {
   const lines = Testing.synth(chart).flatMap(({ data }) => data?.['connection-secrets']?.trimEnd().split('\n') ?? []);
-  return Object.fromEntries(lines.map((line) => /^(\S+) (\S+) \S+ =(.*);$/.exec(line)!).map(([, secret, key, text]) => [`${secret}/${key}`, text]));
+  return Object.fromEntries(
+    lines
+      .map((line) => /^(\S+) (\S+) \S+ =(.*);$/.exec(line)!)
+      .map(([, secret, key, text]) => [`${secret}/${key}`, text]),
+  );
 }
 
 test.each([
-  [UrlDialect.STANDARD, `postgresql://my_wiki:{encodedPassword}@db-rw.shop.svc:5432/orders?sslmode=verify-full&sslrootcert=${CA}`],
-  [UrlDialect.JDBC, `jdbc:postgresql://db-rw.shop.svc:5432/orders?user=my_wiki&password={encodedPassword}&sslmode=verify-full&sslrootcert=${CA}`],
-  [UrlDialect.PRISMA, `postgresql://my_wiki:{encodedPassword}@db-rw.shop.svc:5432/orders?sslmode=require&sslaccept=strict&sslcert=${CA}`],
-  [UrlDialect.ASYNCPG, 'postgresql+asyncpg://my_wiki:{encodedPassword}@db-rw.shop.svc:5432/orders'
-    + '?dsn=postgresql%3A%2F%2F%3Fsslmode%3Dverify-full%26sslrootcert%3D%2Fetc%2Fpostgresql%2Fdb%2Ftrust%2Fca.crt'],
+  [
+    UrlDialect.STANDARD,
+    `postgresql://my_wiki:{encodedPassword}@db-rw.shop.svc:5432/orders?sslmode=verify-full&sslrootcert=${CA}`,
+  ],
+  [
+    UrlDialect.JDBC,
+    `jdbc:postgresql://db-rw.shop.svc:5432/orders?user=my_wiki&password={encodedPassword}&sslmode=verify-full&sslrootcert=${CA}`,
+  ],
+  [
+    UrlDialect.PRISMA,
+    `postgresql://my_wiki:{encodedPassword}@db-rw.shop.svc:5432/orders?sslmode=require&sslaccept=strict&sslcert=${CA}`,
+  ],
+  [
+    UrlDialect.ASYNCPG,
+    'postgresql+asyncpg://my_wiki:{encodedPassword}@db-rw.shop.svc:5432/orders' +
+      '?dsn=postgresql%3A%2F%2F%3Fsslmode%3Dverify-full%26sslrootcert%3D%2Fetc%2Fpostgresql%2Fdb%2Ftrust%2Fca.crt',
+  ],
 ])('the URL of PostgreSQL for %s verifies the server', (urlDialect, url) => {
   const chart = shop();
   postgres(chart).addDatabase('orders').grantRead(deployment(chart, 'my-wiki'), { url: 'DATABASE_URL', urlDialect });
@@ -42,20 +78,38 @@ test('three systems write their keys into the one Secret of a chart, and each Jo
   const chart = shop();
   const wiki = deployment(chart);
   const secret = (keys: Record<string, string>) => ({ secret: { name: 'wiki-env', keys } });
-  postgres(chart).addDatabase('pages').grantReadWrite(wiki, secret({ 'db-password': '{password}', 'db.ini': 'host={host}\nname={database}\npath=${HOME}' }));
+  postgres(chart)
+    .addDatabase('pages')
+    .grantReadWrite(
+      wiki,
+      secret({ 'db-password': '{password}', 'db.ini': 'host={host}\nname={database}\npath=${HOME}' }),
+    );
   valkey(chart).grantFullAccess(wiki, secret({ 'redis-uri': '{url}' }));
-  cassandra(chart).addKeyspace('profiles').grantRead(wiki, secret({ cql: '{username}@{port}' }));
+  cassandra(chart)
+    .addKeyspace('profiles')
+    .grantRead(wiki, secret({ cql: '{username}@{port}' }));
   expect(written(chart)).toEqual({
     'wiki-env/db-password': '{password}',
     'wiki-env/db.ini': 'host=db-rw.shop.svc\\nname=pages\\npath=${HOME}',
     'wiki-env/redis-uri': 'rediss://wiki:{encodedPassword}@cache.shop.svc:6379/0',
     'wiki-env/cql': 'wiki@9042',
   });
-  for (const [cluster, task] of [['db', 'setup'], ['cache', 'secrets'], ['users', 'setup']]) {
-    expect(find(chart, 'Job', `${cluster}-${task}`).spec.template.spec.containers[0].command[1]).toBe('/etc/task/files/connection-secrets.sh');
-    const rules = find(chart, 'Role', `${cluster}-${task}`).rules.filter(({ resources }: any) => resources.includes('secrets'));
-    expect(rules.map(({ verbs, resourceNames }: any) => [verbs, resourceNames]))
-      .toEqual([[['create'], undefined], [['get'], [`${cluster}-wiki-password`]], [['patch'], ['wiki-env']]]);
+  for (const [cluster, task] of [
+    ['db', 'setup'],
+    ['cache', 'secrets'],
+    ['users', 'setup'],
+  ]) {
+    expect(find(chart, 'Job', `${cluster}-${task}`).spec.template.spec.containers[0].command[1]).toBe(
+      '/etc/task/files/connection-secrets.sh',
+    );
+    const rules = find(chart, 'Role', `${cluster}-${task}`).rules.filter(({ resources }: any) =>
+      resources.includes('secrets'),
+    );
+    expect(rules.map(({ verbs, resourceNames }: any) => [verbs, resourceNames])).toEqual([
+      [['create'], undefined],
+      [['get'], [`${cluster}-wiki-password`]],
+      [['patch'], ['wiki-env']],
+    ]);
   }
 });
 
@@ -71,13 +125,21 @@ test('a Secret for another namespace is written beside the cluster, and copied o
   const chart = shop();
   const apps = new Chart(chart.node.root as any, 'apps', { namespace: 'apps' });
   const [wiki, secretSync] = [deployment(apps), SecretSync.externalSecrets()];
-  postgres(chart, { secretSync }).addDatabase('pages').grantRead(wiki, { secret: { name: 'wiki', keys: { db: '{password}' } } });
+  postgres(chart, { secretSync })
+    .addDatabase('pages')
+    .grantRead(wiki, { secret: { name: 'wiki', keys: { db: '{password}' } } });
   valkey(chart, { secretSync }).grantFullAccess(wiki, { secret: { name: 'wiki', keys: { cache: '{password}' } } });
   expect(Object.keys(written(chart))).toEqual(['wiki.for-apps/db', 'wiki.for-apps/cache']);
-  const copies = Testing.synth(apps).filter(({ kind, spec }) => kind === 'ExternalSecret' && spec.target.name === 'wiki');
+  const copies = Testing.synth(apps).filter(
+    ({ kind, spec }) => kind === 'ExternalSecret' && spec.target.name === 'wiki',
+  );
   expect(copies.map(({ spec }) => spec.dataFrom[0].extract.key)).toEqual(['wiki.for-apps']);
   // the chart may have a ServiceAccount with the Secret's name
-  expect(Testing.synth(apps).filter(({ metadata }) => metadata.name === 'wiki').map(({ kind }) => kind)).toEqual(['Deployment']);
+  expect(
+    Testing.synth(apps)
+      .filter(({ metadata }) => metadata.name === 'wiki')
+      .map(({ kind }) => kind),
+  ).toEqual(['Deployment']);
 });
 
 describe('a Secret that is copied from another namespace', () => {
@@ -93,7 +155,9 @@ describe('a Secret that is copied from another namespace', () => {
 
   test('takes no keys of a cluster elsewhere, because the copy would remove them', () => {
     const { apps, wiki } = granted();
-    expect(() => valkey(apps).grantFullAccess(wiki, secret('cache'))).toThrow('shop/db writes the Secret apps/wiki too, and a copy from another namespace replaces all keys');
+    expect(() => valkey(apps).grantFullAccess(wiki, secret('cache'))).toThrow(
+      'shop/db writes the Secret apps/wiki too, and a copy from another namespace replaces all keys',
+    );
   });
 
   test('is not also declared by the program', () => {
@@ -106,10 +170,19 @@ describe('a Secret that is copied from another namespace', () => {
 test.each([
   [{ url: 'DATABASE URL' }, "got the url 'DATABASE URL', expected the name of an environment variable"],
   [{ url: 'PGHOST' }, 'a grant has already set the variable PGHOST to another value'],
-  [{ url: 'URL', urlDialect: UrlDialect.REDIS_PY }, 'expected one of UrlDialect.STANDARD, UrlDialect.JDBC, UrlDialect.ASYNCPG, UrlDialect.PRISMA'],
-  [{ secret: { name: 'Wiki', keys: { a: '{password}' } } }, 'expected the name of a Secret in lower case, and at least one key'],
+  [
+    { url: 'URL', urlDialect: UrlDialect.REDIS_PY },
+    'expected one of UrlDialect.STANDARD, UrlDialect.JDBC, UrlDialect.ASYNCPG, UrlDialect.PRISMA',
+  ],
+  [
+    { secret: { name: 'Wiki', keys: { a: '{password}' } } },
+    'expected the name of a Secret in lower case, and at least one key',
+  ],
   [{ secret: { name: 'wiki', keys: { 'a b': '{password}' } } }, "got the key 'a b'"],
-  [{ secret: { name: 'wiki', keys: { a: '{user}' } } }, 'got the placeholder {user} in secret.keys, expected one of {host}, {port}, {username}'],
+  [
+    { secret: { name: 'wiki', keys: { a: '{user}' } } },
+    'got the placeholder {user} in secret.keys, expected one of {host}, {port}, {username}',
+  ],
   [{ plaintext: true }, 'Write acceptsPlaintext: true and acceptedRisks: [Risk.accept(Rule.SECURITY_ENCRYPTED,'],
 ])('the options %j are refused', (options, message) => {
   const chart = shop();
@@ -122,8 +195,12 @@ test("two grants can't give one variable or one key different values", () => {
   const [orders, pages] = ['orders', 'pages'].map((name) => db.addDatabase(name));
   const secret = { name: 'wiki', keys: { name: '{database}' } };
   orders.grantRead(wiki, { url: 'DATABASE_URL', secret });
-  expect(() => pages.grantRead(wiki, { url: 'DATABASE_URL' })).toThrow("Use another name than 'DATABASE_URL' in this grant");
-  expect(() => pages.grantRead(wiki, { secret })).toThrow('another grant writes another value to the key name of the Secret wiki');
+  expect(() => pages.grantRead(wiki, { url: 'DATABASE_URL' })).toThrow(
+    "Use another name than 'DATABASE_URL' in this grant",
+  );
+  expect(() => pages.grantRead(wiki, { secret })).toThrow(
+    'another grant writes another value to the key name of the Secret wiki',
+  );
 });
 
 describe('connections without TLS', () => {
@@ -139,35 +216,53 @@ describe('connections without TLS', () => {
     expect(web(chart)).toMatchObject({ PGSSLMODE: 'disable' });
     expect(web(chart)).not.toHaveProperty('PGSSLROOTCERT');
     expect(written(chart)[web(chart).URL]).toMatch(/orders\?sslmode=disable$/);
-    expect(files(chart)['pg_hba.conf'].match(/^hostnossl all .*/gm)).toEqual(['hostnossl all +cdk8s_data_users all scram-sha-256']);
+    expect(files(chart)['pg_hba.conf'].match(/^hostnossl all .*/gm)).toEqual([
+      'hostnossl all +cdk8s_data_users all scram-sha-256',
+    ]);
   });
 
   test('reach CloudNativePG and its pooler only as a declared user', () => {
     const chart = shop();
     const operator = CloudNativePg.existing({ version: '1.30.2', watches: ['shop'] });
-    postgres(chart, { ...PLAINTEXT, operator, pooler: {} }).addDatabase('orders').grantRead(deployment(chart), { plaintext: true });
-    expect(find(chart, 'Cluster').spec.postgresql.pg_hba.filter((line: string) => line.startsWith('hostnossl all')))
-      .toEqual(['hostnossl all wiki all scram-sha-256', 'hostnossl all all all reject']);
+    postgres(chart, { ...PLAINTEXT, operator, pooler: {} })
+      .addDatabase('orders')
+      .grantRead(deployment(chart), { plaintext: true });
+    expect(
+      find(chart, 'Cluster').spec.postgresql.pg_hba.filter((line: string) => line.startsWith('hostnossl all')),
+    ).toEqual(['hostnossl all wiki all scram-sha-256', 'hostnossl all all all reject']);
     expect(find(chart, 'Pooler').spec.pgbouncer).toMatchObject({
-      parameters: { client_tls_sslmode: 'prefer' }, pg_hba: expect.arrayContaining(['host all wiki 0.0.0.0/0 scram-sha-256']),
+      parameters: { client_tls_sslmode: 'prefer' },
+      pg_hba: expect.arrayContaining(['host all wiki 0.0.0.0/0 scram-sha-256']),
     });
   });
 
-  test.each([[1, 6381], [3, 6382]])('reach Valkey with %i pods at the usual port of another Service', (replicas, podPort) => {
+  test.each([
+    [1, 6381],
+    [3, 6382],
+  ])('reach Valkey with %i pods at the usual port of another Service', (replicas, podPort) => {
     const chart = shop();
     valkey(chart, { ...PLAINTEXT, replicas }).grantFullAccess(deployment(chart), { plaintext: true, url: 'URL' });
     expect(web(chart)).toMatchObject({ VALKEY_HOST: 'cache-plain.shop.svc', VALKEY_PORT: '6379' });
     expect(written(chart)[web(chart).URL]).toBe('redis://wiki:{encodedPassword}@cache-plain.shop.svc:6379/0');
     expect(find(chart, 'Service', 'cache-plain').spec.ports).toMatchObject([{ port: 6379, targetPort: 'plain' }]);
-    expect(find(chart, 'StatefulSet').spec.template.spec.containers[0].ports).toContainEqual({ name: 'plain', containerPort: podPort, protocol: 'TCP' });
-    expect(find(chart, 'NetworkPolicy', 'cache-client-wiki').spec.ingress[0].ports).toContainEqual({ port: podPort, protocol: 'TCP' });
+    expect(find(chart, 'StatefulSet').spec.template.spec.containers[0].ports).toContainEqual({
+      name: 'plain',
+      containerPort: podPort,
+      protocol: 'TCP',
+    });
+    expect(find(chart, 'NetworkPolicy', 'cache-client-wiki').spec.ingress[0].ports).toContainEqual({
+      port: podPort,
+      protocol: 'TCP',
+    });
   });
 });
 
 describe('a login to Valkey without a user name', () => {
   test('is a risk that must be accepted', () => {
     const [unknown, unaccepted] = [shop(), shop()];
-    expect(() => valkey(unknown).grantFullAccess(deployment(unknown), { passwordOnly: true })).toThrow('Write acceptsPasswordOnly: true and acceptedRisks');
+    expect(() => valkey(unknown).grantFullAccess(deployment(unknown), { passwordOnly: true })).toThrow(
+      'Write acceptsPasswordOnly: true and acceptedRisks',
+    );
     valkey(unaccepted, { acceptsPasswordOnly: true });
     expect(() => Testing.synth(unaccepted)).toThrow('that send no user name have all rights of the administrator');
   });
@@ -196,7 +291,12 @@ describe('a chart that reads the login of Kafka from a Secret', () => {
 
   test.each([
     ['built-in objects', {}, 'wiki', 'events-wiki-password'],
-    ['Strimzi', { operator: StrimziOperator.existing({ version: '1.2.0', watches: ['shop'] }) }, 'events-wiki', 'events-wiki'],
+    [
+      'Strimzi',
+      { operator: StrimziOperator.existing({ version: '1.2.0', watches: ['shop'] }) },
+      'events-wiki',
+      'events-wiki',
+    ],
   ])('gets its keys on %s', (_, props, username, passwordSecret) => {
     const chart = granted({ secret: { name: 'wiki-kafka', keys } }, props);
     expect(written(chart)).toEqual({
@@ -204,10 +304,14 @@ describe('a chart that reads the login of Kafka from a Secret', () => {
       'wiki-kafka/jaas': `username="${username}" password="{password}";`,
       'wiki-kafka/ca': '/etc/kafka/events/trust/ca.crt',
     });
-    expect(find(chart, 'Role', 'events-secrets').rules).toContainEqual(expect.objectContaining({ verbs: ['get'], resourceNames: [passwordSecret] }));
+    expect(find(chart, 'Role', 'events-secrets').rules).toContainEqual(
+      expect.objectContaining({ verbs: ['get'], resourceNames: [passwordSecret] }),
+    );
     const { volumes } = find(chart, 'Job', 'events-secrets').spec.template.spec;
     const scripts = find(chart, 'ConfigMap', volumes.find(({ name }: any) => name === 'files').configMap.name);
-    expect(Object.keys(scripts.data)).toEqual(expect.arrayContaining(['connection-secrets', 'connection-secrets.sh', 'replace-jobs.sh']));
+    expect(Object.keys(scripts.data)).toEqual(
+      expect.arrayContaining(['connection-secrets', 'connection-secrets.sh', 'replace-jobs.sh']),
+    );
   });
 
   test('restarts no broker', () => {
@@ -218,7 +322,8 @@ describe('a chart that reads the login of Kafka from a Secret', () => {
   test('needs a user with a password', () => {
     const chart = shop();
     const edits = kafka(chart).addTopic('edits', { partitions: 1 });
-    expect(() => edits.grantProduce(deployment(chart), { secret: { name: 'wiki-kafka', keys } }))
-      .toThrow("'wiki' has a certificate. Write user: cluster.addUser('wiki', { authentication: KafkaAuthentication.scram() })");
+    expect(() => edits.grantProduce(deployment(chart), { secret: { name: 'wiki-kafka', keys } })).toThrow(
+      "'wiki' has a certificate. Write user: cluster.addUser('wiki', { authentication: KafkaAuthentication.scram() })",
+    );
   });
 });

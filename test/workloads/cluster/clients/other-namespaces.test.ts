@@ -1,8 +1,20 @@
 import { App, Chart, Duration, Size, Testing } from 'cdk8s';
 import { Deployment } from 'cdk8s-plus-27';
 import {
-  Certificates, DataStorage, FlinkApplication, FlinkVersion, KafkaAuthentication, KafkaCluster, KafkaClusterProps, KafkaVersion, ObjectStore,
-  Platform, SecretSync, SharedUser, StreamProcessor, StrimziOperator,
+  Certificates,
+  DataStorage,
+  FlinkApplication,
+  FlinkVersion,
+  KafkaAuthentication,
+  KafkaCluster,
+  KafkaClusterProps,
+  KafkaVersion,
+  ObjectStore,
+  Platform,
+  SecretSync,
+  SharedUser,
+  StreamProcessor,
+  StrimziOperator,
 } from '../../../../src';
 
 const COPY = 'report.events.orders';
@@ -22,11 +34,14 @@ function declare(props: Partial<KafkaClusterProps> = {}) {
   });
   return { app, orders, finance, events, topic: events.addTopic('orders', { partitions: 3 }) };
 }
-const workload = (chart: Chart, id = 'report') => new Deployment(chart, id, { metadata: { name: id }, containers: [{ image: 'report' }] });
+const workload = (chart: Chart, id = 'report') =>
+  new Deployment(chart, id, { metadata: { name: id }, containers: [{ image: 'report' }] });
 const find = (chart: Chart, kind: string, name: string) =>
   Testing.synth(chart).find((object) => object.kind === kind && object.metadata.name === name);
 const readable = (orders: Chart) => find(orders, 'Role', 'report.events.for-finance').rules;
-const only = (...resourceNames: string[]) => [{ apiGroups: [''], resources: ['secrets'], verbs: ['get'], resourceNames }];
+const only = (...resourceNames: string[]) => [
+  { apiGroups: [''], resources: ['secrets'], verbs: ['get'], resourceNames },
+];
 const volumes = (chart: Chart, name = 'report') => find(chart, 'Deployment', name).spec.template.spec.volumes;
 const FINANCE = { matchLabels: { 'kubernetes.io/metadata.name': 'finance' } };
 
@@ -36,11 +51,21 @@ describe('a grant to a workload in another namespace', () => {
     topic.grantConsume(workload(finance), { group: 'report' });
     expect(volumes(finance)).toMatchObject([{ configMap: { name: COPY } }, { secret: { secretName: COPY } }]);
     expect(find(finance, 'ConfigMap', COPY).data['client.properties']).toContain('events.orders.svc');
-    expect(find(finance, 'ExternalSecret', COPY).spec).toMatchObject({ dataFrom: [{ extract: { key: 'events-report-tls' } }], target: { name: COPY } });
-    expect(find(finance, 'SecretStore', COPY).spec.provider.kubernetes).toMatchObject({ remoteNamespace: 'orders', auth: { serviceAccount: { name: COPY } } });
+    expect(find(finance, 'ExternalSecret', COPY).spec).toMatchObject({
+      dataFrom: [{ extract: { key: 'events-report-tls' } }],
+      target: { name: COPY },
+    });
+    expect(find(finance, 'SecretStore', COPY).spec.provider.kubernetes).toMatchObject({
+      remoteNamespace: 'orders',
+      auth: { serviceAccount: { name: COPY } },
+    });
     expect(readable(orders)).toEqual(only('events-report-tls'));
-    expect(find(orders, 'RoleBinding', 'report.events.for-finance').subjects).toEqual([{ kind: 'ServiceAccount', name: COPY, namespace: 'finance' }]);
-    expect(find(orders, 'NetworkPolicy', 'events-client-report').spec.ingress[0].from).toMatchObject([{ namespaceSelector: FINANCE }]);
+    expect(find(orders, 'RoleBinding', 'report.events.for-finance').subjects).toEqual([
+      { kind: 'ServiceAccount', name: COPY, namespace: 'finance' },
+    ]);
+    expect(find(orders, 'NetworkPolicy', 'events-client-report').spec.ingress[0].from).toMatchObject([
+      { namespaceSelector: FINANCE },
+    ]);
   });
 
   test('with a password reads the authority from its own certificate, because the Secret of the brokers contains their key', () => {
@@ -48,11 +73,15 @@ describe('a grant to a workload in another namespace', () => {
     events.connect(workload(finance), events.addUser('report', SCRAM));
     expect(readable(orders)).toEqual(only('events-report-password', 'events-report-tls'));
     expect(find(orders, 'Certificate', 'events-report').spec.secretName).toBe('events-report-tls');
-    expect(find(finance, 'ExternalSecret', COPY).spec.data).toMatchObject([{ secretKey: 'ca.crt', remoteRef: { key: 'events-report-tls', property: 'ca.crt' } }]);
+    expect(find(finance, 'ExternalSecret', COPY).spec.data).toMatchObject([
+      { secretKey: 'ca.crt', remoteRef: { key: 'events-report-tls', property: 'ca.crt' } },
+    ]);
   });
 
   test('on Strimzi copies the Secrets of the operator', () => {
-    const { orders, finance, topic } = declare({ operator: StrimziOperator.existing({ version: '1.2.0', watches: ['orders'] }) });
+    const { orders, finance, topic } = declare({
+      operator: StrimziOperator.existing({ version: '1.2.0', watches: ['orders'] }),
+    });
     topic.grantProduce(workload(finance));
     expect(readable(orders)).toEqual(only('events-report', 'events-cluster-ca-cert'));
   });
@@ -61,20 +90,38 @@ describe('a grant to a workload in another namespace', () => {
     const { app, finance, events } = declare();
     const user = events.addUser('report', SCRAM);
     const legal = new Chart(app, 'legal', { namespace: 'legal' });
-    for (const client of [workload(finance), workload(finance, 'second'), workload(legal)]) events.connect(client, user);
+    for (const client of [workload(finance), workload(finance, 'second'), workload(legal)]) {
+      events.connect(client, user);
+    }
     for (const chart of [finance, legal]) {
-      const created = Testing.synth(chart).filter(({ kind }) => kind !== 'Deployment').map(({ kind, metadata }) => `${metadata.namespace} ${kind}`);
-      expect(created).toEqual(['ServiceAccount', 'SecretStore', 'ExternalSecret', 'ConfigMap'].map((kind) => `${chart.namespace} ${kind}`));
+      const created = Testing.synth(chart)
+        .filter(({ kind }) => kind !== 'Deployment')
+        .map(({ kind, metadata }) => `${metadata.namespace} ${kind}`);
+      expect(created).toEqual(
+        ['ServiceAccount', 'SecretStore', 'ExternalSecret', 'ConfigMap'].map((kind) => `${chart.namespace} ${kind}`),
+      );
     }
   });
 
   test('also works for a stream processor', () => {
     const { finance, topic } = declare();
-    const application = FlinkApplication.jar({ version: FlinkVersion.V2_3_0, image: 'report:1', jar: 'local:///opt/flink/usrlib/report.jar' });
-    new StreamProcessor(finance, 'report', { application, parallelism: 1, state: ObjectStore.s3({ bucket: 'state' }), reads: [topic] });
+    const application = FlinkApplication.jar({
+      version: FlinkVersion.V2_3_0,
+      image: 'report:1',
+      jar: 'local:///opt/flink/usrlib/report.jar',
+    });
+    new StreamProcessor(finance, 'report', {
+      application,
+      parallelism: 1,
+      state: ObjectStore.s3({ bucket: 'state' }),
+      reads: [topic],
+    });
     const mounted = volumes(finance, 'report-worker').filter(({ name }: any) => name.startsWith('kafka-'));
     expect(mounted).toMatchObject([{ secret: { secretName: COPY } }, { configMap: { name: COPY } }]);
-    expect(find(finance, 'ConfigMap', COPY)).toMatchObject({ metadata: { namespace: 'finance' }, data: { 'consumer.properties': expect.stringContaining('group.id=report') } });
+    expect(find(finance, 'ConfigMap', COPY)).toMatchObject({
+      metadata: { namespace: 'finance' },
+      data: { 'consumer.properties': expect.stringContaining('group.id=report') },
+    });
     expect(find(finance, 'ExternalSecret', COPY).metadata.namespace).toBe('finance');
   });
 });
@@ -89,15 +136,25 @@ describe('a shared user', () => {
     expect([...Testing.synth(theirs), ...Testing.synth(shared.finance)]).toEqual(Testing.synth(granted.finance));
   });
 
-  test.each([[undefined, {}], [{ app: 'report' }, { matchLabels: { app: 'report' } }]])('with podLabels %j admits these pods of the namespace', (podLabels, podSelector) => {
+  test.each([
+    [undefined, {}],
+    [{ app: 'report' }, { matchLabels: { app: 'report' } }],
+  ])('with podLabels %j admits these pods of the namespace', (podLabels, podSelector) => {
     const { orders, finance, events } = declare();
     events.share(events.addUser('report', SCRAM), finance, { podLabels });
-    expect(find(orders, 'NetworkPolicy', 'events-client-report').spec.ingress)
-      .toEqual([{ from: [{ namespaceSelector: FINANCE, podSelector }], ports: [{ port: 9094, protocol: 'TCP' }] }]);
+    expect(find(orders, 'NetworkPolicy', 'events-client-report').spec.ingress).toEqual([
+      { from: [{ namespaceSelector: FINANCE, podSelector }], ports: [{ port: 9094, protocol: 'TCP' }] },
+    ]);
   });
 
-  test.each([[5, '5m0s'], [60, '1h0m0s'], [90, '1h30m0s']])('is refreshed every %d minutes, in the spelling of the operator', (minutes, written) => {
-    const { finance, events } = declare({ secretSync: SecretSync.externalSecrets({ refreshEvery: Duration.minutes(minutes) }) });
+  test.each([
+    [5, '5m0s'],
+    [60, '1h0m0s'],
+    [90, '1h30m0s'],
+  ])('is refreshed every %d minutes, in the spelling of the operator', (minutes, written) => {
+    const { finance, events } = declare({
+      secretSync: SecretSync.externalSecrets({ refreshEvery: Duration.minutes(minutes) }),
+    });
     events.share(events.addUser('report'), finance);
     expect(find(finance, 'ExternalSecret', COPY).spec.refreshInterval).toBe(written);
   });
@@ -106,15 +163,55 @@ describe('a shared user', () => {
 const OWN_SECRETS = { certificates: Certificates.secrets({ broker: 'a', controller: 'b', admin: 'c' }) };
 
 test.each<[string, Partial<KafkaClusterProps>, (declared: ReturnType<typeof declare>) => unknown, string]>([
-  ['sharing without secretSync', { secretSync: undefined }, ({ events, finance }) => events.share(events.addUser('a'), finance), 'Write secretSync: SecretSync.externalSecrets()'],
+  [
+    'sharing without secretSync',
+    { secretSync: undefined },
+    ({ events, finance }) => events.share(events.addUser('a'), finance),
+    'Write secretSync: SecretSync.externalSecrets()',
+  ],
   ['sharing a name', {}, ({ events, finance }) => events.share('a' as any, finance), 'Pass the result of addUser()'],
-  ['sharing a user of another cluster', {}, ({ events, finance }) => events.share(declare().events.addUser('a'), finance), 'of another cluster'],
-  ['sharing with a name', {}, ({ events }) => events.share(events.addUser('a'), 'finance' as any), "got 'finance', expected a chart"],
-  ['sharing with the own namespace', {}, ({ events, orders }) => events.share(events.addUser('a'), orders), 'can mount the Secret events-a-tls'],
-  ['a workload without a namespace', {}, ({ app, topic }) => topic.grantProduce(workload(new Chart(app, 'bare'))), 'got no namespace'],
-  ['own Secrets without one for the authority', OWN_SECRETS, ({ events, finance }) => events.share(events.addUser('a', SCRAM), finance), "a Secret for 'a' with only ca.crt"],
-  ['a refresh every 30 s', {}, () => SecretSync.externalSecrets({ refreshEvery: Duration.seconds(30) }), 'Write Duration.minutes(1)'],
-  ['a system in upper case', {}, ({ finance }) => new SharedUser(finance, 'events', { ...SHARED, system: 'Kafka' }), "Write system: 'kafka'"],
+  [
+    'sharing a user of another cluster',
+    {},
+    ({ events, finance }) => events.share(declare().events.addUser('a'), finance),
+    'of another cluster',
+  ],
+  [
+    'sharing with a name',
+    {},
+    ({ events }) => events.share(events.addUser('a'), 'finance' as any),
+    "got 'finance', expected a chart",
+  ],
+  [
+    'sharing with the own namespace',
+    {},
+    ({ events, orders }) => events.share(events.addUser('a'), orders),
+    'can mount the Secret events-a-tls',
+  ],
+  [
+    'a workload without a namespace',
+    {},
+    ({ app, topic }) => topic.grantProduce(workload(new Chart(app, 'bare'))),
+    'got no namespace',
+  ],
+  [
+    'own Secrets without one for the authority',
+    OWN_SECRETS,
+    ({ events, finance }) => events.share(events.addUser('a', SCRAM), finance),
+    "a Secret for 'a' with only ca.crt",
+  ],
+  [
+    'a refresh every 30 s',
+    {},
+    () => SecretSync.externalSecrets({ refreshEvery: Duration.seconds(30) }),
+    'Write Duration.minutes(1)',
+  ],
+  [
+    'a system in upper case',
+    {},
+    ({ finance }) => new SharedUser(finance, 'events', { ...SHARED, system: 'Kafka' }),
+    "Write system: 'kafka'",
+  ],
 ])('%s is an error', (_, props, wrong, text) => {
   const declared = declare(props);
   expect(() => wrong(declared)).toThrow(text);

@@ -4,7 +4,12 @@ const JOB = 'db-setup-aaaaaaaaaa';
 
 let pod: Sandbox;
 beforeEach(() => {
-  pod = new Sandbox({ CURRENT_TASK: JOB, CURRENT_MAP: 'db-setup-current', API_PAUSE_SECONDS: '0', PASSWORD_TRIES: '2' });
+  pod = new Sandbox({
+    CURRENT_TASK: JOB,
+    CURRENT_MAP: 'db-setup-current',
+    API_PAUSE_SECONDS: '0',
+    PASSWORD_TRIES: '2',
+  });
   Object.assign(pod.environment, { API_DIR: pod.path('account') });
   pod.write('account/token', 'token');
   pod.write('account/namespace', 'shop');
@@ -13,11 +18,18 @@ beforeEach(() => {
 afterEach(() => pod.remove());
 
 /** Runs the script with a stand-in for openssl and the API server. Returns the requests that changed a Secret. */
-function run(keys: string[], passwords: Record<string, string>, { command = 'true', current = JOB, exists = false } = {}) {
+function run(
+  keys: string[],
+  passwords: Record<string, string>,
+  { command = 'true', current = JOB, exists = false } = {},
+) {
   pod.write('files/connection-secrets', keys.map((line) => `${line}\n`).join(''));
   for (const [name, password] of Object.entries(passwords)) {
     const metadata = { annotations: { applied: JSON.stringify({ data: { password: 'b2xk' } }) } };
-    pod.write(`secrets/${name}`, JSON.stringify({ metadata, data: { password: Buffer.from(password).toString('base64') } }));
+    pod.write(
+      `secrets/${name}`,
+      JSON.stringify({ metadata, data: { password: Buffer.from(password).toString('base64') } }),
+    );
   }
   pod.command('bin/openssl', {
     run: `
@@ -32,19 +44,35 @@ function run(keys: string[], passwords: Record<string, string>, { command = 'tru
       esac
       if [ "$method" != GET ]; then echo "$method $(tail -n 1 <<<"$request")" >>'${pod.path('requests')}'; fi`,
   });
-  const outcome = pod.runBeside(['render/builtin/scripts', 'workloads/cluster/scripts'], 'connection-secrets.sh', {}, [command]);
-  const requests = pod.read('requests').split('\n').filter(Boolean).map((line) => {
-    const { metadata, data } = JSON.parse(line.slice(line.indexOf(' ')));
-    const values = Object.fromEntries(Object.entries<string>(data).map(([key, value]) => [key, Buffer.from(value, 'base64').toString()]));
-    return { method: line.split(' ')[0], name: metadata?.name, values };
-  });
+  const outcome = pod.runBeside(['render/builtin/scripts', 'workloads/cluster/scripts'], 'connection-secrets.sh', {}, [
+    command,
+  ]);
+  const requests = pod
+    .read('requests')
+    .split('\n')
+    .filter(Boolean)
+    .map((line) => {
+      const { metadata, data } = JSON.parse(line.slice(line.indexOf(' ')));
+      const values = Object.fromEntries(
+        Object.entries<string>(data).map(([key, value]) => [key, Buffer.from(value, 'base64').toString()]),
+      );
+      return { method: line.split(' ')[0], name: metadata?.name, values };
+    });
   return { ...outcome, requests };
 }
 
 test.each([
-  'p@ss:w/rd?#%41+ &x=\\n', '"quoted" \'$(HOME)` * [a]', 'pässwörd-密码-🔑', '{password}{encodedPassword}', 'ends with a line break\n',
+  'p@ss:w/rd?#%41+ &x=\\n',
+  '"quoted" \'$(HOME)` * [a]',
+  'pässwörd-密码-🔑',
+  '{password}{encodedPassword}',
+  'ends with a line break\n',
 ])('the password %j arrives unchanged, and in a URL', (password) => {
-  const { code, out, requests: [{ values }] } = run(['wiki plain own ={password};', 'wiki url own =db://wiki:{encodedPassword}@db/x;'], { own: password });
+  const {
+    code,
+    out,
+    requests: [{ values }],
+  } = run(['wiki plain own ={password};', 'wiki url own =db://wiki:{encodedPassword}@db/x;'], { own: password });
   expect(code).toBe(0);
   expect(values.plain).toBe(password);
   expect(values.url).toMatch(/^db:\/\/wiki:[\w.~%-]+@db\/x$/);
@@ -53,24 +81,37 @@ test.each([
 });
 
 test('a text keeps its spaces, line breaks and backslashes', () => {
-  expect(run(['wiki ini own =  a\\\\n\\nb={password} ;'], { own: 'x' }).requests[0].values).toEqual({ ini: '  a\\n\nb=x ' });
+  expect(run(['wiki ini own =  a\\\\n\\nb={password} ;'], { own: 'x' }).requests[0].values).toEqual({
+    ini: '  a\\n\nb=x ',
+  });
 });
 
 test('an existing Secret gets the current password, and no other change', () => {
-  expect(run(['wiki key own ={password};'], { own: 'new' }, { exists: true }).requests[1]).toEqual({ method: 'PATCH', values: { key: 'new' } });
+  expect(run(['wiki key own ={password};'], { own: 'new' }, { exists: true }).requests[1]).toEqual({
+    method: 'PATCH',
+    values: { key: 'new' },
+  });
 });
 
 test('the Secrets are written although the setup has failed, and the Job fails', () => {
-  expect(run(['wiki key own ={password};'], { own: 'x' }, { command: 'false' })).toMatchObject({ code: 1, requests: [{ name: 'wiki' }] });
+  expect(run(['wiki key own ={password};'], { own: 'x' }, { command: 'false' })).toMatchObject({
+    code: 1,
+    requests: [{ name: 'wiki' }],
+  });
 });
 
 test('a missing password fails the Job with its name, and delays no other Secret', () => {
   const keys = ['blog host own =db;', 'blog key absent ={password};', 'wiki key own ={password};'];
   expect(run(keys, { own: 'x' })).toMatchObject({
-    code: 1, requests: [{ name: 'wiki' }], out: expect.stringContaining("the Secret blog can't be written: the Secret absent does not exist"),
+    code: 1,
+    requests: [{ name: 'wiki' }],
+    out: expect.stringContaining("the Secret blog can't be written: the Secret absent does not exist"),
   });
 });
 
 test('a superseded Job writes nothing', () => {
-  expect(run(['wiki key own ={password};'], { own: 'x' }, { current: 'db-setup-bbbbbbbbbb' })).toMatchObject({ code: 0, requests: [] });
+  expect(run(['wiki key own ={password};'], { own: 'x' }, { current: 'db-setup-bbbbbbbbbb' })).toMatchObject({
+    code: 0,
+    requests: [],
+  });
 });

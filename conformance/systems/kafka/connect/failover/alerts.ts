@@ -20,22 +20,40 @@ export function standbyMissing(slot: string): Firing[] {
 /** Returns the series on replication of the instances that run. */
 async function scraped(world: FailoverWorld): Promise<Sample[]> {
   const running = (await world.db.instances()).filter(({ status }) => status.phase === 'Running');
-  return (await Promise.all(running.map(async ({ metadata, status }) => {
-    const text = await (await fetch(`http://${status.podIP}:${METRICS_PORT}/metrics`, { signal: AbortSignal.timeout(30_000) })).text();
-    return [...text.matchAll(/^(cnpg_pg_replication_\w+)(?:\{(.*)\})? (\S+)$/gm)].map(([, metric, labels, value]) => ({
-      metric,
-      labels: [labels, `namespace="${metadata.namespace}",pod="${metadata.name}"`].filter(Boolean).join(),
-      value: Number(value),
-    }));
-  }))).flat();
+  return (
+    await Promise.all(
+      running.map(async ({ metadata, status }) => {
+        const text = await (
+          await fetch(`http://${status.podIP}:${METRICS_PORT}/metrics`, { signal: AbortSignal.timeout(30_000) })
+        ).text();
+        return [...text.matchAll(/^(cnpg_pg_replication_\w+)(?:\{(.*)\})? (\S+)$/gm)].map(
+          ([, metric, labels, value]) => ({
+            metric,
+            labels: [labels, `namespace="${metadata.namespace}",pod="${metadata.name}"`].filter(Boolean).join(),
+            value: Number(value),
+          }),
+        );
+      }),
+    )
+  ).flat();
 }
 
 /** Waits until exactly these alerts would fire if the present series lasted. */
 export function firing(world: FailoverWorld, alerts: Firing[]): Promise<void> {
-  const rules: Rules = { groups: [CLUSTER, `${CLUSTER}-captures`].flatMap((name) => world.rules(name).groups).map((group, at) => ({ ...group, name: `group-${at}` })) };
-  return world.until(`only these alerts fire: ${alerts.map(({ alert }) => alert)}`, async () => {
-    const seen = await scraped(world);
-    await tryAlerts([rules, [{ what: 'the real series', series: lasting(seen), at: '30m', firing: alerts }]]);
-    return seen.some(({ metric, labels }) => metric.endsWith('slots_pg_wal_lsn_diff') && labels.includes(world.table.slotName));
-  }, PATIENCE_SECONDS);
+  const rules: Rules = {
+    groups: [CLUSTER, `${CLUSTER}-captures`]
+      .flatMap((name) => world.rules(name).groups)
+      .map((group, at) => ({ ...group, name: `group-${at}` })),
+  };
+  return world.until(
+    `only these alerts fire: ${alerts.map(({ alert }) => alert)}`,
+    async () => {
+      const seen = await scraped(world);
+      await tryAlerts([rules, [{ what: 'the real series', series: lasting(seen), at: '30m', firing: alerts }]]);
+      return seen.some(
+        ({ metric, labels }) => metric.endsWith('slots_pg_wal_lsn_diff') && labels.includes(world.table.slotName),
+      );
+    },
+    PATIENCE_SECONDS,
+  );
 }

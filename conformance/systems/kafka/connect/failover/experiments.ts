@@ -39,7 +39,10 @@ export async function rollWorkers(world: FailoverWorld): Promise<Figures> {
   });
   const left = `SELECT slot_name FROM pg_replication_slots WHERE slot_name LIKE '%${CONTROL}'`;
   for (const instance of await world.db.instances()) {
-    await world.until(`${instance.metadata.name} has no slot of the control`, async () => await world.db.sql(instance, left) === '');
+    await world.until(
+      `${instance.metadata.name} has no slot of the control`,
+      async () => (await world.db.sql(instance, left)) === '',
+    );
   }
   return figures;
 }
@@ -66,13 +69,17 @@ export async function rollDatabase(world: FailoverWorld): Promise<Figures> {
 
 /** Replaces the slot while no row changes, because rows that are deleted between both slots get no record. */
 export async function snapshotAgain(world: FailoverWorld): Promise<Figures> {
-  const { table } = world, { changes } = table.replay, rows = await table.count();
+  const { table } = world,
+    { changes } = table.replay,
+    rows = await table.count();
   await world.change(declare(COPIED_AGAIN));
   table.connector = `${CAPTURE}-${COPIED_AGAIN.snapshotAgain}`;
   await world.until('the new connector reads its slot', async () => {
     // It fails if it starts before the setup Job has created its publication.
-    if ((await world.task(table.connector))?.state === 'FAILED') { await world.run('connect-restart'); }
-    return await table.slot('active') === 't';
+    if ((await world.task(table.connector))?.state === 'FAILED') {
+      await world.run('connect-restart');
+    }
+    return (await table.slot('active')) === 't';
   });
   await world.until('all rows are copied again', async () => table.replay.changes >= changes + rows);
   const slots = await table.query("SELECT slot_name FROM pg_replication_slots WHERE slot_type = 'logical'");

@@ -25,7 +25,11 @@ export async function readControl(world: FailoverWorld): Promise<Replay> {
 /** After a switchover, the control's task must fail instead of continuing after the gap, and its topic must lack changes. */
 export async function withoutFailoverSlot(world: FailoverWorld, replay: Replay): Promise<Figures> {
   try {
-    await world.until('the task of the control has failed', async () => (await world.task(CONTROL))?.state === 'FAILED', 60);
+    await world.until(
+      'the task of the control has failed',
+      async () => (await world.task(CONTROL))?.state === 'FAILED',
+      60,
+    );
     const wrongRows = replay.differences(await world.table.rows());
     expected(wrongRows > 0, 'the control has lost no change, so the switchover proves nothing');
     return { wrongRows };
@@ -44,14 +48,19 @@ export async function missingStandby(world: FailoverWorld): Promise<Figures> {
     const figures = await avoiding(api, [standby.spec.nodeName], async () => {
       await world.delete(standby);
       await pause(2); // for the changes that are on their way
-      const rows = await table.count(), { changes } = table.replay;
+      const rows = await table.count(),
+        { changes } = table.replay;
       await pause(OBSERVED_SECONDS);
-      const rowsAdded = await table.count() - rows, changesArrived = table.replay.changes - changes;
+      const rowsAdded = (await table.count()) - rows,
+        changesArrived = table.replay.changes - changes;
       await firing(world, standbyMissing(table.slotName));
       return { observed: OBSERVED_SECONDS, rowsAdded, changesArrived };
     });
     expected(figures.rowsAdded > 0, 'the database accepted no writes');
-    expected(figures.changesArrived === 0, `${figures.changesArrived} changes arrived, although the manual says that they wait`);
+    expected(
+      figures.changesArrived === 0,
+      `${figures.changesArrived} changes arrived, although the manual says that they wait`,
+    );
     await db.healthy();
     return figures;
   });
@@ -65,11 +74,13 @@ async function outrun(world: FailoverWorld, instance: KubeObject): Promise<numbe
     await table.query(`SELECT pg_log_standby_snapshot(), pg_switch_wal() FROM generate_series(1, ${step})`);
     await world.until('the connector has caught up', async () => {
       await table.query('SELECT pg_log_standby_snapshot()'); // a slot advances only to such a record
-      return await table.slot('pg_current_wal_lsn() - restart_lsn < 32 * 1024 * 1024') === 't';
+      return (await table.slot('pg_current_wal_lsn() - restart_lsn < 32 * 1024 * 1024')) === 't';
     });
     await table.query('CHECKPOINT');
     await db.sql(instance, 'CHECKPOINT');
-    if (await world.slotOn(instance, 'wal_status') === 'lost') { return 16 * files; }
+    if ((await world.slotOn(instance, 'wal_status')) === 'lost') {
+      return 16 * files;
+    }
   }
   throw new Error(`${instance.metadata.name} has not lost its slot`);
 }
@@ -81,11 +92,18 @@ async function outrun(world: FailoverWorld, instance: KubeObject): Promise<numbe
 export async function withoutCronJob(world: FailoverWorld): Promise<Figures> {
   const { api, db, table, namespace } = world;
   await world.copied();
-  await api.patch({ apiVersion: 'batch/v1', kind: 'CronJob', metadata: { name: `${CLUSTER}-captures`, namespace } }, { spec: { suspend: true } });
-  const former = await db.primary(), [standby] = await world.standbys();
+  await api.patch(
+    { apiVersion: 'batch/v1', kind: 'CronJob', metadata: { name: `${CLUSTER}-captures`, namespace } },
+    { spec: { suspend: true } },
+  );
+  const former = await db.primary(),
+    [standby] = await world.standbys();
   const { logMebibytes } = await table.exactAfter(async () => {
     await world.promote(standby);
-    expected(await world.slotOn(former, 'synced') === 'f', 'the former primary has not kept its old slot, so the CronJob may no longer need to drop it');
+    expected(
+      (await world.slotOn(former, 'synced')) === 'f',
+      'the former primary has not kept its old slot, so the CronJob may no longer need to drop it',
+    );
     return { logMebibytes: await outrun(world, former) };
   });
   await table.writeDuring(async () => {
@@ -93,7 +111,10 @@ export async function withoutCronJob(world: FailoverWorld): Promise<Figures> {
     await pause(OBSERVED_SECONDS);
   });
   const wrongRows = table.replay.differences(await table.rows());
-  expected(await table.slot('wal_status') === 'lost' && wrongRows > 0, 'the capture has survived the second switchover');
+  expected(
+    (await table.slot('wal_status')) === 'lost' && wrongRows > 0,
+    'the capture has survived the second switchover',
+  );
   const report = await world.run(`${CLUSTER}-captures`, 'Failed');
   expected(report.includes('is lost'), `the CronJob reports: ${report}`);
   return { logMebibytes, wrongRows, taskFailed: Number((await world.task(table.connector))?.state === 'FAILED') };

@@ -19,21 +19,28 @@ export class FailoverWorld extends ConnectWorld {
   }
 
   public async standbys(): Promise<KubeObject[]> {
-    const { metadata: { name } } = await this.db.primary();
+    const {
+      metadata: { name },
+    } = await this.db.primary();
     return (await this.db.instances()).filter(({ metadata }) => metadata.name !== name);
   }
 
   /** Returns a column of the capture's slot on an instance, or nothing if it lacks the slot. */
   public slotOn(instance: KubeObject, column: string): Promise<string> {
-    return this.db.sql(instance, `SELECT ${column} FROM pg_replication_slots WHERE slot_name = '${this.table.slotName}'`);
+    return this.db.sql(
+      instance,
+      `SELECT ${column} FROM pg_replication_slots WHERE slot_name = '${this.table.slotName}'`,
+    );
   }
 
   /** Waits until both standbys have a copy of the slot that outlasts their promotion. */
   public async copied(): Promise<void> {
     await this.db.healthy();
     for (const standby of await this.standbys()) {
-      await this.until(`${standby.metadata.name} has a copy of the slot`, async () =>
-        await this.slotOn(standby, 'synced AND NOT temporary AND invalidation_reason IS NULL') === 't');
+      await this.until(
+        `${standby.metadata.name} has a copy of the slot`,
+        async () => (await this.slotOn(standby, 'synced AND NOT temporary AND invalidation_reason IS NULL')) === 't',
+      );
     }
   }
 

@@ -29,7 +29,10 @@ beforeAll(async () => {
   world = new FailoverWorld(cluster);
   const objects = declare(WITH_CONTROL);
   // Kafka takes longest, so it starts before the operator.
-  await cluster.api.applyAll([namespaceOf(NAMESPACE), ...objects.filter(({ metadata }) => metadata.name.startsWith(EVENTS))]);
+  await cluster.api.applyAll([
+    namespaceOf(NAMESPACE),
+    ...objects.filter(({ metadata }) => metadata.name.startsWith(EVENTS)),
+  ]);
   await operator.install([NAMESPACE]);
   await record('install', () => install(world, world.table, objects));
   first = await world.db.primary();
@@ -43,24 +46,31 @@ afterAll(async () => {
 });
 
 // A standby needs a minute or two for its first copy of a slot, and for the copy that replaces its own. Experiments that need no copy run meanwhile.
-test('the topic gives the table after its worker is killed', () => record('kill-worker', () => killWorker(world, world.table)));
+test('the topic gives the table after its worker is killed', () =>
+  record('kill-worker', () => killWorker(world, world.table)));
 
 test('the topic gives the table after a switchover', () => record('switchover', () => switchOver(world)));
 
-test('control: a capture without a failover slot has lost changes in it', () => record('no-failover-slot', () => withoutFailoverSlot(world, control)));
+test('control: a capture without a failover slot has lost changes in it', () =>
+  record('no-failover-slot', () => withoutFailoverSlot(world, control)));
 
-test('the topic gives the table after a rolling restart of the workers', () => record('roll-workers', () => rollWorkers(world)));
+test('the topic gives the table after a rolling restart of the workers', () =>
+  record('roll-workers', () => rollWorkers(world)));
 
 test('the topic gives the table after a switchover back', () => record('switch-back', () => switchOver(world, first)));
 
 test('the topic gives the table after the primary is killed', () => record('kill-primary', () => killPrimary(world)));
 
-test('the topic gives the table after a rolling restart of PostgreSQL', () => record('roll-database', () => rollDatabase(world)));
+test('the topic gives the table after a rolling restart of PostgreSQL', () =>
+  record('roll-database', () => rollDatabase(world)));
 
-test('changes wait for a missing standby, and none is lost', () => record('missing-standby', () => missingStandby(world)));
+test('changes wait for a missing standby, and none is lost', () =>
+  record('missing-standby', () => missingStandby(world)));
 
-test('snapshotAgain replaces the slot, and copies all rows', () => record('snapshot-again', () => snapshotAgain(world)));
+test('snapshotAgain replaces the slot, and copies all rows', () =>
+  record('snapshot-again', () => snapshotAgain(world)));
 
 test('the topic gives the table after a rolling restart of Kafka', () => record('roll-kafka', () => rollKafka(world)));
 
-test('control: without the CronJob, the second switchover loses the slot', () => record('no-cron-job', () => withoutCronJob(world)));
+test('control: without the CronJob, the second switchover loses the slot', () =>
+  record('no-cron-job', () => withoutCronJob(world)));

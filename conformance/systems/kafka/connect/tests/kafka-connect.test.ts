@@ -28,7 +28,9 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   plugins?.close();
-  if (table) { table.replay.closed = true; }
+  if (table) {
+    table.replay.closed = true;
+  }
   await world?.remove();
   cluster?.api.close();
 });
@@ -40,9 +42,11 @@ test('alerts fire for a failed task and for a mirror that finds no topic', () =>
 test('a failed sink is restarted, and writes all records', () => record('sink', () => restartSink(world)));
 
 describe('the topic of a capture', () => {
-  test('gives exactly the table after its worker is killed', () => record('kill-worker', () => killWorker(world, table)));
+  test('gives exactly the table after its worker is killed', () =>
+    record('kill-worker', () => killWorker(world, table)));
 
-  test('gives exactly the table after its database has restarted', () => record('restart-database', () => restartDatabase(world, table)));
+  test('gives exactly the table after its database has restarted', () =>
+    record('restart-database', () => restartDatabase(world, table)));
 
   test('gives exactly the table after it was suspended', () => record('suspend', () => suspend(world, table)));
 });
@@ -53,6 +57,7 @@ describe('the workers', () => {
   test('leave neither a connector nor a slot of a removed capture', () => record('remove', () => remove(world, table)));
 });
 
-test('a reader continues at the target of a mirror without a gap after the source is lost', () => record('lose-source', () => reader.loseSource()));
+test('a reader continues at the target of a mirror without a gap after the source is lost', () =>
+  record('lose-source', () => reader.loseSource()));
 
 test('an alert fires for the mirror of the lost source', () => record('stalled', () => stalled(world)));

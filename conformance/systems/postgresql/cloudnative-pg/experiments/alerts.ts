@@ -17,71 +17,152 @@ function rulesOf(world: CloudNativePgWorld): Rules {
 
 /** The metrics in the alerts, except those of the kubelet, which has none for the folders that are the volumes here. */
 function needed(rules: Rules): string[] {
-  return [...new Set(rules.groups.flatMap((group) => group.rules).flatMap(({ expr }) => expr.match(/\b(cnpg|barman)_\w+/g) ?? []))];
+  return [
+    ...new Set(
+      rules.groups.flatMap((group) => group.rules).flatMap(({ expr }) => expr.match(/\b(cnpg|barman)_\w+/g) ?? []),
+    ),
+  ];
 }
 
 /** Reads the needed metrics of the pods that the PodMonitor selects. Times are relative to now, because the clock of promtool starts at 0. */
 async function scraped(world: CloudNativePgWorld): Promise<Sample[]> {
-  const { selector, podMetricsEndpoints: [{ port }] } = declare(world.declaration).find(({ kind }) => kind === 'PodMonitor')!.spec;
+  const {
+    selector,
+    podMetricsEndpoints: [{ port }],
+  } = declare(world.declaration).find(({ kind }) => kind === 'PodMonitor')!.spec;
   const metrics = needed(rulesOf(world));
-  const pods = await world.api.list(world.of('Pod', 'v1', Object.entries(selector.matchLabels).map((label) => label.join('=')).join()));
-  return (await Promise.all(pods.map(async ({ metadata, spec, status }) => {
-    expected(spec.containers[0].ports.some((each: Record<string, unknown>) => each.name === port && each.containerPort === PORT), `${metadata.name} has no port ${port}`);
-    const text = await (await fetch(`http://${status.podIP}:${PORT}/metrics`, { signal: AbortSignal.timeout(30_000) })).text();
-    return [...text.matchAll(/^(\w+)(?:\{(.*)\})? (\S+)$/gm)].filter(([, metric]) => metrics.includes(metric)).map(([, metric, labels, value]) => ({
-      metric,
-      labels: [labels, `namespace="${metadata.namespace}",pod="${metadata.name}"`].filter(Boolean).join(),
-      value: /_time(stamp)?$/.test(metric) ? Math.round(Number(value) - Date.now() / 1000) : Number(value),
-    }));
-  }))).flat();
+  const pods = await world.api.list(
+    world.of(
+      'Pod',
+      'v1',
+      Object.entries(selector.matchLabels)
+        .map((label) => label.join('='))
+        .join(),
+    ),
+  );
+  return (
+    await Promise.all(
+      pods.map(async ({ metadata, spec, status }) => {
+        expected(
+          spec.containers[0].ports.some(
+            (each: Record<string, unknown>) => each.name === port && each.containerPort === PORT,
+          ),
+          `${metadata.name} has no port ${port}`,
+        );
+        const text = await (
+          await fetch(`http://${status.podIP}:${PORT}/metrics`, { signal: AbortSignal.timeout(30_000) })
+        ).text();
+        return [...text.matchAll(/^(\w+)(?:\{(.*)\})? (\S+)$/gm)]
+          .filter(([, metric]) => metrics.includes(metric))
+          .map(([, metric, labels, value]) => ({
+            metric,
+            labels: [labels, `namespace="${metadata.namespace}",pod="${metadata.name}"`].filter(Boolean).join(),
+            value: /_time(stamp)?$/.test(metric) ? Math.round(Number(value) - Date.now() / 1000) : Number(value),
+          }));
+      }),
+    )
+  ).flat();
 }
 
 /** No alert fires with the real metrics, and each fires if the value that it watches is replaced. */
 export async function alerts(world: CloudNativePgWorld): Promise<Figures> {
-  const rules = rulesOf(world), metrics = needed(rules), primary = (await world.primary()).metadata.name;
+  const rules = rulesOf(world),
+    metrics = needed(rules),
+    primary = (await world.primary()).metadata.name;
   let seen: Sample[] = [];
   // The instances cache their metrics, and the plugin reports a backup some time after its end.
-  await world.local.until('the metrics show the backup and both standbys', async () => {
-    await new Promise((go) => setTimeout(go, 2000));
-    seen = await scraped(world);
-    return seen.some(({ metric, value }) => metric === LAST_BACKUP && value > -3600) && seen.some(({ metric, value }) => metric.endsWith('streaming_replicas') && value === 2);
-  }, HEALING_SECONDS / 2);
+  await world.local.until(
+    'the metrics show the backup and both standbys',
+    async () => {
+      await new Promise((go) => setTimeout(go, 2000));
+      seen = await scraped(world);
+      return (
+        seen.some(({ metric, value }) => metric === LAST_BACKUP && value > -3600) &&
+        seen.some(({ metric, value }) => metric.endsWith('streaming_replicas') && value === 2)
+      );
+    },
+    HEALING_SECONDS / 2,
+  );
   const missing = metrics.filter((name) => !seen.some(({ metric }) => metric === name));
   expected(missing.length === 0, `no instance has the metrics ${missing.join(', ')}`);
 
   const pod = { namespace: world.namespace, pod: primary };
-  const withValue = (suffix: string, value: number, where: (labels: string) => boolean, ...firing: Moment['firing']): Moment => ({
+  const withValue = (
+    suffix: string,
+    value: number,
+    where: (labels: string) => boolean,
+    ...firing: Moment['firing']
+  ): Moment => ({
     what: `${suffix} is ${value}`,
-    series: lasting(seen.map((sample) => sample.metric.endsWith(suffix) && where(sample.labels) ? { ...sample, value } : sample)),
+    series: lasting(
+      seen.map((sample) => (sample.metric.endsWith(suffix) && where(sample.labels) ? { ...sample, value } : sample)),
+    ),
     at: AT,
     firing,
   });
-  const all = () => true, onPrimary = (labels: string) => labels.endsWith(`pod="${primary}"`);
+  const all = () => true,
+    onPrimary = (labels: string) => labels.endsWith(`pod="${primary}"`);
   const claim = `{namespace="${world.namespace}",persistentvolumeclaim="${primary}"}`;
   const faults = [
-    withValue('in_recovery', 1, all, { alert: 'PostgresNoPrimary', summary: 'No instance accepts writes, or none is scraped.' }),
-    withValue('streaming_replicas', 0, all,
-      { alert: 'PostgresCommitsWait', summary: 'Commits wait, because 0 of the 1 standbys that must confirm them are connected.' },
-      { alert: 'PostgresStandbyMissing', summary: 'Only 0 of 2 standbys are connected.' }),
-    withValue('replication_lag', 400, onPrimary, { alert: 'PostgresStandbyBehind', labels: pod, summary: `${primary} is 400 s behind the primary, so a fail-over to it would be slow.` }),
-    withValue('backends_total', 100, onPrimary, { alert: 'PostgresConnectionsNearLimit', labels: { pod: primary }, summary: `${primary} uses more than 90 % of max_connections.` }),
-    withValue('xid_age', 4e8, (labels) => labels.includes('"orders"'),
-      { alert: 'PostgresTransactionIdsOld', labels: { datname: 'orders' }, summary: 'Vacuum does not keep up in the database orders.' }),
-    withValue('last_failed_time', 1, all, {
-      alert: 'PostgresArchiveFailing', labels: pod, summary: 'The write-ahead log does not reach the store. A restore would lose the newest writes, and the log fills the volume.',
+    withValue('in_recovery', 1, all, {
+      alert: 'PostgresNoPrimary',
+      summary: 'No instance accepts writes, or none is scraped.',
     }),
-    withValue(LAST_BACKUP, -2 * 24 * 3600, all, { alert: 'PostgresBackupOld', summary: 'The last scheduled backup has not been completed.' }),
+    withValue(
+      'streaming_replicas',
+      0,
+      all,
+      {
+        alert: 'PostgresCommitsWait',
+        summary: 'Commits wait, because 0 of the 1 standbys that must confirm them are connected.',
+      },
+      { alert: 'PostgresStandbyMissing', summary: 'Only 0 of 2 standbys are connected.' },
+    ),
+    withValue('replication_lag', 400, onPrimary, {
+      alert: 'PostgresStandbyBehind',
+      labels: pod,
+      summary: `${primary} is 400 s behind the primary, so a fail-over to it would be slow.`,
+    }),
+    withValue('backends_total', 100, onPrimary, {
+      alert: 'PostgresConnectionsNearLimit',
+      labels: { pod: primary },
+      summary: `${primary} uses more than 90 % of max_connections.`,
+    }),
+    withValue('xid_age', 4e8, (labels) => labels.includes('"orders"'), {
+      alert: 'PostgresTransactionIdsOld',
+      labels: { datname: 'orders' },
+      summary: 'Vacuum does not keep up in the database orders.',
+    }),
+    withValue('last_failed_time', 1, all, {
+      alert: 'PostgresArchiveFailing',
+      labels: pod,
+      summary:
+        'The write-ahead log does not reach the store. A restore would lose the newest writes, and the log fills the volume.',
+    }),
+    withValue(LAST_BACKUP, -2 * 24 * 3600, all, {
+      alert: 'PostgresBackupOld',
+      summary: 'The last scheduled backup has not been completed.',
+    }),
     {
       what: 'a volume is almost full',
-      series: { ...lasting(seen), [`kubelet_volume_stats_available_bytes${claim}`]: '10x240', [`kubelet_volume_stats_capacity_bytes${claim}`]: '100x240' },
+      series: {
+        ...lasting(seen),
+        [`kubelet_volume_stats_available_bytes${claim}`]: '10x240',
+        [`kubelet_volume_stats_capacity_bytes${claim}`]: '100x240',
+      },
       at: AT,
-      firing: [{
-        alert: 'PostgresVolumeFilling',
-        labels: { namespace: world.namespace, persistentvolumeclaim: primary },
-        summary: `Less than 15 % of ${primary} is free. The server stops when it is full.`,
-      }],
+      firing: [
+        {
+          alert: 'PostgresVolumeFilling',
+          labels: { namespace: world.namespace, persistentvolumeclaim: primary },
+          summary: `Less than 15 % of ${primary} is free. The server stops when it is full.`,
+        },
+      ],
     },
   ];
   await tryAlerts([rules, [{ what: 'a healthy cluster', series: lasting(seen), at: AT, firing: [] }, ...faults]]);
-  return { metrics: metrics.length, alerts: new Set(faults.flatMap(({ firing }) => firing.map(({ alert }) => alert))).size };
+  return {
+    metrics: metrics.length,
+    alerts: new Set(faults.flatMap(({ firing }) => firing.map(({ alert }) => alert))).size,
+  };
 }

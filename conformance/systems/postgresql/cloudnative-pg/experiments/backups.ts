@@ -9,13 +9,21 @@ import { API_VERSION, CloudNativePgWorld, HEALING_SECONDS } from '../world';
 
 /** Waits for the backup that the schedule takes at once. */
 export async function firstBackup({ api, namespace }: CloudNativePgWorld): Promise<void> {
-  await api.until('a backup is completed', { apiVersion: API_VERSION, kind: 'Backup', namespace }, (all) => all.some(({ status }) => status?.phase === 'completed'),
-    HEALING_SECONDS, (all) => all.map(({ status }) => `${status?.phase} ${status?.error ?? ''}`).join('; '));
+  await api.until(
+    'a backup is completed',
+    { apiVersion: API_VERSION, kind: 'Backup', namespace },
+    (all) => all.some(({ status }) => status?.phase === 'completed'),
+    HEALING_SECONDS,
+    (all) => all.map(({ status }) => `${status?.phase} ${status?.error ?? ''}`).join('; '),
+  );
 }
 
 /** Starts a new file of the log. Returns the names of the closed file and of the new one. */
 async function nextFile(world: CloudNativePgWorld): Promise<string[]> {
-  const names = await world.sql(await world.primary(), 'SELECT pg_walfile_name(pg_switch_wal() - 1); SELECT pg_walfile_name(pg_current_wal_insert_lsn())');
+  const names = await world.sql(
+    await world.primary(),
+    'SELECT pg_walfile_name(pg_switch_wal() - 1); SELECT pg_walfile_name(pg_current_wal_insert_lsn())',
+  );
   return names.split('\n');
 }
 
@@ -25,8 +33,14 @@ export function backupFolder({ bucket, declaration }: CloudNativePgWorld): strin
 }
 
 async function archived(world: CloudNativePgWorld, file: string, within: number): Promise<void> {
-  for (const since = Date.now(); !existsSync(join(backupFolder(world), 'wals', file.slice(0, 16), `${file}.gz`)); await new Promise((go) => setTimeout(go, 200))) {
-    if (secondsSince(since) > within) { throw new Broken(`the file ${file} of the log is not in the store after ${within} s`); }
+  for (
+    const since = Date.now();
+    !existsSync(join(backupFolder(world), 'wals', file.slice(0, 16), `${file}.gz`));
+    await new Promise((go) => setTimeout(go, 200))
+  ) {
+    if (secondsSince(since) > within) {
+      throw new Broken(`the file ${file} of the log is not in the store after ${within} s`);
+    }
   }
 }
 
@@ -53,7 +67,8 @@ export async function restore(world: CloudNativePgWorld): Promise<Figures> {
     await world.healthy(RESTORED);
     await world.setUp();
   });
-  const inspector = world.client(INSPECTOR), stored = await writer.stored(inspector);
+  const inspector = world.client(INSPECTOR),
+    stored = await writer.stored(inspector);
   expected(!stored.includes('too-late'), 'the restored cluster has a row that was written after the declared moment');
   await inspector.query("INSERT INTO witness VALUES ('restored')");
   return { ...writer.keptIn(stored, moment), ready };

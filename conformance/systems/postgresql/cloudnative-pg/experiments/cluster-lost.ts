@@ -14,7 +14,12 @@ const SETUP_PODS = 'app.kubernetes.io/component=setup';
 
 async function instancesAreGone(world: CloudNativePgWorld): Promise<void> {
   for (const kind of ['Pod', 'PersistentVolumeClaim', 'Secret']) {
-    await world.api.until(`no ${kind} of the cluster is left`, world.of(kind, 'v1', OWN_OBJECTS), (all) => all.length === 0, HEALING_SECONDS);
+    await world.api.until(
+      `no ${kind} of the cluster is left`,
+      world.of(kind, 'v1', OWN_OBJECTS),
+      (all) => all.length === 0,
+      HEALING_SECONDS,
+    );
   }
 }
 
@@ -27,7 +32,11 @@ async function loseCluster(world: CloudNativePgWorld): Promise<void> {
 /** Waits until the log of one of the pods matches, and returns it. */
 async function logged(world: CloudNativePgWorld, labels: string, pattern: RegExp): Promise<string> {
   let log = '';
-  for (const end = Date.now() + HEALING_SECONDS * 1000; !pattern.test(log); await new Promise((go) => setTimeout(go, 3000))) {
+  for (
+    const end = Date.now() + HEALING_SECONDS * 1000;
+    !pattern.test(log);
+    await new Promise((go) => setTimeout(go, 3000))
+  ) {
     expected(Date.now() < end, `no log of ${labels} matches ${pattern}: ${log.slice(-1000)}`);
     log = world.api.run('logs', '-n', world.namespace, '--selector', labels, '--all-containers', '--tail=-1').out;
   }
@@ -42,7 +51,9 @@ async function hasNotes(world: CloudNativePgWorld, ...notes: string[]): Promise<
 /** Adds a row that is in the archive of the log, but in no full backup. */
 async function addNote(world: CloudNativePgWorld, note: string): Promise<void> {
   await firstBackup(world);
-  await world.client(INSPECTOR).query(`CREATE TABLE IF NOT EXISTS notes (id serial, note text); INSERT INTO notes (note) VALUES ('${note}')`);
+  await world
+    .client(INSPECTOR)
+    .query(`CREATE TABLE IF NOT EXISTS notes (id serial, note text); INSERT INTO notes (note) VALUES ('${note}')`);
   await archiveAll(world);
 }
 
@@ -54,10 +65,17 @@ export async function installWithBackup(world: CloudNativePgWorld): Promise<Figu
 
 /** Waits until Barman's session waits in its call of pg_backup_start, or a backup has ended. */
 async function backupIsTried(world: CloudNativePgWorld): Promise<void> {
-  const waiting = "SELECT count(*) FROM pg_stat_activity WHERE application_name LIKE 'barman%' AND wait_event = 'PgSleep'";
-  for (const end = Date.now() + HEALING_SECONDS * 1000; await world.sql(await world.primary(), waiting) === '0'; await new Promise((go) => setTimeout(go, 2000))) {
+  const waiting =
+    "SELECT count(*) FROM pg_stat_activity WHERE application_name LIKE 'barman%' AND wait_event = 'PgSleep'";
+  for (
+    const end = Date.now() + HEALING_SECONDS * 1000;
+    (await world.sql(await world.primary(), waiting)) === '0';
+    await new Promise((go) => setTimeout(go, 2000))
+  ) {
     const backups = await world.api.list(world.of('Backup', API_VERSION));
-    if (backups.some(({ status }) => ['completed', 'failed'].includes(status?.phase))) { return; }
+    if (backups.some(({ status }) => ['completed', 'failed'].includes(status?.phase))) {
+      return;
+    }
     expected(Date.now() < end, 'no backup was started');
   }
 }
@@ -65,20 +83,30 @@ async function backupIsTried(world: CloudNativePgWorld): Promise<void> {
 /** The client's password is restored, as Velero would do, so that only the server can refuse it. */
 export async function loseClusterAndVolume(world: CloudNativePgWorld): Promise<Figures> {
   const { api, namespace } = world;
-  const backups = () => readdirSync(join(backupFolder(world), 'base')).join(), before = backups();
-  const { metadata: { name, labels }, type, data } = (await api.get('v1', 'Secret', `${CLUSTER}-${INSPECTOR}-password`, namespace))!;
+  const backups = () => readdirSync(join(backupFolder(world), 'base')).join(),
+    before = backups();
+  const {
+    metadata: { name, labels },
+    type,
+    data,
+  } = (await api.get('v1', 'Secret', `${CLUSTER}-${INSPECTOR}-password`, namespace))!;
   await loseCluster(world);
   await api.applyAll([{ apiVersion: 'v1', kind: 'Secret', metadata: { name, namespace, labels }, type, data }]);
   const rejectedAfter = await seconds(async () => {
     await world.apply(world.declaration);
     await world.healthy();
-    await api.until('the operator has created the database', world.of('Database', API_VERSION), (all) => all.some(({ status }) => status?.applied), HEALING_SECONDS);
+    await api.until(
+      'the operator has created the database',
+      world.of('Database', API_VERSION),
+      (all) => all.some(({ status }) => status?.applied),
+      HEALING_SECONDS,
+    );
     await backupIsTried(world);
   });
   const { code, err } = await world.client(INSPECTOR).attempt('SELECT 1');
   const faults = [
-    ...code === 0 ? [`the client has logged in to the empty database ${DATABASE}`] : [],
-    ...backups() === before ? [] : ['the newest backup in the store is one of the empty cluster'],
+    ...(code === 0 ? [`the client has logged in to the empty database ${DATABASE}`] : []),
+    ...(backups() === before ? [] : ['the newest backup in the store is one of the empty cluster']),
   ];
   expected(faults.length === 0, faults.join('; '));
   expected(err.includes('read the log of its setup Job'), `the client's error names no next step: ${err}`);
@@ -116,19 +144,36 @@ export async function loseClusterWithForgottenRestore(world: CloudNativePgWorld)
 }
 
 /** Creates a claim with its former volume, and with only those labels that docs/postgresql/cloudnative-pg.md lists. */
-async function restoreClaim({ api, namespace }: CloudNativePgWorld, { metadata: { name }, spec }: KubeObject, primary: string): Promise<void> {
-  const labels = { 'cnpg.io/cluster': CLUSTER, 'cnpg.io/instanceName': name, 'cnpg.io/pvcRole': 'PG_DATA', ...name === primary && { 'cnpg.io/instanceRole': 'primary' } };
+async function restoreClaim(
+  { api, namespace }: CloudNativePgWorld,
+  { metadata: { name }, spec }: KubeObject,
+  primary: string,
+): Promise<void> {
+  const labels = {
+    'cnpg.io/cluster': CLUSTER,
+    'cnpg.io/instanceName': name,
+    'cnpg.io/pvcRole': 'PG_DATA',
+    ...(name === primary && { 'cnpg.io/instanceRole': 'primary' }),
+  };
   const annotations = { 'cnpg.io/nodeSerial': name.slice(CLUSTER.length + 1) };
-  await api.patch({ apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: spec.volumeName } }, { spec: { claimRef: null } });
-  await api.applyAll([{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name, namespace, labels, annotations }, spec }]);
+  await api.patch(
+    { apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: spec.volumeName } },
+    { spec: { claimRef: null } },
+  );
+  await api.applyAll([
+    { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name, namespace, labels, annotations }, spec },
+  ]);
 }
 
 /** The witness gets a new password and a new authority. */
 export async function loseClusterButVolumes(world: CloudNativePgWorld): Promise<Figures> {
   const claims = await world.api.list(world.of('PersistentVolumeClaim', 'v1', OWN_OBJECTS));
-  const primary = (await world.primary()).metadata.name, began = Date.now();
+  const primary = (await world.primary()).metadata.name,
+    began = Date.now();
   await loseCluster(world);
-  for (const claim of claims) { await restoreClaim(world, claim, primary); }
+  for (const claim of claims) {
+    await restoreClaim(world, claim, primary);
+  }
   const ready = await seconds(async () => {
     await world.apply(world.declaration);
     await world.healthy();

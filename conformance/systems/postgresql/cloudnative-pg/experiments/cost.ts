@@ -20,7 +20,9 @@ const OWN = `cnpg.io/cluster=${CLUSTER}`;
 const PODS = 5;
 
 /** The library declares no such volume, but manifests from elsewhere do. */
-export const withLogVolume: Defect = (spec) => { spec.walStorage = { size: '1Gi' }; };
+export const withLogVolume: Defect = (spec) => {
+  spec.walStorage = { size: '1Gi' };
+};
 
 /** The manifests alone give the requests of the real pods and claims. */
 export async function declaredAsCreated(world: CloudNativePgWorld): Promise<Figures> {
@@ -29,18 +31,27 @@ export async function declaredAsCreated(world: CloudNativePgWorld): Promise<Figu
   const { claims, ...real } = await created(world);
   expect(await estimated(objects)).toEqual(real);
   // the comparison depends on the sidecar
-  expect((await estimated(objects.filter(({ kind }) => kind !== 'ObjectStore'))).millicores).toBeLessThan(real.millicores);
+  expect((await estimated(objects.filter(({ kind }) => kind !== 'ObjectStore'))).millicores).toBeLessThan(
+    real.millicores,
+  );
   return { pods: PODS, claims, ...real };
 }
 
 /** An export has the resources and also the objects that the operator made from them. */
 export async function exportCountsOnce(world: CloudNativePgWorld): Promise<Figures> {
   const kinds = [
-    ['Cluster', API_VERSION], ['Pooler', API_VERSION], ['ObjectStore', 'barmancloud.cnpg.io/v1'],
-    ['Deployment', 'apps/v1', OWN], ['Pod', 'v1', OWN], ['PersistentVolumeClaim', 'v1', OWN],
+    ['Cluster', API_VERSION],
+    ['Pooler', API_VERSION],
+    ['ObjectStore', 'barmancloud.cnpg.io/v1'],
+    ['Deployment', 'apps/v1', OWN],
+    ['Pod', 'v1', OWN],
+    ['PersistentVolumeClaim', 'v1', OWN],
   ];
-  const lists = await Promise.all(kinds.map(async ([kind, apiVersion, labels]) =>
-    (await world.api.list(world.of(kind, apiVersion, labels))).map((object) => ({ ...object, apiVersion, kind }))));
+  const lists = await Promise.all(
+    kinds.map(async ([kind, apiVersion, labels]) =>
+      (await world.api.list(world.of(kind, apiVersion, labels))).map((object) => ({ ...object, apiVersion, kind })),
+    ),
+  );
   expect(lists.filter(({ length }) => length === 0)).toEqual([]);
   const { claims: _, ...real } = await created(world);
   expect(await estimated(lists.flat(), 'all')).toEqual(real);
@@ -54,8 +65,13 @@ async function estimated(objects: KubeObject[], scope: 'system' | 'all' = 'syste
     const { out, err } = await run(['cost', folder, '--json']);
     expect(err).toBe('');
     const items: any[] = JSON.parse(out).items.filter(({ engine }: any) => scope === 'all' || engine === 'postgresql');
-    const total = (kind: string, factor: number) => Math.round(factor * sum(items.map(({ quantities }) => quantities[kind] ?? 0)));
-    return { millicores: total('cores', 1000), mebibytes: total('memory', 1024), claimedMebibytes: total('volumes', 1024) };
+    const total = (kind: string, factor: number) =>
+      Math.round(factor * sum(items.map(({ quantities }) => quantities[kind] ?? 0)));
+    return {
+      millicores: total('cores', 1000),
+      mebibytes: total('memory', 1024),
+      claimedMebibytes: total('volumes', 1024),
+    };
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -63,8 +79,14 @@ async function estimated(objects: KubeObject[], scope: 'system' | 'all' = 'syste
 
 async function created(world: CloudNativePgWorld): Promise<Quantities & { claims: number }> {
   const running = (all: KubeObject[]) => all.filter(({ status }) => status?.phase !== 'Succeeded');
-  const pods = running(await world.api.until('the instances and the pooler are Ready', world.of('Pod', 'v1', OWN),
-    (all) => running(all).length === PODS && running(all).every(isReady), HEALING_SECONDS));
+  const pods = running(
+    await world.api.until(
+      'the instances and the pooler are Ready',
+      world.of('Pod', 'v1', OWN),
+      (all) => running(all).length === PODS && running(all).every(isReady),
+      HEALING_SECONDS,
+    ),
+  );
   const claims = await world.api.list(world.of('PersistentVolumeClaim', 'v1', OWN));
   return {
     claims: claims.length,

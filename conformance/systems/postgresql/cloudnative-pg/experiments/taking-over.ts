@@ -26,22 +26,35 @@ async function installRelease(world: CloudNativePgWorld): Promise<void> {
 /** This cluster lacks the schema that the search path of the backups names. */
 async function backUp(world: CloudNativePgWorld): Promise<void> {
   const metadata = { name: 'taken-over', namespace: world.namespace };
-  const spec = { cluster: { name: CLUSTER }, method: 'plugin', pluginConfiguration: { name: 'barman-cloud.cloudnative-pg.io' } };
+  const spec = {
+    cluster: { name: CLUSTER },
+    method: 'plugin',
+    pluginConfiguration: { name: 'barman-cloud.cloudnative-pg.io' },
+  };
   await world.api.applyAll([{ apiVersion: API_VERSION, kind: 'Backup', metadata, spec }]);
-  await world.api.until('the backup is completed', world.of('Backup', API_VERSION),
-    (all) => all.some((backup) => backup.metadata.name === metadata.name && backup.status?.phase === 'completed'), HEALING_SECONDS);
+  await world.api.until(
+    'the backup is completed',
+    world.of('Backup', API_VERSION),
+    (all) => all.some((backup) => backup.metadata.name === metadata.name && backup.status?.phase === 'completed'),
+    HEALING_SECONDS,
+  );
 }
 
 /** The witness keeps its pods, and so the password and the authority that it started with. */
 export async function takeOver(world: CloudNativePgWorld): Promise<Figures> {
   await installRelease(world);
-  const containers = async () => (await world.instances()).map((pod) => containerId(pod)).sort().join();
-  const before = await containers(), began = Date.now();
+  const containers = async () =>
+    (await world.instances())
+      .map((pod) => containerId(pod))
+      .sort()
+      .join();
+  const before = await containers(),
+    began = Date.now();
   await world.apply(world.declaration);
   await world.setUp();
   await backUp(world);
   await archiveAll(world);
   await world.healthy();
-  expected(await containers() === before, 'an instance has restarted');
+  expected((await containers()) === before, 'an instance has restarted');
   return world.writer.judge(began);
 }

@@ -8,11 +8,22 @@ import { storeIn } from '../../../../harness/object-store';
 import { addWitness } from '../../witness';
 import { CLUSTER, DATABASE, OPERATOR_NAMESPACE } from '../declaration';
 import {
-  CloudNativePg, DataStorage, Failure, Metrics, ObjectStore, Platform, PostgresCluster, PostgresPrimary, PostgresSite, PostgresSites, PostgresVersion,
+  CloudNativePg,
+  DataStorage,
+  Failure,
+  Metrics,
+  ObjectStore,
+  Platform,
+  PostgresCluster,
+  PostgresPrimary,
+  PostgresSite,
+  PostgresSites,
+  PostgresVersion,
 } from 'cdk8s-data';
 
 /** The names of the sites, and of their namespaces. */
-export const EAST = 'east', WEST = 'west';
+export const EAST = 'east',
+  WEST = 'west';
 /** The smallest that the library accepts. */
 export const RECOVERY_POINT_SECONDS = 60;
 /** The Secret with the CA of the other site's store. */
@@ -26,7 +37,12 @@ export interface Program {
   readonly databases?: readonly string[];
 }
 
-function declareAt(namespace: string, store: ObjectStore, site?: PostgresSite, databases: readonly string[] = []): Chart {
+function declareAt(
+  namespace: string,
+  store: ObjectStore,
+  site?: PostgresSite,
+  databases: readonly string[] = [],
+): Chart {
   const app = new App();
   Platform.onPrem({ zones: ZONES, kubernetesVersion: '1.34' }).applyTo(app);
   const chart = new Chart(app, 'postgresql', { namespace });
@@ -35,16 +51,26 @@ function declareAt(namespace: string, store: ObjectStore, site?: PostgresSite, d
     replicas: 1,
     storage: DataStorage.persistent(Size.gibibytes(2)),
     resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(512) } },
-    guarantees: { survives: Failure.NONE, servesDuringMaintenance: false, recoveryPoint: Duration.seconds(RECOVERY_POINT_SECONDS) },
+    guarantees: {
+      survives: Failure.NONE,
+      servesDuringMaintenance: false,
+      recoveryPoint: Duration.seconds(RECOVERY_POINT_SECONDS),
+    },
     // Backups wait for a checkpoint, which is otherwise spread over minutes.
     config: { checkpoint_completion_target: '0' },
-    operator: CloudNativePg.existing({ version: CLOUDNATIVE_PG_VERSION, namespaceName: OPERATOR_NAMESPACE, watches: [namespace] }),
+    operator: CloudNativePg.existing({
+      version: CLOUDNATIVE_PG_VERSION,
+      namespaceName: OPERATOR_NAMESPACE,
+      watches: [namespace],
+    }),
     backup: { store },
     metrics: Metrics.ofSystem(),
     site,
   });
   addWitness(chart, db.addDatabase(DATABASE), 1);
-  for (const name of databases) { db.addDatabase(name, { initSql: ['CREATE TABLE items (name text)'] }); }
+  for (const name of databases) {
+    db.addDatabase(name, { initSql: ['CREATE TABLE items (name text)'] });
+  }
   return chart;
 }
 
@@ -57,7 +83,11 @@ export function declareSingle(): KubeObject[] {
 export function declarePair({ primary, paths = {}, databases }: Program): Record<string, KubeObject[]> {
   const names = [EAST, WEST];
   const sites = new PostgresSites({
-    sites: names.map((name) => ({ name, store: storeIn(name, paths[name]), remoteAccess: storeIn(name, paths[name], { caSecretName: OTHER_CA }) })),
+    sites: names.map((name) => ({
+      name,
+      store: storeIn(name, paths[name]),
+      remoteAccess: storeIn(name, paths[name], { caSecretName: OTHER_CA }),
+    })),
     primary,
   });
   const charts = names.map((name) => sites.site(name)).map((site) => declareAt(site.name, site.store, site, databases));

@@ -9,7 +9,9 @@ import { WITNESS } from '../../witness';
 import { CLUSTER } from '../declaration';
 import { PostgresPrimary } from 'cdk8s-data';
 
-const STORE = 's3', PORT = 5432, ALERT = 'PostgresSiteBehind';
+const STORE = 's3',
+  PORT = 5432,
+  ALERT = 'PostgresSiteBehind';
 
 export class Pair {
   public readonly east: Site;
@@ -21,13 +23,17 @@ export class Pair {
     this.west = new Site(local, WEST, 19100);
   }
 
-  public get sites(): Site[] { return [this.east, this.west]; }
+  public get sites(): Site[] {
+    return [this.east, this.west];
+  }
 
   /** Changes the program, and applies it at the sites that are not lost. */
   public async commit(change: Partial<Program>, sites = this.sites): Promise<void> {
     this.program = { ...this.program, ...change };
     const objects = declarePair(this.program);
-    for (const site of sites) { await site.deliver(objects[site.namespace]); }
+    for (const site of sites) {
+      await site.deliver(objects[site.namespace]);
+    }
   }
 }
 
@@ -51,13 +57,21 @@ export async function addSecondSite(pair: Pair): Promise<Figures> {
 
 /** The instances can't connect to each other, while the witness of each can. */
 export async function noTraffic({ east, west }: Pair): Promise<Figures> {
-  await Promise.all([[east, west], [west, east]].map(async ([site, other]) => {
-    const witness = (await site.api.list(site.of('Pod'))).find(({ metadata }) => metadata.name.startsWith(WITNESS))!;
-    const { podIP } = (await site.primary()).status;
-    const connects = async (pod: typeof witness) => (await PodNetwork.of(site.local, pod)).connects(podIP, PORT);
-    expected(await connects(witness), `the witness of ${site.namespace} can't connect to its instance`);
-    expected(!await connects(await other.primary()), `${other.namespace} can connect to the instance of ${site.namespace}`);
-  }));
+  await Promise.all(
+    [
+      [east, west],
+      [west, east],
+    ].map(async ([site, other]) => {
+      const witness = (await site.api.list(site.of('Pod'))).find(({ metadata }) => metadata.name.startsWith(WITNESS))!;
+      const { podIP } = (await site.primary()).status;
+      const connects = async (pod: typeof witness) => (await PodNetwork.of(site.local, pod)).connects(podIP, PORT);
+      expected(await connects(witness), `the witness of ${site.namespace} can't connect to its instance`);
+      expected(
+        !(await connects(await other.primary())),
+        `${other.namespace} can connect to the instance of ${site.namespace}`,
+      );
+    }),
+  );
   return { refused: 2 };
 }
 
@@ -67,17 +81,30 @@ export async function move(pair: Pair, from: Site, to: Site): Promise<Figures> {
   const token = await from.demotionToken();
   const demoted = Date.now();
   const { databases = [] } = pair.program;
-  await pair.commit({ primary: PostgresPrimary.promoted(to.namespace, token), databases: [...databases, `added_${databases.length}`] });
+  await pair.commit({
+    primary: PostgresPrimary.promoted(to.namespace, token),
+    databases: [...databases, `added_${databases.length}`],
+  });
   await to.writer.goesOn(STEP_SECONDS);
   await to.isSetUp();
   const resumed = to.writer.acknowledged.find(({ at }) => at > demoted)!.at;
   const stopped = from.writer.acknowledged.filter(({ at }) => at < demoted).at(-1)!.at;
   const replica = pair.sites.find((site) => site !== to)!;
   await replica.follows(to);
-  expected(replica.writer.acknowledged.every(({ at }) => at < demoted), `${replica.namespace} accepted writes as a replica`);
-  const now = Date.now(), rows = await to.rows();
-  const kept = pair.sites.filter(({ writer }) => writer.acknowledged.length > 0).map(({ writer }) => writer.keptIn(rows, now));
-  return { acknowledged: kept.reduce((sum, { acknowledged }) => sum + acknowledged, 0), lost: 0, pause: (resumed - stopped) / 1000 };
+  expected(
+    replica.writer.acknowledged.every(({ at }) => at < demoted),
+    `${replica.namespace} accepted writes as a replica`,
+  );
+  const now = Date.now(),
+    rows = await to.rows();
+  const kept = pair.sites
+    .filter(({ writer }) => writer.acknowledged.length > 0)
+    .map(({ writer }) => writer.keptIn(rows, now));
+  return {
+    acknowledged: kept.reduce((sum, { acknowledged }) => sum + acknowledged, 0),
+    lost: 0,
+    pause: (resumed - stopped) / 1000,
+  };
 }
 
 /** Promotes a site without a token, and measures the loss of the rows that the other has acknowledged before it was lost. */
@@ -88,7 +115,8 @@ async function failOver(pair: Pair, from: Site, to: Site, lostAt: number, storeL
   });
   await to.isSetUp();
   const rows = new Set(await to.rows());
-  const due = from.writer.acknowledged.filter(({ at }) => at < lostAt), lost = due.filter(({ id }) => !rows.has(id));
+  const due = from.writer.acknowledged.filter(({ at }) => at < lostAt),
+    lost = due.filter(({ id }) => !rows.has(id));
   const lostSeconds = lost.length === 0 ? 0 : (lostAt - lost[0].at) / 1000;
   expected(due.length > lost.length, `${to.namespace} has none of the ${due.length} rows`);
   expected(lostSeconds <= RECOVERY_POINT_SECONDS, `the writes of ${lostSeconds} s are lost, more than recoveryPoint`);
@@ -116,8 +144,11 @@ export async function fenceReturnedSite(pair: Pair): Promise<Figures> {
   await east.watch();
   let behind = 0;
   // The alert also fires while the site is not scraped.
-  await east.eventually('its delay exceeds recoveryPoint', async () => (behind = await east.behindSeconds()) > RECOVERY_POINT_SECONDS);
-  await east.eventually(`${ALERT} fires`, async () => await east.stateOf(ALERT) === 'firing');
+  await east.eventually(
+    'its delay exceeds recoveryPoint',
+    async () => (behind = await east.behindSeconds()) > RECOVERY_POINT_SECONDS,
+  );
+  await east.eventually(`${ALERT} fires`, async () => (await east.stateOf(ALERT)) === 'firing');
   return { stopped, onlyThere, behind };
 }
 
@@ -138,7 +169,7 @@ export async function idlePrimary({ east, west }: Pair): Promise<Figures> {
   await west.watch();
   const idleSince = await west.ask('SELECT now()');
   await east.answers('it has replayed a later commit', `SELECT pg_last_xact_replay_timestamp() > '${idleSince}'`);
-  await east.eventually(`${ALERT} ends`, async () => await east.stateOf(ALERT) === undefined);
+  await east.eventually(`${ALERT} ends`, async () => (await east.stateOf(ALERT)) === undefined);
   const behind = await east.behindSeconds();
   await west.scale(WITNESS, 1);
   return { behind };
@@ -152,7 +183,9 @@ export async function loseSite(pair: Pair): Promise<Figures> {
   // The operator does not start a fenced instance again, and the kill leaves no time to archive the last file.
   const lostAt = Date.now();
   west.local.killContainer(primary, 'postgres');
-  await west.api.patch({ apiVersion: 'postgresql.cnpg.io/v1', kind: 'Cluster', metadata: { name: CLUSTER, namespace: WEST } },
-    { metadata: { annotations: { 'cnpg.io/fencedInstances': '["*"]' } } });
+  await west.api.patch(
+    { apiVersion: 'postgresql.cnpg.io/v1', kind: 'Cluster', metadata: { name: CLUSTER, namespace: WEST } },
+    { metadata: { annotations: { 'cnpg.io/fencedInstances': '["*"]' } } },
+  );
   return failOver(pair, west, east, lostAt, false);
 }

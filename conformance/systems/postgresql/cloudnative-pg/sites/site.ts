@@ -32,15 +32,23 @@ export class Site extends CloudNativePgWorld {
 
   public async trustStoreOf(other: Site): Promise<void> {
     const { data } = (await this.api.get('v1', 'Secret', 's3-ca', other.namespace))!;
-    await this.api.apply({ apiVersion: 'v1', kind: 'Secret', metadata: { name: OTHER_CA, namespace: this.namespace }, data });
+    await this.api.apply({
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: OTHER_CA, namespace: this.namespace },
+      data,
+    });
   }
 
   /** Applies the manifests of the site, and prunes all but the Jobs, which replace each other. */
   public async deliver(objects: KubeObject[]): Promise<void> {
     const next = objects.filter((object) => !forPrometheusOperator(object));
     await this.api.applyAll(next);
-    const stays = (old: KubeObject) => old.kind === 'Job' || next.some(({ kind, metadata }) => kind === old.kind && metadata.name === old.metadata.name);
-    for (const object of this.applied.filter((old) => !stays(old))) { await this.api.delete(object); }
+    const stays = (old: KubeObject) =>
+      old.kind === 'Job' || next.some(({ kind, metadata }) => kind === old.kind && metadata.name === old.metadata.name);
+    for (const object of this.applied.filter((old) => !stays(old))) {
+      await this.api.delete(object);
+    }
     this.applied = next;
     this.monitoring = objects.filter(forPrometheusOperator);
   }
@@ -48,18 +56,28 @@ export class Site extends CloudNativePgWorld {
   /** Waits for the setup Job of the manifests that were applied last. */
   public async isSetUp(): Promise<void> {
     const { name } = this.applied.find(({ kind }) => kind === 'Job')!.metadata;
-    await this.api.until(`${this.namespace}: ${name} is complete`, this.of('Job', 'batch/v1'),
-      (jobs) => jobs.some((job) => job.metadata.name === name && condition(job, 'Complete')), STEP_SECONDS);
+    await this.api.until(
+      `${this.namespace}: ${name} is complete`,
+      this.of('Job', 'batch/v1'),
+      (jobs) => jobs.some((job) => job.metadata.name === name && condition(job, 'Complete')),
+      STEP_SECONDS,
+    );
   }
 
   public async hasBackup(): Promise<void> {
-    await this.api.until(`${this.namespace}: a backup is completed`, this.of('Backup', API_VERSION),
-      (backups) => backups.some(({ status }) => status?.phase === 'completed'), STEP_SECONDS, (backups) => JSON.stringify(backups.map(({ status }) => status)));
+    await this.api.until(
+      `${this.namespace}: a backup is completed`,
+      this.of('Backup', API_VERSION),
+      (backups) => backups.some(({ status }) => status?.phase === 'completed'),
+      STEP_SECONDS,
+      (backups) => JSON.stringify(backups.map(({ status }) => status)),
+    );
   }
 
   /** Waits until the operator has stopped the writes, and returns the token. */
   public async demotionToken(): Promise<string> {
-    const isDemoted = ({ status }: KubeObject) => status.demotionToken && !status.switchReplicaClusterStatus?.inProgress;
+    const isDemoted = ({ status }: KubeObject) =>
+      status.demotionToken && !status.switchReplicaClusterStatus?.inProgress;
     return (await this.until('it has a token', isDemoted, CLUSTER, STEP_SECONDS)).status.demotionToken;
   }
 
@@ -70,7 +88,7 @@ export class Site extends CloudNativePgWorld {
 
   /** Waits until a query returns true. The instance may not exist yet, or restart. */
   public async answers(what: string, sql: string): Promise<void> {
-    await this.eventually(what, async () => await this.ask(sql) === 't');
+    await this.eventually(what, async () => (await this.ask(sql)) === 't');
   }
 
   /** Waits until a row that another site has acknowledged last is stored here. */
@@ -82,7 +100,7 @@ export class Site extends CloudNativePgWorld {
   /** The rows of the witnesses. */
   public async rows(): Promise<string[]> {
     let rows = '';
-    await this.eventually('it answers', async () => Boolean(rows = await this.ask('SELECT id FROM witness')));
+    await this.eventually('it answers', async () => Boolean((rows = await this.ask('SELECT id FROM witness'))));
     return rows.split('\n');
   }
 
@@ -102,19 +120,29 @@ export class Site extends CloudNativePgWorld {
   }
 
   public async eventually(what: string, holds: () => Promise<boolean>): Promise<void> {
-    for (const end = Date.now() + STEP_SECONDS * 1000; !await holds().catch(() => false);) {
-      if (Date.now() > end) { throw new Error(`${this.namespace}: not in ${STEP_SECONDS} s: ${what}`); }
+    for (const end = Date.now() + STEP_SECONDS * 1000; !(await holds().catch(() => false));) {
+      if (Date.now() > end) {
+        throw new Error(`${this.namespace}: not in ${STEP_SECONDS} s: ${what}`);
+      }
       await new Promise((go) => setTimeout(go, 2000));
     }
   }
 
   /** Sets the number of pods of the store or of the witness, and waits for them. */
   public async scale(name: string, replicas: number): Promise<void> {
-    await this.api.patch({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name, namespace: this.namespace } }, { spec: { replicas } });
-    await this.api.until(`${name} has ${replicas} pods`, this.of('Pod'), (all) => {
-      const pods = all.filter(({ metadata }) => metadata.name.startsWith(`${name}-`));
-      return pods.length === replicas && pods.every(isReady);
-    }, STEP_SECONDS);
+    await this.api.patch(
+      { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name, namespace: this.namespace } },
+      { spec: { replicas } },
+    );
+    await this.api.until(
+      `${name} has ${replicas} pods`,
+      this.of('Pod'),
+      (all) => {
+        const pods = all.filter(({ metadata }) => metadata.name.startsWith(`${name}-`));
+        return pods.length === replicas && pods.every(isReady);
+      },
+      STEP_SECONDS,
+    );
   }
 
   /** The command of the manual, which deletes the claims too. */
@@ -122,20 +150,42 @@ export class Site extends CloudNativePgWorld {
     for (const kind of ['Cluster', 'ScheduledBackup']) {
       await this.api.delete({ apiVersion: API_VERSION, kind, metadata: { name: CLUSTER, namespace: this.namespace } });
     }
-    for (const claims of [this.of('PersistentVolumeClaim', 'v1', `cnpg.io/cluster=${CLUSTER}`), this.of('Backup', API_VERSION)]) {
-      await this.api.until(`${this.namespace}: each ${claims.kind} is gone`, claims, (all) => all.length === 0, STEP_SECONDS);
+    for (const claims of [
+      this.of('PersistentVolumeClaim', 'v1', `cnpg.io/cluster=${CLUSTER}`),
+      this.of('Backup', API_VERSION),
+    ]) {
+      await this.api.until(
+        `${this.namespace}: each ${claims.kind} is gone`,
+        claims,
+        (all) => all.length === 0,
+        STEP_SECONDS,
+      );
     }
   }
 
   /** The state of the cluster and the ends of all logs, for a failed experiment. */
   public async describe(): Promise<string> {
     const status = (await this.api.get(API_VERSION, 'Cluster', CLUSTER, this.namespace))?.status ?? {};
-    const lines = [`${this.namespace}: ${JSON.stringify([status.phase, status.phaseReason, status.conditions, status.managedRolesStatus])}`];
-    for (const { metadata, spec, status: { phase, containerStatuses = [] } } of await this.api.list(this.of('Pod'))) {
-      lines.push(`${metadata.name}: ${phase} ${JSON.stringify(containerStatuses.map(({ state }: KubeObject['status']) => state))}`);
-      for (const { name } of [...spec.initContainers ?? [], ...spec.containers]) {
+    const lines = [
+      `${this.namespace}: ${JSON.stringify([status.phase, status.phaseReason, status.conditions, status.managedRolesStatus])}`,
+    ];
+    for (const {
+      metadata,
+      spec,
+      status: { phase, containerStatuses = [] },
+    } of await this.api.list(this.of('Pod'))) {
+      lines.push(
+        `${metadata.name}: ${phase} ${JSON.stringify(containerStatuses.map(({ state }: KubeObject['status']) => state))}`,
+      );
+      for (const { name } of [...(spec.initContainers ?? []), ...spec.containers]) {
         const log = await this.api.logs(this.namespace, metadata.name, name).catch(String);
-        lines.push(...log.trim().split('\n').slice(-LOGGED_LINES).map((line) => `  ${name}: ${line.slice(0, 600)}`));
+        lines.push(
+          ...log
+            .trim()
+            .split('\n')
+            .slice(-LOGGED_LINES)
+            .map((line) => `  ${name}: ${line.slice(0, 600)}`),
+        );
       }
     }
     return lines.join('\n');

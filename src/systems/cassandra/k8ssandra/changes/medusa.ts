@@ -6,17 +6,28 @@ import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 export const BACKUP_SCHEDULE: KnownKind = {
   gone: 'its backups or purges no longer start; backups stay in the store',
   consequences: SpecChange.consequences((change) =>
-    change.has(Effect.CONTENTS, ['backupSpec', 'cronSchedule', 'disabled'], 'it applies to the next run; a restore loses all writes since the last backup')),
+    change.has(
+      Effect.CONTENTS,
+      ['backupSpec', 'cronSchedule', 'disabled'],
+      'it applies to the next run; a restore loses all writes since the last backup',
+    ),
+  ),
 };
 
 /** The effects of a MedusaRestoreJob. Source: controllers/medusa/medusarestorejob_controller.go. */
 export const RESTORE_JOB: KnownKind = {
-  consequences: (before, after) => before ? [] : [{
-    effect: Effect.STATE_LOST,
-    path: [],
-    todo: `the operator stops the datacenter ${at(after, 'spec', 'cassandraDatacenter')} and replaces its data with the backup ${at(after, 'spec', 'backup')}, `
-      + 'also each time that this object is created again: create it with kubectl instead',
-  }],
+  consequences: (before, after) =>
+    before
+      ? []
+      : [
+          {
+            effect: Effect.STATE_LOST,
+            path: [],
+            todo:
+              `the operator stops the datacenter ${at(after, 'spec', 'cassandraDatacenter')} and replaces its data with the backup ${at(after, 'spec', 'backup')}, ` +
+              'also each time that this object is created again: create it with kubectl instead',
+          },
+        ],
 };
 
 const STORE = 'medusa.storageProperties';
@@ -25,17 +36,37 @@ const STORE = 'medusa.storageProperties';
 export function medusa(change: SpecChange, restart: string): Consequence[] {
   const [was, is] = change.values<Fields>('medusa');
   if (!was) return change.has(Effect.RESTARTED, 'medusa', restart);
-  if (!is) return change.has(Effect.UNPREPARED, 'medusa', 'no more backups can be taken or restored: keep it, or let this rule through');
+  if (!is) {
+    return change.has(
+      Effect.UNPREPARED,
+      'medusa',
+      'no more backups can be taken or restored: keep it, or let this rule through',
+    );
+  }
   const place = ['bucketName', 'host', 'port', 'prefix', 'storageProvider'].map((field) => `${STORE}.${field}`);
   return [
-    ...change.has(Effect.UNPREPARED, place, 'the new place has no backup, and those in the old one are no longer purged: let this rule through, and take a backup at once'),
+    ...change.has(
+      Effect.UNPREPARED,
+      place,
+      'the new place has no backup, and those in the old one are no longer purged: let this rule through, and take a backup at once',
+    ),
     ...['maxBackupAge', 'maxBackupCount'].flatMap((limit) => retention(change, `${STORE}.${limit}`)),
-    ...change.has(Effect.RESTARTED, 'medusa', `Medusa restarts, and the member is not Ready meanwhile. If the pods change, ${restart}`),
+    ...change.has(
+      Effect.RESTARTED,
+      'medusa',
+      `Medusa restarts, and the member is not Ready meanwhile. If the pods change, ${restart}`,
+    ),
   ];
 }
 
 /** 0 means that there is no limit. */
 function retention(change: SpecChange, field: string): Consequence[] {
   const [was, is] = change.values<number>(field).map((limit) => limit || Infinity);
-  return is < was ? change.has(Effect.EXPIRED, field, 'the next purge deletes older backups: copy what you still need, then let this rule through') : [];
+  return is < was
+    ? change.has(
+        Effect.EXPIRED,
+        field,
+        'the next purge deletes older backups: copy what you still need, then let this rule through',
+      )
+    : [];
 }

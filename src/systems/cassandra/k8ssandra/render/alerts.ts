@@ -11,11 +11,18 @@ const DAY_MILLIS = 24 * 3600 * 1000;
 export function alerts(plan: WorkloadPlan, monitoring: MonitoringPlan): AlertPlan[] {
   const runbooks = monitoring.runbooks ?? RUNBOOKS;
   const own = changed(plan, runbooks);
-  const bothCertificates = (alert: AlertPlan) =>
-    ({ ...alert, expression: alert.expression.replaceAll(`name="${partName(plan, NODE)}"`, `name=~"${plan.name}-(${NODE}|${MANAGEMENT})"`) });
+  const bothCertificates = (alert: AlertPlan) => ({
+    ...alert,
+    expression: alert.expression.replaceAll(
+      `name="${partName(plan, NODE)}"`,
+      `name=~"${plan.name}-(${NODE}|${MANAGEMENT})"`,
+    ),
+  });
   return [
-    ...monitoring.alerts.filter(({ name }) => name in own).map((alert) => bothCertificates({ ...alert, ...own[alert.name] })),
-    ...plan.backup ? [backupOld(plan, runbooks)] : [],
+    ...monitoring.alerts
+      .filter(({ name }) => name in own)
+      .map((alert) => bothCertificates({ ...alert, ...own[alert.name] })),
+    ...(plan.backup ? [backupOld(plan, runbooks)] : []),
   ];
 }
 
@@ -34,31 +41,44 @@ function backupOld(plan: WorkloadPlan, runbooks: string): AlertPlan {
 }
 
 function changed(plan: WorkloadPlan, runbooks: string): Record<string, Partial<AlertPlan>> {
-  const { name, namespaceName, components: [{ replicas }] } = plan;
+  const {
+    name,
+    namespaceName,
+    components: [{ replicas }],
+  } = plan;
   const select = (label: string, pattern: string) => `{namespace="${namespaceName}", ${label}=~"${pattern}"}`;
   const members = `${podPrefix(name)}.+-sts-[0-9]+`;
-  const requests = (outcome: string) => `org_apache_cassandra_metrics_client_request_${outcome}_total${select('pod', members)}`;
+  const requests = (outcome: string) =>
+    `org_apache_cassandra_metrics_client_request_${outcome}_total${select('pod', members)}`;
   const claims = select('persistentvolumeclaim', `server-data-${members}`);
   const reaper = select('pod', `${reaperName(plan)}-0`);
   const running = `count(count by (pod) (${requests('unavailables')}))`;
   return {
-    CassandraUnavailable: { expression: `sum(rate(${requests('unavailables')}[2m])) > 0 or absent(${requests('unavailables')})` },
+    CassandraUnavailable: {
+      expression: `sum(rate(${requests('unavailables')}[2m])) > 0 or absent(${requests('unavailables')})`,
+    },
     CassandraMemberDown: {
       expression: `${running} < ${replicas}`,
       summary: `Cassandra runs in {{ $value }} of ${replicas} pods: after three hours the others stop keeping writes for a member that is down`,
       runbook: `${runbooks}#cassandramemberdown`,
     },
-    CassandraTimeouts: { expression: `sum(rate(${requests('timeouts')}[5m])) > 0`, summary: 'requests time out: the members are overloaded' },
-    ...needsReaper(plan) && {
+    CassandraTimeouts: {
+      expression: `sum(rate(${requests('timeouts')}[5m])) > 0`,
+      summary: 'requests time out: the members are overloaded',
+    },
+    ...(needsReaper(plan) && {
       CassandraRepairOverdue: {
         // A repair starts every seven days. Before the first one, the metric counts from 1970.
         expression: `max by (keyspace) (io_cassandrareaper_service_RepairScheduleService_millisSinceLastRepairForSchedule${reaper}) > ${8 * DAY_MILLIS} or absent(up${reaper} == 1)`,
         forSeconds: 24 * 3600,
-        summary: 'the keyspace {{ $labels.keyspace }} has not been repaired for nine days, or Reaper is down: after ten days deleted rows can come back',
+        summary:
+          'the keyspace {{ $labels.keyspace }} has not been repaired for nine days, or Reaper is down: after ten days deleted rows can come back',
         runbook: `${runbooks}#cassandrarepairoverdue`,
       },
+    }),
+    CassandraVolumeFilling: {
+      expression: `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < 0.4`,
     },
-    CassandraVolumeFilling: { expression: `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < 0.4` },
     // These don't read the members' metrics.
     CassandraCertificateNotRenewed: {},
     CassandraJobFailed: {},

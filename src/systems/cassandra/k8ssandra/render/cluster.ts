@@ -21,7 +21,14 @@ import { serviceAccount } from '../../../../render/builtin/service-account';
 import { DATACENTER, TLS_PATH } from '../../identity';
 
 /** The containers that the operator creates. Sources: pkg/reconciliation/construct_podtemplatespec.go of cass-operator, pkg/medusa/reconcile.go. */
-export const CONTAINERS = ['cassandra', 'medusa', 'medusa-restore', 'server-config-init', 'server-config-init-base', 'server-system-logger'];
+export const CONTAINERS = [
+  'cassandra',
+  'medusa',
+  'medusa-restore',
+  'server-config-init',
+  'server-config-init-base',
+  'server-system-logger',
+];
 
 /** Renders the K8ssandraCluster. Source: apis/k8ssandra/v1alpha1/k8ssandracluster_types.go. */
 export function cluster(path: string, plan: WorkloadPlan): Manifest {
@@ -39,10 +46,20 @@ export function cluster(path: string, plan: WorkloadPlan): Manifest {
         ...containers(plan, node),
         datacenters: [{ datacenterName: DATACENTER, metadata: { name: plan.name }, size: node.replicas }],
         // The operator's own fields for TLS need Java keystores, and copy their passwords into the CassandraDatacenter.
-        extraVolumes: { volumes: [{ name: 'tls', secret: { defaultMode: 0o440, secretName: serverSecret(plan) } }, ...addedVolumes(node.pod)] },
+        extraVolumes: {
+          volumes: [
+            { name: 'tls', secret: { defaultMode: 0o440, secretName: serverSecret(plan) } },
+            ...addedVolumes(node.pod),
+          ],
+        },
         // Without it, anyone who reaches the management API can create a superuser.
-        managementApiAuth: { manual: { clientSecretName: managementSecret(plan), serverSecretName: managementSecret(plan) } },
-        metadata: { annotations: { [DELETE_CLAIMS]: String(!volume.retain), [RESIZE_CLAIMS]: 'true' }, pods: podMetadata(path, plan) },
+        managementApiAuth: {
+          manual: { clientSecretName: managementSecret(plan), serverSecretName: managementSecret(plan) },
+        },
+        metadata: {
+          annotations: { [DELETE_CLAIMS]: String(!volume.retain), [RESIZE_CLAIMS]: 'true' },
+          pods: podMetadata(path, plan),
+        },
         podPriorityClassName: priorityClassName,
         podSecurityContext: podSecurity(path, plan.site, node.name, node.user),
         racks: racks(plan),
@@ -71,16 +88,24 @@ export function cluster(path: string, plan: WorkloadPlan): Manifest {
 /** The operator completes containers with these names. Their security contexts make the pods meet the restricted Pod Security Standard. */
 function containers({ site }: WorkloadPlan, { pod }: ComponentPlan): object {
   const own = (name: string, more: object = {}) => ({ name, ...more, securityContext: containerSecurity() });
-  const sized = (cpu: string, memory: string) => ({ resources: limited(site, { limits: { memory }, requests: { cpu, memory } }) });
+  const sized = (cpu: string, memory: string) => ({
+    resources: limited(site, { limits: { memory }, requests: { cpu, memory } }),
+  });
   // Resources replace the operator's defaults for these two containers as a whole.
   const replaced = (cpu: string, memory: string) => site.admission?.limits && sized(cpu, memory);
   return {
     containers: [
-      own('cassandra', { env: orNone(addedVariables(pod)), volumeMounts: [{ mountPath: TLS_PATH, name: 'tls', readOnly: true }, ...addedMounts(pod)] }),
+      own('cassandra', {
+        env: orNone(addedVariables(pod)),
+        volumeMounts: [{ mountPath: TLS_PATH, name: 'tls', readOnly: true }, ...addedMounts(pod)],
+      }),
       own('server-system-logger', replaced('100m', '128Mi')),
-      ...pod?.sidecars ?? [],
+      ...(pod?.sidecars ?? []),
     ],
-    initContainers: [own('server-config-init-base', sized('50m', '64Mi')), own('server-config-init', replaced('100m', '384Mi'))],
+    initContainers: [
+      own('server-config-init-base', sized('50m', '64Mi')),
+      own('server-config-init', replaced('100m', '384Mi')),
+    ],
   };
 }
 
@@ -89,7 +114,12 @@ function podMetadata(path: string, plan: WorkloadPlan): object | undefined {
   // The operator leaves the backup's name in the pods until the datacenter changes. With this annotation, removing `restore` is such a change.
   const restored = plan.restore && { 'cdk8s-data/restored-from': plan.restore.source };
   const mounted = storeAnnotation(plan, storeOf(plan));
-  const annotations = podAnnotations(path, name, { ...scrapeAnnotationsOf(plan, PORTS.metrics), ...mounted, ...restored }, pod);
+  const annotations = podAnnotations(
+    path,
+    name,
+    { ...scrapeAnnotationsOf(plan, PORTS.metrics), ...mounted, ...restored },
+    pod,
+  );
   const labels = orNone({ ...pod?.labels, ...storeOf(plan)?.identity?.podLabels });
   return annotations || labels ? { annotations, labels } : undefined;
 }
@@ -97,6 +127,8 @@ function podMetadata(path: string, plan: WorkloadPlan): object | undefined {
 /** Renders the ServiceAccounts of the members and of Reaper. The operator has no field for pull Secrets, so the pods get them from there. */
 export function serviceAccounts(plan: WorkloadPlan): Manifest[] {
   const [{ name, pod }] = plan.components;
-  return [serviceAccount(plan, name, storeOf(plan)?.identity), ...needsReaper(plan) ? [serviceAccount(plan, REAPER)] : []]
-    .map((account) => ({ ...account, imagePullSecrets: specAdditions(pod).imagePullSecrets }));
+  return [
+    serviceAccount(plan, name, storeOf(plan)?.identity),
+    ...(needsReaper(plan) ? [serviceAccount(plan, REAPER)] : []),
+  ].map((account) => ({ ...account, imagePullSecrets: specAdditions(pod).imagePullSecrets }));
 }

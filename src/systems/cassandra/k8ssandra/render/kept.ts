@@ -5,5 +5,8 @@ import { Manifest } from '../../../../render/builtin/manifest';
 /** Prevents GitOps tools from pruning the cluster, or an object that its pods need, if its storage is retained. */
 export function kept({ components: [{ volumes = [] }] }: WorkloadPlan, manifest: Manifest): Manifest {
   if (!volumes.some(({ retain }) => retain)) return manifest;
-  return { ...manifest, metadata: { ...manifest.metadata, annotations: { ...manifest.metadata?.annotations, ...KEPT } } };
+  return {
+    ...manifest,
+    metadata: { ...manifest.metadata, annotations: { ...manifest.metadata?.annotations, ...KEPT } },
+  };
 }

@@ -35,7 +35,11 @@ export function medusa(plan: WorkloadPlan): object | undefined {
   const megabytes = Math.ceil((backup?.bytesPerSecond ?? 0) / MIB);
   return {
     // Despite their names, Medusa reads these three as the PEM files of the authority, of its certificate and of its key.
-    clientEncryptionStores: { keystoreSecretRef: file('ca.crt'), truststorePasswordSecretRef: file('tls.key'), truststoreSecretRef: file('tls.crt') },
+    clientEncryptionStores: {
+      keystoreSecretRef: file('ca.crt'),
+      truststorePasswordSecretRef: file('tls.key'),
+      truststoreSecretRef: file('tls.crt'),
+    },
     containerResources: resources(),
     initContainerResources: resources(),
     // With the default of one second, a busy Medusa would make its member unready, and be restarted during a backup.
@@ -44,12 +48,15 @@ export function medusa(plan: WorkloadPlan): object | undefined {
     purgeBackups: false,
     readinessProbe: { timeoutSeconds: 10 },
     securityContext: containerSecurity(),
-    serviceProperties: { encryption: { clientSecretName: managementSecret(plan), serverSecretName: managementSecret(plan) } },
+    serviceProperties: {
+      encryption: { clientSecretName: managementSecret(plan), serverSecretName: managementSecret(plan) },
+    },
     storageProperties: {
       ...location(store),
-      ...store.keys ? { storageSecretRef: { name: partName(plan, KEYS) } } : { credentialsType: 'role-based' },
+      ...(store.keys ? { storageSecretRef: { name: partName(plan, KEYS) } } : { credentialsType: 'role-based' }),
       // A limit on the age would delete all backups if no new ones are taken.
-      maxBackupCount: backup && mostStarts(name, 'backup.schedule', backup.schedule, Math.max(LEAST_DAYS, backup.keepDays)) + 1,
+      maxBackupCount:
+        backup && mostStarts(name, 'backup.schedule', backup.schedule, Math.max(LEAST_DAYS, backup.keepDays)) + 1,
       prefix: folderOf(plan),
       transferMaxBandwidth: uploadSettings(megabytes, store),
     },
@@ -72,7 +79,13 @@ function location({ kind, bucket, endpoint, region }: ObjectStoreRequest): objec
   if (endpoint === undefined) return { ...common, storageProvider: 's3' };
   const { protocol, hostname, port } = new URL(endpoint);
   const secure = protocol === 'https:';
-  return { ...common, host: hostname, port: Number(port || (secure ? 443 : 80)), secure, storageProvider: 's3_compatible' };
+  return {
+    ...common,
+    host: hostname,
+    port: Number(port || (secure ? 443 : 80)),
+    secure,
+    storageProvider: 's3_compatible',
+  };
 }
 
 /** Renders the schedules of backups and of purges, and the Secrets for the store. */
@@ -81,11 +94,18 @@ export function medusaObjects(plan: WorkloadPlan): Manifest[] {
     apiVersion: 'medusa.k8ssandra.io/v1alpha1',
     kind: 'MedusaBackupSchedule',
     metadata: metadata(plan, partName(plan, operationType)),
-    spec: { backupSpec: { backupType: 'differential', cassandraDatacenter: plan.name }, concurrencyPolicy, cronSchedule, operationType },
+    spec: {
+      backupSpec: { backupType: 'differential', cassandraDatacenter: plan.name },
+      concurrencyPolicy,
+      cronSchedule,
+      operationType,
+    },
   });
   return [
     ...storeSecrets(plan, storeOf(plan)),
     // A purge during which the operator restarts never counts as finished, and would block all later ones.
-    ...plan.backup ? [schedule('backup', plan.backup.schedule, 'Forbid'), schedule('purge', '30 1 * * *', 'Allow')] : [],
+    ...(plan.backup
+      ? [schedule('backup', plan.backup.schedule, 'Forbid'), schedule('purge', '30 1 * * *', 'Allow')]
+      : []),
   ];
 }

@@ -12,7 +12,7 @@ export function monitoringObjects(plan: WorkloadPlan): Manifest[] {
   const { monitoring } = plan;
   if (!monitoring) return [];
   return [
-    ...monitoring.scrape.way === ScrapeWay.POD_MONITOR ? podMonitors(plan, monitoring.scrape) : [],
+    ...(monitoring.scrape.way === ScrapeWay.POD_MONITOR ? podMonitors(plan, monitoring.scrape) : []),
     alertRules(plan, { ...monitoring, alerts: alerts(plan, monitoring) }),
   ];
 }
@@ -22,5 +22,8 @@ function podMonitors(plan: WorkloadPlan, scrape: ScrapePlan): Manifest[] {
   if (!needsReaper(plan)) return [members];
   const { metadata, spec, ...kind } = podMonitorOf(plan, scrape, 'admin', { matchLabels: reaperLabels(plan) });
   const podMetricsEndpoints = [{ ...spec.podMetricsEndpoints[0], path: REAPER_METRICS_PATH }];
-  return [members, { ...kind, metadata: { ...metadata, name: partName(plan, REAPER) }, spec: { ...spec, podMetricsEndpoints } }];
+  return [
+    members,
+    { ...kind, metadata: { ...metadata, name: partName(plan, REAPER) }, spec: { ...spec, podMetricsEndpoints } },
+  ];
 }

@@ -18,7 +18,12 @@ type Reject = (complaint: Omit<Complaint, 'path'> | Omit<Problem, 'path'>) => ne
 export function checkPlan(path: string, plan: WorkloadPlan): void {
   const reject: Reject = (complaint) => refuse({ path, ...complaint });
   if (plan.system !== SYSTEM) {
-    reject({ what: 'operator', got: `k8ssandra-operator for ${plan.system}`, expected: SYSTEM, change: 'remove operator, or use one that supports the system' });
+    reject({
+      what: 'operator',
+      got: `k8ssandra-operator for ${plan.system}`,
+      expected: SYSTEM,
+      change: 'remove operator, or use one that supports the system',
+    });
   }
   checkWorkloadName(path, plan);
   checkNames(plan, reject);
@@ -45,33 +50,86 @@ function checkNames(plan: WorkloadPlan, reject: Reject): void {
   const rackNames = racks(plan).map(({ name }) => name);
   const odd = rackNames.find((name) => !/^[a-z0-9][-a-z0-9]*[a-z0-9]$/.test(name));
   if (odd !== undefined) {
-    const expected = 'two or more lower-case letters, digits and hyphens, because each zone names a rack and its StatefulSet';
-    reject({ what: 'platform', got: `the zone '${odd}'`, expected, change: 'label the nodes with other zones, or write singleRack: true' });
+    const expected =
+      'two or more lower-case letters, digits and hyphens, because each zone names a rack and its StatefulSet';
+    reject({
+      what: 'platform',
+      got: `the zone '${odd}'`,
+      expected,
+      change: 'label the nodes with other zones, or write singleRack: true',
+    });
   }
   const longest = [
     ...rackNames.map((rack) => ({ kind: 'StatefulSet', name: statefulSetName(plan, rack), limit: 52 })),
     { kind: 'Service', name: `${plan.name}-${plan.name}-additional-seed-service`, limit: 63 },
-  ].sort((a, b) => (b.name.length - b.limit) - (a.name.length - a.limit))[0];
+  ].sort((a, b) => b.name.length - b.limit - (a.name.length - a.limit))[0];
   const { kind, name, limit } = longest;
   if (name.length <= limit) return;
-  reject({ what: `name of the ${kind}`, got: `"${name}" with ${name.length} characters`, expected: `at most ${limit}`, change: shorten(plan, Math.ceil((name.length - limit) / 2)) });
+  reject({
+    what: `name of the ${kind}`,
+    got: `"${name}" with ${name.length} characters`,
+    expected: `at most ${limit}`,
+    change: shorten(plan, Math.ceil((name.length - limit) / 2)),
+  });
 }
 
-function checkPods({ components: [{ image, pod, guardedRollout, drainsFirst }], site }: WorkloadPlan, reject: Reject): void {
+function checkPods(
+  { components: [{ image, pod, guardedRollout, drainsFirst }], site }: WorkloadPlan,
+  reject: Reject,
+): void {
   if (/(^|\/)cassandra[:@]/.test(image)) {
-    reject({ what: 'image', problem: `'${image}' lacks the management API, with which the operator starts Cassandra`, change: `remove image, or base it on ${IMAGES.operatedCassandra.repository}` });
+    reject({
+      what: 'image',
+      problem: `'${image}' lacks the management API, with which the operator starts Cassandra`,
+      change: `remove image, or base it on ${IMAGES.operatedCassandra.repository}`,
+    });
   }
-  const label = Object.keys(pod?.labels ?? {}).find((key) => /^(cassandra\.datastax\.com|k8ssandra\.io|app\.kubernetes\.io)\//.test(key));
-  if (label !== undefined) reject({ what: 'pods.labels', got: label, expected: 'no labels that the operator sets itself', change: 'use another key' });
-  const variable = variableNames(pod).find((name) => /^(USE_MGMT_API|MGMT_API_(EXPLICIT_START|NO_KEEP_ALIVE|TLS_.*)|POD_NAME|NODE_NAME)$/.test(name));
-  if (variable !== undefined) reject({ what: `pods.environment.${variable}`, problem: 'the operator sets this variable', change: 'remove it' });
+  const label = Object.keys(pod?.labels ?? {}).find((key) =>
+    /^(cassandra\.datastax\.com|k8ssandra\.io|app\.kubernetes\.io)\//.test(key),
+  );
+  if (label !== undefined) {
+    reject({
+      what: 'pods.labels',
+      got: label,
+      expected: 'no labels that the operator sets itself',
+      change: 'use another key',
+    });
+  }
+  const variable = variableNames(pod).find((name) =>
+    /^(USE_MGMT_API|MGMT_API_(EXPLICIT_START|NO_KEEP_ALIVE|TLS_.*)|POD_NAME|NODE_NAME)$/.test(name),
+  );
+  if (variable !== undefined) {
+    reject({ what: `pods.environment.${variable}`, problem: 'the operator sets this variable', change: 'remove it' });
+  }
   const sidecar = pod?.sidecars?.find(({ name }) => CONTAINERS.includes(name));
-  if (sidecar) reject({ what: 'pods.sidecars', problem: `the operator has its own container ${sidecar.name}`, change: 'rename the sidecar' });
-  if (pod?.nodeSelector?.[site.zoneLabel] !== undefined && site.zones.length > 1) {
-    reject({ what: 'pods.nodeSelector', problem: 'it selects one zone, but the platform has several', change: 'remove the zone, or give the cluster a platform with that zone only' });
+  if (sidecar) {
+    reject({
+      what: 'pods.sidecars',
+      problem: `the operator has its own container ${sidecar.name}`,
+      change: 'rename the sidecar',
+    });
   }
-  if (guardedRollout) reject({ what: 'guards.rollout', problem: 'the operator already restarts a member only while the others are Ready', change: 'remove guards.rollout' });
-  if (drainsFirst) reject({ what: 'guards.scaleIn', problem: 'the operator decommissions members before it removes them', change: 'remove guards.scaleIn' });
+  if (pod?.nodeSelector?.[site.zoneLabel] !== undefined && site.zones.length > 1) {
+    reject({
+      what: 'pods.nodeSelector',
+      problem: 'it selects one zone, but the platform has several',
+      change: 'remove the zone, or give the cluster a platform with that zone only',
+    });
+  }
+  if (guardedRollout) {
+    reject({
+      what: 'guards.rollout',
+      problem: 'the operator already restarts a member only while the others are Ready',
+      change: 'remove guards.rollout',
+    });
+  }
+  if (drainsFirst) {
+    reject({
+      what: 'guards.scaleIn',
+      problem: 'the operator decommissions members before it removes them',
+      change: 'remove guards.scaleIn',
+    });
+  }
 }
 
 function checkStore(plan: WorkloadPlan, reject: Reject): void {
@@ -80,22 +138,42 @@ function checkStore(plan: WorkloadPlan, reject: Reject): void {
   if (!store) return;
   const what = backup ? 'backup.store' : 'restore.store';
   if (backup && restore && sortedJson(backup.store) !== sortedJson(restore.store)) {
-    reject({ what: 'restore.store', problem: 'it differs from backup.store, but Medusa has only one store', change: 'use the same store for both' });
+    reject({
+      what: 'restore.store',
+      problem: 'it differs from backup.store, but Medusa has only one store',
+      change: 'use the same store for both',
+    });
   }
   if (store.kind === ObjectStoreKind.ABFS) {
-    const problem = 'Medusa reads the storage account of a cloud identity from a variable, which the operator can\'t set';
+    const problem =
+      "Medusa reads the storage account of a cloud identity from a variable, which the operator can't set";
     reject({ what, problem, change: 'use ObjectStore.s3(), s3Compatible() or gcs()' });
   }
   if (store.path.includes('/')) {
-    reject({ what, got: `the path '${store.path}'`, expected: 'a single folder, because Medusa accepts no slash', change: `write path: '${store.path.replaceAll('/', '-')}'` });
+    reject({
+      what,
+      got: `the path '${store.path}'`,
+      expected: 'a single folder, because Medusa accepts no slash',
+      change: `write path: '${store.path.replaceAll('/', '-')}'`,
+    });
   }
   if (store.endpoint !== undefined && new URL(store.endpoint).pathname !== '/') {
-    reject({ what, got: `the endpoint '${store.endpoint}'`, expected: 'one without a path, because Medusa only takes a host and a port', change: `write '${new URL(store.endpoint).origin}'` });
+    reject({
+      what,
+      got: `the endpoint '${store.endpoint}'`,
+      expected: 'one without a path, because Medusa only takes a host and a port',
+      change: `write '${new URL(store.endpoint).origin}'`,
+    });
   }
   // The operator's webhook names a volume `<name>-secret`.
   for (const [content, secret] of Object.entries({ keys: store.keys, CA: store.ca })) {
     if (!secret || /^[-a-z0-9]{1,56}$/.test(secret.secretName)) continue;
     const expected = 'at most 56 characters and no dot, because the operator names a volume after it';
-    reject({ what, got: `the Secret '${secret.secretName}'`, expected, change: `put the ${content} into a Secret with another name` });
+    reject({
+      what,
+      got: `the Secret '${secret.secretName}'`,
+      expected,
+      change: `put the ${content} into a Secret with another name`,
+    });
   }
 }

@@ -13,7 +13,8 @@ export interface Rack {
 export function racks(plan: WorkloadPlan): Rack[] {
   const zones = racksOf(plan);
   const selector = plan.components[0].pod?.nodeSelector;
-  return zones.length === 0 ? [{ name: SINGLE_RACK, nodeAffinityLabels: orNone({ ...selector }) }]
+  return zones.length === 0
+    ? [{ name: SINGLE_RACK, nodeAffinityLabels: orNone({ ...selector }) }]
     : zones.map((zone) => ({ name: zone, nodeAffinityLabels: { ...selector, [plan.site.zoneLabel]: zone } }));
 }
 

@@ -35,7 +35,10 @@ export function reaperLabels(plan: WorkloadPlan): Record<string, string> {
 function podMetadata(plan: WorkloadPlan): object | undefined {
   const [{ pod }] = plan.components;
   const scraped = orNone(scrapeAnnotationsOf(plan, REAPER_PORTS.admin));
-  const annotations = orNone({ ...pod?.annotations, ...scraped && { ...scraped, 'prometheus.io/path': REAPER_METRICS_PATH } });
+  const annotations = orNone({
+    ...pod?.annotations,
+    ...(scraped && { ...scraped, 'prometheus.io/path': REAPER_METRICS_PATH }),
+  });
   const labels = orNone({ ...pod?.labels });
   return annotations || labels ? { pods: { annotations, labels } } : undefined;
 }
@@ -45,13 +48,18 @@ export function reaper(path: string, plan: WorkloadPlan): object | undefined {
   if (!needsReaper(plan)) return undefined;
   const [{ pod, volumes = [] }] = plan.components;
   const { nodeSelector = {}, tolerations } = specAdditions(pod);
-  const matchExpressions = Object.entries(nodeSelector).map(([key, value]) => ({ key, operator: 'In', values: [value] }));
+  const matchExpressions = Object.entries(nodeSelector).map(([key, value]) => ({
+    key,
+    operator: 'In',
+    values: [value],
+  }));
   const resources = () => limited(plan.site, { limits: { memory: '1Gi' }, requests: { cpu: '100m', memory: '1Gi' } });
   return {
     ServiceAccountName: serviceAccountName(plan, REAPER),
     additionalEnvVars: orNone(addedVariables(forHelpers(plan.site, pod))),
-    affinity: orNone(matchExpressions)
-      && { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchExpressions }] } } },
+    affinity: orNone(matchExpressions) && {
+      nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchExpressions }] } },
+    },
     // Full repairs. The default, incremental repairs, marks the data files, which can only be undone while a member is stopped.
     autoScheduling: { enabled: true, repairType: 'ADAPTIVE' },
     deploymentMode: 'SINGLE',

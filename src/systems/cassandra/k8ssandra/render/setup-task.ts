@@ -23,7 +23,7 @@ export function operatedTask(plan: WorkloadPlan, task: TaskPlan): TaskPlan {
   const last = recordsRestore(plan) ? ['record-restore.py'] : [];
   const run = (name: string) => `python3 /etc/task/files/${name}`;
   const commands = [...first.map(run), task.command.join(' '), ...last.map(run)];
-  const files = [...first, ...last, ...withStore.length > 0 ? ['backups.py'] : []];
+  const files = [...first, ...last, ...(withStore.length > 0 ? ['backups.py'] : [])];
   return {
     ...task,
     command: ['sh', '-c', [...commands.slice(0, -1), `exec ${commands[commands.length - 1]}`].join(' && ')],
@@ -31,17 +31,17 @@ export function operatedTask(plan: WorkloadPlan, task: TaskPlan): TaskPlan {
       ...task.environment,
       CLUSTER: plan.name,
       // another folder is another Job, which reads the store again
-      ...withStore.length > 0 && { FOLDER: folderOf(plan) },
-      ...restore && { SOURCE_PODS: podPrefix(restore.source) },
-      ...restore?.before !== undefined && { BEFORE: restore.before },
+      ...(withStore.length > 0 && { FOLDER: folderOf(plan) }),
+      ...(restore && { SOURCE_PODS: podPrefix(restore.source) }),
+      ...(restore?.before !== undefined && { BEFORE: restore.before }),
     },
     files: [...task.files, ...files.map((name) => ({ name, content: script(name) }))],
     permissions: [
-      ...task.permissions ?? [],
+      ...(task.permissions ?? []),
       { apiGroup: 'k8ssandra.io', resource: 'k8ssandraclusters', verbs: ['get'], resourceNames: [plan.name] },
-      ...withStore.length > 0 ? medusaPermissions(plan) : [],
+      ...(withStore.length > 0 ? medusaPermissions(plan) : []),
     ],
-    ...restore && { fatalExitCodes: [RESTORED_NOTHING] },
+    ...(restore && { fatalExitCodes: [RESTORED_NOTHING] }),
   };
 }
 
@@ -55,8 +55,8 @@ function medusaPermissions(plan: WorkloadPlan): PermissionPlan[] {
   const apiGroup = 'medusa.k8ssandra.io';
   return [
     { apiGroup, resource: 'medusabackups', verbs: ['list'] },
-    ...recordsRestore(plan) ? [{ apiGroup, resource: 'medusabackupjobs', verbs: ['create', 'list'] }] : [],
-    ...[...plan.restore ? ['medusarestorejobs'] : [], 'medusatasks'].flatMap((resource) => [
+    ...(recordsRestore(plan) ? [{ apiGroup, resource: 'medusabackupjobs', verbs: ['create', 'list'] }] : []),
+    ...[...(plan.restore ? ['medusarestorejobs'] : []), 'medusatasks'].flatMap((resource) => [
       { apiGroup, resource, verbs: ['create'] },
       { apiGroup, resource, verbs: ['delete', 'get'], resourceNames: [partName(plan, 'restore')] },
     ]),

@@ -36,8 +36,8 @@ export function storeAnnotation(plan: WorkloadPlan, store?: ObjectStoreRequest):
 /** Renders the Secrets that refer to the user's Secrets. They contain nothing secret. */
 export function storeSecrets(plan: WorkloadPlan, store?: ObjectStoreRequest): Manifest[] {
   return [
-    ...store?.keys ? [secret(plan, KEYS, 'credentials', credentialsFile(store.keys))] : [],
-    ...store?.ca ? [secret(plan, TRUST, '__init__.py', certifiModule(caFolder(store), store.ca))] : [],
+    ...(store?.keys ? [secret(plan, KEYS, 'credentials', credentialsFile(store.keys))] : []),
+    ...(store?.ca ? [secret(plan, TRUST, '__init__.py', certifiModule(caFolder(store), store.ca))] : []),
   ];
 }
 
@@ -54,5 +54,11 @@ function certifiModule(folder: string, { key }: StoreCaRequest): string {
 
 function secret(plan: WorkloadPlan, part: string, file: string, content: string): Manifest {
   const data = { [file]: Buffer.from(content).toString('base64') };
-  return kept(plan, { apiVersion: 'v1', kind: 'Secret', metadata: metadata(plan, partName(plan, part)), data, type: 'Opaque' });
+  return kept(plan, {
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: metadata(plan, partName(plan, part)),
+    data,
+    type: 'Opaque',
+  });
 }

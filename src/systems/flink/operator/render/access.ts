@@ -26,26 +26,36 @@ export function leaderPermissions(standalone: boolean, permissions: PermissionPl
 export function operatorPolicy(plan: WorkloadPlan, leader: ComponentPlan, operatorNamespace?: string): Manifest[] {
   const rest = leader.ports.find(({ name }) => name === 'rest');
   if (!rest) return [];
-  return [{
-    apiVersion: 'networking.k8s.io/v1',
-    kind: 'NetworkPolicy',
-    metadata: metadata(plan, `${partName(plan, leader.name)}-operator`, leader.name),
-    spec: {
-      ingress: [{
-        from: [{
-          namespaceSelector: operatorNamespace === undefined ? {} : { matchLabels: { 'kubernetes.io/metadata.name': operatorNamespace } },
-          podSelector: { matchLabels: { 'app.kubernetes.io/name': 'flink-kubernetes-operator' } },
-        }],
-        ports: [{ port: rest.number, protocol: 'TCP' }],
-      }],
-      podSelector: { matchLabels: selector(plan, leader.name) },
-      policyTypes: ['Ingress'],
+  return [
+    {
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'NetworkPolicy',
+      metadata: metadata(plan, `${partName(plan, leader.name)}-operator`, leader.name),
+      spec: {
+        ingress: [
+          {
+            from: [
+              {
+                namespaceSelector:
+                  operatorNamespace === undefined
+                    ? {}
+                    : { matchLabels: { 'kubernetes.io/metadata.name': operatorNamespace } },
+                podSelector: { matchLabels: { 'app.kubernetes.io/name': 'flink-kubernetes-operator' } },
+              },
+            ],
+            ports: [{ port: rest.number, protocol: 'TCP' }],
+          },
+        ],
+        podSelector: { matchLabels: selector(plan, leader.name) },
+        policyTypes: ['Ingress'],
+      },
     },
-  }];
+  ];
 }
 
 /** Returns the destinations of the pods. With the operator, a JobManager may use the API server even if the job has no state. */
 export function connections(plan: WorkloadPlan): Connecting[] {
-  return plan.components.map((component) => componentConnections(plan, component))
-    .map((pods) => pods.name === LEADER ? { ...pods, usesApiServer: true } : pods);
+  return plan.components
+    .map((component) => componentConnections(plan, component))
+    .map((pods) => (pods.name === LEADER ? { ...pods, usesApiServer: true } : pods));
 }

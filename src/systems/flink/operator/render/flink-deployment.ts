@@ -44,7 +44,12 @@ export function flinkDeployment(path: string, plan: WorkloadPlan, way: FlinkWay)
     added: {
       ...cpuLimits(plan, 'jobmanager', leader),
       ...cpuLimits(plan, 'taskmanager', worker),
-      ...way.standalone ? {} : { 'kubernetes.taskmanager.service-account': serviceAccountName(plan, worker.name), ...standBys(plan, worker) },
+      ...(way.standalone
+        ? {}
+        : {
+            'kubernetes.taskmanager.service-account': serviceAccountName(plan, worker.name),
+            ...standBys(plan, worker),
+          }),
       ...way.settings,
     },
   });
@@ -62,7 +67,11 @@ export function flinkDeployment(path: string, plan: WorkloadPlan, way: FlinkWay)
         flinkConfiguration: settings,
         flinkVersion: flinkVersion(path, way.version, plan.version),
         image: leader.image,
-        job: { ...programOf(path, plan, leader), state: worker.suspended ? 'suspended' : 'running', upgradeMode: upgradeMode(settings, keepsState) },
+        job: {
+          ...programOf(path, plan, leader),
+          state: worker.suspended ? 'suspended' : 'running',
+          upgradeMode: upgradeMode(settings, keepsState),
+        },
         jobManager: {
           podTemplate: withGuard(plan, leader, flinkTemplate(path, plan, leader, way.standalone)),
           replicas: leader.replicas,
@@ -96,8 +105,8 @@ function cpuLimits({ site }: WorkloadPlan, role: string, { resources }: Componen
 function around(path: string, plan: WorkloadPlan, component: ComponentPlan): Manifest[] {
   return [
     serviceAccount(plan, component.name, component.identity),
-    ...(component.permissions ?? []).length > 0 ? componentRoles(plan, component) : [],
-    ...component.ports.length > 0 ? [networkPolicy(path, plan, component, () => [])] : [],
+    ...((component.permissions ?? []).length > 0 ? componentRoles(plan, component) : []),
+    ...(component.ports.length > 0 ? [networkPolicy(path, plan, component, () => [])] : []),
   ];
 }
 
@@ -112,7 +121,13 @@ function standBys({ groups }: WorkloadPlan, worker: ComponentPlan): Record<strin
  * Kubernetes would use the replicas of that Deployment as their number, so their budget has `minAvailable`. If the autoscaler sets their number, they
  * have no budget, because one for more workers than there are would block drains.
  */
-function budgets(path: string, plan: WorkloadPlan, worker: ComponentPlan, standalone: boolean, autoscaled: boolean): Manifest[] {
+function budgets(
+  path: string,
+  plan: WorkloadPlan,
+  worker: ComponentPlan,
+  standalone: boolean,
+  autoscaled: boolean,
+): Manifest[] {
   const bounded = ({ components }: BudgetPlan) => standalone || !autoscaled || !components.includes(worker.name);
   const scaled = (component: ComponentPlan) => isScaled(component) && (standalone || component.name !== worker.name);
   return plan.budgets.filter(bounded).map((budget) => disruptionBudget(path, plan, budget, scaled));
@@ -124,8 +139,8 @@ function monitoring(plan: WorkloadPlan, unsteady?: ComponentPlan): Manifest[] {
   const alerts = plan.monitoring.alerts.filter(({ numberOf }) => numberOf === undefined || numberOf !== unsteady?.name);
   const watched = { ...plan.monitoring, alerts };
   return [
-    ...watched.scrape.way === ScrapeWay.POD_MONITOR ? [podMonitor(plan, watched)] : [],
-    ...watched.alerts.length > 0 ? [alertRules(plan, watched)] : [],
-    ...watched.dashboard ? [dashboardMap(plan, watched.dashboard)] : [],
+    ...(watched.scrape.way === ScrapeWay.POD_MONITOR ? [podMonitor(plan, watched)] : []),
+    ...(watched.alerts.length > 0 ? [alertRules(plan, watched)] : []),
+    ...(watched.dashboard ? [dashboardMap(plan, watched.dashboard)] : []),
   ];
 }

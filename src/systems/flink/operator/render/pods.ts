@@ -27,22 +27,45 @@ const UNUSED_LIBRARIES = { name: 'usrlib-unused', path: '/opt/flink/usrlib-unuse
  * Returns the pod template of a component, without the parts that Flink or other fields of the FlinkDeployment define. `leadsStandalone`: whether it
  * is for the JobManager of an operator that creates the workers.
  */
-export function flinkTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan, leadsStandalone = false): any {
-  const { settings: _, files: __, runPath: ___, command: ____, gate: _____, alive: ______, farewell, ...rest } = component;
-  const environment = Object.fromEntries(Object.entries(component.environment ?? {}).filter(([name]) => !SCRIPTS.includes(name)));
-  const plugins = (environment[PLUGINS] ?? '').split(';').filter((jar) => jar !== '').map((jar) => jar.replace(/\.jar$/, ''));
+export function flinkTemplate(
+  path: string,
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  leadsStandalone = false,
+): any {
+  const {
+    settings: _,
+    files: __,
+    runPath: ___,
+    command: ____,
+    gate: _____,
+    alive: ______,
+    farewell,
+    ...rest
+  } = component;
+  const environment = Object.fromEntries(
+    Object.entries(component.environment ?? {}).filter(([name]) => !SCRIPTS.includes(name)),
+  );
+  const plugins = (environment[PLUGINS] ?? '')
+    .split(';')
+    .filter((jar) => jar !== '')
+    .map((jar) => jar.replace(/\.jar$/, ''));
   // the ConfigMaps of built-in objects are not rendered, and pods would wait for them
   const own = plan.components.map((each) => ownerName(plan, each));
   const template = podTemplate(path, plan, {
     ...rest,
     configs: component.configs?.filter(({ configMapName }) => !own.includes(configMapName)),
     environment,
-    farewell: farewell && { waitSeconds: farewell.waitSeconds, stopSeconds: farewell.stopSeconds, graceSeconds: farewell.graceSeconds },
+    farewell: farewell && {
+      waitSeconds: farewell.waitSeconds,
+      stopSeconds: farewell.stopSeconds,
+      graceSeconds: farewell.graceSeconds,
+    },
     ports: component.ports.filter(({ audience }) => audience === Audience.MONITORING),
     volumes: [
-      ...component.volumes ?? [],
+      ...(component.volumes ?? []),
       { name: 'log', path: LOG_PATH, durable: false },
-      ...leadsStandalone ? [UNUSED_LIBRARIES] : [],
+      ...(leadsStandalone ? [UNUSED_LIBRARIES] : []),
       // the entry point creates a folder for each plugin, and links the jar into it
       ...plugins.map((plugin, at) => ({ name: `plugin-${at}`, path: `${PLUGIN_PATH}/${plugin}`, durable: false })),
     ],

@@ -52,33 +52,78 @@ interface Told {
 }
 
 /** Returns the settings of a FlinkDeployment, sorted. @throws for settings that the operator's validator would reject */
-export function checkedSettings(path: string, { version, components: [leader, worker], keepsState, added }: Told): Record<string, string> {
+export function checkedSettings(
+  path: string,
+  { version, components: [leader, worker], keepsState, added }: Told,
+): Record<string, string> {
   const settings: Record<string, string> = { ...leader.settings, ...worker.settings, ...ports(worker.ports), ...added };
-  const refused = (key: string, expected: string, change: string): never => refuse({ path, what: `config['${key}']`, got: `'${settings[key]}'`, expected, change });
+  const refused = (key: string, expected: string, change: string): never =>
+    refuse({ path, what: `config['${key}']`, got: `'${settings[key]}'`, expected, change });
   const forbidden = FORBIDDEN.find((key) => settings[key] !== undefined);
-  if (forbidden) refused(forbidden, 'no value, because the operator derives it from the name and namespace of the FlinkDeployment', 'remove it');
+  if (forbidden) {
+    refused(
+      forbidden,
+      'no value, because the operator derives it from the name and namespace of the FlinkDeployment',
+      'remove it',
+    );
+  }
   const highlyAvailable = isHighlyAvailable(settings);
   if (settings[`${OPERATOR}deployment.rollback.enabled`] === 'true' && !highlyAvailable) {
-    refused(`${OPERATOR}deployment.rollback.enabled`, 'a processor with state, because rollbacks need the metadata of highly available leaders', 'declare state, or remove this setting');
+    refused(
+      `${OPERATOR}deployment.rollback.enabled`,
+      'a processor with state, because rollbacks need the metadata of highly available leaders',
+      'declare state, or remove this setting',
+    );
   }
-  if (settings[`${OPERATOR}cluster.health-check.enabled`] === 'true' && settings[`${OPERATOR}jm-deployment-recovery.enabled`] === 'false') {
-    refused(`${OPERATOR}cluster.health-check.enabled`, `${OPERATOR}jm-deployment-recovery.enabled: 'true', with which the operator restarts unhealthy clusters`, 'remove one of the two settings');
+  if (
+    settings[`${OPERATOR}cluster.health-check.enabled`] === 'true' &&
+    settings[`${OPERATOR}jm-deployment-recovery.enabled`] === 'false'
+  ) {
+    refused(
+      `${OPERATOR}cluster.health-check.enabled`,
+      `${OPERATOR}jm-deployment-recovery.enabled: 'true', with which the operator restarts unhealthy clusters`,
+      'remove one of the two settings',
+    );
   }
   if (keepsState && of(settings, CHECKPOINTS) === undefined) {
-    refuse({ path, what: 'state', got: 'no directory for checkpoints', expected: `${CHECKPOINTS[0]}, because a changed job could not restore its state without it`, change: 'declare state' });
+    refuse({
+      path,
+      what: 'state',
+      got: 'no directory for checkpoints',
+      expected: `${CHECKPOINTS[0]}, because a changed job could not restore its state without it`,
+      change: 'declare state',
+    });
   }
-  const needsSavepoints = ['periodic.savepoint.interval', 'job.upgrade.last-state.max.allowed.checkpoint.age', 'job.savepoint-on-deletion']
-    .map((key) => `${OPERATOR}${key}`).find((key) => settings[key] !== undefined && settings[key] !== 'false');
-  if (needsSavepoints && of(settings, SAVEPOINTS) === undefined) refused(needsSavepoints, `a directory for savepoints: ${SAVEPOINTS[0]}`, 'declare state, or remove this setting');
+  const needsSavepoints = [
+    'periodic.savepoint.interval',
+    'job.upgrade.last-state.max.allowed.checkpoint.age',
+    'job.savepoint-on-deletion',
+  ]
+    .map((key) => `${OPERATOR}${key}`)
+    .find((key) => settings[key] !== undefined && settings[key] !== 'false');
+  if (needsSavepoints && of(settings, SAVEPOINTS) === undefined) {
+    refused(needsSavepoints, `a directory for savepoints: ${SAVEPOINTS[0]}`, 'declare state, or remove this setting');
+  }
   if (leader.replicas > 1 && !highlyAvailable) {
-    refuse({ path, what: 'leaders', got: `${leader.replicas} without high availability`, expected: '1, or a processor with state, because a standby needs the stored metadata of the leader', change: 'declare state' });
+    refuse({
+      path,
+      what: 'leaders',
+      got: `${leader.replicas} without high availability`,
+      expected: '1, or a processor with state, because a standby needs the stored metadata of the leader',
+      change: 'declare state',
+    });
   }
   checkAutoscaler(settings, refused);
   if (majorOf(version) >= 2) {
     unnestRegion(settings);
     checkNesting(settings, refused);
   }
-  return Object.fromEntries(Object.keys(settings).filter((key) => !ELSEWHERE.includes(key)).sort().map((key) => [key, settings[key]]));
+  return Object.fromEntries(
+    Object.keys(settings)
+      .filter((key) => !ELSEWHERE.includes(key))
+      .sort()
+      .map((key) => [key, settings[key]]),
+  );
 }
 
 /** Renames the region of a store that also has an endpoint, whose key is a prefix of the region's. The plugin for S3 reads both names. */
@@ -93,11 +138,22 @@ function unnestRegion(settings: Record<string, string>): void {
  * JobManager.
  * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/flink-kubernetes-operator/src/main/java/org/apache/flink/kubernetes/kubeclient/decorators/FlinkConfMountDecorator.java
  */
-function checkNesting(settings: Record<string, string>, refused: (key: string, expected: string, change: string) => never): void {
+function checkNesting(
+  settings: Record<string, string>,
+  refused: (key: string, expected: string, change: string) => never,
+): void {
   for (const key of Object.keys(settings)) {
     const parts = key.split('.');
-    const outer = parts.map((_, at) => parts.slice(0, at).join('.')).find((name) => name !== '' && settings[name] !== undefined);
-    if (outer) refused(key, `no setting below '${outer}', which has a value, because the operator writes both as nested YAML`, 'remove one of them, or use an alternative name of the setting');
+    const outer = parts
+      .map((_, at) => parts.slice(0, at).join('.'))
+      .find((name) => name !== '' && settings[name] !== undefined);
+    if (outer) {
+      refused(
+        key,
+        `no setting below '${outer}', which has a value, because the operator writes both as nested YAML`,
+        'remove one of them, or use an alternative name of the setting',
+      );
+    }
   }
 }
 
@@ -106,8 +162,12 @@ function checkNesting(settings: Record<string, string>, refused: (key: string, e
  * others.
  */
 function ports(all: PortPlan[]): Record<string, string> {
-  const setting = (name: string, key: string) => all.filter((port) => port.name === name).map(({ number }) => [key, String(number)]);
-  return Object.fromEntries([...setting('data', 'taskmanager.data.port'), ...setting('query', 'metrics.internal.query-service.port')]);
+  const setting = (name: string, key: string) =>
+    all.filter((port) => port.name === name).map(({ number }) => [key, String(number)]);
+  return Object.fromEntries([
+    ...setting('data', 'taskmanager.data.port'),
+    ...setting('query', 'metrics.internal.query-service.port'),
+  ]);
 }
 
 const AUTOSCALER = 'job.autoscaler.';
@@ -128,10 +188,17 @@ export function isAutoscaled(settings: Record<string, string>): boolean {
   return settings[`${AUTOSCALER}enabled`] === 'true';
 }
 
-function checkAutoscaler(settings: Record<string, string>, refused: (key: string, expected: string, change: string) => never): void {
+function checkAutoscaler(
+  settings: Record<string, string>,
+  refused: (key: string, expected: string, change: string) => never,
+): void {
   if (!isAutoscaled(settings)) return;
   const target = Number(settings[`${AUTOSCALER}utilization.target`] ?? TARGET);
-  for (const [name, [least, most]] of Object.entries({ ...BOUNDS, 'utilization.max': [target, 1] as const, 'utilization.min': [0, target] as const })) {
+  for (const [name, [least, most]] of Object.entries({
+    ...BOUNDS,
+    'utilization.max': [target, 1] as const,
+    'utilization.min': [0, target] as const,
+  })) {
     const key = `${AUTOSCALER}${name}`;
     const got = settings[key];
     if (got === undefined || (got.trim() !== '' && Number(got) >= least && Number(got) <= most)) continue;

@@ -28,31 +28,43 @@ function stateFolder({ settings = {} }: ComponentPlan): string | undefined {
 export function guardFiles(plan: WorkloadPlan, leader: ComponentPlan, worker: ComponentPlan): Manifest[] {
   if (stateFolder(leader) === undefined) return [];
   const files = [...(worker.files ?? []).filter(({ name }) => name === FACTS_FILE), ...SCRIPTS.map(plainScript)];
-  return [{
-    apiVersion: 'v1',
-    kind: 'ConfigMap',
-    metadata: metadata(plan, partName(plan, GUARD), leader.name),
-    data: Object.fromEntries(files.map(({ name, content }) => [name, content])),
-  }];
+  return [
+    {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: metadata(plan, partName(plan, GUARD), leader.name),
+      data: Object.fromEntries(files.map(({ name, content }) => [name, content])),
+    },
+  ];
 }
 
 /** Adds the init container to the pod template of the JobManager. It has the variables and volumes of the JobManager, and so its access to the store. */
 export function withGuard(plan: WorkloadPlan, leader: ComponentPlan, template: any): any {
   const state = stateFolder(leader);
   if (state === undefined) return template;
-  const { containers: [main], initContainers = [], volumes = [] } = template.spec;
+  const {
+    containers: [main],
+    initContainers = [],
+    volumes = [],
+  } = template.spec;
   const { beginsWith, replacesState } = leader.program!;
-  const declared = beginsWith === undefined ? [] : [beginsWith, ...replacesState ? [leader.run!] : []];
+  const declared = beginsWith === undefined ? [] : [beginsWith, ...(replacesState ? [leader.run!] : [])];
   const { cpuMillis, cpuLimitMillis = cpuMillis, memoryBytes } = leader.resources;
   const guard = {
     name: GUARD,
     image: leader.image,
     command: ['bash', `${SCRIPTS_PATH}/guard-leader.sh`, state, plan.name, ...declared].map(literal),
-    env: [...main.env ?? [], { name: 'MEMBER_DIR', value: `/tmp/${GUARD}` }],
-    resources: limited(plan.site, resources({ cpuMillis, cpuLimitMillis, memoryBytes: Math.min(MEMORY_BYTES, memoryBytes) })),
+    env: [...(main.env ?? []), { name: 'MEMBER_DIR', value: `/tmp/${GUARD}` }],
+    resources: limited(
+      plan.site,
+      resources({ cpuMillis, cpuLimitMillis, memoryBytes: Math.min(MEMORY_BYTES, memoryBytes) }),
+    ),
     securityContext: main.securityContext,
     volumeMounts: [...main.volumeMounts, FLINK_CONFIG, { name: GUARD, mountPath: SCRIPTS_PATH, readOnly: true }],
   };
   const scripts = { name: GUARD, configMap: { name: partName(plan, GUARD) } };
-  return { ...template, spec: { ...template.spec, initContainers: [...initContainers, guard], volumes: [...volumes, scripts] } };
+  return {
+    ...template,
+    spec: { ...template.spec, initContainers: [...initContainers, guard], volumes: [...volumes, scripts] },
+  };
 }

@@ -6,14 +6,22 @@ import { majorOf, minorOf } from '../../../../core/props/version';
  * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/helm/flink-kubernetes-operator/crds/flinkdeployments.flink.apache.org-v1.yml
  * The CRD also allows versions before 1.15, but the operator's validator rejects them.
  */
-const FLINK_MINORS: Readonly<Record<string, readonly string[]>> = { '1.15.0': ['1.15', '1.16', '1.17', '1.18', '1.19', '1.20', '2.0', '2.1', '2.2'] };
+const FLINK_MINORS: Readonly<Record<string, readonly string[]>> = {
+  '1.15.0': ['1.15', '1.16', '1.17', '1.18', '1.19', '1.20', '2.0', '2.1', '2.2'],
+};
 
 /** Returns the version in the operator's notation: `v2_2`. @throws if the operator does not support the minor version */
 export function flinkVersion(path: string, operator: string, version: string): string {
   const minor = minorOf(version);
   const known = FLINK_MINORS[operator];
   if (known && !known.includes(minor)) {
-    refuse({ path, what: 'version', got: `flink ${version}`, expected: `a version that flink-operator ${operator} supports: ${known.join(', ')}`, change: `use Flink ${known[known.length - 1]} or another version of the operator, or remove operator` });
+    refuse({
+      path,
+      what: 'version',
+      got: `flink ${version}`,
+      expected: `a version that flink-operator ${operator} supports: ${known.join(', ')}`,
+      change: `use Flink ${known[known.length - 1]} or another version of the operator, or remove operator`,
+    });
   }
   return `v${minor.replace('.', '_')}`;
 }
@@ -27,8 +35,9 @@ export function checkStandalone(path: string, operator: string, version: string,
   refuse({
     path,
     what: 'operator',
-    problem: `the JobManager of Flink ${version} exits at startup with standalone: true and a state store, `
-      + `because flink-operator ${operator} passes --host, which Flink 2.0 removed (FLINK-40047)`,
+    problem:
+      `the JobManager of Flink ${version} exits at startup with standalone: true and a state store, ` +
+      `because flink-operator ${operator} passes --host, which Flink 2.0 removed (FLINK-40047)`,
     change: 'remove standalone from the operator, or use a later version of the operator',
   });
 }

@@ -8,12 +8,17 @@ const [KAFKA, TOPIC] = [`${GROUP}/Kafka`, `${GROUP}/KafkaTopic`];
 /** Returns the namespace and name of a Kafka resource, or of the one that a topic names. The name is empty if the topic names none. */
 export function clusterKey(object: KubeObject): string {
   const own = nameOf(object);
-  const { namespace = own.namespace ?? '', name = '' } = kindOf(object) === KAFKA ? own : at(object, 'spec', 'kafkaClusterRef') ?? {};
+  const { namespace = own.namespace ?? '', name = '' } =
+    kindOf(object) === KAFKA ? own : (at(object, 'spec', 'kafkaClusterRef') ?? {});
   return `${namespace}/${name}`;
 }
 
 const byKindAndCluster = once((objects: KubeObject[]) =>
-  indexed(objects.filter((object) => [KAFKA, TOPIC].includes(kindOf(object))), (object) => [`${kindOf(object)} ${clusterKey(object)}`]));
+  indexed(
+    objects.filter((object) => [KAFKA, TOPIC].includes(kindOf(object))),
+    (object) => [`${kindOf(object)} ${clusterKey(object)}`],
+  ),
+);
 
 /** Returns the Kafka resource of a topic, if `objects` contain it. */
 export function kafkaOf(topic: KubeObject, objects: KubeObject[]): KubeObject | undefined {
@@ -34,5 +39,5 @@ export function topicName(topic: KubeObject): string {
 export function brokersOf(kafka: KubeObject | undefined): Record<string, string> {
   const lines: unknown = at(kafka, 'spec', 'configOverrides', 'server');
   const pairs = (Array.isArray(lines) ? lines : []).map((line) => /^([^=]+)=(.*)$/.exec(String(line)));
-  return Object.fromEntries(pairs.flatMap((pair) => pair ? [[pair[1].trim(), pair[2].trim()]] : []));
+  return Object.fromEntries(pairs.flatMap((pair) => (pair ? [[pair[1].trim(), pair[2].trim()]] : [])));
 }

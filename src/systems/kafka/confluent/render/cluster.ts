@@ -22,8 +22,12 @@ export function confluentCluster(path: string, plan: WorkloadPlan, operator: Ope
   const [controllers, brokers] = [CONTROLLER, BROKER].map((part) => plan.components.find(({ name }) => name === part)!);
   return [
     // unlike those of built-in objects, they don't disable the token, because the operator's init container uses it
-    ...plan.components.map(({ name }) => ({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadata(plan, serviceAccountName(plan, name), name) })),
-    ...hasRacks(plan) ? componentRoles(plan, { ...brokers, permissions: RACK_PERMISSIONS }) : [],
+    ...plan.components.map(({ name }) => ({
+      apiVersion: 'v1',
+      kind: 'ServiceAccount',
+      metadata: metadata(plan, serviceAccountName(plan, name), name),
+    })),
+    ...(hasRacks(plan) ? componentRoles(plan, { ...brokers, permissions: RACK_PERMISSIONS }) : []),
     networkPolicy(plan, operator.namespaceName),
     kraftController(path, plan, controllers, operator),
     kafka(path, plan, brokers, operator),
@@ -41,7 +45,9 @@ function hasRacks({ site }: WorkloadPlan): boolean {
 function kraftController(path: string, plan: WorkloadPlan, controllers: ComponentPlan, operator: Operator): Manifest {
   return memberResource(path, plan, controllers, operator, 'KRaftController', {
     clusterID: clusterId(plan, controllers),
-    listeners: isSecured(plan) ? { controller: mutualTls(), replication: { enabled: true, ...mutualTls() } } : undefined,
+    listeners: isSecured(plan)
+      ? { controller: mutualTls(), replication: { enabled: true, ...mutualTls() } }
+      : undefined,
   });
 }
 
@@ -58,17 +64,25 @@ function kafka(path: string, plan: WorkloadPlan, brokers: ComponentPlan, operato
   const clusterRef = { name: partName(plan, CONTROLLER) };
   return memberResource(path, plan, brokers, operator, 'Kafka', {
     rackAssignment: hasRacks(plan) ? { nodeLabels: [plan.site.zoneLabel] } : undefined,
-    ...!isSecured(plan) ? { dependencies: { kRaftController: { clusterRef } } } : {
-      dependencies: { kRaftController: { clusterRef, controllerListener: mutualTls() }, kafkaRest: restClient(plan, brokersHost(plan)) },
-      // the operator opens all three, without authentication unless they are configured
-      listeners: { external: mutualTls(), internal: mutualTls(), replication: mutualTls() },
-      services: { kafkaRest: mutualTls() },
-    },
+    ...(!isSecured(plan)
+      ? { dependencies: { kRaftController: { clusterRef } } }
+      : {
+          dependencies: {
+            kRaftController: { clusterRef, controllerListener: mutualTls() },
+            kafkaRest: restClient(plan, brokersHost(plan)),
+          },
+          // the operator opens all three, without authentication unless they are configured
+          listeners: { external: mutualTls(), internal: mutualTls(), replication: mutualTls() },
+          services: { kafkaRest: mutualTls() },
+        }),
   });
 }
 
 /** The Service of built-in objects, without the port for passwords. It uses a port number, because the operator's ports have other names. */
 function clientService(path: string, plan: WorkloadPlan): Manifest {
-  const [service] = clientServices(path, { ...plan, endpoints: plan.endpoints.filter(({ port }) => port === CLIENTS.port) });
+  const [service] = clientServices(path, {
+    ...plan,
+    endpoints: plan.endpoints.filter(({ port }) => port === CLIENTS.port),
+  });
   return { ...service, spec: { ...service.spec, ports: [{ ...service.spec.ports[0], targetPort: PORTS.external }] } };
 }

@@ -28,8 +28,16 @@ export function releaseOf({ version }: WorkloadPlan): string {
 export function checkVersion(path: string, plan: WorkloadPlan): void {
   const release = releaseOf(plan);
   if (PLATFORMS[release] === undefined) {
-    const known = Object.entries(PLATFORMS).map(([kafka, platform]) => `${kafka} (${platform})`).join(', ');
-    refuse({ path, what: 'version', got: `kafka ${plan.version}`, expected: `a release with a known Confluent Platform: ${known}`, change: 'write version: KafkaVersion.V4_3_1' });
+    const known = Object.entries(PLATFORMS)
+      .map(([kafka, platform]) => `${kafka} (${platform})`)
+      .join(', ');
+    refuse({
+      path,
+      what: 'version',
+      got: `kafka ${plan.version}`,
+      expected: `a release with a known Confluent Platform: ${known}`,
+      change: 'write version: KafkaVersion.V4_3_1',
+    });
   }
   const image = declaredImage(plan);
   if (image === undefined || isPending(image) || kafkaIn(image) === release) return;
@@ -43,7 +51,10 @@ export function checkVersion(path: string, plan: WorkloadPlan): void {
 }
 
 /** Returns the images of the members. The tag of the init container is the operator's version. */
-export function memberImages(plan: WorkloadPlan, operatorVersion: string): { readonly application: string; readonly init: string } {
+export function memberImages(
+  plan: WorkloadPlan,
+  operatorVersion: string,
+): { readonly application: string; readonly init: string } {
   const registry = registryOf(plan);
   return {
     application: declaredImage(plan) ?? imageName(IMAGES.confluentServer, registry, PLATFORMS[releaseOf(plan)]),

@@ -36,14 +36,26 @@ export interface Operator {
  * Renders a Kafka or a KRaftController, with the fields that both kinds have. The operator names its StatefulSet and headless Service after the
  * resource. With the name `<cluster>-<component>`, the pods therefore have the DNS names in the library's certificates.
  */
-export function memberResource(path: string, plan: WorkloadPlan, component: ComponentPlan, operator: Operator, kind: string, own: Fields): Manifest {
-  const { name, replicas, resources: { heapBytes }, pod } = component;
+export function memberResource(
+  path: string,
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  operator: Operator,
+  kind: string,
+  own: Fields,
+): Manifest {
+  const {
+    name,
+    replicas,
+    resources: { heapBytes },
+    pod,
+  } = component;
   const [volume] = component.volumes!;
   const storageClass = volume.storageClass ?? plan.site.storageClass;
   const budget = plan.budgets.find(({ components }) => components.includes(name));
   const secured = isSecured(plan);
   // the operator deletes the claims with the resource, so retaining them means that GitOps tools must not delete the resource
-  const annotations = { [UNPROVEN_ANNOTATION]: operator.name, ...volume.retain === false ? {} : KEPT };
+  const annotations = { [UNPROVEN_ANNOTATION]: operator.name, ...(volume.retain === false ? {} : KEPT) };
   return {
     apiVersion: API_VERSION,
     kind,
@@ -51,7 +63,10 @@ export function memberResource(path: string, plan: WorkloadPlan, component: Comp
     spec: {
       authorization: secured ? { superUsers: plan.certificates.map(principalOf), type: 'simple' } : undefined,
       configOverrides: {
-        jvm: heapBytes === undefined ? undefined : ['-Xms', '-Xmx'].map((option) => `${option}${Math.floor(heapBytes / 2 ** 20)}m`),
+        jvm:
+          heapBytes === undefined
+            ? undefined
+            : ['-Xms', '-Xmx'].map((option) => `${option}${Math.floor(heapBytes / 2 ** 20)}m`),
         server: serverSettings(path, plan, component),
       },
       dataVolumeCapacity: bytes(volume.bytes!),
@@ -76,7 +91,10 @@ function podTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan)
   return {
     affinity: withNodeSelector(affinity(plan, component), nodeSelector),
     annotations: podAnnotations(path, name, scrapeAnnotationsOf(plan, PORTS.metrics), pod),
-    envVars: orNone([...Object.entries(pod?.environment ?? {}).map(([key, value]) => ({ name: key, value })), ...addedSecretVariables(pod)]),
+    envVars: orNone([
+      ...Object.entries(pod?.environment ?? {}).map(([key, value]) => ({ name: key, value })),
+      ...addedSecretVariables(pod),
+    ]),
     labels: podLabels(path, name, selector(plan, name), pod),
     podSecurityContext: podSecurity(path, plan.site, name, user),
     priorityClassName,

@@ -15,17 +15,24 @@ const PORT_NAME = 'prometheus';
 export function exporter(plan: WorkloadPlan): Fields | undefined {
   if (!plan.monitoring) return undefined;
   const { objectNames, rules } = exporterSettings(clusterOf(plan));
-  return { prometheus: { rules: rules.map((rule) => ({ ...rule, cache: true, valueFactor: 1 })), whitelist: objectNames } };
+  return {
+    prometheus: { rules: rules.map((rule) => ({ ...rule, cache: true, valueFactor: 1 })), whitelist: objectNames },
+  };
 }
 
 /** Renders the objects for scraping, alerts and the dashboard. */
 export function monitoringObjects(plan: WorkloadPlan): Manifest[] {
   const { monitoring, components } = plan;
   if (!monitoring) return [];
-  const members = selectorOf(plan, components.map(({ name }) => name));
+  const members = selectorOf(
+    plan,
+    components.map(({ name }) => name),
+  );
   return [
-    ...monitoring.scrape.way === ScrapeWay.POD_MONITOR ? [podMonitorOf(plan, monitoring.scrape, PORT_NAME, members)] : [],
-    ...monitoring.alerts.length > 0 ? [alertRules(plan, monitoring)] : [],
-    ...monitoring.dashboard ? [dashboardMap(plan, monitoring.dashboard)] : [],
+    ...(monitoring.scrape.way === ScrapeWay.POD_MONITOR
+      ? [podMonitorOf(plan, monitoring.scrape, PORT_NAME, members)]
+      : []),
+    ...(monitoring.alerts.length > 0 ? [alertRules(plan, monitoring)] : []),
+    ...(monitoring.dashboard ? [dashboardMap(plan, monitoring.dashboard)] : []),
   ];
 }

@@ -11,7 +11,12 @@ import { OPERATOR_LABELS } from '../values';
  * each. Grants add policies for clients. Only this policy keeps clients from the Admin REST API, which accepts their certificates too.
  */
 export function networkPolicy(plan: WorkloadPlan, operatorNamespace: string): Manifest {
-  const members = { podSelector: selectorOf(plan, plan.components.map(({ name }) => name)) };
+  const members = {
+    podSelector: selectorOf(
+      plan,
+      plan.components.map(({ name }) => name),
+    ),
+  };
   const rule = (peer: object, port: number) => ({ from: [peer], ports: [{ port, protocol: 'TCP' }] });
   return {
     apiVersion: 'networking.k8s.io/v1',
@@ -22,7 +27,7 @@ export function networkPolicy(plan: WorkloadPlan, operatorNamespace: string): Ma
       ingress: [
         { from: [members, { ...namespacePeer(operatorNamespace), podSelector: { matchLabels: OPERATOR_LABELS } }] },
         rule({ podSelector: { matchLabels: selector(plan, plan.tasks[0].job!) } }, PORTS.internal),
-        ...plan.monitoring ? [rule(namespacePeer(plan.monitoring.collectorNamespace), PORTS.metrics)] : [],
+        ...(plan.monitoring ? [rule(namespacePeer(plan.monitoring.collectorNamespace), PORTS.metrics)] : []),
       ],
       policyTypes: ['Ingress'],
     },

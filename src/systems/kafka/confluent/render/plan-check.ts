@@ -24,44 +24,88 @@ const OPERATOR_KEYS = ['app', 'type', 'clusterId', 'confluent-platform'];
 /** Rejects parts of a plan that Confluent for Kubernetes does not support, or for which its behaviour is not known. */
 export function checkPlan(path: string, plan: WorkloadPlan): void {
   if (plan.system !== 'kafka') {
-    refuse({ path, what: 'operator', got: `confluent for ${plan.system}`, expected: 'kafka', change: 'remove operator, or use one that supports the system' });
+    refuse({
+      path,
+      what: 'operator',
+      got: `confluent for ${plan.system}`,
+      expected: 'kafka',
+      change: 'remove operator, or use one that supports the system',
+    });
   }
   const reject = (what: string, problem: string, change = `remove ${what}`) => refuse({ path, what, problem, change });
   checkSecretNames(path, plan);
   checkNames(path, plan);
   checkVersion(path, plan);
   const brokers = plan.components.find(({ name }) => name === BROKER)!;
-  const { replicas: voters } = plan.components.find(({ name }) => name === CONTROLLER)
-    ?? reject('combined', 'Confluent for Kubernetes runs controllers and brokers in separate pods');
+  const { replicas: voters } =
+    plan.components.find(({ name }) => name === CONTROLLER) ??
+    reject('combined', 'Confluent for Kubernetes runs controllers and brokers in separate pods');
   if (brokers.replicas < LEAST_BROKERS) {
-    reject('replicas', `Confluent for Kubernetes needs at least ${LEAST_BROKERS} brokers for its own topics`, `write replicas: ${LEAST_BROKERS}`);
+    reject(
+      'replicas',
+      `Confluent for Kubernetes needs at least ${LEAST_BROKERS} brokers for its own topics`,
+      `write replicas: ${LEAST_BROKERS}`,
+    );
   }
   if (voters < LEAST_CONTROLLERS || voters % 2 === 0) {
     const enough = Math.max(LEAST_CONTROLLERS, voters + 1);
-    reject('controllers', `Confluent for Kubernetes needs an odd number of at least ${LEAST_CONTROLLERS} controllers`, `write controllers: ${enough}`);
+    reject(
+      'controllers',
+      `Confluent for Kubernetes needs an odd number of at least ${LEAST_CONTROLLERS} controllers`,
+      `write controllers: ${enough}`,
+    );
   }
   if (plan.stateVersion !== releaseOf(plan)) {
-    reject('metadataVersion', 'Confluent for Kubernetes has no field for it, and keeps the metadata version during an upgrade until you raise it');
+    reject(
+      'metadataVersion',
+      'Confluent for Kubernetes has no field for it, and keeps the metadata version during an upgrade until you raise it',
+    );
   }
   if (plan.endpoints.some(({ exposure }) => exposure)) {
-    reject('externalAccess', 'the library does not support it with Confluent for Kubernetes', 'remove externalAccess, or use built-in objects or Strimzi');
+    reject(
+      'externalAccess',
+      'the library does not support it with Confluent for Kubernetes',
+      'remove externalAccess, or use built-in objects or Strimzi',
+    );
   }
   if (plan.builtinOptions?.includes('memberSubjects')) {
-    reject('memberSubjects', 'the library does not support it with Confluent for Kubernetes', `remove it, and issue the certificates for subjects such as CN=${plan.name}-${BROKER},O=${plan.namespaceName}`);
+    reject(
+      'memberSubjects',
+      'the library does not support it with Confluent for Kubernetes',
+      `remove it, and issue the certificates for subjects such as CN=${plan.name}-${BROKER},O=${plan.namespaceName}`,
+    );
   }
-  if (plan.spread?.piecesAtOnce !== spread(path).piecesAtOnce) reject('rebalance.partitionsAtOnce', 'Self-Balancing decides how many partitions it moves at once');
+  if (plan.spread?.piecesAtOnce !== spread(path).piecesAtOnce) {
+    reject('rebalance.partitionsAtOnce', 'Self-Balancing decides how many partitions it moves at once');
+  }
   if (brokers.draining?.length) {
-    reject('draining', 'Self-Balancing would move partitions back to drained brokers', 'remove draining, and empty the brokers with kafka-remove-brokers before you reduce replicas');
+    reject(
+      'draining',
+      'Self-Balancing would move partitions back to drained brokers',
+      'remove draining, and empty the brokers with kafka-remove-brokers before you reduce replicas',
+    );
   }
-  if (brokers.drainsFirst) reject('guards.scaleIn', 'it needs draining, which is not supported with Confluent for Kubernetes');
-  if (brokers.guardedRollout) reject('guards.rollout', 'Confluent for Kubernetes already delays a restart while partitions are under-replicated');
-  if (!brokers.volumes![0].durable) reject('storage', 'Confluent for Kubernetes supports only persistent volumes', 'write storage: DataStorage.persistent()');
+  if (brokers.drainsFirst) {
+    reject('guards.scaleIn', 'it needs draining, which is not supported with Confluent for Kubernetes');
+  }
+  if (brokers.guardedRollout) {
+    reject('guards.rollout', 'Confluent for Kubernetes already delays a restart while partitions are under-replicated');
+  }
+  if (!brokers.volumes![0].durable) {
+    reject(
+      'storage',
+      'Confluent for Kubernetes supports only persistent volumes',
+      'write storage: DataStorage.persistent()',
+    );
+  }
   checkPods(path, brokers);
   checkReferences(path, plan);
 }
 
 function checkSecretNames(path: string, plan: WorkloadPlan): void {
-  for (const { name, secretName } of plan.certificates.filter((certificate) => [BROKER, CONTROLLER].includes(certificate.name))) {
+  for (const { name, secretName } of plan.certificates.filter((certificate) =>
+    [BROKER, CONTROLLER].includes(certificate.name),
+  )) {
     const excess = secretName.length - LONGEST_SECRET;
     if (excess <= 0) continue;
     const derived = secretName === tlsSecret({ name: plan.name, namespaceName: plan.namespaceName }, name);
@@ -77,13 +121,33 @@ function checkSecretNames(path: string, plan: WorkloadPlan): void {
 
 function checkPods(path: string, { pod }: ComponentPlan): void {
   if (pod?.sidecars?.length) {
-    refuse({ path, what: 'pods.sidecars', problem: "the pod templates of Confluent's resources have no additional containers", change: 'remove them, or use built-in objects' });
+    refuse({
+      path,
+      what: 'pods.sidecars',
+      problem: "the pod templates of Confluent's resources have no additional containers",
+      change: 'remove them, or use built-in objects',
+    });
   }
   if (variableNames(pod).includes('KAFKA_HEAP_OPTS')) {
-    refuse({ path, what: 'pods.environment', problem: 'KAFKA_HEAP_OPTS conflicts with the heap that the library checks against the memory limit', change: 'remove KAFKA_HEAP_OPTS' });
+    refuse({
+      path,
+      what: 'pods.environment',
+      problem: 'KAFKA_HEAP_OPTS conflicts with the heap that the library checks against the memory limit',
+      change: 'remove KAFKA_HEAP_OPTS',
+    });
   }
-  const label = Object.keys(pod?.labels ?? {}).find((key) => OPERATOR_KEYS.includes(key) || key.startsWith(`${GROUP}/`));
-  if (label !== undefined) refuse({ path, what: 'pods.labels', got: label, expected: 'no labels that Confluent for Kubernetes sets itself', change: 'use another key' });
+  const label = Object.keys(pod?.labels ?? {}).find(
+    (key) => OPERATOR_KEYS.includes(key) || key.startsWith(`${GROUP}/`),
+  );
+  if (label !== undefined) {
+    refuse({
+      path,
+      what: 'pods.labels',
+      got: label,
+      expected: 'no labels that Confluent for Kubernetes sets itself',
+      change: 'use another key',
+    });
+  }
 }
 
 /** Kubernetes allows dots in these names, but Confluent's CRDs don't. */
@@ -95,6 +159,12 @@ function checkReferences(path: string, { components, certificates, site }: Workl
   ];
   for (const [what = '', name] of references) {
     if (name === undefined || isNamespaceName(name)) continue;
-    refuse({ path, what, got: `'${name}'`, expected: "a name of at most 63 characters without dots, which Confluent's CRDs require", change: 'use an object with such a name' });
+    refuse({
+      path,
+      what,
+      got: `'${name}'`,
+      expected: "a name of at most 63 characters without dots, which Confluent's CRDs require",
+      change: 'use an object with such a name',
+    });
   }
 }

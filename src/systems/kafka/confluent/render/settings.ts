@@ -11,32 +11,55 @@ const THROTTLE = 'confluent.balancer.throttle.bytes.per.second';
 const JMX_REPORTER = 'org.apache.kafka.common.metrics.JmxReporter';
 
 /** The authorizer of built-in objects, which Confluent's examples name for ACLs with KRaft too. */
-const AUTHORIZER = { 'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer', 'allow.everyone.if.no.acl.found': 'false' };
+const AUTHORIZER = {
+  'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+  'allow.everyone.if.no.acl.found': 'false',
+};
 
 /** Returns the settings of a member as lines of a properties file. */
 export function serverSettings(path: string, plan: WorkloadPlan, { settings = {} }: ComponentPlan): string[] {
   checkSettings(path, settings);
   const { spread } = plan;
   const throttle = spread && !spread.bytesPerSecondIsDefault && { [THROTTLE]: String(spread.bytesPerSecond) };
-  if (throttle && THROTTLE in settings) refuse({ path, what: `config['${THROTTLE}']`, problem: 'rebalance.bytesPerSecond sets it too', change: 'remove one of them' });
-  return propertiesFile({ ...throttle, ...settings, ...isSecured(plan) ? AUTHORIZER : {} }).split('\n').slice(0, -1);
+  if (throttle && THROTTLE in settings) {
+    refuse({
+      path,
+      what: `config['${THROTTLE}']`,
+      problem: 'rebalance.bytesPerSecond sets it too',
+      change: 'remove one of them',
+    });
+  }
+  return propertiesFile({ ...throttle, ...settings, ...(isSecured(plan) ? AUTHORIZER : {}) })
+    .split('\n')
+    .slice(0, -1);
 }
 
 function checkSettings(path: string, settings: Record<string, string>): void {
   const reserved = Object.keys(settings).find((key) => RESERVED.some((prefix) => key.startsWith(prefix)));
   if (reserved !== undefined) {
-    refuse({ path, what: `config['${reserved}']`, problem: 'the operator configures the Admin REST API, through which it manages topics', change: 'remove it' });
+    refuse({
+      path,
+      what: `config['${reserved}']`,
+      problem: 'the operator configures the Admin REST API, through which it manages topics',
+      change: 'remove it',
+    });
   }
   const placement = Object.keys(settings).find((key) => /^confluent\..*placement\.constraints$/.test(key));
   if (placement !== undefined) {
-    refuse({ path, what: `config['${placement}']`, problem: 'it replaces the number of copies and their zones, on which the guarantees depend', change: 'remove it' });
+    refuse({
+      path,
+      what: `config['${placement}']`,
+      problem: 'it replaces the number of copies and their zones, on which the guarantees depend',
+      change: 'remove it',
+    });
   }
   if ('confluent.license' in settings) {
     refuse({
       path,
       what: "config['confluent.license']",
       problem: 'it would write the licence into the manifests',
-      change: 'remove it, and write licenseSecret in ConfluentOperator, or globalLicense: true in ConfluentOperator.existing()',
+      change:
+        'remove it, and write licenseSecret in ConfluentOperator, or globalLicense: true in ConfluentOperator.existing()',
     });
   }
   const reporters = settings['metric.reporters'];

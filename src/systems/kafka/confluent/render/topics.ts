@@ -23,7 +23,11 @@ export function restClass(plan: WorkloadPlan): Manifest {
     spec: {
       kafkaClusterRef: { name: partName(plan, BROKER) },
       kafkaRest: isSecured(plan)
-        ? { authentication: { type: 'mtls' }, endpoint: `https://${address}`, tls: { secretRef: secretOf(plan, ADMIN) } }
+        ? {
+            authentication: { type: 'mtls' },
+            endpoint: `https://${address}`,
+            tls: { secretRef: secretOf(plan, ADMIN) },
+          }
         : { endpoint: `http://${address}` },
     },
   };

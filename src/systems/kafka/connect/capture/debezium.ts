@@ -23,20 +23,43 @@ export function hasDebezium(path: string, what: string, plugins: ConnectPlugin[]
   const own = plugins.find(({ url }) => /debezium-connector-postgres[^/]*$/.test(url));
   const version = own && /debezium-connector-postgres\w*-(\d+\.\d+)[^/]*$/.exec(own.url)?.[1];
   if (version !== undefined && compareMinors(version, OLDEST) < 0) {
-    refuse({ path, what, problem: `plugins has Debezium ${version}, which can lose changes when it restarts`, change: `use ${OLDEST} or later, or remove the plugin to get ${VERSION}` });
+    refuse({
+      path,
+      what,
+      problem: `plugins has Debezium ${version}, which can lose changes when it restarts`,
+      change: `use ${OLDEST} or later, or remove the plugin to get ${VERSION}`,
+    });
   }
   return own !== undefined;
 }
 
 export const OWNED_BY_CAPTURE: OwnedSettings = [
   [/^slot\.drop\.on\.stop$/, 'each restart would lose the changes until the next start'],
-  [/^(offset\.mismatch\.strategy|(internal\.)?slot\.seek\..*|(internal\.)?log\.position\.check\.enable)$/, 'the connector could skip missing changes instead of failing'],
-  [/^(errors\.tolerance|event\.(processing|deserialization)\.failure\.handling\.mode)$/, 'the connector could skip changes instead of failing'],
-  [/^(lsn\.flush\.mode|flush\.lsn\.source|heartbeat\.action\.query|message\.prefix\..*)$/, 'the slot must advance exactly as far as Kafka has the changes'],
-  [/^(slot\.(name|failover)|publication\..*|plugin\.name)$/, 'the database keeps a slot and a publication for the capture'],
+  [
+    /^(offset\.mismatch\.strategy|(internal\.)?slot\.seek\..*|(internal\.)?log\.position\.check\.enable)$/,
+    'the connector could skip missing changes instead of failing',
+  ],
+  [
+    /^(errors\.tolerance|event\.(processing|deserialization)\.failure\.handling\.mode)$/,
+    'the connector could skip changes instead of failing',
+  ],
+  [
+    /^(lsn\.flush\.mode|flush\.lsn\.source|heartbeat\.action\.query|message\.prefix\..*)$/,
+    'the slot must advance exactly as far as Kafka has the changes',
+  ],
+  [
+    /^(slot\.(name|failover)|publication\..*|plugin\.name)$/,
+    'the database keeps a slot and a publication for the capture',
+  ],
   [/^database\.(hostname|port|user|password|dbname|ssl.*)$/, 'it follows from database'],
-  [/^((table|schema)\.(in|ex)clude\.list|topic\.(prefix|delimiter|naming\.strategy|heartbeat\..*|creation\..*)|provide\.transaction\.metadata)$/, 'the topics follow from tables'],
-  [/^(exactly\.once\.support|transaction\.boundary|producer\.override\.(acks|enable\.idempotence))$/, 'it follows from guarantees.delivery'],
+  [
+    /^((table|schema)\.(in|ex)clude\.list|topic\.(prefix|delimiter|naming\.strategy|heartbeat\..*|creation\..*)|provide\.transaction\.metadata)$/,
+    'the topics follow from tables',
+  ],
+  [
+    /^(exactly\.once\.support|transaction\.boundary|producer\.override\.(acks|enable\.idempotence))$/,
+    'it follows from guarantees.delivery',
+  ],
 ];
 
 /** The modes with which a connector that has a position but no slot fails. */
@@ -46,17 +69,28 @@ const SNAPSHOT_MODES = ['initial', 'no_data'];
  * A stopping server waits until each reader has confirmed the whole log, which Debezium does not do for the records after the last commit. It only gives up when
  * its next heartbeat fails. So this time is added to each switchover and restart, in which the database accepts no writes.
  */
-const HEARTBEAT_MILLIS = 2000, LONG_HEARTBEAT_MILLIS = 10_000;
+const HEARTBEAT_MILLIS = 2000,
+  LONG_HEARTBEAT_MILLIS = 10_000;
 
 /** @throws for values that hide a lost slot, or that let the slot of a quiet table keep all log */
 export function checkCaptureValues(path: string, what: string, config: Record<string, string>): void {
   const { 'snapshot.mode': mode = 'initial', 'heartbeat.interval.ms': heartbeat = '1' } = config;
   if (!SNAPSHOT_MODES.includes(mode.toLowerCase())) {
     const problem = `with '${mode}', changes can be missing without a failure`;
-    refuse({ path, what: `${what}.config['snapshot.mode']`, problem, change: "write 'initial' or 'no_data', and use snapshotAgain after a slot was lost" });
+    refuse({
+      path,
+      what: `${what}.config['snapshot.mode']`,
+      problem,
+      change: "write 'initial' or 'no_data', and use snapshotAgain after a slot was lost",
+    });
   }
   if (!(Number(heartbeat) > 0)) {
-    refuse({ path, what: `${what}.config['heartbeat.interval.ms']`, problem: 'without heartbeats, the slot of quiet tables keeps the log until it is lost', change: 'remove it' });
+    refuse({
+      path,
+      what: `${what}.config['heartbeat.interval.ms']`,
+      problem: 'without heartbeats, the slot of quiet tables keeps the log until it is lost',
+      change: 'remove it',
+    });
   }
   if (Number(heartbeat) > LONG_HEARTBEAT_MILLIS) {
     const problem = `a stopping server waits for the next heartbeat, so each switchover or restart may block writes for ${Math.ceil(Number(heartbeat) / 1000)} s longer`;
@@ -84,7 +118,15 @@ export function heartbeatTopic(prefix: string): string {
 }
 
 /** Returns the settings of a capture. */
-export function debeziumSettings({ prefix, tables, connection, passwordPath, trustPath, exactlyOnce, compacted }: Captured): Record<string, string> {
+export function debeziumSettings({
+  prefix,
+  tables,
+  connection,
+  passwordPath,
+  trustPath,
+  exactlyOnce,
+  compacted,
+}: Captured): Record<string, string> {
   return {
     ...JSON_CONVERTERS,
     'connector.class': DEBEZIUM_CLASS,
@@ -116,6 +158,6 @@ export function debeziumSettings({ prefix, tables, connection, passwordPath, tru
     'decimal.handling.mode': 'string',
     // By default the queue holds 8,192 changes of any size.
     'max.queue.size.in.bytes': String(32 * 1024 * 1024),
-    ...exactlyOnce && { 'exactly.once.support': 'required' },
+    ...(exactlyOnce && { 'exactly.once.support': 'required' }),
   };
 }

@@ -22,10 +22,22 @@ export class KafkaCapture {
     const call = { path: scope.node.path, what: `addCapture('${name}')` };
     const { database, topicOptions = { partitions: 1 }, wholeRows = false, snapshotAgain, suspended } = options;
     const tables = checkedTables(call, options.tables);
-    const run = snapshotAgain === undefined ? undefined : word(call.path, `${call.what}.snapshotAgain`, snapshotAgain, 'lost-2026-12');
+    const run =
+      snapshotAgain === undefined
+        ? undefined
+        : word(call.path, `${call.what}.snapshotAgain`, snapshotAgain, 'lost-2026-12');
     const config = userSettings(home, call.what, options, [...OWNED_BY_CAPTURE, ...OF_OPTIONS]);
     checkCaptureValues(call.path, call.what, config);
-    const connection = database._connectCapture({ ...call, name: `${connectName}-${name}`, run, tables, wholeRows, peer: scope, chart: Chart.of(scope), namespaceName });
+    const connection = database._connectCapture({
+      ...call,
+      name: `${connectName}-${name}`,
+      run,
+      tables,
+      wholeRows,
+      peer: scope,
+      chart: Chart.of(scope),
+      namespaceName,
+    });
     const absence = checkedAbsence(call, options, connection.keptBytes);
     const topics = new WrittenTopics(home, call.what, `the capture ${name}`);
     for (const table of tables) topics.add(table, `${name}.${table}`, topicOptions);
@@ -40,7 +52,9 @@ export class KafkaCapture {
       compacted: /compact/.test(topicOptions.config?.['cleanup.policy'] ?? ''),
     });
     const connectorName = run === undefined ? name : `${name}-${run}`;
-    if (!connection.isReplica) home.add({ name: connectorName, settings: { ...settings, ...topics.producerSettings, ...config }, suspended });
+    if (!connection.isReplica) {
+      home.add({ name: connectorName, settings: { ...settings, ...topics.producerSettings, ...config }, suspended });
+    }
     return new KafkaCapture(connectorName, connection.slot, absence, topics);
   }
 
@@ -70,29 +84,55 @@ interface Call {
 
 function checkedTables({ path, what: call }: Call, tables: string[]): string[] {
   const what = `${call}.tables`;
-  if (!Array.isArray(tables) || tables.length === 0) refuse({ path, what, got: shown(tables), expected: 'a list of tables', change: "write tables: ['public.orders']" });
+  if (!Array.isArray(tables) || tables.length === 0) {
+    refuse({ path, what, got: shown(tables), expected: 'a list of tables', change: "write tables: ['public.orders']" });
+  }
   tables.forEach((table, at) => {
     if (typeof table !== 'string' || !TABLE.test(table)) {
       const change = `write 'public.${/^\w+$/.test(table) ? table : 'orders'}'`;
-      refuse({ path, what, got: shown(table), expected: 'a schema and a table of letters, digits and underscores, without quotes or patterns', change });
+      refuse({
+        path,
+        what,
+        got: shown(table),
+        expected: 'a schema and a table of letters, digits and underscores, without quotes or patterns',
+        change,
+      });
     }
     // Debezium ignores the case when it selects tables.
-    if (tables.findIndex((other) => other.toLowerCase() === table.toLowerCase()) < at) refuse({ path, what, problem: `'${table}' is named twice`, change: 'remove one' });
+    if (tables.findIndex((other) => other.toLowerCase() === table.toLowerCase()) < at) {
+      refuse({ path, what, problem: `'${table}' is named twice`, change: 'remove one' });
+    }
   });
   return [...tables].sort();
 }
 
 function checkedAbsence({ path, what }: Call, options: KafkaCaptureOptions, keptBytes: number): Duration {
-  const rate = required(path, `${what}.logPerSecond`, options.logPerSecond ?? Size.mebibytes(1), 'toKibibytes', 'Size.mebibytes(1)').toKibibytes() * 1024;
-  if (!(rate > 0)) refuse({ path, what: `${what}.logPerSecond`, got: '0', expected: 'more than 0', change: 'write logPerSecond: Size.mebibytes(1)' });
+  const rate =
+    required(
+      path,
+      `${what}.logPerSecond`,
+      options.logPerSecond ?? Size.mebibytes(1),
+      'toKibibytes',
+      'Size.mebibytes(1)',
+    ).toKibibytes() * 1024;
+  if (!(rate > 0)) {
+    refuse({
+      path,
+      what: `${what}.logPerSecond`,
+      got: '0',
+      expected: 'more than 0',
+      change: 'write logPerSecond: Size.mebibytes(1)',
+    });
+  }
   const seconds = Math.floor(keptBytes / rate);
-  const wanted = options.longestAbsence && wholeSeconds(path, `${what}.longestAbsence`, options.longestAbsence, 'Duration.hours(8)');
+  const wanted =
+    options.longestAbsence && wholeSeconds(path, `${what}.longestAbsence`, options.longestAbsence, 'Duration.hours(8)');
   if (wanted !== undefined && wanted > seconds) {
     refuse({
       path,
       what: `${what}.longestAbsence`,
       problem: `the server of ${options.database.flowName} keeps the log of only ${Math.floor(seconds / 60)} minutes, at ${rate / 1024} KiB a second`,
-      change: `give it a volume of ${Math.ceil(4 * wanted * rate / GIB)} GiB and no max_slot_wal_keep_size, or lower longestAbsence`,
+      change: `give it a volume of ${Math.ceil((4 * wanted * rate) / GIB)} GiB and no max_slot_wal_keep_size, or lower longestAbsence`,
     });
   }
   return Duration.seconds(seconds);

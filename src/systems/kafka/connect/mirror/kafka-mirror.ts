@@ -29,7 +29,8 @@ export interface KafkaMirrorOptions extends CommonConnectorOptions {
 }
 
 /** Settings of a topic that depend on the brokers of its cluster, or that would replace the time of each record. */
-const NOT_COPIED = /^(min\.insync\.replicas|unclean\.leader\.election\.enable|message\.timestamp\..*|remote\..*|local\.retention\..*)$/;
+const NOT_COPIED =
+  /^(min\.insync\.replicas|unclean\.leader\.election\.enable|message\.timestamp\..*|remote\..*|local\.retention\..*)$/;
 const COMPACTED = { partitions: 1, config: { 'cleanup.policy': 'compact' } };
 
 /**
@@ -40,8 +41,15 @@ export class KafkaMirror {
   public static _of(home: ConnectorHome, name: string, options: KafkaMirrorOptions): KafkaMirror {
     const { scope, kafka, user, connectName, exactlyOnce } = home;
     const call = { path: scope.node.path, what: `addMirror('${name}')` };
-    const source = required(call.path, `${call.what}.source`, options?.source, '_connect', 'KafkaMirrorSource.cluster(events)');
-    const topics = checkedNames(call, 'topics', options.topics, 1), groups = checkedNames(call, 'groups', options.groups, 0);
+    const source = required(
+      call.path,
+      `${call.what}.source`,
+      options?.source,
+      '_connect',
+      'KafkaMirrorSource.cluster(events)',
+    );
+    const topics = checkedNames(call, 'topics', options.topics, 1),
+      groups = checkedNames(call, 'groups', options.groups, 0);
     const tasks = wholeNumber(call.path, `${call.what}.parallelism`, options.parallelism ?? home.replicas, 1);
     const config = userSettings(home, call.what, options, [...OWNED_BY_MIRROR, ...OF_OPTIONS]);
     checkNoLoop(call, source, kafka, topics);
@@ -55,10 +63,22 @@ export class KafkaMirror {
     client.user?._allowMirrorSource(topics, groups);
     user?._allowMirrorTarget(topics, internal, groups);
 
-    const mirrored = { alias, topics, groups, source: client.properties, target: home.clientOf(kafka).common.server!.clientSettings };
+    const mirrored = {
+      alias,
+      topics,
+      groups,
+      source: client.properties,
+      target: home.clientOf(kafka).common.server!.clientSettings,
+    };
     const { suspended } = options;
-    home.add({ name, settings: { ...recordSettings(mirrored, tasks, exactlyOnce), ...copies.producerSettings, ...config }, suspended });
-    if (groups.length > 0) home.add({ name: `${name}-positions`, settings: { ...positionSettings(mirrored), ...config }, suspended });
+    home.add({
+      name,
+      settings: { ...recordSettings(mirrored, tasks, exactlyOnce), ...copies.producerSettings, ...config },
+      suspended,
+    });
+    if (groups.length > 0) {
+      home.add({ name: `${name}-positions`, settings: { ...positionSettings(mirrored), ...config }, suspended });
+    }
     return new KafkaMirror(copies);
   }
 
@@ -80,8 +100,18 @@ interface Call {
 
 function checkedNames({ path, what: call }: Call, prop: string, names: string[], least: number): string[] {
   const what = `${call}.${prop}`;
-  if (!Array.isArray(names) || names.length < least || !names.every((name) => typeof name === 'string' && /^[^\s,*]+$/.test(name))) {
-    refuse({ path, what, got: Array.isArray(names) ? 'other entries, or none' : shown(names), expected: 'a list of names, without patterns', change: `write ${prop}: ['orders']` });
+  if (
+    !Array.isArray(names) ||
+    names.length < least ||
+    !names.every((name) => typeof name === 'string' && /^[^\s,*]+$/.test(name))
+  ) {
+    refuse({
+      path,
+      what,
+      got: Array.isArray(names) ? 'other entries, or none' : shown(names),
+      expected: 'a list of names, without patterns',
+      change: `write ${prop}: ['orders']`,
+    });
   }
   const twice = names.find((name, at) => names.indexOf(name) < at);
   if (twice !== undefined) refuse({ path, what, problem: `'${twice}' is named twice`, change: 'remove one' });
@@ -89,14 +119,33 @@ function checkedNames({ path, what: call }: Call, prop: string, names: string[],
 }
 
 /** Returns the topic of the target, and declares it if only the source has it. */
-function targetTopic({ path, what: call }: Call, name: string, target: KafkaCluster, source?: KafkaCluster): KafkaTopic {
+function targetTopic(
+  { path, what: call }: Call,
+  name: string,
+  target: KafkaCluster,
+  source?: KafkaCluster,
+): KafkaTopic {
   const what = `${call}.topics`;
-  const original = source?._topic(name)?.options, copy = target._topic(name);
-  if (source && !original) refuse({ path, what, problem: `${source.node.path} has no topic '${name}'`, change: 'correct the name, or call its addTopic() before addMirror()' });
-  if (!original) {
-    return copy ?? refuse({
-      path, what, problem: `the partitions of '${name}' are unknown`, change: `call addTopic('${name}', ...) of ${target.node.path} first, with as many partitions as the source has`,
+  const original = source?._topic(name)?.options,
+    copy = target._topic(name);
+  if (source && !original) {
+    refuse({
+      path,
+      what,
+      problem: `${source.node.path} has no topic '${name}'`,
+      change: 'correct the name, or call its addTopic() before addMirror()',
     });
+  }
+  if (!original) {
+    return (
+      copy ??
+      refuse({
+        path,
+        what,
+        problem: `the partitions of '${name}' are unknown`,
+        change: `call addTopic('${name}', ...) of ${target.node.path} first, with as many partitions as the source has`,
+      })
+    );
   }
   if (copy && copy.options.partitions !== original.partitions) {
     const problem = `'${name}' has ${original.partitions} partitions at the source and ${copy.options.partitions} at the target, so a key would not stay in its partition`;

@@ -26,7 +26,12 @@ function reaches(topic: string, start: KafkaCluster, source: KafkaMirrorSource):
 }
 
 /** Records the topics of a mirror. @throws if their records would come back to the source, because MirrorMaker can't see that in topics that keep their names */
-export function checkNoLoop(call: { path: string; what: string }, from: KafkaMirrorSource, to: KafkaCluster, topics: string[]): void {
+export function checkNoLoop(
+  call: { path: string; what: string },
+  from: KafkaMirrorSource,
+  to: KafkaCluster,
+  topics: string[],
+): void {
   const looping = topics.find((topic) => reaches(topic, to, from));
   if (looping !== undefined) {
     const problem = `the records of '${looping}' would come back to their source, and be copied without end`;

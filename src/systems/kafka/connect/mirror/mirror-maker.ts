@@ -10,11 +10,23 @@ const BYTES = 'org.apache.kafka.connect.converters.ByteArrayConverter';
 
 export const OWNED_BY_MIRROR: OwnedSettings = [
   [/^(topics|groups)(\.exclude)?$/, 'it follows from topics and groups, which also grant the permissions'],
-  [/^(replication\.(policy|factor)|offset-syncs\.|checkpoints\.|(source|target)\.cluster\.alias$|sync\.topic\.|heartbeats\.)/, 'the library declares the topics and permissions of the target'],
-  [/^(target\.cluster\.|source\.cluster\.bootstrap\.servers$)/, 'it follows from source and from the cluster of the workers'],
+  [
+    /^(replication\.(policy|factor)|offset-syncs\.|checkpoints\.|(source|target)\.cluster\.alias$|sync\.topic\.|heartbeats\.)/,
+    'the library declares the topics and permissions of the target',
+  ],
+  [
+    /^(target\.cluster\.|source\.cluster\.bootstrap\.servers$)/,
+    'it follows from source and from the cluster of the workers',
+  ],
   [/(^|\.)isolation\.level$/, 'the records of aborted transactions would be copied as valid ones'],
-  [/^(errors\.tolerance|transforms|(key|value|header)\.converter)$/, 'the copy must have the same records as the source'],
-  [/^(exactly\.once\.support|transaction\.boundary|producer\.override\.(acks|enable\.idempotence))$/, 'it follows from guarantees.delivery'],
+  [
+    /^(errors\.tolerance|transforms|(key|value|header)\.converter)$/,
+    'the copy must have the same records as the source',
+  ],
+  [
+    /^(exactly\.once\.support|transaction\.boundary|producer\.override\.(acks|enable\.idempotence))$/,
+    'it follows from guarantees.delivery',
+  ],
 ];
 
 export interface Mirrored {
@@ -75,7 +87,7 @@ export function recordSettings(mirrored: Mirrored, tasks: number, exactlyOnce: b
     'sync.topic.acls.enabled': 'false',
     'sync.topic.configs.enabled': 'false',
     'heartbeats.replication.enabled': 'false',
-    ...exactlyOnce && { 'exactly.once.support': 'required' },
+    ...(exactlyOnce && { 'exactly.once.support': 'required' }),
   };
 }
 

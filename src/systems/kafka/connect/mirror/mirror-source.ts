@@ -49,7 +49,13 @@ export interface SourceClient {
 export class KafkaMirrorSource {
   /** A cluster in the Kubernetes cluster of the workers. They get a user, credentials and a network policy. */
   public static cluster(cluster: KafkaCluster): KafkaMirrorSource {
-    required('KafkaMirrorSource.cluster', 'cluster', cluster, '_clientOf', "new KafkaCluster(chart, 'events', { ... })");
+    required(
+      'KafkaMirrorSource.cluster',
+      'cluster',
+      cluster,
+      '_clientOf',
+      "new KafkaCluster(chart, 'events', { ... })",
+    );
     return new KafkaMirrorSource(cluster, [], (home) => {
       const { user, common } = home.clientOf(cluster);
       for (const secret of common.secrets) home.mount(secret);
@@ -82,11 +88,26 @@ export class KafkaMirrorSource {
   public static external(options: KafkaExternalSourceOptions): KafkaMirrorSource {
     const path = 'KafkaMirrorSource.external';
     const { bootstrapServers: servers, secretName, userName } = options ?? {};
-    if (typeof servers !== 'string' || !servers.split(',').every((server) => /^([\w.-]+|\[[\da-f:]+\]):\d+$/i.test(server))) {
-      refuse({ path, what: 'bootstrapServers', got: shown(servers), expected: 'hosts with ports, separated by commas', change: "write bootstrapServers: 'kafka.example.com:9094'" });
+    if (
+      typeof servers !== 'string' ||
+      !servers.split(',').every((server) => /^([\w.-]+|\[[\da-f:]+\]):\d+$/i.test(server))
+    ) {
+      refuse({
+        path,
+        what: 'bootstrapServers',
+        got: shown(servers),
+        expected: 'hosts with ports, separated by commas',
+        change: "write bootstrapServers: 'kafka.example.com:9094'",
+      });
     }
     if (userName !== undefined && !/^[^\s"\\]+$/.test(userName)) {
-      refuse({ path, what: 'userName', got: shown(userName), expected: 'a name without spaces and quotes', change: "write userName: 'mirror'" });
+      refuse({
+        path,
+        what: 'userName',
+        got: shown(userName),
+        expected: 'a name without spaces and quotes',
+        change: "write userName: 'mirror'",
+      });
     }
     if (secretName !== undefined || userName !== undefined) checkedSecretName(path, secretName);
     return new KafkaMirrorSource(undefined, servers.split(','), (home, folder) => {
@@ -95,8 +116,15 @@ export class KafkaMirrorSource {
       mountCredentials(home, folder, secretName);
       const password = userName !== undefined;
       const keys = { certificate: 'tls.crt', key: 'tls.key', password: 'password' };
-      const credentials = { ...keys, kind: password ? Credentials.PASSWORD : Credentials.CERTIFICATE, systemName: userName ?? '', secretName };
-      return { properties: clientProperties(servers, { authentication: { password }, _credentials: credentials }, folder) };
+      const credentials = {
+        ...keys,
+        kind: password ? Credentials.PASSWORD : Credentials.CERTIFICATE,
+        systemName: userName ?? '',
+        secretName,
+      };
+      return {
+        properties: clientProperties(servers, { authentication: { password }, _credentials: credentials }, folder),
+      };
     });
   }
 
@@ -112,7 +140,13 @@ export class KafkaMirrorSource {
 
 function checkedSecretName(path: string, name?: string): string {
   if (typeof name === 'string' && /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/.test(name)) return name;
-  return refuse({ path, what: 'secretName', got: shown(name), expected: 'the name of a Secret with the credentials', change: "write secretName: 'mirror-credentials'" });
+  return refuse({
+    path,
+    what: 'secretName',
+    got: shown(name),
+    expected: 'the name of a Secret with the credentials',
+    change: "write secretName: 'mirror-credentials'",
+  });
 }
 
 /** The properties of a client name the two folders that grants have. */

@@ -13,10 +13,12 @@ export function clusterOf(object: KubeObject): string | undefined {
 /** Returns the namespace and name of the cluster to which an object belongs. A Kafka resource belongs to itself. */
 export function clusterKey(object: KubeObject): string {
   const { namespace = '', name } = nameOf(object);
-  return `${namespace}/${kindOf(object) === KAFKA ? name : clusterOf(object) ?? ''}`;
+  return `${namespace}/${kindOf(object) === KAFKA ? name : (clusterOf(object) ?? '')}`;
 }
 
-const byKindAndCluster = once((objects: KubeObject[]) => indexed(objects, (object) => [`${kindOf(object)} ${clusterKey(object)}`]));
+const byKindAndCluster = once((objects: KubeObject[]) =>
+  indexed(objects, (object) => [`${kindOf(object)} ${clusterKey(object)}`]),
+);
 
 /** Returns the Kafka resource to which an object belongs, if `objects` contain it. */
 export function kafkaOf(object: KubeObject, objects: KubeObject[]): KubeObject | undefined {

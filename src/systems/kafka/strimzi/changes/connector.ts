@@ -8,7 +8,12 @@ import { CLUSTER_LABEL } from '../render/names';
 export const CONNECTOR: KnownKind = {
   gone: REMOVED_CONNECTOR,
   consequences: (before, after, { previous, next }) => {
-    if (before) return changedSettings(settingsOf(before), settingsOf(after)).map((change) => ({ ...change, path: ['spec', 'config', ...change.path] }));
+    if (before) {
+      return changedSettings(settingsOf(before), settingsOf(after)).map((change) => ({
+        ...change,
+        path: ['spec', 'config', ...change.path],
+      }));
+    }
     const kept = connectorsBeside(after, next).map((connector) => nameOf(connector).name);
     const removed = connectorsBeside(after, previous).filter((connector) => !kept.includes(nameOf(connector).name));
     const renamed = removed.some((connector) => isRenamed(settingsOf(connector), settingsOf(after)));
@@ -22,6 +27,7 @@ function settingsOf(connector: KubeObject): Fields {
 
 /** Returns the connectors of the same workers. */
 function connectorsBeside(connector: KubeObject, objects: KubeObject[]): KubeObject[] {
-  const workersOf = (object: KubeObject) => `${object.kind} ${nameOf(object).namespace} ${labelOf(object, CLUSTER_LABEL)}`;
+  const workersOf = (object: KubeObject) =>
+    `${object.kind} ${nameOf(object).namespace} ${labelOf(object, CLUSTER_LABEL)}`;
   return objects.filter((object) => workersOf(object) === workersOf(connector));
 }

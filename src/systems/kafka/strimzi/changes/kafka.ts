@@ -13,23 +13,32 @@ const LISTENERS = ['spec', 'kafka', 'listeners'];
  * that are deleted with it; RestartReason and KafkaReconciler in cluster-operator for restarts.
  */
 export const KAFKA: KnownKind = {
-  lost: (kafka) => 'its nodes, the credentials of its users and its certificates are deleted with it; claims stay unless their pool has deleteClaim: true'
-    + (at(kafka, 'spec', 'clusterCa', 'generateSecretOwnerReference') === false ? '' : '; its certificate authorities are deleted, and clients do not trust new ones')
-    + ': keep it',
+  lost: (kafka) =>
+    'its nodes, the credentials of its users and its certificates are deleted with it; claims stay unless their pool has deleteClaim: true' +
+    (at(kafka, 'spec', 'clusterCa', 'generateSecretOwnerReference') === false
+      ? ''
+      : '; its certificate authorities are deleted, and clients do not trust new ones') +
+    ': keep it',
   software: (kafka) => ({
     system: 'kafka',
     version: said(at(kafka, 'spec', 'kafka', 'version')),
     stateVersion: said(at(kafka, 'spec', 'kafka', 'metadataVersion'))?.replace(/-IV\d+$/, ''),
   }),
   versionPaths: { version: ['spec', 'kafka', 'version'], stateVersion: ['spec', 'kafka', 'metadataVersion'] },
-  consequences: (before, after, beside) => before
-    ? [topicSettings, endpoints, formerNumber, restarts, poolsHash].flatMap((effects) => effects(before, after, beside)) : [],
+  consequences: (before, after, beside) =>
+    before
+      ? [topicSettings, endpoints, formerNumber, restarts, poolsHash].flatMap((effects) =>
+          effects(before, after, beside),
+        )
+      : [],
 };
 
 function poolsHash(before: KubeObject, after: KubeObject): Consequence[] {
   const path = ['spec', 'kafka', 'template', 'podSet', 'metadata', 'annotations', POOLS_ANNOTATION];
   const todo = 'this hash of the node pools restarts nothing; it lets health checks wait for the change of a pool';
-  return [before, after].every((kafka) => at(kafka, ...path) !== undefined) ? [{ effect: Effect.CONTENTS, path, todo }] : [];
+  return [before, after].every((kafka) => at(kafka, ...path) !== undefined)
+    ? [{ effect: Effect.CONTENTS, path, todo }]
+    : [];
 }
 
 /** Returns the effects of changed broker settings on topics that do not override them. */
@@ -38,11 +47,15 @@ function topicSettings(before: KubeObject, after: KubeObject, { previous, next }
     brokers: brokersOf(kafka),
     topics: new Map(topicsOf(kafka, beside).map((topic) => [nameOf(topic).name, mapOf(at(topic, 'spec', 'config'))])),
   }));
-  const told = (effect: Effect, key: string, todo: string): Consequence => ({ effect, path: ['spec', 'kafka', 'config', key], todo });
+  const told = (effect: Effect, key: string, todo: string): Consequence => ({
+    effect,
+    path: ['spec', 'kafka', 'config', key],
+    todo,
+  });
   const sizes = refusedByBrokers(was.brokers, is.brokers, was.topics.values());
   return [
     ...brokerLosses(was, is).map(({ key, todo }) => told(Effect.EXPIRED, key, todo)),
-    ...sizes === undefined ? [] : [told(Effect.ENDPOINT, BROKER_SIZE, sizes)],
+    ...(sizes === undefined ? [] : [told(Effect.ENDPOINT, BROKER_SIZE, sizes)]),
   ];
 }
 
@@ -57,7 +70,15 @@ function endpoints(before: KubeObject, after: KubeObject): Consequence[] {
     const path = [...LISTENERS, `[${listener.name}]`];
     const now = is.find(({ name }) => name === listener.name);
     const beside = 'add a listener with another name and port, move the clients, and remove this one in a later change';
-    if (!now) return [{ effect: Effect.ENDPOINT, path, todo: `clients of listener ${listener.name} can no longer connect: ${beside}` }];
+    if (!now) {
+      return [
+        {
+          effect: Effect.ENDPOINT,
+          path,
+          todo: `clients of listener ${listener.name} can no longer connect: ${beside}`,
+        },
+      ];
+    }
     return FIXED.filter(({ of }) => !same(of(listener), of(now))).map(({ field, of }) => ({
       effect: Effect.ENDPOINT,
       path: [...path, ...field],
@@ -78,31 +99,65 @@ function shown(value: unknown): string {
   return value === undefined ? 'none' : String(value);
 }
 
-const GATED = 'nodes restart one at a time, controllers first, and a broker only while all of its partitions keep min.insync.replicas';
-const BY_IT = ['podDisruptionBudget', 'podSet', 'bootstrapService', 'brokersService', 'externalBootstrapService', 'serviceAccount', 'clusterCaCert', 'clusterRoleBinding', 'jmxSecret'];
+const GATED =
+  'nodes restart one at a time, controllers first, and a broker only while all of its partitions keep min.insync.replicas';
+const BY_IT = [
+  'podDisruptionBudget',
+  'podSet',
+  'bootstrapService',
+  'brokersService',
+  'externalBootstrapService',
+  'serviceAccount',
+  'clusterCaCert',
+  'clusterRoleBinding',
+  'jmxSecret',
+];
 
 /** Before version 1.0 of Strimzi's API, the Kafka resource contained the number of brokers. */
 function formerNumber(before: KubeObject, after: KubeObject): Consequence[] {
   const path = ['spec', 'kafka', 'replicas'];
   const [was, is] = [before, after].map((kafka) => at(kafka, ...path));
   return typeof was === 'number' && typeof is === 'number' && is < was
-    ? [{ effect: Effect.MEMBERS_HELD, path, todo: 'this version of Strimzi may remove brokers that hold partitions: move their partitions away first, then let this rule through' }]
+    ? [
+        {
+          effect: Effect.MEMBERS_HELD,
+          path,
+          todo: 'this version of Strimzi may remove brokers that hold partitions: move their partitions away first, then let this rule through',
+        },
+      ]
     : [];
 }
 
 /** A change of any field restarts the brokers, except fields of other objects and settings that Kafka applies live. */
 function restarts(before: KubeObject, after: KubeObject): Consequence[] {
   const [was, is] = [before, after].map((kafka) => at(kafka, 'spec', 'kafka') ?? {});
-  const fields = [...new Set([...Object.keys(was), ...Object.keys(is)])].filter((field) => !['template', 'config', 'listeners', 'replicas'].includes(field) && !same(was[field], is[field]));
-  const template = Object.keys({ ...was.template, ...is.template }).filter((part) => !BY_IT.includes(part) && !same(at(was, 'template', part), at(is, 'template', part)));
-  const reporter = (at(before, 'spec', 'cruiseControl') === undefined) !== (at(after, 'spec', 'cruiseControl') === undefined);
-  const restarted = (...path: string[]): Consequence => ({ effect: Effect.RESTARTED, path: ['spec', ...path], todo: GATED });
+  const fields = [...new Set([...Object.keys(was), ...Object.keys(is)])].filter(
+    (field) => !['template', 'config', 'listeners', 'replicas'].includes(field) && !same(was[field], is[field]),
+  );
+  const template = Object.keys({ ...was.template, ...is.template }).filter(
+    (part) => !BY_IT.includes(part) && !same(at(was, 'template', part), at(is, 'template', part)),
+  );
+  const reporter =
+    (at(before, 'spec', 'cruiseControl') === undefined) !== (at(after, 'spec', 'cruiseControl') === undefined);
+  const restarted = (...path: string[]): Consequence => ({
+    effect: Effect.RESTARTED,
+    path: ['spec', ...path],
+    todo: GATED,
+  });
   return [
     ...fields.map((field) => restarted('kafka', field)),
     ...template.map((part) => restarted('kafka', 'template', part)),
-    ...same(was.listeners, is.listeners) ? [] : [restarted('kafka', 'listeners')],
-    ...same(was.config, is.config) ? [] : [{ effect: Effect.RESTARTED, path: ['spec', 'kafka', 'config'], todo: `applied live where Kafka can; otherwise ${GATED}` }],
+    ...(same(was.listeners, is.listeners) ? [] : [restarted('kafka', 'listeners')]),
+    ...(same(was.config, is.config)
+      ? []
+      : [
+          {
+            effect: Effect.RESTARTED,
+            path: ['spec', 'kafka', 'config'],
+            todo: `applied live where Kafka can; otherwise ${GATED}`,
+          },
+        ]),
     // the metrics reporter of Cruise Control runs in the brokers
-    ...reporter ? [restarted('cruiseControl')] : [],
+    ...(reporter ? [restarted('cruiseControl')] : []),
   ];
 }

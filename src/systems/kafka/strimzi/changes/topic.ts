@@ -12,12 +12,13 @@ const MANAGED = 'strimzi.io/managed';
  * The effects of changes to a KafkaTopic. Sources: BatchingTopicController and KubernetesHandler in topic-operator; documentation/modules/operators.
  */
 export const TOPIC: KnownKind = {
-  lost: (topic) => isManaged(topic)
-    ? `the topic ${topicName(topic)} is deleted in Kafka, with all its records: keep it. To keep the topic without its object, write the annotation ${MANAGED}: 'false' in an earlier change`
-    : undefined,
+  lost: (topic) =>
+    isManaged(topic)
+      ? `the topic ${topicName(topic)} is deleted in Kafka, with all its records: keep it. To keep the topic without its object, write the annotation ${MANAGED}: 'false' in an earlier change`
+      : undefined,
   identity: (topic) => `${clusterKey(topic)} ${topicName(topic)}`,
   gone: 'the topic stays in Kafka, but Strimzi no longer manages it',
-  consequences: (before, after, beside) => before && isManaged(after) ? changed(before, after, beside) : [],
+  consequences: (before, after, beside) => (before && isManaged(after) ? changed(before, after, beside) : []),
 };
 
 function isManaged(topic: KubeObject): boolean {
@@ -29,21 +30,55 @@ function topicName(topic: KubeObject): string {
 }
 
 function changed(before: KubeObject, after: KubeObject, { previous, next }: Beside): Consequence[] {
-  const [partitions, replicas] = ['partitions', 'replicas'].map((field) => [before, after].map((topic) => at(topic, 'spec', field)));
+  const [partitions, replicas] = ['partitions', 'replicas'].map((field) =>
+    [before, after].map((topic) => at(topic, 'spec', field)),
+  );
   const told = (effect: Effect, field: string, todo: string): Consequence => ({ effect, path: ['spec', field], todo });
   const numbers = ([was, is]: unknown[]) => typeof was === 'number' && typeof is === 'number' && was !== is;
   const moves = at(kafkaOf(after, next), 'spec', 'cruiseControl') !== undefined;
-  const [was, is] = [[before, previous] as const, [after, next] as const].map(([topic, beside]) => ({ topic: mapOf(at(topic, 'spec', 'config')), brokers: brokersOf(kafkaOf(topic, beside)) }));
+  const [was, is] = [[before, previous] as const, [after, next] as const].map(([topic, beside]) => ({
+    topic: mapOf(at(topic, 'spec', 'config')),
+    brokers: brokersOf(kafkaOf(topic, beside)),
+  }));
   const sizes = refusedSizes(was, is);
   return [
-    ...sizes === undefined ? [] : [{ effect: Effect.ENDPOINT, path: ['spec', 'config', TOPIC_SIZE], todo: sizes }],
-    ...topicLosses(was, is).map(({ key, todo }): Consequence => ({ effect: Effect.EXPIRED, path: ['spec', 'config', key], todo })),
-    ...numbers(partitions) && partitions[1] > partitions[0] ? [told(Effect.CONTENTS, 'partitions', MORE_PARTITIONS)] : [],
-    ...topicName(before) === topicName(after) ? [] : [told(Effect.IGNORED, 'topicName', 'a topic can not be renamed, and Strimzi reports NotSupported: add another topic, copy the records, and remove this one')],
-    ...numbers(partitions) && partitions[1] < partitions[0]
-      ? [told(Effect.IGNORED, 'partitions', `Kafka can't remove partitions, and Strimzi reports NotSupported: write ${partitions[0]} again, or add another topic`)] : [],
-    ...!numbers(replicas) ? [] : moves
-      ? [told(Effect.MOVED, 'replicas', 'Cruise Control adds or removes copies')]
-      : [told(Effect.IGNORED, 'replicas', `Strimzi needs Cruise Control to change the number of copies, and reports NotSupported: write cruiseControl in the Kafka resource, or ${replicas[0]} again`)],
+    ...(sizes === undefined ? [] : [{ effect: Effect.ENDPOINT, path: ['spec', 'config', TOPIC_SIZE], todo: sizes }]),
+    ...topicLosses(was, is).map(({ key, todo }): Consequence => ({
+      effect: Effect.EXPIRED,
+      path: ['spec', 'config', key],
+      todo,
+    })),
+    ...(numbers(partitions) && partitions[1] > partitions[0]
+      ? [told(Effect.CONTENTS, 'partitions', MORE_PARTITIONS)]
+      : []),
+    ...(topicName(before) === topicName(after)
+      ? []
+      : [
+          told(
+            Effect.IGNORED,
+            'topicName',
+            'a topic can not be renamed, and Strimzi reports NotSupported: add another topic, copy the records, and remove this one',
+          ),
+        ]),
+    ...(numbers(partitions) && partitions[1] < partitions[0]
+      ? [
+          told(
+            Effect.IGNORED,
+            'partitions',
+            `Kafka can't remove partitions, and Strimzi reports NotSupported: write ${partitions[0]} again, or add another topic`,
+          ),
+        ]
+      : []),
+    ...(!numbers(replicas)
+      ? []
+      : moves
+        ? [told(Effect.MOVED, 'replicas', 'Cruise Control adds or removes copies')]
+        : [
+            told(
+              Effect.IGNORED,
+              'replicas',
+              `Strimzi needs Cruise Control to change the number of copies, and reports NotSupported: write cruiseControl in the Kafka resource, or ${replicas[0]} again`,
+            ),
+          ]),
   ];
 }

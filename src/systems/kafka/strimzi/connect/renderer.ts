@@ -27,15 +27,30 @@ export function connectPods(name: string): Record<string, string> {
  * Returns the renderer for workers on Strimzi. Strimzi creates the network policy for the REST API and the disruption budget, applies the connectors and
  * restarts them. `user`: the workers' user; undefined in a plaintext cluster.
  */
-export function strimziConnectRenderer(request: WorkersRequest, operator: IInstalledOperator, user?: KafkaUser): Renderer {
+export function strimziConnectRenderer(
+  request: WorkersRequest,
+  operator: IInstalledOperator,
+  user?: KafkaUser,
+): Renderer {
   const { path, namespaceName, site, plugins, pods } = request;
   checkSees(operator, path, namespaceName, site);
   checkMountLimit(path, site, pods, MOUNT_LIMIT);
   if (plugins.length > 0) {
-    refuse({ path, what: 'plugins', problem: "Strimzi's workers can't download plugins", change: "build an image from Strimzi's Kafka image with them in /opt/kafka/plugins, and write image" });
+    refuse({
+      path,
+      what: 'plugins',
+      problem: "Strimzi's workers can't download plugins",
+      change: "build an image from Strimzi's Kafka image with them in /opt/kafka/plugins, and write image",
+    });
   }
   if (request.name.length > LONGEST_NAME) {
-    refuse({ path, what: 'connectName', got: `${request.name.length} characters`, expected: `at most ${LONGEST_NAME}, because Strimzi derives longer names from it`, change: 'shorten it' });
+    refuse({
+      path,
+      what: 'connectName',
+      got: `${request.name.length} characters`,
+      expected: `at most ${LONGEST_NAME}, because Strimzi derives longer names from it`,
+      change: 'shorten it',
+    });
   }
   const name = `strimzi ${operator.version}`;
   return {
@@ -48,12 +63,26 @@ export function strimziConnectRenderer(request: WorkersRequest, operator: IInsta
       let newest = plan;
       const objects = (current: WorkloadPlan) => {
         newest = current;
-        return [kafkaConnect(request, current, connectPods(plan.name), user), ...metricsObjects(current, connectPods(plan.name))];
+        return [
+          kafkaConnect(request, current, connectPods(plan.name), user),
+          ...metricsObjects(current, connectPods(plan.name)),
+        ];
       };
       const content: typeof kafkaConnector = (_, connector) => kafkaConnector(newest, connector);
       // The workers read their certificates from the API server.
-      const workers = { name: WORKER, labels: connectPods(plan.name), peers: [connectPods(plan.name)], usesApiServer: true, stores: [] };
-      return new CustomWorkload(scope, plan, { name, duties: [Duty.CONTENTS], content, objects, pods: [workers] }, objects(plan));
+      const workers = {
+        name: WORKER,
+        labels: connectPods(plan.name),
+        peers: [connectPods(plan.name)],
+        usesApiServer: true,
+        stores: [],
+      };
+      return new CustomWorkload(
+        scope,
+        plan,
+        { name, duties: [Duty.CONTENTS], content, objects, pods: [workers] },
+        objects(plan),
+      );
     },
   };
 }

@@ -19,10 +19,18 @@ const MOUNTS = '/mnt';
 const OF_SCRIPT = ['KAFKA_HEAP_OPTS', 'WORKER_OPTS'];
 
 /** Renders the KafkaConnect: https://strimzi.io/docs/operators/1.2.0/configuring#type-KafkaConnectSpec-reference */
-export function kafkaConnect(request: WorkersRequest, plan: WorkloadPlan, podLabels: Record<string, string>, user?: KafkaUser): Manifest {
+export function kafkaConnect(
+  request: WorkersRequest,
+  plan: WorkloadPlan,
+  podLabels: Record<string, string>,
+  user?: KafkaUser,
+): Manifest {
   const [worker] = plan.components;
   const {
-    'group.id': groupId, 'config.storage.topic': configStorageTopic, 'offset.storage.topic': offsetStorageTopic, 'status.storage.topic': statusStorageTopic,
+    'group.id': groupId,
+    'config.storage.topic': configStorageTopic,
+    'offset.storage.topic': offsetStorageTopic,
+    'status.storage.topic': statusStorageTopic,
     ...config
   } = worker.settings!;
   const heap = `${worker.resources.heapBytes! / MIB}m`;
@@ -32,9 +40,12 @@ export function kafkaConnect(request: WorkersRequest, plan: WorkloadPlan, podLab
     apiVersion: API_VERSION,
     kind: 'KafkaConnect',
     // With this annotation Strimzi deletes all connectors that have no KafkaConnector.
-    metadata: metadata(plan, plan.name, undefined, { ...acceptedRisks(plan), 'strimzi.io/use-connector-resources': 'true' }),
+    metadata: metadata(plan, plan.name, undefined, {
+      ...acceptedRisks(plan),
+      'strimzi.io/use-connector-resources': 'true',
+    }),
     spec: {
-      ...user && credentials(request, user),
+      ...(user && credentials(request, user)),
       bootstrapServers: request.kafka.server!.clientSettings['bootstrap.servers'],
       config,
       configStorageTopic,
@@ -79,7 +90,14 @@ export function kafkaConnector(plan: WorkloadPlan, { name, settings, suspended }
 }
 
 /** In another namespace the Secrets are copies, so their names come from the mounts. */
-function credentials({ kafka: { secrets: [own, trust] } }: WorkersRequest, { _credentials: { certificate, key } }: KafkaUser): object {
+function credentials(
+  {
+    kafka: {
+      secrets: [own, trust],
+    },
+  }: WorkersRequest,
+  { _credentials: { certificate, key } }: KafkaUser,
+): object {
   return {
     authentication: { certificateAndKey: { certificate, key, secretName: own.secretName }, type: 'tls' },
     tls: { trustedCertificates: [{ certificate: 'ca.crt', secretName: trust.secretName }] },
@@ -93,18 +111,26 @@ function withGrants(worker: ComponentPlan): ComponentPlan['pod'] {
   return {
     ...pod,
     environment: { ...pod?.environment, ...withMovedFolders(worker, granted) },
-    secretVariables: [...pod?.secretVariables ?? [], ...secretVariables],
+    secretVariables: [...(pod?.secretVariables ?? []), ...secretVariables],
     mounts: [
-      ...pod?.mounts ?? [],
-      ...secrets.map(({ path, secretName, key }) => ({ path: MOUNTS + path, secretName, keys: key === undefined ? undefined : [key] })),
+      ...(pod?.mounts ?? []),
+      ...secrets.map(({ path, secretName, key }) => ({
+        path: MOUNTS + path,
+        secretName,
+        keys: key === undefined ? undefined : [key],
+      })),
       ...configs.map(({ path, configMapName }) => ({ path: MOUNTS + path, configMapName })),
     ],
   };
 }
 
 /** Returns values in which the mounted folders have the paths that they get with Strimzi. */
-function withMovedFolders({ secrets = [], configs = [] }: ComponentPlan, values: Record<string, string>): Record<string, string> {
+function withMovedFolders(
+  { secrets = [], configs = [] }: ComponentPlan,
+  values: Record<string, string>,
+): Record<string, string> {
   const isMounted = (path: string) => [...secrets, ...configs].some((mount) => `${path}/`.startsWith(`${mount.path}/`));
-  const moved = (value: string) => value.replace(/(?<![\w/])\/etc\/[\w./-]+/g, (path) => isMounted(path) ? MOUNTS + path : path);
+  const moved = (value: string) =>
+    value.replace(/(?<![\w/])\/etc\/[\w./-]+/g, (path) => (isMounted(path) ? MOUNTS + path : path));
   return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, moved(value)]));
 }

@@ -9,17 +9,26 @@ import { IInstalledOperator } from '../../../../render/operator/installed-operat
 
 /** Installs the Drain Cleaner in the same way as its operator: with the same namespace, registry and number of pods. */
 export function installDrainCleaner(
-  operator: Construct, version: string, asOperator: InstalledOperatorProps, certManager: IInstalledOperator | undefined,
+  operator: Construct,
+  version: string,
+  asOperator: InstalledOperatorProps,
+  certManager: IInstalledOperator | undefined,
 ): Installation {
   const { install, namespaceName, platform, replicas, imageRegistry, pods } = asOperator;
   const { environment: _, secretVariables: __, mounts: ___, ...placement } = pods ?? {};
   const props = { version, install, namespaceName, platform, replicas, imageRegistry, pods: placement };
-  return new Installation(new Construct(operator, `${operator.node.id}-drain-cleaner`), DRAIN_CLEANER, props, (asked) => ({
-    watched: 'all',
-    environment: {},
-    controllers: { [DRAIN_CLEANER.controllers[0].name]: { replicas: asked.replicas } },
-    values: (inherited) => values(asked, { ...props, ...inherited }),
-  }), certManager);
+  return new Installation(
+    new Construct(operator, `${operator.node.id}-drain-cleaner`),
+    DRAIN_CLEANER,
+    props,
+    (asked) => ({
+      watched: 'all',
+      environment: {},
+      controllers: { [DRAIN_CLEANER.controllers[0].name]: { replicas: asked.replicas } },
+      values: (inherited) => values(asked, { ...props, ...inherited }),
+    }),
+    certManager,
+  );
 }
 
 /** Returns the values for its chart: helm-charts/helm3/strimzi-drain-cleaner/values.yaml at the tag 1.6.0. */
@@ -28,15 +37,29 @@ function values(asked: Asked, { imageRegistry, pods }: InstalledOperatorProps): 
   const several = asked.replicas !== undefined && asked.replicas > 1;
   const { priorityClassName, ...placement } = podValues(asked.path, pods);
   if (priorityClassName !== undefined) {
-    refuse({ path: asked.path, what: 'pods.priorityClass', got: `'${priorityClassName}'`, expected: 'none, because the chart of the Drain Cleaner does not support it', change: 'remove it, or use OperatorInstall.vendored()' });
+    refuse({
+      path: asked.path,
+      what: 'pods.priorityClass',
+      got: `'${priorityClassName}'`,
+      expected: 'none, because the chart of the Drain Cleaner does not support it',
+      change: 'remove it, or use OperatorInstall.vendored()',
+    });
   }
   return {
     namespace: { create: false, name: asked.namespaceName },
     // otherwise both the chart and cert-manager write a certificate authority, and the chart's is not valid
     secret: { ca_bundle: '' },
-    ...asked.replicas === undefined ? {} : { replicaCount: asked.replicas },
-    ...several ? { podDisruptionBudget: { create: true, minAvailable: asked.replicas! - 1 }, topologySpreadConstraints: apart({ app: 'strimzi-drain-cleaner' }, asked.site) } : {},
-    ...unlessEmpty('image', { ...imageRegistry === undefined ? {} : { registry: imageRegistry }, ...pullSecrets(pods) }),
+    ...(asked.replicas === undefined ? {} : { replicaCount: asked.replicas }),
+    ...(several
+      ? {
+          podDisruptionBudget: { create: true, minAvailable: asked.replicas! - 1 },
+          topologySpreadConstraints: apart({ app: 'strimzi-drain-cleaner' }, asked.site),
+        }
+      : {}),
+    ...unlessEmpty('image', {
+      ...(imageRegistry === undefined ? {} : { registry: imageRegistry }),
+      ...pullSecrets(pods),
+    }),
     ...placement,
     ...unlessEmpty('podLabels', pods?.labels),
     ...unlessEmpty('podAnnotations', pods?.annotations),

@@ -2,8 +2,17 @@ import { CatalogueEntry } from '../../../../operators/vendor/entry';
 
 /** The variant of the release with a certificate from cert-manager, because other variants need a key in git. */
 const FILES = [
-  '000-Namespace', '010-ServiceAccount', '020-ClusterRole', '021-Role', '030-ClusterRoleBinding', '031-RoleBinding', '040-Issuer', '041-Certificate',
-  '050-Service', '060-Deployment', '070-ValidatingWebhookConfiguration',
+  '000-Namespace',
+  '010-ServiceAccount',
+  '020-ClusterRole',
+  '021-Role',
+  '030-ClusterRoleBinding',
+  '031-RoleBinding',
+  '040-Issuer',
+  '041-Certificate',
+  '050-Service',
+  '060-Deployment',
+  '070-ValidatingWebhookConfiguration',
 ].map((name) => `${name}.yaml`);
 
 /**
@@ -15,12 +24,14 @@ const FILES = [
 export const DRAIN_CLEANER: CatalogueEntry = {
   name: 'strimzi-drain-cleaner',
   construct: 'StrimziOperator with drainCleanerVersion',
-  sources: [{
-    since: '1.6.0',
-    manifests: 'https://raw.githubusercontent.com/strimzi/drain-cleaner/{version}/install/certmanager',
-    files: FILES,
-    leastKubernetesMinor: 30,
-  }],
+  sources: [
+    {
+      since: '1.6.0',
+      manifests: 'https://raw.githubusercontent.com/strimzi/drain-cleaner/{version}/install/certmanager',
+      files: FILES,
+      leastKubernetesMinor: 30,
+    },
+  ],
   chart: {
     repository: 'oci://quay.io/strimzi-helm',
     name: 'strimzi-drain-cleaner',

@@ -14,13 +14,18 @@ import { clientServices } from '../../../../render/builtin/service';
  * @param topicCopies returns the highest replication factor of the topics, which are declared later
  * @throws if this version does not support the plan
  */
-export function strimziCluster(path: string, version: string, plan: WorkloadPlan, topicCopies: () => number): Manifest[] {
+export function strimziCluster(
+  path: string,
+  version: string,
+  plan: WorkloadPlan,
+  topicCopies: () => number,
+): Manifest[] {
   checkPlan(path, version, plan);
   checkNames(path, plan);
   const pools = plan.components.map((component) => nodePool(path, plan, component));
   return [
     ...pools,
-    ...movesPartitions(plan) ? rebalanceTemplate(plan) : [],
+    ...(movesPartitions(plan) ? rebalanceTemplate(plan) : []),
     kafka(path, plan, pools, topicCopies),
     ...clientServices(path, plan).map((service) => toBrokers(plan, service)),
     ...metricsObjects(plan, { [CLUSTER_LABEL]: plan.name, 'strimzi.io/kind': 'Kafka' }),

@@ -31,7 +31,10 @@ export function user(plan: WorkloadPlan, principal: PrincipalPlan): Manifest {
 function authentication({ credentials, passwordSecret }: PrincipalPlan): any {
   if (credentials !== Credentials.PASSWORD) return { type: 'tls' };
   return {
-    password: passwordSecret === undefined ? undefined : { valueFrom: { secretKeyRef: { key: 'password', name: passwordSecret } } },
+    password:
+      passwordSecret === undefined
+        ? undefined
+        : { valueFrom: { secretKeyRef: { key: 'password', name: passwordSecret } } },
     type: 'scram-sha-512',
   };
 }
@@ -46,7 +49,11 @@ function acl({ resource, name, prefixed, operations }: RightPlan): any {
 }
 
 function capitals(words: string): string {
-  return words.toLowerCase().split('_').map((word) => `${word[0].toUpperCase()}${word.slice(1)}`).join('');
+  return words
+    .toLowerCase()
+    .split('_')
+    .map((word) => `${word[0].toUpperCase()}${word.slice(1)}`)
+    .join('');
 }
 
 function small(words: string): string {

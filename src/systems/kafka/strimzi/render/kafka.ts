@@ -12,7 +12,8 @@ import { limited } from '../../../../render/builtin/limits';
 import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
 import { resources } from '../../../../render/builtin/pod';
 
-const goals = (...names: string[]) => names.map((name) => `com.linkedin.kafka.cruisecontrol.analyzer.goals.${name}Goal`).join(',');
+const goals = (...names: string[]) =>
+  names.map((name) => `com.linkedin.kafka.cruisecontrol.analyzer.goals.${name}Goal`).join(',');
 
 const RACKS = 'RackAwareDistribution';
 const CAPACITY = ['ReplicaCapacity', 'DiskCapacity'];
@@ -24,15 +25,32 @@ const CAPACITY = ['ReplicaCapacity', 'DiskCapacity'];
  * `RackAwareDistributionGoal` distributes copies evenly. The other goals are Strimzi's defaults.
  * https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/cluster-operator/src/main/java/io/strimzi/operator/cluster/model/cruisecontrol/CruiseControlConfiguration.java
  */
-function goalsOfFewZones(plan: WorkloadPlan, brokers: ComponentPlan, topicCopies: number): Record<string, string> | undefined {
-  const copies = Math.max(...plan.groups.filter(({ votes, components }) => !votes && components.includes(brokers.name)).map((group) => group.copies));
+function goalsOfFewZones(
+  plan: WorkloadPlan,
+  brokers: ComponentPlan,
+  topicCopies: number,
+): Record<string, string> | undefined {
+  const copies = Math.max(
+    ...plan.groups
+      .filter(({ votes, components }) => !votes && components.includes(brokers.name))
+      .map((group) => group.copies),
+  );
   const zones = plan.site.zones.length;
   const spreadIsRequired = brokers.placement?.some(({ over, hard }) => over === Domain.ZONE && hard);
-  if (zones < 2 || spreadIsRequired && zones >= Math.max(copies, topicCopies)) return undefined;
+  if (zones < 2 || (spreadIsRequired && zones >= Math.max(copies, topicCopies))) return undefined;
   return {
     'anomaly.detection.goals': goals(RACKS, 'MinTopicLeadersPerBroker', ...CAPACITY),
-    'default.goals': goals(RACKS, 'MinTopicLeadersPerBroker', ...CAPACITY, 'CpuCapacity', 'ReplicaDistribution', 'DiskUsageDistribution', 'CpuUsageDistribution',
-      'TopicReplicaDistribution', 'LeaderReplicaDistribution'),
+    'default.goals': goals(
+      RACKS,
+      'MinTopicLeadersPerBroker',
+      ...CAPACITY,
+      'CpuCapacity',
+      'ReplicaDistribution',
+      'DiskUsageDistribution',
+      'CpuUsageDistribution',
+      'TopicReplicaDistribution',
+      'LeaderReplicaDistribution',
+    ),
     'hard.goals': goals(RACKS, ...CAPACITY, 'CpuCapacity'),
   };
 }
@@ -62,7 +80,9 @@ export function kafka(path: string, plan: WorkloadPlan, pools: Manifest[], topic
     kind: 'Kafka',
     metadata: metadata(plan, plan.name),
     spec: {
-      cruiseControl: movesPartitions(plan) ? Lazy.any({ produce: () => cruiseControl(plan, brokers, topicCopies()) }) : undefined,
+      cruiseControl: movesPartitions(plan)
+        ? Lazy.any({ produce: () => cruiseControl(plan, brokers, topicCopies()) })
+        : undefined,
       entityOperator: entityOperator(plan, brokers),
       kafka: {
         authorization: secured ? { type: 'simple' } : undefined,
@@ -73,7 +93,16 @@ export function kafka(path: string, plan: WorkloadPlan, pools: Manifest[], topic
         rack: plan.site.zones.length > 1 ? { topologyKey: plan.site.zoneLabel } : undefined,
         template: {
           podDisruptionBudget: plan.budgets.length > 0 ? { maxUnavailable: atOnce(plan) } : undefined,
-          podSet: { metadata: { annotations: { [POOLS_ANNOTATION]: contentHash(pools.map(({ spec }) => spec), 10) } } },
+          podSet: {
+            metadata: {
+              annotations: {
+                [POOLS_ANNOTATION]: contentHash(
+                  pools.map(({ spec }) => spec),
+                  10,
+                ),
+              },
+            },
+          },
         },
         version: plan.version,
       },

@@ -22,10 +22,16 @@ export function listeners(path: string, plan: WorkloadPlan): any[] {
       configuration: exposed.length > 0 ? outside(path, plan, exposed) : inside(plan),
       name: port.name,
       // Strimzi's own policy would allow all clients. This limits it to the cluster's pods, and each client gets a separate policy.
-      networkPolicyPeers: exposed.length > 0 ? undefined : [{ podSelector: { matchLabels: { [CLUSTER_LABEL]: plan.name } } }],
+      networkPolicyPeers:
+        exposed.length > 0 ? undefined : [{ podSelector: { matchLabels: { [CLUSTER_LABEL]: plan.name } } }],
       port: port.number,
       tls: endpoint.encrypted,
-      type: exposed.length > 0 ? exposed[0].exposure!.by === ExposedBy.LOAD_BALANCER ? 'loadbalancer' : 'nodeport' : 'internal',
+      type:
+        exposed.length > 0
+          ? exposed[0].exposure!.by === ExposedBy.LOAD_BALANCER
+            ? 'loadbalancer'
+            : 'nodeport'
+          : 'internal',
     };
   });
 }
@@ -33,7 +39,9 @@ export function listeners(path: string, plan: WorkloadPlan): any[] {
 /** The names of the Service that clients use. Strimzi must add them to its certificates. */
 function inside({ name, namespaceName, site }: WorkloadPlan): any {
   return {
-    bootstrap: { alternativeNames: [name, `${name}.${namespaceName}`, ...fullNames(`${name}.${namespaceName}.svc`, site)] },
+    bootstrap: {
+      alternativeNames: [name, `${name}.${namespaceName}`, ...fullNames(`${name}.${namespaceName}.svc`, site)],
+    },
     useServiceDnsDomain: site.fullDnsNames,
   };
 }

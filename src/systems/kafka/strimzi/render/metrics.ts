@@ -28,10 +28,17 @@ export function metricsObjects(plan: WorkloadPlan, podLabels: Record<string, str
   const { monitoring } = plan;
   if (!monitoring) return [];
   return [
-    { apiVersion: 'v1', kind: 'ConfigMap', metadata: metadata(plan, mapName(plan)), data: { [RULES]: monitoring.exporterRules } },
-    ...monitoring.scrape.way === ScrapeWay.POD_MONITOR ? [podMonitorOf(plan, monitoring.scrape, PORT.name, { matchLabels: podLabels })] : [],
-    ...monitoring.alerts.length > 0 ? [alertRules(plan, monitoring)] : [],
-    ...monitoring.dashboard ? [dashboardMap(plan, monitoring.dashboard)] : [],
+    {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: metadata(plan, mapName(plan)),
+      data: { [RULES]: monitoring.exporterRules },
+    },
+    ...(monitoring.scrape.way === ScrapeWay.POD_MONITOR
+      ? [podMonitorOf(plan, monitoring.scrape, PORT.name, { matchLabels: podLabels })]
+      : []),
+    ...(monitoring.alerts.length > 0 ? [alertRules(plan, monitoring)] : []),
+    ...(monitoring.dashboard ? [dashboardMap(plan, monitoring.dashboard)] : []),
   ];
 }
 

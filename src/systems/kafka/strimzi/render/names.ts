@@ -18,8 +18,17 @@ const COMMON_NAME_LENGTH = 64;
 
 /** Names of Secrets that Strimzi creates for each cluster. The user operator would overwrite them. */
 const TAKEN_SECRETS = [
-  'cluster-ca', 'cluster-ca-cert', 'clients-ca', 'clients-ca-cert', 'cluster-operator-certs', 'cruise-control-certs', 'cruise-control-api',
-  'entity-topic-operator-certs', 'entity-user-operator-certs', 'kafka-brokers', 'kafka-exporter-certs',
+  'cluster-ca',
+  'cluster-ca-cert',
+  'clients-ca',
+  'clients-ca-cert',
+  'cluster-operator-certs',
+  'cruise-control-certs',
+  'cruise-control-api',
+  'entity-topic-operator-certs',
+  'entity-user-operator-certs',
+  'kafka-brokers',
+  'kafka-exporter-certs',
 ];
 
 /** Returns the metadata of an object, with the label by which Strimzi finds it. */
@@ -47,10 +56,22 @@ export function checkUserName(path: string, plan: WorkloadPlan, user: string): v
   const name = userObjectName(plan, user);
   const what = `addUser('${user}')`;
   if (TAKEN_SECRETS.includes(user)) {
-    refuse({ path, what, got: `a user whose Secret would be ${name}`, expected: 'a Secret name that Strimzi does not use for the cluster itself', change: `write addUser('${user}-app')` });
+    refuse({
+      path,
+      what,
+      got: `a user whose Secret would be ${name}`,
+      expected: 'a Secret name that Strimzi does not use for the cluster itself',
+      change: `write addUser('${user}-app')`,
+    });
   }
   if (name.length > COMMON_NAME_LENGTH) {
-    refuse({ path, what, got: `the KafkaUser ${name} with ${name.length} characters`, expected: `at most ${COMMON_NAME_LENGTH}, because it is the common name of a certificate`, change: 'shorten the user name or clusterName' });
+    refuse({
+      path,
+      what,
+      got: `the KafkaUser ${name} with ${name.length} characters`,
+      expected: `at most ${COMMON_NAME_LENGTH}, because it is the common name of a certificate`,
+      change: 'shorten the user name or clusterName',
+    });
   }
 }
 
@@ -59,15 +80,29 @@ export function checkNames(path: string, plan: WorkloadPlan): void {
   checkWorkloadName(path, plan);
   const certificate = `${plan.name}-entity-topic-operator`;
   if (certificate.length > COMMON_NAME_LENGTH) {
-    refuse({ path, what: 'name', got: `the certificate of ${certificate} with ${certificate.length} characters, which Strimzi derives from it`, expected: `at most ${COMMON_NAME_LENGTH}`, change: `shorten ${plan.name} to ${COMMON_NAME_LENGTH - (certificate.length - plan.name.length)} characters, or write clusterName` });
+    refuse({
+      path,
+      what: 'name',
+      got: `the certificate of ${certificate} with ${certificate.length} characters, which Strimzi derives from it`,
+      expected: `at most ${COMMON_NAME_LENGTH}`,
+      change: `shorten ${plan.name} to ${COMMON_NAME_LENGTH - (certificate.length - plan.name.length)} characters, or write clusterName`,
+    });
   }
   const derived = [
     `${plan.name}-kafka-external-bootstrap`,
     ...plan.components.map(({ name }) => `${plan.name}-${poolName(plan, name)}-999`),
   ];
-  const longest = derived.reduce((a, b) => b.length > a.length ? b : a);
+  const longest = derived.reduce((a, b) => (b.length > a.length ? b : a));
   if (longest.length > LABEL_LENGTH) {
-    const room = longest.startsWith(`${plan.name}-${plan.name}-`) ? Math.floor((LABEL_LENGTH - (longest.length - 2 * plan.name.length)) / 2) : LABEL_LENGTH - (longest.length - plan.name.length);
-    refuse({ path, what: 'name', got: `${longest} with ${longest.length} characters, which Strimzi derives from it`, expected: `at most ${LABEL_LENGTH}`, change: `shorten ${plan.name} to ${room} characters, or write clusterName` });
+    const room = longest.startsWith(`${plan.name}-${plan.name}-`)
+      ? Math.floor((LABEL_LENGTH - (longest.length - 2 * plan.name.length)) / 2)
+      : LABEL_LENGTH - (longest.length - plan.name.length);
+    refuse({
+      path,
+      what: 'name',
+      got: `${longest} with ${longest.length} characters, which Strimzi derives from it`,
+      expected: `at most ${LABEL_LENGTH}`,
+      change: `shorten ${plan.name} to ${room} characters, or write clusterName`,
+    });
   }
 }

@@ -16,18 +16,26 @@ export const API_VERSION = 'kafka.strimzi.io/v1';
  * https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/documentation/modules/configuring/proc-managing-node-pools-ids.adoc
  */
 const FIRST_CONTROLLER = 900;
-const CONTROLLER_IDS = `[${FIRST_CONTROLLER}-999]`, BROKER_IDS = `[0-${FIRST_CONTROLLER - 1}]`;
+const CONTROLLER_IDS = `[${FIRST_CONTROLLER}-999]`,
+  BROKER_IDS = `[0-${FIRST_CONTROLLER - 1}]`;
 
 /** Returns the roles of a component's nodes: members of the quorum are controllers, and components with partitions are brokers. */
 export function roles(plan: WorkloadPlan, component: ComponentPlan): string[] {
-  const inGroup = (votes: boolean) => plan.groups.some((group) => (group.votes ?? false) === votes && group.components.includes(component.name));
-  return [...inGroup(true) ? ['controller'] : [], ...inGroup(false) ? ['broker'] : []];
+  const inGroup = (votes: boolean) =>
+    plan.groups.some((group) => (group.votes ?? false) === votes && group.components.includes(component.name));
+  return [...(inGroup(true) ? ['controller'] : []), ...(inGroup(false) ? ['broker'] : [])];
 }
 
 /** Renders a KafkaNodePool for a component. */
 export function nodePool(path: string, plan: WorkloadPlan, component: ComponentPlan): Manifest {
   if (component.replicas > FIRST_CONTROLLER) {
-    refuse({ path, what: 'replicas', got: String(component.replicas), expected: `at most ${FIRST_CONTROLLER} with strimzi, because the following node IDs belong to controllers`, change: 'use a second cluster' });
+    refuse({
+      path,
+      what: 'replicas',
+      got: String(component.replicas),
+      expected: `at most ${FIRST_CONTROLLER} with strimzi, because the following node IDs belong to controllers`,
+      change: 'use a second cluster',
+    });
   }
   const { heapBytes } = component.resources;
   const does = roles(plan, component);
@@ -43,7 +51,10 @@ export function nodePool(path: string, plan: WorkloadPlan, component: ComponentP
       replicas: component.replicas,
       resources: limited(plan.site, resources(component.resources), volumeBytesOf(component)),
       roles: does,
-      storage: { type: 'jbod', volumes: component.volumes!.map((volume, id) => storage(volume, id, plan.site.storageClass)) },
+      storage: {
+        type: 'jbod',
+        volumes: component.volumes!.map((volume, id) => storage(volume, id, plan.site.storageClass)),
+      },
       template: podTemplate(path, plan, component, !does.includes('controller')),
     },
   };
@@ -58,6 +69,14 @@ function heap(of: number): string {
  */
 function storage(volume: VolumePlan, id: number, siteClass?: string): any {
   const place = { id, kraftMetadata: id === 0 ? 'shared' : undefined };
-  if (!volume.durable) return { ...place, sizeLimit: volume.bytes === undefined ? undefined : bytes(volume.bytes), type: 'ephemeral' };
-  return { ...place, class: volume.storageClass ?? siteClass, deleteClaim: !(volume.retain ?? true), size: bytes(volume.bytes!), type: 'persistent-claim' };
+  if (!volume.durable) {
+    return { ...place, sizeLimit: volume.bytes === undefined ? undefined : bytes(volume.bytes), type: 'ephemeral' };
+  }
+  return {
+    ...place,
+    class: volume.storageClass ?? siteClass,
+    deleteClaim: !(volume.retain ?? true),
+    size: bytes(volume.bytes!),
+    type: 'persistent-claim',
+  };
 }

@@ -12,26 +12,57 @@ const KAFKA_VERSIONS: Readonly<Record<string, readonly string[]>> = { '1.2.0': [
 /** Rejects parts of a plan that Strimzi does not support, or does in its own way. */
 export function checkPlan(path: string, version: string, plan: WorkloadPlan): void {
   if (plan.system !== 'kafka') {
-    refuse({ path, what: 'operator', got: `strimzi for ${plan.system}`, expected: 'kafka', change: 'remove operator, or use one that supports the system' });
+    refuse({
+      path,
+      what: 'operator',
+      got: `strimzi for ${plan.system}`,
+      expected: 'kafka',
+      change: 'remove operator, or use one that supports the system',
+    });
   }
   const known = KAFKA_VERSIONS[version];
   if (known && !known.includes(plan.version)) {
-    refuse({ path, what: 'version', got: `kafka ${plan.version}`, expected: `a version that strimzi ${version} supports: ${known.join(', ')}`, change: `write version: KafkaVersion.of('${known[known.length - 1]}'), or use another version of Strimzi` });
+    refuse({
+      path,
+      what: 'version',
+      got: `kafka ${plan.version}`,
+      expected: `a version that strimzi ${version} supports: ${known.join(', ')}`,
+      change: `write version: KafkaVersion.of('${known[known.length - 1]}'), or use another version of Strimzi`,
+    });
   }
   checkMountLimit(path, plan.site, plan.components[0].pod, MOUNT_LIMIT);
   const [option] = plan.builtinOptions ?? [];
   if (option !== undefined) {
-    refuse({ path, what: option, problem: 'it is not supported with strimzi, which generates its own', change: `remove ${option} or operator` });
+    refuse({
+      path,
+      what: option,
+      problem: 'it is not supported with strimzi, which generates its own',
+      change: `remove ${option} or operator`,
+    });
   }
   if (plan.components.some(({ draining }) => draining?.length)) {
     refuse({
-      path, what: 'draining', problem: 'it is not supported with strimzi, because Cruise Control drains brokers automatically before they are removed', change: 'reduce replicas, without draining',
+      path,
+      what: 'draining',
+      problem:
+        'it is not supported with strimzi, because Cruise Control drains brokers automatically before they are removed',
+      change: 'reduce replicas, without draining',
     });
   }
   if (plan.components.some(({ drainsFirst }) => drainsFirst)) {
-    refuse({ path, what: 'guards.scaleIn', problem: 'it is not supported with strimzi, which never removes brokers that hold partitions', change: 'remove guards.scaleIn' });
+    refuse({
+      path,
+      what: 'guards.scaleIn',
+      problem: 'it is not supported with strimzi, which never removes brokers that hold partitions',
+      change: 'remove guards.scaleIn',
+    });
   }
   if (plan.components.some(({ guardedRollout }) => guardedRollout)) {
-    refuse({ path, what: 'guards.rollout', problem: 'it is not supported with strimzi, which already delays a restart until it is safe', change: 'remove guards.rollout' });
+    refuse({
+      path,
+      what: 'guards.rollout',
+      problem: 'it is not supported with strimzi, which already delays a restart until it is safe',
+      change: 'remove guards.rollout',
+    });
   }
 }

@@ -28,7 +28,10 @@ export const MOUNT_LIMIT: MountLimit = {
 /** Returns the template of a container with the user's variables and files. */
 export function containerTemplate(pod: PodPlan | undefined): object {
   return {
-    env: orNone([...Object.entries(pod?.environment ?? {}).map(([name, value]) => ({ name, value })), ...addedSecretVariables(pod)]),
+    env: orNone([
+      ...Object.entries(pod?.environment ?? {}).map(([name, value]) => ({ name, value })),
+      ...addedSecretVariables(pod),
+    ]),
     securityContext: RESTRICTED,
     volumeMounts: orNone(addedMounts(withinLimit(pod, MOUNT_LIMIT))),
   };
@@ -46,8 +49,9 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
     pod: {
       ...userAdditions(pod, affinity(plan, component, labels), scrapeAnnotations(plan)),
       terminationGracePeriodSeconds: farewell?.graceSeconds,
-      topologySpreadConstraints: topologySpread(plan, component, labels)
-        ?.map((constraint: any) => scales ? forAnyNumber(plan, constraint) : constraint),
+      topologySpreadConstraints: topologySpread(plan, component, labels)?.map((constraint: any) =>
+        scales ? forAnyNumber(plan, constraint) : constraint,
+      ),
     },
     kafkaContainer: containerTemplate(pod),
     initContainer: { securityContext: RESTRICTED },
@@ -68,7 +72,13 @@ export function checkPodAdditions(path: string, component: ComponentPlan): void 
   }
   const taken = Object.keys(pod?.labels ?? {}).find((key) => key.startsWith('strimzi.io/') || OWN_LABELS.includes(key));
   if (taken !== undefined) {
-    refuse({ path, what: 'pods.labels', got: taken, expected: 'no labels that Strimzi sets itself, because it rejects clusters with labels of strimzi.io', change: 'use another key' });
+    refuse({
+      path,
+      what: 'pods.labels',
+      got: taken,
+      expected: 'no labels that Strimzi sets itself, because it rejects clusters with labels of strimzi.io',
+      change: 'use another key',
+    });
   }
 }
 

@@ -10,15 +10,17 @@ import { Manifest } from '../../../../render/builtin/manifest';
  */
 export function rebalanceTemplate(plan: WorkloadPlan): Manifest[] {
   if (!plan.spread) return [];
-  return [{
-    apiVersion: API_VERSION,
-    kind: 'KafkaRebalance',
-    metadata: { ...ofCluster(plan, templateName(plan)), annotations: { 'strimzi.io/rebalance-template': 'true' } },
-    spec: {
-      concurrentPartitionMovementsPerBroker: plan.spread.piecesAtOnce,
-      replicationThrottle: plan.spread.bytesPerSecondIsDefault ? undefined : plan.spread.bytesPerSecond,
+  return [
+    {
+      apiVersion: API_VERSION,
+      kind: 'KafkaRebalance',
+      metadata: { ...ofCluster(plan, templateName(plan)), annotations: { 'strimzi.io/rebalance-template': 'true' } },
+      spec: {
+        concurrentPartitionMovementsPerBroker: plan.spread.piecesAtOnce,
+        replicationThrottle: plan.spread.bytesPerSecondIsDefault ? undefined : plan.spread.bytesPerSecond,
+      },
     },
-  }];
+  ];
 }
 
 /** The automatic rebalances of Cruise Control. Without a template they run at full speed. */

@@ -9,24 +9,54 @@ import { chartVersionOf, podsValues } from '../values';
  * The operator promotes no standby of a cluster with backups while the plugin does not answer (Reconcile in internal/controller/cluster_controller.go).
  * So the plugin's only pod is replaced 5 s after its node is marked as lost, instead of Kubernetes' default of 300 s.
  */
-const TOLERATIONS = ['not-ready', 'unreachable'].map((taint) => ({ effect: 'NoExecute', key: `node.kubernetes.io/${taint}`, operator: 'Exists', tolerationSeconds: 5 }));
+const TOLERATIONS = ['not-ready', 'unreachable'].map((taint) => ({
+  effect: 'NoExecute',
+  key: `node.kubernetes.io/${taint}`,
+  operator: 'Exists',
+  tolerationSeconds: 5,
+}));
 
 /** Installs the plugin in the same way as its operator: with the same namespace, registry and placement. */
-export function installBackupPlugin(operator: Construct, version: string, asOperator: CloudNativePgProps): Installation {
-  const { install, namespaceName, platform, imageRegistry, networkPolicies, certManager, backupPluginChartVersion } = asOperator;
+export function installBackupPlugin(
+  operator: Construct,
+  version: string,
+  asOperator: CloudNativePgProps,
+): Installation {
+  const { install, namespaceName, platform, imageRegistry, networkPolicies, certManager, backupPluginChartVersion } =
+    asOperator;
   const { environment: _, secretVariables: __, mounts: ___, sidecars: ____, ...pods } = asOperator.pods ?? {};
   const props = { version, install, namespaceName, platform, imageRegistry, networkPolicies, pods };
-  return new Installation(new Construct(operator, `${operator.node.id}-backup-plugin`), BACKUP_PLUGIN, props, (asked) => ({
-    watched: 'all',
-    environment: {},
-    controllers: { [BACKUP_PLUGIN.controllers[0].name]: { tolerations: TOLERATIONS } },
-    chartVersion: chartVersionOf({ ...asked, path: operator.node.path }, 'backupPluginChartVersion', backupPluginChartVersion, BACKUP_PLUGIN, `v${version}`),
-    // charts/plugin-barman-cloud/values.yaml 0.7.0
-    values: (inherited) => {
-      notInChart(asked.path, inherited.pods, 'environment');
-      const image = { ...inherited.imageRegistry === undefined ? {} : { registry: inherited.imageRegistry }, tag: `v${version}` };
-      const values = podsValues(asked.path, inherited.pods);
-      return { image, sidecarImage: { ...image }, ...values, tolerations: [...TOLERATIONS, ...values.tolerations ?? []] };
-    },
-  }), certManager);
+  return new Installation(
+    new Construct(operator, `${operator.node.id}-backup-plugin`),
+    BACKUP_PLUGIN,
+    props,
+    (asked) => ({
+      watched: 'all',
+      environment: {},
+      controllers: { [BACKUP_PLUGIN.controllers[0].name]: { tolerations: TOLERATIONS } },
+      chartVersion: chartVersionOf(
+        { ...asked, path: operator.node.path },
+        'backupPluginChartVersion',
+        backupPluginChartVersion,
+        BACKUP_PLUGIN,
+        `v${version}`,
+      ),
+      // charts/plugin-barman-cloud/values.yaml 0.7.0
+      values: (inherited) => {
+        notInChart(asked.path, inherited.pods, 'environment');
+        const image = {
+          ...(inherited.imageRegistry === undefined ? {} : { registry: inherited.imageRegistry }),
+          tag: `v${version}`,
+        };
+        const values = podsValues(asked.path, inherited.pods);
+        return {
+          image,
+          sidecarImage: { ...image },
+          ...values,
+          tolerations: [...TOLERATIONS, ...(values.tolerations ?? [])],
+        };
+      },
+    }),
+    certManager,
+  );
 }

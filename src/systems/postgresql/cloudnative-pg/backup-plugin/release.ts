@@ -9,11 +9,13 @@ import { CHARTS } from '../release';
 export const BACKUP_PLUGIN: CatalogueEntry = {
   name: 'plugin-barman-cloud',
   construct: 'CloudNativePg with backupPluginVersion',
-  sources: [{
-    since: '0.15.0',
-    manifests: 'https://github.com/cloudnative-pg/plugin-barman-cloud/releases/download/v{version}/manifest.yaml',
-    leastKubernetesMinor: 29,
-  }],
+  sources: [
+    {
+      since: '0.15.0',
+      manifests: 'https://github.com/cloudnative-pg/plugin-barman-cloud/releases/download/v{version}/manifest.yaml',
+      leastKubernetesMinor: 29,
+    },
+  ],
   alsoUnlisted: true,
   chart: {
     repository: CHARTS,

@@ -5,21 +5,49 @@ import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 
 /** The fields that the CRD declares as immutable. */
 const FIXED = [
-  'builtinLocale', 'cluster', 'collationVersion', 'encoding', 'icuLocale', 'icuRules', 'locale', 'localeCType', 'localeCollate', 'localeProvider', 'name', 'template',
+  'builtinLocale',
+  'cluster',
+  'collationVersion',
+  'encoding',
+  'icuLocale',
+  'icuRules',
+  'locale',
+  'localeCType',
+  'localeCollate',
+  'localeProvider',
+  'name',
+  'template',
 ];
 const POLICY = 'databaseReclaimPolicy';
 
 /** The effects of changes to a Database. Sources: docs/src/declarative_database_management.md and api/v1/database_types.go. */
 export const DATABASE: KnownKind = {
-  lost: (database) => isDropped(database) ? `the database ${at(database, 'spec', 'name')} is dropped with all its tables: keep it, or write ${POLICY}: retain in an earlier change` : undefined,
+  lost: (database) =>
+    isDropped(database)
+      ? `the database ${at(database, 'spec', 'name')} is dropped with all its tables: keep it, or write ${POLICY}: retain in an earlier change`
+      : undefined,
   gone: 'the database stays in PostgreSQL, but the operator no longer manages it',
   consequences: SpecChange.consequences((change) => [
     ...fixedFields(change),
-    ...at(change.after, 'spec', 'ensure') === 'absent' ? change.has(Effect.STATE_LOST, 'ensure', 'the database is dropped with all its tables: save them first, then let this rule through') : [],
-    ...isDropped(change.after)
-      ? change.has(Effect.KEPT_NO_MORE, POLICY, 'from now on the database is dropped with this object, also when that is deleted by mistake: keep retain')
-      : change.has(Effect.CONTENTS, POLICY, 'the database stays when this object is deleted'),
-    ...change.has(Effect.ENDPOINT, 'owner', 'the previous owner loses its rights on the database, and keeps its tables: change its clients first, then let this rule through'),
+    ...(at(change.after, 'spec', 'ensure') === 'absent'
+      ? change.has(
+          Effect.STATE_LOST,
+          'ensure',
+          'the database is dropped with all its tables: save them first, then let this rule through',
+        )
+      : []),
+    ...(isDropped(change.after)
+      ? change.has(
+          Effect.KEPT_NO_MORE,
+          POLICY,
+          'from now on the database is dropped with this object, also when that is deleted by mistake: keep retain',
+        )
+      : change.has(Effect.CONTENTS, POLICY, 'the database stays when this object is deleted')),
+    ...change.has(
+      Effect.ENDPOINT,
+      'owner',
+      'the previous owner loses its rights on the database, and keeps its tables: change its clients first, then let this rule through',
+    ),
     ...['extensions', 'schemas'].flatMap((list) => parts(change, list)),
   ]),
 };
@@ -30,8 +58,12 @@ function fixedFields(change: SpecChange): Consequence[] {
   const [was, is] = change.values(provider);
   const isAdded = was === undefined && (is === 'libc' || is === 'builtin');
   return [
-    ...change.has(Effect.IGNORED, FIXED.filter((field) => !isAdded || field !== provider), 'the API server refuses it: keep the old value, or add another database and copy the tables'),
-    ...isAdded ? change.has(Effect.CONTENTS, provider, 'an existing database keeps its provider') : [],
+    ...change.has(
+      Effect.IGNORED,
+      FIXED.filter((field) => !isAdded || field !== provider),
+      'the API server refuses it: keep the old value, or add another database and copy the tables',
+    ),
+    ...(isAdded ? change.has(Effect.CONTENTS, provider, 'an existing database keeps its provider') : []),
   ];
 }
 
@@ -40,9 +72,21 @@ function isDropped(database: KubeObject): boolean {
 }
 
 function parts(change: SpecChange, list: string): Consequence[] {
-  const [was, is] = change.values(list).map((entries) => mapsOf(entries).filter(({ ensure }) => ensure === 'absent').map(({ name }) => name));
+  const [was, is] = change.values(list).map((entries) =>
+    mapsOf(entries)
+      .filter(({ ensure }) => ensure === 'absent')
+      .map(({ name }) => name),
+  );
   const dropped = is.filter((name) => !was.includes(name));
   return dropped.length > 0
-    ? change.has(Effect.ENDPOINT, list, `the operator drops ${dropped.join(', ')}, unless other objects depend on it: change the clients first, then let this rule through`)
-    : change.has(Effect.CONTENTS, list, `the operator creates or changes the listed ${list}; those that are no longer listed stay in the database`);
+    ? change.has(
+        Effect.ENDPOINT,
+        list,
+        `the operator drops ${dropped.join(', ')}, unless other objects depend on it: change the clients first, then let this rule through`,
+      )
+    : change.has(
+        Effect.CONTENTS,
+        list,
+        `the operator creates or changes the listed ${list}; those that are no longer listed stay in the database`,
+      );
 }

@@ -13,8 +13,15 @@ type Alert = Omit<AlertPlan, 'runbook'>;
 /** Returns the alerts of a cluster. The operator names instances and their claims `<cluster>-<number>`. */
 export function alerts(plan: WorkloadPlan, runbooks = RUNBOOKS): AlertPlan[] {
   const select = (label: string) => `{namespace="${plan.namespaceName}",${label}=~"${plan.name}-[0-9]+"}`;
-  const all = [...ofInstances(plan, select('pod')), ofVolumes(select('persistentvolumeclaim')), ...ofBackups(plan, select('pod'))];
-  const ofRole = plan.pair?.isPrimary === false ? [siteBehind(plan, select('pod')), ...all.filter(({ name }) => !ONLY_AT_PRIMARY.includes(name))] : all;
+  const all = [
+    ...ofInstances(plan, select('pod')),
+    ofVolumes(select('persistentvolumeclaim')),
+    ...ofBackups(plan, select('pod')),
+  ];
+  const ofRole =
+    plan.pair?.isPrimary === false
+      ? [siteBehind(plan, select('pod')), ...all.filter(({ name }) => !ONLY_AT_PRIMARY.includes(name))]
+      : all;
   return ofRole.map((alert) => ({ ...alert, runbook: `${runbooks}#${alert.name.toLowerCase()}` }));
 }
 
@@ -24,52 +31,70 @@ export function connectedStandbys(pods: string): string {
   return `max(cnpg_pg_replication_streaming_replicas${pods}) - (sum(${readers}) or vector(0))`;
 }
 
-function ofInstances({ components: [{ replicas }], groups: [{ acknowledgedBy = 1 }] }: WorkloadPlan, pods: string): Alert[] {
+function ofInstances(
+  { components: [{ replicas }], groups: [{ acknowledgedBy = 1 }] }: WorkloadPlan,
+  pods: string,
+): Alert[] {
   const standbys = connectedStandbys(pods);
-  return [{
-    name: 'PostgresNoPrimary',
-    rule: 'availability/single-point',
-    severity: CRITICAL,
-    expression: `absent(cnpg_pg_replication_in_recovery${pods} == 0)`,
-    forSeconds: 120,
-    summary: 'No instance accepts writes, or none is scraped.',
-  }, ...acknowledgedBy === 1 ? [] : [{
-    name: 'PostgresCommitsWait',
-    rule: 'replication/acknowledged-copies',
-    severity: CRITICAL,
-    expression: `${standbys} < ${acknowledgedBy - 1}`,
-    forSeconds: 120,
-    summary: `Commits wait, because {{ $value }} of the ${acknowledgedBy - 1} standbys that must confirm them are connected.`,
-  }], ...replicas === 1 ? [] : [{
-    name: 'PostgresStandbyMissing',
-    rule: 'replication/copies',
-    severity: WARNING,
-    expression: `${standbys} < ${replicas - 1}`,
-    forSeconds: 900,
-    summary: `Only {{ $value }} of ${replicas - 1} standbys are connected.`,
-  }, {
-    name: 'PostgresStandbyBehind',
-    rule: 'replication/copies',
-    severity: WARNING,
-    expression: `cnpg_pg_replication_lag${pods} > 300`,
-    forSeconds: 300,
-    summary: '{{ $labels.pod }} is {{ $value }} s behind the primary, so a fail-over to it would be slow.',
-  }], {
-    name: 'PostgresConnectionsNearLimit',
-    rule: 'availability/single-point',
-    severity: WARNING,
-    expression: `sum by (pod) (cnpg_backends_total${pods}) / max by (pod) (cnpg_pg_settings_setting${pods.replace('}', ',name="max_connections"}')}) > 0.9`,
-    forSeconds: 300,
-    summary: '{{ $labels.pod }} uses more than 90 % of max_connections.',
-  }, {
-    name: 'PostgresTransactionIdsOld',
-    rule: 'availability/single-point',
-    severity: WARNING,
-    // the threshold of the operator's sample; autovacuum starts at 200 million, and writes stop at 2 billion
-    expression: `max by (datname) (cnpg_pg_database_xid_age${pods}) > 300000000`,
-    forSeconds: 3600,
-    summary: 'Vacuum does not keep up in the database {{ $labels.datname }}.',
-  }];
+  return [
+    {
+      name: 'PostgresNoPrimary',
+      rule: 'availability/single-point',
+      severity: CRITICAL,
+      expression: `absent(cnpg_pg_replication_in_recovery${pods} == 0)`,
+      forSeconds: 120,
+      summary: 'No instance accepts writes, or none is scraped.',
+    },
+    ...(acknowledgedBy === 1
+      ? []
+      : [
+          {
+            name: 'PostgresCommitsWait',
+            rule: 'replication/acknowledged-copies',
+            severity: CRITICAL,
+            expression: `${standbys} < ${acknowledgedBy - 1}`,
+            forSeconds: 120,
+            summary: `Commits wait, because {{ $value }} of the ${acknowledgedBy - 1} standbys that must confirm them are connected.`,
+          },
+        ]),
+    ...(replicas === 1
+      ? []
+      : [
+          {
+            name: 'PostgresStandbyMissing',
+            rule: 'replication/copies',
+            severity: WARNING,
+            expression: `${standbys} < ${replicas - 1}`,
+            forSeconds: 900,
+            summary: `Only {{ $value }} of ${replicas - 1} standbys are connected.`,
+          },
+          {
+            name: 'PostgresStandbyBehind',
+            rule: 'replication/copies',
+            severity: WARNING,
+            expression: `cnpg_pg_replication_lag${pods} > 300`,
+            forSeconds: 300,
+            summary: '{{ $labels.pod }} is {{ $value }} s behind the primary, so a fail-over to it would be slow.',
+          },
+        ]),
+    {
+      name: 'PostgresConnectionsNearLimit',
+      rule: 'availability/single-point',
+      severity: WARNING,
+      expression: `sum by (pod) (cnpg_backends_total${pods}) / max by (pod) (cnpg_pg_settings_setting${pods.replace('}', ',name="max_connections"}')}) > 0.9`,
+      forSeconds: 300,
+      summary: '{{ $labels.pod }} uses more than 90 % of max_connections.',
+    },
+    {
+      name: 'PostgresTransactionIdsOld',
+      rule: 'availability/single-point',
+      severity: WARNING,
+      // the threshold of the operator's sample; autovacuum starts at 200 million, and writes stop at 2 billion
+      expression: `max by (datname) (cnpg_pg_database_xid_age${pods}) > 300000000`,
+      forSeconds: 3600,
+      summary: 'Vacuum does not keep up in the database {{ $labels.datname }}.',
+    },
+  ];
 }
 
 function ofVolumes(claims: string): Alert {
@@ -88,20 +113,24 @@ function ofBackups({ name, backup, pair }: WorkloadPlan, pods: string): Alert[] 
   const interval = longestInterval(name, 'backup.schedule', backup.schedule);
   // At a replica site, the instance that reads the other store also archives.
   const onPrimary = pair?.isPrimary === false ? '' : ` and on (pod) cnpg_pg_replication_in_recovery${pods} == 0`;
-  return [{
-    name: 'PostgresArchiveFailing',
-    rule: 'recovery/provided',
-    severity: CRITICAL,
-    expression: `cnpg_pg_stat_archiver_last_failed_time${pods} > cnpg_pg_stat_archiver_last_archived_time${pods}${onPrimary}`,
-    forSeconds: 300,
-    summary: 'The write-ahead log does not reach the store. A restore would lose the newest writes, and the log fills the volume.',
-  }, {
-    name: 'PostgresBackupOld',
-    rule: 'recovery/provided',
-    severity: WARNING,
-    expression: `time() - (max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp${pods}) or vector(0)) > ${interval}`,
-    // a backup that has started needs this long to end
-    forSeconds: Math.max(3600, backup.restoresSeconds),
-    summary: 'The last scheduled backup has not been completed.',
-  }];
+  return [
+    {
+      name: 'PostgresArchiveFailing',
+      rule: 'recovery/provided',
+      severity: CRITICAL,
+      expression: `cnpg_pg_stat_archiver_last_failed_time${pods} > cnpg_pg_stat_archiver_last_archived_time${pods}${onPrimary}`,
+      forSeconds: 300,
+      summary:
+        'The write-ahead log does not reach the store. A restore would lose the newest writes, and the log fills the volume.',
+    },
+    {
+      name: 'PostgresBackupOld',
+      rule: 'recovery/provided',
+      severity: WARNING,
+      expression: `time() - (max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp${pods}) or vector(0)) > ${interval}`,
+      // a backup that has started needs this long to end
+      forSeconds: Math.max(3600, backup.restoresSeconds),
+      summary: 'The last scheduled backup has not been completed.',
+    },
+  ];
 }

@@ -24,9 +24,19 @@ export function archiving(plan: WorkloadPlan): object {
 }
 
 /** The fields of a Cluster that starts from a backup. */
-export function recovery(plan: WorkloadPlan, { source, before }: RestorePlan): { bootstrap: object; externalClusters: object[] } {
+export function recovery(
+  plan: WorkloadPlan,
+  { source, before }: RestorePlan,
+): { bootstrap: object; externalClusters: object[] } {
   return {
-    bootstrap: { recovery: { database: SETUP_ROLE, owner: SETUP_ROLE, recoveryTarget: before && { targetTime: before }, source: RESTORE } },
+    bootstrap: {
+      recovery: {
+        database: SETUP_ROLE,
+        owner: SETUP_ROLE,
+        recoveryTarget: before && { targetTime: before },
+        source: RESTORE,
+      },
+    },
     externalClusters: [externalCluster(plan, RESTORE, RESTORE, source)],
   };
 }
@@ -41,12 +51,19 @@ export function externalCluster(plan: WorkloadPlan, name: string, store: string,
 export function identityOf(path: string, { backup, restore, pair }: WorkloadPlan): IdentityPlan {
   const [writes, reads] = [backup?.store.identity, restore?.store.identity];
   if (writes && reads && sortedJson(writes) !== sortedJson(reads)) {
-    refuse({ path, what: 'restore.store', problem: 'it has another cloud identity than backup.store, but all instances have one ServiceAccount', change: 'use the same identity for both stores' });
+    refuse({
+      path,
+      what: 'restore.store',
+      problem: 'it has another cloud identity than backup.store, but all instances have one ServiceAccount',
+      change: 'use the same identity for both stores',
+    });
   }
   const own = writes ?? reads ?? {};
   const other = pair?.otherStore.identity;
   // A ServiceAccount has one identity of each provider. With the same provider, that of this site reads the other store.
-  return other ? { annotations: { ...other.annotations, ...own.annotations }, podLabels: { ...other.podLabels, ...own.podLabels } } : own;
+  return other
+    ? { annotations: { ...other.annotations, ...own.annotations }, podLabels: { ...other.podLabels, ...own.podLabels } }
+    : own;
 }
 
 /** Renders the stores and the schedule. */
@@ -54,23 +71,28 @@ export function backupObjects(plan: WorkloadPlan): Manifest[] {
   const { backup, restore, pair } = plan;
   return [
     // without a retention policy, so that the plugin deletes nothing there
-    ...pair ? [objectStore(plan, OTHER_SITE, pair.otherStore)] : [],
-    ...restore ? [objectStore(plan, RESTORE, restore.store)] : [],
-    ...!backup ? [] : [objectStore(plan, BACKUPS, backup.store, `${backup.keepDays}d`), {
-      apiVersion: API_VERSION,
-      kind: 'ScheduledBackup',
-      metadata: metadata(plan, plan.name),
-      spec: {
-        backupOwnerReference: 'self',
-        cluster: { name: plan.name },
-        // Nothing can be restored before the first full backup.
-        immediate: true,
-        method: 'plugin',
-        pluginConfiguration: { name: PLUGIN },
-        // the first field has seconds
-        schedule: `0 ${backup.schedule}`,
-      },
-    }],
+    ...(pair ? [objectStore(plan, OTHER_SITE, pair.otherStore)] : []),
+    ...(restore ? [objectStore(plan, RESTORE, restore.store)] : []),
+    ...(!backup
+      ? []
+      : [
+          objectStore(plan, BACKUPS, backup.store, `${backup.keepDays}d`),
+          {
+            apiVersion: API_VERSION,
+            kind: 'ScheduledBackup',
+            metadata: metadata(plan, plan.name),
+            spec: {
+              backupOwnerReference: 'self',
+              cluster: { name: plan.name },
+              // Nothing can be restored before the first full backup.
+              immediate: true,
+              method: 'plugin',
+              pluginConfiguration: { name: PLUGIN },
+              // the first field has seconds
+              schedule: `0 ${backup.schedule}`,
+            },
+          },
+        ]),
   ];
 }
 
@@ -84,13 +106,22 @@ function objectStore(plan: WorkloadPlan, part: string, store: ObjectStoreRequest
     kind: 'ObjectStore',
     metadata: metadata(plan, partName(plan, part)),
     spec: {
-      configuration: { ...location(store), data: { ...data, compression: 'gzip' }, wal: { ...wal, compression: 'gzip', maxParallel } },
+      configuration: {
+        ...location(store),
+        data: { ...data, compression: 'gzip' },
+        wal: { ...wal, compression: 'gzip', maxParallel },
+      },
       instanceSidecarConfiguration: {
-        env: orNone(environment({
-          ...region && { AWS_DEFAULT_REGION: region },
-          // Many stores that are compatible with S3 reject the checksums that boto3 sends by default.
-          ...endpoint && { AWS_REQUEST_CHECKSUM_CALCULATION: 'when_required', AWS_RESPONSE_CHECKSUM_VALIDATION: 'when_required' },
-        })),
+        env: orNone(
+          environment({
+            ...(region && { AWS_DEFAULT_REGION: region }),
+            // Many stores that are compatible with S3 reject the checksums that boto3 sends by default.
+            ...(endpoint && {
+              AWS_REQUEST_CHECKSUM_CALCULATION: 'when_required',
+              AWS_RESPONSE_CHECKSUM_VALIDATION: 'when_required',
+            }),
+          }),
+        ),
         resources: limited(plan.site, { limits: { memory: '1Gi' }, requests: { cpu: '50m', memory: '256Mi' } }),
       },
       retentionPolicy,
@@ -118,12 +149,18 @@ function location({ kind, bucket, path, endpoint, keys, ca, host }: ObjectStoreR
         endpointCA: ca && { key: ca.key, name: ca.secretName },
         endpointURL: endpoint,
         s3Credentials: keys
-          ? { accessKeyId: { key: keys.accessKey, name: keys.secretName }, secretAccessKey: { key: keys.secretKey, name: keys.secretName } }
+          ? {
+              accessKeyId: { key: keys.accessKey, name: keys.secretName },
+              secretAccessKey: { key: keys.secretKey, name: keys.secretName },
+            }
           : { inheritFromIAMRole: true },
       };
     case ObjectStoreKind.ABFS:
       // Only the default chain of credentials contains workload identity.
-      return { azureCredentials: { useDefaultAzureCredentials: true }, destinationPath: `https://${host!.replace('.dfs.', '.blob.')}/${folder}` };
+      return {
+        azureCredentials: { useDefaultAzureCredentials: true },
+        destinationPath: `https://${host!.replace('.dfs.', '.blob.')}/${folder}`,
+      };
     case ObjectStoreKind.GCS:
       return { destinationPath: `gs://${folder}`, googleCredentials: { gkeEnvironment: true } };
   }

@@ -50,12 +50,14 @@ export const BACKUP_CONNECTION = `--dbname=user=postgres dbname=postgres options
 
 /** Returns the statements that the superuser runs in the database `postgres` after initdb. */
 export function closingStatements({ backup }: WorkloadPlan): string[] | undefined {
-  return backup && [
-    `CREATE SCHEMA ${CLOSED_SCHEMA}`,
-    `GRANT USAGE ON SCHEMA ${CLOSED_SCHEMA} TO ${SETUP_ROLE}`,
-    OPEN,
-    DELAYED_BACKUP,
-    ...EXEMPT.map((scope) => `ALTER ${scope} SET ${SETTING} FROM CURRENT`),
-    `ALTER ROLE ALL SET ${SETTING} = '${REFUSAL}'`,
-  ];
+  return (
+    backup && [
+      `CREATE SCHEMA ${CLOSED_SCHEMA}`,
+      `GRANT USAGE ON SCHEMA ${CLOSED_SCHEMA} TO ${SETUP_ROLE}`,
+      OPEN,
+      DELAYED_BACKUP,
+      ...EXEMPT.map((scope) => `ALTER ${scope} SET ${SETTING} FROM CURRENT`),
+      `ALTER ROLE ALL SET ${SETTING} = '${REFUSAL}'`,
+    ]
+  );
 }

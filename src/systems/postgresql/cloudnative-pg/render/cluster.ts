@@ -26,7 +26,12 @@ import { hasBuiltinLocale } from '../../locale';
  * Renders the Cluster. `principals` and `extensions`: its roles, and the extensions of its databases, at synthesis.
  * https://cloudnative-pg.io/docs/1.30/cloudnative-pg.v1
  */
-export function cluster(path: string, plan: WorkloadPlan, principals: () => PrincipalPlan[], extensions: () => string[]): Manifest {
+export function cluster(
+  path: string,
+  plan: WorkloadPlan,
+  principals: () => PrincipalPlan[],
+  extensions: () => string[],
+): Manifest {
   const [server] = plan.components;
   const [volume] = server.volumes!;
   const { secretName } = plan.certificates.find(({ name }) => name === SERVER)!;
@@ -39,7 +44,11 @@ export function cluster(path: string, plan: WorkloadPlan, principals: () => Prin
     apiVersion: API_VERSION,
     kind: 'Cluster',
     // The Cluster owns the claims, so Kubernetes deletes them with it.
-    metadata: metadata(plan, plan.name, undefined, { ...acceptedRisks(plan), ...siteAnnotations(plan), ...volume.retain ? KEPT : {} }),
+    metadata: metadata(plan, plan.name, undefined, {
+      ...acceptedRisks(plan),
+      ...siteAnnotations(plan),
+      ...(volume.retain ? KEPT : {}),
+    }),
     spec: {
       ...placement(plan, server),
       ...archiving(plan),
@@ -51,22 +60,31 @@ export function cluster(path: string, plan: WorkloadPlan, principals: () => Prin
       imageName: server.image,
       imagePullSecrets,
       inheritedMetadata: inherited(
-        { ...server.pod?.labels, ...identity.podLabels }, podAnnotations(path, server.name, scrapeAnnotationsOf(plan, METRICS_PORT), server.pod),
+        { ...server.pod?.labels, ...identity.podLabels },
+        podAnnotations(path, server.name, scrapeAnnotationsOf(plan, METRICS_PORT), server.pod),
       ),
       instances: server.replicas,
-      managed: Lazy.any({ produce: () => principals().length > 0 ? { roles: withSetupPassword(plan, managedRoles(principals())) } : undefined }),
+      managed: Lazy.any({
+        produce: () =>
+          principals().length > 0 ? { roles: withSetupPassword(plan, managedRoles(principals())) } : undefined,
+      }),
       monitoring: delayQueries(plan),
       postgresql: {
         parameters: Lazy.any({
           produce: () => ({
-            ...extensions().includes('pg_stat_statements') && STATISTICS,
-            ...copiesSlots() && SLOT_COPIES,
-            ...several && !plan.pair && QUICK_RECONNECTION,
+            ...(extensions().includes('pg_stat_statements') && STATISTICS),
+            ...(copiesSlots() && SLOT_COPIES),
+            ...(several && !plan.pair && QUICK_RECONNECTION),
             ...parameters,
           }),
         }),
         pg_hba: Lazy.any({ produce: () => hostRules(principals(), plan.endpoints[0]) }),
-        shared_preload_libraries: orNone(libraries?.split(',').map((name) => name.trim()).filter(Boolean)),
+        shared_preload_libraries: orNone(
+          libraries
+            ?.split(',')
+            .map((name) => name.trim())
+            .filter(Boolean),
+        ),
         synchronous: synchronous(plan),
       },
       // A standby is promoted when it finds the lease of the primary released. By default it looks every 2 s.
@@ -74,7 +92,7 @@ export function cluster(path: string, plan: WorkloadPlan, principals: () => Prin
       primaryUpdateMethod: several ? 'switchover' : 'restart',
       priorityClassName,
       projectedVolumeTemplate: projectedVolume(server.pod),
-      replicationSlots: Lazy.any({ produce: () => copiesSlots() ? FAILOVER_SLOTS : undefined }),
+      replicationSlots: Lazy.any({ produce: () => (copiesSlots() ? FAILOVER_SLOTS : undefined) }),
       resources: limited(plan.site, resources(server.resources)),
       serviceAccountTemplate: identity.annotations && { metadata: { annotations: identity.annotations } },
       // By default a stopping primary waits three minutes for its sessions to end, and accepts no new ones meanwhile.
@@ -106,7 +124,7 @@ function initdb(plan: WorkloadPlan): object {
     localeCollate: 'C.UTF-8',
     owner: SETUP_ROLE,
     postInitSQL: closingStatements(plan),
-    ...hasBuiltinLocale(majorOf(plan.version)) && { builtinLocale: 'C.UTF-8', localeProvider: 'builtin' },
+    ...(hasBuiltinLocale(majorOf(plan.version)) && { builtinLocale: 'C.UTF-8', localeProvider: 'builtin' }),
   };
 }
 
@@ -116,7 +134,9 @@ function inherited(labels: Record<string, string>, annotations?: Record<string, 
 
 /** With `failoverQuorum` the operator promotes a standby only if it is sure to have all acknowledged commits. https://cloudnative-pg.io/docs/1.30/failover */
 function synchronous({ groups: [{ acknowledgedBy = 1 }] }: WorkloadPlan): object | undefined {
-  return acknowledgedBy === 1 ? undefined : { dataDurability: 'required', failoverQuorum: true, method: 'any', number: acknowledgedBy - 1 };
+  return acknowledgedBy === 1
+    ? undefined
+    : { dataDurability: 'required', failoverQuorum: true, method: 'any', number: acknowledgedBy - 1 };
 }
 
 /** By default the operator only prefers different nodes, so the primary and its only synchronous standby could share one. */
@@ -124,7 +144,10 @@ function placement(plan: WorkloadPlan, server: ComponentPlan): object {
   const { nodeSelector, tolerations } = specAdditions(server.pod);
   const hard = server.placement?.some((one) => one.over === Domain.HOST && one.hard);
   // A Job fills each new volume, and so decides its zone. The limit must count the pods of these Jobs too.
-  const labelSelector = { matchExpressions: [{ key: POOLER_LABEL, operator: 'DoesNotExist' }], matchLabels: clusterLabels(plan) };
+  const labelSelector = {
+    matchExpressions: [{ key: POOLER_LABEL, operator: 'DoesNotExist' }],
+    matchLabels: clusterLabels(plan),
+  };
   return {
     affinity: {
       nodeAffinity: affinity(plan, server)?.nodeAffinity,
@@ -133,6 +156,9 @@ function placement(plan: WorkloadPlan, server: ComponentPlan): object {
       tolerations,
       topologyKey: plan.site.hostLabel,
     },
-    topologySpreadConstraints: topologySpread(plan, server)?.map((constraint: object) => ({ ...constraint, labelSelector })),
+    topologySpreadConstraints: topologySpread(plan, server)?.map((constraint: object) => ({
+      ...constraint,
+      labelSelector,
+    })),
   };
 }

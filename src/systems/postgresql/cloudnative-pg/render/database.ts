@@ -5,7 +5,10 @@ import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest'
 import { hasBuiltinLocale, localeProvider } from '../../locale';
 
 /** Renders a Database. If the object is deleted, the database stays. https://cloudnative-pg.io/docs/1.30/declarative_database_management */
-export function database(plan: WorkloadPlan, { name, owner, extensions = [], settings: { locale } = {} }: ContentPlan): Manifest {
+export function database(
+  plan: WorkloadPlan,
+  { name, owner, extensions = [], settings: { locale } = {} }: ContentPlan,
+): Manifest {
   const major = majorOf(plan.version);
   return {
     apiVersion: API_VERSION,

@@ -15,9 +15,10 @@ export function monitoringObjects(plan: WorkloadPlan): Manifest[] {
   const { monitoring } = plan;
   if (!monitoring) return [];
   return [
-    ...monitoring.scrape.way === ScrapeWay.POD_MONITOR
-      ? [podMonitorOf(plan, monitoring.scrape, monitoring.port, { matchLabels: instanceLabels(plan) })] : [],
+    ...(monitoring.scrape.way === ScrapeWay.POD_MONITOR
+      ? [podMonitorOf(plan, monitoring.scrape, monitoring.port, { matchLabels: instanceLabels(plan) })]
+      : []),
     alertRules(plan, { ...monitoring, alerts: [...alerts(plan, monitoring.runbooks), ...monitoring.alerts] }),
-    ...monitoring.dashboard ? [dashboardMap(plan, dashboard(plan))] : [],
+    ...(monitoring.dashboard ? [dashboardMap(plan, dashboard(plan))] : []),
   ];
 }

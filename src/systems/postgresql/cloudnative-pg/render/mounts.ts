@@ -16,7 +16,9 @@ export const MOUNT_LIMIT: MountLimit = {
 export function projectedVolume(pod: PodPlan | undefined): object | undefined {
   const sources = (withinLimit(pod, MOUNT_LIMIT)?.mounts ?? []).map(({ path, secretName, configMapName, keys }) => {
     const items = keys?.map((key) => ({ key, path: posix.join(posix.relative(FOLDER, path), key) }));
-    return secretName === undefined ? { configMap: { items, name: configMapName } } : { secret: { items, name: secretName } };
+    return secretName === undefined
+      ? { configMap: { items, name: configMapName } }
+      : { secret: { items, name: secretName } };
   });
   return sources.length > 0 ? { sources } : undefined;
 }

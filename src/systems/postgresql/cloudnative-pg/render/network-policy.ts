@@ -13,11 +13,22 @@ import { OPERATOR_LABELS } from '../values';
 const STATUS_PORT = 8000;
 
 /** Admits the cluster's own pods, the operator, the setup Job and Prometheus. Grants add policies for clients. */
-export function networkPolicy(plan: WorkloadPlan, operatorNamespace: string, principals: () => PrincipalPlan[]): Manifest {
+export function networkPolicy(
+  plan: WorkloadPlan,
+  operatorNamespace: string,
+  principals: () => PrincipalPlan[],
+): Manifest {
   const pods = (matchLabels: Record<string, string>) => ({ podSelector: { matchLabels } });
-  const rule = (from: object[], ...ports: number[]) => ({ from, ports: ports.map((port) => ({ port, protocol: 'TCP' })) });
+  const rule = (from: object[], ...ports: number[]) => ({
+    from,
+    ports: ports.map((port) => ({ port, protocol: 'TCP' })),
+  });
   const own = pods(clusterLabels(plan));
-  const tasks = () => [SETUP, ...plan.backup?.drill ? [HEARTBEAT] : [], ...principals().some(({ replicates }) => replicates) ? [CAPTURES] : []];
+  const tasks = () => [
+    SETUP,
+    ...(plan.backup?.drill ? [HEARTBEAT] : []),
+    ...(principals().some(({ replicates }) => replicates) ? [CAPTURES] : []),
+  ];
   return {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',
@@ -26,8 +37,14 @@ export function networkPolicy(plan: WorkloadPlan, operatorNamespace: string, pri
       ...own,
       ingress: [
         rule([own, { ...namespacePeer(operatorNamespace), ...pods(OPERATOR_LABELS) }], PORT.number, STATUS_PORT),
-        Lazy.any({ produce: () => rule(tasks().map((task) => pods(selector(plan, task))), PORT.number) }),
-        ...plan.monitoring ? [rule([namespacePeer(plan.monitoring.collectorNamespace)], METRICS_PORT)] : [],
+        Lazy.any({
+          produce: () =>
+            rule(
+              tasks().map((task) => pods(selector(plan, task))),
+              PORT.number,
+            ),
+        }),
+        ...(plan.monitoring ? [rule([namespacePeer(plan.monitoring.collectorNamespace)], METRICS_PORT)] : []),
       ],
       policyTypes: ['Ingress'],
     },

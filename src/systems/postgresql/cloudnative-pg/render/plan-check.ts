@@ -12,19 +12,44 @@ import { SYSTEM } from '../../identity';
 const LONGEST_NAME = 50;
 
 /** Settings that the operator's webhook refuses, besides those that the engine refuses: FixedConfigurationParameters in pkg/postgres/configuration.go. */
-const FIXED = new RegExp(`^(${[
-  'allow_system_table_mods', 'bonjour(_name)?', 'cluster_name', 'data_sync_retry', 'event_source', 'jit_provider', 'logging_collector', 'temp_tablespaces',
-  'log_(destination|directory|file_mode|filename|rotation_age|rotation_size|truncate_on_rotation)', 'recovery_(end_command|min_apply_delay)', 'restart_after_crash',
-  'ssl_(crl_file|dh_params_file|passphrase_command(_supports_reload)?|prefer_server_ciphers)', 'synchronized_standby_slots', 'syslog_\\w+',
-].join('|')})$`);
+const FIXED = new RegExp(
+  `^(${[
+    'allow_system_table_mods',
+    'bonjour(_name)?',
+    'cluster_name',
+    'data_sync_retry',
+    'event_source',
+    'jit_provider',
+    'logging_collector',
+    'temp_tablespaces',
+    'log_(destination|directory|file_mode|filename|rotation_age|rotation_size|truncate_on_rotation)',
+    'recovery_(end_command|min_apply_delay)',
+    'restart_after_crash',
+    'ssl_(crl_file|dh_params_file|passphrase_command(_supports_reload)?|prefer_server_ciphers)',
+    'synchronized_standby_slots',
+    'syslog_\\w+',
+  ].join('|')})$`,
+);
 
 /** Rejects parts of a plan that CloudNativePG does not support. `lacksPlugin`: whether the operator is known to have no backup plugin. */
 export function checkPlan(path: string, plan: WorkloadPlan, lacksPlugin: boolean): void {
   const reject = (complaint: Omit<Complaint, 'path'> | Omit<Problem, 'path'>) => refuse({ path, ...complaint });
-  if (plan.system !== SYSTEM) reject({ what: 'operator', got: `cloudnative-pg for ${plan.system}`, expected: SYSTEM, change: 'remove operator, or use one that supports the system' });
+  if (plan.system !== SYSTEM) {
+    reject({
+      what: 'operator',
+      got: `cloudnative-pg for ${plan.system}`,
+      expected: SYSTEM,
+      change: 'remove operator, or use one that supports the system',
+    });
+  }
   checkWorkloadName(path, plan);
   if (plan.name.length > LONGEST_NAME) {
-    reject({ what: 'name of the Cluster', got: `${plan.name.length} characters`, expected: `at most ${LONGEST_NAME}`, change: shorten(plan, plan.name.length - LONGEST_NAME) });
+    reject({
+      what: 'name of the Cluster',
+      got: `${plan.name.length} characters`,
+      expected: `at most ${LONGEST_NAME}`,
+      change: shorten(plan, plan.name.length - LONGEST_NAME),
+    });
   }
   const [{ image, settings = {}, pod, guardedRollout }] = plan.components;
   const major = majorOf(plan.version);
@@ -37,20 +62,50 @@ export function checkPlan(path: string, plan: WorkloadPlan, lacksPlugin: boolean
     });
   }
   const fixed = Object.keys(settings).find((name) => FIXED.test(name));
-  if (fixed !== undefined) reject({ what: `config['${fixed}']`, problem: 'CloudNativePG refuses clusters that set it', change: 'remove it' });
-  if (settings.wal_level === 'minimal') reject({ what: "config['wal_level']", problem: 'CloudNativePG enables the archive, which needs at least the level replica', change: 'remove it' });
-  if (pod?.sidecars?.length) reject({ what: 'pods.sidecars', problem: 'CloudNativePG does not support additional containers', change: 'remove them' });
+  if (fixed !== undefined) {
+    reject({ what: `config['${fixed}']`, problem: 'CloudNativePG refuses clusters that set it', change: 'remove it' });
+  }
+  if (settings.wal_level === 'minimal') {
+    reject({
+      what: "config['wal_level']",
+      problem: 'CloudNativePG enables the archive, which needs at least the level replica',
+      change: 'remove it',
+    });
+  }
+  if (pod?.sidecars?.length) {
+    reject({
+      what: 'pods.sidecars',
+      problem: 'CloudNativePG does not support additional containers',
+      change: 'remove them',
+    });
+  }
   const label = Object.keys(pod?.labels ?? {}).find((key) => /^(cnpg\.io|app\.kubernetes\.io)\//.test(key));
-  if (label !== undefined) reject({ what: 'pods.labels', got: label, expected: 'no labels that CloudNativePG sets itself', change: 'use another key' });
+  if (label !== undefined) {
+    reject({
+      what: 'pods.labels',
+      got: label,
+      expected: 'no labels that CloudNativePG sets itself',
+      change: 'use another key',
+    });
+  }
   const variable = variableNames(pod).find((name) => /^(PG|CNPG_)|^(POD_NAME|NAMESPACE|CLUSTER_NAME)$/i.test(name));
-  if (variable !== undefined) reject({ what: `pods.environment.${variable}`, problem: 'CloudNativePG reserves this name', change: 'remove it' });
+  if (variable !== undefined) {
+    reject({ what: `pods.environment.${variable}`, problem: 'CloudNativePG reserves this name', change: 'remove it' });
+  }
   checkMountLimit(path, plan.site, pod, MOUNT_LIMIT);
-  if (guardedRollout) reject({ what: 'guards.rollout', problem: 'CloudNativePG already restarts an instance only while the others are healthy', change: 'remove guards.rollout' });
+  if (guardedRollout) {
+    reject({
+      what: 'guards.rollout',
+      problem: 'CloudNativePG already restarts an instance only while the others are healthy',
+      change: 'remove guards.rollout',
+    });
+  }
   if (lacksPlugin && (plan.backup || plan.restore)) {
     reject({
       what: plan.backup ? 'backup' : 'restore',
       problem: 'the operator is installed without its backup plugin, so it would never start the cluster',
-      change: "write backupPluginVersion: '0.15.0' in the CloudNativePg, or pass CloudNativePg.existing() if the plugin is installed in another way",
+      change:
+        "write backupPluginVersion: '0.15.0' in the CloudNativePg, or pass CloudNativePg.existing() if the plugin is installed in another way",
     });
   }
   checkRestore(path, plan);
@@ -59,13 +114,15 @@ export function checkPlan(path: string, plan: WorkloadPlan, lacksPlugin: boolean
 /** The operator does not archive into a folder that contains another cluster's log, and then never starts the cluster. */
 function checkRestore(path: string, { name, backup, restore }: WorkloadPlan): void {
   if (!backup || restore?.source !== name) return;
-  const [to, from] = [backup.store, restore.store]
-    .map(({ kind, endpoint, account, bucket, path: folder }) => [kind, endpoint, account, bucket, folder].join());
+  const [to, from] = [backup.store, restore.store].map(({ kind, endpoint, account, bucket, path: folder }) =>
+    [kind, endpoint, account, bucket, folder].join(),
+  );
   if (to !== from) return;
   refuse({
     path,
     what: 'restore',
-    problem: 'the cluster would write its backups into the folder that it is restored from, which CloudNativePG refuses',
+    problem:
+      'the cluster would write its backups into the folder that it is restored from, which CloudNativePG refuses',
     change: "give backup.store another path, such as path: 'restored', or give the cluster another clusterName",
   });
 }

@@ -35,38 +35,53 @@ export function poolerObjects(path: string, plan: WorkloadPlan, principals: () =
   const name = partName(plan, POOLER);
   const matchLabels = { [POOLER_LABEL]: name };
   const sized = () => limited(plan.site, resources(pooler.resources));
-  const budgets = plan.budgets.filter(({ components }) => components.includes(POOLER)).map((budget) => disruptionBudget(path, plan, budget));
-  return [{
-    apiVersion: API_VERSION,
-    kind: 'Pooler',
-    metadata: metadata(plan, name, POOLER),
-    spec: {
-      cluster: { name: plan.name },
-      // With hard placement, an additional pod might find no node.
-      deploymentStrategy: pooler.replicas > 1 ? { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 }, type: 'RollingUpdate' } : undefined,
-      instances: pooler.replicas,
-      pgbouncer: {
-        image: pooler.image,
-        parameters: { client_tls_sslmode: endpoint.encrypted ? 'require' : 'prefer', ...PARAMETERS, ...parameters },
-        pg_hba: Lazy.any({ produce: () => poolerHostRules(principals(), endpoint) }),
-        poolMode,
-      },
-      template: {
-        metadata: orNone(pod?.labels) || orNone(pod?.annotations)
-          ? { annotations: orNone(pod?.annotations), labels: orNone(pod?.labels) } : undefined,
-        spec: {
-          ...specAdditions(pod),
-          affinity: affinity(plan, pooler, matchLabels),
-          containers: [{
-            name: 'pgbouncer', env: orNone(addedVariables(added)), resources: sized(), volumeMounts: orNone(addedMounts(added)),
-          }],
-          // The operator completes this container, and gives it no resources itself.
-          initContainers: plan.site.admission?.limits && [{ name: 'bootstrap-controller', resources: sized() }],
-          topologySpreadConstraints: topologySpread(plan, pooler, matchLabels),
-          volumes: orNone(addedVolumes(added)),
+  const budgets = plan.budgets
+    .filter(({ components }) => components.includes(POOLER))
+    .map((budget) => disruptionBudget(path, plan, budget));
+  return [
+    {
+      apiVersion: API_VERSION,
+      kind: 'Pooler',
+      metadata: metadata(plan, name, POOLER),
+      spec: {
+        cluster: { name: plan.name },
+        // With hard placement, an additional pod might find no node.
+        deploymentStrategy:
+          pooler.replicas > 1
+            ? { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 }, type: 'RollingUpdate' }
+            : undefined,
+        instances: pooler.replicas,
+        pgbouncer: {
+          image: pooler.image,
+          parameters: { client_tls_sslmode: endpoint.encrypted ? 'require' : 'prefer', ...PARAMETERS, ...parameters },
+          pg_hba: Lazy.any({ produce: () => poolerHostRules(principals(), endpoint) }),
+          poolMode,
         },
+        template: {
+          metadata:
+            orNone(pod?.labels) || orNone(pod?.annotations)
+              ? { annotations: orNone(pod?.annotations), labels: orNone(pod?.labels) }
+              : undefined,
+          spec: {
+            ...specAdditions(pod),
+            affinity: affinity(plan, pooler, matchLabels),
+            containers: [
+              {
+                name: 'pgbouncer',
+                env: orNone(addedVariables(added)),
+                resources: sized(),
+                volumeMounts: orNone(addedMounts(added)),
+              },
+            ],
+            // The operator completes this container, and gives it no resources itself.
+            initContainers: plan.site.admission?.limits && [{ name: 'bootstrap-controller', resources: sized() }],
+            topologySpreadConstraints: topologySpread(plan, pooler, matchLabels),
+            volumes: orNone(addedVolumes(added)),
+          },
+        },
+        type: 'rw',
       },
-      type: 'rw',
     },
-  }, ...budgets.map((budget) => ({ ...budget, spec: { ...budget.spec, selector: { matchLabels } } }))];
+    ...budgets.map((budget) => ({ ...budget, spec: { ...budget.spec, selector: { matchLabels } } })),
+  ];
 }

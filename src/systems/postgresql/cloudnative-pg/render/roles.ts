@@ -7,20 +7,22 @@ const createsDatabases = ({ memberOf = [] }: PrincipalPlan) => memberOf.includes
 
 /** Renders the managed roles, each after the roles that it is a member of. The defaults are written too, because Argo CD otherwise reports a difference. */
 export function managedRoles(principals: PrincipalPlan[]): { readonly name: string }[] {
-  const rank = (principal: PrincipalPlan) => !logsIn(principal) ? 0 : principal.passwordSecret === undefined ? 2 : 1;
-  return [...principals].sort((a, b) => rank(a) - rank(b)).map((principal) => ({
-    // The snapshot of a capture must contain the same rows as the log.
-    bypassrls: (principal.replicates && principal.name !== SETUP_ROLE) || undefined,
-    connectionLimit: -1,
-    createdb: createsDatabases(principal) || undefined,
-    ensure: 'present',
-    inRoles: orNone(principal.memberOf),
-    inherit: true,
-    login: logsIn(principal) || undefined,
-    name: principal.name,
-    passwordSecret: principal.passwordSecret && { name: principal.passwordSecret },
-    replication: principal.replicates,
-  }));
+  const rank = (principal: PrincipalPlan) => (!logsIn(principal) ? 0 : principal.passwordSecret === undefined ? 2 : 1);
+  return [...principals]
+    .sort((a, b) => rank(a) - rank(b))
+    .map((principal) => ({
+      // The snapshot of a capture must contain the same rows as the log.
+      bypassrls: (principal.replicates && principal.name !== SETUP_ROLE) || undefined,
+      connectionLimit: -1,
+      createdb: createsDatabases(principal) || undefined,
+      ensure: 'present',
+      inRoles: orNone(principal.memberOf),
+      inherit: true,
+      login: logsIn(principal) || undefined,
+      name: principal.name,
+      passwordSecret: principal.passwordSecret && { name: principal.passwordSecret },
+      replication: principal.replicates,
+    }));
 }
 
 /**
@@ -31,21 +33,25 @@ export function hostRules(principals: PrincipalPlan[], { encrypted }: EndpointPl
   const users = loginsOf(principals);
   const creators = loginsOf(principals.filter(createsDatabases));
   return [
-    ...encrypted || users.length === 0 ? [] : [
-      ...creators.length === 0 ? [] : [`hostnossl postgres ${creators} all scram-sha-256`],
-      `hostnossl postgres,template1,${SETUP_ROLE} all all reject`,
-      `hostnossl all ${users} all scram-sha-256`,
-    ],
+    ...(encrypted || users.length === 0
+      ? []
+      : [
+          ...(creators.length === 0 ? [] : [`hostnossl postgres ${creators} all scram-sha-256`]),
+          `hostnossl postgres,template1,${SETUP_ROLE} all all reject`,
+          `hostnossl all ${users} all scram-sha-256`,
+        ]),
     'hostnossl all all all reject',
-    ...users.length === 0 ? [] : [
-      `hostssl all ${SETUP_ROLE} all scram-sha-256`,
-      // by name, because a removed user keeps its groups
-      ...creators.length === 0 ? [] : [`hostssl postgres ${creators} all scram-sha-256`],
-      // From another database, a writer could drop its own.
-      `hostssl postgres,template1,${SETUP_ROLE} +${DECLARED_USERS} all reject`,
-      `hostssl all ${users} all scram-sha-256`,
-      `hostssl all +${DECLARED_USERS} all reject`,
-    ],
+    ...(users.length === 0
+      ? []
+      : [
+          `hostssl all ${SETUP_ROLE} all scram-sha-256`,
+          // by name, because a removed user keeps its groups
+          ...(creators.length === 0 ? [] : [`hostssl postgres ${creators} all scram-sha-256`]),
+          // From another database, a writer could drop its own.
+          `hostssl postgres,template1,${SETUP_ROLE} +${DECLARED_USERS} all reject`,
+          `hostssl all ${users} all scram-sha-256`,
+          `hostssl all +${DECLARED_USERS} all reject`,
+        ]),
   ];
 }
 
@@ -57,11 +63,16 @@ export function poolerHostRules(principals: PrincipalPlan[], { encrypted }: Endp
   const users = loginsOf(principals);
   const anywhere = (rule: (network: string) => string) => ['0.0.0.0/0', '::/0'].map(rule);
   return [
-    ...users.length === 0 ? [] : anywhere((network) => `${encrypted ? 'hostssl' : 'host'} all ${users} ${network} scram-sha-256`),
+    ...(users.length === 0
+      ? []
+      : anywhere((network) => `${encrypted ? 'hostssl' : 'host'} all ${users} ${network} scram-sha-256`)),
     ...anywhere((network) => `host all all ${network} reject`),
   ];
 }
 
 function loginsOf(principals: PrincipalPlan[]): string[] {
-  return principals.filter(logsIn).map(({ name }) => name).filter((name) => name !== SETUP_ROLE);
+  return principals
+    .filter(logsIn)
+    .map(({ name }) => name)
+    .filter((name) => name !== SETUP_ROLE);
 }

@@ -25,14 +25,26 @@ const QUERIES = `site:
 
 /** The field `monitoring` of the Cluster. The operator would add its default queries, which GitOps tools report as a difference. */
 export function delayQueries(plan: WorkloadPlan): object | undefined {
-  return plan.pair && plan.monitoring && { customQueriesConfigMap: ['cnpg-default-monitoring', partName(plan, PART)].map((name) => ({ key: KEY, name })) };
+  return (
+    plan.pair &&
+    plan.monitoring && {
+      customQueriesConfigMap: ['cnpg-default-monitoring', partName(plan, PART)].map((name) => ({ key: KEY, name })),
+    }
+  );
 }
 
 /** Renders the ConfigMap with the query. */
 export function delayObjects(plan: WorkloadPlan): Manifest[] {
   if (!plan.pair || !plan.monitoring) return [];
   const named = metadata(plan, partName(plan, PART));
-  return [{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { ...named, labels: { ...named?.labels, 'cnpg.io/reload': 'true' } }, data: { [KEY]: QUERIES } }];
+  return [
+    {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { ...named, labels: { ...named?.labels, 'cnpg.io/reload': 'true' } },
+      data: { [KEY]: QUERIES },
+    },
+  ];
 }
 
 /** Returns the alert of a replica site. `pods`: the selector of its instances. */

@@ -27,9 +27,11 @@ export function withSites(plan: WorkloadPlan, origin: Origin): object {
   const { ownName, otherName, isPrimary, promotionToken } = pair;
   const isCloned = !plan.restore && !(isPrimary && pair.state === PairState.INITIAL);
   return {
-    bootstrap: isCloned ? { recovery: { database: SETUP_ROLE, owner: SETUP_ROLE, source: otherName } } : origin.bootstrap,
+    bootstrap: isCloned
+      ? { recovery: { database: SETUP_ROLE, owner: SETUP_ROLE, source: otherName } }
+      : origin.bootstrap,
     externalClusters: [
-      ...origin.externalClusters ?? [],
+      ...(origin.externalClusters ?? []),
       externalCluster(plan, ownName, BACKUPS, plan.name),
       externalCluster(plan, otherName, OTHER_SITE, plan.name),
     ],
@@ -50,5 +52,7 @@ function sourceOf({ ownName, otherName, isPrimary, state, isOtherStoreLost }: Si
  * starts. It sets that of a managed role whenever the role has changed, as it has after a move to the other site and back.
  */
 export function withSetupPassword({ pair, name }: WorkloadPlan, roles: { readonly name: string }[]): object[] {
-  return roles.map((role) => pair && role.name === SETUP_ROLE ? { ...role, passwordSecret: { name: `${name}-app` } } : role);
+  return roles.map((role) =>
+    pair && role.name === SETUP_ROLE ? { ...role, passwordSecret: { name: `${name}-app` } } : role,
+  );
 }

@@ -24,7 +24,8 @@ export interface ApplicationSpec extends Fields {
 }
 
 /** Settings that are fields of the resource, because the operator and the queues read them there. */
-const AS_FIELDS = /^spark\.((driver|executor)\.(cores|instances|memory|memoryOverhead)|kubernetes\.executor\.(request|limit)\.cores|dynamicAllocation\.(enabled|m..Executors|shuffleTracking\.enabled))$/;
+const AS_FIELDS =
+  /^spark\.((driver|executor)\.(cores|instances|memory|memoryOverhead)|kubernetes\.executor\.(request|limit)\.cores|dynamicAllocation\.(enabled|m..Executors|shuffleTracking\.enabled))$/;
 /** The label with the name of the SparkApplication, which differs for each run of a schedule. */
 const RUN_FIELD = "metadata.labels['sparkoperator.k8s.io/app-name']";
 /** The pause before the first new submission. The operator multiplies it by the number of submissions. */
@@ -33,16 +34,29 @@ const RETRY_SECONDS = 10;
 const STREAM_RETRY_SECONDS = 1;
 
 /** Returns the spec of a SparkApplication, or the template of a scheduled one. */
-export function applicationSpec(path: string, plan: WorkloadPlan, driver: ComponentPlan, executor: ComponentPlan): ApplicationSpec {
+export function applicationSpec(
+  path: string,
+  plan: WorkloadPlan,
+  driver: ComponentPlan,
+  executor: ComponentPlan,
+): ApplicationSpec {
   const { settings = {}, program, image, finish } = driver;
-  const number = (key: string) => settings[`spark.${key}`] === undefined ? undefined : Number(settings[`spark.${key}`]);
+  const number = (key: string) =>
+    settings[`spark.${key}`] === undefined ? undefined : Number(settings[`spark.${key}`]);
   const least = number('dynamicAllocation.minExecutors');
   return {
     // they become arguments of the driver's container
     arguments: orNone(program!.arguments.map(literal)),
     driver: pods(path, plan, driver, settings),
-    dynamicAllocation: least === undefined ? undefined
-      : { enabled: true, maxExecutors: number('dynamicAllocation.maxExecutors'), minExecutors: least, shuffleTrackingEnabled: true },
+    dynamicAllocation:
+      least === undefined
+        ? undefined
+        : {
+            enabled: true,
+            maxExecutors: number('dynamicAllocation.maxExecutors'),
+            minExecutors: least,
+            shuffleTrackingEnabled: true,
+          },
     executor: { ...pods(path, plan, executor, settings), instances: number('executor.instances') },
     image,
     mainApplicationFile: program!.archive,
@@ -61,12 +75,17 @@ function restartPolicy(finish?: FinishPlan): Fields {
   const pauses = { onFailureRetryInterval: seconds, onSubmissionFailureRetryInterval: seconds };
   if (!finish) return { ...pauses, type: 'Always' };
   const { attempts } = finish;
-  return attempts ? { ...pauses, onFailureRetries: attempts, onSubmissionFailureRetries: attempts, type: 'OnFailure' } : { type: 'Never' };
+  return attempts
+    ? { ...pauses, onFailureRetries: attempts, onSubmissionFailureRetries: attempts, type: 'OnFailure' }
+    : { type: 'Never' };
 }
 
 /** Returns the spec of the driver or the executors. */
 function pods(path: string, plan: WorkloadPlan, component: ComponentPlan, settings: Record<string, string>): Fields {
-  const { name, resources: { cpuMillis = 1000 } } = component;
+  const {
+    name,
+    resources: { cpuMillis = 1000 },
+  } = component;
   const cpuLimitMillis = cpuLimitOf(plan.site, component.resources);
   const cores = Number(settings[`spark.${name}.cores`] ?? 1);
   return {
@@ -87,12 +106,35 @@ function pods(path: string, plan: WorkloadPlan, component: ComponentPlan, settin
  * makes the SparkApplication a second owner of the executors, so Kubernetes does not delete them with their driver.
  */
 function template(path: string, plan: WorkloadPlan, component: ComponentPlan): Fields {
-  const environment = Object.fromEntries(Object.entries(component.environment ?? {})
-    .filter(([name]) => name === EARLIER_EXECUTORS || !SCRIPT_VARIABLES.includes(name)));
+  const environment = Object.fromEntries(
+    Object.entries(component.environment ?? {}).filter(
+      ([name]) => name === EARLIER_EXECUTORS || !SCRIPT_VARIABLES.includes(name),
+    ),
+  );
   const command = EARLIER_EXECUTORS in environment ? cleaningCommand() : undefined;
-  const pod = { ...component.pod, annotations: { ...scrapeAnnotations(plan, component), ...component.pod?.annotations } };
-  const { metadata, spec } = launchedTemplate(path, plan, { ...component, environment, pod, command, podVariables: undefined });
+  const pod = {
+    ...component.pod,
+    annotations: { ...scrapeAnnotations(plan, component), ...component.pod?.annotations },
+  };
+  const { metadata, spec } = launchedTemplate(path, plan, {
+    ...component,
+    environment,
+    pod,
+    command,
+    podVariables: undefined,
+  });
   const [main, ...sidecars] = spec.containers;
-  const run = Object.entries(component.podVariables ?? {}).filter(([, fact]) => fact === PodFact.JOB).map(([name]) => fieldVariable(name, RUN_FIELD));
-  return { metadata, spec: { ...spec, containers: [{ ...main, env: [...main.env ?? [], ...run], name: `spark-kubernetes-${component.name}` }, ...sidecars] } };
+  const run = Object.entries(component.podVariables ?? {})
+    .filter(([, fact]) => fact === PodFact.JOB)
+    .map(([name]) => fieldVariable(name, RUN_FIELD));
+  return {
+    metadata,
+    spec: {
+      ...spec,
+      containers: [
+        { ...main, env: [...(main.env ?? []), ...run], name: `spark-kubernetes-${component.name}` },
+        ...sidecars,
+      ],
+    },
+  };
 }

@@ -21,7 +21,13 @@ export function sparkObjects(path: string, plan: WorkloadPlan, volcano: boolean)
   const driver = plan.components.find(({ program }) => program);
   const executor = plan.components.find(({ launchedBy }) => launchedBy);
   if (plan.system !== 'spark' || !driver || !executor) {
-    return refuse({ path, what: 'operator', got: `spark-operator for ${plan.system}`, expected: 'spark', change: 'remove operator, or use one that supports the system' });
+    return refuse({
+      path,
+      what: 'operator',
+      got: `spark-operator for ${plan.system}`,
+      expected: 'spark',
+      change: 'remove operator, or use one that supports the system',
+    });
   }
   checkNames(path, plan);
   return [
@@ -38,14 +44,25 @@ export function sparkObjects(path: string, plan: WorkloadPlan, volcano: boolean)
 
 /** Spark adds the ports to the driver's pod, and names that of the web UI `spark-ui` (BasicDriverFeatureStep). */
 function withSparksPortName(plan: WorkloadPlan, driver: ComponentPlan): WorkloadPlan {
-  const { monitoring } = plan, name = 'spark-ui';
-  const ports = driver.ports.map((port) => port.name === monitoring?.port ? { ...port, name } : port);
+  const { monitoring } = plan,
+    name = 'spark-ui';
+  const ports = driver.ports.map((port) => (port.name === monitoring?.port ? { ...port, name } : port));
   return { ...plan, components: [{ ...driver, ports }], monitoring: monitoring && { ...monitoring, port: name } };
 }
 
-function resource(path: string, plan: WorkloadPlan, driver: ComponentPlan, executor: ComponentPlan, volcano: boolean): Manifest {
+function resource(
+  path: string,
+  plan: WorkloadPlan,
+  driver: ComponentPlan,
+  executor: ComponentPlan,
+  volcano: boolean,
+): Manifest {
   const { schedule, suspended = driver.suspended } = driver.finish ?? {};
-  const { labels, spec } = queued(path, plan, applicationSpec(path, plan, driver, executor), { driver, executor, volcano });
+  const { labels, spec } = queued(path, plan, applicationSpec(path, plan, driver, executor), {
+    driver,
+    executor,
+    volcano,
+  });
   const own = metadata(plan, plan.name, undefined, acceptedRisks(plan));
   // the operator copies the labels of a schedule to its runs, so they are also in the queue
   const common = { apiVersion: API_VERSION, metadata: { ...own, labels: { ...labels, ...own!.labels } } };

@@ -15,34 +15,67 @@ interface Queued {
 
 /** Returns the labels and the spec of an application in its queue, if it has one. */
 export function queued(
-  path: string, plan: WorkloadPlan, spec: ApplicationSpec, pods: Queued,
+  path: string,
+  plan: WorkloadPlan,
+  spec: ApplicationSpec,
+  pods: Queued,
 ): { labels: Record<string, string>; spec: ApplicationSpec } {
   const labels = queueLabels(path, plan, SPARK_WORK);
   if (!plan.queue) return { labels, spec };
-  return { labels, spec: plan.queue.scheduler === VOLCANO_SCHEDULER ? inVolcano(path, plan.queue.name, spec, pods) : inKueue(path, spec, pods) };
+  return {
+    labels,
+    spec:
+      plan.queue.scheduler === VOLCANO_SCHEDULER
+        ? inVolcano(path, plan.queue.name, spec, pods)
+        : inKueue(path, spec, pods),
+  };
 }
 
 /**
  * The resources of the PodGroup are written out, because the operator reads Spark's `512m` as thousandths of a byte when it adds them up
  * (GetDriverRequestResource in pkg/util/sparkapplication.go).
  */
-function inVolcano(path: string, queue: string, spec: ApplicationSpec, { driver, executor, volcano }: Queued): ApplicationSpec {
+function inVolcano(
+  path: string,
+  queue: string,
+  spec: ApplicationSpec,
+  { driver, executor, volcano }: Queued,
+): ApplicationSpec {
   if (!volcano) {
-    refuse({ path, what: 'queue', problem: 'the operator is declared without Volcano, and would create no PodGroup', change: 'write volcano: true where the SparkOperator is declared' });
+    refuse({
+      path,
+      what: 'queue',
+      problem: 'the operator is declared without Volcano, and would create no PodGroup',
+      change: 'write volcano: true where the SparkOperator is declared',
+    });
   }
   const executors = spec.dynamicAllocation?.minExecutors ?? executor.replicas;
-  const sum = (field: 'cpuMillis' | 'memoryBytes') => (driver.resources[field] ?? 0) + executors * (executor.resources[field] ?? 0);
-  return { ...spec, batchScheduler: VOLCANO_SCHEDULER, batchSchedulerOptions: { queue, resources: { cpu: cpu(sum('cpuMillis')), memory: bytes(sum('memoryBytes')) } } };
+  const sum = (field: 'cpuMillis' | 'memoryBytes') =>
+    (driver.resources[field] ?? 0) + executors * (executor.resources[field] ?? 0);
+  return {
+    ...spec,
+    batchScheduler: VOLCANO_SCHEDULER,
+    batchSchedulerOptions: { queue, resources: { cpu: cpu(sum('cpuMillis')), memory: bytes(sum('memoryBytes')) } },
+  };
 }
 
 /** Kueue chooses a flavor by these fields, and ignores the templates: pkg/controller/jobs/sparkapplication at the tag v0.19.2. */
 function inKueue(path: string, spec: ApplicationSpec, { driver, executor }: Queued): ApplicationSpec {
   if (spec.dynamicAllocation) {
-    refuse({ path, what: 'maxExecutors', problem: 'Kueue rejects applications whose number of executors changes', change: 'remove maxExecutors, or use a queue of Volcano' });
+    refuse({
+      path,
+      what: 'maxExecutors',
+      problem: 'Kueue rejects applications whose number of executors changes',
+      change: 'remove maxExecutors, or use a queue of Volcano',
+    });
   }
   const placed = ({ pod }: ComponentPlan) => {
     const { nodeSelector, tolerations } = specAdditions(pod);
     return { nodeSelector, tolerations };
   };
-  return { ...spec, driver: { ...spec.driver, ...placed(driver) }, executor: { ...spec.executor, ...placed(executor) } };
+  return {
+    ...spec,
+    driver: { ...spec.driver, ...placed(driver) },
+    executor: { ...spec.executor, ...placed(executor) },
+  };
 }

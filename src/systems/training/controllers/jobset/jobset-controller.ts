@@ -24,7 +24,9 @@ export class JobSetController extends InstalledOperator implements ITrainingCont
    * @throws if the version is not supported
    */
   public static existing(options: ExistingOperatorOptions): ITrainingController {
-    return new ExistingJobSet(existing('JobSetController.existing', JOBSET, options.version, options.namespaceName ?? 'jobset-system', 'all'));
+    return new ExistingJobSet(
+      existing('JobSetController.existing', JOBSET, options.version, options.namespaceName ?? 'jobset-system', 'all'),
+    );
   }
 
   /**

@@ -8,11 +8,13 @@ import { CatalogueEntry } from '../../../../operators/vendor/entry';
 export const JOBSET: CatalogueEntry = {
   name: 'jobset',
   construct: 'JobSetController',
-  sources: [{
-    since: '0.12.0',
-    manifests: 'https://github.com/kubernetes-sigs/jobset/releases/download/v{version}/manifests.yaml',
-    leastKubernetesMinor: 32,
-  }],
+  sources: [
+    {
+      since: '0.12.0',
+      manifests: 'https://github.com/kubernetes-sigs/jobset/releases/download/v{version}/manifests.yaml',
+      leastKubernetesMinor: 32,
+    },
+  ],
   chart: {
     repository: 'oci://registry.k8s.io/jobset/charts',
     name: 'jobset',

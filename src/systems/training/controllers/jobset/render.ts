@@ -26,17 +26,32 @@ interface JobSetWay {
 
 /** Returns the part of a JobSet that a training runtime of the Kubeflow trainer also contains. */
 export function jobSetSpec(
-  path: string, plan: WorkloadPlan, training: Training,
+  path: string,
+  plan: WorkloadPlan,
+  training: Training,
   { container, labels, itself, deadline = training.component.finish?.deadlineSeconds }: JobSetWay = {},
 ): any {
-  const { component: { finish }, ranks, startOvers } = training;
+  const {
+    component: { finish },
+    ranks,
+    startOvers,
+  } = training;
   const counting = countingOf(training.component);
   const addresses = { firstHost: host(plan, ranks.roles[0], 0), service: plan.name };
-  const lost = counting.fatalExitCodes?.length ? [{ action: 'FailJobSet', name: 'fatal', onJobFailureReasons: ['PodFailurePolicy'] }] : [];
-  const late = typeof deadline !== 'number' ? [] : [{ action: 'FailJobSet', name: 'late', onJobFailureReasons: ['DeadlineExceeded'] }];
+  const lost = counting.fatalExitCodes?.length
+    ? [{ action: 'FailJobSet', name: 'fatal', onJobFailureReasons: ['PodFailurePolicy'] }]
+    : [];
+  const late =
+    typeof deadline !== 'number'
+      ? []
+      : [{ action: 'FailJobSet', name: 'late', onJobFailureReasons: ['DeadlineExceeded'] }];
   const rules = [...lost, ...late];
   return {
-    failurePolicy: { maxRestarts: startOvers, restartStrategy: 'Recreate', rules: rules.length > 0 ? rules : undefined },
+    failurePolicy: {
+      maxRestarts: startOvers,
+      restartStrategy: 'Recreate',
+      rules: rules.length > 0 ? rules : undefined,
+    },
     network: { enableDNSHostnames: true, publishNotReadyAddresses: true },
     replicatedJobs: ranks.roles.map((role) => {
       const name = container ?? role.name;
@@ -59,13 +74,16 @@ export function jobSetSpec(
       };
     }),
     // the other roles never end on their own
-    successPolicy: finish?.doneWhen === DoneWhen.FIRST ? { operator: 'All', targetReplicatedJobs: [ranks.roles[0].name] } : { operator: 'All' },
+    successPolicy:
+      finish?.doneWhen === DoneWhen.FIRST
+        ? { operator: 'All', targetReplicatedJobs: [ranks.roles[0].name] }
+        : { operator: 'All' },
   };
 }
 
 /** The longest name of a pod: with its index, and the suffix that Kubernetes adds. */
 export function checkJobSetNames(path: string, plan: WorkloadPlan, { ranks }: Training): void {
-  const longest = ranks.roles.reduce((a, b) => b.name.length > a.name.length ? b : a);
+  const longest = ranks.roles.reduce((a, b) => (b.name.length > a.name.length ? b : a));
   checkLength(path, plan, 'pod', (of) => `${of}-${longest.name}-0-${longest.replicas - 1}-abcde`);
 }
 
@@ -74,10 +92,13 @@ export function jobSet(path: string, plan: WorkloadPlan, name: string): Manifest
   const training = trainingOf(path, JOB_SET, name, plan);
   checkJobSetNames(path, plan, training);
   const own = metadata(plan, plan.name, training.component.name, acceptedRisks(plan));
-  return [...around(path, plan, training), {
-    apiVersion: 'jobset.x-k8s.io/v1alpha2',
-    kind: 'JobSet',
-    metadata: { ...own, labels: { ...queueLabels(path, plan, JOB_SET.work), ...own!.labels } },
-    spec: { ...jobSetSpec(path, plan, training), suspend: training.component.finish?.suspended || undefined },
-  }];
+  return [
+    ...around(path, plan, training),
+    {
+      apiVersion: 'jobset.x-k8s.io/v1alpha2',
+      kind: 'JobSet',
+      metadata: { ...own, labels: { ...queueLabels(path, plan, JOB_SET.work), ...own!.labels } },
+      spec: { ...jobSetSpec(path, plan, training), suspend: training.component.finish?.suspended || undefined },
+    },
+  ];
 }

@@ -25,7 +25,9 @@ export class KubeflowTrainer extends InstalledOperator implements ITrainingContr
    * @throws if the version is not supported
    */
   public static existing(options: ExistingOperatorOptions): ITrainingController {
-    return new ExistingTrainer(existing('KubeflowTrainer.existing', TRAINER, options.version, options.namespaceName ?? 'kubeflow-system', 'all'));
+    return new ExistingTrainer(
+      existing('KubeflowTrainer.existing', TRAINER, options.version, options.namespaceName ?? 'kubeflow-system', 'all'),
+    );
   }
 
   /**
@@ -35,7 +37,12 @@ export class KubeflowTrainer extends InstalledOperator implements ITrainingContr
     super(scope, id);
     const resources = quantities(this.node.path, props.resources);
     this._install(TRAINER, props, (asked) => {
-      return { watched: 'all', environment: {}, controllers: {}, values: (inherited) => trainerValues(asked, { ...props, ...inherited }, id, resources) };
+      return {
+        watched: 'all',
+        environment: {},
+        controllers: {},
+        values: (inherited) => trainerValues(asked, { ...props, ...inherited }, id, resources),
+      };
     });
   }
   /** @internal */

@@ -13,7 +13,11 @@ export const TRAINER: CatalogueEntry = {
     name: 'kubeflow-trainer',
     resources: ['manager.resources'],
   },
-  definitions: ['clustertrainingruntimes.trainer.kubeflow.org', 'trainingruntimes.trainer.kubeflow.org', 'trainjobs.trainer.kubeflow.org'],
+  definitions: [
+    'clustertrainingruntimes.trainer.kubeflow.org',
+    'trainingruntimes.trainer.kubeflow.org',
+    'trainjobs.trainer.kubeflow.org',
+  ],
   writtenAs: { 'trainingruntimes.trainer.kubeflow.org': 'v1alpha1', 'trainjobs.trainer.kubeflow.org': 'v1alpha1' },
   controllers: [{ name: 'kubeflow-trainer-controller-manager', mayHaveReplicas: true }],
   ports: [

@@ -23,28 +23,41 @@ const HASH_LENGTH = 10;
  */
 export function trainJob(path: string, plan: WorkloadPlan, name: string): Manifest[] {
   const training = trainingOf(path, TRAIN_JOB, name, plan);
-  const { component: { finish, replicas, name: part }, ranks } = training;
+  const {
+    component: { finish, replicas, name: part },
+    ranks,
+  } = training;
   checkJobSetNames(path, plan, training);
   const own = metadata(plan, plan.name, part);
   const { successPolicy: _, ...template } = jobSetSpec(path, plan, training, {
-    container: 'node', labels: { 'trainer.kubeflow.org/trainjob-ancestor-step': 'trainer' }, itself: (variable) => ITSELF.test(variable), deadline: null,
+    container: 'node',
+    labels: { 'trainer.kubeflow.org/trainjob-ancestor-step': 'trainer' },
+    itself: (variable) => ITSELF.test(variable),
+    deadline: null,
   });
   const spec = { mlPolicy: { numNodes: replicas, torch: {} }, template: { spec: template } };
   const runtime = `${plan.name}-${contentHash(spec, HASH_LENGTH)}`;
-  return [...around(path, plan, training), {
-    apiVersion: API_VERSION,
-    kind: 'TrainingRuntime',
-    metadata: { ...own, name: runtime, labels: { ...own!.labels, 'trainer.kubeflow.org/framework': 'torch' } },
-    spec,
-  }, {
-    apiVersion: API_VERSION,
-    kind: 'TrainJob',
-    metadata: { ...metadata(plan, plan.name, part, acceptedRisks(plan)), labels: { ...queueLabels(path, plan, TRAIN_JOB.work), ...own!.labels } },
-    spec: {
-      activeDeadlineSeconds: finish?.deadlineSeconds,
-      runtimeRef: { apiGroup: 'trainer.kubeflow.org', kind: 'TrainingRuntime', name: runtime },
-      suspend: finish?.suspended || undefined,
-      trainer: { numNodes: replicas, numProcPerNode: ranks.processes ?? 1 },
+  return [
+    ...around(path, plan, training),
+    {
+      apiVersion: API_VERSION,
+      kind: 'TrainingRuntime',
+      metadata: { ...own, name: runtime, labels: { ...own!.labels, 'trainer.kubeflow.org/framework': 'torch' } },
+      spec,
     },
-  }];
+    {
+      apiVersion: API_VERSION,
+      kind: 'TrainJob',
+      metadata: {
+        ...metadata(plan, plan.name, part, acceptedRisks(plan)),
+        labels: { ...queueLabels(path, plan, TRAIN_JOB.work), ...own!.labels },
+      },
+      spec: {
+        activeDeadlineSeconds: finish?.deadlineSeconds,
+        runtimeRef: { apiGroup: 'trainer.kubeflow.org', kind: 'TrainingRuntime', name: runtime },
+        suspend: finish?.suspended || undefined,
+        trainer: { numNodes: replicas, numProcPerNode: ranks.processes ?? 1 },
+      },
+    },
+  ];
 }

@@ -57,8 +57,16 @@ export class TrainingOperator extends InstalledOperator implements ITrainingCont
   public static existing(options: ExistingTrainingOperatorOptions): ITrainingController {
     const path = 'TrainingOperator.existing';
     const { version, namespaceName = 'kubeflow', watches } = options;
-    const watched = watchedOf(path, watches === undefined ? undefined : [watches], watches === undefined, namespaceName);
-    return new ExistingTrainingOperator(existing(path, TRAINING_OPERATOR, version, namespaceName, watched), options.volcano ?? false);
+    const watched = watchedOf(
+      path,
+      watches === undefined ? undefined : [watches],
+      watches === undefined,
+      namespaceName,
+    );
+    return new ExistingTrainingOperator(
+      existing(path, TRAINING_OPERATOR, version, namespaceName, watched),
+      options.volcano ?? false,
+    );
   }
 
   private readonly gangs: boolean;
@@ -76,8 +84,8 @@ export class TrainingOperator extends InstalledOperator implements ITrainingCont
       environment: {},
       controllers: { 'training-operator': { replicas: asked.replicas, resources } },
       flags: [
-        ...asked.replicas !== undefined && asked.replicas > 1 ? ['--leader-elect'] : [],
-        ...props.volcano ? ['--gang-scheduler-name=volcano'] : [],
+        ...(asked.replicas !== undefined && asked.replicas > 1 ? ['--leader-elect'] : []),
+        ...(props.volcano ? ['--gang-scheduler-name=volcano'] : []),
       ],
       values: () => ({}),
     }));
@@ -89,7 +97,10 @@ export class TrainingOperator extends InstalledOperator implements ITrainingCont
 }
 
 class ExistingTrainingOperator extends ExistingOperator implements ITrainingController {
-  constructor(inCharge: InCharge, private readonly gangs: boolean) {
+  constructor(
+    inCharge: InCharge,
+    private readonly gangs: boolean,
+  ) {
     super(inCharge);
   }
 
@@ -98,9 +109,15 @@ class ExistingTrainingOperator extends ExistingOperator implements ITrainingCont
   }
 }
 
-function mechanismOf(operator: IInstalledOperator, path: string, namespaceName: string, site: SitePlan, gangs: boolean): Renderer {
+function mechanismOf(
+  operator: IInstalledOperator,
+  path: string,
+  namespaceName: string,
+  site: SitePlan,
+  gangs: boolean,
+): Renderer {
   checkSees(operator, path, namespaceName, site);
-  const kindOf = ({ system }: WorkloadPlan) => PYTORCH_JOB.systems.includes(system) ? pyTorchJob : tfJob;
+  const kindOf = ({ system }: WorkloadPlan) => (PYTORCH_JOB.systems.includes(system) ? pyTorchJob : tfJob);
   const render = (of: string, plan: WorkloadPlan, name: string) => kindOf(plan)(of, plan, name, gangs);
   return customRenderer(operator, render, gangs);
 }

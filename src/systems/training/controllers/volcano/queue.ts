@@ -7,7 +7,10 @@ import { PYTORCH_JOB, TF_JOB, VOLCANO_JOB } from '../abilities';
 
 /** A queue of Volcano. Built-in Jobs can't use it, because Volcano counts only pods that belong to a PodGroup. */
 export class VolcanoQueue implements IWorkQueue {
-  constructor(private readonly volcano: IInstalledOperator, private readonly name: string) {
+  constructor(
+    private readonly volcano: IInstalledOperator,
+    private readonly name: string,
+  ) {
     checkedQueue('Volcano.queue', name);
   }
 

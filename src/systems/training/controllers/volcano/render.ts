@@ -19,24 +19,27 @@ function host(plan: WorkloadPlan, { name }: RolePlan, index: number): string {
 export function volcanoJob(path: string, plan: WorkloadPlan, name: string): Manifest[] {
   const training = trainingOf(path, VOLCANO_JOB, name, plan);
   const { component, ranks } = training;
-  const longest = ranks.roles.reduce((a, b) => b.name.length > a.name.length ? b : a);
+  const longest = ranks.roles.reduce((a, b) => (b.name.length > a.name.length ? b : a));
   checkLength(path, plan, 'pod', (of) => `${of}-${longest.name}-${longest.replicas - 1}`);
   const own = metadata(plan, plan.name, component.name, acceptedRisks(plan));
-  return [...around(path, plan, training), {
-    apiVersion: 'batch.volcano.sh/v1alpha1',
-    kind: 'Job',
-    metadata: { ...own, labels: { ...queueLabels(path, plan, VOLCANO_JOB.work), ...own!.labels } },
-    spec: {
-      // 0 would be read as the default of 3, and without restarts the number has no effect
-      maxRetry: Math.max(1, training.startOvers),
-      minAvailable: component.replicas,
-      plugins: { svc: ['--publish-not-ready-addresses=true', '--disable-network-policy=true'] },
-      policies: policies(training),
-      queue: plan.queue?.scheduler === VOLCANO_SCHEDULER ? plan.queue.name : undefined,
-      schedulerName: VOLCANO_SCHEDULER,
-      tasks: ranks.roles.map((role, at) => task(path, plan, training, role, at)),
+  return [
+    ...around(path, plan, training),
+    {
+      apiVersion: 'batch.volcano.sh/v1alpha1',
+      kind: 'Job',
+      metadata: { ...own, labels: { ...queueLabels(path, plan, VOLCANO_JOB.work), ...own!.labels } },
+      spec: {
+        // 0 would be read as the default of 3, and without restarts the number has no effect
+        maxRetry: Math.max(1, training.startOvers),
+        minAvailable: component.replicas,
+        plugins: { svc: ['--publish-not-ready-addresses=true', '--disable-network-policy=true'] },
+        policies: policies(training),
+        queue: plan.queue?.scheduler === VOLCANO_SCHEDULER ? plan.queue.name : undefined,
+        schedulerName: VOLCANO_SCHEDULER,
+        tasks: ranks.roles.map((role, at) => task(path, plan, training, role, at)),
+      },
     },
-  }];
+  ];
 }
 
 /** The first matching policy applies. If a pod is lost, all pods restart, because the others would wait for it forever. */

@@ -11,24 +11,41 @@ const PARTS = { admission: 'volcano-admission', controller: 'volcano-controller'
 
 /** Returns the values for the chart: installer/helm/chart/volcano/values.yaml at the tag v1.15.1. */
 export function volcanoValues(
-  asked: Asked, { pods, imageRegistry }: VolcanoProps, never: string[], watched: Watched, resources: Record<string, Quantities | undefined>,
+  asked: Asked,
+  { pods, imageRegistry }: VolcanoProps,
+  never: string[],
+  watched: Watched,
+  resources: Record<string, Quantities | undefined>,
 ): Record<string, any> {
   const { path, replicas, site } = asked;
   notInChart(path, pods, 'annotations', 'environment', 'priorityClass');
   const { nodeSelector, tolerations } = podValues(path, pods);
   const secrets = pullSecrets(pods).imagePullSecrets ?? [];
-  if (secrets.length > 1) refuse({ path, what: 'pods.imagePullSecrets', got: `${secrets.length}`, expected: 'only one, because the chart supports no more', change: 'put the credentials of all registries into one Secret' });
+  if (secrets.length > 1) {
+    refuse({
+      path,
+      what: 'pods.imagePullSecrets',
+      got: `${secrets.length}`,
+      expected: 'only one, because the chart supports no more',
+      change: 'put the credentials of all registries into one Secret',
+    });
+  }
   const each = (values: (part: string, label: string) => Record<string, any>) =>
     Object.assign({}, ...Object.entries(PARTS).map(([part, label]) => values(part, label)));
   return {
     ...unlessEmpty('basic', {
-      ...secrets.length > 0 ? { image_pull_secret: secrets[0].name } : {},
-      ...imageRegistry === undefined ? {} : { image_registry: imageRegistry },
+      ...(secrets.length > 0 ? { image_pull_secret: secrets[0].name } : {}),
+      ...(imageRegistry === undefined ? {} : { image_registry: imageRegistry }),
     }),
     custom: {
-      ...replicas === undefined ? {} : each((part) => ({ [`${part}_replicas`]: replicas })),
-      ...replicas !== undefined && replicas > 1 ? { leader_elect_enable: true, ...each((part, app) => ({ [`${part}_affinity`]: apartByAffinity({ app }, site) })) } : {},
-      ...each((part) => resources[part] ? { [`${part}_resources`]: resources[part] } : {}),
+      ...(replicas === undefined ? {} : each((part) => ({ [`${part}_replicas`]: replicas }))),
+      ...(replicas !== undefined && replicas > 1
+        ? {
+            leader_elect_enable: true,
+            ...each((part, app) => ({ [`${part}_affinity`]: apartByAffinity({ app }, site) })),
+          }
+        : {}),
+      ...each((part) => (resources[part] ? { [`${part}_resources`]: resources[part] } : {})),
       ...each((part) => unlessEmpty(`${part}_podLabels`, pods?.labels)),
       ...unlessEmpty('default_ns', nodeSelector),
       ...unlessEmpty('default_tolerations', tolerations),

@@ -41,7 +41,9 @@ export class Volcano extends InstalledOperator implements IVolcano {
   public static existing(options: ExistingVolcanoOptions): IVolcano {
     const path = 'Volcano.existing';
     const { version, namespaceName = 'volcano-system', watches, watchesAll = watches === undefined } = options;
-    return new ExistingVolcano(existing(path, VOLCANO, version, namespaceName, watchedOf(path, watches, watchesAll, namespaceName)));
+    return new ExistingVolcano(
+      existing(path, VOLCANO, version, namespaceName, watchedOf(path, watches, watchesAll, namespaceName)),
+    );
   }
 
   /**

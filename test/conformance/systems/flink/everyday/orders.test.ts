@@ -3,7 +3,10 @@ import { faultsOf, wrongTotals } from '../../../../../conformance/systems/flink/
 const order = (id: number, total?: number) => ({ id, customer: 'c', amount: id * 10, total });
 
 test('repeated and missing orders are counted, but not later ones or those that belong elsewhere', () => {
-  expect(faultsOf([order(2), order(2), order(4), order(9)], 4, (amount) => amount > 10)).toEqual({ twice: 1, missing: 1 });
+  expect(faultsOf([order(2), order(2), order(4), order(9)], 4, (amount) => amount > 10)).toEqual({
+    twice: 1,
+    missing: 1,
+  });
 });
 
 test('totals are right in any order of processing, and wrong if the state was lost', () => {

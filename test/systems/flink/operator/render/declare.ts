@@ -1,17 +1,34 @@
 import { App, Chart, Size, Testing } from 'cdk8s';
 import {
-  ExistingFlinkOperatorOptions, Failure, FlinkApplication, FlinkJarOptions, FlinkOperator, FlinkVersion, ObjectStore, Platform, Risk, Rule,
-  StreamProcessor, StreamProcessorProps,
+  ExistingFlinkOperatorOptions,
+  Failure,
+  FlinkApplication,
+  FlinkJarOptions,
+  FlinkOperator,
+  FlinkVersion,
+  ObjectStore,
+  Platform,
+  Risk,
+  Rule,
+  StreamProcessor,
+  StreamProcessorProps,
 } from '../../../../../src';
 
 export const OPERATOR: ExistingFlinkOperatorOptions = { version: '1.15.0', watches: ['streams'] };
 
 /** A stream processor on the Flink operator. */
 export function processor(
-  props: Partial<StreamProcessorProps> = {}, job: Partial<FlinkJarOptions> = {}, operator: Partial<ExistingFlinkOperatorOptions> = {},
+  props: Partial<StreamProcessorProps> = {},
+  job: Partial<FlinkJarOptions> = {},
+  operator: Partial<ExistingFlinkOperatorOptions> = {},
 ): Chart {
   const app = new App();
-  Platform.eks({ region: 'eu-central-1', zones: ['eu-central-1a', 'eu-central-1b', 'eu-central-1c'], kubernetesVersion: '1.34', storageClass: 'gp3' }).applyTo(app);
+  Platform.eks({
+    region: 'eu-central-1',
+    zones: ['eu-central-1a', 'eu-central-1b', 'eu-central-1c'],
+    kubernetesVersion: '1.34',
+    storageClass: 'gp3',
+  }).applyTo(app);
   const chart = new Chart(app, 'streams', { namespace: 'streams' });
   new StreamProcessor(chart, 'fraud', {
     operator: FlinkOperator.existing({ ...OPERATOR, ...operator }),
@@ -41,4 +58,5 @@ export const WITHOUT_STATE: Partial<StreamProcessorProps> = {
 };
 
 export const rendered = (...all: Parameters<typeof processor>): any[] => Testing.synth(processor(...all));
-export const deployment = (...all: Parameters<typeof processor>): any => rendered(...all).find(({ kind }) => kind === 'FlinkDeployment').spec;
+export const deployment = (...all: Parameters<typeof processor>): any =>
+  rendered(...all).find(({ kind }) => kind === 'FlinkDeployment').spec;

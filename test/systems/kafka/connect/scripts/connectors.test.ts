@@ -4,7 +4,7 @@ const FOLDERS = ['render/builtin/scripts', 'systems/kafka/connect/scripts'];
 const SETTINGS = { 'connector.class': 'Sink', 'name': 'archive', 'query': 'a "b": \\c' };
 let box: Sandbox;
 
-beforeEach(() => box = new Sandbox({ CONNECT_HOST: 'workers', WAIT_SECONDS: '0' }));
+beforeEach(() => (box = new Sandbox({ CONNECT_HOST: 'workers', WAIT_SECONDS: '0' })));
 afterEach(() => box.remove());
 
 /** Replaces the connection to a worker. `answers`: the status and the body for each request; all others get 200. */
@@ -21,13 +21,23 @@ function worker(answers: Record<string, [number, unknown]>): void {
 }
 
 function run(script: string, connectors: object[] = [], environment = {}) {
-  for (const settings of connectors as { name: string }[]) box.write(`files/${settings.name}.connector.json`, `${JSON.stringify(settings, undefined, 1)}\n`);
+  for (const settings of connectors as { name: string }[]) {
+    box.write(`files/${settings.name}.connector.json`, `${JSON.stringify(settings, undefined, 1)}\n`);
+  }
   const outcome = box.runBeside(FOLDERS, script, environment);
-  return { ...outcome, changes: box.read('requests').trim().split('\n').filter((request) => !request.startsWith('GET')) };
+  return {
+    ...outcome,
+    changes: box
+      .read('requests')
+      .trim()
+      .split('\n')
+      .filter((request) => !request.startsWith('GET')),
+  };
 }
 
 describe('connectors.sh', () => {
-  const existing = (stored: object) => worker({ 'GET /connectors': [200, ['archive']], 'GET /connectors/archive/config': [200, stored] });
+  const existing = (stored: object) =>
+    worker({ 'GET /connectors': [200, ['archive']], 'GET /connectors/archive/config': [200, stored] });
 
   test('does not restart a connector that has the declared settings in another order', () => {
     existing(Object.fromEntries(Object.entries(SETTINGS).reverse()));
@@ -41,14 +51,28 @@ describe('connectors.sh', () => {
 
   test('deletes other connectors before it creates one, and creates a suspended one stopped', () => {
     worker({ 'GET /connectors': [200, ['old', 'by hand']] });
-    expect(run('connectors.sh', [SETTINGS], { SUSPENDED: 'a archive' }).changes).toEqual(['DELETE /connectors/old', 'DELETE /connectors/by%20hand', 'POST /connectors']);
-    expect(JSON.parse(box.read('bodies').replace(/^[^{]*/, ''))).toEqual({ name: 'archive', initial_state: 'STOPPED', config: SETTINGS });
+    expect(run('connectors.sh', [SETTINGS], { SUSPENDED: 'a archive' }).changes).toEqual([
+      'DELETE /connectors/old',
+      'DELETE /connectors/by%20hand',
+      'POST /connectors',
+    ]);
+    expect(JSON.parse(box.read('bodies').replace(/^[^{]*/, ''))).toEqual({
+      name: 'archive',
+      initial_state: 'STOPPED',
+      config: SETTINGS,
+    });
   });
 
   test('applies the others while one is refused, and fails with the reason', () => {
-    worker({ 'GET /connectors': [200, ['archive']], 'GET /connectors/archive/config': [200, {}], 'PUT /connectors/archive/config': [400, 'no such class'] });
+    worker({
+      'GET /connectors': [200, ['archive']],
+      'GET /connectors/archive/config': [200, {}],
+      'PUT /connectors/archive/config': [400, 'no such class'],
+    });
     expect(run('connectors.sh', [SETTINGS, { name: 'later' }])).toMatchObject({
-      code: 1, out: expect.stringContaining('no such class'), changes: ['PUT /connectors/archive/config', 'POST /connectors'],
+      code: 1,
+      out: expect.stringContaining('no such class'),
+      changes: ['PUT /connectors/archive/config', 'POST /connectors'],
     });
   });
 
@@ -65,11 +89,20 @@ test('restart.sh restarts only what has failed, and prints why', () => {
     'GET /connectors/good/status': status({ state: 'RUNNING' }),
     'GET /connectors/bad/status': status({ state: 'FAILED', trace: 'no slot' }),
   });
-  expect(run('restart.sh')).toMatchObject({ code: 0, out: expect.stringContaining('no slot'), changes: ['POST /connectors/bad/restart?includeTasks=true&onlyFailed=true'] });
+  expect(run('restart.sh')).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('no slot'),
+    changes: ['POST /connectors/bad/restart?includeTasks=true&onlyFailed=true'],
+  });
 });
 
 test('restart.sh waits while the network refuses its new pod', () => {
   box.command('bin/sleep');
-  box.command('bin/timeout', { run: `cat >> ${box.path('requests')}; [ -e ${box.path('known')} ] && printf 'HTTP/1.1 200 OK\\r\\n\\r\\n[]'; touch ${box.path('known')}` });
-  expect(run('restart.sh', [], { WAIT_SECONDS: '60' })).toMatchObject({ code: 0, out: expect.stringContaining('no worker answers') });
+  box.command('bin/timeout', {
+    run: `cat >> ${box.path('requests')}; [ -e ${box.path('known')} ] && printf 'HTTP/1.1 200 OK\\r\\n\\r\\n[]'; touch ${box.path('known')}`,
+  });
+  expect(run('restart.sh', [], { WAIT_SECONDS: '60' })).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('no worker answers'),
+  });
 });

@@ -15,7 +15,13 @@ afterEach(() => box.remove());
 
 const checksum = (text: string) => createHash('sha256').update(text).digest('hex');
 const start = (environment: Record<string, string>) =>
-  box.runBeside(FOLDERS, 'start.sh', { POD_IP: '10.0.0.7', WORK_DIR: box.path('work'), KAFKA_HOME: box.path('kafka'), CREDENTIALS: box.path('none'), ...environment });
+  box.runBeside(FOLDERS, 'start.sh', {
+    POD_IP: '10.0.0.7',
+    WORK_DIR: box.path('work'),
+    KAFKA_HOME: box.path('kafka'),
+    CREDENTIALS: box.path('none'),
+    ...environment,
+  });
 const programs = () => box.calls().map((call) => call.split(' ')[0]);
 
 describe('start.sh', () => {
@@ -27,7 +33,10 @@ describe('start.sh', () => {
   });
 
   test('does not start with a file that has another checksum', () => {
-    expect(start({ PLUGINS: `${checksum('other')} ${URL}\n` })).toMatchObject({ code: 1, out: expect.stringContaining(`has the checksum ${checksum('classes')}`) });
+    expect(start({ PLUGINS: `${checksum('other')} ${URL}\n` })).toMatchObject({
+      code: 1,
+      out: expect.stringContaining(`has the checksum ${checksum('classes')}`),
+    });
     expect([programs(), box.has(`work/plugins/${checksum('other')}`)]).toEqual([['wget'], false]);
   });
 
@@ -38,7 +47,11 @@ describe('start.sh', () => {
 
   test('ends the worker after its certificate was renewed', () => {
     box.write('user/tls.crt', 'first');
-    box.command('kafka/bin/kafka-run-class.sh', { run: `trap 'exit 7' TERM; for n in $(seq 600); do echo $n > ${box.path('user/tls.crt')}; sleep 0.1; done` });
-    expect(start({ CREDENTIALS: box.path('user/*'), RENEW_PAUSE_SECONDS: '0.1', RENEW_SPREAD_SECONDS: '1' })).toMatchObject({ code: 7, out: expect.stringContaining('credentials have changed') });
+    box.command('kafka/bin/kafka-run-class.sh', {
+      run: `trap 'exit 7' TERM; for n in $(seq 600); do echo $n > ${box.path('user/tls.crt')}; sleep 0.1; done`,
+    });
+    expect(
+      start({ CREDENTIALS: box.path('user/*'), RENEW_PAUSE_SECONDS: '0.1', RENEW_SPREAD_SECONDS: '1' }),
+    ).toMatchObject({ code: 7, out: expect.stringContaining('credentials have changed') });
   });
 });

@@ -28,7 +28,13 @@ test.each([
 test('two topics get different object names, even if they differ only in capital letters', () => {
   const { cluster, objects } = declare();
   for (const name of ['a_b', 'A_b']) cluster.addTopic(name, { partitions: 1 });
-  expect(new Set(objects().filter(({ kind }) => kind === 'KafkaTopic').map(({ metadata: { name } }) => name)).size).toBe(2);
+  expect(
+    new Set(
+      objects()
+        .filter(({ kind }) => kind === 'KafkaTopic')
+        .map(({ metadata: { name } }) => name),
+    ).size,
+  ).toBe(2);
 });
 
 test('a workload becomes a KafkaUser with only the granted rights', () => {
@@ -41,8 +47,16 @@ test('a workload becomes a KafkaUser with only the granted rights', () => {
     authorization: {
       type: 'simple',
       acls: [
-        { type: 'allow', operations: ['Describe', 'Write'], resource: { type: 'topic', name: 'orders', patternType: 'literal' } },
-        { type: 'allow', operations: ['Describe', 'Write'], resource: { type: 'transactionalId', name: 'web-', patternType: 'prefix' } },
+        {
+          type: 'allow',
+          operations: ['Describe', 'Write'],
+          resource: { type: 'topic', name: 'orders', patternType: 'literal' },
+        },
+        {
+          type: 'allow',
+          operations: ['Describe', 'Write'],
+          resource: { type: 'transactionalId', name: 'web-', patternType: 'prefix' },
+        },
       ],
     },
   });
@@ -52,15 +66,23 @@ test("a workload mounts the credentials that Strimzi creates, and trusts the bro
   const { cluster, workload, object } = declare();
   cluster.addTopic('orders', { partitions: 1 }).grantProduce(workload('web'));
   const { volumes } = object('Deployment', 'web').spec.template.spec;
-  expect(volumes.map(({ secret }: any) => secret?.secretName)).toEqual([undefined, 'events-web', 'events-cluster-ca-cert']);
-  expect(object('ConfigMap', 'events-web-client').data['client.properties']).toContain('ssl.truststore.certificates=${directory:/etc/kafka/events/trust:ca.crt}');
+  expect(volumes.map(({ secret }: any) => secret?.secretName)).toEqual([
+    undefined,
+    'events-web',
+    'events-cluster-ca-cert',
+  ]);
+  expect(object('ConfigMap', 'events-web-client').data['client.properties']).toContain(
+    'ssl.truststore.certificates=${directory:/etc/kafka/events/trust:ca.crt}',
+  );
 });
 
 test('rights that are granted later are added to the KafkaUser', () => {
   const { cluster, object } = declare();
   const report = cluster.addUser('report');
   report.allowConsume('orders', 'reports');
-  expect(object('KafkaUser', 'events-report').spec.authorization.acls.map(({ resource }: any) => resource.name)).toEqual(['reports', 'orders']);
+  expect(
+    object('KafkaUser', 'events-report').spec.authorization.acls.map(({ resource }: any) => resource.name),
+  ).toEqual(['reports', 'orders']);
 });
 
 test('a user without rights has no authorization field', () => {
@@ -72,15 +94,24 @@ test('a user without rights has no authorization field', () => {
 test('Strimzi creates a password, or reads it from the given Secret', () => {
   const { chart, cluster, object, objects } = declare();
   const made = cluster.addUser('made', { authentication: KafkaAuthentication.scram() });
-  cluster.addUser('given', { authentication: KafkaAuthentication.scram({ secret: Secret.fromSecretName(chart, 'secret', 'mine') }) });
+  cluster.addUser('given', {
+    authentication: KafkaAuthentication.scram({ secret: Secret.fromSecretName(chart, 'secret', 'mine') }),
+  });
   expect(made.secretName).toBe('events-made');
   expect(object('KafkaUser', 'events-made').spec.authentication).toEqual({ type: 'scram-sha-512' });
-  expect(object('KafkaUser', 'events-given').spec.authentication).toEqual({ type: 'scram-sha-512', password: { valueFrom: { secretKeyRef: { name: 'mine', key: 'password' } } } });
+  expect(object('KafkaUser', 'events-given').spec.authentication).toEqual({
+    type: 'scram-sha-512',
+    password: { valueFrom: { secretKeyRef: { name: 'mine', key: 'password' } } },
+  });
   expect(objects().map(({ kind }) => kind)).not.toContain('Job');
 });
 
 test.each([
-  ['with the name of a Secret that Strimzi creates for itself', 'cluster-ca', "addUser('cluster-ca'): got a user whose Secret would be events-cluster-ca"],
+  [
+    'with the name of a Secret that Strimzi creates for itself',
+    'cluster-ca',
+    "addUser('cluster-ca'): got a user whose Secret would be events-cluster-ca",
+  ],
   ['with a name that is too long for a certificate', 'a'.repeat(60), 'with 67 characters, expected at most 64'],
 ])('a user %s is refused', (_, name, message) => {
   expect(() => declare().cluster.addUser(name)).toThrow(message);

@@ -3,10 +3,18 @@ import { join } from 'node:path';
 import { checkedSettings } from '../../../../../src/systems/kafka/strimzi/render/settings';
 
 /** The constants of KafkaClusterSpec in io.strimzi:api, from Strimzi's release. */
-const [forbidden, allowed] = readFileSync(join(__dirname, '../recorded/1.2.0-settings.txt'), 'utf8').trim().split('\n').map((line) => line.split(': ')[1].split(', '));
+const [forbidden, allowed] = readFileSync(join(__dirname, '../recorded/1.2.0-settings.txt'), 'utf8')
+  .trim()
+  .split('\n')
+  .map((line) => line.split(': ')[1].split(', '));
 
 const takes = (key: string) => {
-  try { checkedSettings('events', { [key]: 'x' }); return true; } catch { return false; }
+  try {
+    checkedSettings('events', { [key]: 'x' });
+    return true;
+  } catch {
+    return false;
+  }
 };
 
 test('settings with a prefix that Strimzi 1.2.0 removes are refused', () => {
@@ -20,5 +28,8 @@ test("Strimzi's exceptions are accepted, but not longer names that begin with on
 });
 
 test('other settings are accepted and sorted', () => {
-  expect(Object.keys(checkedSettings('events', { 'num.io.threads': '8', 'log.retention.ms': '1' }))).toEqual(['log.retention.ms', 'num.io.threads']);
+  expect(Object.keys(checkedSettings('events', { 'num.io.threads': '8', 'log.retention.ms': '1' }))).toEqual([
+    'log.retention.ms',
+    'num.io.threads',
+  ]);
 });

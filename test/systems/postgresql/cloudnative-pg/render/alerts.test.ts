@@ -4,7 +4,11 @@ import { Failure, Metrics, PostgresClusterProps } from '../../../../../src';
 import { declare, OPERATED, STORE } from '../../declare';
 import { pair } from '../../sites/declare';
 
-interface AlertRule { readonly alert: string; readonly expr: string; readonly annotations: Record<string, string> }
+interface AlertRule {
+  readonly alert: string;
+  readonly expr: string;
+  readonly annotations: Record<string, string>;
+}
 
 function rulesOf(props: Partial<PostgresClusterProps>): AlertRule[] {
   return declare({ ...OPERATED, metrics: Metrics.ofSystem(), ...props }).find('PrometheusRule').spec.groups[0].rules;
@@ -12,19 +16,46 @@ function rulesOf(props: Partial<PostgresClusterProps>): AlertRule[] {
 
 test('each alert links to its section of the documentation', () => {
   const page = readFileSync(join(__dirname, '../../../../../docs/postgresql/cloudnative-pg.md'), 'utf8');
-  const sections = [...page.matchAll(/^### (Postgres\w+)$/gm)].map(([, name]) => [name, `postgresql-operator.md#${name.toLowerCase()}`]);
+  const sections = [...page.matchAll(/^### (Postgres\w+)$/gm)].map(([, name]) => [
+    name,
+    `postgresql-operator.md#${name.toLowerCase()}`,
+  ]);
   const [siteBehind] = pair().west.find('PrometheusRule').spec.groups[0].rules;
-  const own = [...rulesOf({ backup: { store: STORE } }), siteBehind].filter(({ annotations }) => !annotations.runbook_url.includes('postgresql/alerts.md'));
+  const own = [...rulesOf({ backup: { store: STORE } }), siteBehind].filter(
+    ({ annotations }) => !annotations.runbook_url.includes('postgresql/alerts.md'),
+  );
   expect(own.map(({ alert, annotations }) => [alert, annotations.runbook_url.split('/').at(-1)])).toEqual(sections);
 });
 
 test('a single instance without backups has no alerts for standbys or for the archive', () => {
-  expect(rulesOf({ replicas: 1, guarantees: { survives: Failure.NONE, servesDuringMaintenance: false } }).map(({ alert }) => alert))
-    .toEqual(['PostgresNoPrimary', 'PostgresConnectionsNearLimit', 'PostgresTransactionIdsOld', 'PostgresVolumeFilling', 'PostgresJobFailed']);
+  expect(
+    rulesOf({ replicas: 1, guarantees: { survives: Failure.NONE, servesDuringMaintenance: false } }).map(
+      ({ alert }) => alert,
+    ),
+  ).toEqual([
+    'PostgresNoPrimary',
+    'PostgresConnectionsNearLimit',
+    'PostgresTransactionIdsOld',
+    'PostgresVolumeFilling',
+    'PostgresJobFailed',
+  ]);
 });
 
 test('the thresholds follow from the number of instances and from the schedule', () => {
-  const rules = rulesOf({ replicas: 5, guarantees: { survives: Failure.ZONE }, backup: { store: STORE, schedule: '0 */6 * * *' } });
-  const threshold = (name: string) => rules.find(({ alert }) => alert === name)!.expr.split(' ').slice(-2).join(' ');
-  expect(['PostgresCommitsWait', 'PostgresStandbyMissing', 'PostgresBackupOld'].map(threshold)).toEqual(['< 2', '< 4', '> 21600']);
+  const rules = rulesOf({
+    replicas: 5,
+    guarantees: { survives: Failure.ZONE },
+    backup: { store: STORE, schedule: '0 */6 * * *' },
+  });
+  const threshold = (name: string) =>
+    rules
+      .find(({ alert }) => alert === name)!
+      .expr.split(' ')
+      .slice(-2)
+      .join(' ');
+  expect(['PostgresCommitsWait', 'PostgresStandbyMissing', 'PostgresBackupOld'].map(threshold)).toEqual([
+    '< 2',
+    '< 4',
+    '> 21600',
+  ]);
 });

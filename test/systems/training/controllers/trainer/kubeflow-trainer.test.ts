@@ -10,19 +10,33 @@ function asked(props: Partial<KubeflowTrainerProps> = {}, kubernetesVersion?: st
 
 test('Argo CD installs the chart with its defaults, which include the JobSet controller but no runtimes', () => {
   expect(asked().toJson()[0].spec.source).toEqual({
-    repoURL: 'oci://ghcr.io/kubeflow/charts/kubeflow-trainer', path: '.', targetRevision: '2.3.0', helm: { releaseName: 'trainer', valuesObject: {} },
+    repoURL: 'oci://ghcr.io/kubeflow/charts/kubeflow-trainer',
+    path: '.',
+    targetRevision: '2.3.0',
+    helm: { releaseName: 'trainer', valuesObject: {} },
   });
 });
 
 test('with an existing JobSet controller, the one in the chart is not installed', () => {
-  expect(valuesOf(asked({ jobSet: JobSetController.existing({ version: '0.12.0' }) }))).toEqual({ jobset: { install: false } });
+  expect(valuesOf(asked({ jobSet: JobSetController.existing({ version: '0.12.0' }) }))).toEqual({
+    jobset: { install: false },
+  });
 });
 
 test('all props that the chart supports become its values', () => {
   const { priorityClass: _, ...pods } = EVERYTHING;
-  expect(valuesOf(asked({
-    ...BY.flux, replicas: 2, resources: { memory: { limit: Size.gibibytes(1) } }, imageRegistry: 'registry.example.com', jobSet: JobSetController.existing({ version: '0.12.0' }), pods,
-  }))).toMatchSnapshot();
+  expect(
+    valuesOf(
+      asked({
+        ...BY.flux,
+        replicas: 2,
+        resources: { memory: { limit: Size.gibibytes(1) } },
+        imageRegistry: 'registry.example.com',
+        jobSet: JobSetController.existing({ version: '0.12.0' }),
+        pods,
+      }),
+    ),
+  ).toMatchSnapshot();
 });
 
 test('another image registry without a separate JobSet controller is refused', () => {
@@ -32,9 +46,13 @@ test('another image registry without a separate JobSet controller is refused', (
 });
 
 test('a prop that the chart does not support is refused', () => {
-  expect(() => asked({ pods: { priorityClass: 'e' } })).toThrow('operators/trainer: pods.priorityClass: got "e", expected none, because the chart does not support it. Remove it');
+  expect(() => asked({ pods: { priorityClass: 'e' } })).toThrow(
+    'operators/trainer: pods.priorityClass: got "e", expected none, because the chart does not support it. Remove it',
+  );
 });
 
 test('a Kubernetes version that the trainer does not support is refused', () => {
-  expect(() => asked({}, '1.30')).toThrow('operators/trainer: kubernetesVersion: got 1.30, expected 1.31 or later, which KubeflowTrainer 2.3.0 requires');
+  expect(() => asked({}, '1.30')).toThrow(
+    'operators/trainer: kubernetesVersion: got 1.30, expected 1.31 or later, which KubeflowTrainer 2.3.0 requires',
+  );
 });

@@ -23,22 +23,43 @@ export function pyTorchJob(path: string, plan: WorkloadPlan, name: string, gangs
   const { elastic, processes = 1 } = ranks;
   const [role] = ranks.roles;
   checkLength(path, plan, 'pod', (of) => `${of}-worker-${component.replicas - 1}`);
-  const told = toldTo(training, role, (_, index) => `${plan.name}-${elastic ? 'worker' : 'master'}-${index}`, (variable) => ITSELF.test(variable));
-  const template = withDeadline(training, rankTemplate(path, plan, training, role, { container: 'pytorch', port: 'pytorchjob-port', told }));
+  const told = toldTo(
+    training,
+    role,
+    (_, index) => `${plan.name}-${elastic ? 'worker' : 'master'}-${index}`,
+    (variable) => ITSELF.test(variable),
+  );
+  const template = withDeadline(
+    training,
+    rankTemplate(path, plan, training, role, { container: 'pytorch', port: 'pytorchjob-port', told }),
+  );
   const spec = (replicas: number) => ({ replicas, restartPolicy: 'OnFailure', template });
   const own = metadata(plan, plan.name, component.name, acceptedRisks(plan));
-  return [...around(path, plan, training), {
-    apiVersion: 'kubeflow.org/v1',
-    kind: 'PyTorchJob',
-    metadata: { ...own, labels: { ...queueLabels(path, plan, PYTORCH_JOB.work), ...own!.labels } },
-    spec: {
-      elasticPolicy: elastic && { maxReplicas: elastic.most, maxRestarts: elastic.restarts, minReplicas: elastic.fewest, rdzvBackend: 'c10d', rdzvId: plan.name },
-      nprocPerNode: String(processes),
-      pytorchReplicaSpecs: {
-        ...elastic ? {} : { Master: spec(1) },
-        ...elastic ? { Worker: spec(component.replicas) } : component.replicas > 1 ? { Worker: spec(component.replicas - 1) } : {},
+  return [
+    ...around(path, plan, training),
+    {
+      apiVersion: 'kubeflow.org/v1',
+      kind: 'PyTorchJob',
+      metadata: { ...own, labels: { ...queueLabels(path, plan, PYTORCH_JOB.work), ...own!.labels } },
+      spec: {
+        elasticPolicy: elastic && {
+          maxReplicas: elastic.most,
+          maxRestarts: elastic.restarts,
+          minReplicas: elastic.fewest,
+          rdzvBackend: 'c10d',
+          rdzvId: plan.name,
+        },
+        nprocPerNode: String(processes),
+        pytorchReplicaSpecs: {
+          ...(elastic ? {} : { Master: spec(1) }),
+          ...(elastic
+            ? { Worker: spec(component.replicas) }
+            : component.replicas > 1
+              ? { Worker: spec(component.replicas - 1) }
+              : {}),
+        },
+        runPolicy: runPolicy(path, plan, training, gangs),
       },
-      runPolicy: runPolicy(path, plan, training, gangs),
     },
-  }];
+  ];
 }

@@ -8,7 +8,11 @@ import { Training } from '../../asked';
  * the limit: pkg/core/job.go at the tag v1.9.4. Finished jobs are kept, because a GitOps tool would create them again and repeat the training.
  */
 export function runPolicy(path: string, plan: WorkloadPlan, training: Training, gangs: boolean): any {
-  const { component: { finish }, ranks, startOvers } = training;
+  const {
+    component: { finish },
+    ranks,
+    startOvers,
+  } = training;
   const { queue } = plan;
   const byVolcano = queue?.scheduler === VOLCANO_SCHEDULER;
   if (byVolcano && !gangs) {
