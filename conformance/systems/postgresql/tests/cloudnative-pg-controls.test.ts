@@ -1,5 +1,4 @@
 // Negative controls: with the defaults of CloudNativePG instead of the library's settings, the experiments fail.
-import { LocalCluster } from '../../../harness/cluster/cluster';
 import { Broken } from '../../../harness/promises/broken';
 import { mustFailWith } from '../../../harness/promises/must-fail';
 import { recorder } from '../../../harness/record';
@@ -8,7 +7,7 @@ import { ASYNCHRONOUS, CROWDED } from '../cloudnative-pg/declaration';
 import { firstBackup, recoveryPoint } from '../cloudnative-pg/experiments/backups';
 import { inThreeZones, loseNode, readPromoted } from '../cloudnative-pg/experiments/failures';
 import { promoteOn } from '../cloudnative-pg/experiments/maintenance';
-import { InstalledCloudNativePg } from '../cloudnative-pg/operator';
+import { OperatorFixture } from '../cloudnative-pg/fixture';
 import { avoiding } from '../cloudnative-pg/scheduling';
 import { CloudNativePgWorld } from '../cloudnative-pg/world';
 
@@ -17,28 +16,16 @@ const LONG_ENOUGH_SECONDS = 75;
 const LOST = /\d+ of \d+ acknowledged rows are lost/;
 const record = recorder('cloudnative-pg-controls', false);
 const mustFail = mustFailWith(record, Broken);
-let cluster: LocalCluster;
-let operator: InstalledCloudNativePg;
+const fixture = new OperatorFixture([CROWDED.namespace, ASYNCHRONOUS.namespace]);
 let world: CloudNativePgWorld;
-
-beforeAll(async () => {
-  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
-  operator = new InstalledCloudNativePg(cluster.api);
-  await operator.install([CROWDED.namespace, ASYNCHRONOUS.namespace]);
-});
-
-afterAll(async () => {
-  await operator?.remove();
-  cluster?.api.close();
-});
 
 describe('with soft placement, while one node is full', () => {
   let shared: string;
 
   beforeAll(async () => {
-    world = new CloudNativePgWorld(cluster, CROWDED);
+    world = new CloudNativePgWorld(fixture.cluster, CROWDED);
     // Thus the operator's leader is never lost, and only the database decides the result.
-    await avoiding(cluster.api, [await operator.gather()], () => world.install(softPlacement));
+    await avoiding(fixture.cluster.api, [await fixture.operator.gather()], () => world.install(softPlacement));
     const nodes = (await world.instances()).map(({ spec }) => spec.nodeName);
     shared = nodes.find((node, at) => nodes.indexOf(node) !== at);
   });
@@ -68,8 +55,10 @@ describe('with soft placement, while one node is full', () => {
 
 describe('with the defaults for replication and for the archive', () => {
   beforeAll(async () => {
-    world = new CloudNativePgWorld(cluster, ASYNCHRONOUS);
-    await avoiding(cluster.api, [await operator.gather()], () => world.install(asynchronous, lateArchive));
+    world = new CloudNativePgWorld(fixture.cluster, ASYNCHRONOUS);
+    await avoiding(fixture.cluster.api, [await fixture.operator.gather()], () =>
+      world.install(asynchronous, lateArchive),
+    );
   });
 
   afterAll(() => world.remove());

@@ -1,30 +1,17 @@
 // PostgreSQL on the real CloudNativePG, after an upgrade of this library and after the loss of the Kubernetes cluster.
-import { LocalCluster } from '../../../harness/cluster/cluster';
 import { recorder } from '../../../harness/record';
 import { Declaration, LOST, RECOVERED, RELEASED } from '../cloudnative-pg/declaration';
 import * as lost from '../cloudnative-pg/experiments/cluster-lost';
 import { takeOver } from '../cloudnative-pg/experiments/taking-over';
-import { InstalledCloudNativePg } from '../cloudnative-pg/operator';
+import { OperatorFixture } from '../cloudnative-pg/fixture';
 import { CloudNativePgWorld } from '../cloudnative-pg/world';
 
-let cluster: LocalCluster;
-let operator: InstalledCloudNativePg;
+const fixture = new OperatorFixture([LOST.namespace, RELEASED.namespace]);
 let world: CloudNativePgWorld;
-
-beforeAll(async () => {
-  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
-  operator = new InstalledCloudNativePg(cluster.api);
-  await operator.install([LOST.namespace, RELEASED.namespace]);
-});
-
-afterAll(async () => {
-  await operator?.remove();
-  cluster?.api.close();
-});
 
 function withWorld(declaration: Declaration): void {
   beforeAll(() => {
-    world = new CloudNativePgWorld(cluster, declaration);
+    world = new CloudNativePgWorld(fixture.cluster, declaration);
   });
   afterAll(() => world.remove());
 }

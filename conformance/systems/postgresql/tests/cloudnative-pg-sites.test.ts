@@ -1,25 +1,17 @@
 // PostgreSQL at two sites on the real CloudNativePG. Two namespaces with two stores stand for two Kubernetes clusters.
-import { LocalCluster } from '../../../harness/cluster/cluster';
 import { Figures, recorder } from '../../../harness/record';
-import { InstalledCloudNativePg } from '../cloudnative-pg/operator';
+import { OperatorFixture } from '../cloudnative-pg/fixture';
 import { EAST, WEST } from '../cloudnative-pg/sites/declaration';
 import * as experiments from '../cloudnative-pg/sites/experiments';
 
-let cluster: LocalCluster;
-let operator: InstalledCloudNativePg;
+const fixture = new OperatorFixture([EAST, WEST]);
 let pair: experiments.Pair;
 
-beforeAll(async () => {
-  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
-  operator = new InstalledCloudNativePg(cluster.api);
-  await operator.install([EAST, WEST]);
-  pair = new experiments.Pair(cluster);
-});
-
-afterAll(async () => {
-  await Promise.all(pair?.sites.map((site) => site.prometheus.stop().then(() => site.remove())) ?? []);
-  await operator?.remove();
-  cluster?.api.close();
+beforeAll(() => {
+  pair = new experiments.Pair(fixture.cluster);
+  for (const site of pair.sites) {
+    fixture.addTeardown(() => site.prometheus.stop().then(() => site.remove()));
+  }
 });
 
 const recordFigures = recorder('cloudnative-pg-sites', true);

@@ -1,5 +1,4 @@
 // PostgreSQL on the real CloudNativePG. The witness writes through the pooler during all experiments.
-import { LocalCluster } from '../../../harness/cluster/cluster';
 import { recorder, seconds } from '../../../harness/record';
 import { COMPLETE, ENLARGED, REDUCED, REVOKED } from '../cloudnative-pg/declaration';
 import { alerts } from '../cloudnative-pg/experiments/alerts';
@@ -7,29 +6,20 @@ import { firstBackup, recoveryPoint, restore } from '../cloudnative-pg/experimen
 import { databases, pooled, reduce, revoke, rights } from '../cloudnative-pg/experiments/clients';
 import { inThreeZones, kill, loseDisk, loseNode } from '../cloudnative-pg/experiments/failures';
 import { drain, promoteOn, roll, switchOver } from '../cloudnative-pg/experiments/maintenance';
-import { InstalledCloudNativePg } from '../cloudnative-pg/operator';
+import { OperatorFixture } from '../cloudnative-pg/fixture';
 import { NODES } from '../cloudnative-pg/scheduling';
 import { CloudNativePgWorld } from '../cloudnative-pg/world';
 
 const record = recorder('cloudnative-pg', true);
-let cluster: LocalCluster;
-let operator: InstalledCloudNativePg;
+const fixture = new OperatorFixture();
 let world: CloudNativePgWorld;
 
-beforeAll(async () => {
-  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
-  operator = new InstalledCloudNativePg(cluster.api);
-  world = new CloudNativePgWorld(cluster, COMPLETE);
-});
-
-afterAll(async () => {
-  await world?.remove();
-  await operator?.remove();
-  cluster?.api.close();
+beforeAll(() => {
+  world = fixture.addWorld(COMPLETE);
 });
 
 test('the operator and its backup plugin are installed from vendored releases', () =>
-  record('operator', async () => ({ ready: await seconds(() => operator.install([world.namespace])) })));
+  record('operator', async () => ({ ready: await seconds(() => fixture.operator.install([world.namespace])) })));
 
 test('three instances are installed in three zones, and take their first backup', () =>
   record('install', async () => {
@@ -67,7 +57,7 @@ test('no commit is lost with the disk of the primary', () => record('lost-disk',
 
 test('no commit is lost with the node of the primary', () =>
   record('node', async () => {
-    const operated = await operator.gather();
+    const operated = await fixture.operator.gather();
     if ((await world.primary()).spec.nodeName === operated) {
       await promoteOn(
         world,
@@ -79,7 +69,7 @@ test('no commit is lost with the node of the primary', () =>
 
 test("no commit is lost with the zone of the primary, of the operator's leader and of the plugin", () =>
   record('zone', async () => {
-    await promoteOn(world, await operator.gather());
+    await promoteOn(world, await fixture.operator.gather());
     return loseNode(world);
   }));
 
