@@ -1,13 +1,13 @@
 // A cluster with its store in one namespace, and the Jobs of its CronJobs.
 import { readdirSync } from 'fs';
 import { join } from 'path';
-import { setTimeout as sleep } from 'timers/promises';
 import { CLUSTER, Declaration, declare, LIVE } from './declaration';
 import { command } from '../harness/artifacts/command';
 import { LocalCluster } from '../harness/cluster/cluster';
 import { Api, KubeObject, Selection } from '../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../harness/kubernetes/namespace';
 import { installObjectStore } from '../harness/object-store';
+import { poll } from '../harness/poll';
 
 export const PATIENCE_SECONDS = 200;
 
@@ -110,30 +110,24 @@ export class BackupWorld {
 
   /** Runs a program in a pod, and returns its output. */
   public async exec(pod: string, container: string, ...words: string[]): Promise<string> {
-    const { code, out, err } = await this.api.exec(this.namespace, pod, container, words);
-    if (code !== 0) {
-      throw new Error(`${pod}: ${words.join(' ')}: ${err.trim()}`);
-    }
-    return out.trim();
+    return (await this.api.output(this.namespace, pod, container, words)).trim();
   }
 
   /** Repeats `attempt` until it returns a true value. The error has the logs of all pods. */
-  public async eventually<T>(
+  public eventually<T>(
     what: string,
     attempt: () => Promise<T | false | undefined>,
     seconds = PATIENCE_SECONDS,
   ): Promise<T> {
-    let failure = '';
-    for (const end = Date.now() + seconds * 1000; Date.now() < end; await sleep(1500)) {
-      const outcome = await attempt().catch((error) => void (failure = String(error)));
-      if (outcome) {
-        return outcome;
-      }
-    }
-    const message = `${this.namespace}: not in ${seconds} s: ${what} ${failure}\n${await this.logs()}`;
-    // The other systems run at the same time, and Jest reports only when they have ended.
-    process.stdout.write(`${message}\n`);
-    throw new Error(message.split('\n')[0]);
+    return poll<T>(what, async () => (await attempt()) || false, {
+      seconds,
+      pauseMs: 1500,
+      explain: async (message) => {
+        // The other systems run at the same time, and Jest reports only when they have ended.
+        process.stdout.write(`${this.namespace}: ${message}\n${await this.logs()}\n`);
+        return new Error(`${this.namespace}: ${message}`);
+      },
+    });
   }
 
   public async remove(): Promise<void> {

@@ -1,8 +1,8 @@
 // A namespace with data systems and their clients, with the means to observe and restart them.
-import { setTimeout as sleep } from 'timers/promises';
 import { Api, KubeObject } from '../harness/kubernetes/api';
 import { removeAtOnce } from '../harness/kubernetes/namespace';
 import { condition, isReady } from '../harness/kubernetes/status';
+import { poll } from '../harness/poll';
 import { Broken } from '../harness/promises/broken';
 
 /** A time limit that also holds on a busy machine. */
@@ -74,8 +74,8 @@ export class World {
     await this.ready(...names);
   }
 
-  public async secret(name: string, key: string): Promise<string> {
-    return Buffer.from((await this.api.get('v1', 'Secret', name, this.namespace))!.data[key], 'base64').toString();
+  public secret(name: string, key: string): Promise<string> {
+    return this.api.secretValue(this.namespace, name, key);
   }
 
   public async setPassword(secretName: string, password: string): Promise<void> {
@@ -106,21 +106,11 @@ export class World {
   }
 
   /** Repeats `attempt` until it neither fails nor returns false, and returns its result. */
-  public async eventually<T>(what: string, attempt: () => Promise<T | false>): Promise<T> {
-    for (const end = Date.now() + PATIENCE_SECONDS * 1000; ; await sleep(1000)) {
-      let reason = 'false';
-      try {
-        const outcome = await attempt();
-        if (outcome !== false) {
-          return outcome;
-        }
-      } catch (failed) {
-        reason = String(failed);
-      }
-      if (Date.now() > end) {
-        throw new Broken(`not in ${PATIENCE_SECONDS} s: ${what} (${reason})\n${await this.logs()}`);
-      }
-    }
+  public eventually<T>(what: string, attempt: () => Promise<T | false>): Promise<T> {
+    return poll(what, attempt, {
+      seconds: PATIENCE_SECONDS,
+      explain: async (message) => new Broken(`${message}\n${await this.logs()}`),
+    });
   }
 
   /** The states and last lines of all containers, for errors. */

@@ -1,7 +1,6 @@
 // One system in its own namespace, with a store and a Prometheus server.
 import { execFileSync } from 'child_process';
 import { mkdirSync } from 'fs';
-import { setTimeout as sleep } from 'timers/promises';
 import { Variant, WatchedSystem } from './declaration';
 import { LocalCluster } from '../harness/cluster/cluster';
 import { volumeFolder } from '../harness/cluster/volumes';
@@ -9,6 +8,7 @@ import { Api, KubeObject, Selection } from '../harness/kubernetes/api';
 import { namespaceOf } from '../harness/kubernetes/namespace';
 import { condition, isReady } from '../harness/kubernetes/status';
 import { installObjectStore } from '../harness/object-store';
+import { poll } from '../harness/poll';
 import { Broken, expected } from '../harness/promises/broken';
 import { ActiveAlert, Prometheus } from '../harness/watching/prometheus';
 import { forPrometheusOperator } from '../harness/watching/scraped';
@@ -91,8 +91,8 @@ export class WatchedWorld {
       .map((pod) => ({ ...pod, apiVersion: 'v1', kind: 'Pod' }));
   }
 
-  public async secret(name: string, key = 'password'): Promise<string> {
-    return Buffer.from((await this.api.get('v1', 'Secret', name, this.namespace))!.data[key], 'base64').toString();
+  public secret(name: string, key = 'password'): Promise<string> {
+    return this.api.secretValue(this.namespace, name, key);
   }
 
   /** Ends the servers from an ordinal on without their shutdown, and keeps them down until `apply`. */
@@ -152,29 +152,21 @@ export class WatchedWorld {
   }
 
   /** Repeats `attempt` until its result is truthy. The error has the active alerts, and the logs of the pods that are not Ready and of the exporters. */
-  public async eventually<T>(
+  public eventually<T>(
     what: string,
     attempt: () => Promise<T | undefined | false>,
     seconds = PATIENCE_SECONDS,
   ): Promise<T> {
-    let reason = '';
-    for (const end = Date.now() + seconds * 1000; Date.now() < end; await sleep(1000)) {
-      try {
-        const outcome = await attempt();
-        if (outcome) {
-          return outcome;
-        }
-      } catch (failed) {
-        if (failed instanceof Broken) {
-          throw failed;
-        }
-        reason = String(failed);
-      }
-    }
-    const alerts = (await this.prometheus.alerts().catch(() => [])).map(
-      ({ labels, annotations }) => `${labels.alertname}: ${annotations.summary}`,
-    );
-    throw new Error([`not in ${seconds} s: ${what} ${reason}`, ...alerts, ...(await this.logs())].join('\n'));
+    return poll<T>(what, async () => (await attempt()) || false, {
+      seconds,
+      isFatal: (error) => error instanceof Broken,
+      explain: async (message) => {
+        const alerts = (await this.prometheus.alerts().catch(() => [])).map(
+          ({ labels, annotations }) => `${labels.alertname}: ${annotations.summary}`,
+        );
+        return new Error([message, ...alerts, ...(await this.logs())].join('\n'));
+      },
+    });
   }
 
   private async provideDisk(claim: string): Promise<string> {

@@ -203,6 +203,11 @@ export class Api {
     return ok(answer, `${kind} ${name}`);
   }
 
+  /** Returns a value of a Secret as text. */
+  public async secretValue(namespace: string, name: string, key: string): Promise<string> {
+    return Buffer.from((await this.get('v1', 'Secret', name, namespace))!.data[key], 'base64').toString();
+  }
+
   public async list(selection: Selection): Promise<KubeObject[]> {
     return (
       ok(await this.request('GET', await this.listPath(selection)), selection.kind) as unknown as {
@@ -274,6 +279,21 @@ export class Api {
       child.stderr.on('data', (chunk) => (err += chunk));
       child.on('close', (code) => resolve({ code: code ?? -1, out, err }));
     });
+  }
+
+  /** Runs a command in a container, and returns its output. Throws the output unless the exit code is 0. */
+  public async output(
+    namespace: string,
+    pod: string,
+    container: string,
+    command: readonly string[],
+    timeoutSeconds?: number,
+  ): Promise<string> {
+    const { code, out, err } = await this.exec(namespace, pod, container, command, timeoutSeconds);
+    if (code !== 0) {
+      throw new Error(`${pod}: ${command.join(' ')}: ${out}${err.trim()}`);
+    }
+    return out;
   }
 
   /** Passes each line of a command's output to `enough` until that returns true or the command ends. Returns the other output. */

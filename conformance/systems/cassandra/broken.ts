@@ -1,5 +1,5 @@
+import { Defect } from '../../harness/promises/defect';
 // Negative controls: defects of the manifests.
-import { Defect } from './world';
 
 /** Replaces a text in the manifests. It throws an error if they don't contain it. */
 function replaced(text: string, by: string): Defect {

@@ -1,5 +1,4 @@
 // A ring with its clients in its own namespace, on which the experiments run.
-import { setTimeout as sleep } from 'timers/promises';
 import { attempt, CLIENT_CONTAINER, Outcome, PATIENCE_SECONDS, Request, Row, WITNESS } from './client';
 import { CassandraDeclaration, CLUSTER, declare, MEMBER, MEMBERS } from './declaration';
 import { LocalCluster } from '../../harness/cluster/cluster';
@@ -7,11 +6,10 @@ import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../harness/kubernetes/namespace';
 import { PodLogs } from '../../harness/kubernetes/pod-logs';
 import { condition, containerId, isReady } from '../../harness/kubernetes/status';
+import { poll } from '../../harness/poll';
+import { Defect, withDefects } from '../../harness/promises/defect';
 import { forPrometheusOperator } from '../../harness/watching/scraped';
 import { Ledger } from '../postgresql/ledger';
-
-/** An intentional defect of the manifests. */
-export type Defect = (objects: KubeObject[]) => KubeObject[];
 
 export class CassandraWorld {
   public readonly api: Api;
@@ -45,9 +43,9 @@ export class CassandraWorld {
   /** `written`: the manifests, if another release of the library synthesized them. */
   public async apply(changes: Partial<CassandraDeclaration> = {}, written?: KubeObject[]): Promise<void> {
     this.declaration = { ...this.declaration, ...changes };
-    this.objects = this.defects
-      .reduce((objects, defect) => defect(objects), written ?? declare(this.declaration))
-      .filter((object) => !forPrometheusOperator(object));
+    this.objects = withDefects(written ?? declare(this.declaration), this.defects).filter(
+      (object) => !forPrometheusOperator(object),
+    );
     await this.api.applyAll([namespaceOf(this.namespace), ...this.objects]);
     this.witness.follow();
   }
@@ -132,36 +130,13 @@ export class CassandraWorld {
   }
 
   /** Runs a command in the container of a member as a person would, and returns its output. */
-  public async run(pod: KubeObject, ...command: string[]): Promise<string> {
-    const { code, out, err } = await this.api.exec(
-      this.namespace,
-      pod.metadata.name,
-      MEMBER,
-      command,
-      PATIENCE_SECONDS,
-    );
-    if (code !== 0) {
-      throw new Error(`${pod.metadata.name}: ${command.join(' ')}: ${out}${err}`);
-    }
-    return out;
+  public run(pod: KubeObject, ...command: string[]): Promise<string> {
+    return this.api.output(this.namespace, pod.metadata.name, MEMBER, command, PATIENCE_SECONDS);
   }
 
   /** Repeats `action` until it neither fails nor returns false, and returns its result. It pauses in between, because actions start programs in pods. */
-  public async eventually<T>(what: string, action: () => Promise<T | false>): Promise<T> {
-    for (const end = Date.now() + PATIENCE_SECONDS * 1000; ; await sleep(3000)) {
-      let reason = 'false';
-      try {
-        const outcome = await action();
-        if (outcome !== false) {
-          return outcome;
-        }
-      } catch (failed) {
-        reason = String(failed);
-      }
-      if (Date.now() > end) {
-        throw new Error(`not in ${PATIENCE_SECONDS} s: ${what} (${reason})`);
-      }
-    }
+  public eventually<T>(what: string, action: () => Promise<T | false>): Promise<T> {
+    return poll(what, action, { seconds: PATIENCE_SECONDS, pauseMs: 3000 });
   }
 
   /** Adds the last lines of all members and Jobs to the error of a wait. */

@@ -1,5 +1,5 @@
+import { Defect } from '../../harness/promises/defect';
 // Negative controls: defects of the manifests. Each affects another experiment, so one cluster has all of them.
-import { Defect } from './world';
 
 /** Replaces a text in the manifests. `within` is the beginning of the name of the objects that must contain it, if they are declared. */
 function replaced(text: string, by: string, within = ''): Defect {

@@ -9,12 +9,10 @@ import { volumeFolder } from '../../harness/cluster/volumes';
 import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../harness/kubernetes/namespace';
 import { condition, containerId, isReady } from '../../harness/kubernetes/status';
+import { Defect, withDefects } from '../../harness/promises/defect';
 
 /** The container of the instance. */
 export const SERVER = 'server';
-
-/** Changes the manifests, for negative controls. */
-export type Defect = (objects: KubeObject[]) => KubeObject[];
 
 export const nameOf = ({ kind, metadata: { name } }: KubeObject) => `${kind} ${name}`;
 
@@ -59,7 +57,7 @@ export class PostgresWorld {
   /** Applies the manifests like `kubectl apply`. */
   public async applyWithoutPruning(declaration: PostgresDeclaration): Promise<void> {
     this.declaration = declaration;
-    this.objects = this.defects.reduce((objects, defect) => defect(objects), declare(declaration));
+    this.objects = withDefects(declare(declaration), this.defects);
     await this.api.applyAll([namespaceOf(this.namespace), ...this.objects]);
   }
 
@@ -129,8 +127,8 @@ export class PostgresWorld {
   }
 
   /** Returns a value of a Secret. */
-  public async secret(name: string, key: string): Promise<string> {
-    return Buffer.from((await this.api.get('v1', 'Secret', name, this.namespace))!.data[key], 'base64').toString();
+  public secret(name: string, key: string): Promise<string> {
+    return this.api.secretValue(this.namespace, name, key);
   }
 
   /** Waits until the pod of the instance meets a condition, and returns it. */
@@ -168,18 +166,8 @@ export class PostgresWorld {
 
   /** Runs SQL as the superuser in the pod of the instance, and returns the rows. */
   public async asSuperuser(sql: string): Promise<string[]> {
-    const { code, out, err } = await this.api.exec(this.namespace, this.podName, SERVER, [
-      PSQL,
-      '--no-align',
-      '--tuples-only',
-      '--command',
-      sql,
-      DATABASE,
-    ]);
-    if (code !== 0) {
-      throw new Error(`${this.podName}: ${sql}: ${err.trim()}`);
-    }
-    return out.split('\n').filter(Boolean);
+    const psql = [PSQL, '--no-align', '--tuples-only', '--command', sql, DATABASE];
+    return (await this.api.output(this.namespace, this.podName, SERVER, psql)).split('\n').filter(Boolean);
   }
 
   /** Returns the data folder as a path of this machine. */

@@ -7,9 +7,7 @@ import { LocalCluster } from '../../harness/cluster/cluster';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { condition } from '../../harness/kubernetes/status';
 import { Broken, expected } from '../../harness/promises/broken';
-
-/** Changes the manifests, for a negative control. */
-export type Defect = (objects: KubeObject[]) => KubeObject[];
+import { Defect, withDefects } from '../../harness/promises/defect';
 
 /** The constants of the program. */
 const ROWS = 200_000,
@@ -57,7 +55,7 @@ export class BatchWorld extends SparkWorld {
   /** Applies the manifests of a run, or without one those of a schedule. */
   public async applyRun(run: string | undefined, manifests: KubeObject[]): Promise<void> {
     this.run = run;
-    this.objects = this.defects.reduce((objects, defect) => defect(objects), manifests);
+    this.objects = withDefects(manifests, this.defects);
     await this.api.applyAll(this.objects);
   }
 

@@ -1,5 +1,5 @@
+import { Defect } from '../../harness/promises/defect';
 // Intentional defects for the negative controls. Each removes one precaution from the manifests.
-import { Defect } from './batch-world';
 
 function replaced(text: string, replacement: string): Defect {
   return (objects) => {

@@ -4,6 +4,7 @@ import { LocalCluster } from '../../harness/cluster/cluster';
 import { Api, KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../harness/kubernetes/namespace';
 import { installObjectStore } from '../../harness/object-store';
+import { poll } from '../../harness/poll';
 import { Broken } from '../../harness/promises/broken';
 
 /** A time limit that is longer than any step takes. */
@@ -93,21 +94,13 @@ export abstract class SparkWorld {
   }
 
   /** Waits until `find` returns a value. The error describes the pods. */
-  public async until<T>(
-    what: string,
-    find: () => Promise<T | undefined | false>,
-    seconds = PATIENCE_SECONDS,
-  ): Promise<T> {
-    for (const end = Date.now() + seconds * 1000; ;) {
-      const found = await find();
-      if (found !== undefined && found !== false) {
-        return found;
-      }
-      if (Date.now() > end) {
-        throw new Broken(`not in ${seconds} s: ${what}\n${await this.describe()}`);
-      }
-      await new Promise((go) => setTimeout(go, POLL_MS));
-    }
+  public until<T>(what: string, find: () => Promise<T | undefined | false>, seconds = PATIENCE_SECONDS): Promise<T> {
+    return poll<T>(what, async () => (await find()) ?? false, {
+      seconds,
+      pauseMs: POLL_MS,
+      isFatal: () => true,
+      explain: async (message) => new Broken(`${message}\n${await this.describe()}`),
+    });
   }
 
   /** Describes each pod with the last lines of its log, and the warnings in the namespace. */

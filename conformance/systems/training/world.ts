@@ -8,6 +8,7 @@ import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
 import { namespaceOf, removeNamespace } from '../../harness/kubernetes/namespace';
 import { condition } from '../../harness/kubernetes/status';
 import { installObjectStore } from '../../harness/object-store';
+import { poll } from '../../harness/poll';
 import { Broken } from '../../harness/promises/broken';
 import { TrainingJobProps } from 'cdk8s-data';
 
@@ -242,17 +243,15 @@ export class TrainingWorld {
 
   /** Waits for a state that can't be watched. The error describes the state of the pods. */
   private async until<T>(what: string, holds: () => Promise<T | undefined>, seconds = PATIENCE_SECONDS): Promise<T> {
-    for (const end = Date.now() + seconds * 1000; ;) {
+    const attempt = async () => {
       await this.found();
-      const held = await holds();
-      if (held !== undefined) {
-        return held;
-      }
-      if (Date.now() > end) {
-        throw new Broken(`not in ${seconds} s: ${what}; ${await this.doing()}`);
-      }
-      await new Promise((go) => setTimeout(go, 1000));
-    }
+      return (await holds()) ?? false;
+    };
+    return poll<T>(what, attempt, {
+      seconds,
+      isFatal: () => true,
+      explain: async (message) => new Broken(`${message}; ${await this.doing()}`),
+    });
   }
 
   /** Describes each pod, with the last event and the last other line of its trainer, and the warnings in the namespace. */

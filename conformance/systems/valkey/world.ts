@@ -1,5 +1,4 @@
 // A Valkey cluster in its own namespace, with the means to observe it. Clients run in the test's process, which reaches pods and Services.
-import { setTimeout as sleep } from 'timers/promises';
 import { Connection, Login, Reply } from './connection';
 import { CLIENT, CLUSTER, declare, SERVERS, ValkeyDeclaration } from './declaration';
 import { UntimedClients } from './untimed-clients';
@@ -8,6 +7,8 @@ import { LocalCluster } from '../../harness/cluster/cluster';
 import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../harness/kubernetes/namespace';
 import { isReady } from '../../harness/kubernetes/status';
+import { poll } from '../../harness/poll';
+import { Defect, withDefects } from '../../harness/promises/defect';
 
 /** A time limit that also holds on a busy machine. */
 export const PATIENCE_SECONDS = 240;
@@ -15,9 +16,6 @@ export const PATIENCE_SECONDS = 240;
 export const SERVER_PORT = 6379,
   PROXY_PORT = 6380,
   SENTINEL_PORT = 26379;
-
-/** An intentional defect of the manifests. */
-export type Defect = (objects: KubeObject[]) => KubeObject[];
 
 export class ValkeyWorld {
   public readonly api: Api;
@@ -43,10 +41,7 @@ export class ValkeyWorld {
 
   public async apply(changes: Partial<ValkeyDeclaration> = {}): Promise<void> {
     this.declaration = { ...this.declaration, ...changes };
-    await this.api.applyAll([
-      namespaceOf(this.namespace),
-      ...this.defects.reduce((objects, defect) => defect(objects), declare(this.declaration)),
-    ]);
+    await this.api.applyAll([namespaceOf(this.namespace), ...withDefects(declare(this.declaration), this.defects)]);
   }
 
   public async remove(): Promise<void> {
@@ -107,8 +102,6 @@ export class ValkeyWorld {
   /** Returns the login of a user at the Service, or at a port of a pod. */
   public async login(user: string, at?: { pod: KubeObject; port: number }): Promise<Login> {
     const { api, namespace } = this;
-    const read = async (secret: string, key: string) =>
-      Buffer.from((await api.get('v1', 'Secret', secret, namespace))!.data[key], 'base64').toString();
     const place = at
       ? { address: at.pod.status.podIP, port: at.port, host: `${at.pod.metadata.name}.${SERVERS}.${namespace}.svc` }
       : {
@@ -119,8 +112,12 @@ export class ValkeyWorld {
     return {
       ...place,
       user,
-      ca: await read(`${SERVERS}-tls`, 'ca.crt'),
-      password: await read(`${CLUSTER}-${user === 'default' ? 'admin' : user}-password`, 'password'),
+      ca: await api.secretValue(namespace, `${SERVERS}-tls`, 'ca.crt'),
+      password: await api.secretValue(
+        namespace,
+        `${CLUSTER}-${user === 'default' ? 'admin' : user}-password`,
+        'password',
+      ),
     };
   }
 
@@ -151,21 +148,8 @@ export class ValkeyWorld {
   }
 
   /** Repeats `attempt` until it neither fails nor returns false, and returns its result. */
-  public async eventually<T>(what: string, attempt: () => Promise<T>): Promise<T> {
-    for (const end = Date.now() + PATIENCE_SECONDS * 1000; ; await sleep(500)) {
-      let reason = 'false';
-      try {
-        const outcome = await attempt();
-        if (outcome !== false) {
-          return outcome;
-        }
-      } catch (failed) {
-        reason = String(failed);
-      }
-      if (Date.now() > end) {
-        throw new Error(`not in ${PATIENCE_SECONDS} s: ${what} (${reason})`);
-      }
-    }
+  public eventually<T>(what: string, attempt: () => Promise<T>): Promise<T> {
+    return poll(what, attempt, { seconds: PATIENCE_SECONDS, pauseMs: 500 });
   }
 
   /** Makes the kubelets update the mounted files now. They would do it within about a minute. */

@@ -4,6 +4,7 @@ import { LocalCluster } from '../../../harness/cluster/cluster';
 import { Api, KubeObject, Selection } from '../../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../../harness/kubernetes/namespace';
 import { condition, isReady } from '../../../harness/kubernetes/status';
+import { poll } from '../../../harness/poll';
 import { Rules } from '../../../harness/watching/promtool';
 import { forPrometheusOperator } from '../../../harness/watching/scraped';
 
@@ -156,20 +157,7 @@ export class ConnectWorld {
 
   /** Waits for a condition that needs a command in a pod. A command that fails is repeated, because its server may be restarting. */
   public async until(what: string, holds: () => Promise<boolean>, seconds = PATIENCE_SECONDS): Promise<void> {
-    let failure = '';
-    const failed = (error: unknown) => {
-      failure = `; last failure: ${error}`;
-      return false;
-    };
-    for (
-      const end = Date.now() + seconds * 1000;
-      !(await holds().catch(failed));
-      await new Promise((go) => setTimeout(go, 1000))
-    ) {
-      if (Date.now() > end) {
-        throw await this.withLogs(`not in ${seconds} s: ${what}${failure}`);
-      }
-    }
+    await poll(what, holds, { seconds, explain: (message) => this.withLogs(message) });
   }
 
   private async applyAndWait(objects: KubeObject[], outcome = 'Complete'): Promise<void> {

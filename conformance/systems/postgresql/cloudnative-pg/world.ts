@@ -154,11 +154,7 @@ export class CloudNativePgWorld {
 
   /** Runs a command in an instance, and returns its output. */
   public async run({ metadata: { name } }: KubeObject, ...command: string[]): Promise<string> {
-    const { code, out, err } = await this.api.exec(this.namespace, name, CONTAINER, command);
-    if (code !== 0) {
-      throw new Error(`${name}: ${command.join(' ')}: ${err.trim()}`);
-    }
-    return out.trim();
+    return (await this.api.output(this.namespace, name, CONTAINER, command)).trim();
   }
 
   /** Runs SQL in an instance as the superuser. */

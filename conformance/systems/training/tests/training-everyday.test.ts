@@ -3,6 +3,7 @@ import { LocalCluster } from '../../../harness/cluster/cluster';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { namespaceOf } from '../../../harness/kubernetes/namespace';
 import { Broken } from '../../../harness/promises/broken';
+import { Defect } from '../../../harness/promises/defect';
 import { mustFailWith } from '../../../harness/promises/must-fail';
 import { recorder } from '../../../harness/record';
 import { TrainingDeclaration } from '../declared';
@@ -34,8 +35,6 @@ import { ONE_CLAIM, passOutputOn, steps, trainOnOneClaim, VOLUME_FOR_EACH_MOUNT 
 import { evictTwice, hang, neverProgress, overrun } from '../everyday/waste';
 import { interrupt } from '../experiments';
 import { TrainingWorld } from '../world';
-
-type Defect = (objects: KubeObject[]) => KubeObject[];
 
 const record = recorder('training-everyday', false);
 const mustFail = mustFailWith(record, Broken);

@@ -5,6 +5,7 @@ import { KubeObject } from '../../../../harness/kubernetes/api';
 import { namespaceOf } from '../../../../harness/kubernetes/namespace';
 import { condition, isReady } from '../../../../harness/kubernetes/status';
 import { installObjectStore } from '../../../../harness/object-store';
+import { poll } from '../../../../harness/poll';
 import { ActiveAlert, Prometheus } from '../../../../harness/watching/prometheus';
 import { forPrometheusOperator } from '../../../../harness/watching/scraped';
 import { CLUSTER, DATABASE } from '../declaration';
@@ -120,12 +121,7 @@ export class Site extends CloudNativePgWorld {
   }
 
   public async eventually(what: string, holds: () => Promise<boolean>): Promise<void> {
-    for (const end = Date.now() + STEP_SECONDS * 1000; !(await holds().catch(() => false));) {
-      if (Date.now() > end) {
-        throw new Error(`${this.namespace}: not in ${STEP_SECONDS} s: ${what}`);
-      }
-      await new Promise((go) => setTimeout(go, 2000));
-    }
+    await poll(`${this.namespace}: ${what}`, holds, { seconds: STEP_SECONDS, pauseMs: 2000 });
   }
 
   /** Sets the number of pods of the store or of the witness, and waits for them. */
