@@ -23,7 +23,7 @@ function importsOfFiles(): Map<string, string[]> {
     files.map((file) => {
       const paths = [
         ...readFileSync(join(ROOT, 'src', file), 'utf8').matchAll(
-          /^(?:import|export|\}) (?!type ).*from '(\.[^']*)';$/gm,
+          /^(?:import|export) (?!type )(?:[^;']* from )?'(\.[^']*)';/gm,
         ),
       ];
       const imported = paths.map(([, path]) => join(dirname(file), path));

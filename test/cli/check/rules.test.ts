@@ -38,7 +38,7 @@ test('every file in the folder is a rule', () => {
 
 test('no rule depends on the name of a system', () => {
   for (const file of readdirSync(FOLDER)) {
-    const code = readFileSync(join(FOLDER, file), 'utf8').replace(/proves: [\s\S]*?\n {2}judge/, 'judge');
+    const code = readFileSync(join(FOLDER, file), 'utf8').replace(/proves:\s[\s\S]*?\n {2}judge/, 'judge');
     expect([file, code]).not.toEqual([file, expect.stringMatching(/kafka|cassandra|postgres|broker/i)]);
   }
 });

@@ -47,7 +47,7 @@ describe.each(RULES.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
 
   test('does not depend on the name of a system or a component', () => {
     const code = readFileSync(join(FOLDER, `${id.replace('/', '-')}.ts`), 'utf8').replace(
-      /(proves|source): [\s\S]*?,\n {2}check/,
+      /(proves|source):\s[\s\S]*?,\n {2}check/,
       'check',
     );
     expect(code).not.toMatch(/\.system\b|kafka|cassandra|postgres|broker|controller/i);
