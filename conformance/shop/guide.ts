@@ -47,7 +47,7 @@ export class Project {
     this.env = {
       TSX_TSCONFIG_PATH: tsconfig,
       PATH: [...(cluster?.bin ? [cluster.bin] : []), PATH_OF_EXAMPLES].join(delimiter),
-      ...(cluster ? { KUBECONFIG: cluster.kubeconfig } : {}),
+      ...(cluster && { KUBECONFIG: cluster.kubeconfig }),
     };
   }
 

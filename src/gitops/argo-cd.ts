@@ -37,18 +37,18 @@ export function argoCd(options: ArgoCdOptions): Delivery {
     return {
       apiVersion: 'argoproj.io/v1alpha1',
       kind: 'Application',
-      metadata: { name, namespace: namespaceName, ...(wave === 0 ? {} : { annotations: { [WAVE]: String(wave) } }) },
+      metadata: { name, namespace: namespaceName, ...(wave !== 0 && { annotations: { [WAVE]: String(wave) } }) },
       spec: {
         destination,
         project,
         source: {
-          ...(files.file === undefined ? {} : { directory: { include: files.file } }),
+          ...(files.file !== undefined && { directory: { include: files.file } }),
           path: files.folder,
           repoURL: repository,
           targetRevision: revision,
         },
         syncPolicy: {
-          automated: { ...(stage === 'definitions' ? {} : { prune: true }), selfHeal: true },
+          automated: { ...(stage !== 'definitions' && { prune: true }), selfHeal: true },
           // By default a failed sync is not retried. This retries with the newest revision until the sync succeeds.
           retry: { backoff: { duration: '10s', factor: 2, maxDuration: '3m' }, limit: -1, refresh: true },
           // another Application installs the CRDs
@@ -64,7 +64,7 @@ export function argoCd(options: ArgoCdOptions): Delivery {
     title: 'Argo CD',
     objects: (delivered) => ({
       ...Object.fromEntries(delivered.map((one) => [`application-${one.name}`, application(one)])),
-      ...(options.healthChecks ? { 'health-checks': healthChecks(namespaceName, delivered) } : {}),
+      ...(options.healthChecks && { 'health-checks': healthChecks(namespaceName, delivered) }),
     }),
     mark: (object) => {
       if (!isKept(object)) return;

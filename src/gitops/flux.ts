@@ -51,7 +51,7 @@ export function flux(options: FluxOptions): Delivery {
       spec: {
         // the data systems must survive the deletion of this object
         deletionPolicy: 'Orphan',
-        ...(dependsOn.length > 0 ? { dependsOn: dependsOn.map((other) => ({ name: other })) } : {}),
+        ...(dependsOn.length > 0 && { dependsOn: dependsOn.map((other) => ({ name: other })) }),
         healthCheckExprs: Lazy.any({ produce: () => expressions(health()) }),
         interval: written(interval),
         path: `./${files.folder}`,

@@ -85,7 +85,7 @@ export function afterPlan(
     apiVersion: object!.apiVersion,
     resource: finish?.after ? 'jobs' : `${object!.kind.toLowerCase()}s`,
     name: object!.name,
-    ...(finish?.after ? { starter: starterName(plan) } : {}),
+    ...(finish?.after && { starter: starterName(plan) }),
     image: checkedImage(path, 'scriptImage', scriptImage ?? imageName(IMAGES.bash, registryOf(path, imageRegistry))),
   };
 }

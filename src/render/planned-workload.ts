@@ -21,6 +21,7 @@ import {
   TaskPlan,
   WorkloadPlan,
 } from '../core/plan';
+import { withoutUndefined } from '../core/plan/absent';
 import { withResolvedTokens } from '../core/props/tokens';
 
 /**
@@ -73,8 +74,8 @@ export class PlannedWorkload {
       ...this.base,
       components: this.components,
       tasks: [...this.base.tasks, ...[...this.tasks.values()].map((produce) => produce())],
-      ...(this.contents.length > 0 ? { contents: this.contents.map((produce) => produce()) } : {}),
-      ...(this.principals.length > 0 ? { principals: this.principals.map((produce) => produce()) } : {}),
+      ...(this.contents.length > 0 && { contents: this.contents.map((produce) => produce()) }),
+      ...(this.principals.length > 0 && { principals: this.principals.map((produce) => produce()) }),
       conflicts: [...this.base.conflicts, ...this.conflicts],
     };
   }
@@ -92,7 +93,7 @@ export class PlannedWorkload {
 
   /** Adds a one-shot task. */
   public addTask(name: string, produce: () => TaskPlan): void {
-    const placed = () => withResolvedTokens(this.scope, { ...produce(), ...(this.pods ? { pod: this.pods } : {}) });
+    const placed = () => withResolvedTokens(this.scope, { ...produce(), ...withoutUndefined({ pod: this.pods }) });
     this.tasks.set(name, placed);
     this.rendering.addTask(name, placed);
   }

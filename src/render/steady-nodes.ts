@@ -38,5 +38,5 @@ function steady(path: string, { site, budgets }: WorkloadPlan, component: Compon
     });
   }
   const evictedInTurns = replicas > 1 && budgets.some(({ components }) => components.includes(name));
-  return { ...component, steady: true, ...(evictedInTurns ? {} : { pod: staying(pod) }) };
+  return { ...component, steady: true, ...(!evictedInTurns && { pod: staying(pod) }) };
 }

@@ -88,15 +88,13 @@ export async function provision(api: Api, runFolder: string, claim: KubeObject):
         persistentVolumeReclaimPolicy: 'Retain',
         ...(shared ? { hostPath: { path: folder } } : { local: { path: folder } }),
         claimRef: { kind: 'PersistentVolumeClaim', apiVersion: 'v1', namespace, name, uid },
-        ...(shared
-          ? {}
-          : {
-              nodeAffinity: {
-                required: {
-                  nodeSelectorTerms: [{ matchExpressions: [{ key: ZONE_LABEL, operator: 'In', values: [zone] }] }],
-                },
-              },
-            }),
+        ...(!shared && {
+          nodeAffinity: {
+            required: {
+              nodeSelectorTerms: [{ matchExpressions: [{ key: ZONE_LABEL, operator: 'In', values: [zone] }] }],
+            },
+          },
+        }),
       },
     },
     { manager: 'volumes' },

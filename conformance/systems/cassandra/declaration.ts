@@ -89,7 +89,7 @@ export function declare(declaration: CassandraDeclaration): KubeObject[] {
     decommissioned,
     guards: guarded ? { scaleIn: true } : undefined,
     // Without the dynamic snitch, a member answers a read with the consistency ONE from its own data.
-    config: { dynamic_snitch: false, ...(promptRepairs ? { auto_repair: PROMPT } : {}) },
+    config: { dynamic_snitch: false, ...(promptRepairs && { auto_repair: PROMPT }) },
     jvmOptions: shortDelays ? ['-Dcassandra.ring_delay_ms=10000', '-Dcassandra.broadcast_interval_ms=20000'] : [],
     pods: shortDelays ? { environment: { PAUSE_SECONDS: '1' } } : undefined,
     metrics: metrics ? Metrics.jmxExporter({ image: EXPORTER_IMAGE, dashboard: true }) : undefined,

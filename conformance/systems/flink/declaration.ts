@@ -87,27 +87,25 @@ export function declare(d: FlinkDeclaration): KubeObject[] {
       workerResources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(1280) } },
       // Without Java's second compiler (C2), because it uses more CPU time than it saves in processes that run for minutes on two cores
       environment: { JVM_ARGS: '-XX:TieredStopAtLevel=1' },
-      ...(d.localRecovery ? { localRecovery: { size: Size.gibibytes(1) } } : {}),
+      ...(d.localRecovery && { localRecovery: { size: Size.gibibytes(1) } }),
       // Versitygw can't delete the marker of a folder that contains objects, and Hadoop would repeat that request for minutes.
-      ...(d.inBucket ? { config: { 's3.directory.marker.retention': 'keep' } } : {}),
+      ...(d.inBucket && { config: { 's3.directory.marker.retention': 'keep' } }),
     }),
     parallelism: d.parallelism,
-    ...(d.stateless
-      ? {}
-      : {
-          state: d.inBucket ? storeIn(d.namespace) : SharedVolume.create(Size.gibibytes(2)),
-          checkpointEvery: Duration.seconds(5),
-        }),
+    ...(!d.stateless && {
+      state: d.inBucket ? storeIn(d.namespace) : SharedVolume.create(Size.gibibytes(2)),
+      checkpointEvery: Duration.seconds(5),
+    }),
     reads: [Source.external('numbers')],
     writes: [Sink.transactional(Sink.external('files'), { timeout: Duration.hours(1) })],
     guarantees: {
       survives: d.survives ?? Failure.NODE,
-      ...(d.stateless ? {} : { delivery: Delivery.EXACTLY_ONCE, recoveryPoint: Duration.seconds(5) }),
+      ...(!d.stateless && { delivery: Delivery.EXACTLY_ONCE, recoveryPoint: Duration.seconds(5) }),
     },
     metrics: Metrics.ofSystem(),
-    ...(d.upgrade ? { upgrade: Savepoint.to(d.upgrade) } : {}),
-    ...(d.restoreFrom ? { restoreFrom: Savepoint.named(d.restoreFrom, d.run) } : {}),
-    ...(d.emptyRun ? { restoreFrom: Savepoint.none(d.emptyRun) } : {}),
+    ...(d.upgrade && { upgrade: Savepoint.to(d.upgrade) }),
+    ...(d.restoreFrom && { restoreFrom: Savepoint.named(d.restoreFrom, d.run) }),
+    ...(d.emptyRun && { restoreFrom: Savepoint.none(d.emptyRun) }),
     suspended: d.suspended,
     acceptedRisks: d.acceptedRisks,
   });

@@ -86,9 +86,9 @@ export function declare(d: StreamsDeclaration): KubeObject[] {
       config: {
         'probing.rebalance.interval.ms': '60000',
         // fewer transactions, for a busy machine
-        ...(d.delivery === Delivery.EXACTLY_ONCE ? { 'commit.interval.ms': '1000' } : {}),
+        ...(d.delivery === Delivery.EXACTLY_ONCE && { 'commit.interval.ms': '1000' }),
         // the files of former standby replicas would stay for ten minutes
-        ...(d.standbyReplicas === 0 ? { 'state.cleanup.delay.ms': '1000' } : {}),
+        ...(d.standbyReplicas === 0 && { 'state.cleanup.delay.ms': '1000' }),
       },
     }),
     parallelism: d.parallelism,

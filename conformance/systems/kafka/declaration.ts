@@ -92,7 +92,7 @@ export function declare(d: KafkaDeclaration): KubeObject[] {
     pods: {
       environment: {
         KAFKA_OPTS: '-XX:TieredStopAtLevel=1',
-        ...(d.renewal?.roundSeconds ? { RENEW_ROUND_SECONDS: String(d.renewal.roundSeconds) } : {}),
+        ...(d.renewal?.roundSeconds && { RENEW_ROUND_SECONDS: String(d.renewal.roundSeconds) }),
       },
     },
     certificates: d.renewal ? Certificates.selfSigned({ validFor: d.renewal.validFor }) : undefined,
@@ -103,12 +103,12 @@ export function declare(d: KafkaDeclaration): KubeObject[] {
     guards: { scaleIn: d.guarded, rollout: d.guardedRollout },
     rebalance: { bytesPerSecond: d.bytesPerSecond },
     acceptedRisks: d.acceptedRisks,
-    ...(d.metrics ? { metrics: Metrics.jmxExporter({ image: EXPORTER_IMAGE, dashboard: true }) } : {}),
+    ...(d.metrics && { metrics: Metrics.jmxExporter({ image: EXPORTER_IMAGE, dashboard: true }) }),
   });
   const facts = events.addTopic(d.single ? SINGLE_TOPIC : TOPIC, {
     partitions: 6,
     config: d.topicConfig,
-    ...(d.single ? { replicationFactor: 1 } : {}),
+    ...(d.single && { replicationFactor: 1 }),
   });
   events.addTopic(OTHER_TOPIC, d.otherTopic ?? { partitions: 2 });
   const report = events.addUser('report', { authentication: KafkaAuthentication.scram() });

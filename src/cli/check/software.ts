@@ -24,9 +24,7 @@ export function softwareOf(object: KubeObject | undefined): SystemSoftware | und
     stateVersion: annotationOf(object, STATE_VERSION_ANNOTATION),
   };
   const { system, version, stateVersion } = said;
-  return version === undefined
-    ? undefined
-    : { system, version, ...(stateVersion === undefined ? {} : { stateVersion }) };
+  return version === undefined ? undefined : { system, version, stateVersion };
 }
 
 /** Returns the differences of the version of the binaries. */

@@ -32,7 +32,7 @@ export function systemChanges(previous: KubeObject[], next: KubeObject[]): Chang
 
 function changeOf(changes: SystemChange[]): Change {
   const [{ kind, namespace, name }] = changes;
-  const object = { apiVersion: DECLARED, kind, metadata: { name, ...(namespace === undefined ? {} : { namespace }) } };
+  const object = { apiVersion: DECLARED, kind, metadata: { name, namespace } };
   return {
     name: nameOf(object),
     kind: kindOf(object),
@@ -67,7 +67,7 @@ function systemOf(objects: KubeObject[]): DeclaredSystem {
   const { namespace } = nameOf(objects[0]);
   const configMaps = objects.filter((object) => kindOf(object) === 'ConfigMap');
   return {
-    ...(namespace === undefined ? {} : { namespace }),
+    namespace,
     name: labelOf(objects[0], INSTANCE_LABEL) ?? '',
     workloads: objects.filter((object) => templateOf(object) !== undefined).map(workloadOf),
     files: Object.fromEntries(configMaps.map((object) => [nameOf(object).name, textsOf(mapOf(object.data))])),
@@ -98,11 +98,11 @@ function workloadOf(object: KubeObject): SystemWorkload {
     configMaps: mapsOf(at(templateOf(object), 'spec', 'volumes'))
       .map((volume) => at(volume, 'configMap', 'name'))
       .filter((name) => typeof name === 'string'),
-    ...(object.kind === 'CronJob'
-      ? { schedule: `${at(object, 'spec', 'schedule')} in ${at(object, 'spec', 'timeZone')}` }
-      : {}),
-    ...(object.kind === 'StatefulSet' ? { members: membersOf(object).count } : {}),
-    ...(isSuspended(object) || at(object, 'spec', 'suspend') === true ? { suspended: true } : {}),
+    ...(object.kind === 'CronJob' && {
+      schedule: `${at(object, 'spec', 'schedule')} in ${at(object, 'spec', 'timeZone')}`,
+    }),
+    ...(object.kind === 'StatefulSet' && { members: membersOf(object).count }),
+    ...((isSuspended(object) || at(object, 'spec', 'suspend') === true) && { suspended: true }),
     version: annotationOf(object, VERSION_ANNOTATION),
     template: sortedJson(templateOf(object)),
     environment: textsOf(

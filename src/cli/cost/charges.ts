@@ -4,6 +4,7 @@
 
 import { ByKind, HOURS_PER_MONTH, Kind, KINDS, Period, Pods, sumOfKnown } from './model';
 import { Rate, Rates } from './prices/prices';
+import { withoutUndefined } from '../../core/plan/absent';
 
 /** A quantity of one kind with one rate. */
 export interface Charge {
@@ -50,7 +51,7 @@ export function chargesOfPods({ replicas, cores, memory, accelerators, model, is
 /** Adds up a number of the charges for each kind that has one. */
 export function byKind(charges: readonly Charge[], numberOf: (one: Charge) => number | undefined): ByKind {
   const sums = KINDS.map((kind) => [kind, sumOfKnown(charges.filter((one) => one.kind === kind).map(numberOf))]);
-  return Object.fromEntries(sums.filter(([, total]) => total !== undefined));
+  return withoutUndefined(Object.fromEntries(sums));
 }
 
 export function priced(charges: readonly Charge[], rates: Rates, period: Period): Priced {

@@ -76,7 +76,7 @@ function reportOf(
     })),
     risks: risksOf([...objects, ...pools.map(({ source }) => source)]),
     sources,
-    ...(system.siteLoss && { siteLoss: system.siteLoss }),
+    siteLoss: system.siteLoss,
   };
   const unknown = obstacleOf(system);
   if (unknown) {

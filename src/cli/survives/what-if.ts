@@ -27,10 +27,7 @@ export function whatIfs({ systems }: Report, asked: Incident): Map<SystemReport,
         lostZones: asked.lostZones?.map((word) => zoneNamed(word, system.running ?? system.placement)),
       };
       // The suggested changes are calculated for one failure, and may not help against several.
-      return [
-        system,
-        { ...system.whatIf(incident, system.running), ...(several ? { change: undefined } : {}), incident },
-      ];
+      return [system, { ...system.whatIf(incident, system.running), ...(several && { change: undefined }), incident }];
     }),
   );
   const zones = [

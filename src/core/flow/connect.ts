@@ -58,7 +58,7 @@ export function joined(all: FlowConnection[]): {
     flows: all.map(({ flow }) => flow),
     secrets: once(all.flatMap(({ secrets }) => secrets)),
     configs: once(all.flatMap(({ configs }) => configs)),
-    ...(stores.length > 0 ? { stores } : {}),
+    ...(stores.length > 0 && { stores }),
   };
 }
 

@@ -47,8 +47,8 @@ export class Sink implements ISink {
     const longestTransactionSeconds = seconds(path, 'longestTimeout', options.longestTimeout);
     return Sink.used(path, sink, {
       end: FlowEnd.TRANSACTIONAL,
-      ...(transactionSeconds === undefined ? {} : { transactionSeconds }),
-      ...(longestTransactionSeconds === undefined ? {} : { longestTransactionSeconds }),
+      transactionSeconds,
+      longestTransactionSeconds,
     });
   }
 

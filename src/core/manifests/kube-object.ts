@@ -28,7 +28,7 @@ export function nameOf(object: KubeObject): ObjectName {
   return {
     apiVersion: object.apiVersion,
     kind: object.kind,
-    ...(inOne ? { namespace: String(namespace) } : {}),
+    ...(inOne && { namespace: String(namespace) }),
     name: String(at(object, 'metadata', 'name')),
   };
 }

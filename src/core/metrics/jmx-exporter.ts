@@ -1,6 +1,7 @@
 import { MetricsRequest } from './metrics';
 import { PUBLISHED_AGENT } from './published-agent';
 import { Audience, BorrowedFilePlan, ComponentPlan, FilePlan, PortPlan } from '../plan';
+import { withoutUndefined } from '../plan/absent';
 import { checkedImage } from '../props/image';
 import { imageName, IMAGES } from '../props/known-images';
 
@@ -82,7 +83,7 @@ export function watchedComponent(
   const { ports, environment, files = [] } = component;
   return {
     ...component,
-    ...(setup.command && { command: setup.command }),
+    ...withoutUndefined({ command: setup.command }),
     ports: [...ports, METRICS_PORT],
     environment: { ...environment, ...setup.environment },
     files: [...files, ...setup.files],

@@ -155,5 +155,5 @@ function common(path: string, options: MetricsOptions): MetricsRequest {
       change: "write runbooks: 'https://wiki.example.com/kafka'",
     });
   }
-  return { scrape: scrape.toPlan(), collectorNamespace, dashboard, ...(runbooks === undefined ? {} : { runbooks }) };
+  return { scrape: scrape.toPlan(), collectorNamespace, dashboard, runbooks };
 }

@@ -47,8 +47,8 @@ export class Scrape {
     }
     return new Scrape({
       way: ScrapeWay.POD_MONITOR,
-      ...(everySeconds === undefined ? {} : { everySeconds }),
-      ...(options.labels === undefined ? {} : { labels: options.labels }),
+      everySeconds,
+      labels: options.labels,
     });
   }
 

@@ -13,6 +13,7 @@ import {
   SitePlan,
   StorageSitePlan,
 } from '../plan';
+import { withoutUndefined } from '../plan/absent';
 import { isObjectName } from '../props/object-name';
 import { acceptsToken, hasToken } from '../props/tokens';
 import { shown } from '../props/values';
@@ -104,19 +105,19 @@ export function site(facts: Facts, options: PlatformOptions): SitePlan {
     zones: [...facts.zones],
     zoneLabel: facts.zoneLabel ?? ZONE_LABEL,
     hostLabel: facts.hostLabel ?? HOST_LABEL,
-    ...(clusterDomain !== undefined && { clusterDomain }),
-    ...(drainSeconds !== undefined && { drainSeconds }),
-    ...(facts.storageClass !== undefined && { storageClass: facts.storageClass }),
-    ...(facts.storage !== undefined && { storage: facts.storage }),
-    ...(facts.identityAnnotations !== undefined && { identityAnnotations: facts.identityAnnotations }),
+    clusterDomain,
+    drainSeconds,
+    storageClass: facts.storageClass,
+    storage: facts.storage,
+    identityAnnotations: facts.identityAnnotations,
     volumesFollowPods: volumesFollowPods ?? true,
-    ...(facts.loadBalancers !== undefined && { loadBalancers: facts.loadBalancers }),
-    ...(interruptible !== undefined && { interruptible }),
-    ...(facts.accelerators !== undefined && { accelerators: facts.accelerators }),
+    loadBalancers: facts.loadBalancers,
+    interruptible,
+    accelerators: facts.accelerators,
     ...(options.nodeSizes !== undefined && { nodeSizes: nodeSizes(path, options.nodeSizes) }),
-    ...(admission !== undefined && { admission }),
+    admission,
     ...(steadyNodes && { steadyNodes }),
-    ...(checkSharedVolumes !== undefined && { checkSharedVolumes }),
+    checkSharedVolumes,
     ...checkedDefaults(path, options),
     ...checkedNetwork(path, options),
   };
@@ -173,8 +174,7 @@ function spotNodes(
   if (!own && !spotLabels) return undefined;
   return {
     ...own,
-    ...(spotLabels ? { labels: spotLabels } : {}),
-    ...(seconds === undefined ? {} : { noticeSeconds: seconds }),
+    ...withoutUndefined({ labels: spotLabels, noticeSeconds: seconds }),
   };
 }
 

@@ -4,6 +4,7 @@ import { DataRole, DecisionOptions, OnCall } from './decision';
 import { shown, written } from './values';
 import { refuse } from '../guarantees/message';
 import { AcceptedRiskPlan, ExposedBy, IdentityPlan, ObjectStoreKind, ObjectStoreRequest, WorkloadPlan } from '../plan';
+import { withoutUndefined } from '../plan/absent';
 
 /** The label of the ConfigMaps that `cdk8s-data decide` reads, and the key of their data. */
 export const DECISION_LABEL = 'cdk8s-data/decision';
@@ -130,11 +131,7 @@ function answersOf(options: DecisionOptions, { plan, replicas, needs }: DecidedW
     needs: list(pair ? [SECOND_SITE] : needs),
     accept: list(acceptedRisks.map(({ rule }) => rule)),
   };
-  return Object.fromEntries(
-    Object.entries(all)
-      .filter(([, value]) => value !== undefined)
-      .map(([name, value]) => [name, String(value)]),
-  );
+  return Object.fromEntries(Object.entries(withoutUndefined(all)).map(([name, value]) => [name, String(value)]));
 }
 
 /** Programs without type checks can pass any value. */

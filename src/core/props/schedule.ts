@@ -131,7 +131,7 @@ export function checkedSchedule(
       change: "write timeZone: 'Europe/Berlin'",
     });
   }
-  return { cron: schedule, timeZone: timeZone ?? 'Etc/UTC', ...(concurrentRuns ? { concurrent: true } : {}) };
+  return { cron: schedule, timeZone: timeZone ?? 'Etc/UTC', ...(concurrentRuns && { concurrent: true }) };
 }
 
 /** JavaScript also accepts offsets, abbreviations such as PST, and names in lower case. Kubernetes does not. */

@@ -20,7 +20,7 @@ export function accessTo(path: string, site: SitePlan, stores: ObjectStoreReques
     agree(path, 'identity', identity && nameOf(identity), nameOf(store.identity!));
     identity = knownTo(path, site, store.identity!);
   }
-  return { secretVariables: [...secretVariables.values()], ...(identity ? { identity } : {}) };
+  return { secretVariables: [...secretVariables.values()], identity };
 }
 
 /** Returns the role, client ID or account that the user wrote. */

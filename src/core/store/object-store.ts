@@ -162,9 +162,9 @@ export class ObjectStore implements IStore, ISource, ISink {
       kind: ObjectStoreKind.S3,
       bucket,
       path: prefix(path, options.path),
-      ...(region === undefined ? {} : { region }),
-      ...(roleArn === undefined ? {} : { identity: { annotations: { 'eks.amazonaws.com/role-arn': roleArn } } }),
-      ...(kmsKeyArn === undefined ? {} : { kmsKeyArn }),
+      region,
+      ...(roleArn !== undefined && { identity: { annotations: { 'eks.amazonaws.com/role-arn': roleArn } } }),
+      kmsKeyArn,
     });
   }
 
@@ -192,9 +192,9 @@ export class ObjectStore implements IStore, ISource, ISink {
       check(path, what, key, SECRET_KEY, 'a key of a Secret', "'access-key'");
     }
     const keys = { secretName, accessKey, secretKey };
-    const where = { bucket, path: prefix(path, options.path), endpoint, ...(region === undefined ? {} : { region }) };
+    const where = { bucket, path: prefix(path, options.path), endpoint, region };
     const ca = caOf(path, options);
-    return new ObjectStore({ kind: ObjectStoreKind.S3, ...where, keys, ...(ca && { ca }) });
+    return new ObjectStore({ kind: ObjectStoreKind.S3, ...where, keys, ca });
   }
 
   /** Azure Data Lake Storage Gen2. @throws if an option is not valid */
@@ -265,9 +265,9 @@ export class ObjectStore implements IStore, ISource, ISink {
       kind: ObjectStoreKind.GCS,
       bucket,
       path: prefix(path, options.path),
-      ...(serviceAccount === undefined
-        ? {}
-        : { identity: { annotations: { 'iam.gke.io/gcp-service-account': serviceAccount } } }),
+      ...(serviceAccount !== undefined && {
+        identity: { annotations: { 'iam.gke.io/gcp-service-account': serviceAccount } },
+      }),
     });
   }
 

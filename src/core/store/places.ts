@@ -37,7 +37,7 @@ export function mountsOf(places: Place[]): SharedVolumePlan[] {
       name: `shared-${at}`,
       claim: uses[0].claim,
       path,
-      ...(uses.every(({ readOnly }) => readOnly) ? { readOnly: true } : {}),
+      ...(uses.every(({ readOnly }) => readOnly) && { readOnly: true }),
     };
   });
 }

@@ -65,7 +65,7 @@ export class SharedVolume implements IStore, ISource, ISink {
     return new SharedVolume({
       access: accessOf(path, options.access),
       bytes,
-      ...(storageClass === undefined ? {} : { storageClass }),
+      storageClass,
     });
   }
 

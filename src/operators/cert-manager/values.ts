@@ -1,5 +1,6 @@
 import { CertManagerProps } from './props';
-import { podValues, pullSecrets, unlessEmpty, variables } from '../install/helm';
+import { orNone, withoutUndefined } from '../../core/plan/absent';
+import { podValues, pullSecrets, variables } from '../install/helm';
 import { Asked } from '../install/installation';
 import { apart, Quantities } from '../vendor/controller';
 
@@ -15,33 +16,32 @@ export function certManagerValues(
 ): Record<string, any> {
   const several = asked.replicas !== undefined && asked.replicas > 1;
   const { priorityClassName, ...placement } = podValues(asked.path, pods);
-  const part = (component: string) => ({
-    ...(asked.replicas === undefined ? {} : { replicaCount: asked.replicas }),
-    ...(several
-      ? {
-          podDisruptionBudget: { enabled: true },
-          topologySpreadConstraints: apart(
-            { 'app.kubernetes.io/instance': release, 'app.kubernetes.io/component': component },
-            asked.site,
-          ),
-        }
-      : {}),
-    ...(resources[component] ? { resources: resources[component] } : {}),
-    ...placement,
-    ...unlessEmpty('podLabels', pods?.labels),
-    ...unlessEmpty('podAnnotations', pods?.annotations),
-    ...unlessEmpty('extraEnv', variables(pods)),
-  });
-  return {
+  const part = (component: string) =>
+    withoutUndefined({
+      replicaCount: asked.replicas,
+      ...(several && {
+        podDisruptionBudget: { enabled: true },
+        topologySpreadConstraints: apart(
+          { 'app.kubernetes.io/instance': release, 'app.kubernetes.io/component': component },
+          asked.site,
+        ),
+      }),
+      resources: resources[component],
+      ...placement,
+      podLabels: orNone(pods?.labels),
+      podAnnotations: orNone(pods?.annotations),
+      extraEnv: orNone(variables(pods)),
+    });
+  return withoutUndefined({
     crds: { enabled: true, keep: true },
-    global: {
+    global: withoutUndefined({
       leaderElection: { namespace: asked.namespaceName },
-      ...(priorityClassName === undefined ? {} : { priorityClassName }),
+      priorityClassName,
       ...pullSecrets(pods),
-    },
-    ...(imageRegistry === undefined ? {} : { imageRegistry }),
+    }),
+    imageRegistry,
     ...part(PARTS.controller),
-    ...unlessEmpty(PARTS.webhook, part(PARTS.webhook)),
-    ...unlessEmpty(PARTS.cainjector, part(PARTS.cainjector)),
-  };
+    [PARTS.webhook]: orNone(part(PARTS.webhook)),
+    [PARTS.cainjector]: orNone(part(PARTS.cainjector)),
+  });
 }

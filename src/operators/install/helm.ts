@@ -2,6 +2,7 @@ import { ApiObjectProps } from 'cdk8s';
 import { nullValues } from './chart-admission';
 import { refuse } from '../../core/guarantees/message';
 import { PodPlan, SitePlan } from '../../core/plan';
+import { orNone, withoutUndefined } from '../../core/plan/absent';
 import { addedSecretVariables } from '../../render/builtin/environment';
 import { specAdditions } from '../../render/builtin/pod-additions';
 import { ChartSource } from '../vendor/entry';
@@ -41,7 +42,7 @@ export function podValues(path: string, pods: PodPlan | undefined): Record<strin
     });
   }
   const { imagePullSecrets: _, ...values } = specAdditions(pods);
-  return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined));
+  return withoutUndefined(values);
 }
 
 /** Returns the names of pull Secrets as chart values. */
@@ -94,11 +95,6 @@ export function apartByAffinity(
   return { podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: terms } };
 }
 
-/** Returns a map with the key, or an empty map if the value is empty. */
-export function unlessEmpty(key: string, value: Record<string, any> | any[] | undefined): Record<string, any> {
-  return value === undefined || Object.keys(value).length === 0 ? {} : { [key]: value };
-}
-
 /**
  * Argo CD renders the chart, including its folder `crds/`, and applies the result. The Application neither prunes nor has a finalizer, so no
  * CRD is deleted with the Application, or when the chart removes it. Registry URLs with a scheme need Argo CD 3.1.
@@ -113,10 +109,7 @@ export function argoApplication(
     ? { repoURL: `${repository}/${chart.name}`, path: '.' }
     : { repoURL: repository, chart: chart.name };
   const helm = {
-    ...unlessEmpty(
-      'parameters',
-      removed.map((path) => ({ name: path, value: 'null' })),
-    ),
+    parameters: orNone(removed.map((path) => ({ name: path, value: 'null' }))),
     releaseName: name,
     valuesObject: values,
   };
@@ -210,10 +203,7 @@ export function fluxRelease(helm: HelmInstallation, everySeconds: number): ApiOb
         releaseName: name,
         upgrade: { crds: 'CreateReplace' },
         values,
-        ...unlessEmpty(
-          'valuesFrom',
-          removing.map((map) => ({ kind: map.kind, name: map.metadata.name })),
-        ),
+        valuesFrom: orNone(removing.map((map) => ({ kind: map.kind, name: map.metadata.name }))),
       },
     },
   ];

@@ -1,8 +1,9 @@
 import { ApiObjectProps } from 'cdk8s';
-import { application, podValues, unlessEmpty, variables } from './helm';
+import { application, podValues, variables } from './helm';
 import { InstalledOperatorProps } from './operator-props';
 import { refuse } from '../../core/guarantees/message';
 import { SitePlan } from '../../core/plan';
+import { orNone } from '../../core/plan/absent';
 import { limited } from '../../render/builtin/limits';
 import { ControllerChoice } from '../vendor/controller';
 import { KustomizationSource } from '../vendor/entry';
@@ -52,27 +53,15 @@ export function patchesOf(
   const { imagePullSecrets } = pods ?? {};
   return Object.entries(controllers).flatMap(([name, { replicas, resources: declared }]) => {
     const resources = limited(site, declared);
-    const env = variables(pods);
-    const container = {
-      ...(flags.length > 0 ? { args: flags } : {}),
-      ...(resources ? { resources } : {}),
-      ...(env.length > 0 ? { env } : {}),
-    };
-    const spec = {
+    const container = orNone({ args: orNone(flags), resources, env: orNone(variables(pods)) });
+    const spec = orNone({
       ...podValues(path, pods),
-      ...(imagePullSecrets?.length ? { imagePullSecrets: imagePullSecrets.map((secret) => ({ name: secret })) } : {}),
-      ...(Object.keys(container).length > 0 ? { containers: [{ name, ...container }] } : {}),
-    };
-    const metadata = { ...unlessEmpty('annotations', pods?.annotations), ...unlessEmpty('labels', pods?.labels) };
-    const template = {
-      ...(Object.keys(metadata).length > 0 ? { metadata } : {}),
-      ...(Object.keys(spec).length > 0 ? { spec } : {}),
-    };
-    const changed = {
-      ...(replicas === undefined ? {} : { replicas }),
-      ...(Object.keys(template).length > 0 ? { template } : {}),
-    };
-    if (Object.keys(changed).length === 0) return [];
+      imagePullSecrets: orNone(imagePullSecrets?.map((secret) => ({ name: secret }))),
+      containers: container && [{ name, ...container }],
+    });
+    const metadata = orNone({ annotations: orNone(pods?.annotations), labels: orNone(pods?.labels) });
+    const changed = orNone({ replicas, template: orNone({ metadata, spec }) });
+    if (!changed) return [];
     return [
       {
         target: { kind: 'Deployment', name },
@@ -91,7 +80,7 @@ export function argoKustomization(
     repoURL: source.repository,
     path: source.folder,
     targetRevision: `${source.tagPrefix}${version}`,
-    ...(patches.length > 0 ? { kustomize: { patches } } : {}),
+    ...(patches.length > 0 && { kustomize: { patches } }),
   });
 }
 
@@ -118,7 +107,7 @@ export function fluxKustomization(
         path: `./${source.folder}`,
         prune: false,
         sourceRef: { kind: 'GitRepository', name },
-        ...(patches.length > 0 ? { patches } : {}),
+        ...(patches.length > 0 && { patches }),
       },
     },
   ];

@@ -9,7 +9,7 @@ export function quantities(path: string, resources: ContainerResources | undefin
   const { cpuMillis, cpuLimitMillis, memoryBytes } = resourcesOf(path, resources);
   const memory: Record<string, string> = memoryBytes === undefined ? {} : { memory: bytes(memoryBytes) };
   return {
-    limits: { ...(cpuLimitMillis === undefined ? {} : { cpu: cpu(cpuLimitMillis) }), ...memory },
-    requests: { ...(cpuMillis === undefined ? {} : { cpu: cpu(cpuMillis) }), ...memory },
+    limits: { ...(cpuLimitMillis !== undefined && { cpu: cpu(cpuLimitMillis) }), ...memory },
+    requests: { ...(cpuMillis !== undefined && { cpu: cpu(cpuMillis) }), ...memory },
   };
 }

@@ -1,5 +1,6 @@
 import { INTEGRATIONS } from './frameworks';
 import { QueuePlan, SitePlan } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { IWorkQueue } from '../../render/operator/work-queue';
 import { checkSees } from '../custom-resources/custom-renderer';
@@ -32,7 +33,7 @@ export class KueueQueue implements IWorkQueue {
       // webhooks of Kueue suspend the work, and Kueue resumes it: https://kueue.sigs.k8s.io/docs/tasks/run/jobs/; the queue can be stopped, and the
       // work deactivated: https://kueue.sigs.k8s.io/docs/reference/kueue.v1beta1/ (LocalQueueSpec.stopPolicy, WorkloadSpec.active)
       heldBackBy: `stopPolicy: Hold in the LocalQueue ${this.name}, or active: false in the Workload that Kueue creates`,
-      labels: { [QUEUE]: this.name, ...(this.priorityClass === undefined ? {} : { [PRIORITY]: this.priorityClass }) },
+      labels: withoutUndefined({ [QUEUE]: this.name, [PRIORITY]: this.priorityClass }),
     };
   }
 

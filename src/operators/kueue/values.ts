@@ -1,7 +1,8 @@
 import { gatesOf } from './frameworks';
 import { KueueProps } from './props';
 import { embeddedYaml } from '../../core/manifests/write/yaml-texts';
-import { moved, notInChart, podValues, pullSecrets, unlessEmpty } from '../install/helm';
+import { orNone, withoutUndefined } from '../../core/plan/absent';
+import { moved, notInChart, podValues, pullSecrets } from '../install/helm';
 import { Asked } from '../install/installation';
 import { namespaceTerms } from '../install/namespace-choice';
 import { apart, Quantities } from '../vendor/controller';
@@ -23,27 +24,25 @@ export function kueueValues(
   const { priorityClassName, ...placement } = podValues(asked.path, pods);
   const several = asked.replicas !== undefined && asked.replicas > 1;
   return {
-    controllerManager: {
-      ...(asked.replicas === undefined ? {} : { replicas: asked.replicas }),
-      ...(several
-        ? {
-            podDisruptionBudget: { enabled: true },
-            topologySpreadConstraints: apart(
-              { 'app.kubernetes.io/instance': release, 'control-plane': 'controller-manager' },
-              asked.site,
-            ),
-          }
-        : {}),
-      ...unlessEmpty('featureGates', gatesOf(frameworks)),
+    controllerManager: withoutUndefined({
+      replicas: asked.replicas,
+      ...(several && {
+        podDisruptionBudget: { enabled: true },
+        topologySpreadConstraints: apart(
+          { 'app.kubernetes.io/instance': release, 'control-plane': 'controller-manager' },
+          asked.site,
+        ),
+      }),
+      featureGates: orNone(gatesOf(frameworks)),
       ...pullSecrets(pods),
       ...placement,
-      ...unlessEmpty('manager', {
-        ...unlessEmpty('image', moved(imageRegistry, 'kueue/kueue')),
-        ...unlessEmpty('podAnnotations', pods?.annotations),
-        ...(priorityClassName === undefined ? {} : { priorityClassName }),
-        ...(resources ? { resources } : {}),
+      manager: orNone({
+        image: orNone(moved(imageRegistry, 'kueue/kueue')),
+        podAnnotations: orNone(pods?.annotations),
+        priorityClassName,
+        resources,
       }),
-    },
+    }),
     managerConfig: { controllerManagerConfigYaml: configuration(asked.namespaceName, never, frameworks, watched) },
   };
 }

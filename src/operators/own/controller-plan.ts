@@ -223,13 +223,14 @@ function environment(
   return {
     HEALTH_PORT: String(healthPort),
     LEADER_ELECTION: String(leads),
-    ...(leads ? { LEADER_ELECTION_LEASE: leaseName(path, name, controller) } : {}),
+    ...(leads && { LEADER_ELECTION_LEASE: leaseName(path, name, controller) }),
     METRICS_PORT: String(metrics?.port ?? 8080),
     OPERATOR_NAMESPACE: namespaceName,
-    ...(watched ? { WATCH_NAMESPACE: watched.join() } : {}), // the API server drops empty values
-    ...(webhook
-      ? { WEBHOOK_CERTIFICATES: certificatePath(path, webhook), WEBHOOK_PORT: String(webhook.port ?? 9443) }
-      : {}),
+    ...(watched && { WATCH_NAMESPACE: watched.join() }), // the API server drops empty values
+    ...(webhook && {
+      WEBHOOK_CERTIFICATES: certificatePath(path, webhook),
+      WEBHOOK_PORT: String(webhook.port ?? 9443),
+    }),
   };
 }
 

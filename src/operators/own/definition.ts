@@ -121,7 +121,7 @@ export function definition(
         labels: { ...metadata.labels, ...labels },
         annotations: { ...metadata.annotations, ...KEPT, ...annotations },
       },
-      spec: { ...spec, ...(conversion ? { conversion } : {}) },
+      spec: { ...spec, ...(conversion && { conversion }) },
     };
   }
   return {
@@ -156,7 +156,7 @@ function versionManifest({ declared, name, served, storage, spec, status, column
     name,
     served,
     storage,
-    ...(deprecationWarning === undefined ? {} : { deprecated: true, deprecationWarning }),
+    ...(deprecationWarning !== undefined && { deprecated: true, deprecationWarning }),
     schema: {
       openAPIV3Schema: {
         ...schema,

@@ -2,6 +2,7 @@ import { isIPv4, isIPv6 } from 'net';
 import { isRequired, Schema, SchemaShape } from './schema';
 import { SchemaFormat } from './schema-options';
 import { nearest } from '../../core/guarantees/nearest';
+import { withoutUndefined } from '../../core/plan/absent';
 import { canonicalQuantity } from '../../render/builtin/quantity';
 
 /** An error in a value, with its path. */
@@ -244,7 +245,7 @@ export function regularExpression(pattern: string): RegExp | undefined {
 function json(value: any, path: string, misfits: Misfit[]): any {
   if (Array.isArray(value)) return value.map((item, at) => json(item ?? null, `${path}[${at}]`, misfits));
   if (isMap(value)) {
-    const entries = Object.entries(value).filter(([, each]) => each !== undefined);
+    const entries = Object.entries(withoutUndefined(value));
     return Object.fromEntries(entries.map(([name, each]) => [name, json(each, inside(path, name), misfits)]));
   }
   const plain =

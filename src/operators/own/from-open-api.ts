@@ -1,5 +1,6 @@
 import { QUANTITY, Schema, SchemaShape } from './schema';
 import { Fields, isMap, mapOf, mapsOf } from '../../core/manifests/value';
+import { withoutUndefined } from '../../core/plan/absent';
 
 /** The keywords against which synth validates custom resources. The API server checks the others. */
 const LIMITS = [
@@ -23,12 +24,12 @@ const LIMITS = [
 export function fromOpenApi(given: unknown, optional = false): Schema {
   const words = mapOf(given);
   const { default: standard, description, nullable } = words;
-  const options = {
-    ...(typeof description === 'string' ? { description } : {}),
-    ...(standard === undefined ? {} : { default: standard }),
-    ...(nullable === true ? { nullable: true } : {}),
-    ...(optional ? { optional: true } : {}),
-  };
+  const options = withoutUndefined({
+    ...(typeof description === 'string' && { description }),
+    default: standard,
+    ...(nullable === true && { nullable: true }),
+    ...(optional && { optional: true }),
+  });
   return Schema._of({
     options,
     limits: Object.fromEntries(Object.entries(words).filter(([word]) => LIMITS.includes(word))),

@@ -1,6 +1,7 @@
 import { rulesOf } from './rules';
 import { isRequired, Schema, SchemaKind } from './schema';
 import { SchemaRule } from './schema-options';
+import { withoutUndefined } from '../../core/plan/absent';
 
 /** The OpenAPI keywords for each kind. Atomic is the default type of lists, but is written so that readers of the definition see it. */
 const WORDS: Record<SchemaKind, Record<string, any>> = {
@@ -27,28 +28,27 @@ export function openApi(schema: Schema): any {
   return {
     ...WORDS[kind],
     ...limits,
-    ...(options.description === undefined ? {} : { description: options.description }),
-    ...(options.default === undefined ? {} : { default: options.default }),
-    ...(options.nullable ? { nullable: true } : {}),
-    ...(names.length > 0
-      ? { properties: Object.fromEntries(names.map((name) => [name, openApi(properties![name])])) }
-      : {}),
-    ...(required.length > 0 ? { required } : {}),
-    ...(exactlyOneOf ? { oneOf: exactlyOneOf.map((name) => ({ required: [name] })) } : {}),
-    ...(items && kind === 'map' ? { additionalProperties: openApi(items) } : {}),
-    ...(items && kind !== 'map' ? { items: openApi(items) } : {}),
-    ...(keys ? { 'x-kubernetes-list-map-keys': keys } : {}),
-    ...(atomic ? { 'x-kubernetes-map-type': 'atomic' } : {}),
-    ...(rules.length > 0 ? { 'x-kubernetes-validations': rules.map(validation) } : {}),
+    ...withoutUndefined({ description: options.description, default: options.default }),
+    ...(options.nullable && { nullable: true }),
+    ...(names.length > 0 && {
+      properties: Object.fromEntries(names.map((name) => [name, openApi(properties![name])])),
+    }),
+    ...(required.length > 0 && { required }),
+    ...(exactlyOneOf && { oneOf: exactlyOneOf.map((name) => ({ required: [name] })) }),
+    ...(items && kind === 'map' && { additionalProperties: openApi(items) }),
+    ...(items && kind !== 'map' && { items: openApi(items) }),
+    ...withoutUndefined({ 'x-kubernetes-list-map-keys': keys }),
+    ...(atomic && { 'x-kubernetes-map-type': 'atomic' }),
+    ...(rules.length > 0 && { 'x-kubernetes-validations': rules.map(validation) }),
   };
 }
 
 function validation({ rule, message, messageExpression, reason, fieldPath }: SchemaRule): any {
-  return {
+  return withoutUndefined({
     rule,
     message,
-    ...(messageExpression === undefined ? {} : { messageExpression }),
-    ...(reason === undefined ? {} : { reason }),
-    ...(fieldPath === undefined ? {} : { fieldPath }),
-  };
+    messageExpression,
+    reason,
+    fieldPath,
+  });
 }

@@ -17,6 +17,7 @@ import { verify } from '../../core/guarantees/verify';
 import { UsageError } from '../../core/manifests/read/usage-error';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { WorkloadPlan } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 import { withDefaults } from '../../core/platform/defaults';
 import { Platform } from '../../core/platform/platform';
 import { chartNamespace } from '../../core/props/construct';
@@ -109,13 +110,13 @@ export class Operator extends Construct {
       }),
     );
     const labels = workloadLabels(this.base);
-    const annotations = {
-      ...(props.apiApproval === undefined ? {} : { [APPROVED]: props.apiApproval }),
-    };
+    const annotations = withoutUndefined({
+      [APPROVED]: props.apiApproval,
+    });
     const target = webhook && this.webhookTarget(webhook);
     const injected = webhook && certificates ? this.injection(webhook, certificates) : {};
     for (const resource of this.resources) {
-      const manifest = definition(resource, labels, { ...annotations, ...(resource.converts ? injected : {}) }, target);
+      const manifest = definition(resource, labels, { ...annotations, ...(resource.converts && injected) }, target);
       this.others.push(
         new PlannedObject(props.definitionsIn ?? this, `${this.operatorName}-definition-${resource.plural}`, manifest),
       );

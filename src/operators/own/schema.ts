@@ -8,6 +8,7 @@ import {
   StringSchemaOptions,
 } from './schema-options';
 import { refuse } from '../../core/guarantees/message';
+import { withoutUndefined } from '../../core/plan/absent';
 
 /** The kind of a schema, from which the OpenAPI keywords are derived. */
 export type SchemaKind =
@@ -73,20 +74,20 @@ export class Schema {
     return new Schema({
       kind: 'string',
       options,
-      limits: present({ enum: oneOf, format, maxLength, minLength, pattern }),
+      limits: withoutUndefined({ enum: oneOf, format, maxLength, minLength, pattern }),
     });
   }
 
   /** A whole number. */
   public static integer(options: NumberSchemaOptions = {}): Schema {
     const { maximum, minimum } = options;
-    return new Schema({ kind: 'integer', options, limits: present({ maximum, minimum }) });
+    return new Schema({ kind: 'integer', options, limits: withoutUndefined({ maximum, minimum }) });
   }
 
   /** A number, with a fraction or without. */
   public static number(options: NumberSchemaOptions = {}): Schema {
     const { maximum, minimum } = options;
-    return new Schema({ kind: 'number', options, limits: present({ maximum, minimum }) });
+    return new Schema({ kind: 'number', options, limits: withoutUndefined({ maximum, minimum }) });
   }
 
   /** `true` or `false`. */
@@ -115,7 +116,7 @@ export class Schema {
         change: 'use pattern, or Schema.string',
       });
     }
-    return new Schema({ kind: 'intOrString', options, limits: present({ maxLength, minLength, pattern }) });
+    return new Schema({ kind: 'intOrString', options, limits: withoutUndefined({ maxLength, minLength, pattern }) });
   }
 
   /** An ordered list. In server-side apply, one field manager owns the whole list. */
@@ -141,7 +142,12 @@ export class Schema {
   /** A map with any keys. All values have the same schema. */
   public static map(values: Schema, options: MapSchemaOptions = {}): Schema {
     const { maxProperties, minProperties } = options;
-    return new Schema({ kind: 'map', options, items: values, limits: present({ maxProperties, minProperties }) });
+    return new Schema({
+      kind: 'map',
+      options,
+      items: values,
+      limits: withoutUndefined({ maxProperties, minProperties }),
+    });
   }
 
   /**
@@ -157,19 +163,17 @@ export class Schema {
       limits: {},
       properties: {
         name: Schema.string({ description: `Name of the ${kind}.`, minLength: 1, maxLength: NAME_LENGTH }),
-        ...(options.namespaced
-          ? {
-              namespace: Schema.string({
-                description: `Namespace of the ${kind}. Default: that of this object.`,
-                minLength: 1,
-                maxLength: NAMESPACE_LENGTH,
-                optional: true,
-              }),
-            }
-          : {}),
-        ...(options.key
-          ? { key: Schema.string({ description: `Key in the ${kind}.`, minLength: 1, maxLength: NAME_LENGTH }) }
-          : {}),
+        ...(options.namespaced && {
+          namespace: Schema.string({
+            description: `Namespace of the ${kind}. Default: that of this object.`,
+            minLength: 1,
+            maxLength: NAMESPACE_LENGTH,
+            optional: true,
+          }),
+        }),
+        ...(options.key && {
+          key: Schema.string({ description: `Key in the ${kind}.`, minLength: 1, maxLength: NAME_LENGTH }),
+        }),
       },
     });
   }
@@ -198,11 +202,7 @@ export const QUANTITY =
   '^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$';
 
 function listLimits({ maxItems, minItems }: ListSchemaOptions): Record<string, any> {
-  return present({ maxItems, minItems });
-}
-
-function present(limits: Record<string, any>): Record<string, any> {
-  return Object.fromEntries(Object.entries(limits).filter(([, value]) => value !== undefined));
+  return withoutUndefined({ maxItems, minItems });
 }
 
 /** Whether users must set the field. */

@@ -1,5 +1,6 @@
 import { sortedJson } from './content-hash';
 import { WorkloadPlan } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 
 /** The annotation that lists the accepted risks with their reasons. */
 export const RISKS_ANNOTATION = 'cdk8s-data/accepted-risks';
@@ -13,12 +14,10 @@ const SUMMARY_ANNOTATION = 'cdk8s-data/summary';
 /** Returns the annotations that tell a reviewer what can go wrong. */
 export function acceptedRisks(plan: WorkloadPlan): Record<string, string> | undefined {
   const sorted = [...plan.acceptedRisks].sort((a, b) => (a.rule < b.rule ? -1 : 1));
-  const annotations = {
-    ...(sorted.length > 0
-      ? { [RISKS_ANNOTATION]: sortedJson(sorted.map(({ rule, reason }) => ({ rule, reason }))) }
-      : {}),
-    ...(plan.unproven === undefined ? {} : { [UNPROVEN_ANNOTATION]: plan.unproven }),
-    ...(plan.summary === undefined ? {} : { [SUMMARY_ANNOTATION]: plan.summary }),
-  };
+  const annotations = withoutUndefined({
+    ...(sorted.length > 0 && { [RISKS_ANNOTATION]: sortedJson(sorted.map(({ rule, reason }) => ({ rule, reason }))) }),
+    [UNPROVEN_ANNOTATION]: plan.unproven,
+    [SUMMARY_ANNOTATION]: plan.summary,
+  });
   return Object.keys(annotations).length > 0 ? annotations : undefined;
 }

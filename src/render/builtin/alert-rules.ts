@@ -13,7 +13,7 @@ function alertRule(plan: WorkloadPlan, alert: AlertPlan): any {
   return {
     alert: alert.name,
     expr: alert.expression,
-    ...(alert.forSeconds > 0 ? { for: duration(alert.forSeconds) } : {}),
+    ...(alert.forSeconds > 0 && { for: duration(alert.forSeconds) }),
     // aggregating expressions drop all labels, so the labels that identify the workload are added again
     labels: { namespace: plan.namespaceName, severity: alert.severity, workload: plan.name },
     annotations: { rule: alert.rule, runbook_url: alert.runbook, summary: foreignTemplate(alert.summary) },

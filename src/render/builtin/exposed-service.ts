@@ -82,8 +82,8 @@ export function exposureAnnotations(
 ): Record<string, string> {
   const host = exposure.host.replace('{ordinal}', String(ordinal));
   const ours: Record<string, string> = {
-    ...(exposure.by === ExposedBy.LOAD_BALANCER ? ofThePlatform(path, plan, endpoint, exposure) : {}),
-    ...(exposure.publishHost ? Object.fromEntries(HOST_ANNOTATIONS.map((key) => [key, host])) : {}),
+    ...(exposure.by === ExposedBy.LOAD_BALANCER && ofThePlatform(path, plan, endpoint, exposure)),
+    ...(exposure.publishHost && Object.fromEntries(HOST_ANNOTATIONS.map((key) => [key, host]))),
   };
   for (const [key, value] of Object.entries(exposure.annotations ?? {})) {
     if (ours[key] !== undefined && ours[key] !== value) {
@@ -116,5 +116,5 @@ function ofThePlatform(
     });
   }
   if (exposure.internet) return { ...asked.internetAnnotations };
-  return { ...asked.internalAnnotations, ...(exposure.sourceRanges ? asked.internalRangeAnnotations : {}) };
+  return { ...asked.internalAnnotations, ...(exposure.sourceRanges && asked.internalRangeAnnotations) };
 }

@@ -160,7 +160,7 @@ export function workJob(path: string, plan: WorkloadPlan, component: ComponentPl
       ...counted,
       activeDeadlineSeconds: finish?.deadlineSeconds,
       ...completion(path, plan, component),
-      ...(component.sweep ? sweepFields(path, plan, component.sweep, counted) : {}),
+      ...(component.sweep && sweepFields(path, plan, component.sweep, counted)),
       suspend: finish?.suspended || undefined,
       template: {
         ...template,

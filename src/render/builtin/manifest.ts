@@ -1,15 +1,11 @@
 import { ApiObjectProps } from 'cdk8s';
 import { labels, lastingLabels, workloadLabels } from './names';
 import { ServiceMesh, WorkloadPlan } from '../../core/plan';
+import { orNone } from '../../core/plan/absent';
 import { NO_WAYPOINT } from '../../core/platform/network';
 
 /** The manifest of an object. */
 export type Manifest = ApiObjectProps;
-
-/** Returns the map, or undefined if it is empty, because the API server drops empty maps. */
-export function orNone<T extends object>(map: T | undefined): T | undefined {
-  return map && Object.keys(map).length > 0 ? map : undefined;
-}
 
 /** Returns the metadata of an object in the workload's namespace. `part`: the component or task to which it belongs. */
 export function metadata(

@@ -8,7 +8,6 @@ import { contentHash } from './content-hash';
 import { containerEnvironment, secretVariable } from './environment';
 import { exclusiveLabels } from './exclusive';
 import { javaTrust, javaTrustVariables } from './java-trust';
-import { orNone } from './manifest';
 import { labels, serviceAccountName } from './names';
 import { withOwnName } from './own-name';
 import { affinity, topologySpread } from './placement';
@@ -42,6 +41,7 @@ import {
 } from './volumes';
 import { refuse } from '../../core/guarantees/message';
 import { CheckPlan, ComponentLife, ComponentPlan, ResourcePlan, WorkloadPlan } from '../../core/plan';
+import { orNone } from '../../core/plan/absent';
 
 /** A pod keeps the files that it started with. So a changed file changes the pod template, unless the plan excludes the file. */
 const FILES_ANNOTATION = 'cdk8s-data/files';
@@ -194,7 +194,7 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
   );
   checkShared(path, plan, component);
   const annotations: Record<string, string> = {
-    ...(hasFiles(component) ? { [FILES_ANNOTATION]: contentHash(rollingData(path, plan, component), 16) } : {}),
+    ...(hasFiles(component) && { [FILES_ANNOTATION]: contentHash(rollingData(path, plan, component), 16) }),
     ...scrapeAnnotations(plan, component),
   };
   const copying = borrowed.map((file) => borrowingContainer(component.resources, file));

@@ -304,7 +304,7 @@ function readProbe(planned: CheckPlan | undefined, probe: any): CheckPlan | unde
   const failures = probe.failureThreshold ?? 3;
   return {
     command: (probe.exec?.command ?? []).map(fromLiteral),
-    ...(asked ? { http: planned!.http } : {}),
+    ...(asked && { http: planned!.http }),
     everySeconds: probe.periodSeconds ?? 10,
     timeoutSeconds: probe.timeoutSeconds ?? 1,
     failures: failures === 3 ? planned?.failures : failures,
@@ -323,7 +323,7 @@ function readFarewell(planned: FarewellPlan | undefined, pod: any, container: an
     command,
     waitSeconds: command ? (planned?.waitSeconds ?? 0) : 0,
     stopSeconds: planned?.stopSeconds ?? 0,
-    ...(planned?.killedAfterSeconds === undefined ? {} : { killedAfterSeconds: planned.killedAfterSeconds }),
+    killedAfterSeconds: planned?.killedAfterSeconds,
     graceSeconds,
   };
 }

@@ -1,5 +1,6 @@
 import { refuse } from '../../core/guarantees/message';
 import { ComponentPlan, WorkloadPlan } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 
 /*
  * Synthesis does not see the previous manifests. Information that `check` needs to compare two versions, and that no other field
@@ -39,15 +40,15 @@ export function remembered(path: string, plan: WorkloadPlan, component: Componen
       change: 'use existing ordinals: a member is drained first, and removed in a later change',
     });
   }
-  return {
+  return withoutUndefined({
     [VERSION_ANNOTATION]: plan.version,
-    ...(plan.stateVersion === undefined ? {} : { [STATE_VERSION_ANNOTATION]: plan.stateVersion }),
-    ...(draining.length > 0 ? { [DRAINING_ANNOTATION]: draining.join() } : {}),
-    ...(component.fullCopies ? { [FULL_COPIES_ANNOTATION]: 'true' } : {}),
-    ...(component.restoresState ? { [RESTORES_STATE_ANNOTATION]: 'true' } : {}),
-    ...(component.suspended ? { [SUSPENDED_ANNOTATION]: String(component.replicas) } : {}),
+    [STATE_VERSION_ANNOTATION]: plan.stateVersion,
+    ...(draining.length > 0 && { [DRAINING_ANNOTATION]: draining.join() }),
+    ...(component.fullCopies && { [FULL_COPIES_ANNOTATION]: 'true' }),
+    ...(component.restoresState && { [RESTORES_STATE_ANNOTATION]: 'true' }),
+    ...(component.suspended && { [SUSPENDED_ANNOTATION]: String(component.replicas) }),
     ...fixedValues(path, component),
-  };
+  });
 }
 
 function fixedValues(path: string, { name: part, fixedOnDisk = {} }: ComponentPlan): Record<string, string> {

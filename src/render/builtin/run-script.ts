@@ -63,18 +63,16 @@ export function runScriptVariables(plan: WorkloadPlan, component: ComponentPlan)
   const { copiedVariables, temporaryBytes } = component;
   const service = partName(plan, component.name);
   return {
-    ...(copiedVariables
-      ? {
-          RUN_COPIES: Object.entries(copiedVariables)
-            .map((names) => names.join('='))
-            .sort()
-            .join(' '),
-        }
-      : {}),
-    ...(component.sweep ? sweepVariables(component.sweep, component.farewell?.graceSeconds) : {}),
+    ...(copiedVariables && {
+      RUN_COPIES: Object.entries(copiedVariables)
+        .map((names) => names.join('='))
+        .sort()
+        .join(' '),
+    }),
+    ...(component.sweep && sweepVariables(component.sweep, component.farewell?.graceSeconds)),
     ...stallVariables(component),
-    ...(checksTemporary(component) ? { RUN_TEMPORARY_KIB: String(Math.floor(temporaryBytes! / KIB)) } : {}),
-    ...(waitsForPods(component) ? startVariables(component, `${jobName(plan, component)}-0.${service}`, service) : {}),
+    ...(checksTemporary(component) && { RUN_TEMPORARY_KIB: String(Math.floor(temporaryBytes! / KIB)) }),
+    ...(waitsForPods(component) && startVariables(component, `${jobName(plan, component)}-0.${service}`, service)),
   };
 }
 

@@ -33,7 +33,7 @@ export function sharedTask(path: string, plan: WorkloadPlan, job: string, tasks:
     when: TaskWhen.ONCE,
     image,
     user,
-    ...(pod ? { pod } : {}),
+    pod,
     command: ['bash', '/etc/task/files/tasks.sh', ...inOrder.map(({ name }) => name)],
     memoryBytes: Math.max(...tasks.map(({ memoryBytes }) => memoryBytes)),
     cpuMillis: Math.max(...tasks.map(({ cpuMillis }) => cpuMillis ?? 0)) || undefined,

@@ -11,7 +11,7 @@ export function stallVariables({ finish }: ComponentPlan): Record<string, string
   return {
     PROGRESS_FILE: '/tmp/progress',
     RUN_STALLED_SECONDS: String(seconds),
-    ...(fromStart ? { RUN_STALLED_FROM_START: 'yes' } : {}),
+    ...(fromStart && { RUN_STALLED_FROM_START: 'yes' }),
   };
 }
 

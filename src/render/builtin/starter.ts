@@ -18,6 +18,7 @@ import { serviceAccount } from './service-account';
 import { onSite } from './site-pod';
 import { temporaryMount, temporaryVolume } from './volumes';
 import { AfterPlan, ComponentPlan, PodPlan, WorkloadPlan } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 import { forHelpers, withoutShadowed } from '../../core/platform/defaults';
 
 /*
@@ -81,14 +82,14 @@ function starter(
   const created = Object.entries(jobLabels)
     .filter(([key]) => key !== INSTANCE_LABEL)
     .map((label) => label.join('='));
-  const variables = {
+  const variables = withoutUndefined({
     AFTER: `/apis/${after.apiVersion}/namespaces/${plan.namespaceName}/${after.resource}/${after.name}`,
-    ...(after.starter === undefined ? {} : { AFTER_STARTER: after.starter }),
+    AFTER_STARTER: after.starter,
     JOB: own,
     ...apiAddress(plan.site),
     LABELS: created.sort().join('\n'),
     NAMESPACE: plan.namespaceName,
-  };
+  });
   const pod = withoutShadowed(plan.site, starterPod(plan, component), Object.keys(variables));
   // Its permissions belong to one run, so its ServiceAccount does too.
   const run = { ...plan, workName: plan.name };

@@ -17,24 +17,21 @@ export function sweepVariables(
 ): Record<string, string> {
   const names = Object.keys(trials[0].environment);
   return {
-    ...(names.length === 0
-      ? {}
-      : {
-          RUN_PARAMETERS: names.join(' '),
-          RUN_TRIALS: trials
-            .map(({ environment }) => names.map((name) => `${name}=${quoted(environment[name])}`).join(' '))
-            .join('\n'),
-        }),
-    ...(trialSeconds === undefined
-      ? {}
-      : { RUN_TRIAL_SECONDS: String(trialSeconds), RUN_GRACE_SECONDS: String(graceSeconds) }),
-    ...(ranking
-      ? {
-          RUN_RANKING: ranking.folder,
-          RUN_RANKING_ORDER: ranking.highestFirst ? '-gr' : '-g',
-          TRIAL_SCORE_FILE: '/tmp/trial-score',
-        }
-      : {}),
+    ...(names.length > 0 && {
+      RUN_PARAMETERS: names.join(' '),
+      RUN_TRIALS: trials
+        .map(({ environment }) => names.map((name) => `${name}=${quoted(environment[name])}`).join(' '))
+        .join('\n'),
+    }),
+    ...(trialSeconds !== undefined && {
+      RUN_TRIAL_SECONDS: String(trialSeconds),
+      RUN_GRACE_SECONDS: String(graceSeconds),
+    }),
+    ...(ranking && {
+      RUN_RANKING: ranking.folder,
+      RUN_RANKING_ORDER: ranking.highestFirst ? '-gr' : '-g',
+      TRIAL_SCORE_FILE: '/tmp/trial-score',
+    }),
   };
 }
 

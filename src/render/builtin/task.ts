@@ -5,7 +5,6 @@ import { literal } from './command';
 import { fileData } from './config-map';
 import { addedSecretVariables, mergedEnvironment, secretVariable } from './environment';
 import { failurePolicy } from './job';
-import { orNone } from './manifest';
 import { currentName, labels, serviceAccountName } from './names';
 import { podAnnotations, podLabels, specAdditions } from './pod-additions';
 import { addedMounts, addedVolumes } from './pod-mounts';
@@ -25,6 +24,7 @@ import {
 } from './volumes';
 import { refuse } from '../../core/guarantees/message';
 import { TaskPlan, WorkloadPlan } from '../../core/plan';
+import { orNone } from '../../core/plan/absent';
 import { withoutShadowed } from '../../core/platform/defaults';
 import { staying } from '../../core/props/nodes';
 
@@ -155,6 +155,6 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
         volumes,
       }),
     },
-    ...(task.keptSeconds !== undefined && { ttlSecondsAfterFinished: task.keptSeconds }),
+    ttlSecondsAfterFinished: task.keptSeconds,
   };
 }

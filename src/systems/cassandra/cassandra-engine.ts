@@ -11,6 +11,7 @@ import { agentSetup, monitoring } from './watching';
 import { refuse } from '../../core/guarantees/message';
 import { watchedComponent } from '../../core/metrics/jmx-exporter';
 import { Credentials, EndpointRole, RoleTold, WorkloadPlan } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 import { checkedImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
 import { required } from '../../core/props/values';
@@ -87,7 +88,7 @@ export class CassandraEngine implements IDataEngine {
       namespaceName,
       system: SYSTEM,
       version: version.version,
-      ...(version.proven ? {} : { unproven: `cassandra ${version.minor}` }),
+      ...(!version.proven && { unproven: `cassandra ${version.minor}` }),
       promise: request.promise,
       site,
       components: [metrics && !operated ? watchedComponent(node, request, metrics, agentSetup(node, request)) : node],
@@ -108,7 +109,7 @@ export class CassandraEngine implements IDataEngine {
       ],
       certificates: [ownCertificate(request, NODE, [...hosts, ...memberNames(request, NODE, site)])],
       tasks: [],
-      ...(metrics ? { monitoring: monitoring(request, metrics) } : {}),
+      ...(metrics && { monitoring: monitoring(request, metrics) }),
       operations: OPERATIONS,
       acceptedRisks: request.acceptedRisks,
       conflicts,
@@ -118,7 +119,7 @@ export class CassandraEngine implements IDataEngine {
       ? plan
       : {
           ...plan,
-          tasks: [{ ...passwordsTask(plan, [adminSecret(name)]), ...(request.pods ? { pod: request.pods } : {}) }],
+          tasks: [{ ...passwordsTask(plan, [adminSecret(name)]), ...withoutUndefined({ pod: request.pods }) }],
         };
   }
 }

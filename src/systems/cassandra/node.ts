@@ -188,13 +188,11 @@ export function nodeComponent(request: PlanRequest, node: Node): ComponentPlan {
     },
     placement: ringPlacement(request, ring),
     update: { order: UpdateOrder.SERIAL },
-    ...(decommissioned.length > 0 ? { draining: decommissioned } : {}),
-    ...(request.drainsFirst
-      ? {
-          drainsFirst: true,
-          memberRecord: { configMapName: record, steps: `${removalSteps()}; lower replicas in a later change` },
-        }
-      : {}),
-    ...(request.pods ? { pod: request.pods } : {}),
+    ...(decommissioned.length > 0 && { draining: decommissioned }),
+    ...(request.drainsFirst && {
+      drainsFirst: true,
+      memberRecord: { configMapName: record, steps: `${removalSteps()}; lower replicas in a later change` },
+    }),
+    pod: request.pods,
   };
 }

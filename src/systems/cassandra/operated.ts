@@ -8,6 +8,7 @@ import { script } from './scripts';
 import { refuse, warn } from '../../core/guarantees/message';
 import { warnOfMissingDashboard } from '../../core/metrics/panels';
 import { BackupPlan, CertificatePlan, ComponentPlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 import { MIB } from '../../core/props/bytes';
 import { imageName, IMAGES } from '../../core/props/known-images';
 import { fullNames } from '../../render/builtin/names';
@@ -67,7 +68,7 @@ export function operatedPlan(
     ],
     certificates: certificates(request),
     ...(monitoring && {
-      monitoring: { ...monitoring, ...(metrics?.runbooks !== undefined && { runbooks: metrics.runbooks }) },
+      monitoring: { ...monitoring, ...withoutUndefined({ runbooks: metrics?.runbooks }) },
     }),
     ...(backup
       ? { backup }
@@ -158,7 +159,7 @@ function backupAgeTask(
     attempts: 1,
     deadlineSeconds: 1800,
     closed: true,
-    ...(pods && { pod: pods }),
+    pod: pods,
   };
 }
 

@@ -93,7 +93,7 @@ export function ringGroup({ promise }: PlanRequest, { copies, zones }: Ring): Gr
     copies,
     servesWith: majorityOf(copies),
     acknowledgedBy: promise.keepsAcknowledgedWrites ? majorityOf(copies) : 1,
-    ...(zones.length > 0 ? { spreadOver: Domain.ZONE } : {}),
+    ...(zones.length > 0 && { spreadOver: Domain.ZONE }),
     ...(copies > 1
       ? { takeover: Takeover.SYSTEM, lossOfOne: LossEffect.NOTHING }
       : { takeover: Takeover.SAME_POD, lossOfOne: LossEffect.PAUSE }),

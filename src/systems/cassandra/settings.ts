@@ -64,7 +64,7 @@ export function settingsOf(request: PlanRequest, ring: Ring, config: Settings, k
     storage_compatibility_mode: 'NONE',
     ...(keepsAcknowledgedWrites ? durableWrites(ring) : { commitlog_sync: 'periodic' }),
     ...config,
-    ...(request.operatorName === undefined ? { auto_repair: autoRepair(path, config.auto_repair) } : {}),
+    ...(request.operatorName === undefined && { auto_repair: autoRepair(path, config.auto_repair) }),
   };
   // The server starts only with the interval of its mode, and without that of another.
   for (const [mode, name, usual] of [

@@ -64,7 +64,7 @@ export function monitoring(request: PlanRequest, metrics: MetricsRequest): Monit
     collectorNamespace: metrics.collectorNamespace,
     scrape: metrics.scrape,
     alerts: alerts(request, metrics.runbooks ?? RUNBOOKS),
-    ...(metrics.dashboard ? { dashboard: dashboard(request) } : {}),
+    ...(metrics.dashboard && { dashboard: dashboard(request) }),
   };
 }
 

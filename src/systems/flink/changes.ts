@@ -34,9 +34,7 @@ function hadState(processor: DeclaredSystem, previous: DeclaredSystem[]): boolea
 }
 
 function reported({ name, namespace }: DeclaredSystem, ...changes: (OfProcessor | undefined)[]): SystemChange[] {
-  return changes.flatMap((change) =>
-    change ? [{ kind: 'StreamProcessor', name, ...(namespace === undefined ? {} : { namespace }), ...change }] : [],
-  );
+  return changes.flatMap((change) => (change ? [{ kind: 'StreamProcessor', name, namespace, ...change }] : []));
 }
 
 function changed(was: DeclaredRun, is: DeclaredRun): (OfProcessor | undefined)[] {

@@ -69,7 +69,7 @@ export function runOf(processor: DeclaredSystem): DeclaredRun | undefined {
       leader.template,
       plugin ?? (files[leader.name]?.['flink-conf.yaml'] === undefined ? '2' : '1.20'),
     ),
-    ...(run === '' ? {} : { name: run }),
+    ...(run !== '' && { name: run }),
     path,
     savepoint: mounted?.slice(record.length),
     recovers: mounted === savepointRecord(name, run) && worker?.command.includes(mounted) === true,
@@ -115,7 +115,7 @@ function operatorsRun(processor: DeclaredSystem, spec: Fields): DeclaredRun {
     suspended: at(spec, 'job', 'state') === 'suspended',
     keepsState: at(spec, 'job', 'upgradeMode') !== 'stateless',
     byOperator: true,
-    ...(maxParallelism === undefined ? {} : { maxParallelism: String(maxParallelism) }),
+    ...(maxParallelism !== undefined && { maxParallelism: String(maxParallelism) }),
     program: '',
   };
 }

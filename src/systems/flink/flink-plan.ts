@@ -74,6 +74,7 @@ import {
   VolumePlan,
   WorkloadPlan,
 } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 import { warnOfDiskLimit } from '../../core/platform/limits';
 import { GIB, MIB } from '../../core/props/bytes';
 import { checkedImage } from '../../core/props/image';
@@ -136,7 +137,7 @@ export function flinkPlan(
     ...jobSettings(work, backend, state, request.checkpointSeconds),
     ...stores.settings,
     'io.tmp.dirs': WORK_PATH,
-    ...(request.metrics ? metricSettings(`${namespaceName}/${name}`) : {}),
+    ...(request.metrics && metricSettings(`${namespaceName}/${name}`)),
     ...checkedConfig(path, version, promise.delivery, options.config),
     ...unclaimedStateSettings(request, options),
   });
@@ -148,7 +149,7 @@ export function flinkPlan(
     stores,
     settings,
     program,
-    ...(state ? { state } : {}),
+    state,
   };
   const division = divisionOf(
     path,
@@ -162,13 +163,13 @@ export function flinkPlan(
     namespaceName,
     system: 'flink',
     version: version.version,
-    ...(version.proven ? {} : { unproven: `flink ${version.minor}` }),
+    ...(!version.proven && { unproven: `flink ${version.minor}` }),
     promise,
     site,
     components,
     groups: groups(processor, components),
-    ...(stores.claims.length > 0 ? { claims: stores.claims } : {}),
-    ...(request.flows.length > 0 ? { flows: request.flows } : {}),
+    ...(stores.claims.length > 0 && { claims: stores.claims }),
+    ...(request.flows.length > 0 && { flows: request.flows }),
     budgets: components
       .filter(({ replicas }) => replicas > 1)
       .map((component) => ({ components: [component.name], maxUnavailable: 1, evictsUnready: true })),
@@ -185,8 +186,8 @@ export function flinkPlan(
       },
     ],
     certificates: [],
-    tasks: tasks.map((task) => ({ ...task, ...(request.pods ? { pod: request.pods } : {}) })),
-    ...(request.metrics ? { monitoring: monitoring(request, request.metrics, components) } : {}),
+    tasks: tasks.map((task) => ({ ...task, ...withoutUndefined({ pod: request.pods }) })),
+    ...(request.metrics && { monitoring: monitoring(request, request.metrics, components) }),
     operations: operations(state !== undefined),
     acceptedRisks: request.acceptedRisks,
     conflicts: [],
@@ -284,7 +285,7 @@ function leader(processor: Processor): ComponentPlan {
   const dropsState = options.ignoreUnclaimedState && restoreFrom && !restoreFrom.empty;
   return {
     ...rest,
-    ...(dropsState ? { command: ['bash', `${RUN_PATH}/files/${IGNORE_UNCLAIMED}`, ...leaderCommand(program)] } : {}),
+    ...(dropsState && { command: ['bash', `${RUN_PATH}/files/${IGNORE_UNCLAIMED}`, ...leaderCommand(program)] }),
     files: [
       ...files,
       ...(dropsState ? [script(IGNORE_UNCLAIMED)] : []),
@@ -296,7 +297,7 @@ function leader(processor: Processor): ComponentPlan {
     resources: { ...cpuOf(resources, 500), memoryBytes: memory.process, heapBytes: memory.heap },
     ports: [...leaderPorts(), ...(request.metrics ? [METRICS_PORT_PLAN] : [])],
     program: { ...program, ...startOf(request, state) },
-    ...(state ? { permissions: leaderPermissions(request, options.version) } : {}),
+    ...(state && { permissions: leaderPermissions(request, options.version) }),
     configs: [...request.configs, ...savepointMount(request)],
     volumes: [{ name: 'work', path: WORK_PATH, durable: false }],
     gate: { command: [], http: { port: REST_PORT, path: '/config' }, everySeconds: 5, timeoutSeconds: 5, failures: 3 },
@@ -314,7 +315,7 @@ function fixedRun(request: StreamRequest): Pick<ComponentPlan, 'life' | 'run' | 
   const { restoreFrom } = request;
   return {
     life: ComponentLife.RUN_TO_COMPLETION,
-    ...(restoreFrom ? { run: restoreFrom.name } : {}),
+    ...(restoreFrom && { run: restoreFrom.name }),
     update: { order: UpdateOrder.REPLACE, asks: TO_CHANGE },
     finish: { doneWhen: DoneWhen.ANY, attempts: FOR_EVER, inPlace: true, ...suspension(request) },
   };
@@ -398,7 +399,7 @@ function worker(processor: Processor, division: Division): ComponentPlan {
     life: volume ? ComponentLife.MEMBER : ComponentLife.STATELESS,
     replicas: work.workers,
     ...suspension(request),
-    ...(volume ? { restoresState: true } : {}),
+    ...(volume && { restoresState: true }),
     resources: {
       ...cpuOf(resources, 1000 * work.slots),
       memoryBytes: memory.process,
@@ -406,7 +407,7 @@ function worker(processor: Processor, division: Division): ComponentPlan {
       ...disk,
     },
     ports: [...workerPorts(), ...(request.metrics ? [METRICS_PORT_PLAN] : [])],
-    ...(state ? { permissions: workerPermissions(request) } : {}),
+    ...(state && { permissions: workerPermissions(request) }),
     // with state this ConfigMap is immutable, so it always contains the image of the running job
     configs: [...request.configs, { name: 'leaders', configMapName: leaderName(request), path: LEADERS_PATH }],
     volumes: [
@@ -414,7 +415,7 @@ function worker(processor: Processor, division: Division): ComponentPlan {
         name: 'work',
         path: WORK_PATH,
         durable: false,
-        ...(diskBytes === undefined ? {} : { bytes: diskBytes }),
+        bytes: diskBytes,
       },
     ],
     gate: check('ready'),
@@ -424,7 +425,7 @@ function worker(processor: Processor, division: Division): ComponentPlan {
       ...declaredPath(request),
       IMAGE: pulledImage(processor),
       IMAGE_FILE: `${LEADERS_PATH}/${IMAGE_FILE}`,
-      ...(volume ? { RESOURCE_ID: 'true' } : {}),
+      ...(volume && { RESOURCE_ID: 'true' }),
     },
     placement: placement(request, work.workers).map((place) => ({ ...place, hard: false })),
     update: { order: volume ? UpdateOrder.SERIAL : UpdateOrder.ALL_AT_ONCE },
@@ -465,7 +466,7 @@ function localVolume(
     bytes,
     durable: true,
     retain: false,
-    ...(storageClass === undefined ? {} : { storageClass }),
+    storageClass,
   };
 }
 
@@ -479,7 +480,7 @@ function common(
   const { namespaceName, name } = request;
   const whole = {
     ...settings,
-    ...(state ? identitySettings(namespaceName, clusterIdOf(request), haIdOf(request)) : {}),
+    ...(state && identitySettings(namespaceName, clusterIdOf(request), haIdOf(request))),
     ...addressSettings(state ? undefined : `${name}-${LEADER}.${namespaceName}.svc`),
   };
   const secretVariables = [...stores.secretVariables, ...(options.secretEnvironment ?? [])];
@@ -495,11 +496,11 @@ function common(
     ],
     runPath: RUN_PATH,
     secrets: request.secrets,
-    ...(secretVariables.length > 0 ? { secretVariables } : {}),
+    ...(secretVariables.length > 0 && { secretVariables }),
     ...stores.pods,
     stores: objectStoresOf(request),
     farewell: FAREWELL,
-    ...(request.pods ? { pod: request.pods } : {}),
+    pod: request.pods,
   };
 }
 
@@ -515,7 +516,7 @@ function environment({ options, state, stores }: Processor, port: number): Recor
     CHECK_PORT: String(port),
     HIGHLY_AVAILABLE: String(state !== undefined),
     WORK_DIR: WORK_PATH,
-    ...(stores.plugins.length === 0 ? {} : { ENABLE_BUILT_IN_PLUGINS: stores.plugins.join(';') }),
+    ...(stores.plugins.length > 0 && { ENABLE_BUILT_IN_PLUGINS: stores.plugins.join(';') }),
   };
 }
 
@@ -537,7 +538,7 @@ function cpuOf(
   const { cpuLimitMillis } = request;
   return {
     cpuMillis: requestedCpuMillis(request, byDefault),
-    ...(cpuLimitMillis === undefined ? {} : { cpuLimitMillis }),
+    cpuLimitMillis,
   };
 }
 
@@ -567,9 +568,9 @@ function groups({ state, request, work, settings }: Processor, [leaders]: Compon
       takeover: Takeover.SYSTEM,
       lossOfOne: LossEffect.PAUSE,
       holdsState: false,
-      ...(state
-        ? {}
-        : { moreBy: `write state: ${storeExample(request.site.platform)}, so that a standby leader can take over` }),
+      ...(!state && {
+        moreBy: `write state: ${storeExample(request.site.platform)}, so that a standby leader can take over`,
+      }),
     },
     {
       name: 'work',

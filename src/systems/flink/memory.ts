@@ -251,15 +251,13 @@ export function workerMemorySettings(memory: WorkerMemory, division: Division): 
   return {
     'taskmanager.memory.process.size': flinkSize(memory.process),
     ...overheadSettings('taskmanager', memory),
-    ...(division.managedFraction === MANAGED_FRACTION
-      ? {}
-      : { 'taskmanager.memory.managed.fraction': String(division.managedFraction) }),
-    ...(division.networkFraction === NETWORK_FRACTION
-      ? {}
-      : { 'taskmanager.memory.network.fraction': String(division.networkFraction) }),
-    ...(division.metaspace === METASPACE
-      ? {}
-      : { 'taskmanager.memory.jvm-metaspace.size': flinkSize(division.metaspace) }),
-    ...(division.taskOffHeap === 0 ? {} : { 'taskmanager.memory.task.off-heap.size': flinkSize(division.taskOffHeap) }),
+    ...(division.managedFraction !== MANAGED_FRACTION && {
+      'taskmanager.memory.managed.fraction': String(division.managedFraction),
+    }),
+    ...(division.networkFraction !== NETWORK_FRACTION && {
+      'taskmanager.memory.network.fraction': String(division.networkFraction),
+    }),
+    ...(division.metaspace !== METASPACE && { 'taskmanager.memory.jvm-metaspace.size': flinkSize(division.metaspace) }),
+    ...(division.taskOffHeap !== 0 && { 'taskmanager.memory.task.off-heap.size': flinkSize(division.taskOffHeap) }),
   };
 }

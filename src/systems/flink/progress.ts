@@ -50,7 +50,7 @@ export function progressOf(
     everySeconds,
     takesSeconds: takes + tolerated * (everySeconds + takes),
     // If checkpoints may fail, or have a pause between them, the time depends on more than one setting.
-    ...(takes === seconds(TIMEOUT) && tolerated === 0 ? { takesSetting: TIMEOUT } : {}),
+    ...(takes === seconds(TIMEOUT) && tolerated === 0 && { takesSetting: TIMEOUT }),
     resumesSeconds: seconds(HEARTBEAT) + seconds(MAX_BACKOFF),
   };
 }

@@ -60,7 +60,7 @@ export function startOf(
 ): Pick<ProgramPlan, 'beginsWith' | 'replacesState'> {
   if (restoreFrom?.empty && state) return { beginsWith: noStatePath(state.root), replacesState: true };
   if (restoreFrom?.path === undefined) return {};
-  return { beginsWith: restoreFrom.path, ...(restoreFrom.redeploy ? { replacesState: true } : {}) };
+  return { beginsWith: restoreFrom.path, ...(restoreFrom.redeploy && { replacesState: true }) };
 }
 
 export function factsFile({ flows, servers = [] }: StreamRequest, { version }: FlinkOptions): FilePlan {

@@ -30,7 +30,7 @@ export function savepointTask(
     memoryBytes: 64 * 1024 * 1024,
     cpuMillis: 50,
     environment: {
-      ...(version._knownNames ? { JOB_ID: jobIdOf(haIdOf(request)) } : {}),
+      ...(version._knownNames && { JOB_ID: jobIdOf(haIdOf(request)) }),
       NAMESPACE: namespaceName,
       RECORD: record,
       REST: `http://${name}-rest.${namespaceName}.svc:${REST}`,

@@ -36,18 +36,17 @@ export function jobSettings(
     'web.cancel.enable': 'false',
     'web.rescale.enable': 'false',
     'web.submit.enable': 'false',
-    ...(state && checkpointSeconds !== undefined
-      ? {
-          'execution.checkpointing.interval': `${checkpointSeconds} s`,
-          'execution.checkpointing.dir': `${state.root}/checkpoints`,
-          'execution.checkpointing.savepoint-dir': `${state.root}/savepoints`,
-          'execution.checkpointing.externalized-checkpoint-retention': 'RETAIN_ON_CANCELLATION',
-          'execution.checkpointing.incremental': String(backend === FlinkStateBackend.ROCKSDB),
-          'high-availability.type': 'kubernetes',
-          'high-availability.storageDir': `${state.root}/ha`,
-          ...state.settings,
-        }
-      : {}),
+    ...(state &&
+      checkpointSeconds !== undefined && {
+        'execution.checkpointing.interval': `${checkpointSeconds} s`,
+        'execution.checkpointing.dir': `${state.root}/checkpoints`,
+        'execution.checkpointing.savepoint-dir': `${state.root}/savepoints`,
+        'execution.checkpointing.externalized-checkpoint-retention': 'RETAIN_ON_CANCELLATION',
+        'execution.checkpointing.incremental': String(backend === FlinkStateBackend.ROCKSDB),
+        'high-availability.type': 'kubernetes',
+        'high-availability.storageDir': `${state.root}/ha`,
+        ...state.settings,
+      }),
   };
 }
 

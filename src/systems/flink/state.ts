@@ -1,6 +1,7 @@
 import { FlinkVersion } from './flink-version';
 import { warn } from '../../core/guarantees/message';
 import { ClaimPlan, ComponentPlan, ObjectStoreKind, ObjectStoreRequest, SecretVariablePlan } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 import { SharedVolumeRequest, StoreRequest } from '../../core/store/store';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
@@ -88,11 +89,11 @@ export function fileSystem(store: ObjectStoreRequest): FileSystem {
         scheme: 's3',
         authority: bucket,
         plugin: 'flink-s3-fs-hadoop',
-        settings: {
+        settings: withoutUndefined({
           'fs.s3a.aws.credentials.provider': 'com.amazonaws.auth.DefaultAWSCredentialsProviderChain',
-          ...(region === undefined ? {} : { 's3.endpoint.region': region }),
-          ...(endpoint === undefined ? {} : { 's3.endpoint': endpoint, 's3.path.style.access': 'true' }),
-        },
+          's3.endpoint.region': region,
+          ...(endpoint !== undefined && { 's3.endpoint': endpoint, 's3.path.style.access': 'true' }),
+        }),
       };
     case ObjectStoreKind.ABFS:
       return {
@@ -106,9 +107,9 @@ export function fileSystem(store: ObjectStoreRequest): FileSystem {
           'fs.azure.account.auth.type': 'OAuth',
           'fs.azure.account.oauth.provider.type': 'org.apache.hadoop.fs.azurebfs.oauth2.MsiTokenProvider',
           'fs.azure.account.oauth2.msi.tenant': '',
-          ...(identity?.annotations?.[AZURE_CLIENT] === undefined
-            ? {}
-            : { 'fs.azure.account.oauth2.client.id': identity.annotations[AZURE_CLIENT] }),
+          ...(identity?.annotations?.[AZURE_CLIENT] !== undefined && {
+            'fs.azure.account.oauth2.client.id': identity.annotations[AZURE_CLIENT],
+          }),
         },
       };
     case ObjectStoreKind.GCS:
@@ -132,8 +133,8 @@ function volume(
       {
         name: claim,
         access,
-        ...(bytes === undefined ? {} : { bytes }),
-        ...(storageClass === undefined ? {} : { storageClass }),
+        bytes,
+        storageClass,
       },
     ],
     pods: { shared: [{ name: 'state', claim, path: VOLUME_PATH }] },

@@ -32,7 +32,7 @@ export function storeAccess(request: StreamRequest, version: FlinkVersion, state
   return {
     ...access,
     settings: { ...access.settings, ...hadoopKmsSettings(request.path, written) },
-    pods: { ...access.pods, ...(javaAuthorities.length > 0 ? { javaAuthorities } : {}) },
+    pods: { ...access.pods, ...(javaAuthorities.length > 0 && { javaAuthorities }) },
   };
 }
 
@@ -57,7 +57,7 @@ function commonAccess(request: StreamRequest, version: FlinkVersion, places: Pla
       ...stateClaims,
       ...claimsOf(request.path, places).filter(({ name }) => !stateClaims.some((claim) => claim.name === name)),
     ],
-    pods: { ...(identity ? { identity } : {}), ...(shared.length > 0 ? { shared } : {}) },
+    pods: { identity, ...(shared.length > 0 && { shared }) },
   };
 }
 

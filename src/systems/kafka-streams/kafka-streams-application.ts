@@ -49,7 +49,7 @@ export class KafkaStreamsApplication implements IStreamApplication {
     }
     const { applicationId } = this.options;
     return {
-      ...(applicationId === undefined ? {} : { group: checkedApplicationId(path, applicationId) }),
+      ...(applicationId !== undefined && { group: checkedApplicationId(path, applicationId) }),
       internalTopics: true,
       transactionSeconds: transactionSeconds(path, this.options),
     };

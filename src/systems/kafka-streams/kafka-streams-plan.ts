@@ -61,18 +61,18 @@ export function kafkaStreamsPlan(request: StreamRequest, options: KafkaStreamsOp
     namespaceName,
     system: SYSTEM,
     version: version.version,
-    ...(version.proven ? {} : { unproven: `${SYSTEM} ${version.minor}` }),
+    ...(!version.proven && { unproven: `${SYSTEM} ${version.minor}` }),
     promise,
     site,
     components: [metrics ? watchedComponent(component, request, metrics, agentSetup(component, request)) : component],
     groups: groups(work, timeouts),
-    ...(flows.length > 0 ? { flows } : {}),
+    ...(flows.length > 0 && { flows }),
     // With a readiness probe, all pods are unready during a rebalance, and drains must not evict them together.
     budgets: work.pods > 1 ? [{ components: [WORKER], maxUnavailable: 1, evictsUnready: !component.gate }] : [],
     endpoints: [],
     certificates: [],
     tasks: [],
-    ...(metrics ? { monitoring: monitoring(request, metrics, work) } : {}),
+    ...(metrics && { monitoring: monitoring(request, metrics, work) }),
     operations: OPERATIONS,
     changes: { 'recovery/provided': "remove 'commit.interval.ms' from config, or raise recoveryPoint" },
     acceptedRisks: request.acceptedRisks,
@@ -103,7 +103,7 @@ function worker(
     name: WORKER,
     life: ComponentLife.MEMBER,
     replicas: work.pods,
-    ...(request.suspended ? { suspended: true } : {}),
+    ...(request.suspended && { suspended: true }),
     image: checkedImage(path, 'image', options.image),
     ...commandOf(path, options),
     namePlaceholder: POD_PLACEHOLDER,
@@ -115,7 +115,7 @@ function worker(
       [CONFIG_VARIABLE]: `${FILES_PATH}/${CONFIG_FILE}`,
       [POD_VARIABLE]: POD_PLACEHOLDER,
     },
-    ...(secretEnvironment.length > 0 ? { secretVariables: secretEnvironment } : {}),
+    ...(secretEnvironment.length > 0 && { secretVariables: secretEnvironment }),
     settings,
     files: [
       { name: CONFIG_FILE, content: propertiesFile(settings) },
@@ -123,13 +123,13 @@ function worker(
       ...sourcesFile(server),
     ],
     ...(work.overZones ? withZone(request, options) : { filesPath: FILES_PATH }),
-    ...(work.stores > 0 ? { volumes: [stateVolume(path, options)] } : {}),
+    ...(work.stores > 0 && { volumes: [stateVolume(path, options)] }),
     restoresState: true,
     secrets: [...request.secrets, ...secretFiles(path, options)],
     configs: request.configs,
     farewell: farewell(timeouts),
     placement: placementOf(request, work),
-    ...(request.pods ? { pod: request.pods } : {}),
+    pod: request.pods,
   };
 }
 
@@ -198,7 +198,7 @@ function stateVolume(path: string, { volume = { size: Size.gibibytes(10) } }: Ka
     bytes,
     durable: true,
     retain: false,
-    ...(storageClass === undefined ? {} : { storageClass }),
+    storageClass,
   };
 }
 

@@ -37,7 +37,7 @@ export function podResources(path: string, options: KafkaStreamsOptions, { store
     });
   }
   const cpuMillis = requestedCpuMillis(declared, 1000 * threads);
-  return { cpuMillis, ...(cpuLimitMillis === undefined ? {} : { cpuLimitMillis }), memoryBytes, heapBytes };
+  return { cpuMillis, cpuLimitMillis, memoryBytes, heapBytes };
 }
 
 /** Returns the value of JAVA_TOOL_OPTIONS, which each Java process reads. A process that runs out of memory exits, so that it is restarted. */

@@ -28,8 +28,8 @@ export function probesOf(
   const alive = probe(path, http, 'livenessPath', 10, 12);
   return {
     ports: [{ name: PORT, number: http.port, audience: Audience.PEERS, peers: [WORKER] }],
-    ...(gate ? { gate } : {}),
-    ...(alive ? { alive } : {}),
+    gate,
+    alive,
     update: gate ? { order: UpdateOrder.SERIAL } : unwatched,
   };
 }

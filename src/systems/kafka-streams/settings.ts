@@ -43,8 +43,8 @@ export function settingsOf(path: string, derived: Derived, config: Record<string
     'isolation.level': 'read_committed',
     'client.id': POD,
     ...config,
-    ...(address === undefined ? {} : { 'application.server': `${POD}.${address}` }),
-    ...(server ? { ...server.clientSettings, 'replication.factor': String(server.copies) } : {}),
+    ...(address !== undefined && { 'application.server': `${POD}.${address}` }),
+    ...(server && { ...server.clientSettings, 'replication.factor': String(server.copies) }),
     ...PROVIDERS,
     'application.id': applicationId,
     'group.protocol': 'classic', // the protocol `streams` refuses static members, and ignores num.standby.replicas
@@ -52,14 +52,15 @@ export function settingsOf(path: string, derived: Derived, config: Record<string
     'main.consumer.session.timeout.ms': String(sessionMs),
     'num.stream.threads': String(work.threads),
     'num.standby.replicas': String(work.standbys),
-    ...(work.overZones
-      ? { 'client.tag.zone': `\${directory:${RUN_PATH}:zone}`, 'rack.aware.assignment.tags': 'zone' }
-      : {}),
+    ...(work.overZones && {
+      'client.tag.zone': `\${directory:${RUN_PATH}:zone}`,
+      'rack.aware.assignment.tags': 'zone',
+    }),
     // a folder below the mount point, because Kafka Streams changes its permissions, which only the owner may do
     'state.dir': `${work.stores > 0 ? STATE_PATH : '/tmp'}/stores`,
     'processing.guarantee': transactionMs === undefined ? 'at_least_once' : 'exactly_once_v2',
     [COMMIT_INTERVAL]: String(commitMs),
-    ...(transactionMs === undefined ? {} : { [TRANSACTION_TIMEOUT]: String(transactionMs) }),
+    ...(transactionMs !== undefined && { [TRANSACTION_TIMEOUT]: String(transactionMs) }),
   };
 }
 

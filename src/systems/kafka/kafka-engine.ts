@@ -34,6 +34,7 @@ import {
   Takeover,
   WorkloadPlan,
 } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 import { GIB } from '../../core/props/bytes';
 import { checkedImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
@@ -79,7 +80,7 @@ export class KafkaEngine implements IDataEngine {
     const settings = {
       ...commonSettings(),
       ...replicationSettings(derived),
-      ...(request.site.zones.length > 1 ? RACK_SETTINGS : {}),
+      ...(request.site.zones.length > 1 && RACK_SETTINGS),
       ...config,
     };
     const draining = this.draining(request, combined);
@@ -99,7 +100,7 @@ export class KafkaEngine implements IDataEngine {
       system: 'kafka',
       version: options.version.version,
       stateVersion: cluster.metadataVersion,
-      ...(options.version.proven ? {} : { unproven: `kafka ${options.version.minor}` }),
+      ...(!options.version.proven && { unproven: `kafka ${options.version.minor}` }),
       promise: request.promise,
       site: request.site,
       components: members
@@ -111,11 +112,11 @@ export class KafkaEngine implements IDataEngine {
       budgets: budgets(members),
       endpoints: endpoints(cluster.plaintext, options.externalAccess),
       certificates,
-      tasks: tasks.map((task) => ({ ...task, ...(request.pods ? { pod: request.pods } : {}) })),
+      tasks: tasks.map((task) => ({ ...task, ...withoutUndefined({ pod: request.pods }) })),
       spread: moving,
       commonFiles: BROKER,
-      ...(metrics ? { monitoring: monitoring(members, request, metrics) } : {}),
-      ...(builtinOptions.length > 0 ? { builtinOptions } : {}),
+      ...(metrics && { monitoring: monitoring(members, request, metrics) }),
+      ...(builtinOptions.length > 0 && { builtinOptions }),
       operations: OPERATIONS,
       acceptedRisks: request.acceptedRisks,
       conflicts: replicationConflicts(derived, request.promise, request.replicas, config, {
@@ -151,7 +152,7 @@ export class KafkaEngine implements IDataEngine {
       plaintext: options.plaintext ?? false,
       superUsers: certificates.map((c) => this.superUser(c)),
       bootstrapControllers: memberAddresses(request, quorum, voters, QUORUM.number),
-      ...(options.externalAccess ? { external: options.externalAccess } : {}),
+      external: options.externalAccess,
     };
   }
 
@@ -348,7 +349,7 @@ function groups(members: Member[], replication: Replication, request: PlanReques
       acknowledgedBy: replication.minInSync,
       electsStale: replication.unclean,
       ...overZones,
-      ...(request.replicas < 3 ? { moreBy: 'write replicas: 3' } : {}),
+      ...(request.replicas < 3 && { moreBy: 'write replicas: 3' }),
     },
   ];
 }

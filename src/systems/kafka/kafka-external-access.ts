@@ -133,9 +133,9 @@ export class KafkaExternalAccess {
     const exposure = {
       by: ExposedBy.LOAD_BALANCER,
       ...common(path, options),
-      ...(internet ? { internet } : {}),
-      ...(allowedSourceRanges ? { sourceRanges: allowedSourceRanges } : {}),
-      ...(loadBalancerClass === undefined ? {} : { loadBalancerClass }),
+      ...(internet && { internet }),
+      sourceRanges: allowedSourceRanges,
+      loadBalancerClass,
     };
     return new KafkaExternalAccess(
       asksPassword(path, options),
@@ -170,7 +170,7 @@ export class KafkaExternalAccess {
       asksPassword(path, options),
       { ...exposure, ...publish, host: bootstrapHost, nodePort: firstNodePort },
       // a name must only be published once
-      { ...exposure, ...(brokerHost === bootstrapHost ? {} : publish), host: brokerHost, nodePort: firstNodePort + 1 },
+      { ...exposure, ...(brokerHost !== bootstrapHost && publish), host: brokerHost, nodePort: firstNodePort + 1 },
     );
   }
 
@@ -241,7 +241,7 @@ function common(
       });
     }
   }
-  return { ...(externalDns ? { publishHost: true } : {}), ...(annotations ? { annotations: { ...annotations } } : {}) };
+  return { ...(externalDns && { publishHost: true }), ...(annotations && { annotations: { ...annotations } }) };
 }
 
 function asksPassword(

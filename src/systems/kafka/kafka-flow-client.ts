@@ -7,6 +7,7 @@ import { FlowServer } from '../../core/flow/flow-server';
 import { shaded } from '../../core/flow/shaded';
 import { refuse } from '../../core/guarantees/message';
 import { SecretMountPlan } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 import { propertiesFile } from '../../core/props/properties-file';
 import { ClientSecrets } from '../../workloads/cluster/clients/secret-copies';
 
@@ -104,7 +105,7 @@ export class KafkaFlowClient extends Construct {
         change: `write Sink.transactional(topic, { timeout: Duration.seconds(${Math.max(told.transactionSeconds, transactionSeconds)}) }) for each of them`,
       });
     }
-    this.produces = { ...told, ...(transactionSeconds === undefined ? {} : { transactionSeconds }) };
+    this.produces = { ...told, ...withoutUndefined({ transactionSeconds }) };
   };
 
   /** Adds the files of a role. They are written at synthesis, when all sinks are declared. */
@@ -122,7 +123,7 @@ export class KafkaFlowClient extends Construct {
     const seconds = this.produces?.transactionSeconds;
     return {
       ...this.home.properties,
-      ...(seconds === undefined ? {} : { 'transaction.timeout.ms': String(seconds * 1000) }),
+      ...(seconds !== undefined && { 'transaction.timeout.ms': String(seconds * 1000) }),
     };
   }
 }

@@ -5,6 +5,7 @@ import { ISink, ISource } from '../../core/flow';
 import { FlowClient, FlowConnection, SinkUse } from '../../core/flow/flow-client';
 import { refuse } from '../../core/guarantees/message';
 import { ContentPlan, Delivery, FlowDirection, FlowEnd, UpstreamPlan } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 import { required } from '../../core/props/values';
 import { PasswordGrantOptions } from '../../workloads/cluster/clients/grant-options';
 
@@ -111,12 +112,12 @@ export class KafkaTopic implements ISource, ISink {
     const { common, user, tellConsumer, group } = this.home.clientOf(client);
     tellConsumer(this.topicName, this.options.partitions);
     user?.allowConsume(this.topicName, group);
-    const flow = {
+    const flow = withoutUndefined({
       name: this.flowName,
       direction: FlowDirection.IN,
       end: FlowEnd.REPLAYABLE,
-      ...(this._upstream && { upstream: this._upstream }),
-    };
+      upstream: this._upstream,
+    });
     return { flow, pieces: this.options.partitions, ...common };
   }
 
@@ -139,7 +140,7 @@ export class KafkaTopic implements ISource, ISink {
       name: this.topicName,
       pieces,
       copies: this.replicationFactor,
-      ...(settings && Object.keys(settings).length > 0 ? { settings } : {}),
+      ...(settings && Object.keys(settings).length > 0 && { settings }),
     };
   }
 

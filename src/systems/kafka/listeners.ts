@@ -52,7 +52,7 @@ export function brokerPorts(plaintext: boolean, external?: KafkaExternalAccess):
     name: l.port,
     number: l.number,
     audience: AUDIENCES[l.port] ?? Audience.CLIENTS,
-    ...(l.port === INTERNAL.port ? { peers: [BROKER] } : {}),
+    ...(l.port === INTERNAL.port && { peers: [BROKER] }),
   }));
 }
 

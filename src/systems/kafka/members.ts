@@ -116,8 +116,8 @@ export function component(cluster: Cluster, member: Member): ComponentPlan {
       ].map(script),
     ],
     prepare: {
-      ...(zones ? { zones: request.site.zones } : {}),
-      ...(controller ? { founderVolume: 'data', joinedFiles: METADATA_LOG } : {}),
+      ...(zones && { zones: request.site.zones }),
+      ...(controller && { founderVolume: 'data', joinedFiles: METADATA_LOG }),
     },
     runPath: RUN_PATH,
     temporaryBytes: MEMBER_TEMPORARY,
@@ -138,9 +138,9 @@ export function component(cluster: Cluster, member: Member): ComponentPlan {
     farewell: { command: ['bash', `${RUN_PATH}/files/stop.sh`], ...stop },
     placement: memberPlacement(request.promise, request.site, member.replicas),
     update: { order: UpdateOrder.SERIAL, settleSeconds: 10 },
-    ...(member.draining?.length ? { draining: member.draining } : {}),
-    ...(request.drainsFirst ? { drainsFirst: true } : {}),
-    ...(request.pods ? { pod: request.pods } : {}),
+    ...(member.draining?.length && { draining: member.draining }),
+    ...(request.drainsFirst && { drainsFirst: true }),
+    pod: request.pods,
   };
 }
 
@@ -153,7 +153,7 @@ function serverProperties(
   return {
     ...(broker ? { name: 'server.properties' } : { name: 'controller.properties', formerName: 'server.properties' }),
     content: propertiesFile({
-      ...(broker && member.replicas === 1 ? ALONE : {}),
+      ...(broker && member.replicas === 1 && ALONE),
       ...fileSettings(ofRoles(member)),
       ...addressSettings(member.roles, voters, plaintext, superUsers, broker ? external : undefined),
     }),
@@ -177,14 +177,14 @@ function environment(cluster: Cluster, member: Member, waitSeconds: number): Rec
   ];
   return {
     ADVERTISED: advertised.map((l) => `${l.name}:${l.number}`).join(' '),
-    ...(broker ? { BROKER_PORT: String(INTERNAL.number) } : {}),
-    ...(controller ? { CONTROLLER_PORT: String(QUORUM.number), FOUNDING_DIR: `${DATA_PATH}/founding` } : {}),
+    ...(broker && { BROKER_PORT: String(INTERNAL.number) }),
+    ...(controller && { CONTROLLER_PORT: String(QUORUM.number), FOUNDING_DIR: `${DATA_PATH}/founding` }),
     CLUSTER_ID: cluster.clusterId,
-    ...(broker && cluster.external ? externalAddress(cluster.external) : {}),
+    ...(broker && cluster.external && externalAddress(cluster.external)),
     HEADLESS: dnsName(request.site, headlessName(request, member.name)),
     KAFKA_HEAP_OPTS: heapOptions(member.resources),
     NODE_ID_OFFSET: String(member.name === CONTROLLER ? CONTROLLER_ID_OFFSET : BROKER_ID_OFFSET),
-    ...(waitSeconds === BROKER_STOP.waitSeconds ? {} : { STOP_WAIT_SECONDS: String(waitSeconds) }),
+    ...(waitSeconds !== BROKER_STOP.waitSeconds && { STOP_WAIT_SECONDS: String(waitSeconds) }),
     TLS: String(!plaintext),
   };
 }

@@ -35,7 +35,7 @@ export function memberResources(
   const heapBytes = heap ? heap.toKibibytes() * 1024 : halfOf(memoryBytes, MOST_HEAP);
   return {
     cpuMillis: requestedCpuMillis(request, defaults.cpuMillis),
-    ...(request.cpuLimitMillis === undefined ? {} : { cpuLimitMillis: request.cpuLimitMillis }),
+    cpuLimitMillis: request.cpuLimitMillis,
     memoryBytes,
     heapBytes,
     usesPageCache: true,

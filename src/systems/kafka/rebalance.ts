@@ -30,7 +30,7 @@ export function spread(path: string, options: KafkaRebalanceOptions = {}): Sprea
   return {
     bytesPerSecond,
     piecesAtOnce: partitionsAtOnce,
-    ...(options.bytesPerSecond === undefined ? { bytesPerSecondIsDefault: true } : {}),
+    ...(options.bytesPerSecond === undefined && { bytesPerSecondIsDefault: true }),
   };
 }
 
@@ -48,9 +48,9 @@ export function rebalanceTask(
     Duty.SPREAD,
     {
       BROKERS: ids.filter((id) => !draining.includes(id)).join(' '),
-      ...(draining.length > 0 ? { DRAINING: draining.join(' ') } : {}),
-      ...(piecesAtOnce === PARTITIONS_AT_ONCE ? {} : { MOVES: String(piecesAtOnce) }),
-      ...(bytesPerSecond === BYTES_PER_SECOND ? {} : { THROTTLE: String(bytesPerSecond) }),
+      ...(draining.length > 0 && { DRAINING: draining.join(' ') }),
+      ...(piecesAtOnce !== PARTITIONS_AT_ONCE && { MOVES: String(piecesAtOnce) }),
+      ...(bytesPerSecond !== BYTES_PER_SECOND && { THROTTLE: String(bytesPerSecond) }),
     },
     [script('rebalance.awk')],
   );

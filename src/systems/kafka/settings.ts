@@ -86,12 +86,12 @@ export function addressSettings(
     'process.roles': roles.join(','),
     'controller.quorum.bootstrap.servers': bootstrapControllers.join(','),
     // a controller with an empty disk has a new directory ID, and Kafka replaces its old entry automatically (KIP-1186)
-    ...(controller ? { 'controller.quorum.auto.join.enable': 'true' } : {}),
+    ...(controller && { 'controller.quorum.auto.join.enable': 'true' }),
     'controller.listener.names': QUORUM.name,
     'listeners': own.map((l) => `${l.name}://:${l.number}`).join(','),
     'listener.security.protocol.map': spoken.map((l) => `${l.name}:${l.protocol}`).join(','),
-    ...(broker ? { 'inter.broker.listener.name': INTERNAL.name } : {}),
-    ...(plaintext ? {} : securitySettings(own, superUsers)),
+    ...(broker && { 'inter.broker.listener.name': INTERNAL.name }),
+    ...(!plaintext && securitySettings(own, superUsers)),
   };
 }
 

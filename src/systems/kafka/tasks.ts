@@ -126,14 +126,14 @@ export function usersTask(home: TaskHome, users: KafkaUser[], revoked: string[])
       ),
       PRINCIPALS: lines(users.map((u) => u.principal)),
       SCRAM_USERS: lines(withPassword.map((u) => u.userName)),
-      ...(revoked.length === 0 ? {} : { REVOKED: lines(revoked) }),
+      ...(revoked.length > 0 && { REVOKED: lines(revoked) }),
     },
     withPassword.map((u) => ({
       name: `user-${u.userName}`.slice(0, 63),
       secretName: u.secretName,
       path: `/etc/kafka/users/${u.userName}`,
       // a Secret that the user provides may be missing, which must not prevent the Job from running its other tasks
-      ...(u.authentication.secretName === undefined ? {} : { optional: true }),
+      ...(u.authentication.secretName !== undefined && { optional: true }),
     })),
   );
 }

@@ -34,6 +34,6 @@ export function monitoring(members: Member[], request: PlanRequest, metrics: Met
     scrape: metrics.scrape,
     exporterRules: exporterRules(clusterOf(request)).content,
     alerts: alerts(watched, metrics.runbooks),
-    ...(metrics.dashboard ? { dashboard: dashboard(watched) } : {}),
+    ...(metrics.dashboard && { dashboard: dashboard(watched) }),
   };
 }

@@ -62,7 +62,7 @@ export function pooler(request: PlanRequest, options: PostgresPoolerOptions, ser
     gate: { command: ['pg_isready'], everySeconds: 10, timeoutSeconds: 5 },
     placement: memberPlacement(promise, site, replicas),
     update: { order: UpdateOrder.SERIAL },
-    ...(pods && { pod: pods }),
+    pod: pods,
   };
 }
 

@@ -173,7 +173,7 @@ export class PostgresCluster extends DataCluster {
     this._addContent(() => ({
       name,
       owner: database.ownerRole,
-      ...(extensions && { extensions }),
+      extensions,
       ...(locale && { settings: { locale } }),
     }));
     return database;

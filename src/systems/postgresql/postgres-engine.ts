@@ -16,6 +16,7 @@ import { PostgresSite } from './sites/postgres-sites';
 import { monitoring } from './watching';
 import { refuse } from '../../core/guarantees/message';
 import { CertificatePlan, Credentials, EndpointRole, RoleTold, TaskPlan, WorkloadPlan } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 import { required } from '../../core/props/values';
 import { fullNames } from '../../render/builtin/names';
 import { restorePlan } from '../../workloads/cluster/backups';
@@ -64,7 +65,7 @@ export class PostgresEngine implements IDataEngine {
   private withDrill(request: BackupRequest, plan: WorkloadPlan): WorkloadPlan {
     const tasks = drillTasks(request, plan, this.options.backup?.drill).map((task) => ({
       ...task,
-      ...(request.pods && { pod: request.pods }),
+      ...withoutUndefined({ pod: request.pods }),
     }));
     this.drill = this.includes.setup ? undefined : tasks.find(({ name }) => name === DRILL);
     return { ...plan, tasks: [...plan.tasks, ...tasks.filter((task) => task !== this.drill)] };
@@ -93,7 +94,7 @@ export class PostgresEngine implements IDataEngine {
         ? [backupTask, findBackupTask].map((task) => task(request, plan, plan.backup!, initializeAgain))
         : []),
     ];
-    return { ...plan, tasks: tasks.map((task) => ({ ...task, ...(request.pods && { pod: request.pods }) })) };
+    return { ...plan, tasks: tasks.map((task) => ({ ...task, ...withoutUndefined({ pod: request.pods }) })) };
   }
 
   private withOperator(request: PlanRequest, common: WorkloadPlan): WorkloadPlan {
@@ -129,7 +130,7 @@ function commonPlan(request: PlanRequest, options: PostgresOptions): WorkloadPla
     namespaceName: request.namespaceName,
     system: SYSTEM,
     version: version.version,
-    ...(version.proven ? {} : { unproven: `${SYSTEM} ${version.major}` }),
+    ...(!version.proven && { unproven: `${SYSTEM} ${version.major}` }),
     promise: request.promise,
     site: request.site,
     components: [server(request, options)],
@@ -152,8 +153,8 @@ function commonPlan(request: PlanRequest, options: PostgresOptions): WorkloadPla
       ...(hasSuperuserCertificate(request) ? [ownCertificate(request, SUPERUSER, [])] : []),
     ],
     tasks: [],
-    ...(backup && { backup }),
-    ...(restore && { restore }),
+    backup,
+    restore,
     changes: {
       ...fixes(request, backup !== undefined).byRule,
       ...(options.acceptsPlaintext && { 'security/encrypted': 'remove acceptsPlaintext' }),

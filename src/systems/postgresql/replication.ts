@@ -16,12 +16,10 @@ export function fixes(request: PlanRequest, hasBackup = false): { operator: stri
   return {
     operator,
     byRule: {
-      ...(replicas === 1 ? { 'availability/single-point': `write ${ONE_INSTANCE}, or ${three}` } : {}),
+      ...(replicas === 1 && { 'availability/single-point': `write ${ONE_INSTANCE}, or ${three}` }),
       'replication/copies':
         'use three zones with 3, 5 or more replicas, so that a zone has less than half of them, or write keepsAcknowledgedWrites: false',
-      ...(hasBackup
-        ? {}
-        : { 'recovery/provided': "write backup: { store: ObjectStore.s3({ bucket: 'shop-backups' }) }" }),
+      ...(!hasBackup && { 'recovery/provided': "write backup: { store: ObjectStore.s3({ bucket: 'shop-backups' }) }" }),
     },
   };
 }

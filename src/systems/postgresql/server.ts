@@ -65,7 +65,7 @@ export function server(request: PlanRequest, options: PostgresOptions): Componen
     farewell: { waitSeconds: 0, stopSeconds: STOP_SECONDS, graceSeconds: STOP_SECONDS },
     placement: memberPlacement(promise, site, replicas),
     update: { order: UpdateOrder.SERIAL },
-    ...(pods && { pod: pods }),
+    pod: pods,
   };
 }
 

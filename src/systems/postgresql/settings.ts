@@ -33,8 +33,8 @@ export function settings(
     max_slot_wal_keep_size: `${Math.floor(disk / 4)}MB`,
     // A query whose sort is larger fails, instead of filling the volume. The limit applies to each process.
     temp_file_limit: `${Math.floor(disk / 4)}MB`,
-    ...(operated ? { wal_keep_size: `${between(32, disk / 16, 512)}MB` } : {}),
-    ...(operated && backup ? { archive_timeout: `${archiveSeconds(request.promise)}s` } : {}),
+    ...(operated && { wal_keep_size: `${between(32, disk / 16, 512)}MB` }),
+    ...(operated && backup && { archive_timeout: `${archiveSeconds(request.promise)}s` }),
     ...config,
   };
 }

@@ -70,8 +70,8 @@ function primaryTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
     environment: {
       ...login.environment,
       ...replacing.environment,
-      ...(databases.length > 0 ? { DATABASES: databases.map(({ databaseName }) => databaseName).join(' ') } : {}),
-      ...(generated.length > 0 ? { GENERATED: generated.join(' ') } : {}),
+      ...(databases.length > 0 && { DATABASES: databases.map(({ databaseName }) => databaseName).join(' ') }),
+      ...(generated.length > 0 && { GENERATED: generated.join(' ') }),
       ...(operated
         ? { CLUSTER: plan.name, ...(plan.restore && { RESTORE: contentHash([plan.restore, plan.backup?.store], 10) }) }
         : { INITIALIZED: initializedSecret(plan.name, initializeAgain), NEWEST_BACKUP: newestBackupMap(plan.name) }),

@@ -20,7 +20,7 @@ export function monitoring(plan: WorkloadPlan, metrics: MetricsRequest, operated
     collectorNamespace,
     scrape,
     alerts: withRunbooks(alerts, runbooks ?? RUNBOOKS),
-    ...(runbooks !== undefined && { runbooks }),
+    runbooks,
     ...(metrics.dashboard && { dashboard: dashboard(plan) }),
   };
 }

@@ -40,8 +40,8 @@ export function batchPlan(request: BatchRequest, application: Application): Work
       monitoring: batchMonitoring(request),
       driver: {
         life: ComponentLife.RUN_TO_COMPLETION,
-        update: { order: UpdateOrder.REPLACE, ...(schedule ? {} : { asks: TO_CHANGE }) },
-        finish: { doneWhen: DoneWhen.ANY, attempts, deadlineSeconds, suspended, schedule, ...(after ? { after } : {}) },
+        update: { order: UpdateOrder.REPLACE, ...(!schedule && { asks: TO_CHANGE }) },
+        finish: { doneWhen: DoneWhen.ANY, attempts, deadlineSeconds, suspended, schedule, after },
         podVariables: { RUN_ID: PodFact.JOB },
         pod: { ...pods, annotations: { ...KEPT, ...pods?.annotations } },
       },

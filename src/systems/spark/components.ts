@@ -107,14 +107,14 @@ export function sparkPlan(work: Work, application: Application): Omit<WorkloadPl
     ...kmsSettings(path, places),
     ...config,
     ...FIXED_SETTINGS,
-    ...(monitoring ? METRICS_SETTINGS : {}),
+    ...(monitoring && METRICS_SETTINGS),
     ...driver.settings,
     ...executor.settings,
     ...executorSettings(work.executors, work.maxExecutors, cores, {
       ...executor.resources,
       cpuLimitMillis: cpuLimitOf(site, executor.resources),
     }),
-    ...(logs.length > 0 ? { 'spark.eventLog.dir': uriOf(logs[0]), 'spark.eventLog.enabled': 'true' } : {}),
+    ...(logs.length > 0 && { 'spark.eventLog.dir': uriOf(logs[0]), 'spark.eventLog.enabled': 'true' }),
     ...work.settings,
   };
   const start = startOf({ name, namespaceName, image, program, settings, scheduled: !!work.schedule });
@@ -130,7 +130,7 @@ export function sparkPlan(work: Work, application: Application): Omit<WorkloadPl
     configs: work.configs,
     identity,
     stores: objects,
-    ...(javaAuthorities.length > 0 ? { javaAuthorities } : {}),
+    ...(javaAuthorities.length > 0 && { javaAuthorities }),
   };
   const components: ComponentPlan[] = [
     {
@@ -172,7 +172,7 @@ export function sparkPlan(work: Work, application: Application): Omit<WorkloadPl
     namespaceName,
     system: 'spark',
     version: version.version,
-    ...(version.proven ? {} : { unproven: `spark ${version.minor}` }),
+    ...(!version.proven && { unproven: `spark ${version.minor}` }),
     site,
     // the driver is last, so that the objects of its executors are applied before it starts
     components: components.reverse(),
@@ -183,7 +183,7 @@ export function sparkPlan(work: Work, application: Application): Omit<WorkloadPl
     endpoints: [],
     certificates: [],
     tasks: [],
-    ...(monitoring ? { monitoring } : {}),
+    monitoring,
     acceptedRisks,
     conflicts: [],
   };

@@ -70,6 +70,6 @@ export function memorySettings(
   return {
     [`spark.${role}.memory`]: `${heap}m`,
     [`spark.${role}.memoryOverhead`]: `${overhead}m`,
-    ...(offHeap > 0 ? { 'spark.memory.offHeap.enabled': 'true', 'spark.memory.offHeap.size': `${offHeap}m` } : {}),
+    ...(offHeap > 0 && { 'spark.memory.offHeap.enabled': 'true', 'spark.memory.offHeap.size': `${offHeap}m` }),
   };
 }

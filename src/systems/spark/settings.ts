@@ -16,7 +16,7 @@ export function defaultSettings(version: SparkVersion, graceSeconds: number): Se
     'spark.authenticate': 'true',
     'spark.network.crypto.enabled': 'true',
     // the default cipher does not detect changed messages
-    ...(version._isAtLeast(4, 3) ? { 'spark.network.crypto.cipher': 'AES/GCM/NoPadding' } : {}),
+    ...(version._isAtLeast(4, 3) && { 'spark.network.crypto.cipher': 'AES/GCM/NoPadding' }),
     // an executor that is evicted ends its tasks, and moves its shuffle data and cached blocks to the others
     'spark.decommission.enabled': 'true',
     'spark.storage.decommission.enabled': 'true',
@@ -25,13 +25,11 @@ export function defaultSettings(version: SparkVersion, graceSeconds: number): Se
     // a JVM can outlive its OutOfMemoryError, and then no other driver starts
     'spark.driver.defaultJavaOptions': '-XX:+ExitOnOutOfMemoryError',
     // otherwise any thread that is no daemon keeps the driver running after the program has ended or failed
-    ...(version._isAtLeast(4, 1) ? { 'spark.submit.callSystemExitOnMainExit': 'true' } : {}),
+    ...(version._isAtLeast(4, 1) && { 'spark.submit.callSystemExitOnMainExit': 'true' }),
     // otherwise an executor that has ended counts as running while its sidecar runs; it is the default of Spark 4
-    ...(version._isAtLeast(4, 0) ? {} : { 'spark.kubernetes.executor.checkAllContainers': 'true' }),
+    ...(!version._isAtLeast(4, 0) && { 'spark.kubernetes.executor.checkAllContainers': 'true' }),
     // it replaces the value in the pod template
-    ...(version._isAtLeast(4, 1)
-      ? { 'spark.kubernetes.executor.terminationGracePeriodSeconds': `${graceSeconds}s` }
-      : {}),
+    ...(version._isAtLeast(4, 1) && { 'spark.kubernetes.executor.terminationGracePeriodSeconds': `${graceSeconds}s` }),
   };
 }
 
@@ -61,8 +59,8 @@ export function executorSettings(
           'spark.dynamicAllocation.shuffleTracking.enabled': 'true',
         }),
     'spark.executor.cores': String(cores),
-    ...(cpuMillis === 1000 * cores ? {} : { 'spark.kubernetes.executor.request.cores': `${cpuMillis}m` }),
-    ...(cpuLimitMillis === undefined ? {} : { 'spark.kubernetes.executor.limit.cores': `${cpuLimitMillis}m` }),
+    ...(cpuMillis !== 1000 * cores && { 'spark.kubernetes.executor.request.cores': `${cpuMillis}m` }),
+    ...(cpuLimitMillis !== undefined && { 'spark.kubernetes.executor.limit.cores': `${cpuLimitMillis}m` }),
   };
 }
 

@@ -90,7 +90,7 @@ function applicationOf(path: string, options: SparkOptions, archive: string, ent
   }
   const program = {
     archive,
-    ...(entry === undefined ? {} : { entry }),
+    entry,
     arguments: checkedArguments(path, options.arguments ?? []),
   };
   return { options, program, python: entry === undefined };

@@ -1,6 +1,7 @@
 import { SparkVersion } from './spark-version';
 import { refuse, warn } from '../../core/guarantees/message';
 import { ObjectStoreKind, ObjectStoreRequest, SitePlan } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 import { agree } from '../../core/store/access';
 import { hadoopKmsSettings } from '../../core/store/encryption';
 import { Place } from '../../core/store/places';
@@ -110,11 +111,11 @@ function s3Settings(version: SparkVersion, { endpoint, region, keys }: ObjectSto
   const providers = version._isAtLeast(4, 0)
     ? 'software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider'
     : 'com.amazonaws.auth.DefaultAWSCredentialsProviderChain';
-  return {
-    ...(keys ? {} : { [PROVIDERS]: providers }),
-    ...(endpoint === undefined ? {} : { endpoint, 'endpoint.region': 'us-east-1', 'path.style.access': 'true' }),
-    ...(region === undefined ? {} : { 'endpoint.region': region }),
-  };
+  return withoutUndefined({
+    ...(!keys && { [PROVIDERS]: providers }),
+    ...(endpoint !== undefined && { endpoint, 'endpoint.region': 'us-east-1', 'path.style.access': 'true' }),
+    'endpoint.region': region,
+  });
 }
 
 /** The webhook of AKS workload identity sets these variables in the pods, and Hadoop replaces the references. */

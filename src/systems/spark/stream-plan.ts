@@ -57,7 +57,7 @@ export function streamPlan(request: StreamRequest, application: Application): Wo
         life: ComponentLife.MEMBER,
         update: { order: UpdateOrder.SERIAL },
         // Kubernetes deletes the executors with their driver
-        ...(request.suspended ? { suspended: true } : {}),
+        ...(request.suspended && { suspended: true }),
         environment: { CHECKPOINT_DIR: location, CHECKPOINT_EVERY_SECONDS: String(checkpointSeconds) },
       },
     },

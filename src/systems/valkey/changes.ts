@@ -62,7 +62,7 @@ const renamedCaches: CompareSystems = (previous, next) => {
   return previous
     .filter((system) => !sameSystem(system, next) && declared(system)?.settings.get('appendonly') === 'no')
     .map(({ name, namespace }) => ({
-      ...(namespace === undefined ? {} : { namespace }),
+      namespace,
       kind: 'ValkeyCluster',
       name,
       path: ['keys'],

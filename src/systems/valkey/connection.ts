@@ -1,4 +1,5 @@
 import { SERVER_PORT } from './identity';
+import { withoutUndefined } from '../../core/plan/absent';
 import { UrlDialect } from '../../workloads/cluster/clients/grant-options';
 import { Connection } from '../../workloads/cluster/clients/grant-values';
 import { authority } from '../../workloads/cluster/clients/url';
@@ -21,13 +22,13 @@ export function connection(login: Login, dialect: UrlDialect): Connection {
   const { host, userName, database, caFile, plaintext } = login;
   const port = String(SERVER_PORT);
   return {
-    variables: {
+    variables: withoutUndefined({
       VALKEY_HOST: host,
       VALKEY_PORT: port,
-      ...(userName === undefined ? {} : { VALKEY_USERNAME: userName }),
+      VALKEY_USERNAME: userName,
       VALKEY_PASSWORD: { secretKey: 'password' },
-      ...(plaintext ? {} : { VALKEY_CA_FILE: caFile }),
-    },
+      ...(!plaintext && { VALKEY_CA_FILE: caFile }),
+    }),
     values: {
       host,
       port,

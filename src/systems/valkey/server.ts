@@ -93,7 +93,7 @@ export function serverComponent(
     replicas,
     image: images.server,
     command: run('server.sh'),
-    ...(replicas > 1 ? { companions: companions(images) } : {}),
+    ...(replicas > 1 && { companions: companions(images) }),
     user: VALKEY_USER,
     resources: { cpuMillis: requestedCpuMillis(resources, 250), cpuLimitMillis: resources.cpuLimitMillis, memoryBytes },
     ports: ports(replicas),
@@ -119,6 +119,6 @@ export function serverComponent(
     placement: memberPlacement(request.promise, request.site, replicas),
     update: { order: UpdateOrder.SERIAL },
     fullCopies: true,
-    ...(request.pods ? { pod: request.pods } : {}),
+    pod: request.pods,
   };
 }

@@ -14,6 +14,7 @@ import { ValkeyEviction, ValkeyOptions } from './valkey-options';
 import { monitoring } from './watching';
 import { refuse } from '../../core/guarantees/message';
 import { Credentials, EndpointPlan, EndpointRole, RoleTold, WorkloadPlan } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 import { MIB } from '../../core/props/bytes';
 import { required, shown } from '../../core/props/values';
 import { fullNames } from '../../render/builtin/names';
@@ -77,7 +78,7 @@ export class ValkeyEngine implements IDataEngine {
       namespaceName,
       system: SYSTEM,
       version: version.version,
-      ...(version.proven ? {} : { unproven: `valkey ${version.minor}` }),
+      ...(!version.proven && { unproven: `valkey ${version.minor}` }),
       promise: request.promise,
       site,
       components: [acceptsPlaintext ? withPlaintextPort(server) : server],
@@ -109,7 +110,7 @@ export class ValkeyEngine implements IDataEngine {
           ]),
       ...backupTasks(storing, common, images, options),
     ];
-    const plan = { ...common, tasks: tasks.map((task) => ({ ...task, ...(request.pods && { pod: request.pods }) })) };
+    const plan = { ...common, tasks: tasks.map((task) => ({ ...task, ...withoutUndefined({ pod: request.pods }) })) };
     return metrics ? { ...plan, monitoring: monitoring(plan, metrics, eviction) } : plan;
   }
 }
@@ -128,7 +129,7 @@ function endpoints({ acceptsPlaintext, acceptsPasswordOnly }: ValkeyOptions): En
       name: 'primary',
       port: CLIENT_PORT_NAME,
       encrypted: true,
-      ...(acceptsPasswordOnly ? { passwordOnly: true } : {}),
+      ...(acceptsPasswordOnly && { passwordOnly: true }),
     },
     ...(acceptsPlaintext ? [{ ...common, name: PLAIN, suffix: PLAIN, port: PLAIN, encrypted: false }] : []),
   ];

@@ -13,6 +13,7 @@ import { conflictsOf } from './conflicts';
 import { nameOf, requestOf } from './request';
 import { connect, joined } from '../../core/flow/connect';
 import { Delivery, MechanismPlan, SitePlan, WorkloadPlan } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 import { withDefaults } from '../../core/platform/defaults';
 import { Platform } from '../../core/platform/platform';
 import { namespaceOf } from '../../core/props/construct';
@@ -119,9 +120,7 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
     if (props.decision !== undefined) {
       const { schedule, maxExecutors, deadline, metrics } = props;
       const features = { schedule, autoscaling: maxExecutors, queue, deadline, metrics, ...after };
-      const needs = Object.entries(features)
-        .filter(([, value]) => value !== undefined)
-        .map(([feature]) => feature);
+      const needs = Object.keys(withoutUndefined(features));
       declareDecision(this, props.decision, { kind: 'batch', plan, operator: props.operator, needs });
     }
   }

@@ -46,20 +46,16 @@ export function requestOf(found: Found, props: BatchJobProps): BatchRequest {
     ...found,
     ...(schedule ? { schedule } : { run }),
     executors,
-    ...(maxExecutors === undefined
-      ? {}
-      : { maxExecutors: wholeNumber(path, 'maxExecutors', maxExecutors, executors + 1) }),
+    ...(maxExecutors !== undefined && { maxExecutors: wholeNumber(path, 'maxExecutors', maxExecutors, executors + 1) }),
     attempts: wholeNumber(path, 'attempts', attempts, 0),
-    ...(deadline === undefined
-      ? {}
-      : { deadlineSeconds: wholeSeconds(path, 'deadline', deadline, 'Duration.hours(2)') }),
-    ...(recoveryPoint === undefined
-      ? {}
-      : { recoveryPointSeconds: wholeSeconds(path, 'guarantees.recoveryPoint', recoveryPoint, 'Duration.hours(2)') }),
-    ...(delivery === undefined ? {} : { delivery }),
+    ...(deadline !== undefined && { deadlineSeconds: wholeSeconds(path, 'deadline', deadline, 'Duration.hours(2)') }),
+    ...(recoveryPoint !== undefined && {
+      recoveryPointSeconds: wholeSeconds(path, 'guarantees.recoveryPoint', recoveryPoint, 'Duration.hours(2)'),
+    }),
+    delivery,
     suspended,
-    ...(metrics ? { metrics: required(path, 'metrics', metrics, 'toRequest', 'Metrics.ofSystem()').toRequest() } : {}),
-    ...(props.pods ? { pods: checkedPods(path, props.pods) } : {}),
+    ...(metrics && { metrics: required(path, 'metrics', metrics, 'toRequest', 'Metrics.ofSystem()').toRequest() }),
+    ...(props.pods && { pods: checkedPods(path, props.pods) }),
     acceptedRisks: acceptedRisks(path, props.acceptedRisks),
   };
 }

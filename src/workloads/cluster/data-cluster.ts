@@ -117,9 +117,9 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
       pods: checkedPods(path, props.pods),
       imageRegistry: registryOf(path, props.imageRegistry),
       secretNames: certificates._secrets,
-      ...(metrics ? { metrics } : {}),
-      ...(mechanism.claimPrefix ? { claimPrefix: mechanism.claimPrefix(this.clusterName) } : {}),
-      ...(props.operator ? { operatorName: props.operator.operatorName } : {}),
+      metrics,
+      ...(mechanism.claimPrefix && { claimPrefix: mechanism.claimPrefix(this.clusterName) }),
+      ...(props.operator && { operatorName: props.operator.operatorName }),
       drainsFirst: props.guards?.scaleIn ?? false,
       acceptedRisks: acceptedRisks(path, props.acceptedRisks),
     });

@@ -5,6 +5,7 @@ import { BackupRequest, storeClient } from './rclone';
 import { inlined, sharedScript } from './scripts';
 import { refuse } from '../../core/guarantees/message';
 import { BackupPlan, FilePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 import { MIB } from '../../core/props/bytes';
 import { longestInterval } from '../../core/props/schedule';
 import { required, shown } from '../../core/props/values';
@@ -68,8 +69,8 @@ export function withDrill(
     drill: {
       schedule,
       store: options.store === undefined ? backup.store : storeOf(path, 'backup.drill.store', options.store),
-      ...(check !== undefined && { check }),
-      volume: { name: DRILL, path: '/drill', durable, bytes, ...(storageClass !== undefined && { storageClass }) },
+      check,
+      volume: { name: DRILL, path: '/drill', durable, bytes, storageClass },
       // A slow restore should end and report its duration.
       deadlineSeconds: Math.max(4 * HOUR, 4 * backup.restoresSeconds),
     },
@@ -120,7 +121,7 @@ export function drillTask(
     fatalExitCodes: [GUARANTEE_MISSED],
     image: server.image,
     user: server.user,
-    ...(server.userName !== undefined && { userName: server.userName }),
+    userName: server.userName,
     command: [
       'bash',
       '-c',
@@ -136,7 +137,7 @@ export function drillTask(
     environment: {
       ...client.environment,
       ...system.environment,
-      ...(check !== undefined && { CHECK: check }),
+      ...withoutUndefined({ CHECK: check }),
       ROOM_BYTES: String(volume.bytes),
       OLDEST_SECONDS: String(oldestSeconds),
       ...(recoveryTimeSeconds !== undefined && {

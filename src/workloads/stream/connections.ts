@@ -23,7 +23,7 @@ export function connections(path: string, { reads, writes, parallelism }: Stream
     all.filter(({ flow }) => flow.direction === FlowDirection.IN),
   );
   const servers = [...new Set(all.flatMap(({ server }) => server ?? []))];
-  return { ...joined(all), ...(servers.length > 0 ? { servers } : {}) };
+  return { ...joined(all), ...(servers.length > 0 && { servers }) };
 }
 
 /** Warns if the parallelism is higher than the number of partitions. Each partition has one reader, so the other readers get no records. */

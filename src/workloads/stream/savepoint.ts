@@ -87,7 +87,7 @@ export class Savepoint {
     return new Savepoint({
       name: checkedName('Savepoint.at', name),
       path,
-      ...(options.redeploy ? { redeploy: true } : {}),
+      ...(options.redeploy && { redeploy: true }),
     });
   }
 

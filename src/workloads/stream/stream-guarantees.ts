@@ -46,6 +46,6 @@ export function resolveStreamGuarantees(guarantees: StreamGuarantees = {}, path:
   }
   return {
     ...resolveGuarantees({ survives, servesDuringMaintenance, recoveryPoint }, path),
-    ...(delivery === undefined ? {} : { delivery }),
+    delivery,
   };
 }

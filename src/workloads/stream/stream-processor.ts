@@ -175,7 +175,7 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
       name: this.processorName,
       namespaceName: this.namespaceName,
       parallelism: wholeNumber(path, 'parallelism', props.parallelism, 1),
-      ...(state ? { state } : {}),
+      state,
       ...checkpoints(path, site.platform, props),
       ...connections(path, props, {
         path,
@@ -185,16 +185,14 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
         delivery: promise.delivery ?? Delivery.AT_LEAST_ONCE,
         ...flowOptions,
       }),
-      ...(stop ? { upgrade: stop } : {}),
-      ...(begin ? { restoreFrom: begin } : {}),
-      ...(props.suspended ? { suspended: true } : {}),
+      upgrade: stop,
+      restoreFrom: begin,
+      ...(props.suspended && { suspended: true }),
       promise,
       site,
-      ...(props.pods ? { pods: props.pods } : {}),
+      ...(props.pods && { pods: props.pods }),
       imageRegistry: registryOf(path, props.imageRegistry),
-      ...(metrics
-        ? { metrics: required(path, 'metrics', metrics, 'toRequest', 'Metrics.ofSystem()').toRequest() }
-        : {}),
+      ...(metrics && { metrics: required(path, 'metrics', metrics, 'toRequest', 'Metrics.ofSystem()').toRequest() }),
       ...maxLagOf(path, props),
       acceptedRisks: acceptedRisks(path, props.acceptedRisks),
     };

@@ -74,9 +74,9 @@ export function gangPlan(request: TrainingRequest, gang: Gang): WorkloadPlan {
     });
   }
   const ranks: RanksPlan = {
-    ...(elastic ? { startPods: elastic.fewest } : {}),
+    ...(elastic && { startPods: elastic.fewest }),
     ...gang.ranks,
-    ...(shell ? { startSeconds } : {}),
+    ...(shell && { startSeconds }),
   };
   const replicas = ranks.roles.reduce((sum, role) => sum + role.replicas, 0);
   const workers = ranks.roles.filter((role) => !role.resources).reduce((sum, role) => sum + role.replicas, 0);
@@ -106,15 +106,15 @@ export function gangPlan(request: TrainingRequest, gang: Gang): WorkloadPlan {
         // collective operations choose their ports while they run
         anyPortPeers: [name],
         environment,
-        ...(shell ? {} : { withoutShell: true }),
-        ...(shell && gang.copiedVariables ? { copiedVariables: gang.copiedVariables } : {}),
+        ...(!shell && { withoutShell: true }),
+        ...(shell && gang.copiedVariables && { copiedVariables: gang.copiedVariables }),
         ranks,
         secretVariables,
-        ...(secrets ? { secrets } : {}),
+        secrets,
         volumes,
         temporaryBytes,
         shared,
-        ...(identity ? { identity } : {}),
+        identity,
         stores,
         interruptible,
         farewell,
@@ -123,7 +123,7 @@ export function gangPlan(request: TrainingRequest, gang: Gang): WorkloadPlan {
           doneWhen: gang.doneWhen,
           // Kubernetes counts failed pods, and if one pod is lost, all of them fail
           attempts: startOvers * replicas,
-          ...(deadlineSeconds === undefined ? {} : { deadlineSeconds }),
+          deadlineSeconds,
           fatalExitCodes,
           uncountedExitCodes: [STOPPED],
           zeroWhenStopped: shell,
@@ -143,7 +143,7 @@ export function gangPlan(request: TrainingRequest, gang: Gang): WorkloadPlan {
         holdsState: false,
         progress,
         startOvers,
-        ...(startedTogetherBy === undefined ? {} : { startedTogetherBy }),
+        startedTogetherBy,
       },
     ],
     // Each eviction interrupts all pods. A budget would spread the evictions over time, so the work would be interrupted once for each node.

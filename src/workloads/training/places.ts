@@ -8,6 +8,7 @@ import {
   SharedVolumePlan,
   SitePlan,
 } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 import { StoreRequest } from '../../core/store';
 import { accessTo, agree } from '../../core/store/access';
 import { caFile, caMounts, commonKmsKey } from '../../core/store/encryption';
@@ -51,12 +52,12 @@ export function addressOf({ store: { objects }, mount }: Place): string {
 
 /** Returns the environment variables that clients of object stores read: the AWS SDKs, and fsspec's file system for Azure. */
 function clientSettings({ kind, region, endpoint, account }: ObjectStoreRequest): Record<string, string> {
-  return {
+  return withoutUndefined({
     // boto3 only reads AWS_DEFAULT_REGION: https://boto3.amazonaws.com/v1/documentation/api/latest/guide/configuration.html
-    ...(region === undefined ? {} : { AWS_REGION: region, AWS_DEFAULT_REGION: region }),
-    ...(endpoint === undefined ? {} : { AWS_ENDPOINT_URL: endpoint }),
-    ...(kind === ObjectStoreKind.ABFS ? { AZURE_STORAGE_ACCOUNT_NAME: account! } : {}),
-  };
+    ...(region !== undefined && { AWS_REGION: region, AWS_DEFAULT_REGION: region }),
+    AWS_ENDPOINT_URL: endpoint,
+    ...(kind === ObjectStoreKind.ABFS && { AZURE_STORAGE_ACCOUNT_NAME: account! }),
+  });
 }
 
 /** The AWS SDKs read one file with CAs. It replaces the public ones, which they don't need, because all stores have the same endpoint. */
@@ -100,7 +101,7 @@ export function placesOf(path: string, site: SitePlan, places: Place[]): Places 
     name,
     claim: volume.claimName ?? madeClaim,
     path: mount,
-    ...(readOnly ? { readOnly } : {}),
+    ...(readOnly && { readOnly }),
   }));
   const claims = mounted.map(({ volume: { claimName, ...volume }, madeClaim }): ClaimPlan => ({
     name: claimName ?? madeClaim,

@@ -128,31 +128,29 @@ export function requestOf(
     command: commandOf(path, props),
     user: wholeNumber(path, 'user', user, 1),
     resources,
-    ...(props.accelerators?._slice ? { slice: props.accelerators._slice } : {}),
+    slice: props.accelerators?._slice,
     oneTemplate: props.controller === undefined,
-    ...(props.shell === false ? { shell: false } : {}),
+    ...(props.shell === false && { shell: false }),
     environment: withoutOverridden(props, {
       ...places.environment,
       TRAINING_RUN: props.run,
       ...ACCOUNT,
       PYTHONUNBUFFERED: '1',
-      ...(cache ? { XDG_CACHE_HOME: addressOf(cache) } : {}),
-      ...(before ? { AFTER_CHECKPOINT_DIR: `${addressOf(before)}/${earlier!.folder}` } : {}),
-      ...(kept
-        ? {
-            CHECKPOINT_DIR: `${addressOf(kept.place)}/${kept.folder}${start}`,
-            CHECKPOINT_EVERY_SECONDS: String(checkpoints!.everySeconds),
-          }
-        : {}),
-      ...(output ? { OUTPUT_DIR: `${addressOf(output.place)}/${output.folder}${start}` } : {}),
+      ...(cache && { XDG_CACHE_HOME: addressOf(cache) }),
+      ...(before && { AFTER_CHECKPOINT_DIR: `${addressOf(before)}/${earlier!.folder}` }),
+      ...(kept && {
+        CHECKPOINT_DIR: `${addressOf(kept.place)}/${kept.folder}${start}`,
+        CHECKPOINT_EVERY_SECONDS: String(checkpoints!.everySeconds),
+      }),
+      ...(output && { OUTPUT_DIR: `${addressOf(output.place)}/${output.folder}${start}` }),
       ...Object.fromEntries(sets.map((set, at) => dataVariable(path, props.data![at], set))),
     }),
     secretVariables: [...(props.secretVariables ?? []), ...places.secretVariables],
-    ...(places.secrets.length > 0 ? { secrets: places.secrets } : {}),
+    ...(places.secrets.length > 0 && { secrets: places.secrets }),
     volumes: [sharedMemory(path, props, resources)],
     shared: places.shared,
     claims: places.claims,
-    ...(places.identity ? { identity: places.identity } : {}),
+    identity: places.identity,
     stores: places.stores,
     interruptible: spot,
     pods: podsOf(site, props, [props.accelerators?._nodes(path, site) ?? {}, ...cheap]),
@@ -161,17 +159,17 @@ export function requestOf(
     startSeconds: wholeSeconds(path, 'startDeadline', startDeadline, 'Duration.hours(1)'),
     temporaryBytes: temporaryBytesOf(path, site, props, resources.diskBytes),
     startOvers: wholeNumber(path, 'attempts', attempts, 0) + wholeNumber(path, 'interruptions', interruptions, 0),
-    ...(props.deadline === undefined
-      ? {}
-      : { deadlineSeconds: wholeSeconds(path, 'deadline', props.deadline, 'Duration.hours(24)') }),
+    ...(props.deadline !== undefined && {
+      deadlineSeconds: wholeSeconds(path, 'deadline', props.deadline, 'Duration.hours(24)'),
+    }),
     fatalExitCodes,
     suspended,
     progress: {
       keptOutside: checkpoints !== undefined,
-      ...(checkpoints ? { everySeconds: checkpoints.everySeconds } : {}),
+      ...(checkpoints && { everySeconds: checkpoints.everySeconds }),
     },
-    ...(startedTogetherBy === undefined ? {} : { startedTogetherBy }),
-    ...(queue ? { queue } : {}),
+    startedTogetherBy,
+    queue,
     // Lost pods and node drains interrupt the work. It continues after them, not during them.
     promise: { survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false },
     site,
@@ -194,11 +192,11 @@ function workerResources(path: string, { resources, accelerators }: TrainingJobP
     accelerators &&
     required(path, 'accelerators', accelerators, '_devices', 'Accelerator.nvidia({ perWorker: 1 })')._devices;
   return {
-    ...(cpuMillis === undefined ? {} : { cpuMillis }),
-    ...(cpuLimitMillis === undefined ? {} : { cpuLimitMillis }),
+    cpuMillis,
+    cpuLimitMillis,
     memoryBytes: memoryBytes!,
-    ...(diskBytes === undefined ? {} : { diskBytes }),
-    ...(devices ? { devices } : {}),
+    diskBytes,
+    devices,
   };
 }
 
@@ -221,7 +219,7 @@ function sharedMemory(
       change: 'write a smaller size, or more resources.memory',
     });
   }
-  return { name: 'shm', path: '/dev/shm', durable: false, inMemory: true, ...(bytes === undefined ? {} : { bytes }) };
+  return { name: 'shm', path: '/dev/shm', durable: false, inMemory: true, bytes };
 }
 
 function place(name: string, store: Place['store'], mount: string, readOnly: boolean, madeClaim: string): Place {
@@ -321,7 +319,7 @@ function podsOf(site: SitePlan, { pods = {}, environment, spot }: TrainingJobPro
   );
   return {
     ...pods,
-    annotations: { ...(spot ? {} : STAYING), ...pods.annotations },
+    annotations: { ...(!spot && STAYING), ...pods.annotations },
     environment: { ...pods.environment, ...environment },
     nodeSelector: Object.assign(
       {},

@@ -24,8 +24,8 @@ export function withWasteLimits(
     finish: {
       doneWhen: DoneWhen.ALL,
       ...component.finish,
-      ...(seconds === undefined ? {} : { stall: stallOf(request, component, seconds) }),
-      ...(countEvictions ? { countsEvictions: true, uncountedExitCodes: [] } : {}),
+      ...(seconds !== undefined && { stall: stallOf(request, component, seconds) }),
+      ...(countEvictions && { countsEvictions: true, uncountedExitCodes: [] }),
     },
   };
 }

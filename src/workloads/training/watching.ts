@@ -77,9 +77,9 @@ export function withMetrics(path: string, plan: WorkloadPlan, declared: Metrics)
         severity: AlertSeverity.WARNING,
         runbook: `${runbooks}#${alert.name.toLowerCase()}`,
       })),
-      ...(dashboard
-        ? { dashboard: { title: `Training ${plan.namespaceName}/${plan.name}`, panels: panels(plan, series) } }
-        : {}),
+      ...(dashboard && {
+        dashboard: { title: `Training ${plan.namespaceName}/${plan.name}`, panels: panels(plan, series) },
+      }),
     },
   };
 }

@@ -67,7 +67,7 @@ export function synthesized(change: Fraud = {}): any[] {
     ...(stateless
       ? { acceptedRisks: [Risk.accept(Rule.CHECKPOINT_DURABLE, 'a trial without state')] }
       : { state: ObjectStore.s3({ bucket, region: 'eu-central-1' }) }),
-    ...(operator ? { operator: FlinkOperator.existing({ version: '1.15.0', watches: ['streams'] }) } : {}),
+    ...(operator && { operator: FlinkOperator.existing({ version: '1.15.0', watches: ['streams'] }) }),
     reads: [Source.external('sensors')],
     writes: [Sink.external('ledger')],
     guarantees: { survives: Failure.NONE },

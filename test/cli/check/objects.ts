@@ -53,7 +53,7 @@ export function statefulSet({
   return {
     apiVersion: 'apps/v1',
     kind: 'StatefulSet',
-    metadata: { name, namespace, labels, ...(annotations ? { annotations } : {}) },
+    metadata: { name, namespace, labels, ...(annotations && { annotations }) },
     spec: {
       replicas: 3,
       serviceName: 'store',
@@ -75,7 +75,7 @@ export function remembering(version: string, stateVersion?: string, change: SetC
   return ours({
     annotations: {
       'cdk8s-data/version': version,
-      ...(stateVersion ? { 'cdk8s-data/state-version': stateVersion } : {}),
+      ...(stateVersion && { 'cdk8s-data/state-version': stateVersion }),
     },
     ...change,
   });
@@ -137,7 +137,7 @@ export function kafka(change: object = {}, spec: object = {}, annotations?: obje
     ...object(STRIMZI, 'Kafka', 'events', {
       spec: { kafka: { version: '4.3.1', metadataVersion: '4.3', listeners, ...change }, ...spec },
     }),
-    metadata: { name: 'events', namespace: 'shop', ...(annotations ? { annotations } : {}) },
+    metadata: { name: 'events', namespace: 'shop', ...(annotations && { annotations }) },
   };
 }
 

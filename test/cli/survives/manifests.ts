@@ -58,7 +58,7 @@ export function statefulSet(name: string, image: string, options: WorkloadOption
   return resource('apps/v1/StatefulSet', name, {
     replicas,
     template: { metadata: { labels }, spec: { containers: [container, ...sidecars], volumes, ...options.pod } },
-    ...(volume ? {} : { volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }] }),
+    ...(!volume && { volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }] }),
     ...options.spec,
   });
 }

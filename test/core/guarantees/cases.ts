@@ -115,7 +115,7 @@ const classed = (storageClass?: string, access = ClaimAccess.MANY_NODES, platfor
     site: { platform: 'any', storageClass: platforms, storage: { oneNode: ['disks'], manyNodes: "'files'" } },
     rest: {
       claims: [
-        { name: 'store-checkpoints', access, bytes: 2 ** 30, ...(storageClass === undefined ? {} : { storageClass }) },
+        { name: 'store-checkpoints', access, bytes: 2 ** 30, ...(storageClass !== undefined && { storageClass }) },
       ],
     },
   });

@@ -12,7 +12,7 @@ const task = (duty?: Duty) => ({
   user: 1,
   memoryBytes: 1,
   files: [],
-  ...(duty ? { duty } : {}),
+  ...(duty && { duty }),
 });
 
 test('a task that the operator does itself is accepted, and other tasks are refused', () => {

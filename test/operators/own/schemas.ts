@@ -62,7 +62,7 @@ const { node } = fc.letrec<{ node: Sample }>((tie) => ({
         schema: Schema.object(Object.fromEntries(named.map(([name, { schema }]) => [name, schema])), options),
         values: fc.record<Record<string, any>>({
           ...Object.fromEntries(named.map(([name, { values }]) => [name, fc.option(values, { nil: undefined })])),
-          ...(extra ? { alpah: fc.constant(1) } : {}),
+          ...(extra && { alpah: fc.constant(1) }),
         }),
       };
     }),

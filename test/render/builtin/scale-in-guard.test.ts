@@ -78,7 +78,7 @@ describe('an update of a StatefulSet', () => {
   /** The message of the refusal, or undefined if the API server accepts the update. */
   function answer(oldObject: any, object: any, subResource?: string): string | undefined {
     // a request for the object itself has no subResource, not even an empty one
-    const request = { operation: 'UPDATE', ...(subResource === undefined ? {} : { subResource }) };
+    const request = { operation: 'UPDATE', ...(subResource !== undefined && { subResource }) };
     const variables: Record<string, unknown> = {};
     const names = { oldObject, object, request, variables };
     for (const { name, expression } of spec.variables) {
@@ -91,9 +91,9 @@ describe('an update of a StatefulSet', () => {
   const set = (replicas: number, draining?: string, start?: number) => ({
     metadata: {
       name: 'events-broker',
-      ...(draining === undefined ? {} : { annotations: { 'cdk8s-data/draining': draining } }),
+      ...(draining !== undefined && { annotations: { 'cdk8s-data/draining': draining } }),
     },
-    spec: { replicas, ...(start === undefined ? {} : { ordinals: { start } }) },
+    spec: { replicas, ...(start !== undefined && { ordinals: { start } }) },
   });
   const scale = (replicas: number) => ({
     metadata: { name: 'events-broker' },

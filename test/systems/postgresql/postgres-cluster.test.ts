@@ -111,7 +111,7 @@ describe.each([
   });
 
   test("never falls back to the server's existing Secret", () => {
-    const given = { server: 'own', ...(props === OPERATED ? {} : { postgres: 'admin' }) };
+    const given = { server: 'own', ...(props !== OPERATED && { postgres: 'admin' }) };
     const { db } = declare({ ...props, certificates: Certificates.secrets(given) });
     expect(db.caSecretName).not.toBe('own');
     expect(() => Chart.of(db).toJson()).toThrow("also a Secret for 'public'");

@@ -40,7 +40,7 @@ export function python(options: Partial<SparkPythonOptions> = {}): SparkApplicat
 
 export function report(props: Partial<BatchJobProps> = {}, chart = shop(), id = 'report'): BatchJob {
   return new BatchJob(chart, id, {
-    ...(props.schedule === undefined ? { run: 'r3' } : {}),
+    ...(props.schedule === undefined && { run: 'r3' }),
     application: python(),
     executors: 2,
     ...props,

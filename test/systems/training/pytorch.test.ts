@@ -307,7 +307,7 @@ describe('the command', () => {
   const elastic = PyTorch.distributed({ nodes: 6, elastic: { minNodes: 2, maxRestarts: 7 } });
   const run =
     (framework: ITrainingFramework, command: string[], accelerators?: Accelerator, fatalExitCodes?: number[]) => () =>
-      job(framework, accelerators, '1.34', { command, ...(fatalExitCodes ? { fatalExitCodes } : {}) });
+      job(framework, accelerators, '1.34', { command, ...(fatalExitCodes && { fatalExitCodes }) });
 
   test.each<[string, () => unknown]>([
     ['python for one process', run(three, ['python', '-u', 'train.py'])],

@@ -101,7 +101,7 @@ test('TensorFlow: each pod has one role, the tasks are numbered without gaps, an
         const roles =
           told.kind === 'multi-worker'
             ? { worker: told.workers }
-            : { chief: 1, worker: told.workers, ps: told.servers, ...(told.evaluator ? { evaluator: 1 } : {}) };
+            : { chief: 1, worker: told.workers, ps: told.servers, ...(told.evaluator && { evaluator: 1 }) };
         expect(tasks).toEqual(
           Object.entries(roles).flatMap(([role, count]) =>
             Array.from({ length: count }, (_, index) => `${role} ${index}`),

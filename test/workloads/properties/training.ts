@@ -129,7 +129,7 @@ function framework({
       return PyTorch.distributed({
         nodes: workers,
         processesPerNode: processes,
-        ...(minNodes === undefined ? {} : { elastic: { minNodes } }),
+        ...(minNodes !== undefined && { elastic: { minNodes } }),
       });
   }
 }

@@ -84,7 +84,7 @@ export function declare(d: EverydayDeclaration): KubeObject[] {
     checkpointEvery: Duration.seconds(5),
     reads: [orders],
     guarantees: { survives: Failure.NONE, delivery: Delivery.EXACTLY_ONCE },
-    ...(d.run ? { restoreFrom: Savepoint.named(d.run) } : {}),
+    ...(d.run && { restoreFrom: Savepoint.named(d.run) }),
   });
   addClient(chart, orders, [largeOrders, totals]);
   return chart.toJson();

@@ -14,19 +14,16 @@ export function clientProperties(c: Credentials): string {
     'security.protocol': c.user ? 'SASL_SSL' : 'SSL',
     'ssl.truststore.type': 'PEM',
     'ssl.truststore.certificates': pem(c.ca),
-    ...(c.certificate && c.key
-      ? {
-          'ssl.keystore.type': 'PEM',
-          'ssl.keystore.certificate.chain': pem(c.certificate),
-          'ssl.keystore.key': pem(c.key),
-        }
-      : {}),
-    ...(c.user
-      ? {
-          'sasl.mechanism': 'SCRAM-SHA-512',
-          'sasl.jaas.config': `org.apache.kafka.common.security.scram.ScramLoginModule required username="${c.user}" password="${c.password}";`,
-        }
-      : {}),
+    ...(c.certificate &&
+      c.key && {
+        'ssl.keystore.type': 'PEM',
+        'ssl.keystore.certificate.chain': pem(c.certificate),
+        'ssl.keystore.key': pem(c.key),
+      }),
+    ...(c.user && {
+      'sasl.mechanism': 'SCRAM-SHA-512',
+      'sasl.jaas.config': `org.apache.kafka.common.security.scram.ScramLoginModule required username="${c.user}" password="${c.password}";`,
+    }),
   })
     .map(([key, value]) => `${key}=${value}`)
     .join('\n');

@@ -5,6 +5,7 @@
 import { AUTOSCALED, javaBytes, podsOf, uncounted, withRequests } from './pods';
 import { readYaml } from '../../../core/manifests/read/yaml';
 import { at, Fields, mapOf, mapsOf } from '../../../core/manifests/value';
+import { withoutUndefined } from '../../../core/plan/absent';
 import { textOf } from '../../survives/read/selectors';
 import { commandOf } from '../../survives/read/settings';
 import { countOf } from '../../survives/read/workload';
@@ -38,7 +39,7 @@ export function sparkApplicationPods(spec: unknown): Pods[] {
   };
   const conf = {
     ...mapOf(at(spec, 'sparkConf')),
-    ...Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)),
+    ...withoutUndefined(fields),
   };
   const isScript = ['Python', 'R'].includes(at(spec, 'type'));
   return [

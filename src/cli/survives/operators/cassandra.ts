@@ -64,12 +64,12 @@ function racksOf(datacenter: Spec, shared: Spec, medusa: Spec): Pool[] {
       ...datacenter.at('nodeSelector').map,
       ...datacenter.at('nodeAffinityLabels').map,
       ...rack.at('nodeAffinityLabels').map,
-      ...(rack.at('zone').isSet ? { [ZONE]: rack.map.zone } : {}),
+      ...(rack.at('zone').isSet && { [ZONE]: rack.map.zone }),
     };
     const rules = {
       ...pod.at('spec').map,
       nodeSelector,
-      ...(rack.at('affinity').isSet ? { affinity: rack.map.affinity } : {}),
+      ...(rack.at('affinity').isSet && { affinity: rack.map.affinity }),
     };
     return poolOf({
       name: `${name}-${rackName}`,

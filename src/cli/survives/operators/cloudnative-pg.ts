@@ -37,12 +37,10 @@ export const CLOUDNATIVE_PG: OperatorDefinition = {
         node: 'set affinity.podAntiAffinityType: required',
         zone: `set affinity.podAntiAffinityType: required and affinity.topologyKey: ${ZONE}`,
       },
-      volume: spec
-        .at('storage')
-        .claim({
-          ...spec.at('storage.pvcTemplate').map,
-          ...(spec.at('storage.storageClass').isSet ? { storageClassName: spec.at('storage.storageClass').value } : {}),
-        }),
+      volume: spec.at('storage').claim({
+        ...spec.at('storage.pvcTemplate').map,
+        ...(spec.at('storage.storageClass').isSet && { storageClassName: spec.at('storage.storageClass').value }),
+      }),
       budget: budgetOf(spec, replicas.value),
       demand: instanceDemand(spec, inventory),
     });

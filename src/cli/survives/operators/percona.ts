@@ -110,7 +110,7 @@ function mySql(spec: Spec): Managed {
   const replication =
     type.text === 'async'
       ? failover([members], { change: 'set mysql.clusterType: group-replication', fields: [type.field] })
-      : quorum([members], { shrinks: true, ...(automatic.value === true ? {} : byHand(automatic, 'mysql')) });
+      : quorum([members], { shrinks: true, ...(automatic.value !== true && byHand(automatic, 'mysql')) });
   return {
     system: MYSQL,
     version: tagOf(spec.at('mysql.image')),

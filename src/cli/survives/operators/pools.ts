@@ -233,7 +233,7 @@ export function confined(rules: Fields, key: string, values: readonly string[]):
       nodeSelectorTerms: [{ matchExpressions: [{ key, operator: 'In', values }] }],
     },
   };
-  return { ...rules, affinity: { ...(isMap(rules.affinity) ? rules.affinity : {}), nodeAffinity } };
+  return { ...rules, affinity: { ...(isMap(rules.affinity) && rules.affinity), nodeAffinity } };
 }
 
 /** Returns the tag of an image. */

@@ -43,7 +43,7 @@ export const CASSANDRA: SystemDefinition = {
       const zonesAreRacks = fixedValue(source, 'racks')?.value.includes(' ');
       return keyspaces(pools, zonesAreRacks ? 'zone' : poolsAreRacks ? 'pool' : undefined, source, settings);
     });
-    return { parts, ...(nodes[0].image.startsWith('scylla') ? SCYLLA : {}) };
+    return { parts, ...(nodes[0].image.startsWith('scylla') && SCYLLA) };
   },
 };
 

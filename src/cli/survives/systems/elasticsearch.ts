@@ -50,7 +50,7 @@ export const ELASTICSEARCH: SystemDefinition = {
       nodes.map((pool) => ({ pool, roles: rolesIn(pool.settings) })),
       zoned,
     );
-    return { ...design, ...(nodes[0].image.includes('opensearch') ? OPENSEARCH : {}) };
+    return { ...design, ...(nodes[0].image.includes('opensearch') && OPENSEARCH) };
   },
 };
 

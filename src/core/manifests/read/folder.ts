@@ -66,7 +66,7 @@ export function manifestFile(name: string, bytes: Buffer): ManifestFile {
   if (refused !== undefined) {
     wrong(name, 'encoding', refused, 'UTF-8, or UTF-16 with a byte order mark', 'save the file as UTF-8');
   }
-  return { name, text, ...(replaced ? { replaced } : {}) };
+  return { name, text, ...(replaced && { replaced }) };
 }
 
 /** Returns the files with matching names in a folder and below it, or the file itself. Hidden files and links to nothing are omitted. */

@@ -20,7 +20,7 @@ export const cassandraChanges: CompareSystems = (previous, next) =>
       was && is ? [...keyspaceChanges(was, is), ...userChanges(was, is), ...addedRestore(was, before, system)] : [];
     return [...ofContents, ...refusedWrites(before, system)].map(({ name, ...change }) => ({
       ...change,
-      ...(system.namespace === undefined ? {} : { namespace: system.namespace }),
+      namespace: system.namespace,
       name: name === undefined ? system.name : `${system.name}/${name}`,
     }));
   });

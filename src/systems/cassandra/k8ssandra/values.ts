@@ -1,6 +1,7 @@
 import { K8ssandraOperatorProps } from './props';
 import { Fields } from '../../../core/manifests/value';
-import { notInChart, podValues, pullSecrets, unlessEmpty } from '../../../operators/install/helm';
+import { orNone, withoutUndefined } from '../../../core/plan/absent';
+import { notInChart, podValues, pullSecrets } from '../../../operators/install/helm';
 import { Asked } from '../../../operators/install/installation';
 import { quantities } from '../../../operators/install/resources';
 import { Watched } from '../../../operators/vendor/watched';
@@ -14,27 +15,28 @@ export function k8ssandraValues(
   const { version, pods, imageRegistry } = props;
   notInChart(path, pods, 'environment', 'priorityClass');
   const registry = imageRegistry === undefined ? {} : { registry: imageRegistry };
-  const ofBoth = () => ({
-    ...podValues(path, pods),
-    ...pullSecrets(pods),
-    ...unlessEmpty('podAnnotations', pods?.annotations),
-    ...unlessEmpty('resources', quantities(path, props.resources)),
-    // With the charts' defaults, these complete the restricted Pod Security Standard.
-    securityContext: { capabilities: { drop: ['ALL'] }, seccompProfile: { type: 'RuntimeDefault' } },
-  });
+  const ofBoth = () =>
+    withoutUndefined({
+      ...podValues(path, pods),
+      ...pullSecrets(pods),
+      podAnnotations: orNone(pods?.annotations),
+      resources: orNone(quantities(path, props.resources)),
+      // With the charts' defaults, these complete the restricted Pod Security Standard.
+      securityContext: { capabilities: { drop: ['ALL'] }, seccompProfile: { type: 'RuntimeDefault' } },
+    });
   return {
-    'global': {
+    'global': withoutUndefined({
       clusterScoped: watched === 'all' || watched.some((name) => name !== namespaceName),
-      ...(watched === 'all' ? {} : { watchNamespaces: watched }),
-      ...unlessEmpty('commonLabels', pods?.labels),
+      ...(watched !== 'all' && { watchNamespaces: watched }),
+      commonLabels: orNone(pods?.labels),
       // the images of the members' helpers, of Medusa and of Reaper
-      ...(imageRegistry === undefined ? {} : { imageConfig: { defaults: { ...registry } } }),
-    },
+      ...(imageRegistry !== undefined && { imageConfig: { defaults: { ...registry } } }),
+    }),
     ...ofBoth(),
     'image': { ...registry, tag: `v${version}` },
     // The GitOps tool updates the CRDs. The chart's Job would download them from the internet.
     'disableCrdUpgraderJob': true,
     // The chart fails if it is rendered before cert-manager is installed. Synthesis checks that there is one.
-    'cass-operator': { ...ofBoth(), ...unlessEmpty('image', { ...registry }), disableCertManagerCheck: true },
+    'cass-operator': withoutUndefined({ ...ofBoth(), image: orNone({ ...registry }), disableCertManagerCheck: true }),
   };
 }

@@ -130,7 +130,7 @@ function mechanismOf(
   checkSees(operator, path, namespaceName, site);
   return flinkRenderer({
     version: operator.version,
-    ...(hasKnownNamespace ? { operatorNamespace: operator.namespaceName } : {}),
+    ...(hasKnownNamespace && { operatorNamespace: operator.namespaceName }),
     ...ways,
   });
 }

@@ -1,5 +1,6 @@
 import { FlinkOperatorProps } from './props';
-import { moved, podValues, pullSecrets, unlessEmpty, variables } from '../../../operators/install/helm';
+import { orNone, withoutUndefined } from '../../../core/plan/absent';
+import { moved, podValues, pullSecrets, variables } from '../../../operators/install/helm';
 import { Asked } from '../../../operators/install/installation';
 import { apart, Quantities } from '../../../operators/vendor/controller';
 import { Watched } from '../../../operators/vendor/watched';
@@ -21,32 +22,30 @@ export function flinkOperatorValues(
 ): Record<string, any> {
   const { imageRegistry, pods, webhook = true, keystoreSecret } = props;
   const several = asked.replicas !== undefined && asked.replicas > 1;
-  return {
-    ...(watched === 'all' ? {} : { watchNamespaces: watched }),
-    ...(asked.replicas === undefined ? {} : { replicas: asked.replicas }),
-    ...(several ? { defaultConfiguration: { 'flink-conf.yaml': leading() }, strategy: { type: 'RollingUpdate' } } : {}),
-    ...unlessEmpty('image', moved(imageRegistry, 'apache/flink-kubernetes-operator')),
+  return withoutUndefined({
+    ...(watched !== 'all' && { watchNamespaces: watched }),
+    replicas: asked.replicas,
+    ...(several && { defaultConfiguration: { 'flink-conf.yaml': leading() }, strategy: { type: 'RollingUpdate' } }),
+    image: orNone(moved(imageRegistry, 'apache/flink-kubernetes-operator')),
     ...pullSecrets(pods),
-    ...unlessEmpty('operatorPod', {
-      ...(several
-        ? { topologySpreadConstraints: apart({ 'app.kubernetes.io/name': 'flink-kubernetes-operator' }, asked.site) }
-        : {}),
-      ...(resources.operator ? { resources: resources.operator } : {}),
-      ...(resources.webhook ? { webhook: { resources: resources.webhook } } : {}),
+    operatorPod: orNone({
+      ...(several && {
+        topologySpreadConstraints: apart({ 'app.kubernetes.io/name': 'flink-kubernetes-operator' }, asked.site),
+      }),
+      resources: resources.operator,
+      ...(resources.webhook && { webhook: { resources: resources.webhook } }),
       ...podValues(asked.path, pods),
-      ...unlessEmpty('labels', pods?.labels),
-      ...unlessEmpty('annotations', pods?.annotations),
-      ...unlessEmpty('env', variables(pods)),
+      labels: orNone(pods?.labels),
+      annotations: orNone(pods?.annotations),
+      env: orNone(variables(pods)),
     }),
-    ...(webhook ? {} : { webhook: { create: false } }),
-    ...(keystoreSecret === undefined
-      ? {}
-      : {
-          webhook: {
-            keystore: { passwordSecretRef: { key: 'password', name: keystoreSecret }, useDefaultPassword: false },
-          },
-        }),
-  };
+    ...(!webhook && { webhook: { create: false } }),
+    ...(keystoreSecret !== undefined && {
+      webhook: {
+        keystore: { passwordSecretRef: { key: 'password', name: keystoreSecret }, useDefaultPassword: false },
+      },
+    }),
+  });
 }
 
 /** Returns the settings for leader election: docs/content/docs/operations/configuration.md at the tag release-1.15.0. */

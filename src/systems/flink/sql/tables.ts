@@ -46,7 +46,7 @@ function topicTables({ name: processor, flows }: StreamRequest, server: FlowServ
       connector: 'kafka',
       topic,
       ...Object.fromEntries(client),
-      ...(read.includes(topic) ? sourceOptions(processor) : {}),
+      ...(read.includes(topic) && sourceOptions(processor)),
       ...transactionOptions(
         `${processor}-${topic}`,
         written.filter(({ name }) => name === `${prefix}${topic}`),

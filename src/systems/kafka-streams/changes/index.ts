@@ -15,7 +15,7 @@ export const kafkaStreamsChanges: CompareSystems = (previous, next) =>
     return changes.map((change) => ({
       kind: 'StreamProcessor',
       name: was.name,
-      ...(was.namespace === undefined ? {} : { namespace: was.namespace }),
+      namespace: was.namespace,
       ...change,
     }));
   });

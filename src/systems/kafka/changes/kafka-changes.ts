@@ -26,7 +26,7 @@ export const kafkaChanges: CompareSystems = (previous, next) =>
       ...userChanges(was, is),
     ];
     return changes.map(({ name, ...change }) => ({
-      ...(system.namespace === undefined ? {} : { namespace: system.namespace }),
+      namespace: system.namespace,
       name: [system.name, ...(name === undefined ? [] : [name])].join('/'),
       ...change,
     }));

@@ -2,8 +2,9 @@ import { ConfluentOperatorProps } from './props';
 import { CHART_VERSIONS, CONFLUENT } from './release';
 import { refuse } from '../../../core/guarantees/message';
 import { Fields } from '../../../core/manifests/value';
+import { orNone, withoutUndefined } from '../../../core/plan/absent';
 import { shown } from '../../../core/props/values';
-import { apartByAffinity, podValues, unlessEmpty, variables } from '../../../operators/install/helm';
+import { apartByAffinity, podValues, variables } from '../../../operators/install/helm';
 import { Asked } from '../../../operators/install/installation';
 import { quantities } from '../../../operators/install/resources';
 import { isVersion } from '../../../operators/vendor/entry';
@@ -31,24 +32,23 @@ export function confluentValues(
       change: 'put the credentials of all registries into one Secret',
     });
   }
-  return {
+  return withoutUndefined({
     // kRaftEnabled lets the operator write the cluster ID into PersistentVolumes, which needs cluster-wide permissions
     ...(watched === 'all' ? { namespaced: false, kRaftEnabled: true } : { namespaced: true, namespaceList: watched }),
-    ...(licenseSecret === undefined ? {} : { license: { secretRef: licenseSecret } }),
-    ...(imageRegistry === undefined ? {} : { image: { registry: imageRegistry } }),
-    ...(pullSecret === undefined ? {} : { imagePullSecretRef: pullSecret }),
-    ...(replicas === undefined ? {} : { replicas }),
-    ...unlessEmpty('resources', quantities(path, props.resources)),
-    ...unlessEmpty(
-      'affinity',
+    ...(licenseSecret !== undefined && { license: { secretRef: licenseSecret } }),
+    ...(imageRegistry !== undefined && { image: { registry: imageRegistry } }),
+    imagePullSecretRef: pullSecret,
+    replicas,
+    resources: orNone(quantities(path, props.resources)),
+    affinity: orNone(
       withNodeSelector((replicas ?? 1) > 1 ? apartByAffinity(OPERATOR_LABELS, site) : undefined, nodeSelector),
     ),
     // https://github.com/confluentinc/confluent-kubernetes-examples/tree/master/security/openshift-security
-    ...(site.admission?.assignsUsers ? { podSecurity: { enabled: false } } : {}),
+    ...(site.admission?.assignsUsers && { podSecurity: { enabled: false } }),
     ...placement,
-    ...unlessEmpty('pod', { ...unlessEmpty('annotations', pods?.annotations), ...unlessEmpty('labels', pods?.labels) }),
-    ...unlessEmpty('customEnvVars', variables(pods)),
-  };
+    pod: orNone({ annotations: orNone(pods?.annotations), labels: orNone(pods?.labels) }),
+    customEnvVars: orNone(variables(pods)),
+  });
 }
 
 /** Returns the version of the chart. */

@@ -201,7 +201,7 @@ export function userSettings(
 export function mountSecret(home: ConnectorHome, secretName: string, key?: string): string {
   const folder = key === undefined ? secretName : `${secretName}_${key}`;
   const path = `${SECRETS_PATH}/${folder}`;
-  home.mount({ name: `secret-${contentHash(folder, 10)}`, secretName, path, ...(key !== undefined && { key }) });
+  home.mount({ name: `secret-${contentHash(folder, 10)}`, secretName, path, key });
   return path;
 }
 

@@ -43,7 +43,7 @@ export function connectorsTask(plan: WorkloadPlan, connectors: ContentPlan[]): T
   const environment = {
     MEMBER_DIR: '/run/task',
     CURRENT_FILE: '/etc/task/current/name',
-    ...(suspended === '' ? {} : { SUSPENDED: suspended }),
+    ...(suspended !== '' && { SUSPENDED: suspended }),
   };
   return {
     ...task(plan, 'connectors', environment, connectors.map(connectorFile)),

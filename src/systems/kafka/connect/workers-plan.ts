@@ -134,7 +134,7 @@ function worker(request: WorkersRequest): ComponentPlan {
     placement: memberPlacement(promise, site, replicas),
     // With one worker on each node, an additional pod might find no node.
     update: { order: UpdateOrder.SERIAL },
-    ...(pods && { pod: pods }),
+    pod: pods,
   };
 }
 
@@ -152,7 +152,7 @@ function workerResources({ path, resources }: WorkersRequest): ResourcePlan {
   const heapBytes = halfOf(memoryBytes, Infinity);
   return {
     cpuMillis: requestedCpuMillis(resources, 500),
-    ...(cpuLimitMillis !== undefined && { cpuLimitMillis }),
+    cpuLimitMillis,
     memoryBytes,
     heapBytes,
   };

@@ -60,12 +60,10 @@ export class StrimziOperator extends Construct implements IClusterOperator {
         watched,
         environment: {
           // otherwise Strimzi's network policies allow pods with its label from all namespaces
-          ...(elsewhere
-            ? { STRIMZI_OPERATOR_NAMESPACE_LABELS: `kubernetes.io/metadata.name=${asked.namespaceName}` }
-            : {}),
-          ...(props.pods?.imagePullSecrets?.length
-            ? { STRIMZI_IMAGE_PULL_SECRETS: props.pods.imagePullSecrets.join(',') }
-            : {}),
+          ...(elsewhere && { STRIMZI_OPERATOR_NAMESPACE_LABELS: `kubernetes.io/metadata.name=${asked.namespaceName}` }),
+          ...(props.pods?.imagePullSecrets?.length && {
+            STRIMZI_IMAGE_PULL_SECRETS: props.pods.imagePullSecrets.join(','),
+          }),
         },
         controllers: { 'strimzi-cluster-operator': { replicas: asked.replicas, resources } },
         values: (inherited) => strimziValues(asked, { ...props, ...inherited }, watched, elsewhere, resources),

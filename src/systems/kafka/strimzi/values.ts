@@ -1,5 +1,6 @@
 import { StrimziOperatorProps } from './props';
-import { podValues, pullSecrets, unlessEmpty, variables } from '../../../operators/install/helm';
+import { orNone, withoutUndefined } from '../../../core/plan/absent';
+import { podValues, pullSecrets, variables } from '../../../operators/install/helm';
 import { Asked } from '../../../operators/install/installation';
 import { apart, Quantities } from '../../../operators/vendor/controller';
 import { Watched } from '../../../operators/vendor/watched';
@@ -18,25 +19,20 @@ export function strimziValues(
   const several = asked.replicas !== undefined && asked.replicas > 1;
   const image = {
     ...pullSecrets(pods),
-    ...(elsewhere ? { operatorNamespaceLabels: `kubernetes.io/metadata.name=${asked.namespaceName}` } : {}),
+    ...(elsewhere && { operatorNamespaceLabels: `kubernetes.io/metadata.name=${asked.namespaceName}` }),
   };
-  return {
+  return withoutUndefined({
     ...(watched === 'all'
       ? { watchAnyNamespace: true }
-      : unlessEmpty(
-          'watchNamespaces',
-          watched.filter((name) => name !== asked.namespaceName),
-        )),
-    ...(asked.replicas === undefined ? {} : { replicas: asked.replicas }),
-    ...(several
-      ? { podDisruptionBudget: { enabled: true }, topologySpreadConstraints: apart(SELECTED, asked.site) }
-      : {}),
-    ...(imageRegistry === undefined ? {} : { defaultImageRegistry: imageRegistry }),
-    ...(resources ? { resources } : {}),
-    ...unlessEmpty('image', image),
+      : withoutUndefined({ watchNamespaces: orNone(watched.filter((name) => name !== asked.namespaceName)) })),
+    replicas: asked.replicas,
+    ...(several && { podDisruptionBudget: { enabled: true }, topologySpreadConstraints: apart(SELECTED, asked.site) }),
+    defaultImageRegistry: imageRegistry,
+    resources,
+    image: orNone(image),
     ...podValues(asked.path, pods),
-    ...unlessEmpty('labels', pods?.labels),
-    ...unlessEmpty('annotations', pods?.annotations),
-    ...unlessEmpty('extraEnvs', variables(pods)),
-  };
+    labels: orNone(pods?.labels),
+    annotations: orNone(pods?.annotations),
+    extraEnvs: orNone(variables(pods)),
+  });
 }

@@ -3,8 +3,9 @@ import { CHARTS } from './release';
 import { refuse } from '../../../core/guarantees/message';
 import { Fields } from '../../../core/manifests/value';
 import { PodPlan } from '../../../core/plan';
+import { orNone, withoutUndefined } from '../../../core/plan/absent';
 import { shown } from '../../../core/props/values';
-import { moved, podValues, pullSecrets, unlessEmpty } from '../../../operators/install/helm';
+import { moved, podValues, pullSecrets } from '../../../operators/install/helm';
 import { Asked } from '../../../operators/install/installation';
 import { apart, Quantities } from '../../../operators/vendor/controller';
 import { CatalogueEntry, isVersion } from '../../../operators/vendor/entry';
@@ -19,24 +20,24 @@ export function cloudNativePgValues(
   additionalEnv: Fields[],
   resources: Quantities | undefined,
 ): Fields {
-  return {
+  return withoutUndefined({
     image: { ...moved(imageRegistry, 'cloudnative-pg/cloudnative-pg'), tag: version },
-    ...(asked.replicas === undefined ? {} : { replicaCount: asked.replicas }),
-    ...((asked.replicas ?? 1) > 1 ? { topologySpreadConstraints: apart(OPERATOR_LABELS, asked.site) } : {}),
-    ...(resources ? { resources } : {}),
+    replicaCount: asked.replicas,
+    ...((asked.replicas ?? 1) > 1 && { topologySpreadConstraints: apart(OPERATOR_LABELS, asked.site) }),
+    resources,
     ...podsValues(asked.path, pods),
-    ...unlessEmpty('additionalEnv', additionalEnv),
-  };
+    additionalEnv: orNone(additionalEnv),
+  });
 }
 
 /** Returns the values for pods that the charts of the operator and of its plugin share. */
 export function podsValues(path: string, pods: PodPlan | undefined): Fields {
-  return {
+  return withoutUndefined({
     ...podValues(path, pods),
     ...pullSecrets(pods),
-    ...unlessEmpty('podLabels', pods?.labels),
-    ...unlessEmpty('podAnnotations', pods?.annotations),
-  };
+    podLabels: orNone(pods?.labels),
+    podAnnotations: orNone(pods?.annotations),
+  });
 }
 
 /** Checks the version of a chart. The project numbers its charts independently of the releases that they install. */

@@ -1,5 +1,6 @@
 import { SparkOperatorProps } from './props';
-import { podValues, pullSecrets, unlessEmpty, variables } from '../../../operators/install/helm';
+import { orNone, withoutUndefined } from '../../../core/plan/absent';
+import { podValues, pullSecrets, variables } from '../../../operators/install/helm';
 import { Asked } from '../../../operators/install/installation';
 import { apart, Quantities } from '../../../operators/vendor/controller';
 import { Watched } from '../../../operators/vendor/watched';
@@ -12,30 +13,29 @@ export function sparkOperatorValues(
   resources: Record<'controller' | 'webhook', Quantities | undefined>,
 ): Record<string, unknown> {
   const several = asked.replicas !== undefined && asked.replicas > 1;
-  const deployment = (component: 'controller' | 'webhook') => ({
-    ...(asked.replicas === undefined ? {} : { replicas: asked.replicas }),
-    // the chart adds the other labels of the selector
-    ...(several
-      ? {
-          podDisruptionBudget: { enable: true },
-          topologySpreadConstraints: apart({ 'app.kubernetes.io/component': component }, asked.site),
-        }
-      : {}),
-    ...unlessEmpty('resources', resources[component]),
-    ...podValues(asked.path, pods),
-    ...unlessEmpty('labels', pods?.labels),
-    ...unlessEmpty('annotations', pods?.annotations),
-    ...unlessEmpty('env', variables(pods)),
-  });
-  return {
-    ...unlessEmpty('controller', {
+  const deployment = (component: 'controller' | 'webhook') =>
+    withoutUndefined({
+      replicas: asked.replicas,
+      // the chart adds the other labels of the selector
+      ...(several && {
+        podDisruptionBudget: { enable: true },
+        topologySpreadConstraints: apart({ 'app.kubernetes.io/component': component }, asked.site),
+      }),
+      resources: orNone(resources[component]),
+      ...podValues(asked.path, pods),
+      labels: orNone(pods?.labels),
+      annotations: orNone(pods?.annotations),
+      env: orNone(variables(pods)),
+    });
+  return withoutUndefined({
+    controller: orNone({
       ...deployment('controller'),
-      ...(volcano ? { batchScheduler: { enable: true } } : {}),
+      ...(volcano && { batchScheduler: { enable: true } }),
     }),
-    ...unlessEmpty('webhook', deployment('webhook')),
-    ...unlessEmpty('image', {
-      ...(imageRegistry === undefined ? {} : { registry: imageRegistry }),
-      ...unlessEmpty('pullSecrets', pullSecrets(pods).imagePullSecrets),
+    webhook: orNone(deployment('webhook')),
+    image: orNone({
+      registry: imageRegistry,
+      pullSecrets: orNone(pullSecrets(pods).imagePullSecrets),
     }),
     // each application has its own ServiceAccounts, with fewer permissions than the one of the chart
     spark: {
@@ -43,5 +43,5 @@ export function sparkOperatorValues(
       rbac: { create: false },
       serviceAccount: { create: false },
     },
-  };
+  });
 }

@@ -44,7 +44,7 @@ function ofRole({ site }: WorkloadPlan, { component }: Training, role: RolePlan)
       : temporaryBytes;
   return {
     ...rest,
-    ...(role.resources ? {} : { nodeFolders, exclusiveBy }),
+    ...(!role.resources && { nodeFolders, exclusiveBy }),
     resources: role.resources ?? component.resources,
     temporaryBytes: role.resources?.diskBytes ?? inherited,
     pod: role.pod ?? component.pod,

@@ -141,7 +141,7 @@ class PyTorchFramework implements ITrainingFramework {
     const environment = withoutOverridden(request, {
       PET_NPROC_PER_NODE: String(processes),
       ...(elastic ? elasticEnvironment(request.name, elastic) : staticEnvironment(nodes)),
-      ...(!elastic && processes === 1 ? processEnvironment(nodes) : {}),
+      ...(!elastic && processes === 1 && processEnvironment(nodes)),
       ...this.shutdownEnvironment(request),
     });
     return gangPlan(
@@ -155,12 +155,12 @@ class PyTorchFramework implements ITrainingFramework {
           roles: [{ name: 'node', replicas: nodes }],
           port: 'rendezvous',
           processes,
-          ...(elastic ? { elastic } : {}),
+          elastic,
           environment,
         },
         // Elastic nodes connect through the first node. When that one is done, a node that joins late would wait for it until the timeout.
         doneWhen: elastic ? DoneWhen.FIRST : DoneWhen.ALL,
-        ...(!elastic && processes === 1 ? { copiedVariables: LIGHTNING } : {}),
+        ...(!elastic && processes === 1 && { copiedVariables: LIGHTNING }),
       },
     );
   }
@@ -321,7 +321,7 @@ class PyTorchFramework implements ITrainingFramework {
       'master-port': { right: [String(STATIC_PORT)], change: '' },
       'rdzv-backend': { right: ['static'], change: 'write elastic if nodes can join and leave' },
       'rdzv-endpoint': none,
-      ...(nodes === 1 ? {} : { standalone: none }),
+      ...(nodes !== 1 && { standalone: none }),
     };
   }
 }

@@ -2,6 +2,7 @@ import { ContainerResources } from 'cdk8s-plus-27';
 import { EVALUATOR, rolesOf, TASK_PORT, Tasks } from './tf-config';
 import { refuse } from '../../../core/guarantees/message';
 import { DoneWhen, RolePlan, WorkloadPlan } from '../../../core/plan';
+import { withoutUndefined } from '../../../core/plan/absent';
 import { wholeNumber } from '../../../core/props/values';
 import { sortedJson } from '../../../render/builtin/content-hash';
 import { ITrainingFramework, TrainingRequest } from '../../../workloads/training/framework';
@@ -111,8 +112,8 @@ class TensorFlowFramework implements ITrainingFramework {
   public plan(request: TrainingRequest): WorkloadPlan {
     const { devices, ...bare } = request.resources;
     const other = (resources: PodResources): Pick<RolePlan, 'resources' | 'pod'> => ({
-      resources: { ...bare, ...given(resources) },
-      ...(devices ? { pod: request.podsWithoutDevices } : {}),
+      resources: { ...bare, ...withoutUndefined(resources) },
+      ...(devices && { pod: request.podsWithoutDevices }),
     });
     const ranks = rolesOf(this.tasks).map((role) =>
       this.others[role.name] ? { ...role, ...other(this.others[role.name]) } : role,
@@ -143,9 +144,4 @@ class TensorFlowFramework implements ITrainingFramework {
       doneWhen: this.doneWhen,
     });
   }
-}
-
-/** Removes undefined values. */
-function given(resources: PodResources): PodResources {
-  return Object.fromEntries(Object.entries(resources).filter(([, value]) => value !== undefined));
 }

@@ -42,7 +42,7 @@ export class ClientEgress {
     const id = `NetworkPolicy-${policyName}-in-${namespaceName}`;
     if (this.policies.has(id)) return;
     this.policies.add(id);
-    const members = { ...(isBeside ? {} : namespacePeer(cluster.namespaceName)), podSelector: selectorOf(cluster) };
+    const members = { ...(!isBeside && namespacePeer(cluster.namespaceName)), podSelector: selectorOf(cluster) };
     new PlainObject(Chart.of(peer), id, {
       apiVersion: 'networking.k8s.io/v1',
       kind: 'NetworkPolicy',

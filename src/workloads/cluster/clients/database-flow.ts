@@ -36,7 +36,7 @@ export function databaseFlow(database: FlowDatabase): DatabaseFlow {
       }
       client.whenPlanned(() => database.grantReadWrite(client.peer));
       return {
-        flow: { name, direction: FlowDirection.OUT, end, ...(keepsAcknowledgedWrites ? {} : { losesWrites: true }) },
+        flow: { name, direction: FlowDirection.OUT, end, ...(!keepsAcknowledgedWrites && { losesWrites: true }) },
         secrets: [],
         configs: [],
       };

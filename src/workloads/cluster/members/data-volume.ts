@@ -8,7 +8,7 @@ export function dataVolume(path: string, { bytes, durable, retain, storageClass 
     path,
     bytes,
     durable,
-    ...(durable ? { retain } : {}),
-    ...(storageClass === undefined ? {} : { storageClass }),
+    ...(durable && { retain }),
+    storageClass,
   };
 }

@@ -79,14 +79,14 @@ export function efa({ instanceType, interfaces, hugePages }: EfaOptions): (reque
     return {
       resources: {
         'vpc.amazonaws.com/efa': String(interfaces ?? Math.max(1, Math.floor(known!.interfaces * share))),
-        ...(requested > 0 ? { 'hugepages-2Mi': bytes(requested * PAGE_KIB * 1024) } : {}),
+        ...(requested > 0 && { 'hugepages-2Mi': bytes(requested * PAGE_KIB * 1024) }),
       },
       environment: {
         FI_PROVIDER: 'efa',
-        ...(requested > 0 ? {} : { FI_EFA_USE_HUGE_PAGE: '0' }),
+        ...(!(requested > 0) && { FI_EFA_USE_HUGE_PAGE: '0' }),
         // With the name of a network, NCCL fails instead of falling back to TCP. All versions of the plugin accept this name:
         // src/nccl_ofi_interface_nvidia.cpp of https://github.com/aws/aws-ofi-nccl
-        ...(nccl ? { NCCL_NET: 'AWS Libfabric' } : {}),
+        ...(nccl && { NCCL_NET: 'AWS Libfabric' }),
       },
       nodeSelector: { 'node.kubernetes.io/instance-type': instanceType },
       // https://docs.aws.amazon.com/eks/latest/userguide/device-management-efa.html: EFA connects only the nodes of one zone

@@ -99,7 +99,7 @@ export function gpuDirect({ machineType, networks = NETWORKS }: GpuDirectOptions
         { name: 'nvidia', source: '/home/kubernetes/bin/nvidia', path: DRIVER },
         { name: 'gib', source: '/home/kubernetes/bin/gib', path: PLUGIN },
       ],
-      environment: { LD_LIBRARY_PATH: `${DRIVER}/lib64`, ...(nccl ? tuned : {}) },
+      environment: { LD_LIBRARY_PATH: `${DRIVER}/lib64`, ...(nccl && tuned) },
       nodeSelector: { 'cloud.google.com/gke-accelerator': model, 'node.kubernetes.io/instance-type': machineType },
       // a network for RDMA belongs to one zone
       togetherBy: site.zoneLabel,

@@ -1,6 +1,7 @@
 import { Network } from './network';
 import { refuse, warn } from '../../../core/guarantees/message';
 import { ComponentPlan, SitePlan } from '../../../core/plan';
+import { withoutUndefined } from '../../../core/plan/absent';
 import { variableNames } from '../../../core/props/pod';
 import { required } from '../../../core/props/values';
 import { acceleratorsOf, hasGpus, workersOf } from '../workers';
@@ -53,8 +54,8 @@ export function withNetwork(path: string, site: SitePlan, component: ComponentPl
       annotations: { ...fabric.annotations, ...pod?.annotations },
       nodeSelector: { ...pod?.nodeSelector, ...fabric.nodeSelector },
     },
-    ...(fabric.nodeFolders ? { nodeFolders: fabric.nodeFolders } : {}),
-    ...(fabric.togetherBy !== undefined && workersOf(component) > 1 ? { togetherBy: fabric.togetherBy } : {}),
+    ...withoutUndefined({ nodeFolders: fabric.nodeFolders }),
+    ...(fabric.togetherBy !== undefined && workersOf(component) > 1 && { togetherBy: fabric.togetherBy }),
   };
 }
 

@@ -77,17 +77,17 @@ export function withSweep(
     environment: { ...environment, ...Object.fromEntries(alone) },
     indexedEnvironment: {
       TRIAL_INDEX: '{index}',
-      ...(folder === undefined ? {} : { CHECKPOINT_DIR: `${folder}/trial-{index}` }),
-      ...(output === undefined ? {} : { OUTPUT_DIR: `${output}/trial-{index}` }),
+      ...(folder !== undefined && { CHECKPOINT_DIR: `${folder}/trial-{index}` }),
+      ...(output !== undefined && { OUTPUT_DIR: `${output}/trial-{index}` }),
     },
     finish: { ...component.finish, doneWhen: DoneWhen.ALL },
     sweep: {
       trials: trials.map((trial) => ({
         environment: Object.fromEntries(names.map((name) => [variableOf(name), trial[name]])),
       })),
-      ...(maxFailed === undefined ? {} : { maxFailed }),
-      ...(trialSeconds === undefined ? {} : { trialSeconds }),
-      ...(best === undefined ? {} : { ranking: rankingOf(path, best, folder) }),
+      maxFailed,
+      trialSeconds,
+      ...(best !== undefined && { ranking: rankingOf(path, best, folder) }),
     },
   };
 }

@@ -47,7 +47,7 @@ function plan(
       const [, topic, number, replicas, bytes] = line.split(' ');
       return { topic, number: Number(number), replicas: replicas.split(',').map(Number), bytes: Number(bytes) };
     });
-  return { moves, ...(blocked ? { blocked } : {}) };
+  return { moves, ...(blocked && { blocked }) };
 }
 
 const applied = (partitions: Partition[], moves: Move[]): Partition[] =>

@@ -69,7 +69,7 @@ function outline(value: any): any {
     container: name,
     command: command.join(' '),
     port: ports[0].name,
-    ...(restartPolicy ? { restartPolicy } : {}),
+    ...(restartPolicy && { restartPolicy }),
   };
 }
 

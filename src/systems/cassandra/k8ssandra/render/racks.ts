@@ -1,5 +1,5 @@
 import { ComponentPlan, Domain, WorkloadPlan } from '../../../../core/plan';
-import { orNone } from '../../../../render/builtin/manifest';
+import { orNone } from '../../../../core/plan/absent';
 import { SINGLE_RACK } from '../../identity';
 import { racksOf } from '../../ring';
 

@@ -1,9 +1,9 @@
 import { managementSecret } from './certificates';
 import { WorkloadPlan } from '../../../../core/plan';
+import { orNone } from '../../../../core/plan/absent';
 import { forHelpers } from '../../../../core/platform/defaults';
 import { addedVariables } from '../../../../render/builtin/environment';
 import { limited } from '../../../../render/builtin/limits';
-import { orNone } from '../../../../render/builtin/manifest';
 import { serviceAccountName } from '../../../../render/builtin/names';
 import { specAdditions } from '../../../../render/builtin/pod-additions';
 import { scrapeAnnotationsOf } from '../../../../render/builtin/pod-monitor';

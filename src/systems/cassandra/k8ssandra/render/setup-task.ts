@@ -2,6 +2,7 @@ import { join } from 'path';
 import { folderOf } from './medusa';
 import { podPrefix } from './names';
 import { PermissionPlan, TaskPlan, WorkloadPlan } from '../../../../core/plan';
+import { withoutUndefined } from '../../../../core/plan/absent';
 import { plainScriptFolder } from '../../../../core/script/script-folder';
 import { partName } from '../../../../render/builtin/names';
 import { SETUP } from '../../identity';
@@ -33,7 +34,7 @@ export function operatedTask(plan: WorkloadPlan, task: TaskPlan): TaskPlan {
       // another folder is another Job, which reads the store again
       ...(withStore.length > 0 && { FOLDER: folderOf(plan) }),
       ...(restore && { SOURCE_PODS: podPrefix(restore.source) }),
-      ...(restore?.before !== undefined && { BEFORE: restore.before }),
+      ...withoutUndefined({ BEFORE: restore?.before }),
     },
     files: [...task.files, ...files.map((name) => ({ name, content: script(name) }))],
     permissions: [

@@ -44,12 +44,10 @@ export function flinkDeployment(path: string, plan: WorkloadPlan, way: FlinkWay)
     added: {
       ...cpuLimits(plan, 'jobmanager', leader),
       ...cpuLimits(plan, 'taskmanager', worker),
-      ...(way.standalone
-        ? {}
-        : {
-            'kubernetes.taskmanager.service-account': serviceAccountName(plan, worker.name),
-            ...standBys(plan, worker),
-          }),
+      ...(!way.standalone && {
+        'kubernetes.taskmanager.service-account': serviceAccountName(plan, worker.name),
+        ...standBys(plan, worker),
+      }),
       ...way.settings,
     },
   });

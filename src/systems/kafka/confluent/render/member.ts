@@ -4,11 +4,12 @@ import { exporter } from './monitoring';
 import { serverSettings } from './settings';
 import { Fields } from '../../../../core/manifests/value';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
+import { orNone } from '../../../../core/plan/absent';
 import { KEPT } from '../../../../operators/vendor/keep';
 import { UNPROVEN_ANNOTATION } from '../../../../render/builtin/accepted-risks';
 import { addedSecretVariables } from '../../../../render/builtin/environment';
 import { limited } from '../../../../render/builtin/limits';
-import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
+import { Manifest, metadata } from '../../../../render/builtin/manifest';
 import { partName, selector, serviceAccountName } from '../../../../render/builtin/names';
 import { affinity, topologySpread } from '../../../../render/builtin/placement';
 import { resources } from '../../../../render/builtin/pod';
@@ -55,7 +56,7 @@ export function memberResource(
   const budget = plan.budgets.find(({ components }) => components.includes(name));
   const secured = isSecured(plan);
   // the operator deletes the claims with the resource, so retaining them means that GitOps tools must not delete the resource
-  const annotations = { [UNPROVEN_ANNOTATION]: operator.name, ...(volume.retain === false ? {} : KEPT) };
+  const annotations = { [UNPROVEN_ANNOTATION]: operator.name, ...(volume.retain !== false && KEPT) };
   return {
     apiVersion: API_VERSION,
     kind,

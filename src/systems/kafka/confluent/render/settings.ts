@@ -29,7 +29,7 @@ export function serverSettings(path: string, plan: WorkloadPlan, { settings = {}
       change: 'remove one of them',
     });
   }
-  return propertiesFile({ ...throttle, ...settings, ...(isSecured(plan) ? AUTHORIZER : {}) })
+  return propertiesFile({ ...throttle, ...settings, ...(isSecured(plan) && AUTHORIZER) })
     .split('\n')
     .slice(0, -1);
 }

@@ -1,7 +1,8 @@
 import { isSecured, PORTS, secretOf } from './listeners';
 import { API_VERSION } from './member';
 import { ContentPlan, WorkloadPlan } from '../../../../core/plan';
-import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
+import { orNone } from '../../../../core/plan/absent';
+import { Manifest, metadata } from '../../../../render/builtin/manifest';
 import { fullNames, partName } from '../../../../render/builtin/names';
 import { headlessName } from '../../../../workloads/cluster/members/addresses';
 import { topicObjectName } from '../../custom-resources';

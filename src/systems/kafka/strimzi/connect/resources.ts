@@ -1,8 +1,9 @@
 import { ComponentPlan, ContentPlan, WorkloadPlan } from '../../../../core/plan';
+import { orNone } from '../../../../core/plan/absent';
 import { MIB } from '../../../../core/props/bytes';
 import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
 import { limited } from '../../../../render/builtin/limits';
-import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
+import { Manifest, metadata } from '../../../../render/builtin/manifest';
 import { affinity, topologySpread } from '../../../../render/builtin/placement';
 import { resources } from '../../../../render/builtin/pod';
 import { bytes } from '../../../../render/builtin/quantity';

@@ -1,7 +1,8 @@
 import { Construct } from 'constructs';
 import { DRAIN_CLEANER } from './release';
 import { refuse } from '../../../../core/guarantees/message';
-import { notInChart, podValues, pullSecrets, unlessEmpty } from '../../../../operators/install/helm';
+import { orNone, withoutUndefined } from '../../../../core/plan/absent';
+import { notInChart, podValues, pullSecrets } from '../../../../operators/install/helm';
 import { Asked, Installation } from '../../../../operators/install/installation';
 import { InstalledOperatorProps } from '../../../../operators/install/operator-props';
 import { apart } from '../../../../operators/vendor/controller';
@@ -45,23 +46,21 @@ function values(asked: Asked, { imageRegistry, pods }: InstalledOperatorProps): 
       change: 'remove it, or use OperatorInstall.vendored()',
     });
   }
-  return {
+  return withoutUndefined({
     namespace: { create: false, name: asked.namespaceName },
     // otherwise both the chart and cert-manager write a certificate authority, and the chart's is not valid
     secret: { ca_bundle: '' },
-    ...(asked.replicas === undefined ? {} : { replicaCount: asked.replicas }),
-    ...(several
-      ? {
-          podDisruptionBudget: { create: true, minAvailable: asked.replicas! - 1 },
-          topologySpreadConstraints: apart({ app: 'strimzi-drain-cleaner' }, asked.site),
-        }
-      : {}),
-    ...unlessEmpty('image', {
-      ...(imageRegistry === undefined ? {} : { registry: imageRegistry }),
+    replicaCount: asked.replicas,
+    ...(several && {
+      podDisruptionBudget: { create: true, minAvailable: asked.replicas! - 1 },
+      topologySpreadConstraints: apart({ app: 'strimzi-drain-cleaner' }, asked.site),
+    }),
+    image: orNone({
+      registry: imageRegistry,
       ...pullSecrets(pods),
     }),
     ...placement,
-    ...unlessEmpty('podLabels', pods?.labels),
-    ...unlessEmpty('podAnnotations', pods?.annotations),
-  };
+    podLabels: orNone(pods?.labels),
+    podAnnotations: orNone(pods?.annotations),
+  });
 }

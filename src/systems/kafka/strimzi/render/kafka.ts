@@ -6,10 +6,11 @@ import { containerTemplate, userAdditions } from './pods';
 import { autoRebalance } from './rebalance';
 import { checkedSettings } from './settings';
 import { ComponentPlan, Credentials, Domain, WorkloadPlan } from '../../../../core/plan';
+import { orNone } from '../../../../core/plan/absent';
 import { forHelpers } from '../../../../core/platform/defaults';
 import { contentHash } from '../../../../render/builtin/content-hash';
 import { limited } from '../../../../render/builtin/limits';
-import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
+import { Manifest, metadata } from '../../../../render/builtin/manifest';
 import { resources } from '../../../../render/builtin/pod';
 
 const goals = (...names: string[]) =>

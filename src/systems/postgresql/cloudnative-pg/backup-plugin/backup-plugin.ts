@@ -1,5 +1,6 @@
 import { Construct } from 'constructs';
 import { BACKUP_PLUGIN } from './release';
+import { withoutUndefined } from '../../../../core/plan/absent';
 import { notInChart } from '../../../../operators/install/helm';
 import { Installation } from '../../../../operators/install/installation';
 import { CloudNativePgProps } from '../props';
@@ -44,10 +45,10 @@ export function installBackupPlugin(
       // charts/plugin-barman-cloud/values.yaml 0.7.0
       values: (inherited) => {
         notInChart(asked.path, inherited.pods, 'environment');
-        const image = {
-          ...(inherited.imageRegistry === undefined ? {} : { registry: inherited.imageRegistry }),
+        const image = withoutUndefined({
+          registry: inherited.imageRegistry,
           tag: `v${version}`,
-        };
+        });
         const values = podsValues(asked.path, inherited.pods);
         return {
           image,

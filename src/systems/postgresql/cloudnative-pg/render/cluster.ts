@@ -8,12 +8,13 @@ import { hostRules, managedRoles } from './roles';
 import { delayQueries } from './site-delay';
 import { siteAnnotations, withSetupPassword, withSites } from './sites';
 import { ComponentPlan, Domain, PrincipalPlan, WorkloadPlan } from '../../../../core/plan';
+import { orNone } from '../../../../core/plan/absent';
 import { majorOf } from '../../../../core/props/version';
 import { KEPT } from '../../../../operators/vendor/keep';
 import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
 import { addedVariables } from '../../../../render/builtin/environment';
 import { limited } from '../../../../render/builtin/limits';
-import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
+import { Manifest, metadata } from '../../../../render/builtin/manifest';
 import { affinity, topologySpread } from '../../../../render/builtin/placement';
 import { resources } from '../../../../render/builtin/pod';
 import { podAnnotations, specAdditions } from '../../../../render/builtin/pod-additions';
@@ -47,7 +48,7 @@ export function cluster(
     metadata: metadata(plan, plan.name, undefined, {
       ...acceptedRisks(plan),
       ...siteAnnotations(plan),
-      ...(volume.retain ? KEPT : {}),
+      ...(volume.retain && KEPT),
     }),
     spec: {
       ...placement(plan, server),

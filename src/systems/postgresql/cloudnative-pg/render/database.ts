@@ -1,7 +1,8 @@
 import { API_VERSION } from './names';
 import { ContentPlan, WorkloadPlan } from '../../../../core/plan';
+import { orNone } from '../../../../core/plan/absent';
 import { majorOf } from '../../../../core/props/version';
-import { Manifest, metadata, orNone } from '../../../../render/builtin/manifest';
+import { Manifest, metadata } from '../../../../render/builtin/manifest';
 import { hasBuiltinLocale, localeProvider } from '../../locale';
 
 /** Renders a Database. If the object is deleted, the database stays. https://cloudnative-pg.io/docs/1.30/declarative_database_management */

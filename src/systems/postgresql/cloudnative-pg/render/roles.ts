@@ -1,5 +1,5 @@
 import { Credentials, EndpointPlan, PrincipalPlan } from '../../../../core/plan';
-import { orNone } from '../../../../render/builtin/manifest';
+import { orNone } from '../../../../core/plan/absent';
 import { CREATORS, DECLARED_USERS, SETUP_ROLE } from '../../identity';
 
 const logsIn = ({ credentials }: PrincipalPlan) => credentials !== Credentials.NONE;

@@ -1,9 +1,9 @@
 import { ComponentPlan, FinishPlan, PodFact, WorkloadPlan } from '../../../../core/plan';
+import { orNone } from '../../../../core/plan/absent';
 import { cpuLimitOf } from '../../../../core/platform/limits';
 import { literal } from '../../../../render/builtin/command';
 import { fieldVariable } from '../../../../render/builtin/environment';
 import { launchedTemplate } from '../../../../render/builtin/launched';
-import { orNone } from '../../../../render/builtin/manifest';
 import { selector, serviceAccountName } from '../../../../render/builtin/names';
 import { scrapeAnnotations } from '../../../../render/builtin/pod-monitor';
 import { cpu } from '../../../../render/builtin/quantity';

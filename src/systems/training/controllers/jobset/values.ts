@@ -1,11 +1,11 @@
 import { JobSetControllerProps } from './props';
+import { orNone, withoutUndefined } from '../../../../core/plan/absent';
 import {
   apartByAffinity,
   moved,
   notInChart,
   podValues,
   pullSecrets,
-  unlessEmpty,
   variables,
 } from '../../../../operators/install/helm';
 import { Asked } from '../../../../operators/install/installation';
@@ -20,26 +20,24 @@ export function jobSetValues(
 ): Record<string, any> {
   notInChart(asked.path, pods, 'labels', 'priorityClass');
   const several = asked.replicas !== undefined && asked.replicas > 1;
-  return {
-    ...unlessEmpty('controller', {
-      ...(asked.replicas === undefined ? {} : { replicas: asked.replicas }),
-      ...(several
-        ? {
-            affinity: apartByAffinity(
-              { 'app.kubernetes.io/instance': release, 'app.kubernetes.io/component': 'controller' },
-              asked.site,
-            ),
-            podDisruptionBudget: { enabled: true },
-          }
-        : {}),
-      ...(resources ? { resources } : {}),
+  return withoutUndefined({
+    controller: orNone({
+      replicas: asked.replicas,
+      ...(several && {
+        affinity: apartByAffinity(
+          { 'app.kubernetes.io/instance': release, 'app.kubernetes.io/component': 'controller' },
+          asked.site,
+        ),
+        podDisruptionBudget: { enabled: true },
+      }),
+      resources,
       ...podValues(asked.path, pods),
-      ...unlessEmpty('podAnnotations', pods?.annotations),
-      ...unlessEmpty('env', variables(pods)),
+      podAnnotations: orNone(pods?.annotations),
+      env: orNone(variables(pods)),
     }),
-    ...unlessEmpty('image', {
+    image: orNone({
       ...moved(imageRegistry, 'jobset/jobset'),
-      ...unlessEmpty('pullSecrets', pullSecrets(pods).imagePullSecrets),
+      pullSecrets: orNone(pullSecrets(pods).imagePullSecrets),
     }),
-  };
+  });
 }

@@ -1,13 +1,7 @@
 import { KubeflowTrainerProps } from './props';
 import { refuse } from '../../../../core/guarantees/message';
-import {
-  apartByAffinity,
-  notInChart,
-  podValues,
-  pullSecrets,
-  unlessEmpty,
-  variables,
-} from '../../../../operators/install/helm';
+import { orNone, withoutUndefined } from '../../../../core/plan/absent';
+import { apartByAffinity, notInChart, podValues, pullSecrets, variables } from '../../../../operators/install/helm';
 import { Asked } from '../../../../operators/install/installation';
 import { Quantities } from '../../../../operators/vendor/controller';
 
@@ -29,27 +23,25 @@ export function trainerValues(
   }
   notInChart(asked.path, pods, 'priorityClass');
   const several = asked.replicas !== undefined && asked.replicas > 1;
-  return {
-    ...(jobSet ? { jobset: { install: false } } : {}),
-    ...unlessEmpty('image', {
-      ...(imageRegistry === undefined ? {} : { registry: imageRegistry }),
-      ...unlessEmpty('pullSecrets', pullSecrets(pods).imagePullSecrets),
+  return withoutUndefined({
+    ...(jobSet && { jobset: { install: false } }),
+    image: orNone({
+      registry: imageRegistry,
+      pullSecrets: orNone(pullSecrets(pods).imagePullSecrets),
     }),
-    ...unlessEmpty('manager', {
-      ...(asked.replicas === undefined ? {} : { replicas: asked.replicas }),
-      ...(several
-        ? {
-            affinity: apartByAffinity(
-              { 'app.kubernetes.io/instance': release, 'app.kubernetes.io/component': 'manager' },
-              asked.site,
-            ),
-          }
-        : {}),
-      ...(resources ? { resources } : {}),
+    manager: orNone({
+      replicas: asked.replicas,
+      ...(several && {
+        affinity: apartByAffinity(
+          { 'app.kubernetes.io/instance': release, 'app.kubernetes.io/component': 'manager' },
+          asked.site,
+        ),
+      }),
+      resources,
       ...podValues(asked.path, pods),
-      ...unlessEmpty('labels', pods?.labels),
-      ...unlessEmpty('podAnnotations', pods?.annotations),
-      ...unlessEmpty('env', variables(pods)),
+      labels: orNone(pods?.labels),
+      podAnnotations: orNone(pods?.annotations),
+      env: orNone(variables(pods)),
     }),
-  };
+  });
 }

@@ -1,6 +1,7 @@
 import { VolcanoProps } from './props';
 import { refuse } from '../../../../core/guarantees/message';
-import { apartByAffinity, notInChart, podValues, pullSecrets, unlessEmpty } from '../../../../operators/install/helm';
+import { orNone, withoutUndefined } from '../../../../core/plan/absent';
+import { apartByAffinity, notInChart, podValues, pullSecrets } from '../../../../operators/install/helm';
 import { Asked } from '../../../../operators/install/installation';
 import { namespaceTerms } from '../../../../operators/install/namespace-choice';
 import { Quantities } from '../../../../operators/vendor/controller';
@@ -32,24 +33,23 @@ export function volcanoValues(
   }
   const each = (values: (part: string, label: string) => Record<string, any>) =>
     Object.assign({}, ...Object.entries(PARTS).map(([part, label]) => values(part, label)));
-  return {
-    ...unlessEmpty('basic', {
-      ...(secrets.length > 0 ? { image_pull_secret: secrets[0].name } : {}),
-      ...(imageRegistry === undefined ? {} : { image_registry: imageRegistry }),
+  return withoutUndefined({
+    basic: orNone({
+      ...(secrets.length > 0 && { image_pull_secret: secrets[0].name }),
+      image_registry: imageRegistry,
     }),
-    custom: {
-      ...(replicas === undefined ? {} : each((part) => ({ [`${part}_replicas`]: replicas }))),
-      ...(replicas !== undefined && replicas > 1
-        ? {
-            leader_elect_enable: true,
-            ...each((part, app) => ({ [`${part}_affinity`]: apartByAffinity({ app }, site) })),
-          }
-        : {}),
+    custom: withoutUndefined({
+      ...(replicas !== undefined && each((part) => ({ [`${part}_replicas`]: replicas }))),
+      ...(replicas !== undefined &&
+        replicas > 1 && {
+          leader_elect_enable: true,
+          ...each((part, app) => ({ [`${part}_affinity`]: apartByAffinity({ app }, site) })),
+        }),
       ...each((part) => (resources[part] ? { [`${part}_resources`]: resources[part] } : {})),
-      ...each((part) => unlessEmpty(`${part}_podLabels`, pods?.labels)),
-      ...unlessEmpty('default_ns', nodeSelector),
-      ...unlessEmpty('default_tolerations', tolerations),
+      ...each((part) => withoutUndefined({ [`${part}_podLabels`]: orNone(pods?.labels) })),
+      default_ns: orNone(nodeSelector),
+      default_tolerations: orNone(tolerations),
       webhooks_namespace_selector_expressions: namespaceTerms(watched, asked.namespaceName, ...never),
-    },
-  };
+    }),
+  });
 }

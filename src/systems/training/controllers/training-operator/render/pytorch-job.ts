@@ -51,7 +51,7 @@ export function pyTorchJob(path: string, plan: WorkloadPlan, name: string, gangs
         },
         nprocPerNode: String(processes),
         pytorchReplicaSpecs: {
-          ...(elastic ? {} : { Master: spec(1) }),
+          ...(!elastic && { Master: spec(1) }),
           ...(elastic
             ? { Worker: spec(component.replicas) }
             : component.replicas > 1
