@@ -32,6 +32,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     'cdk8s@^2.70.0',
     'constructs@^10.3.0',
     'fast-check@^4',
+    'kubernetes-models@^4', // only its types: src/core/manifests/k8s.ts
     'playwright-core@^1', // drives the Chromium of the machine, and downloads no browser
     'tsx@^4',
   ],
