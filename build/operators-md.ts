@@ -21,7 +21,7 @@ function tables(): string {
         `\`${entry.name}\`, \`${entry.construct}\``,
         `${oldestVersion(entry)} (${entry.proven.join(', ')})`,
         `1.${entry.sources[0].leastKubernetesMinor}`,
-        entry.controllers.length === 0 ? 'nothing' : entry.watch || entry.watchedByChart ? 'selectable' : 'all',
+        watchedNamespaces(entry),
         installedFrom(entry),
       ),
     ),
@@ -29,6 +29,11 @@ function tables(): string {
     ...head('operator', 'effect of deleting', 'ports, by client'),
     ...CATALOGUE.map((entry) => row(`\`${entry.name}\``, entry.deleting.join('<br>'), portsByClient(entry))),
   ].join('\n');
+}
+
+function watchedNamespaces(entry: CatalogueEntry): string {
+  if (entry.controllers.length === 0) return 'nothing';
+  return entry.watch || entry.watchedByChart ? 'selectable' : 'all';
 }
 
 function portsByClient({ ports }: CatalogueEntry): string {

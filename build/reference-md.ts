@@ -76,8 +76,12 @@ class PageWriter {
   }
 
   private section(type: Type): string[] {
-    const body = type.kind === 'enum' ? this.values(type) : type.datatype ? this.props(type) : this.members(type);
-    return [`### ${type.name}`, described(type.docs), ...body].filter((block) => block !== '');
+    return [`### ${type.name}`, described(type.docs), ...this.body(type)].filter((block) => block !== '');
+  }
+
+  private body(type: Type): string[] {
+    if (type.kind === 'enum') return this.values(type);
+    return type.datatype ? this.props(type) : this.members(type);
   }
 
   private values({ members = [] }: Type): string[] {

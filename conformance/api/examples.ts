@@ -16,7 +16,8 @@ const LEFT_OUT = ['Application', 'Namespace'];
 /** The oldest minor version of Kubernetes that supports all fields of an object. Programs that declare a newer version use newer fields. */
 export function sinceMinor({ kind, apiVersion, spec }: KubeObject): number {
   if (apiVersion !== 'batch/v1' || kind !== 'Job') return 0;
-  return spec?.successPolicy ? 31 : spec?.backoffLimitPerIndex === undefined ? 0 : 29;
+  if (spec?.successPolicy) return 31;
+  return spec?.backoffLimitPerIndex === undefined ? 0 : 29;
 }
 
 export interface Example {

@@ -58,17 +58,20 @@ export function limitsOf(definition: KubeObject, object: KubeObject): Limit[] {
 }
 
 function within(object: KubeObject, schema: Schema, value: any, place: Place): Limit[] {
-  const below = Array.isArray(value)
-    ? value.flatMap((item, i) => (schema.items ? within(object, schema.items, item, [...place, i]) : []))
-    : typeof value === 'object' && value !== null
-      ? Object.entries(value).flatMap(([key, of]) => {
-          const field =
-            schema.properties?.[key] ??
-            (typeof schema.additionalProperties === 'object' ? schema.additionalProperties : undefined);
-          return field && of !== undefined ? within(object, field, of, [...place, key]) : [];
-        })
-      : [];
-  return [...own(object, schema, value, place), ...below];
+  return [...own(object, schema, value, place), ...nestedLimits(object, schema, value, place)];
+}
+
+function nestedLimits(object: KubeObject, schema: Schema, value: unknown, place: Place): Limit[] {
+  if (Array.isArray(value)) {
+    return value.flatMap((item, i) => (schema.items ? within(object, schema.items, item, [...place, i]) : []));
+  }
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([key, of]) => {
+    const field =
+      schema.properties?.[key] ??
+      (typeof schema.additionalProperties === 'object' ? schema.additionalProperties : undefined);
+    return field && of !== undefined ? within(object, field, of, [...place, key]) : [];
+  });
 }
 
 function own(object: KubeObject, schema: Schema, value: any, place: Place): Limit[] {
@@ -117,7 +120,12 @@ export function unknownKeywords(definition: KubeObject): string[] {
 }
 
 function pathOf(place: Place): string {
-  return place.map((step, i) => (typeof step === 'number' ? '[]' : i === 0 ? step : `.${step}`)).join('');
+  return place.map(pathSegment).join('');
+}
+
+function pathSegment(step: string | number, i: number): string {
+  if (typeof step === 'number') return '[]';
+  return i === 0 ? step : `.${step}`;
 }
 
 function changed(object: KubeObject, place: Place, value: unknown): KubeObject {

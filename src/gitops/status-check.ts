@@ -40,12 +40,7 @@ export class StatusCheck {
       'condition',
       [type, status, reason, exceptReason].filter((word) => word !== undefined),
     );
-    const because =
-      reason !== undefined
-        ? ` && c.?reason.orValue('') == '${reason}'`
-        : exceptReason !== undefined
-          ? ` && c.?reason.orValue('') != '${exceptReason}'`
-          : '';
+    const because = reasonClause(options);
     return new StatusCheck(
       `status.?conditions.orValue([]).exists(c, c.type == '${type}' && c.status == '${status}'${because})`,
       `${reason === undefined ? 'condition' : 'conditionBecause'}(${[type, status, reason ?? exceptReason]
@@ -120,6 +115,11 @@ export class StatusCheck {
     /** Lua expression for Argo CD. The surrounding script defines `condition` and `field`. @internal */
     public readonly _lua: string,
   ) {}
+}
+
+function reasonClause({ reason, exceptReason }: StatusConditionOptions): string {
+  if (reason !== undefined) return ` && c.?reason.orValue('') == '${reason}'`;
+  return exceptReason !== undefined ? ` && c.?reason.orValue('') != '${exceptReason}'` : '';
 }
 
 function quoted(word: string): string {

@@ -13,13 +13,14 @@ const MANUAL = readdirSync(PAGES)
 
 /** Returns the props, methods and static members that a program uses. */
 function namesIn(node: ts.Node): string[] {
-  const own =
-    ts.isPropertyAssignment(node) || ts.isShorthandPropertyAssignment(node)
-      ? [node.name.getText()]
-      : ts.isPropertyAccessExpression(node)
-        ? [/^[A-Z]\w*$/.test(node.expression.getText()) ? node.getText() : node.name.text]
-        : [];
-  return [...own, ...node.getChildren().flatMap(namesIn)];
+  return [...ownNames(node), ...node.getChildren().flatMap(namesIn)];
+}
+
+function ownNames(node: ts.Node): string[] {
+  if (ts.isPropertyAssignment(node) || ts.isShorthandPropertyAssignment(node)) return [node.name.getText()];
+  return ts.isPropertyAccessExpression(node)
+    ? [/^[A-Z]\w*$/.test(node.expression.getText()) ? node.getText() : node.name.text]
+    : [];
 }
 
 test('the code in the manual has each name that the ten jobs use', () => {

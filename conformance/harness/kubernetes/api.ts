@@ -98,7 +98,7 @@ export class Api {
   /** Sends a request, and returns the response with any status. */
   public request(method: string, url: string, body?: unknown, contentType = 'application/json'): Promise<Answer> {
     return new Promise((resolve, reject) => {
-      const content = body === undefined ? '' : typeof body === 'string' ? body : JSON.stringify(body);
+      const content = serializeBody(body);
       // The length is needed because Node.js otherwise sends the body of a DELETE request without marking its end.
       const headers = {
         'Content-Type': contentType,
@@ -497,6 +497,11 @@ export class Api {
     const root = apiVersion.includes('/') ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
     return `${root}${resource.namespaced && namespace ? `/namespaces/${namespace}` : ''}/${resource.name}`;
   }
+}
+
+function serializeBody(body: unknown): string {
+  if (body === undefined) return '';
+  return typeof body === 'string' ? body : JSON.stringify(body);
 }
 
 function ok(answer: Answer, what: string): KubeObject {

@@ -84,12 +84,11 @@ function played(
   seen: readonly Sample[],
   other?: { readonly metric: string; readonly values: string },
 ): Record<string, string> {
-  return Object.fromEntries(
-    seen.map(({ metric, labels, value }) => [
-      `${metric}{${labels}}`,
-      metric === other?.metric ? other.values : metric === CHECKPOINTS ? `${value}+6x240` : `${value}x240`,
-    ]),
-  );
+  const series = ({ metric, value }: Sample) => {
+    if (metric === other?.metric) return other.values;
+    return metric === CHECKPOINTS ? `${value}+6x240` : `${value}x240`;
+  };
+  return Object.fromEntries(seen.map((sample) => [`${sample.metric}{${sample.labels}}`, series(sample)]));
 }
 
 /** Returns the metrics of all leaders and workers. */

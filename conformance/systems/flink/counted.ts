@@ -43,7 +43,7 @@ export function counted(lines: readonly string[], splits: number): Counted {
 }
 
 function judged(numbers: bigint[], splits: number): Pick<Counted, 'twice' | 'missing'> {
-  const sorted = [...numbers].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
+  const sorted = [...numbers].sort((a, b) => Number(a - b));
   let twice = 0;
   const gaps: bigint[] = [];
   for (let i = 1; i < sorted.length; i++) {

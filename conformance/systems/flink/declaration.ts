@@ -67,7 +67,7 @@ export function declare(d: FlinkDeclaration): KubeObject[] {
   const app = new App();
   Platform.onPrem({ zones: ZONES, kubernetesVersion: '1.34' }).applyTo(app);
   const chart = new Chart(app, 'flink', { namespace: d.namespace });
-  const place = d.stateless ? WORK : d.inBucket ? `s3://${BUCKET}` : VOLUME;
+  const place = storageLocation(d);
   new StreamProcessor(chart, PROCESSOR, {
     application: FlinkApplication.jar({
       version: VERSION,
@@ -110,4 +110,9 @@ export function declare(d: FlinkDeclaration): KubeObject[] {
     acceptedRisks: d.acceptedRisks,
   });
   return chart.toJson();
+}
+
+function storageLocation(d: FlinkDeclaration): string {
+  if (d.stateless) return WORK;
+  return d.inBucket ? `s3://${BUCKET}` : VOLUME;
 }

@@ -112,7 +112,8 @@ export abstract class Processor {
     const { latest } = await this.until('the REST API returns checkpoints', () =>
       this.running().then((job) => this.rest('GET', `/jobs/${job}/checkpoints`)),
     );
-    return !latest.restored ? 'nothing' : latest.restored.is_savepoint ? 'savepoint' : 'checkpoint';
+    if (!latest.restored) return 'nothing';
+    return latest.restored.is_savepoint ? 'savepoint' : 'checkpoint';
   }
 
   /** Returns the path of the checkpoint or savepoint from which the job started last. */

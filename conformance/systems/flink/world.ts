@@ -102,7 +102,7 @@ export class FlinkWorld extends Processor {
       `Job ${name} has ended`,
       async () => {
         const job = await this.api.get('batch/v1', 'Job', name, this.namespace);
-        return job && condition(job, 'Complete') ? 'Complete' : job && condition(job, 'Failed') ? 'Failed' : undefined;
+        return job && (['Complete', 'Failed'] as const).find((type) => condition(job, type));
       },
       seconds,
     );

@@ -18,6 +18,13 @@ import {
 
 export const DATABASE = 'orders';
 
+const GRANT_METHODS = {
+  owner: 'allowReadWrite',
+  creator: 'allowReadWrite',
+  data: 'allowReadWriteData',
+  reader: 'allowRead',
+} as const;
+
 /** The user whose password is in a Secret that the program does not create. */
 export const OWN_USER = 'app',
   OWN_SECRET = 'app-password';
@@ -84,7 +91,7 @@ export function declare(d: PostgresDeclaration): KubeObject[] {
   }
   for (const [name, access] of Object.entries(d.users ?? {})) {
     const user = cluster.addUser(name, { createsDatabases: access === 'creator' });
-    orders[access === 'reader' ? 'allowRead' : access === 'data' ? 'allowReadWriteData' : 'allowReadWrite'](user);
+    orders[GRANT_METHODS[access]](user);
   }
   if (d.publishesAuthority) {
     new ConfigMap(chart, 'authority', { data: { secretName: cluster.caSecretName } });

@@ -47,12 +47,7 @@ const DEFAULT: Lifetime = {
 export function lifetime(told: CertificateLifetime, path: string): Lifetime {
   // The limits: https://cert-manager.io/docs/reference/api-docs/#cert-manager.io/v1.CertificateSpec
   const valid = told.validFor === undefined ? DEFAULT.valid : minutes('validFor', told.validFor, HOUR, path);
-  const renewBefore =
-    told.renewBefore !== undefined
-      ? minutes('renewBefore', told.renewBefore, 5, path)
-      : told.validFor !== undefined
-        ? Math.floor(valid / 2)
-        : DEFAULT.renewBefore;
+  const renewBefore = renewBeforeMinutes(told, valid, path);
   if (renewBefore >= valid) {
     refuse({
       path,
@@ -63,6 +58,11 @@ export function lifetime(told: CertificateLifetime, path: string): Lifetime {
     });
   }
   return { valid, renewBefore };
+}
+
+function renewBeforeMinutes(told: CertificateLifetime, valid: number, path: string): number {
+  if (told.renewBefore !== undefined) return minutes('renewBefore', told.renewBefore, 5, path);
+  return told.validFor !== undefined ? Math.floor(valid / 2) : DEFAULT.renewBefore;
 }
 
 function minutes(what: string, duration: Duration, least: number, path: string): number {

@@ -97,7 +97,8 @@ function structFrom(shapes: Shapes, struct: string, value: unknown, depth: numbe
 /** Returns a Size or a Cpu as text. */
 function quantityOf(value: any, type: string): string | undefined {
   if (ofClass(value, type) === undefined) return undefined;
-  return type === 'Size' ? value.asString?.() : type === 'Cpu' ? value.amount : undefined;
+  if (type === 'Size') return value.asString?.();
+  return type === 'Cpu' ? value.amount : undefined;
 }
 
 /** Returns the call of a factory: `KafkaAuthentication.scram()` from the factory itself or from its name, `Risk.accept(...)` from a Risk. */

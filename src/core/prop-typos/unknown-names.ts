@@ -123,8 +123,13 @@ function closest(name: string, among: readonly Prop[]): Prop | undefined {
     among.map(({ prop }) => plain(prop)),
   );
   const length = Math.max(word.length, name.length);
-  const tolerated = length < 4 ? 0 : length < 10 ? 1 : 2;
+  const tolerated = toleratedEdits(length);
   return distance <= tolerated ? among.find(({ prop }) => plain(prop) === word) : undefined;
+}
+
+function toleratedEdits(length: number): number {
+  if (length < 4) return 0;
+  return length < 10 ? 1 : 2;
 }
 
 /** Returns the structs that a declaration can contain, without those in lists and maps. The outermost struct comes first. */

@@ -272,20 +272,15 @@ function collectorOf(
 
 /** The pods of a chart have other selectors, so the library can't create network policies for them. */
 function checkNoPolicies(path: string, { networkPolicies, collectorNamespace }: InstalledOperatorProps): void {
-  const what = networkPolicies
-    ? 'networkPolicies'
-    : collectorNamespace === undefined
-      ? undefined
-      : 'collectorNamespace';
-  if (what !== undefined) {
-    refuse({
-      path,
-      what,
-      got: `${networkPolicies ?? `'${collectorNamespace}'`} with Helm`,
-      expected: 'no value, because the chart defines the network policies',
-      change: `remove ${what}, or vendor the release`,
-    });
-  }
+  if (!networkPolicies && collectorNamespace === undefined) return;
+  const what = networkPolicies ? 'networkPolicies' : 'collectorNamespace';
+  refuse({
+    path,
+    what,
+    got: `${networkPolicies ?? `'${collectorNamespace}'`} with Helm`,
+    expected: 'no value, because the chart defines the network policies',
+    change: `remove ${what}, or vendor the release`,
+  });
 }
 
 function warnOfEgress(path: string): void {

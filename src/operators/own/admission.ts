@@ -213,11 +213,16 @@ function webhookOf(request: AdmissionRequest, webhook: Asked): any {
     // the API server also calls the webhook for objects that are written in another version
     matchPolicy: 'Equivalent',
     namespaceSelector: scope === ResourceScope.CLUSTER ? undefined : namespaces(request),
-    reinvocationPolicy: webhook.word === 'mutate' ? (declared.reinvoked ? 'IfNeeded' : 'Never') : undefined,
+    reinvocationPolicy: reinvocationPolicy(webhook),
     rules: [{ apiGroups: [group], apiVersions: [version.name], operations, resources: [plural], scope }],
     sideEffects: 'None',
     timeoutSeconds,
   };
+}
+
+function reinvocationPolicy({ word, declared }: Asked): 'IfNeeded' | 'Never' | undefined {
+  if (word !== 'mutate') return undefined;
+  return declared.reinvoked ? 'IfNeeded' : 'Never';
 }
 
 /** By default, excludes the namespaces of the system and of the controller, so that a broken webhook can't block their repair. */

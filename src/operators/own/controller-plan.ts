@@ -235,17 +235,16 @@ function environment(
 }
 
 function leaseName(path: string, name: string, { leaseName: told }: OperatorController): string {
-  return told === undefined
-    ? name
-    : isObjectName(told)
-      ? told
-      : refuse({
-          path,
-          what: 'controller.leaseName',
-          got: `'${told}'`,
-          expected: 'an object name with lower case letters, digits, hyphens and dots',
-          change: "write it like 'da1d9c86.example.com'",
-        });
+  if (told === undefined) return name;
+  return isObjectName(told)
+    ? told
+    : refuse({
+        path,
+        what: 'controller.leaseName',
+        got: `'${told}'`,
+        expected: 'an object name with lower case letters, digits, hyphens and dots',
+        change: "write it like 'da1d9c86.example.com'",
+      });
 }
 
 function collector(path: string, name: string): string {

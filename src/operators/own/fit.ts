@@ -265,7 +265,8 @@ function isMap(value: any): value is Record<string, any> {
 
 function inside(path: string, name: string): string {
   const step = /^[A-Za-z_][A-Za-z0-9_]*$/.test(name) ? name : `['${name}']`;
-  return path === '' ? step : step.startsWith('[') ? `${path}${step}` : `${path}.${step}`;
+  if (path === '') return step;
+  return step.startsWith('[') ? `${path}${step}` : `${path}.${step}`;
 }
 
 function last(path: string): string {

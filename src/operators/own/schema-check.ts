@@ -127,14 +127,14 @@ function pattern({
   }
   // RE2 may accept an expression that JavaScript refuses, but neither accepts open brackets or a repetition of nothing
   if (regularExpression(given)) return [];
-  const change = !balanced(bare)
-    ? 'close all brackets'
-    : REPEATS_NOTHING.test(bare)
-      ? 'write an expression before the repetition'
-      : REPEATS_TWICE.test(bare)
-        ? 'remove one of the two repetitions'
-        : undefined;
+  const change = suggestPatternFix(bare);
   return change === undefined ? [] : [{ what: 'pattern', got: shown(given), expected: 'a regular expression', change }];
+}
+
+function suggestPatternFix(bare: string): string | undefined {
+  if (!balanced(bare)) return 'close all brackets';
+  if (REPEATS_NOTHING.test(bare)) return 'write an expression before the repetition';
+  return REPEATS_TWICE.test(bare) ? 'remove one of the two repetitions' : undefined;
 }
 
 const REPEATS_NOTHING = /(?:^|[(|])(?:[*+?]|\{\d+(?:,\d*)?\})/;
@@ -144,7 +144,8 @@ const REPEATS_TWICE = /(?=((?:[*+?]|\{\d+(?:,\d*)?\})\??))\1(?:[*+?]|\{\d+(?:,\d
 function balanced(bare: string): boolean {
   let open = 0;
   for (const character of bare) {
-    open += character === '(' ? 1 : character === ')' ? -1 : 0;
+    if (character === '(') open++;
+    if (character === ')') open--;
     if (open < 0 || character === '[') return false;
   }
   return open === 0;
@@ -211,12 +212,7 @@ function exactlyOneOf({
         },
       ];
     }
-    const { options } = properties![name]._shape;
-    const always = isRequired(properties![name])
-      ? 'a required field'
-      : options.default === undefined
-        ? undefined
-        : 'a field with a default';
+    const always = whyAlwaysSet(properties![name]);
     return always === undefined
       ? []
       : [
@@ -228,6 +224,11 @@ function exactlyOneOf({
           },
         ];
   });
+}
+
+function whyAlwaysSet(field: Schema): string | undefined {
+  if (isRequired(field)) return 'a required field';
+  return field._shape.options.default === undefined ? undefined : 'a field with a default';
 }
 
 function sets({

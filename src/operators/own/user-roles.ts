@@ -15,6 +15,8 @@ const VERBS: Record<string, string[]> = {
   admin: ['deletecollection'],
 };
 
+const SCALE_VERBS: Record<string, string[]> = { view: ['get'], edit: ['patch', 'update'], admin: [] };
+
 export function userRoles(prefix: string, labels: Record<string, string>, resources: Resource[]): Manifest[] {
   const namespaced = resources.filter(({ scope }) => scope === ResourceScope.NAMESPACED);
   if (namespaced.length === 0) return [];
@@ -35,6 +37,6 @@ export function userRoles(prefix: string, labels: Record<string, string>, resour
 /** Returns the rules for the subresource `scale`, through which users read and change the number of pods. */
 function scales({ group: apiGroup, plural, versions }: Resource, role: string): any[] {
   if (!versions.some(({ declared }) => declared.scale)) return [];
-  const verbs = role === 'view' ? ['get'] : role === 'edit' ? ['patch', 'update'] : [];
+  const verbs = SCALE_VERBS[role];
   return verbs.length > 0 ? [policyRule({ apiGroup, resource: `${plural}/scale`, verbs })] : [];
 }

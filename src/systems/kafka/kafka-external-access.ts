@@ -272,7 +272,7 @@ const QUALIFIED_NAME = /^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\/)?[A-Za-z0-9]([-
 const DNS_NAME = /^(?=.{1,253}$)([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*(?!\d+$)[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
 function checkedHost(path: string, what: string, host: string, ofBroker: boolean): void {
-  const name = typeof host !== 'string' ? '' : ofBroker ? host.replace(ORDINAL, LONGEST_ORDINAL) : host;
+  const name = longestHostName(host, ofBroker);
   if (!DNS_NAME.test(name) || (ofBroker && name === host)) {
     refuse({
       path,
@@ -282,6 +282,11 @@ function checkedHost(path: string, what: string, host: string, ofBroker: boolean
       change: `write ${what}: '${ofBroker ? `broker-${ORDINAL}.` : ''}kafka.example.com'`,
     });
   }
+}
+
+function longestHostName(host: unknown, ofBroker: boolean): string {
+  if (typeof host !== 'string') return '';
+  return ofBroker ? host.replace(ORDINAL, LONGEST_ORDINAL) : host;
 }
 
 function checkedRanges(path: string, ranges?: string[]): void {

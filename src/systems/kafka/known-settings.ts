@@ -19,12 +19,8 @@ const BOOLEAN: Kind = { expected: 'true or false', fits: (value) => /^(true|fals
 
 function whole(bits: number, least?: number, most?: number): Kind {
   const [from, to] = [least ?? -(2n ** BigInt(bits - 1)), most ?? 2n ** BigInt(bits - 1) - 1n];
-  const range =
-    most !== undefined
-      ? `from ${from} to ${to}`
-      : least !== undefined
-        ? `of ${from} or more, up to ${to}`
-        : `from ${from} to ${to}`;
+  const hasOnlyMinimum = least !== undefined && most === undefined;
+  const range = hasOnlyMinimum ? `of ${from} or more, up to ${to}` : `from ${from} to ${to}`;
   return {
     expected: `a whole number ${range}`,
     fits: (value) => /^[+-]?\d+$/.test(value) && BigInt(value) >= from && BigInt(value) <= to,

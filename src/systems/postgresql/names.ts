@@ -39,7 +39,8 @@ function mended(name: string): string {
     .replace(/[^a-z0-9]+/g, '_')
     .slice(0, 40)
     .replace(/^_|_$/g, '');
-  return plain === '' ? 'orders' : objection(plain) === undefined ? plain : `app_${plain}`;
+  if (plain === '') return 'orders';
+  return objection(plain) === undefined ? plain : `app_${plain}`;
 }
 
 /** @throws if the name of a database needs quotes, is taken, or is too long */

@@ -115,11 +115,7 @@ export function requestOf(
   }
   const resources = workerResources(path, props);
   const cheap = spot ? [spotNodes(path, site)] : [];
-  const startedTogetherBy = mechanism.startsTogether
-    ? mechanism.name
-    : queue?.startsTogether
-      ? queue.keptBy
-      : undefined;
+  const startedTogetherBy = gangSchedulerName(mechanism, queue);
   return {
     path,
     name,
@@ -175,6 +171,11 @@ export function requestOf(
     site,
     acceptedRisks: acceptedRisks(path, props.acceptedRisks),
   };
+}
+
+function gangSchedulerName(mechanism: Declared['mechanism'], queue: QueuePlan | undefined): string | undefined {
+  if (mechanism.startsTogether) return mechanism.name;
+  return queue?.startsTogether ? queue.keptBy : undefined;
 }
 
 function workerResources(path: string, { resources, accelerators }: TrainingJobProps): ResourcePlan {

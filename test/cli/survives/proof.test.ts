@@ -121,11 +121,19 @@ test.each(ROWS.filter(([experiment]) => experiment.split('/')[0] in PROOF).map((
     const [suite, name] = experiment.split('/');
     const { figures } = PROOF[suite].experiments[name];
     // A control fails. Any other experiment counts the writes in `lost` only if it must keep all of them.
-    const measured = 'failed' in figures ? 'fails' : figures.lost === 0 ? 'keeps all writes' : 'may lose writes';
-    const verdict = verdictOf(row);
-    expect(measured).toBe(
-      row[4] && verdict !== 'serves' ? 'fails' : verdict === 'loses-data' ? 'may lose writes' : 'keeps all writes',
-    );
+    const measured = measuredOutcome(figures);
+    expect(measured).toBe(predictedOutcome(row));
   },
   120_000,
 );
+
+function measuredOutcome(figures: Readonly<Record<string, unknown>>): string {
+  if ('failed' in figures) return 'fails';
+  return figures.lost === 0 ? 'keeps all writes' : 'may lose writes';
+}
+
+function predictedOutcome(row: Row): string {
+  const verdict = verdictOf(row);
+  if (row[4] && verdict !== 'serves') return 'fails';
+  return verdict === 'loses-data' ? 'may lose writes' : 'keeps all writes';
+}

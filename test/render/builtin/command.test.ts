@@ -2,9 +2,10 @@ import { fromLiteral, literal } from '../../../src/render/builtin/command';
 
 /** Expands a text as Kubernetes does, with B as the only variable: third_party/forked/golang/expansion/expand.go. */
 function expanded(text: string): string {
-  return text.replace(/\$\$|\$\(([^)]*)\)/g, (match, name) =>
-    match === '$$' ? '$' : name === 'B' ? 'value of B' : match,
-  );
+  return text.replace(/\$\$|\$\(([^)]*)\)/g, (match, name) => {
+    if (match === '$$') return '$';
+    return name === 'B' ? 'value of B' : match;
+  });
 }
 
 test.each(['plain', '$(B)', '$$(B)', '$$', '$$$', 'a$b', '$', '$$$$(B)', '$(X)', 'cost: 5$'])(

@@ -1,3 +1,5 @@
+import { KubeObject } from '../../../src/core/manifests/kube-object';
+
 /**
  * Checks manifests for errors that Kubernetes accepts, at least in part, although the objects then don't work.
  * The checks use only the objects, and neither plans nor the renderer.
@@ -90,17 +92,21 @@ export function structuralFindings(objects: any[], options: StructureOptions = {
 function owner(object: any): Owner[] {
   const template = object.kind === 'CronJob' ? object.spec.jobTemplate.spec.template : object.spec?.template;
   if (!['StatefulSet', 'Deployment', 'Job', 'CronJob', 'DaemonSet'].includes(object.kind) || !template) return [];
-  const job = object.kind === 'Job' || object.kind === 'CronJob';
   return [
     {
       object,
       namespace: object.metadata.namespace,
       labels: template.metadata?.labels ?? {},
       spec: template.spec,
-      pods: object.kind === 'CronJob' ? undefined : job ? object.spec.parallelism : (object.spec.replicas ?? 1),
+      pods: podCount(object),
       claims: (object.spec.volumeClaimTemplates ?? []).map((claim: any) => claim.metadata.name),
     },
   ];
+}
+
+function podCount({ kind, spec }: KubeObject): number | undefined {
+  if (kind === 'CronJob') return undefined;
+  return kind === 'Job' ? spec.parallelism : (spec.replicas ?? 1);
 }
 
 function containers({ spec }: Owner): any[] {
@@ -217,16 +223,16 @@ function selectors(world: World): void {
     }
   }
   for (const object of objects) {
-    const selector =
-      object.kind === 'NetworkPolicy'
-        ? object.spec.podSelector
-        : object.kind === 'PodDisruptionBudget'
-          ? object.spec.selector
-          : undefined;
+    const selector = podSelector(object);
     if (selector && selected(world, object.metadata.namespace, selector).length === 0) {
       complain('selector', object, 'selects no pods');
     }
   }
+}
+
+function podSelector(object: KubeObject) {
+  if (object.kind === 'NetworkPolicy') return object.spec.podSelector;
+  return object.kind === 'PodDisruptionBudget' ? object.spec.selector : undefined;
 }
 
 function services(world: World): void {

@@ -61,22 +61,24 @@ function tooGenerous(plan: WorkloadPlan): Finding[] {
     if (allowed === 0 || left >= needed(group)) {
       return [];
     }
-    const spare = pieces(plan, group) - needed(group);
-    const budgets = budgetsOf(plan, group);
     return [
       {
         problem:
           `drains may evict ${count(allowed, 'pod')} at once (${words(plan, group)}), ` +
           `which leaves ${left} of ${pieces(plan, group)} ${livesOnCopies(group) ? 'copies' : 'pods'}, but serving needs ${needed(group)}`,
-        change:
-          spare < 1
-            ? (group.moreBy ?? `keep ${needed(group) + 1} copies`)
-            : budgets.length > 1
-              ? `count ${group.components.join(' and ')} in one budget with maxUnavailable: ${spare}`
-              : `set maxUnavailable: ${spare}`,
+        change: suggestTighterBudget(plan, group),
       },
     ];
   });
+}
+
+function suggestTighterBudget(plan: WorkloadPlan, group: GroupPlan): string {
+  const spare = pieces(plan, group) - needed(group);
+  const budgets = budgetsOf(plan, group);
+  if (spare < 1) return group.moreBy ?? `keep ${needed(group) + 1} copies`;
+  return budgets.length > 1
+    ? `count ${group.components.join(' and ')} in one budget with maxUnavailable: ${spare}`
+    : `set maxUnavailable: ${spare}`;
 }
 
 function budgetsOf(plan: WorkloadPlan, group: GroupPlan) {

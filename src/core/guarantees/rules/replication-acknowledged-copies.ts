@@ -48,12 +48,10 @@ export const REPLICATION_ACKNOWLEDGED_COPIES: RuleDefinition = {
 function mend(plan: WorkloadPlan, group: GroupPlan, lost: number): string {
   const acknowledge = `make writes wait for ${count(lost + 1, 'copy', 'copies')}`;
   const needed = 2 * lost + 1;
-  return (
-    mendZones(plan, group) ??
-    (membersOf(plan, group) < needed
-      ? (group.moreBy ?? `${morePods(plan, group, needed)} with a copy on each, and ${acknowledge}`)
-      : lost + 1 <= group.copies
-        ? acknowledge
-        : `keep ${needed} copies and ${acknowledge}`)
-  );
+  const zoneFix = mendZones(plan, group);
+  if (zoneFix !== undefined) return zoneFix;
+  if (membersOf(plan, group) < needed) {
+    return group.moreBy ?? `${morePods(plan, group, needed)} with a copy on each, and ${acknowledge}`;
+  }
+  return lost + 1 <= group.copies ? acknowledge : `keep ${needed} copies and ${acknowledge}`;
 }

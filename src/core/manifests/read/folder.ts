@@ -95,11 +95,8 @@ function filesBelow(folder: string, wanted: RegExp, seen: Set<string>): string[]
     .flatMap((name) => {
       const path = join(folder, name);
       const status = statusOf(path);
-      return status?.isDirectory()
-        ? filesBelow(path, wanted, seen)
-        : status?.isFile() && wanted.test(name)
-          ? [path]
-          : [];
+      if (status?.isDirectory()) return filesBelow(path, wanted, seen);
+      return status?.isFile() && wanted.test(name) ? [path] : [];
     });
 }
 

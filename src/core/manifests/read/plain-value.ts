@@ -72,7 +72,8 @@ export function plainKey(text: string): string | undefined {
 /** Returns the shortest decimal digits that give the same number in 32 bits, as Go writes them with the format `g`. */
 function fractionText(value: number): string {
   const single = Math.fround(value);
-  if (!Number.isFinite(single)) return Number.isNaN(value) ? '.nan' : value < 0 ? '-.inf' : '.inf';
+  if (Number.isNaN(value)) return '.nan';
+  if (!Number.isFinite(single)) return value < 0 ? '-.inf' : '.inf';
   let digits = 1;
   while (Math.fround(Number(single.toPrecision(digits))) !== single) digits++;
   const short = Number(single.toPrecision(digits));

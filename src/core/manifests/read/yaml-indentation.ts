@@ -47,7 +47,8 @@ function* enclosedIn(text: string): Generator<Enclosed> {
       return;
     }
     const closes = /^flow-(map|seq)-end$/.test(type);
-    depth += /^flow-(map|seq)-start$/.test(type) ? 1 : closes ? -1 : 0;
+    if (/^flow-(map|seq)-start$/.test(type)) depth++;
+    if (closes) depth--;
     if (depth === 0 && (quoted || closes)) yield { from, to: offset };
   }
 }

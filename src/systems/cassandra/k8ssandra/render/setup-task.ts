@@ -18,8 +18,8 @@ const RESTORED_NOTHING = 3;
  */
 export function operatedTask(plan: WorkloadPlan, task: TaskPlan): TaskPlan {
   if (task.name !== SETUP) return task;
-  const { backup, restore } = plan;
-  const withStore = restore ? ['restore.py'] : backup ? ['refuse-empty.py'] : [];
+  const { restore } = plan;
+  const withStore = storeScripts(plan);
   const first = ['started.py', ...withStore];
   const last = recordsRestore(plan) ? ['record-restore.py'] : [];
   const run = (name: string) => `python3 /etc/task/files/${name}`;
@@ -44,6 +44,11 @@ export function operatedTask(plan: WorkloadPlan, task: TaskPlan): TaskPlan {
     ],
     ...(restore && { fatalExitCodes: [RESTORED_NOTHING] }),
   };
+}
+
+function storeScripts({ backup, restore }: WorkloadPlan): string[] {
+  if (restore) return ['restore.py'];
+  return backup ? ['refuse-empty.py'] : [];
 }
 
 /** A cluster that goes back to its own older backup has newer ones in any case, so they alone don't show that the restore was done before. */

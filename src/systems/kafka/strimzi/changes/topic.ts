@@ -69,16 +69,18 @@ function changed(before: KubeObject, after: KubeObject, { previous, next }: Besi
           ),
         ]
       : []),
-    ...(!numbers(replicas)
-      ? []
-      : moves
-        ? [told(Effect.MOVED, 'replicas', 'Cruise Control adds or removes copies')]
-        : [
-            told(
-              Effect.IGNORED,
-              'replicas',
-              `Strimzi needs Cruise Control to change the number of copies, and reports NotSupported: write cruiseControl in the Kafka resource, or ${replicas[0]} again`,
-            ),
-          ]),
+    ...(numbers(replicas) ? [replicasChanged(replicas[0], moves)] : []),
   ];
+}
+
+function replicasChanged(was: number, hasCruiseControl: boolean): Consequence {
+  const path = ['spec', 'replicas'];
+  if (hasCruiseControl) return { effect: Effect.MOVED, path, todo: 'Cruise Control adds or removes copies' };
+  return {
+    effect: Effect.IGNORED,
+    path,
+    todo:
+      'Strimzi needs Cruise Control to change the number of copies, and reports NotSupported: ' +
+      `write cruiseControl in the Kafka resource, or ${was} again`,
+  };
 }

@@ -26,14 +26,14 @@ export function listeners(path: string, plan: WorkloadPlan): any[] {
         exposed.length > 0 ? undefined : [{ podSelector: { matchLabels: { [CLUSTER_LABEL]: plan.name } } }],
       port: port.number,
       tls: endpoint.encrypted,
-      type:
-        exposed.length > 0
-          ? exposed[0].exposure!.by === ExposedBy.LOAD_BALANCER
-            ? 'loadbalancer'
-            : 'nodeport'
-          : 'internal',
+      type: listenerType(exposed),
     };
   });
+}
+
+function listenerType(exposed: EndpointPlan[]): string {
+  if (exposed.length === 0) return 'internal';
+  return exposed[0].exposure!.by === ExposedBy.LOAD_BALANCER ? 'loadbalancer' : 'nodeport';
 }
 
 /** The names of the Service that clients use. Strimzi must add them to its certificates. */

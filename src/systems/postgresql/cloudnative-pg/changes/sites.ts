@@ -28,7 +28,7 @@ function stateOf(cluster: KubeObject): string | undefined {
 
 export function sites(change: SpecChange): Consequence[] {
   const [was, is] = [change.before, change.after].map(isReplica);
-  const ofRole = was === is ? sameRole(change) : is ? demotion(change) : promotion(change);
+  const ofRole = roleConsequences(change, was, is);
   const isPaired = stateOf(change.before) !== undefined || stateOf(change.after) !== undefined;
   return [
     ...ofRole,
@@ -36,6 +36,11 @@ export function sites(change: SpecChange): Consequence[] {
       ? change.has(Effect.CONTENTS, ['externalClusters', 'monitoring'], 'the operator applies it without a restart')
       : []),
   ];
+}
+
+function roleConsequences(change: SpecChange, wasReplica: boolean, willBeReplica: boolean): Consequence[] {
+  if (wasReplica === willBeReplica) return sameRole(change);
+  return willBeReplica ? demotion(change) : promotion(change);
 }
 
 function promotion(change: SpecChange): Consequence[] {

@@ -7,9 +7,8 @@ const createsDatabases = ({ memberOf = [] }: PrincipalPlan) => memberOf.includes
 
 /** Renders the managed roles, each after the roles that it is a member of. The defaults are written too, because Argo CD otherwise reports a difference. */
 export function managedRoles(principals: PrincipalPlan[]): { readonly name: string }[] {
-  const rank = (principal: PrincipalPlan) => (!logsIn(principal) ? 0 : principal.passwordSecret === undefined ? 2 : 1);
   return [...principals]
-    .sort((a, b) => rank(a) - rank(b))
+    .sort((a, b) => creationOrder(a) - creationOrder(b))
     .map((principal) => ({
       // The snapshot of a capture must contain the same rows as the log.
       bypassrls: (principal.replicates && principal.name !== SETUP_ROLE) || undefined,
@@ -23,6 +22,11 @@ export function managedRoles(principals: PrincipalPlan[]): { readonly name: stri
       passwordSecret: principal.passwordSecret && { name: principal.passwordSecret },
       replication: principal.replicates,
     }));
+}
+
+function creationOrder(principal: PrincipalPlan): number {
+  if (!logsIn(principal)) return 0;
+  return principal.passwordSecret === undefined ? 2 : 1;
 }
 
 /**

@@ -34,6 +34,7 @@ export function pyTorchJob(path: string, plan: WorkloadPlan, name: string, gangs
     rankTemplate(path, plan, training, role, { container: 'pytorch', port: 'pytorchjob-port', told }),
   );
   const spec = (replicas: number) => ({ replicas, restartPolicy: 'OnFailure', template });
+  const workers = elastic ? component.replicas : component.replicas - 1;
   const own = metadata(plan, plan.name, component.name, acceptedRisks(plan));
   return [
     ...around(path, plan, training),
@@ -52,11 +53,7 @@ export function pyTorchJob(path: string, plan: WorkloadPlan, name: string, gangs
         nprocPerNode: String(processes),
         pytorchReplicaSpecs: {
           ...(!elastic && { Master: spec(1) }),
-          ...(elastic
-            ? { Worker: spec(component.replicas) }
-            : component.replicas > 1
-              ? { Worker: spec(component.replicas - 1) }
-              : {}),
+          ...(workers > 0 && { Worker: spec(workers) }),
         },
         runPolicy: runPolicy(path, plan, training, gangs),
       },
