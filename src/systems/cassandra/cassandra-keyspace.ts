@@ -3,7 +3,6 @@ import { CassandraUser } from './cassandra-user';
 import { CQL_PORT, DATACENTER, readerRole, writerRole } from './identity';
 import { DatabaseFlow, ISink, ISource } from '../../core/flow';
 import { FlowClient, FlowConnection, SinkUse } from '../../core/flow/flow-client';
-import { refuse } from '../../core/guarantees/message';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { databaseFlow } from '../../workloads/cluster/clients/database-flow';
 import { PasswordGrantOptions } from '../../workloads/cluster/clients/grant-options';
@@ -135,15 +134,7 @@ export class CassandraKeyspace implements ISource, ISink {
   }
 
   private connect(workload: IConstruct, options: CassandraGrantOptions, ofFlow = false): CassandraUser {
-    if (workload instanceof CassandraUser) {
-      const problem = `'${workload.userName}' is a user, but a grant needs a workload`;
-      refuse({
-        path: this.home.path,
-        what: 'grant(workload)',
-        problem,
-        change: 'write allowRead(user) or allowReadWrite(user)',
-      });
-    }
+    if (workload instanceof CassandraUser) this.home.users.refuseAsWorkload(workload);
     return this.home.users.grant(workload, {
       ...options,
       ofFlow,

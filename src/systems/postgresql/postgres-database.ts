@@ -7,7 +7,6 @@ import { PostgresUser } from './postgres-user';
 import { DatabaseFlow, ICaptureSource, ISink, ISource } from '../../core/flow';
 import { CaptureConnection, CaptureReader } from '../../core/flow/capture';
 import { FlowClient, FlowConnection, SinkUse } from '../../core/flow/flow-client';
-import { refuse } from '../../core/guarantees/message';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { databaseFlow } from '../../workloads/cluster/clients/database-flow';
 import { UrlGrantOptions } from '../../workloads/cluster/clients/grant-options';
@@ -199,10 +198,7 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
 
   private connect(workload: IConstruct, options: PostgresGrantOptions, ofFlow = false): PostgresUser {
     const { path, host, acceptsPlaintext, users } = this.home;
-    if (workload instanceof PostgresUser) {
-      const problem = `'${workload.userName}' is a user, but a grant needs a workload`;
-      refuse({ path, what: 'grant(workload)', problem, change: 'write allowRead(user) or allowReadWrite(user)' });
-    }
+    if (workload instanceof PostgresUser) users.refuseAsWorkload(workload);
     checkPlaintext(path, options, acceptsPlaintext);
     const dialect = dialectOf(path, options, DIALECTS);
     const login = { host, database: this.databaseName, plaintext: options.plaintext === true };

@@ -1,11 +1,5 @@
 import { ApiObject } from 'cdk8s';
-import {
-  INetworkPolicyPeer,
-  IPodSelector,
-  LabelSelector,
-  NetworkPolicyPeerConfig,
-  PodSelectorConfig,
-} from 'cdk8s-plus-27';
+import { INetworkPolicyPeer, IPodSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { afterOf, checkWaits } from './after';
 import { BatchJobProps } from './batch-job-props';
@@ -14,18 +8,18 @@ import { nameOf, requestOf } from './request';
 import { connect, joined } from '../../core/flow/connect';
 import { Delivery, MechanismPlan, SitePlan, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
+import { resolveSite } from '../../core/platform/construct-site';
 import { withDefaults } from '../../core/platform/defaults';
-import { Platform } from '../../core/platform/platform';
 import { namespaceOf } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
 import { required } from '../../core/props/values';
 import { BUILTIN } from '../../render/builtin/builtin-renderer';
-import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
 import { checkedOperator } from '../../render/operator/checked-operator';
 import { PlannedWorkload } from '../../render/planned-workload';
 import { Renderer } from '../../render/renderer';
 import { Naming } from '../../render/unique-names';
 import { jobGrantee } from '../grantees/grantees';
+import { jobPodSelector } from '../grantees/pod-selector';
 
 const EXAMPLE =
   "SparkApplication.python({ version: SparkVersion.V4_3_0, image: 'registry.example.com/report:1', file: 'local:///app/report.py' })";
@@ -65,13 +59,7 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
     const namespaceName = (this.namespaceName = namespaceOf(this));
     const application = required(path, 'application', props.application, 'planBatch', EXAMPLE);
     this.system = application.system;
-    const site = required(
-      path,
-      'platform',
-      props.platform ?? Platform.of(this),
-      'toSite',
-      'Platform.onPrem()',
-    ).toSite();
+    const site = resolveSite(this, props.platform);
     props.platform?.applyTo(this);
     props = withDefaults(path, site, props);
     const mechanism = mechanismOf(path, props, namespaceName, site);
@@ -145,8 +133,7 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
 
   /** The selector of all its pods: drivers and executors. */
   public toPodSelectorConfig(): PodSelectorConfig {
-    const labels = { [NAME_LABEL]: this.system, [INSTANCE_LABEL]: this.jobName };
-    return { labelSelector: LabelSelector.of({ labels }), namespaces: { names: [this.namespaceName] } };
+    return jobPodSelector(this.system, this.jobName, this.namespaceName);
   }
 
   /** The job as a peer in other network policies. */

@@ -31,8 +31,8 @@ import {
   TaskPlan,
   WorkloadPlan,
 } from '../../core/plan';
+import { resolveSite } from '../../core/platform/construct-site';
 import { withDefaults } from '../../core/platform/defaults';
-import { Platform } from '../../core/platform/platform';
 import { acceptedRisks, namespaceOf } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
 import { registryOf } from '../../core/props/image';
@@ -91,11 +91,11 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
       '_lifetime',
       'Certificates.selfSigned()',
     );
-    const platform = required(path, 'platform', props.platform ?? Platform.of(this), 'toSite', 'Platform.onPrem()');
-    if (props.platform) platform.applyTo(this);
-    props = withDefaults(path, platform.toSite(), props);
+    const site = resolveSite(this, props.platform);
+    props.platform?.applyTo(this);
+    props = withDefaults(path, site, props);
     this._imageRegistry = props.imageRegistry;
-    const mechanism = mechanismOf(path, props, this.namespaceName, platform.toSite());
+    const mechanism = mechanismOf(path, props, this.namespaceName, site);
     required(path, 'engine', props.engine, 'plan', "DataEngine.kafka({ version: KafkaVersion.of('4.3.1') })");
     required(path, 'storage', props.storage, 'toRequest', 'DataStorage.persistent(Size.gibibytes(100))');
     const metrics =
@@ -103,7 +103,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     const secretSync =
       props.secretSync &&
       required(path, 'secretSync', props.secretSync, '_refreshMinutes', 'SecretSync.externalSecrets()');
-    const scriptImage = replaced(platform.toSite().images ?? {}, imageName(IMAGES.bash, props.imageRegistry));
+    const scriptImage = replaced(site.images ?? {}, imageName(IMAGES.bash, props.imageRegistry));
     this.credentialSources = { secretNames: certificates._secrets, secretSync, scriptImage };
     const derived = props.engine.plan({
       path,
@@ -113,7 +113,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
       storage: storageOf(path, props.storage.toRequest()),
       resources: resourcesOf(path, props.resources),
       promise: resolveGuarantees(props.guarantees, path),
-      site: withResolvedTokens(this, platform.toSite()), // engines sort the zones
+      site: withResolvedTokens(this, site), // engines sort the zones
       pods: checkedPods(path, props.pods),
       imageRegistry: registryOf(path, props.imageRegistry),
       secretNames: certificates._secrets,

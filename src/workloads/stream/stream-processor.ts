@@ -1,11 +1,5 @@
 import { ApiObject, Duration } from 'cdk8s';
-import {
-  INetworkPolicyPeer,
-  IPodSelector,
-  LabelSelector,
-  NetworkPolicyPeerConfig,
-  PodSelectorConfig,
-} from 'cdk8s-plus-27';
+import { INetworkPolicyPeer, IPodSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { connections } from './connections';
 import { checkLagAlert, maxLagOf } from './max-lag';
@@ -16,8 +10,8 @@ import { withSuspension } from './suspension';
 import { FlowClient, FlowOptions } from '../../core/flow/flow-client';
 import { refuse } from '../../core/guarantees/message';
 import { Automation, Delivery, MechanismPlan, PromisePlan, SitePlan, WorkloadPlan } from '../../core/plan';
+import { resolveSite } from '../../core/platform/construct-site';
 import { withDefaults } from '../../core/platform/defaults';
-import { Platform } from '../../core/platform/platform';
 import { acceptedRisks, namespaceOf } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
 import { registryOf } from '../../core/props/image';
@@ -25,11 +19,11 @@ import { withResolvedTokens } from '../../core/props/tokens';
 import { required, wholeNumber } from '../../core/props/values';
 import { storeExample } from '../../core/store/example';
 import { BUILTIN } from '../../render/builtin/builtin-renderer';
-import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
 import { checkedOperator } from '../../render/operator/checked-operator';
 import { PlannedWorkload } from '../../render/planned-workload';
 import { Renderer } from '../../render/renderer';
 import { jobGrantee } from '../grantees/grantees';
+import { jobPodSelector } from '../grantees/pod-selector';
 
 const EXAMPLE =
   "FlinkApplication.jar({ version: FlinkVersion.of('2.3.0'), image: 'registry.example.com/fraud:1', jar: 'local:///opt/flink/usrlib/fraud.jar', entryClass: 'shop.Fraud' })";
@@ -56,13 +50,13 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
     this.namespaceName = namespaceOf(this);
     this.application = required(path, 'application', props.application, 'plan', EXAMPLE);
     const flowOptions = this.application._accept?.(path, props) ?? {};
-    const platform = required(path, 'platform', props.platform ?? Platform.of(this), 'toSite', 'Platform.onPrem()');
-    if (props.platform) platform.applyTo(this);
-    props = withDefaults(path, platform.toSite(), props);
+    const site = resolveSite(this, props.platform);
+    props.platform?.applyTo(this);
+    props = withDefaults(path, site, props);
     const promise = resolveStreamGuarantees(props.guarantees, path);
-    const mechanism = mechanismOf(path, props, this.namespaceName, platform.toSite());
+    const mechanism = mechanismOf(path, props, this.namespaceName, site);
     const grantee = jobGrantee(this, this.namespaceName, this.processorName);
-    const declared = this.request(path, props, promise, platform.toSite(), {
+    const declared = this.request(path, props, promise, site, {
       ...flowOptions,
       whenPlanned: grantee.whenPlanned,
     });
@@ -108,8 +102,7 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
 
   /** The selector of all its pods: leaders, workers and tasks. */
   public toPodSelectorConfig(): PodSelectorConfig {
-    const labels = { [NAME_LABEL]: this.application.system, [INSTANCE_LABEL]: this.processorName };
-    return { labelSelector: LabelSelector.of({ labels }), namespaces: { names: [this.namespaceName] } };
+    return jobPodSelector(this.application.system, this.processorName, this.namespaceName);
   }
 
   /** The processor as a peer in other network policies. */

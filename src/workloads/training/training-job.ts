@@ -1,11 +1,5 @@
 import { ApiObject } from 'cdk8s';
-import {
-  INetworkPolicyPeer,
-  IPodSelector,
-  LabelSelector,
-  NetworkPolicyPeerConfig,
-  PodSelectorConfig,
-} from 'cdk8s-plus-27';
+import { INetworkPolicyPeer, IPodSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { Earlier, RunFolder } from './after';
 import { lostNodeCost } from './cost';
@@ -19,17 +13,17 @@ import { TrainingJobProps } from './training-props';
 import { refuse } from '../../core/guarantees/message';
 import { Rule } from '../../core/guarantees/rule';
 import { MechanismPlan, SitePlan, WorkloadPlan } from '../../core/plan';
+import { resolveSite } from '../../core/platform/construct-site';
 import { withDefaults } from '../../core/platform/defaults';
-import { Platform } from '../../core/platform/platform';
 import { namespaceOf } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
 import { renamed, required, shown, word } from '../../core/props/values';
 import { BUILTIN } from '../../render/builtin/builtin-renderer';
-import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
 import { PlannedWorkload } from '../../render/planned-workload';
 import { Renderer } from '../../render/renderer';
 import { Naming } from '../../render/unique-names';
 import { jobGrantee } from '../grantees/grantees';
+import { jobPodSelector } from '../grantees/pod-selector';
 
 /**
  * The core construct for one run of a training job. Its pods train a model together, and each of them has an index and a stable name. If a pod is lost, the job restarts
@@ -58,13 +52,7 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
     const name = props.jobName ?? id;
     this.jobName = `${name}-${word(path, 'run', props.run, 'r7')}`;
     this.namespaceName = namespaceOf(this);
-    const site = required(
-      path,
-      'platform',
-      props.platform ?? Platform.of(this),
-      'toSite',
-      'Platform.onPrem()',
-    ).toSite();
+    const site = resolveSite(this, props.platform);
     props.platform?.applyTo(this);
     props = { ...withDefaults(path, site, props), controller: renamed(path, props, 'operator', 'controller') };
     const mechanism = mechanismOf(path, props, this.namespaceName, site);
@@ -169,8 +157,7 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
 
   /** The selector of all its pods. */
   public toPodSelectorConfig(): PodSelectorConfig {
-    const labels = { [NAME_LABEL]: this.asEarlier.plan.system, [INSTANCE_LABEL]: this.jobName };
-    return { labelSelector: LabelSelector.of({ labels }), namespaces: { names: [this.namespaceName] } };
+    return jobPodSelector(this.asEarlier.plan.system, this.jobName, this.namespaceName);
   }
 
   /** The job as a peer in other network policies. */

@@ -20,8 +20,8 @@ import { connectorsTask, restartTask } from './tasks';
 import { workersPlan, WorkersRequest } from './workers-plan';
 import { refuse } from '../../../core/guarantees/message';
 import { ContentPlan, Delivery, MechanismPlan, SecretMountPlan, WorkloadPlan } from '../../../core/plan';
+import { resolveSite } from '../../../core/platform/construct-site';
 import { withDefaults } from '../../../core/platform/defaults';
-import { Platform } from '../../../core/platform/platform';
 import { acceptedRisks, namespaceOf } from '../../../core/props/construct';
 import { registryOf } from '../../../core/props/image';
 import { checkedPods } from '../../../core/props/pod';
@@ -187,13 +187,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
 
   private request(given: KafkaConnectProps): Omit<WorkersRequest, 'kafka'> {
     const { path } = this.node;
-    const site = required(
-      path,
-      'platform',
-      given.platform ?? Platform.of(this),
-      'toSite',
-      'Platform.onPrem()',
-    ).toSite();
+    const site = resolveSite(this, given.platform);
     const props = withDefaults(path, site, given);
     const { version, promise: ofKafka } = props.kafka.plan;
     const { survives = ofKafka.survives, delivery = Delivery.EXACTLY_ONCE } = props.guarantees ?? {};

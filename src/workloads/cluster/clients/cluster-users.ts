@@ -152,6 +152,16 @@ export class ClusterUsers<User extends ClientUser> {
     });
   }
 
+  /** Throws the error for a user that was passed to the grant of a database. */
+  public refuseAsWorkload({ userName }: User): never {
+    return refuse({
+      path: this.cluster.node.path,
+      what: 'grant(workload)',
+      problem: `'${userName}' is a user, but a grant needs a workload`,
+      change: 'write allowRead(user) or allowReadWrite(user)',
+    });
+  }
+
   private defaultUser(grantee: Grantee): User {
     const { sharesUserWith: key } = grantee;
     if (key === undefined) return this.addForWorkload(grantee);
