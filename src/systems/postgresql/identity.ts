@@ -13,8 +13,6 @@ export const METRICS = 'metrics';
 export const PRIMARY = 'rw';
 /** The task that creates passwords, users and databases. */
 export const SETUP = 'setup';
-/** The scheduled task that makes backups without an operator, and the one-shot task that looks for them. */
-export const BACKUP = 'backup';
 /** The scheduled task that commits an empty transaction, for the drill of a cluster with an operator. */
 export const HEARTBEAT = 'heartbeat';
 /** The scheduled task that watches the publications and slots of captures. */

@@ -1,9 +1,8 @@
 import { claimsOf, usedConnections } from './alerts';
 import { exported } from './exporter';
-import { freeShare } from '../../core/metrics/alerts';
 import { each, lines, stat } from '../../core/metrics/panels';
 import { DashboardPlan, PanelPlan, WorkloadPlan } from '../../core/plan';
-import { allowedBackupAge, backupAge } from '../../workloads/cluster/task-alerts';
+import { backupPanels, freeVolumePanel } from '../../workloads/cluster/panels';
 
 /** The series that the panels read. postgres_exporter and CloudNativePG have them under different names. */
 export interface PostgresSeries {
@@ -68,20 +67,13 @@ export function dashboardOf(
       lines('Replication slots', 'The write-ahead log that each slot keeps on the volume.', 'bytes', [
         each(`max by (slot_name) (${series.slotBytes})`, 'slot_name'),
       ]),
-      lines(
-        'Volume free',
-        'The free part of each volume.',
-        'percentunit',
-        [each(freeShare(series.claims), 'persistentvolumeclaim')],
-        { goodFrom: 0.15 },
-      ),
+      freeVolumePanel(series.claims),
     ],
   };
 }
 
 /** Returns the dashboard on built-in objects. */
 export function dashboard(plan: WorkloadPlan): DashboardPlan {
-  const { backup } = plan;
   return dashboardOf(
     plan,
     [
@@ -95,17 +87,7 @@ export function dashboard(plan: WorkloadPlan): DashboardPlan {
         { badFrom: 0.9 },
         'percentunit',
       ),
-      ...(backup
-        ? [
-            stat(
-              'Newest backup',
-              'The age of its data.',
-              backupAge(plan),
-              { badFrom: allowedBackupAge(plan, backup) },
-              's',
-            ),
-          ]
-        : []),
+      ...backupPanels(plan),
     ],
     {
       statistic: (column) => exported(plan, `pg_stat_database_${column}`),

@@ -1,4 +1,4 @@
-import { backupTask, findBackupTask, withRestore } from './backup-tasks';
+import { backupTasks, withRestore } from './backup-tasks';
 import { backupPlan } from './backups';
 import { drillTasks } from './drill-tasks';
 import { withExporter } from './exporter';
@@ -90,9 +90,7 @@ export class PostgresEngine implements IDataEngine {
     };
     const tasks = [
       ...(this.includes.setup ? [setupTask(plan, { operated: false, initializeAgain, databases: [], users: [] })] : []),
-      ...(plan.backup
-        ? [backupTask, findBackupTask].map((task) => task(request, plan, plan.backup!, initializeAgain))
-        : []),
+      ...backupTasks(request, plan, initializeAgain),
     ];
     return { ...plan, tasks: tasks.map((task) => ({ ...task, ...withoutUndefined({ pod: request.pods }) })) };
   }

@@ -5,10 +5,10 @@ import { ValkeyOptions } from './valkey-options';
 import { refuse } from '../../core/guarantees/message';
 import { BackupPlan, ComponentPlan, FilePlan, RestorePlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
-import { contentHash } from '../../render/builtin/content-hash';
+import { questionHash, withRestoreClient } from '../../workloads/cluster/backup-tasks';
 import { checkInitializeAgain, copiesPlan, restorePlan, START_SECONDS } from '../../workloads/cluster/backups';
 import { withDrill } from '../../workloads/cluster/drill';
-import { BackupRequest, storeClient } from '../../workloads/cluster/rclone';
+import { BackupRequest } from '../../workloads/cluster/rclone';
 import { sharedScript } from '../../workloads/cluster/scripts';
 
 /** The backups of a cluster, and the one from which it starts. */
@@ -62,8 +62,8 @@ export function recoveryOf(
 }
 
 /** Returns the key of the record under which a primary with an empty volume expects the name of the newest backup. */
-export function backupQuestion(request: BackupRequest, { store }: BackupPlan, again?: string): string {
-  return `newest-${contentHash([storeClient(request, store, request.name).environment.BACKUPS, again], 10)}`;
+export function backupQuestion(request: BackupRequest, backup: BackupPlan, again?: string): string {
+  return `newest-${questionHash(request, backup, again)}`;
 }
 
 /** Returns servers that start on empty volumes only if that loses no data, and that fill them from a backup. */
@@ -90,19 +90,7 @@ export function withRecovery(
       ],
     }),
   };
-  if (!restore) return guarded;
-  const client = storeClient(request, restore.store, restore.source);
-  return {
-    ...guarded,
-    ...client,
-    environment: {
-      ...guarded.environment,
-      ...client.environment,
-      ...(restore.before && { BEFORE: restore.before.replace(/[-:]/g, '') }),
-    },
-    secretVariables: [...server.secretVariables!, ...client.secretVariables],
-    secrets: [...server.secrets!, ...client.secrets],
-  };
+  return restore ? withRestoreClient(request, guarded, restore) : guarded;
 }
 
 /** The two keys of the record that the servers read. Only an empty volume needs them, so a change restarts nothing. */

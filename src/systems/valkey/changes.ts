@@ -1,9 +1,10 @@
-import { BACKUP, BACKUP_USER, SERVER, USERS_FILE } from './identity';
+import { BACKUP_USER, SERVER, USERS_FILE } from './identity';
 import { Effect } from '../../core/changes/known-kind';
 import { CompareSystems, DeclaredSystem, sameSystem, SystemChange } from '../../core/changes/system-change';
 import { Transition } from '../../core/changes/transition';
 import { majorOf } from '../../core/props/version';
 import { backupChanges, restoreChanges } from '../../workloads/cluster/backup-changes';
+import { BACKUP } from '../../workloads/cluster/backup-tasks';
 
 /** A cluster as its manifests describe it. */
 interface Declared {

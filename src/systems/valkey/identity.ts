@@ -8,8 +8,6 @@ export const SERVER = 'server';
 export const ADMIN = 'admin';
 /** The user of the exporter of metrics. */
 export const METRICS_USER = 'cdk8s-data-metrics';
-/** The scheduled task that makes backups, and the one-shot task that looks for them. */
-export const BACKUP = 'backup';
 /** The user that copies the data for backups. */
 export const BACKUP_USER = 'cdk8s-data-backup';
 

@@ -1,9 +1,8 @@
 import { claimsOf, onlineReplicas, primaries, usedMemory } from './alerts';
 import { exported } from './exporter';
-import { freeShare } from '../../core/metrics/alerts';
 import { each, lines, stat } from '../../core/metrics/panels';
 import { DashboardPlan, WorkloadPlan } from '../../core/plan';
-import { allowedBackupAge, backupAge } from '../../workloads/cluster/task-alerts';
+import { backupPanels, freeVolumePanel } from '../../workloads/cluster/panels';
 
 /** Returns the dashboard of a cluster: first its state, then its load, then its free capacity. */
 export function dashboard(plan: WorkloadPlan): DashboardPlan {
@@ -11,7 +10,6 @@ export function dashboard(plan: WorkloadPlan): DashboardPlan {
     name,
     namespaceName,
     components: [{ replicas }],
-    backup,
   } = plan;
   const of = (metric: string, ...more: string[]) => exported(plan, `redis_${metric}`, ...more);
   const ofPrimary = (counter: string, ...more: string[]) =>
@@ -34,17 +32,7 @@ export function dashboard(plan: WorkloadPlan): DashboardPlan {
         `sum(${of('db_keys')} and on (pod) ${primaries(plan)}) or vector(0)`,
         {},
       ),
-      ...(backup
-        ? [
-            stat(
-              'Newest backup',
-              'The age of its data.',
-              backupAge(plan),
-              { badFrom: allowedBackupAge(plan, backup) },
-              's',
-            ),
-          ]
-        : []),
+      ...backupPanels(plan),
 
       lines('Commands', 'Commands per second on the primary, with those of health checks.', 'ops', [
         each(byCommand('commands_total'), 'cmd'),
@@ -79,17 +67,7 @@ export function dashboard(plan: WorkloadPlan): DashboardPlan {
         each(usedMemory(plan)),
       ]),
       lines('Connections', 'The connected clients of each server.', 'short', [each(of('connected_clients'))]),
-      ...(claims
-        ? [
-            lines(
-              'Volume free',
-              'The free part of each volume.',
-              'percentunit',
-              [each(freeShare(claims), 'persistentvolumeclaim')],
-              { goodFrom: 0.15 },
-            ),
-          ]
-        : []),
+      ...(claims ? [freeVolumePanel(claims)] : []),
     ],
   };
 }

@@ -1,3 +1,4 @@
+import { BACKUP } from './backup-tasks';
 import { Effect } from '../../core/changes/known-kind';
 import { DeclaredSystem, SystemChange } from '../../core/changes/system-change';
 
@@ -11,7 +12,7 @@ type InCluster = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
 export function backupChanges(previous: DeclaredSystem, next: DeclaredSystem): InCluster[] {
   const [was, is] = [previous, next].map(
     ({ workloads }) =>
-      workloads.find(({ component, schedule }) => component === 'backup' && schedule !== undefined)?.environment,
+      workloads.find(({ component, schedule }) => component === BACKUP && schedule !== undefined)?.environment,
   );
   if (!was) return [];
   if (!is) {

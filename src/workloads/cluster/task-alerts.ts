@@ -1,3 +1,4 @@
+import { BACKUP } from './backup-tasks';
 import { drillAlerts } from './drill-alerts';
 import { Rule } from '../../core/guarantees/rule';
 import { Alert, MINUTE } from '../../core/metrics/alerts';
@@ -8,9 +9,6 @@ import { partName, TASK_HASH_LENGTH } from '../../render/builtin/names';
 /*
  * The alerts that follow from a cluster's plan, whatever its system. They read kube-state-metrics, so they need no exporter.
  */
-
-/** The name of the scheduled task that makes the backups of a plan. */
-const BACKUP = 'backup';
 
 /** Returns the alerts for failed Jobs and drills, and for backups if a task makes them. `prefix`: the first word of their names, such as `Valkey`. */
 export function taskAlerts(prefix: string, plan: WorkloadPlan): Alert[] {

@@ -1,0 +1,124 @@
+import { BackupRequest, partMebibytes, storeClient } from './rclone';
+import { sharedScript } from './scripts';
+import { BackupPlan, ComponentPlan, FilePlan, RestorePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
+import { MIB } from '../../core/props/bytes';
+import { contentHash } from '../../render/builtin/content-hash';
+import { OPENSSL_API } from '../../render/builtin/replace-jobs';
+
+/*
+ * The pods that write, find and restore the backups of clusters that copy them with rclone.
+ */
+
+/** The task, and so the last part of the names of its CronJob and its ServiceAccount. */
+export const BACKUP = 'backup';
+
+/** The parts of the scheduled backup that depend on the system. */
+interface SystemBackup extends Pick<TaskPlan, 'environment' | 'secrets' | 'secretVariables' | 'scratch' | 'uses'> {
+  /** The text of the script, with all that it sources: see `inlined`. */
+  readonly script: string;
+  /** The memory of the pod, without the buffers of uploads. */
+  readonly memoryMebibytes: number;
+  readonly minDeadlineSeconds: number;
+  readonly initializeAgain?: string;
+}
+
+/** Returns the scheduled task of a plan with backups. It runs in the image of the server. */
+export function scheduledBackupTask(request: BackupRequest, plan: WorkloadPlan, system: SystemBackup): TaskPlan {
+  const { store, schedule, keepDays, restoresSeconds } = plan.backup!;
+  const { secrets = [], secretVariables = [], scratch, initializeAgain } = system;
+  const [{ image, user }] = plan.components;
+  const client = storeClient(request, store, plan.name);
+  return {
+    ...client,
+    name: BACKUP,
+    when: TaskWhen.SCHEDULE,
+    schedule,
+    timeZone: 'Etc/UTC',
+    // far more than a backup needs, so that it only ends pods that hang or are never scheduled
+    deadlineSeconds: Math.max(system.minDeadlineSeconds, 4 * restoresSeconds),
+    image,
+    user,
+    command: ['bash', '-c', system.script],
+    memoryBytes: (system.memoryMebibytes + 4 * partMebibytes(request)) * MIB,
+    cpuMillis: 100,
+    temporaryBytes: 16 * MIB,
+    scratch,
+    environment: {
+      ...client.environment,
+      ...system.environment,
+      KEEP_DAYS: String(keepDays),
+      ...(initializeAgain && { INITIALIZE_AGAIN: initializeAgain }),
+    },
+    secretVariables: [...client.secretVariables, ...secretVariables],
+    secrets: [...secrets, ...client.secrets],
+    files: [],
+    closed: true,
+    uses: system.uses,
+  };
+}
+
+/** The parts of the search for the newest backup that depend on the system. */
+interface SystemSearch extends Pick<TaskPlan, 'environment' | 'secrets'> {
+  /** The script, which sources newest-backup.sh. */
+  readonly script: FilePlan;
+  /** An image with bash and openssl. */
+  readonly image: string;
+  /** The ConfigMap into which the script writes its answer. */
+  readonly configMapName: string;
+  readonly initializeAgain?: string;
+}
+
+/**
+ * Returns the task that reports the newest backup to a server with an empty volume. It has the name of the scheduled
+ * task, and so its ServiceAccount and its NetworkPolicy, because no other one is known to have access to the store.
+ */
+export function newestBackupTask(request: BackupRequest, plan: WorkloadPlan, system: SystemSearch): TaskPlan {
+  const { script, image, configMapName, secrets = [], initializeAgain } = system;
+  const client = storeClient(request, plan.backup!.store, plan.name);
+  return {
+    ...client,
+    name: BACKUP,
+    when: TaskWhen.ONCE,
+    image,
+    user: plan.components[0].user,
+    command: ['bash', `/etc/task/files/${script.name}`],
+    memoryBytes: 256 * MIB,
+    cpuMillis: 50,
+    temporaryBytes: 16 * MIB,
+    environment: {
+      ...client.environment,
+      ...system.environment,
+      ...(initializeAgain && { INITIALIZE_AGAIN: initializeAgain }),
+    },
+    secrets: [...secrets, ...client.secrets],
+    files: [script, sharedScript('store.sh'), sharedScript('newest-backup.sh'), OPENSSL_API],
+    // `create` can't be limited to names
+    permissions: [
+      { apiGroup: '', resource: 'configmaps', verbs: ['create'] },
+      { apiGroup: '', resource: 'configmaps', verbs: ['patch'], resourceNames: [configMapName] },
+    ],
+  };
+}
+
+/** Returns the hash in the key of that task's answer, so that the Job of an older declaration can't overwrite it. */
+export function questionHash(request: BackupRequest, { store }: BackupPlan, initializeAgain?: string): string {
+  return contentHash([storeClient(request, store, request.name).environment.BACKUPS, initializeAgain], 10);
+}
+
+/** Gives a server rclone, and the variables that select the backup for an empty volume. */
+export function withRestoreClient(request: BackupRequest, server: ComponentPlan, restore: RestorePlan): ComponentPlan {
+  const { store, source, before } = restore;
+  const { secrets = [], secretVariables = [] } = server;
+  const client = storeClient(request, store, source);
+  return {
+    ...server,
+    ...client,
+    environment: {
+      ...server.environment,
+      ...client.environment,
+      ...(before && { BEFORE: before.replace(/[-:]/g, '') }),
+    },
+    secretVariables: [...secretVariables, ...client.secretVariables],
+    secrets: [...secrets, ...client.secrets],
+  };
+}
