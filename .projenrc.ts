@@ -52,7 +52,9 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     junitReporting: false,
     jestConfig: {
       collectCoverage: false,
-      globalSetup: '<rootDir>/test/stand-ins.cjs',
+      coveragePathIgnorePatterns: ['<rootDir>/(?!src/)'],
+      globalSetup: '<rootDir>/test/setup/stand-ins.cjs',
+      testEnvironment: '<rootDir>/test/setup/environment.cjs',
       maxWorkers: '100%', // jest would leave one core free; it reads a percentage above 100 as a number of workers
       additionalOptions: {
         sandboxInjectedGlobals: ['Array', 'JSON', 'Map', 'Math', 'Number', 'Object', 'Set', 'String'],
@@ -146,6 +148,9 @@ project.package.addField(
 
 // Python users run package:python in a fresh clone, so it compiles first.
 project.tasks.tryFind('package:python')?.prependSpawn(project.compileTask);
+
+// projen sets ts-jest, whatever the options say.
+project.jest!.config.transform = { '\\.ts$': '<rootDir>/test/setup/transformer.cjs' };
 
 // test: an error of jsii fails the tests.
 project.testTask.prependSpawn(project.compileTask);

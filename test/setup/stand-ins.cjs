@@ -2,5 +2,5 @@
 const { delimiter, join } = require('path');
 
 module.exports = () => {
-  process.env.PATH += delimiter + join(__dirname, '../build/stand-ins');
+  process.env.PATH += delimiter + join(__dirname, '../../build/stand-ins');
 };
