@@ -4,6 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { join } from 'path';
 import { transpile, ModuleKind, ScriptTarget } from 'typescript';
 import { median } from './median';
+import { markdownHeader, markdownRow } from '../src/cli/command/table';
 
 const ROOT = join(__dirname, '..');
 const SHOP = join(ROOT, 'examples/shop');
@@ -115,8 +116,9 @@ export function measureStacks(
   print(
     `Baseline for each stack: \`helm template\` of ${charts ? readdirSync(charts).join(', ') : 'a chart with the same objects'}, ${helm.toFixed(2)} CPU seconds.`,
     '',
-    '| program | objects | CPU seconds | per stack | with subprocesses | baseline | ratio |',
-    '|---|---|---|---|---|---|---|',
+    ...markdownHeader(['program', 'objects', 'CPU seconds', 'per stack', 'with subprocesses', 'baseline', 'ratio'], {
+      compact: true,
+    }),
   );
   const programs = [
     { title: '`examples/shop`, with 2 stacks', source: example, stacks: 2, runs: rounds[0][1] },
@@ -133,13 +135,13 @@ export function measureStacks(
     const [own, all] = [median(measured, (run) => run.own), median(measured, (run) => run.all)];
     const figures = [own, own / stacks, all, helm * stacks, own / (helm * stacks)].map((figure) => figure.toFixed(2));
     print(
-      `| ${[
+      markdownRow([
         title,
         manifestsIn(folder)
           .match(/^kind: /gm)!
           .length.toLocaleString('en'),
         ...figures,
-      ].join(' | ')} |`,
+      ]),
     );
   }
 }

@@ -17,6 +17,7 @@ import { parseArgs } from 'util';
 import { ApiObject, ApiObjectProps, App, Chart, Size, Testing } from 'cdk8s';
 import { median } from './median';
 import { measureStacks } from './stacks';
+import { markdownHeader, markdownRow } from '../src/cli/command/table';
 import type * as Library from 'cdk8s-data';
 
 const ROOT = join(__dirname, '..');
@@ -190,12 +191,14 @@ function importTable(): string[] {
     ).toFixed(0);
   const plus = 'cdk8s-plus-27';
   return [
-    '| loading, in a fresh process | CPU ms |',
-    '|---|---|',
-    `| cdk8s-plus-27, with cdk8s and constructs | ${ms(undefined, `require('${plus}')`)} |`,
-    `| after it, cdk8s-data | ${ms(plus, "require('./lib')")} |`,
-    `| after it, cdk8s-data and the classes of a Kafka cluster | ${ms(plus, `const { ${KAFKA} } = require('./lib')`)} |`,
-    `| after it, cdk8s-data in an ES module, with all classes | ${ms(plus, "await import('./lib/index.js')")} |`,
+    ...markdownHeader(['loading, in a fresh process', 'CPU ms'], { compact: true }),
+    markdownRow(['cdk8s-plus-27, with cdk8s and constructs', ms(undefined, `require('${plus}')`)]),
+    markdownRow(['after it, cdk8s-data', ms(plus, "require('./lib')")]),
+    markdownRow([
+      'after it, cdk8s-data and the classes of a Kafka cluster',
+      ms(plus, `const { ${KAFKA} } = require('./lib')`),
+    ]),
+    markdownRow(['after it, cdk8s-data in an ES module, with all classes', ms(plus, "await import('./lib/index.js')")]),
   ];
 }
 
@@ -204,7 +207,7 @@ function importTable(): string[] {
 function row(result: Result): string {
   const { shape, clusters, ours, raw, ratio } = result;
   const rate = (run: Run) => ((run.objects / run.ms) * 1000).toFixed(0);
-  return `| ${[
+  return markdownRow([
     clusters,
     shape,
     ours.objects,
@@ -216,7 +219,7 @@ function row(result: Result): string {
     rate(raw),
     ours.heapMiB.toFixed(1),
     raw.heapMiB.toFixed(1),
-  ].join(' | ')} |`;
+  ]);
 }
 
 function linearity(results: Result[], shape: Shape): string {
@@ -256,8 +259,22 @@ function main(): void {
     for (const shape of SHAPES) compare(outdir, texts, shape, 10, 2); // warm up
     say(
       '',
-      '| clusters | in | objects | ms | raw ms | ratio | ms per cluster | objects/s | raw objects/s | heap MiB | raw heap MiB |',
-      '|---|---|---|---|---|---|---|---|---|---|---|',
+      ...markdownHeader(
+        [
+          'clusters',
+          'in',
+          'objects',
+          'ms',
+          'raw ms',
+          'ratio',
+          'ms per cluster',
+          'objects/s',
+          'raw objects/s',
+          'heap MiB',
+          'raw heap MiB',
+        ],
+        { compact: true },
+      ),
     );
     const results: Result[] = [];
     for (const [clusters, ...times] of rounds) {

@@ -1,13 +1,18 @@
 // Functions for all generated pages.
+import { markdownHeader, markdownRow } from '../src/cli/command/table';
 
 /** A row of a table. */
 export function row(...cells: (string | number)[]): string {
-  return `| ${cells.map((cell) => String(cell).replace(/\|/g, '\\|')).join(' | ')} |`;
+  return markdownRow(cells.map(escapePipes));
 }
 
 /** The two header lines of a table. */
 export function head(...cells: string[]): string[] {
-  return [row(...cells), row(...cells.map(() => '---'))];
+  return markdownHeader(cells.map(escapePipes));
+}
+
+function escapePipes(cell: string | number): string {
+  return String(cell).replace(/\|/g, '\\|');
 }
 
 /** Replaces rows in the tables of a page. Each row is found by its first cell. */

@@ -9,6 +9,7 @@ import { count } from '../../core/guarantees/words';
 import { nameText } from '../../core/manifests/kube-object';
 import { Note } from '../../core/manifests/read/manifests';
 import { code, prose } from '../command/markdown';
+import { Cell, markdownTable } from '../command/table';
 
 /** GitHub accepts at most 65,536 characters in a comment. */
 const MOST_ROWS = 30;
@@ -43,16 +44,11 @@ export function markdown(verdict: Verdict, folder: string, notes: Note[]): strin
 
 function table(parts: Part[]): string {
   const more = parts.length - MOST_ROWS;
-  return [
-    '| class | object | change |',
-    '| --- | --- | --- |',
-    ...parts
-      .slice(0, MOST_ROWS)
-      .map(
-        (part) => `| ${classText(part[0])}${howLetThrough(part[0])} | ${objectText(part[0])} | ${changeText(part)} |`,
-      ),
-    ...(more > 0 ? [`| | | and ${more} more |`] : []),
-  ].join('\n');
+  const rows = parts
+    .slice(0, MOST_ROWS)
+    .map((part): Cell[] => [`${classText(part[0])}${howLetThrough(part[0])}`, objectText(part[0]), changeText(part)]);
+  if (more > 0) rows.push([undefined, undefined, `and ${more} more`]);
+  return markdownTable(['class', 'object', 'change'], rows).join('\n');
 }
 
 function objectText(finding: Judged): string {

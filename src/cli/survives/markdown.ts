@@ -5,6 +5,7 @@ import { conclusionOf, Result } from './result';
 import { count } from '../../core/guarantees/words';
 import { someOf } from '../command/lines';
 import { code, prose } from '../command/markdown';
+import { markdownHeader, markdownRow } from '../command/table';
 
 /** GitHub accepts at most 65,536 characters in a comment. */
 const MOST_ROWS = 40;
@@ -40,15 +41,11 @@ function table(rows: readonly Row[], failing: ReadonlyMap<SystemReport, EventNam
     const word = verdict === 'loses-data' ? `**${VERDICT_WORDS[verdict]}**` : VERDICT_WORDS[verdict];
     return `${word}${accepted !== undefined ? ' (accepted)' : failing.get(system)?.includes(event) ? ' (fails)' : ''}`;
   };
-  const lines = rows.map(
-    (row) =>
-      `| ${nameOf(row)}<br>${prose(row.system.summary)} | ${EVENTS.map((event) => cell(row.system, event)).join(' | ')} |`,
+  const lines = rows.map((row) =>
+    markdownRow([`${nameOf(row)}<br>${prose(row.system.summary)}`, ...EVENTS.map((event) => cell(row.system, event))]),
   );
-  const head = [
-    `| system | ${EVENTS.map((event) => EVENT_WORDS[event]).join(' | ')} |`,
-    `|${' --- |'.repeat(EVENTS.length + 1)}`,
-  ];
-  return [...head, limited(lines, (more) => `| and ${more} more |`)].join('\n');
+  const head = markdownHeader(['system', ...EVENTS.map((event) => EVENT_WORDS[event])]);
+  return [...head, limited(lines, (more) => markdownRow([`and ${more} more`]))].join('\n');
 }
 
 function nameOf({ system, environments }: Row): string {

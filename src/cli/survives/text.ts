@@ -19,6 +19,7 @@ import { WhatIf } from './what-if';
 import { count } from '../../core/guarantees/words';
 import { jsonText } from '../../core/manifests/json-text';
 import { joined, someOf } from '../command/lines';
+import { textTable } from '../command/table';
 
 /** Further fields and notes are counted but not listed. */
 const MOST_FIELDS = 4;
@@ -54,10 +55,7 @@ function overview(rows: readonly Row[]): string[] {
     ...EVENTS.map((event) => `${SHORT_NAMES[event]}: ${verdictWord(system.events[event].verdict)}`),
     inEnvironments(environments).trim(),
   ]);
-  const widths = (cells[0] ?? []).map((_, column) =>
-    cells.reduce((most, row) => Math.max(most, row[column].length), 0),
-  );
-  return cells.map((row) => row.map((cell, column) => cell.padEnd(widths[column])).join('  '));
+  return textTable(cells);
 }
 
 function details(rows: readonly Row[]): string[] {

@@ -2,6 +2,7 @@ import { Section } from './remarks';
 import { Table } from './tables';
 import { joined } from '../../command/lines';
 import { prose } from '../../command/markdown';
+import { markdownTable, textTable } from '../../command/table';
 
 /** The columns before the amounts. */
 const LABELS = 2;
@@ -14,10 +15,7 @@ function tableLines({ head, rows }: Table): string[] {
   const all = [head, ...rows.map(({ isPart, cells: [first, ...others] }) => [isPart ? `  ${first}` : first, ...others])]
     // the digits stay aligned if a plus follows them
     .map((cells) => cells.map((cell, i) => (i < LABELS || cell.endsWith('+') ? cell : `${cell} `)));
-  const widths = head.map((_, i) => all.reduce((most, cells) => Math.max(most, cells[i].length), 0));
-  return all.map((cells) =>
-    cells.map((cell, i) => (i < LABELS ? cell.padEnd(widths[i]) : cell.padStart(widths[i]))).join('  '),
-  );
+  return textTable(all, { rightFrom: LABELS });
 }
 
 function sectionLines({ title, lines }: Section): string[] {
@@ -37,7 +35,5 @@ function tableMarkdown({ head, rows }: Table): string[] {
       if (isPart) return `${i === 0 ? '&emsp;' : ''}${prose(cell)}`;
       return cell === '' || i === 1 ? prose(cell) : `**${prose(cell)}**`;
     });
-  return [head.map(prose), head.map((_, i) => (i < LABELS ? '---' : '--:')), ...rows.map(cellsOf)].map(
-    (cells) => `| ${cells.join(' | ')} |`,
-  );
+  return markdownTable(head.map(prose), rows.map(cellsOf), { rightFrom: LABELS });
 }

@@ -2,6 +2,7 @@ import { Contents } from './layout';
 import { Result, resultMarkdown } from './result';
 import { OperationPlan } from '../../../core/plan';
 import { OnCall, Skill } from '../../../core/props/decision';
+import { markdownTable } from '../../command/table';
 import { costInWords } from '../cost';
 import { Decision, headline } from '../decision';
 import { flipCondition } from '../flips';
@@ -167,5 +168,5 @@ function list(items: readonly string[]): string {
 }
 
 function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
-  return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+  return markdownTable(head, rows).join('\n');
 }
