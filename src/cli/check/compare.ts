@@ -92,7 +92,8 @@ function id(name: ObjectName): string {
 }
 
 function compareText(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
+  if (a < b) return -1;
+  return a > b ? 1 : 0;
 }
 
 /** The judgements of one rule that match a difference, and the remaining differences for other rules. */

@@ -59,8 +59,12 @@ function databasesIn(object: KubeObject): Database[] {
   const fields = Object.hasOwn(DATABASE_FIELDS, kindOf(object)) ? DATABASE_FIELDS[kindOf(object)] : [];
   return fields.flatMap(({ path, system, upgrade }): Database[] => {
     const value = at(object, ...pathOf(path));
-    const found =
-      system === undefined ? databaseOf(value) : value === undefined ? undefined : { system, version: String(value) };
+    const found = databaseInField(system, value);
     return found ? [{ ...found, path: pathOf(path), upgrade }] : [];
   });
+}
+
+function databaseInField(system: Database['system'] | undefined, value: unknown) {
+  if (system === undefined) return databaseOf(value);
+  return value === undefined ? undefined : { system, version: String(value) };
 }

@@ -1,9 +1,7 @@
-import { PRESENT } from './change';
 import { ChangeClass, stops } from './change-class';
 import { Part, partsOf } from './parts';
 import { isSkippedFile } from './skipped-files';
-import { classText, conclusionText, countsText, howLetThrough } from './summary';
-import { step } from './value-text';
+import { classText, conclusionText, countsText, differenceText, howLetThrough } from './summary';
 import { Judged, Verdict } from './verdict';
 import { nameText } from '../../core/manifests/kube-object';
 import { Annotation, annotationsText } from '../command/annotations';
@@ -22,11 +20,7 @@ export function github(verdict: Verdict, strict: boolean): string {
 function annotationOf(part: Part, strict: boolean): Annotation {
   const [finding] = part;
   const { object, environments, place, rule, todo } = finding;
-  const fields = isSkippedFile(object)
-    ? ['a skipped file changed']
-    : part.map(({ path, was, is }) =>
-        path === '' ? (is === PRESENT ? 'added' : 'removed') : `${path}: ${step(was, is)}`,
-      );
+  const fields = isSkippedFile(object) ? ['a skipped file changed'] : part.map(differenceText);
   const name = `${nameText(object)}${environments ? ` in ${someOf(environments)}` : ''}`;
   return {
     level: levelOf(finding, strict),

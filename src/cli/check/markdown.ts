@@ -1,9 +1,7 @@
-import { PRESENT } from './change';
 import { stops } from './change-class';
 import { Part, partsOf, whereText } from './parts';
 import { isSkippedFile } from './skipped-files';
-import { classText, conclusionText, countsText, howLetThrough } from './summary';
-import { step } from './value-text';
+import { classText, conclusionText, countsText, differenceText, howLetThrough } from './summary';
 import { Judged, Verdict } from './verdict';
 import { count } from '../../core/guarantees/words';
 import { nameText } from '../../core/manifests/kube-object';
@@ -68,7 +66,8 @@ function changeText(part: Part): string {
   ].join('<br>');
 }
 
-function fieldText({ object, path, was, is }: Judged): string {
+function fieldText(finding: Judged): string {
+  const { object, path } = finding;
   if (path !== '' && isSkippedFile(object)) return 'changed';
-  return path === '' ? (is === PRESENT ? 'added' : 'removed') : code(`${path}: ${step(was, is)}`);
+  return path === '' ? differenceText(finding) : code(differenceText(finding));
 }

@@ -18,10 +18,14 @@ function softwareOf({ system, data: { family } }: Server): string {
 
 function transitionOf({ was, is }: ServerChange): Transition | undefined {
   const [from, to] = [was, is].map(softwareOf);
-  // the systems of this library record their versions in annotations, which have the findings
-  const steps = from !== to ? CONVERSIONS : isOurs(is.pool.source) ? DATABASE_TRANSITIONS : TRANSITIONS;
+  const steps = from === to ? versionTransitions(is) : CONVERSIONS;
   const key = from === to ? to : `${from} to ${to}`;
   return Object.hasOwn(steps, key) ? steps[key] : undefined;
+}
+
+function versionTransitions(server: ServerChange['is']) {
+  // the systems of this library record their versions in annotations, which have the findings
+  return isOurs(server.pool.source) ? DATABASE_TRANSITIONS : TRANSITIONS;
 }
 
 /** Returns the reasons why the new version can't use the data. A tag such as `4` stands for the latest minor version, which is not known. */

@@ -1,4 +1,6 @@
+import { PRESENT } from './change';
 import { badness, CLASSES, stops } from './change-class';
+import { step } from './value-text';
 import { Judged, Verdict } from './verdict';
 import { count } from '../../core/guarantees/words';
 import { nameText } from '../../core/manifests/kube-object';
@@ -10,9 +12,16 @@ export function classText({ class: of, judged }: Judged): string {
   return judged ? of : NOT_JUDGED;
 }
 
+/** Returns a field with its old and new value, or says that the whole object was added or removed. */
+export function differenceText({ path, was, is }: Judged): string {
+  if (path !== '') return `${path}: ${step(was, is)}`;
+  return is === PRESENT ? 'added' : 'removed';
+}
+
 /** Returns the suffix for the class of a finding that was accepted or let through. */
 export function howLetThrough({ allowed, reason }: Judged): string {
-  return reason !== undefined ? ', accepted' : allowed ? ', let through' : '';
+  if (reason !== undefined) return ', accepted';
+  return allowed ? ', let through' : '';
 }
 
 /** Returns the number of objects in each class, the worst first: `1 destroys data (let through), 2 in place, 1 not judged`. */

@@ -45,3 +45,8 @@ function changeOf(was: Estimate | undefined, is: Estimate | undefined): Change[]
   const differences = estimate.bills.map((_, cloud) => differenceOf(was?.bills[cloud].total, is?.bills[cloud].total));
   return isSame ? [] : [{ was, is, estimate, differences }];
 }
+
+export function changeType(was: Estimate | undefined, is: Estimate | undefined): 'added' | 'removed' | 'changed' {
+  if (!was) return 'added';
+  return is ? 'changed' : 'removed';
+}

@@ -29,18 +29,18 @@ export function trafficOf(
 ): Traffic {
   if (zones === 1) return { writers: 0, copies: 0, readers: 0, gaps: [] };
   const ofClients = (gigabytes?: number) => (gigabytes === undefined ? undefined : (gigabytes * (zones - 1)) / zones);
-  const gap = (what: string, option: string): Gap[] => [
-    { kind: 'traffic', what, next: `add --${option} <name>=10MB/s, with your own figure` },
-  ];
   return {
     writers: ofClients(writes),
     copies: writes === undefined ? undefined : writes * distantCopies(data, zones),
     readers: ofClients(reads),
-    gaps:
-      writes === undefined
-        ? gap('traffic between zones', 'writes')
-        : reads === undefined
-          ? gap('reads from other zones', 'reads')
-          : [],
+    gaps: trafficGaps(writes, reads),
   };
+}
+
+function trafficGaps(writes: number | undefined, reads: number | undefined): Gap[] {
+  const gap = (what: string, option: string): Gap[] => [
+    { kind: 'traffic', what, next: `add --${option} <name>=10MB/s, with your own figure` },
+  ];
+  if (writes === undefined) return gap('traffic between zones', 'writes');
+  return reads === undefined ? gap('reads from other zones', 'reads') : [];
 }

@@ -17,8 +17,7 @@ const USUAL_ZONES = 3;
 export function withDefaults(system: System, given: Given): Answers {
   const { kind } = system;
   const data = given.data ?? system.data ?? DataRole.REBUILDABLE;
-  const single = given.replicas === 1 || !isService(system);
-  const survives = given.survives ?? (single ? Failure.NONE : given.zones === 1 ? Failure.NODE : Failure.ZONE);
+  const survives = given.survives ?? defaultSurvives(system, given);
   const servesDuringMaintenance = given.servesDuringMaintenance ?? (kind === 'cluster' && survives !== Failure.NONE);
   const replicated = survives !== Failure.NONE || servesDuringMaintenance;
   return {
@@ -36,12 +35,23 @@ export function withDefaults(system: System, given: Given): Answers {
     servesDuringMaintenance,
     recoveryPoint: Infinity,
     recoveryTime: Infinity,
-    replicas: kind === 'training' ? USUAL_TRAINING_PODS : replicated ? USUAL_REPLICAS : 1,
+    replicas: defaultReplicas(system, replicated),
     zones: USUAL_ZONES,
     needs: [],
     accept: [],
     ...given,
   };
+}
+
+function defaultSurvives(system: System, given: Given): Failure {
+  const single = given.replicas === 1 || !isService(system);
+  if (single) return Failure.NONE;
+  return given.zones === 1 ? Failure.NODE : Failure.ZONE;
+}
+
+function defaultReplicas({ kind }: System, replicated: boolean): number {
+  if (kind === 'training') return USUAL_TRAINING_PODS;
+  return replicated ? USUAL_REPLICAS : 1;
 }
 
 /** Parses one answer. `where`: its origin, for errors. */
@@ -90,7 +100,7 @@ export function contradiction(given: Given): { names: [QuestionName, QuestionNam
     replicas,
     zones,
   } = given;
-  const recovery = recoveryPoint < Infinity ? 'recoveryPoint' : recoveryTime < Infinity ? 'recoveryTime' : undefined;
+  const recovery = firstRecoveryObjective(recoveryPoint, recoveryTime);
   if (data === DataRole.CACHE && recovery) {
     return { names: ['data', recovery], because: 'a cache fills again, and is not restored' };
   }
@@ -106,6 +116,11 @@ export function contradiction(given: Given): { names: [QuestionName, QuestionNam
     return { names: ['replicas', 'servesDuringMaintenance'], because: 'no member serves while the only one restarts' };
   }
   return undefined;
+}
+
+function firstRecoveryObjective(recoveryPoint: number, recoveryTime: number): QuestionName | undefined {
+  if (recoveryPoint < Infinity) return 'recoveryPoint';
+  return recoveryTime < Infinity ? 'recoveryTime' : undefined;
 }
 
 /** @throws if two answers contradict each other */

@@ -93,13 +93,18 @@ export function parseArguments(words: string[]): Arguments {
   return {
     subject: positionals[0],
     settings: settingsOf(options.set ?? []),
-    mode: options.write ? 'write' : options.check ? 'check' : 'print',
+    mode: selectMode(options),
     records: options.records?.[0] ?? RECORDS,
     name: name?.replace(/\.md$/i, ''),
     today: todayOf(options.today?.[0]),
     costOptions: { on: options.on, writes: options.writes, prices: options.prices },
     json: options.json !== undefined,
   };
+}
+
+function selectMode(options: { readonly write?: unknown; readonly check?: unknown }): Arguments['mode'] {
+  if (options.write) return 'write';
+  return options.check ? 'check' : 'print';
 }
 
 /** One word may have several answers, as in the line `assumed` of the output. */

@@ -1,8 +1,8 @@
-import { parseArguments, USAGE } from './arguments';
+import { Arguments, parseArguments, USAGE } from './arguments';
 import { costsOf } from './cost';
 import { json } from './json';
-import { checkRecords, editedWarnings, stateText, writeRecords } from './record/states';
-import { reportOf } from './report';
+import { checkRecords, editedWarnings, RecordState, stateText, writeRecords } from './record/states';
+import { Report, reportOf } from './report';
 import { subjectsOf } from './subjects';
 import { reportText, TERMS_TEXT } from './text';
 import { Answer } from '../command/answer';
@@ -19,12 +19,7 @@ export function run(words: string[]): Answer {
   const { subjects, warnings: orphans } = subjectsOf(asked);
   const costs = costsOf(subjects, asked);
   const reports = subjects.map((subject, i) => ({ ...reportOf(subject, asked.today), cost: costs[i] }));
-  const states =
-    asked.mode === 'write'
-      ? writeRecords(reports, asked.today)
-      : asked.mode === 'check'
-        ? checkRecords(reports)
-        : undefined;
+  const states = writeOrCheckRecords(reports, asked);
   const warnings = [...orphans, ...(asked.mode === 'check' ? editedWarnings(reports) : [])];
   const fails = states?.some(({ state }) => state === 'differs' || state === 'missing');
   const out = asked.json
@@ -35,4 +30,9 @@ export function run(words: string[]): Answer {
         ...(warnings.length > 0 ? [warnings.map((warning) => `warning: ${warning}`)] : []),
       ]);
   return { exitCode: fails ? 1 : 0, out, err: '' };
+}
+
+function writeOrCheckRecords(reports: readonly Report[], asked: Arguments): RecordState[] | undefined {
+  if (asked.mode === 'write') return writeRecords(reports, asked.today);
+  return asked.mode === 'check' ? checkRecords(reports) : undefined;
 }

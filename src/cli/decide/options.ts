@@ -52,7 +52,10 @@ export function adviceOf({ chosen, instead }: Decision): string {
 export function optionsOf(decision: Decision): Option[] {
   const { candidates, chosen, gaps, instead } = decision;
   const outside = instead && OUTSIDE[instead];
-  const rank = (candidate: Judged) => (candidate === chosen ? 0 : candidate.gaps.length === 0 ? 1 : 2);
+  const rank = (candidate: Judged) => {
+    if (candidate === chosen) return 0;
+    return candidate.gaps.length === 0 ? 1 : 2;
+  };
   return [
     ...(outside ? [{ title: outside.title, chosen: true, standing: 'chosen', reasons: [{ text: outside.text }] }] : []),
     ...when(gaps.length > 0, { title: 'every way on Kubernetes', chosen: false, standing: 'ruled out', reasons: gaps }),

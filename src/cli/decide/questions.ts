@@ -63,7 +63,8 @@ const DURATION: Format<number> = {
   expected: 'a duration such as 90s, 15m, 4h or 3d, or unlimited',
   parse: (text) => {
     const [, amount, unit] = /^(\d{1,12}) ?([dhms])$/.exec(text) ?? [];
-    return text === 'unlimited' ? Infinity : amount === undefined ? undefined : Number(amount) * UNITS[unit];
+    if (text === 'unlimited') return Infinity;
+    return amount === undefined ? undefined : Number(amount) * UNITS[unit];
   },
   print: (seconds) => {
     if (seconds === Infinity) return 'unlimited';

@@ -28,8 +28,11 @@ export interface Report {
 export function reportOf(subject: Subject, today: string): Report {
   const { system, given, declaration, set } = subject;
   const decision = decide(subject, today);
-  const originOf = (name: QuestionName): Origin =>
-    given[name] === undefined ? 'assumed' : set.includes(name) ? 'set' : declaration ? 'declared' : 'recorded';
+  const originOf = (name: QuestionName): Origin => {
+    if (given[name] === undefined) return 'assumed';
+    if (set.includes(name)) return 'set';
+    return declaration ? 'declared' : 'recorded';
+  };
   const answers = questionsOf(system).map((name) => {
     const answer = decision.answers[name];
     return { name, value: printed(name, answer), words: statement(system, name, answer), origin: originOf(name) };

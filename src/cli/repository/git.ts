@@ -74,11 +74,8 @@ export function copyBase(revision: string, input: string, target: string): Base 
   const submodules = new Set(entries.filter(({ mode }) => mode === SUBMODULE).map(({ path }) => path));
   const reasonFor = (path: string) => {
     const folders = ancestorsOf(path).slice(0, -1);
-    return folders.some((one) => ignored.has(one))
-      ? 'git ignores it'
-      : folders.some((one) => submodules.has(one))
-        ? 'it is in a submodule'
-        : undefined;
+    if (folders.some((one) => ignored.has(one))) return 'git ignores it';
+    return folders.some((one) => submodules.has(one)) ? 'it is in a submodule' : undefined;
   };
   const reason = reasonFor(prefix);
   if (reason) {

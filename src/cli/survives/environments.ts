@@ -70,13 +70,7 @@ function readPaths({ environments, skipped }: Repository): (release: KubeObject)
   const files = environments.flatMap(({ objects }) => objects.flatMap(originsOf)).map(({ file }) => file.name);
   const read = new Set([...new Set([...names, ...files])].flatMap((name) => ancestorsOf(resolve(name))));
   return (release) => {
-    const kind = kindOf(release);
-    const source =
-      kind === 'argoproj.io/Application'
-        ? at(release, 'spec', 'source')
-        : kind === 'kustomize.toolkit.fluxcd.io/Kustomization'
-          ? release.spec
-          : undefined;
+    const source = releaseSource(release);
     const path = textOf(at(source, 'path'));
     if (path === undefined || OVERRIDES.some((key) => at(source, key) !== undefined)) return false;
     const top = ancestorsOf(resolve(originsOf(release)[0].file.name)).find((folder) =>
@@ -85,6 +79,12 @@ function readPaths({ environments, skipped }: Repository): (release: KubeObject)
     // every repository has a top, so that path does not show which repository is meant
     return top !== undefined && !/^(\.\.|$)/.test(relative(top, join(top, path))) && read.has(resolve(join(top, path)));
   };
+}
+
+function releaseSource(release: KubeObject): unknown {
+  const kind = kindOf(release);
+  if (kind === 'argoproj.io/Application') return at(release, 'spec', 'source');
+  return kind === 'kustomize.toolkit.fluxcd.io/Kustomization' ? release.spec : undefined;
 }
 
 function ancestorsOf(path: string): string[] {

@@ -39,7 +39,8 @@ function table(rows: readonly Row[], failing: ReadonlyMap<SystemReport, EventNam
   const cell = (system: SystemReport, event: EventName) => {
     const { verdict, accepted } = system.events[event];
     const word = verdict === 'loses-data' ? `**${VERDICT_WORDS[verdict]}**` : VERDICT_WORDS[verdict];
-    return `${word}${accepted !== undefined ? ' (accepted)' : failing.get(system)?.includes(event) ? ' (fails)' : ''}`;
+    if (accepted !== undefined) return `${word} (accepted)`;
+    return failing.get(system)?.includes(event) ? `${word} (fails)` : word;
   };
   const lines = rows.map((row) =>
     markdownRow([`${nameOf(row)}<br>${prose(row.system.summary)}`, ...EVENTS.map((event) => cell(row.system, event))]),

@@ -111,7 +111,12 @@ function field(name: string, key: string, schema: Schema, typeName: string, foun
   // null replaces the default, so it must be written
   const omitted = !always && !(nullable && standard !== undefined);
   const pointer = (!nil && kind !== 'anything' && nullable) || (!nil && !always && !isNeverZero(schema._shape));
-  return `${name} ${pointer ? '*' : ''}${type} \`json:"${key}${omitted ? (nil ? ',omitzero' : ',omitempty') : ''}"\``;
+  return `${name} ${pointer ? '*' : ''}${type} \`json:"${key}${omitOption(omitted, nil)}"\``;
+}
+
+function omitOption(omitted: boolean, nil: boolean): string {
+  if (!omitted) return '';
+  return nil ? ',omitzero' : ',omitempty';
 }
 
 /** Whether the schema refuses the zero value of the Go type. */

@@ -53,14 +53,16 @@ function ofReplicas(after: KubeObject, open: Difference[], { previous, next }: W
 function problem(budget: KubeObject, is: Disruptions, was: Disruptions | undefined): string | undefined {
   const { pods, allowed } = is;
   if (allowed === 0 && was?.allowed !== 0) {
-    const fix =
-      pods === 1
-        ? 'run a second pod, or remove the budget'
-        : at(budget, 'spec', 'maxUnavailable') === undefined
-          ? `write minAvailable: ${pods - 1}`
-          : 'write maxUnavailable: 1';
+    const fix = suggestLooserBudget(budget, pods);
     return `none of the ${pods} selected pods may be evicted, so a drain of their nodes, also by an upgrade of the cluster, never ends: ${fix}`;
   }
   if (!was || !endangersMajority(is) || endangersMajority(was)) return undefined;
   return `drains may evict ${allowed} of ${pods} members at once, and a system that needs a majority then stops: write maxUnavailable: 1`;
+}
+
+function suggestLooserBudget(budget: KubeObject, pods: number): string {
+  if (pods === 1) return 'run a second pod, or remove the budget';
+  return at(budget, 'spec', 'maxUnavailable') === undefined
+    ? `write minAvailable: ${pods - 1}`
+    : 'write maxUnavailable: 1';
 }

@@ -3,6 +3,7 @@ import { KubeObject, nameOf } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
 import { under } from '../change';
 import { ChangeClass } from '../change-class';
+import { Difference } from '../difference';
 import { ofKind } from '../lookup';
 import { isOurs } from '../ours';
 import { pathOf } from '../path';
@@ -22,14 +23,18 @@ export const POD_TEMPLATE: RuleDefinition = {
     const strategy = startsToRoll(before, after)
       ? [...under(open, pathOf('spec.updateStrategy')), ...under(open, pathOf('spec.paused'))]
       : [];
-    const template =
-      kind === 'Pod' ? open.filter(isOfPod) : rollsByItself(after) ? under(open, templatePath(kind)!) : [];
+    const template = restartingFields(kind, after, open);
     return [
       ...strategy.map((field) => ({ ...field, todo: 'pods that still have an older template restart now' })),
       ...template.map((field) => ({ ...field, todo: how(kind, after, world) })),
     ];
   },
 };
+
+function restartingFields(kind: string, after: KubeObject, open: Difference[]): Difference[] {
+  if (kind === 'Pod') return open.filter(isOfPod);
+  return rollsByItself(after) ? under(open, templatePath(kind)!) : [];
+}
 
 function how(kind: string, after: KubeObject, world: World): string {
   switch (kind) {

@@ -2,8 +2,10 @@ import { RuleDefinition } from './rule-definition';
 import { at } from '../../../core/manifests/value';
 import { under } from '../change';
 import { ChangeClass } from '../change-class';
+import { Difference } from '../difference';
 import { hookReplacementOf, replacementOf } from '../marks';
 import { asksOf } from '../ours';
+import { Change } from '../world';
 
 /** Immutable fields of objects that hold no data and run no pods. */
 const FIELDS: Record<string, string[]> = {
@@ -22,17 +24,19 @@ export const REPLACED: RuleDefinition = {
   source:
     'Helm, Chart Hooks: https://helm.sh/docs/topics/charts_hooks/; Argo CD, Sync Options, Force Sync: https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/#force-sync; ' +
     'Flux, Kustomization, Force: https://fluxcd.io/flux/components/kustomize/kustomizations/#force',
-  judge: ({ kind, before, after }, open) => {
+  judge: (change, open) => {
+    const { before, after } = change;
     const todo = before && after && replacementOf(after);
     // The state of a run is stored under its name, so a Job that is created again continues the previous run.
     if (!todo || asksOf(before) !== undefined) return [];
-    const isMutable = ['ConfigMap', 'Secret'].includes(kind) && at(before, 'immutable') !== true;
-    const runsOnce = kind === 'batch/Job' || (kind === 'Pod' && hookReplacementOf(after) !== undefined);
-    const fields = runsOnce
-      ? open
-      : isMutable || !Object.hasOwn(FIELDS, kind)
-        ? []
-        : FIELDS[kind].flatMap((field) => under(open, [field]));
+    const fields = immutableFields(change, open);
     return fields.map((field) => ({ ...field, todo }));
   },
 };
+
+function immutableFields({ kind, before, after }: Change, open: Difference[]): Difference[] {
+  const isMutable = ['ConfigMap', 'Secret'].includes(kind) && at(before, 'immutable') !== true;
+  const runsOnce = kind === 'batch/Job' || (kind === 'Pod' && hookReplacementOf(after!) !== undefined);
+  if (runsOnce) return open;
+  return isMutable || !Object.hasOwn(FIELDS, kind) ? [] : FIELDS[kind].flatMap((field) => under(open, [field]));
+}

@@ -3,6 +3,7 @@ import { ChangeClass } from '../change-class';
 import { manualScalingOf } from '../manual-scaling';
 import { isOurs } from '../ours';
 import { hasFullCopies, membersText, restoresState, scalingOf } from '../scaling';
+import { Change } from '../world';
 
 export const SCALE_OUT: RuleDefinition = {
   id: 'change/scale-out',
@@ -13,12 +14,15 @@ export const SCALE_OUT: RuleDefinition = {
   judge: (change, open) => {
     const scaling = scalingOf(change, open);
     if (!scaling || !isOurs(change.after) || scaling.added.length === 0 || scaling.removed.length > 0) return [];
-    const then = restoresState(change.after)
-      ? ', and the system moves work there and restores its state'
-      : hasFullCopies(change.after!)
-        ? ', and each copies all data'
-        : `: ${manualScalingOf(change.after)?.afterGrowth ?? 'move data there if the system does not do it automatically'}`;
+    const then = describeDataMove(change);
     const todo = `${membersText(scaling.added)} ${scaling.added.length === 1 ? 'starts' : 'start'} empty${then}`;
     return scaling.fields.map((field) => ({ ...field, todo }));
   },
 };
+
+function describeDataMove(change: Change): string {
+  if (restoresState(change.after)) return ', and the system moves work there and restores its state';
+  return hasFullCopies(change.after!)
+    ? ', and each copies all data'
+    : `: ${manualScalingOf(change.after)?.afterGrowth ?? 'move data there if the system does not do it automatically'}`;
+}

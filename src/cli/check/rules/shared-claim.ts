@@ -1,8 +1,9 @@
 import { RuleDefinition } from './rule-definition';
 import { KubeObject } from '../../../core/manifests/kube-object';
-import { effectOfSharing, sharingOf } from '../../survives/read/sharing';
+import { effectOfSharing, Sharing, sharingOf } from '../../survives/read/sharing';
 import { under } from '../change';
 import { ChangeClass } from '../change-class';
+import { Difference } from '../difference';
 import { once } from '../once';
 import { rollsByItself } from '../rolling';
 import { serversOf, withTodo } from '../servers';
@@ -20,12 +21,17 @@ export const SHARED_CLAIM: RuleDefinition = {
     return serversOf(after, world.next).flatMap((server) => {
       const sharing = sharingIn(world.next).get(server);
       if (!sharing || (sharing.inRestart && !rollsByItself(after))) return [];
-      const restart = under(open, ['spec', 'template']);
-      const fields = sharing.inRestart ? restart : before ? [...restart, ...under(open, ['spec', 'replicas'])] : open;
+      const fields = triggeringFields(sharing, before, open);
       return withTodo(fields, `${sharing.reason}, and ${effectOfSharing(server)}: ${sharing.change}`);
     });
   },
 };
+
+function triggeringFields(sharing: Sharing, before: KubeObject | undefined, open: Difference[]): Difference[] {
+  const restart = under(open, ['spec', 'template']);
+  if (sharing.inRestart) return restart;
+  return before ? [...restart, ...under(open, ['spec', 'replicas'])] : open;
+}
 
 const sharingIn = once((objects: readonly KubeObject[]) =>
   sharingOf(objects.flatMap((object) => serversOf(object, objects)).filter(({ pool }) => pool.replicas !== 0)),

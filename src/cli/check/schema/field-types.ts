@@ -60,6 +60,7 @@ export function typeOfField(type: FieldType, field: string): FieldType | undefin
 export function typeAt(type: FieldType, path: Path): FieldType | undefined {
   return path.reduce<FieldType | undefined>((found, step) => {
     if (found === undefined) return undefined;
-    return step.startsWith('[') ? (found.startsWith('[') ? elementType(found) : undefined) : typeOfField(found, step);
+    if (!step.startsWith('[')) return typeOfField(found, step);
+    return found.startsWith('[') ? elementType(found) : undefined;
   }, type);
 }

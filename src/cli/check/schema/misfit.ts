@@ -25,11 +25,7 @@ export function misfits(type: FieldType, value: unknown, path: Path = []): Misfi
   ) {
     return [];
   }
-  const change = type.startsWith('[')
-    ? listChange(value)
-    : type.startsWith('{') || /^[A-Z]|\./.test(type)
-      ? mapChange(value)
-      : SCALARS[type]?.(value, type);
+  const change = suggestTypeFix(type, value);
   if (change !== undefined) return [{ path, change }];
   if (Array.isArray(value)) return value.flatMap((item, i) => misfits(elementType(type), item, [...path, `[${i}]`]));
   if (!isMap(value)) return [];
@@ -37,6 +33,11 @@ export function misfits(type: FieldType, value: unknown, path: Path = []): Misfi
     const field = typeOfField(type, key);
     return field === undefined ? [] : misfits(field, item, [...path, key]);
   });
+}
+
+function suggestTypeFix(type: FieldType, value: unknown): string | undefined {
+  if (type.startsWith('[')) return listChange(value);
+  return type.startsWith('{') || /^[A-Z]|\./.test(type) ? mapChange(value) : SCALARS[type]?.(value, type);
 }
 
 function listChange(value: unknown): string | undefined {
@@ -49,14 +50,14 @@ function mapChange(value: unknown): string | undefined {
 
 /** Each returns the change that a value of the wrong type needs. */
 const SCALARS: Record<string, (value: unknown, type: string) => string | undefined> = {
-  'string': (value) =>
-    typeof value === 'string' ? undefined : typeof value === 'object' ? 'Write text.' : 'Put the value in quotes.',
-  'boolean': (value) =>
-    typeof value === 'boolean'
-      ? undefined
-      : ['true', 'false'].includes(value as string)
-        ? 'Remove the quotes.'
-        : 'Write true or false.',
+  'string': (value) => {
+    if (typeof value === 'string') return undefined;
+    return typeof value === 'object' ? 'Write text.' : 'Put the value in quotes.';
+  },
+  'boolean': (value) => {
+    if (typeof value === 'boolean') return undefined;
+    return ['true', 'false'].includes(value as string) ? 'Remove the quotes.' : 'Write true or false.';
+  },
   'int32': wholeNumber,
   'int64': wholeNumber,
   'number': (value) => (isNumber(value) ? undefined : 'Write a number without quotes.'),

@@ -1,5 +1,5 @@
 import { bestSavings, verdictOf } from './remarks';
-import { Change } from '../changes';
+import { Change, changeType } from '../changes';
 import { Estimate, isComplete, isMonthComplete, Report, totalOf } from '../estimate';
 import { ByKind, KINDS } from '../model';
 
@@ -14,7 +14,7 @@ export function json(
   const changes = compared?.changes.map(({ was, is, estimate, differences }) => ({
     name: estimate.name,
     period: estimate.item.period,
-    change: !was ? 'added' : !is ? 'removed' : 'changed',
+    change: changeType(was, is),
     difference: byCloud(report, (cloud) => rounded(differences[cloud])),
   }));
   const value = {

@@ -21,14 +21,9 @@ const MOST_SAVINGS = 2;
 const MOST_NAMES = 6;
 
 export function verdictOf({ total = 0, managed }: Bill): 'saves-nothing' | 'saves-little' | 'saves' | undefined {
-  return (
-    managed &&
-    (managed.total <= total
-      ? 'saves-nothing'
-      : managed.total - total < LITTLE * managed.total
-        ? 'saves-little'
-        : 'saves')
-  );
+  if (!managed) return undefined;
+  if (managed.total <= total) return 'saves-nothing';
+  return managed.total - total < LITTLE * managed.total ? 'saves-little' : 'saves';
 }
 
 function comparison(bill: Bill, currency: string): string[] {

@@ -3,9 +3,11 @@
  */
 
 import { amountText, differenceText, figure, KIND_WORDS, quantity } from './words';
-import { Change, differenceOf, differs } from '../changes';
+import { Change, changeType, differenceOf, differs } from '../changes';
 import { Estimate, isComplete, isMonthComplete, kindsOf, Report, totalOf } from '../estimate';
 import { Kind, KINDS, Period } from '../model';
+
+const CHANGE_PREFIXES = { added: 'added: ', removed: 'removed: ', changed: '' };
 
 export interface Row {
   /** Whether it is a part of the row above. */
@@ -115,7 +117,7 @@ function changeRows({ was, is, estimate: { name, item, bills }, differences }: C
   );
   return [
     {
-      cells: [name, `${!was ? 'added: ' : !is ? 'removed: ' : ''}${item.summary}`, ...differences.map(differenceText)],
+      cells: [name, `${CHANGE_PREFIXES[changeType(was, is)]}${item.summary}`, ...differences.map(differenceText)],
     },
     ...parts,
   ];

@@ -199,13 +199,9 @@ class Field {
 
   private shown(): string {
     if (isMap(this.node) && this.node.items.length > 0) return 'keys with values';
-    return isSeq(this.node)
-      ? 'a list'
-      : isAlias(this.node)
-        ? 'an alias'
-        : (this.value ?? '') === ''
-          ? 'nothing'
-          : `'${this.value}'`;
+    if (isSeq(this.node)) return 'a list';
+    if (isAlias(this.node)) return 'an alias';
+    return (this.value ?? '') === '' ? 'nothing' : `'${this.value}'`;
   }
 }
 

@@ -99,13 +99,16 @@ function ofMove({ subject: { declaration }, decision }: Report, { mechanism, aut
     provider: [
       `It needs Kubernetes${operators.length > 0 ? ` and ${either(operators, 'and')}` : ''}, and no managed service.`,
       ...mechanism.projects.filter(({ licence }) => licence).map(({ title, licence }) => `${title} needs ${licence}.`),
-      declaration === undefined
-        ? 'Disks, cloud accounts and the storage for backups differ between providers.'
-        : declaration.ties.length === 0
-          ? 'The declaration names no storage class, cloud identity or backup store of a provider.'
-          : `A move to another provider changes ${escaped(either(declaration.ties, 'and'))}.`,
+      describeProviderTies(declaration),
     ].join(' '),
   };
+}
+
+function describeProviderTies(declaration: Report['subject']['declaration']): string {
+  if (declaration === undefined) return 'Disks, cloud accounts and the storage for backups differ between providers.';
+  return declaration.ties.length === 0
+    ? 'The declaration names no storage class, cloud identity or backup store of a provider.'
+    : `A move to another provider changes ${escaped(either(declaration.ties, 'and'))}.`;
 }
 
 function withoutMove({ instead }: Decision): Move {
@@ -125,8 +128,7 @@ function withoutMove({ instead }: Decision): Move {
 }
 
 function alternatives(decision: Decision): string {
-  const { system, answers } = decision;
-  const managed = `a managed service is ${system.elsewhere !== undefined ? 'not available' : answers.mayBeManaged ? 'permitted' : 'ruled out'}`;
+  const managed = `a managed service is ${managedServiceStatus(decision)}`;
   return [
     table(
       ['Option', 'Result', 'Why'],
@@ -138,6 +140,11 @@ function alternatives(decision: Decision): string {
     ),
     `Outside of Kubernetes: ${managed}; on virtual machines the team does all operations itself. This library judges neither.`,
   ].join('\n\n');
+}
+
+function managedServiceStatus({ system, answers }: Decision): string {
+  if (system.elsewhere !== undefined) return 'not available';
+  return answers.mayBeManaged ? 'permitted' : 'ruled out';
 }
 
 function review({ decision, flips }: Report): string {

@@ -38,10 +38,15 @@ export function checkRecords(reports: readonly Report[]): RecordState[] {
     const changes = differencesOf(report);
     return {
       file,
-      state: record === undefined ? 'missing' : changes.length > 0 ? 'differs' : 'holds',
+      state: stateAfterCheck(record, changes),
       differences: changes,
     };
   });
+}
+
+function stateAfterCheck(record: StoredRecord | undefined, changes: readonly string[]): RecordState['state'] {
+  if (record === undefined) return 'missing';
+  return changes.length > 0 ? 'differs' : 'holds';
 }
 
 /** An edited region doesn't change the decision, but the next `--write` will refuse it. */
@@ -73,12 +78,17 @@ export function writeRecords(reports: readonly Report[], today: string): RecordS
     if (text !== record?.text) files.set(file, encoded({ text, encoding: record?.encoding ?? 'utf8' }));
     return {
       file,
-      state: record === undefined ? 'created' : text === record.text ? 'unchanged' : 'updated',
+      state: stateAfterWrite(record, text),
       differences: differencesOf(report),
     };
   });
   writeAll(files);
   return states;
+}
+
+function stateAfterWrite(record: StoredRecord | undefined, text: string): RecordState['state'] {
+  if (record === undefined) return 'created';
+  return text === record.text ? 'unchanged' : 'updated';
 }
 
 /** The date stays while the decision does. */

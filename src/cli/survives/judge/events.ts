@@ -3,7 +3,7 @@ import { placementOf, Positions } from './layout';
 import { crashed, drained, evictions, lostVolumes, refusals, restarts } from './outages';
 import { distinctNodes, distinctZones, Scene, scenesOf } from './search';
 import { Subject } from './subject';
-import { Design, OpenPart, Outage, Part, Pool } from '../model';
+import { Design, Down, OpenPart, Outage, Part, Pool } from '../model';
 import { among } from '../parts/outcomes';
 import { Consequence, EventName, Finding, Incident, Judgement, MemberState, Verdict, VERDICT_WORDS } from '../report';
 
@@ -48,16 +48,19 @@ export function judgeIncident(
   const evicted = drained(subject, scene, failed);
   const refused = refusals(subject, evicted, failed);
   const members = Object.fromEntries(
-    [...failed, ...evicted].map(({ pod, empty, waits }): [string, MemberState] => [
-      pod.name,
-      refused.has(pod) ? 'stays' : waits ? 'waits' : empty ? 'returns-empty' : 'returns',
-    ]),
+    [...failed, ...evicted].map((down) => [down.pod.name, memberState(down, refused.has(down.pod))]),
   );
   const judgement: Judgement =
     Object.keys(members).length > 0
       ? worst.judgement
       : { verdict: 'serves', reason: 'no member runs there', fields: [] };
   return { ...judgement, members, placement: placementOf(scene.positions, subject.rules.zones) };
+}
+
+function memberState({ empty, waits }: Down, isEvictionRefused: boolean): MemberState {
+  if (isEvictionRefused) return 'stays';
+  if (waits) return 'waits';
+  return empty ? 'returns-empty' : 'returns';
 }
 
 function incidentsOf(subject: Subject, pools: readonly Pool[], event: EventName): Incident[] {
@@ -86,7 +89,7 @@ function trialsIn(subject: Subject, part: Part, scene: Scene): Trial[] {
   const allEvicted = drained(subject, scene, allFailed);
   const refused = refusals(subject, allEvicted, allFailed);
   const [failed, evicted] = [among(allFailed, part.pools), among(allEvicted, part.pools)];
-  const event = incident.lostZones?.length ? 'zone-loss' : incident.lostNodes?.length ? 'node-loss' : 'drain';
+  const event = incidentEvent(incident);
   const blocked = evicted
     .flatMap(({ pod }) => refused.get(pod) ?? [])
     .slice(0, 1)
@@ -101,6 +104,12 @@ function trialsIn(subject: Subject, part: Part, scene: Scene): Trial[] {
     ...blocked,
     ...granted.map((down) => trial(subject, event, part, { down: [...failed, ...down], cause, zones }, scene)),
   ];
+}
+
+/** Returns the event of the widest failure in an incident. */
+export function incidentEvent(incident: Incident): EventName {
+  if (incident.lostZones?.length) return 'zone-loss';
+  return incident.lostNodes?.length ? 'node-loss' : 'drain';
 }
 
 /** The first of the worst trials has the fewest pods down. If all serve, the one with the most pods down says most. */

@@ -5,7 +5,7 @@
 import { waitsForMember } from './outages';
 import { Domain, USUAL_ZONES } from './rules';
 import { Subject } from './subject';
-import { mapOf } from '../../../core/manifests/value';
+import { Fields, mapOf } from '../../../core/manifests/value';
 import { Down, Outage, Outcome, Part, Pod, Pool, sizeOf } from '../model';
 import { OWN_CLAIMS } from '../read/sharing';
 import { DecidingField, EventName, Judgement, Verdict, VERDICTS } from '../report';
@@ -149,18 +149,18 @@ function pinning({ rules }: Subject, pool: Pool): Cause | undefined {
     role,
     replicas,
   } = pool;
-  const key =
-    spec.nodeName === node
-      ? 'nodeName'
-      : Object.values(mapOf(spec.nodeSelector)).includes(node)
-        ? 'nodeSelector'
-        : 'nodeAffinity';
+  const key = pinningField(spec, node);
   const pods = replicas === 1 ? role : plural(role);
   return {
     reason: `only the node ${node} may run the ${pods}`,
     change: `remove the ${key} that pins the ${pods} to ${node}`,
     fields: [fieldOf(source, `${path} ${key}`, node)],
   };
+}
+
+function pinningField(spec: Fields, node: string): string {
+  if (spec.nodeName === node) return 'nodeName';
+  return Object.values(mapOf(spec.nodeSelector)).includes(node) ? 'nodeSelector' : 'nodeAffinity';
 }
 
 /** Returns what lets several pods stop at the same time. */
@@ -236,16 +236,17 @@ function eviction(subject: Subject, pools: readonly Pool[], tolerated: number): 
     };
   }
   const unguarded = pools.some((pool) => (subject.budgets.get(pool) ?? []).length === 0);
-  const why = unguarded
-    ? 'no budget covers them'
-    : budgets.length > 1
-      ? 'they have separate budgets'
-      : `the budget allows ${budgets[0].allowed} evictions`;
+  const why = describeBudgetGap(unguarded, budgets);
   return {
     reason: `they may share a node, and ${why}`,
     change: `cover the ${plural(roleOf(pools))} with one PodDisruptionBudget with maxUnavailable: ${tolerated}`,
     fields,
   };
+}
+
+function describeBudgetGap(unguarded: boolean, budgets: readonly { readonly allowed: number }[]): string {
+  if (unguarded) return 'no budget covers them';
+  return budgets.length > 1 ? 'they have separate budgets' : `the budget allows ${budgets[0].allowed} evictions`;
 }
 
 function restart(pools: readonly Pool[]): Cause {

@@ -24,13 +24,7 @@ const searched = once((_: Subject) => new Map<string, Positions[]>());
 export function scenesOf(subject: Subject, pools: readonly Pool[], incident: Incident): Scene[] {
   const { lostZones = [], lostNodes = [], drainedNode } = incident;
   const nodes = [...lostNodes, ...(drainedNode === undefined ? [] : [drainedNode])];
-  const others = distinctZones(subject, pools).filter((zone) => !lostZones.includes(zone));
-  const homes =
-    nodes.length === 0
-      ? ['']
-      : others.length > 0
-        ? others
-        : [subject.rules.zones.find((zone) => !lostZones.includes(zone)) ?? lostZones[0]];
+  const homes = nodes.length === 0 ? [''] : candidateZones(subject, pools, lostZones);
   const zones = [...new Set([...homes, ...subject.rules.zones.filter((zone) => !lostZones.includes(zone))])];
   return homes.flatMap((home) =>
     [false, ...(nodes.length > 1 ? [true] : [])].flatMap((apart) => {
@@ -46,6 +40,13 @@ export function scenesOf(subject: Subject, pools: readonly Pool[], incident: Inc
       return found.map((positions) => ({ incident, positions }));
     }),
   );
+}
+
+/** Returns the zones to try for the nodes of an incident. */
+function candidateZones(subject: Subject, pools: readonly Pool[], lostZones: readonly string[]): string[] {
+  const others = distinctZones(subject, pools).filter((zone) => !lostZones.includes(zone));
+  if (others.length > 0) return others;
+  return [subject.rules.zones.find((zone) => !lostZones.includes(zone)) ?? lostZones[0]];
 }
 
 function fillings({ rules, pods }: Subject, targets: readonly Target[], order: readonly Pod[]): Positions[] {

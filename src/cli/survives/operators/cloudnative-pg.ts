@@ -99,11 +99,7 @@ function replication(spec: Spec, instances: Pool): Part {
   const synchronous = commitsLocally(spec.at('postgresql.parameters').settings)
     ? 0
     : Math.min(number.count(0).value || 0, instances.replicas - 1);
-  const required = modern.isSet
-    ? modern.at('dataDurability').text === 'preferred'
-      ? 0
-      : synchronous
-    : Math.min(synchronous, spec.at('minSyncReplicas').count(0).value || 0);
+  const required = requiredStandbys(spec, synchronous);
   const quorum = modern.at('failoverQuorum');
   const checked =
     quorum.value === true || at(spec.source, 'metadata', 'annotations', 'alpha.cnpg.io/failoverQuorum') === 'true';
@@ -118,6 +114,12 @@ function replication(spec: Spec, instances: Pool): Part {
     change: 'set postgresql.synchronous to method: any, number: 1, failoverQuorum: true, with three instances',
     fields: [number.field, ...(synchronous > 0 ? [quorum.field] : [])],
   });
+}
+
+function requiredStandbys(spec: Spec, synchronous: number): number {
+  const modern = spec.at('postgresql.synchronous');
+  if (!modern.isSet) return Math.min(synchronous, spec.at('minSyncReplicas').count(0).value || 0);
+  return modern.at('dataDurability').text === 'preferred' ? 0 : synchronous;
 }
 
 function poolerOf(spec: Spec, cluster: string): Pool & Helper {

@@ -47,14 +47,15 @@ export const MARIADB_OPERATOR: OperatorDefinition = {
       budget: galera || replicated || budget.isSet ? budget.budget(replicas.value, { minAvailable: '50%' }) : undefined,
     });
     const names = galera ? { engine: 'mariadb-galera', title: 'MariaDB Galera' } : MARIADB;
-    const part = galera
-      ? galeraOf(spec, members)
-      : replicated && replicas.value > 1
-        ? replicationOf(spec.at('replication'), members)
-        : sourceAndReplicas([members]);
+    const part = topology(spec, members, { galera, replicated: replicated && replicas.value > 1 });
     return [{ system: MYSQL, ...names, version: tagOf(spec.at('image')), pools: [members], parts: [part] }];
   },
 };
+
+function topology(spec: Spec, members: Pool, { galera, replicated }: Record<'galera' | 'replicated', boolean>): Part {
+  if (galera) return galeraOf(spec, members);
+  return replicated ? replicationOf(spec.at('replication'), members) : sourceAndReplicas([members]);
+}
 
 function galeraOf(spec: Spec, members: Pool): Part {
   const manual = spec.at('galera.recovery.enabled').value === false;

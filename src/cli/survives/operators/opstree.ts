@@ -62,7 +62,8 @@ function cluster(spec: Spec, settings: Settings): Pick<Managed, 'form' | 'pools'
 
 function volumeOf(spec: Spec): Volume {
   const [claim, enabled] = [spec.at('storage.volumeClaimTemplate'), spec.at('persistenceEnabled')];
-  return !claim.isSet ? claim.ephemeral() : enabled.value === false ? enabled.ephemeral() : claim.at('spec').claim();
+  if (!claim.isSet) return claim.ephemeral();
+  return enabled.value === false ? enabled.ephemeral() : claim.at('spec').claim();
 }
 
 function setOf(spec: Spec, name: string, type: string, role: string, replicas: Fact<number>, volume?: Volume): Pool {

@@ -26,15 +26,15 @@ export const PERCONA: OperatorDefinition = {
 
   read(resource, inventory) {
     const spec = Spec.of(resource, inventory);
-    const managed =
-      resource.kind === 'PerconaServerMongoDB'
-        ? mongoDb(spec)
-        : resource.kind === 'PerconaXtraDBCluster'
-          ? xtraDb(spec)
-          : mySql(spec);
+    const managed = readCluster(resource.kind, spec);
     return [{ ...managed, hasBackups: spec.at('backup').isSet && spec.at('backup.enabled').value !== false }];
   },
 };
+
+function readCluster(kind: string, spec: Spec): Managed {
+  if (kind === 'PerconaServerMongoDB') return mongoDb(spec);
+  return kind === 'PerconaXtraDBCluster' ? xtraDb(spec) : mySql(spec);
+}
 
 function mongoDb(spec: Spec): Managed {
   const sharded = spec.at('sharding.enabled').value === true;

@@ -1,5 +1,6 @@
 import { demandOf, exporterOf, poolOf, Spec, tagOf } from './pools';
 import { OperatorDefinition } from '../definition';
+import { Volume } from '../read/storage';
 import { REDIS, unwatched, watched } from '../systems/redis';
 
 /** The operator's budgets keep two servers and two Sentinels, or one of each with fewer than three servers. Data is in an emptyDir by default. */
@@ -28,7 +29,7 @@ export const SPOTAHOME: OperatorDefinition = {
           },
         ],
         scheduling: own,
-        volume: !isServer ? undefined : claim.isSet ? claim.at('spec').claim() : claim.ephemeral(),
+        volume: isServer ? serverVolume(claim) : undefined,
         demand: demandOf(
           own.at('resources'),
           isServer && claim.isSet ? [claim.at('spec').map] : [],
@@ -45,3 +46,7 @@ export const SPOTAHOME: OperatorDefinition = {
     return [{ system: REDIS, version: tagOf(spec.at('redis.image')), pools: [servers, sentinels], parts: [part] }];
   },
 };
+
+function serverVolume(claim: Spec): Volume {
+  return claim.isSet ? claim.at('spec').claim() : claim.ephemeral();
+}

@@ -9,7 +9,7 @@ import { quorum } from '../parts/quorum';
 import { Inventory } from '../read/inventory';
 import { Volume } from '../read/storage';
 import { podSpecOf } from '../read/workload';
-import { COMBINED, KAFKA, kafka, Topic } from '../systems/kafka';
+import { COMBINED, KAFKA, kafka, kafkaRole, Topic } from '../systems/kafka';
 import { ZOOKEEPER } from '../systems/zookeeper';
 
 /**
@@ -91,7 +91,7 @@ function nodePool(cluster: Spec, set: Spec, cleaned: boolean): Pool {
   };
   return poolOf({
     name: `${cluster.name}-${name}`,
-    role: !controller ? 'broker' : broker ? COMBINED : 'controller',
+    role: kafkaRole({ broker, controller }),
     replicas: set.at('replicas').count(1),
     labels: [set.source.metadata?.labels, pod.at('metadata.labels').value, labelsOf(cluster.name, 'kafka'), own],
     scheduling: pod,

@@ -1,3 +1,4 @@
+import { incidentEvent } from '../judge/events';
 import { isWorse } from '../judge/explain';
 import { Incident, Judgement, MemberState, Placement, SystemReport, Verdict } from '../report';
 
@@ -43,8 +44,7 @@ export class Scenarios {
       incident,
       this.placements.values[placement],
     );
-    const worst =
-      this.system.events[lostZones.length > 0 ? 'zone-loss' : lostNodes.length > 0 ? 'node-loss' : 'drain'].verdict;
+    const worst = this.system.events[incidentEvent(incident)].verdict;
     const result = this.results.add({
       verdict,
       reason,

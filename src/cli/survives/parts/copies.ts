@@ -29,6 +29,11 @@ export function copies(pools: readonly Pool[], options: Copies): Part {
   );
   const change = size < 3 && size <= total ? `run 3 ${plural(role)}, and ${options.change}` : options.change;
   const piece = `${/^[aeiou]/.test(options.of) ? 'an' : 'a'} ${options.of}`;
+  const describeLoss = (gone: number) => {
+    if (size === 1) return `the data of the only ${role} is gone`;
+    if (gone === total) return `${total === 1 ? 'the only copy' : 'every copy'} of ${piece} is gone`;
+    return `a write is acknowledged by ${count(written, 'copy', 'copies')} of ${piece}, and ${gone} ${be(gone)} gone`;
+  };
   return {
     pools,
     copies: total,
@@ -39,12 +44,7 @@ export function copies(pools: readonly Pool[], options: Copies): Part {
         Math.min(total, some.length, mostInRacks(total, some, racksOf(pools, options, outage)));
       const gone = hit(emptied(down));
       if (gone >= written) {
-        const reason =
-          size === 1
-            ? `the data of the only ${role} is gone`
-            : gone === total
-              ? `${total === 1 ? 'the only copy' : 'every copy'} of ${piece} is gone`
-              : `a write is acknowledged by ${count(written, 'copy', 'copies')} of ${piece}, and ${gone} ${be(gone)} gone`;
+        const reason = describeLoss(gone);
         return { verdict: 'loses-data', reason, change };
       }
       const interrupts = (some: readonly Down[]) => total - hit(some) < needs;

@@ -62,13 +62,18 @@ export function doubtsIn(inventory: Inventory, judged: ReadonlySet<KubeObject>):
   return inventory.objects
     .filter((object) => !judged.has(object) && !isMade(object))
     .flatMap((object) => {
-      const why = isWorkload(object)
-        ? ofWorkload(object, inventory)
-        : object.kind === 'PersistentVolumeClaim'
-          ? ofClaim(object, mounted)
-          : ofResource(object);
+      const why = whyNotJudged(object, inventory, mounted);
       return why ? [{ object, ...why }] : [];
     });
+}
+
+function whyNotJudged(
+  object: KubeObject,
+  inventory: Inventory,
+  mounted: ReadonlySet<KubeObject | undefined>,
+): Why | undefined {
+  if (isWorkload(object)) return ofWorkload(object, inventory);
+  return object.kind === 'PersistentVolumeClaim' ? ofClaim(object, mounted) : ofResource(object);
 }
 
 function isWorkload(object: KubeObject): boolean {

@@ -21,7 +21,8 @@ export function claimTemplatesOf(workload: KubeObject): Fields[] {
 
 /** Returns a number of pods, or NaN if the value is none. */
 export function countOf(value: unknown, fallback: number): number {
-  return value === undefined || value === null ? fallback : /^\d+$/.test(textOf(value) ?? '') ? Number(value) : NaN;
+  if (value === undefined || value === null) return fallback;
+  return /^\d+$/.test(textOf(value) ?? '') ? Number(value) : NaN;
 }
 
 /** An autoscaler may scale a workload down to its minimum. */
@@ -47,11 +48,16 @@ export function readinessOf(workload: KubeObject, container: Fields): Fact<Readi
     (key) => at(container, 'readinessProbe', key) !== undefined,
   );
   const gated = mapsOf(podSpecOf(workload).readinessGates).length > 0;
-  const value = gated ? 'member' : kind === undefined ? 'started' : kind === 'tcpSocket' ? 'port' : 'member';
+  const value = gated ? 'member' : probeReadiness(kind);
   return {
     value,
     field: fieldOf(workload, `spec.template.spec.containers[${textOf(container.name)}].readinessProbe`, kind),
   };
+}
+
+function probeReadiness(handler: string | undefined): Readiness {
+  if (handler === undefined) return 'started';
+  return handler === 'tcpSocket' ? 'port' : 'member';
 }
 
 /** Returns how many pods a rolling restart stops at once. With `OnDelete`, a person deletes one pod of the system at a time, and waits until it is Ready. */

@@ -1,7 +1,7 @@
 import { annotationOf, KubeObject } from '../../../core/manifests/kube-object';
 import { FIXED_ANNOTATION_PREFIX } from '../../../render/builtin/remembered';
 import { bitnami, family, official } from '../data-definition';
-import { splitBy, SystemDefinition } from '../definition';
+import { Server, splitBy, SystemDefinition } from '../definition';
 import { Fact, fieldsOf, OpenPart, Part, Pool } from '../model';
 import { copies, Copies } from '../parts/copies';
 import { Settings } from '../read/settings';
@@ -39,13 +39,18 @@ export const CASSANDRA: SystemDefinition = {
     const datacenters = splitBy(nodes, ({ settings }) => settings.variable('dc', 'datacenter')?.value ?? '');
     const parts = datacenters.map((pools) => {
       const [{ source, settings }] = pools;
-      const poolsAreRacks = new Set(pools.map((pool) => pool.settings.variable('rack')?.value)).size === pools.length;
-      const zonesAreRacks = fixedValue(source, 'racks')?.value.includes(' ');
-      return keyspaces(pools, zonesAreRacks ? 'zone' : poolsAreRacks ? 'pool' : undefined, source, settings);
+      return keyspaces(pools, rackLayout(pools, source), source, settings);
     });
     return { parts, ...(nodes[0].image.startsWith('scylla') && SCYLLA) };
   },
 };
+
+function rackLayout(pools: readonly Server[], source: KubeObject): Copies['racks'] {
+  const poolsAreRacks = new Set(pools.map((pool) => pool.settings.variable('rack')?.value)).size === pools.length;
+  const zonesAreRacks = fixedValue(source, 'racks')?.value.includes(' ');
+  if (zonesAreRacks) return 'zone';
+  return poolsAreRacks ? 'pool' : undefined;
+}
 
 export const SCYLLA = { engine: 'scylladb', title: 'ScyllaDB' };
 

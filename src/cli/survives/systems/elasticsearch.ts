@@ -71,7 +71,8 @@ const isData = (role: string) => role.startsWith('data');
 
 export function nodeRole(roles: readonly string[]): string {
   if (roles.some(isMaster)) return roles.some(isData) ? 'server' : 'master';
-  return roles.some(isData) ? 'data node' : roles.length === 0 ? 'coordinating node' : 'other node';
+  if (roles.some(isData)) return 'data node';
+  return roles.length === 0 ? 'coordinating node' : 'other node';
 }
 
 /** An index has one replica by default, in the same data tier, and accepts writes while one copy is left. */

@@ -61,7 +61,7 @@ export const KAFKA: SystemDefinition = {
       return undefined;
     }
     const roles = rolesOf(server);
-    return !roles.includes('controller') ? 'broker' : roles.includes('broker') ? COMBINED : 'controller';
+    return kafkaRole({ broker: roles.includes('broker'), controller: roles.includes('controller') });
   },
 
   design(servers, inventory) {
@@ -76,13 +76,18 @@ export const KAFKA: SystemDefinition = {
   },
 };
 
+export function kafkaRole({ broker, controller }: Record<'broker' | 'controller', boolean>): string {
+  if (!controller) return 'broker';
+  return broker ? COMBINED : 'controller';
+}
+
 /** Brokers and controllers may share a ConfigMap. Then their names decide. */
 function rolesOf({ settings, names }: Server): string {
   const written = new Set(settings.written('process.roles').map(({ value }) => value));
-  return (
-    settings.variable('process.roles')?.value ??
-    (written.size === 1 ? [...written][0] : /\bbrokers?\b/.test(names) ? 'broker' : names)
-  );
+  const configured = settings.variable('process.roles')?.value;
+  if (configured !== undefined) return configured;
+  if (written.size === 1) return [...written][0];
+  return /\bbrokers?\b/.test(names) ? 'broker' : names;
 }
 
 /** A topic that a manifest declares. */
