@@ -6,9 +6,9 @@ import { releasedManifests, releasedPrograms } from '../released/releases';
 
 const ROOT = join(__dirname, '../..');
 
-test('the package has each script and folder that the manifests of 622ad5b name', () => {
-  const texts = releasedPrograms('622ad5b')
-    .flatMap((program) => releasedManifests('622ad5b', program))
+test.each(['622ad5b', '2f5c2a9e'])('the package has each script and folder that the manifests of %s name', (commit) => {
+  const texts = releasedPrograms(commit)
+    .flatMap((program) => releasedManifests(commit, program))
     .map(({ text }) => text);
   const named = new Set(
     texts.flatMap((text) => [...text.matchAll(/# Documented in cdk8s-data\/([-\w./]+)/g)].map(([, path]) => path)),

@@ -47,6 +47,33 @@ test.each(['kafka', 'postgresql'])(
   },
 );
 
+describe('the JSON of 2f5c2a9e keeps its fields and values', () => {
+  const cost = ['cost', '--prices', releasedPath('2f5c2a9e', 'prices.yaml'), '--today', '2026-12-28'];
+
+  async function expectReleasedJson(file: string, args: string[]) {
+    const { exitCode, out } = await run([...args, '--json']);
+    expect(exitCode).toBe(0);
+    expect(JSON.parse(out)).toMatchObject(JSON.parse(readFileSync(releasedPath('2f5c2a9e', file), 'utf8')));
+  }
+
+  test('cost, with a price file of that release', () =>
+    withReleasedManifests('2f5c2a9e', ['two-clouds'], (folder) => {
+      const usage = ['--writes', 'events=10MB/s', '--backups', 'db=500GiB'];
+      return expectReleasedJson('cost.json', [...cost, ...usage, join(folder, 'two-clouds/aws')]);
+    }));
+
+  test('cost --previous', () =>
+    withReleasedManifests('2f5c2a9e', ['kafka', 'quickstart'], (folder) => {
+      const change = ['--previous', join(folder, 'kafka'), join(folder, 'quickstart')];
+      return expectReleasedJson('cost-difference.json', [...cost, ...change]);
+    }));
+
+  test('images', () =>
+    withReleasedManifests('2f5c2a9e', ['connect'], (folder) =>
+      expectReleasedJson('images.json', ['images', join(folder, 'connect')]),
+    ));
+});
+
 function fieldsOf(findings: object[]): string[] {
   return [...new Set(findings.flatMap((finding) => Object.keys(finding)))];
 }

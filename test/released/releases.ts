@@ -1,12 +1,12 @@
 // Reads the files of test/fixtures/released.
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
-import { basename, join } from 'path';
+import { dirname, join } from 'path';
 import { gunzipSync } from 'zlib';
 import { parseAllDocuments } from 'yaml';
 
 /** The commits that count as released, oldest first. */
-export const RELEASES = ['7a4735d', '622ad5b'];
+export const RELEASES = ['7a4735d', '622ad5b', '2f5c2a9e'];
 
 export function releasedPath(commit: string, ...path: string[]): string {
   return join(__dirname, '../fixtures/released', commit, ...path);
@@ -22,12 +22,13 @@ export function releasedPrograms(commit: string): string[] {
   return readdirSync(releasedPath(commit, 'manifests'));
 }
 
-/** Returns the files that the release synthesized for a program. */
+/** Returns the files that the release synthesized for a program. A program with several apps has a folder for each. */
 export function releasedManifests(commit: string, program: string): { name: string; text: string }[] {
-  return readdirSync(releasedPath(commit, 'manifests', program))
+  return readdirSync(releasedPath(commit, 'manifests', program), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.gz'))
     .sort()
     .map((file) => {
-      const name = basename(file, '.gz');
+      const name = file.replace(/\.gz$/, '');
       return { name, text: releasedText(commit, join('manifests', program, name)) };
     });
 }
@@ -41,8 +42,11 @@ export async function withReleasedManifests<T>(
   const folder = mkdtempSync(join(tmpdir(), 'cdk8s-data-'));
   try {
     for (const program of programs) {
-      mkdirSync(join(folder, program));
-      for (const { name, text } of releasedManifests(commit, program)) writeFileSync(join(folder, program, name), text);
+      for (const { name, text } of releasedManifests(commit, program)) {
+        const file = join(folder, program, name);
+        mkdirSync(dirname(file), { recursive: true });
+        writeFileSync(file, text);
+      }
     }
     return await use(folder);
   } finally {
