@@ -111,6 +111,10 @@ project.eslint?.allowDevDeps('**/examples/**');
 project.eslint?.allowDevDeps('**/bench/**');
 project.eslint?.allowDevDeps('**/build/**');
 project.eslint?.allowDevDeps('**/conformance/**');
+project.eslint?.addOverride({
+  files: ['src/render/builtin/**'],
+  rules: { '@typescript-eslint/no-explicit-any': 'error' },
+});
 
 // Prettier formats only TypeScript, and neither frozen nor generated files.
 project.prettier?.ignoreFile?.addPatterns(

@@ -1,4 +1,4 @@
-import { ApiObject, ApiObjectProps, Lazy } from 'cdk8s';
+import { ApiObject, ApiObjectProps } from 'cdk8s';
 import { argoCdHealthChecks } from './argo-cd-health';
 import { ArgoCdOptions } from './argo-cd-options';
 import { Delivered, Delivery } from './delivery';
@@ -6,6 +6,8 @@ import { annotation, isDefinition, isKept } from './marks';
 import { checkedName } from './names';
 import { STAGES } from './stage';
 import { refuse } from '../core/guarantees/message';
+import type * as k8s from '../core/manifests/k8s';
+import { lazy } from '../core/manifests/write/lazy';
 
 const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 const WAVE = 'argocd.argoproj.io/sync-wave';
@@ -74,7 +76,7 @@ export function argoCd(options: ArgoCdOptions): Delivery {
 }
 
 /** Argo CD reads only this ConfigMap: https://argo-cd.readthedocs.io/en/stable/operator-manual/health/#custom-health-checks */
-function healthChecks(namespaceName: string, delivered: Delivered[]): ApiObjectProps {
+function healthChecks(namespaceName: string, delivered: Delivered[]): k8s.ConfigMap {
   return {
     apiVersion: 'v1',
     kind: 'ConfigMap',
@@ -84,7 +86,7 @@ function healthChecks(namespaceName: string, delivered: Delivered[]): ApiObjectP
       labels: { 'app.kubernetes.io/name': 'argocd-cm', 'app.kubernetes.io/part-of': 'argocd' },
       annotations: { [SYNC_OPTIONS]: [ON_THE_SERVER, ...KEPT].join(',') },
     },
-    data: Lazy.any({ produce: () => argoCdHealthChecks(delivered.flatMap(({ health }) => health())) }),
+    data: lazy(() => argoCdHealthChecks(delivered.flatMap(({ health }) => health()))),
   };
 }
 

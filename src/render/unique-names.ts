@@ -2,6 +2,7 @@ import { ApiObject, Chart } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { sharedFiles } from './file-names';
 import { Complaint, message, warn } from '../core/guarantees/message';
+import type * as k8s from '../core/manifests/k8s';
 import { PlainObject } from '../core/manifests/write/plain-object';
 import type { PlannedObject } from '../core/manifests/write/planned-object';
 import { keepTexts } from '../core/manifests/write/yaml-texts';
@@ -139,10 +140,10 @@ class NodePorts {
   private readonly services = new Map<Platform | undefined, ServiceWithPorts[]>();
 
   public add(service: ApiObject): void {
-    const { spec } = service.toJson();
+    const { spec }: Partial<k8s.Service> = service.toJson();
     const ports: number[] = (spec?.ports ?? [])
-      .map(({ nodePort }: any) => nodePort)
-      .filter((port: unknown) => typeof port === 'number');
+      .map(({ nodePort }) => nodePort)
+      .filter((port) => typeof port === 'number');
     if (ports.length === 0) return;
     const platform = Platform._appliedTo(service);
     // a Service may use the same port for several protocols

@@ -18,6 +18,11 @@ export function mapsOf(value: unknown): Fields[] {
   return Array.isArray(value) ? value.filter(isMap) : [];
 }
 
+/** Like `mapsOf`, for a typed list that a user may have written or patched. */
+export function itemsOf<Item extends object>(list: Item[] | undefined): Item[] {
+  return Array.isArray(list) ? list.filter(isMap) : [];
+}
+
 /** Returns the value at a path of map keys, or undefined. */
 export function at(value: unknown, ...keys: string[]): any {
   let found: unknown = value;

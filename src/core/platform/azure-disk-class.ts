@@ -1,4 +1,5 @@
 import { Construct } from 'constructs';
+import type * as k8s from '../manifests/k8s';
 import { PlannedObject } from '../manifests/write/planned-object';
 import { keepTexts } from '../manifests/write/yaml-texts';
 
@@ -46,6 +47,6 @@ export class AzureDiskClass extends Construct {
       provisioner: 'disk.csi.azure.com',
       reclaimPolicy: 'Delete',
       volumeBindingMode: 'WaitForFirstConsumer',
-    });
+    } satisfies k8s.StorageClass);
   }
 }

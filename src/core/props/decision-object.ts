@@ -3,6 +3,7 @@ import { Construct } from 'constructs';
 import { DataRole, DecisionOptions, OnCall } from './decision';
 import { shown, written } from './values';
 import { refuse } from '../guarantees/message';
+import type * as k8s from '../manifests/k8s';
 import { AcceptedRiskPlan, ExposedBy, IdentityPlan, ObjectStoreKind, ObjectStoreRequest, WorkloadPlan } from '../plan';
 import { withoutUndefined } from '../plan/absent';
 
@@ -106,7 +107,7 @@ export function declareDecision(scope: Construct, options: DecisionOptions, work
       labels: { [DECISION_LABEL]: 'true' },
     },
     data: { [DECLARATION_KEY]: `${JSON.stringify(declaration, undefined, 2)}\n` },
-  });
+  } satisfies k8s.ConfigMap);
 }
 
 function answersOf(options: DecisionOptions, { plan, replicas, needs }: DecidedWorkload): Record<string, string> {

@@ -3,6 +3,7 @@ import { Construct } from 'constructs';
 import { addsOnlyMetadata } from './added-metadata';
 import { refuse } from '../../core/guarantees/message';
 import { withImages } from '../../core/manifests/image-fields';
+import type * as k8s from '../../core/manifests/k8s';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { ContentPlan, Duty, PrincipalPlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 import { componentConnections, Connecting, egressPolicy } from '../../render/builtin/egress/policy';
@@ -26,7 +27,7 @@ export interface Operating {
   /** The operator's pods, for egress rules. Undefined if they have the labels and the permissions of the components. */
   readonly pods?: Connecting[];
   /** Adapts the egress policies of these pods. Undefined if they need no change. */
-  readonly egress?: (policy: Manifest) => Manifest;
+  readonly egress?: (policy: k8s.NetworkPolicy) => k8s.NetworkPolicy;
   /** Renders the objects again from a changed plan. Only jobs and processors need it, for their grants. */
   readonly objects?: (plan: WorkloadPlan) => Manifest[];
 }

@@ -1,6 +1,7 @@
 import { ApiObjectProps } from 'cdk8s';
 import { nullValues } from './chart-admission';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { PodPlan, SitePlan } from '../../core/plan';
 import { orNone, withoutUndefined } from '../../core/plan/absent';
 import { addedSecretVariables } from '../../render/builtin/environment';
@@ -75,7 +76,7 @@ export function moved(imageRegistry: string | undefined, image: string): Record<
 }
 
 /** Returns environment variables, sorted by name, and then those from Secrets. */
-export function variables(pods: PodPlan | undefined): Record<string, any>[] {
+export function variables(pods: PodPlan | undefined): k8s.EnvVar[] {
   const plain = Object.entries(pods?.environment ?? {})
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, value]) => ({ name, value }));
@@ -181,7 +182,7 @@ export function fluxRelease(helm: HelmInstallation, everySeconds: number): ApiOb
             kind: 'ConfigMap',
             metadata: { name: `${name}-removed-values`, namespace: namespaceName },
             data: { 'values.yaml': `${JSON.stringify(nullValues(removed), undefined, 2)}\n` },
-          },
+          } satisfies k8s.ConfigMap,
         ];
   return [
     source,

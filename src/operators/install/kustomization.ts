@@ -2,6 +2,7 @@ import { ApiObjectProps } from 'cdk8s';
 import { application, podValues, variables } from './helm';
 import { InstalledOperatorProps } from './operator-props';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { SitePlan } from '../../core/plan';
 import { orNone } from '../../core/plan/absent';
 import { limited } from '../../render/builtin/limits';
@@ -21,6 +22,10 @@ interface Patch {
   readonly target: { readonly kind: string; readonly name: string };
   /** A strategic merge patch, as JSON. */
   readonly patch: string;
+}
+
+interface DeploymentPatch extends Omit<k8s.Deployment, 'spec'> {
+  readonly spec: { replicas?: number; template?: { metadata?: k8s.ObjectMeta; spec?: Partial<k8s.PodSpec> } };
 }
 
 /** Returns the settings as patches of the Deployments. @throws for settings that the project's folder does not support */
@@ -53,19 +58,24 @@ export function patchesOf(
   const { imagePullSecrets } = pods ?? {};
   return Object.entries(controllers).flatMap(([name, { replicas, resources: declared }]) => {
     const resources = limited(site, declared);
-    const container = orNone({ args: orNone(flags), resources, env: orNone(variables(pods)) });
-    const spec = orNone({
+    const container = orNone<Partial<k8s.Container>>({ args: orNone(flags), resources, env: orNone(variables(pods)) });
+    const spec = orNone<Partial<k8s.PodSpec>>({
       ...podValues(path, pods),
       imagePullSecrets: orNone(imagePullSecrets?.map((secret) => ({ name: secret }))),
       containers: container && [{ name, ...container }],
     });
-    const metadata = orNone({ annotations: orNone(pods?.annotations), labels: orNone(pods?.labels) });
+    const metadata = orNone<k8s.ObjectMeta>({ annotations: orNone(pods?.annotations), labels: orNone(pods?.labels) });
     const changed = orNone({ replicas, template: orNone({ metadata, spec }) });
     if (!changed) return [];
     return [
       {
         target: { kind: 'Deployment', name },
-        patch: JSON.stringify({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec: changed }),
+        patch: JSON.stringify({
+          apiVersion: 'apps/v1',
+          kind: 'Deployment',
+          metadata: { name },
+          spec: changed,
+        } satisfies DeploymentPatch),
       },
     ];
   });

@@ -4,7 +4,7 @@ import { CONVERSION_PATH, newestServed, Resource, ResourceVersion, WebhookTarget
 import { OperatorWebhook } from './operator-props';
 import { refuse } from '../../core/guarantees/message';
 import { nearest } from '../../core/guarantees/nearest';
-import { Manifest } from '../../render/builtin/manifest';
+import type * as k8s from '../../core/manifests/k8s';
 
 /*
  * The webhook configurations, with which the API server calls the controller before it stores custom resources.
@@ -23,6 +23,7 @@ const NAMESPACE_NAME = 'kubernetes.io/metadata.name';
 const SYSTEM = 'kube-system';
 
 type Word = 'validate' | 'mutate';
+type WebhookConfiguration = k8s.MutatingWebhookConfiguration | k8s.ValidatingWebhookConfiguration;
 
 interface Asked {
   readonly word: Word;
@@ -47,31 +48,37 @@ export interface AdmissionRequest {
 }
 
 /** Returns one configuration with all mutating webhooks, and one with all validating webhooks. A configuration without webhooks is omitted. */
-export function admissionManifests(request: AdmissionRequest): Manifest[] {
+export function admissionManifests(request: AdmissionRequest): WebhookConfiguration[] {
   const {
     webhook: { validating = [], mutating = [] },
     name,
     labels,
     annotations,
   } = request;
-  const all = [
-    ...mutating.map((declared) => asked(request, 'mutate', declared)),
-    ...validating.map((declared) => asked(request, 'validate', declared)),
-  ];
-  checkPaths(request, all);
-  return (['mutate', 'validate'] as const).flatMap((word) => {
-    const webhooks = all.filter((each) => each.word === word);
-    return webhooks.length === 0
-      ? []
-      : [
-          {
-            apiVersion: 'admissionregistration.k8s.io/v1',
-            kind: word === 'mutate' ? 'MutatingWebhookConfiguration' : 'ValidatingWebhookConfiguration',
-            metadata: { name, labels, annotations },
-            webhooks: webhooks.map((each) => webhookOf(request, each)),
-          },
-        ];
-  });
+  const mutators = mutating.map((declared) => asked(request, 'mutate', declared));
+  const validators = validating.map((declared) => asked(request, 'validate', declared));
+  checkPaths(request, [...mutators, ...validators]);
+  const configurations: WebhookConfiguration[] = [];
+  if (mutators.length > 0) {
+    configurations.push({
+      apiVersion: 'admissionregistration.k8s.io/v1',
+      kind: 'MutatingWebhookConfiguration',
+      metadata: { name, labels, annotations },
+      webhooks: mutators.map((each): k8s.MutatingWebhook => ({
+        ...webhookOf(request, each),
+        reinvocationPolicy: each.declared.reinvoked ? 'IfNeeded' : 'Never',
+      })),
+    });
+  }
+  if (validators.length > 0) {
+    configurations.push({
+      apiVersion: 'admissionregistration.k8s.io/v1',
+      kind: 'ValidatingWebhookConfiguration',
+      metadata: { name, labels, annotations },
+      webhooks: validators.map((each) => webhookOf(request, each)),
+    });
+  }
+  return configurations;
 }
 
 function asked({ path, resources }: AdmissionRequest, word: Word, declared: AdmissionWebhook): Asked {
@@ -192,7 +199,7 @@ function webhookName({ resource: { plural, group }, version }: Asked): string {
   return `${version.name}.${plural}.${group}`;
 }
 
-function webhookOf(request: AdmissionRequest, webhook: Asked): any {
+function webhookOf(request: AdmissionRequest, webhook: Asked): k8s.ValidatingWebhook {
   const {
     declared,
     resource: { group, plural, scope },
@@ -213,20 +220,14 @@ function webhookOf(request: AdmissionRequest, webhook: Asked): any {
     // the API server also calls the webhook for objects that are written in another version
     matchPolicy: 'Equivalent',
     namespaceSelector: scope === ResourceScope.CLUSTER ? undefined : namespaces(request),
-    reinvocationPolicy: reinvocationPolicy(webhook),
     rules: [{ apiGroups: [group], apiVersions: [version.name], operations, resources: [plural], scope }],
     sideEffects: 'None',
     timeoutSeconds,
   };
 }
 
-function reinvocationPolicy({ word, declared }: Asked): 'IfNeeded' | 'Never' | undefined {
-  if (word !== 'mutate') return undefined;
-  return declared.reinvoked ? 'IfNeeded' : 'Never';
-}
-
 /** By default, excludes the namespaces of the system and of the controller, so that a broken webhook can't block their repair. */
-function namespaces({ watched, target: { namespaceName } }: AdmissionRequest): any {
+function namespaces({ watched, target: { namespaceName } }: AdmissionRequest): k8s.LabelSelector {
   const matching = watched
     ? { operator: 'In', values: [...watched].sort() }
     : { operator: 'NotIn', values: [SYSTEM, namespaceName].sort() };

@@ -8,8 +8,8 @@ import {
 import { openApi } from './open-api';
 import { Schema } from './schema';
 import { statusOf } from './status';
+import type * as k8s from '../../core/manifests/k8s';
 import { KubeObject } from '../../core/manifests/kube-object';
-import { Manifest } from '../../render/builtin/manifest';
 import { KEPT } from '../vendor/keep';
 
 /** A version with every default filled in. */
@@ -107,7 +107,7 @@ export function definition(
   labels: Record<string, string>,
   annotations: Record<string, string>,
   target: WebhookTarget | undefined,
-): Manifest {
+): KubeObject {
   const { group, kind, listKind, plural, singular, shortNames, categories, scope, versions, converts, given } =
     resource;
   const conversion = converts && target ? conversionBy(target) : undefined;
@@ -135,10 +135,10 @@ export function definition(
       versions: versions.map(versionManifest),
       conversion,
     },
-  };
+  } satisfies k8s.CustomResourceDefinition;
 }
 
-function conversionBy({ service, namespaceName, port, caBundle }: WebhookTarget): any {
+function conversionBy({ service, namespaceName, port, caBundle }: WebhookTarget): k8s.CustomResourceConversion {
   return {
     strategy: 'Webhook',
     webhook: {
@@ -148,7 +148,15 @@ function conversionBy({ service, namespaceName, port, caBundle }: WebhookTarget)
   };
 }
 
-function versionManifest({ declared, name, served, storage, spec, status, columns }: ResourceVersion): any {
+function versionManifest({
+  declared,
+  name,
+  served,
+  storage,
+  spec,
+  status,
+  columns,
+}: ResourceVersion): k8s.CustomResourceDefinitionVersion {
   const { deprecationWarning, rules = [], scale, selectableFields = [] } = declared;
   const root = Schema.object({ spec, status }, { rules });
   const { properties, ...schema } = openApi(root);

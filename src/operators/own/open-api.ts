@@ -1,10 +1,11 @@
 import { rulesOf } from './rules';
 import { isRequired, Schema, SchemaKind } from './schema';
 import { SchemaRule } from './schema-options';
+import type * as k8s from '../../core/manifests/k8s';
 import { withoutUndefined } from '../../core/plan/absent';
 
 /** The OpenAPI keywords for each kind. Atomic is the default type of lists, but is written so that readers of the definition see it. */
-const WORDS: Record<SchemaKind, Record<string, any>> = {
+const WORDS: Record<SchemaKind, k8s.JSONSchemaProps> = {
   object: { type: 'object' },
   string: { type: 'string' },
   integer: { type: 'integer' },
@@ -20,7 +21,7 @@ const WORDS: Record<SchemaKind, Record<string, any>> = {
 };
 
 /** Returns the structural schema without fields that the API server would drop, such as empty maps and lists and `nullable: false`. */
-export function openApi(schema: Schema): any {
+export function openApi(schema: Schema): k8s.JSONSchemaProps {
   const { kind, options, properties, items, keys, limits, exactlyOneOf, atomic } = schema._shape;
   const names = Object.keys(properties ?? {});
   const required = names.filter((name) => isRequired(properties![name])).sort();
@@ -43,7 +44,7 @@ export function openApi(schema: Schema): any {
   };
 }
 
-function validation({ rule, message, messageExpression, reason, fieldPath }: SchemaRule): any {
+function validation({ rule, message, messageExpression, reason, fieldPath }: SchemaRule): k8s.ValidationRule {
   return withoutUndefined({
     rule,
     message,

@@ -1,6 +1,6 @@
 import { ResourceScope } from './custom-resource';
 import { Resource } from './definition';
-import { Manifest } from '../../render/builtin/manifest';
+import type * as k8s from '../../core/manifests/k8s';
 import { policyRule } from '../../render/builtin/role';
 
 /*
@@ -17,10 +17,10 @@ const VERBS: Record<string, string[]> = {
 
 const SCALE_VERBS: Record<string, string[]> = { view: ['get'], edit: ['patch', 'update'], admin: [] };
 
-export function userRoles(prefix: string, labels: Record<string, string>, resources: Resource[]): Manifest[] {
+export function userRoles(prefix: string, labels: Record<string, string>, resources: Resource[]): k8s.ClusterRole[] {
   const namespaced = resources.filter(({ scope }) => scope === ResourceScope.NAMESPACED);
   if (namespaced.length === 0) return [];
-  return Object.entries(VERBS).map(([role, verbs]) => ({
+  return Object.entries(VERBS).map(([role, verbs]): k8s.ClusterRole => ({
     apiVersion: 'rbac.authorization.k8s.io/v1',
     kind: 'ClusterRole',
     metadata: {
@@ -35,7 +35,7 @@ export function userRoles(prefix: string, labels: Record<string, string>, resour
 }
 
 /** Returns the rules for the subresource `scale`, through which users read and change the number of pods. */
-function scales({ group: apiGroup, plural, versions }: Resource, role: string): any[] {
+function scales({ group: apiGroup, plural, versions }: Resource, role: string): k8s.PolicyRule[] {
   if (!versions.some(({ declared }) => declared.scale)) return [];
   const verbs = SCALE_VERBS[role];
   return verbs.length > 0 ? [policyRule({ apiGroup, resource: `${plural}/scale`, verbs })] : [];

@@ -2,6 +2,7 @@ import { literal } from './command';
 import { containerSecurity } from './pod-security';
 import { smallResources } from './prepare-container';
 import { memoryVolume } from './volumes';
+import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, SitePlan } from '../../core/plan';
 
 /*
@@ -14,9 +15,9 @@ const FOLDER = '/run/account';
 
 /** The parts of a pod that name its user. */
 export interface Account {
-  readonly volumes: object[];
-  readonly mounts: object[];
-  readonly containers: object[];
+  readonly volumes: k8s.Volume[];
+  readonly mounts: k8s.VolumeMount[];
+  readonly containers: k8s.Container[];
 }
 
 /** Renders the entry, if the component's programs look up their user and the platform assigns the id. */

@@ -1,5 +1,6 @@
 import { DRAINING_ANNOTATION } from './remembered';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, WorkloadPlan } from '../../core/plan';
 
 /*
@@ -8,6 +9,8 @@ import { ComponentPlan, WorkloadPlan } from '../../core/plan';
  */
 
 export const ADMISSION_API = 'admissionregistration.k8s.io/v1';
+
+export type PolicyOrBinding = k8s.ValidatingAdmissionPolicy | k8s.ValidatingAdmissionPolicyBinding;
 
 /** ValidatingAdmissionPolicy is in admissionregistration.k8s.io/v1 since Kubernetes 1.30. */
 const LOWEST_MINOR = 30;
@@ -37,12 +40,12 @@ export function quoted(text: string): string {
 }
 
 /** Selects the workload's namespace. The policies themselves are cluster-scoped. */
-export function inNamespaceOf(plan: WorkloadPlan): object {
+export function inNamespaceOf(plan: WorkloadPlan): k8s.LabelSelector {
   return { matchLabels: { 'kubernetes.io/metadata.name': plan.namespaceName } };
 }
 
 /** CEL variables. An expression can use the variables before it. */
-export function variablesOf(expressions: Record<string, string>): object[] {
+export function variablesOf(expressions: Record<string, string>): k8s.Variable[] {
   return Object.entries(expressions).map(([name, expression]) => ({ name, expression }));
 }
 

@@ -1,6 +1,7 @@
 import { Manifest, metadata } from './manifest';
 import { partName } from './names';
 import { OPERATOR_API, operatorMetadata } from './pod-monitor';
+import type * as k8s from '../../core/manifests/k8s';
 import { embeddedYaml, foreignTemplate } from '../../core/manifests/write/yaml-texts';
 import { AlertPlan, MonitoringPlan, ScrapeWay, WorkloadPlan } from '../../core/plan';
 
@@ -9,7 +10,7 @@ function duration(seconds: number): string {
   return seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`;
 }
 
-function alertRule(plan: WorkloadPlan, alert: AlertPlan): any {
+function alertRule(plan: WorkloadPlan, alert: AlertPlan): object {
   return {
     alert: alert.name,
     expr: alert.expression,
@@ -20,7 +21,7 @@ function alertRule(plan: WorkloadPlan, alert: AlertPlan): any {
   };
 }
 
-function groups(plan: WorkloadPlan, { alerts }: MonitoringPlan): any[] {
+function groups(plan: WorkloadPlan, { alerts }: MonitoringPlan): object[] {
   return [{ name: `${plan.namespaceName}/${plan.name}`, rules: alerts.map((alert) => alertRule(plan, alert)) }];
 }
 
@@ -39,7 +40,7 @@ export function alertRules(plan: WorkloadPlan, monitoring: MonitoringPlan, part?
       data: {
         [`${plan.namespaceName}-${name}.yaml`]: foreignTemplate(embeddedYaml({ groups: groups(plan, monitoring) })),
       },
-    };
+    } satisfies k8s.ConfigMap;
   }
   return {
     apiVersion: OPERATOR_API,

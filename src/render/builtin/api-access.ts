@@ -1,3 +1,4 @@
+import type * as k8s from '../../core/manifests/k8s';
 import { SitePlan } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 
@@ -13,30 +14,29 @@ const DIRECTORY = '/var/run/secrets/kubernetes.io/serviceaccount';
  * The volume, mounted at the default path of client libraries. `namespace`: whether it also contains the file with the namespace, as the volume of
  * Kubernetes itself does.
  */
-export function apiAccessVolume(namespace = true): any {
+export function apiAccessVolume(namespace = true): k8s.Volume {
+  const sources: k8s.VolumeProjection[] = [
+    { serviceAccountToken: { expirationSeconds: 3607, path: 'token' } },
+    { configMap: { name: 'kube-root-ca.crt', items: [{ key: 'ca.crt', path: 'ca.crt' }] } },
+  ];
+  if (namespace) {
+    sources.push({
+      downwardAPI: {
+        items: [{ path: 'namespace', fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.namespace' } }],
+      },
+    });
+  }
   return {
     name: VOLUME,
     projected: {
       // 0440: only readable for the pod's group
       defaultMode: 0o440,
-      sources: [
-        { serviceAccountToken: { expirationSeconds: 3607, path: 'token' } },
-        { configMap: { name: 'kube-root-ca.crt', items: [{ key: 'ca.crt', path: 'ca.crt' }] } },
-        ...(namespace
-          ? [
-              {
-                downwardAPI: {
-                  items: [{ path: 'namespace', fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.namespace' } }],
-                },
-              },
-            ]
-          : []),
-      ],
+      sources,
     },
   };
 }
 
-export function apiAccessMount(): any {
+export function apiAccessMount(): k8s.VolumeMount {
   return { name: VOLUME, mountPath: DIRECTORY, readOnly: true };
 }
 
@@ -44,7 +44,7 @@ export function apiAccessMount(): any {
  * Makes the cluster's CA the only one that OpenSSL and Alpine's wget trust. Used in containers that run the library's own
  * scripts, which only connect to the API server.
  */
-export function apiAuthorityMount(): any {
+export function apiAuthorityMount(): k8s.VolumeMount {
   return { name: VOLUME, mountPath: '/etc/ssl/cert.pem', subPath: 'ca.crt', readOnly: true };
 }
 

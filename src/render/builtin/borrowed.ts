@@ -3,6 +3,7 @@ import { literal } from './command';
 import { containerSecurity } from './pod-security';
 import { smallResources } from './prepare-container';
 import { bytes } from './quantity';
+import type * as k8s from '../../core/manifests/k8s';
 import { BorrowedFilePlan, ResourcePlan } from '../../core/plan';
 
 /*
@@ -13,16 +14,16 @@ import { BorrowedFilePlan, ResourcePlan } from '../../core/plan';
 /** Larger than any agent, and small for a node. */
 const MOST_BYTES = 64 * 1024 * 1024;
 
-export function borrowedVolume({ name, bytes: most = MOST_BYTES }: BorrowedFilePlan): any {
+export function borrowedVolume({ name, bytes: most = MOST_BYTES }: BorrowedFilePlan): k8s.Volume {
   return { name, emptyDir: { sizeLimit: bytes(most) } };
 }
 
-export function borrowedMount({ name, path }: BorrowedFilePlan): any {
+export function borrowedMount({ name, path }: BorrowedFilePlan): k8s.VolumeMount {
   return { name, mountPath: dirname(path), readOnly: true };
 }
 
 /** Copies the file with an init container of that image. After a node restart the container runs again and finds a copy that may be write-protected, hence `-f`. */
-export function borrowingContainer(main: ResourcePlan, { name, image, source, path }: BorrowedFilePlan): any {
+export function borrowingContainer(main: ResourcePlan, { name, image, source, path }: BorrowedFilePlan): k8s.Container {
   return {
     name,
     image,

@@ -1,5 +1,6 @@
 import { containerSecurity } from './pod-security';
-import { Fields, mapsOf } from '../../core/manifests/value';
+import type * as k8s from '../../core/manifests/k8s';
+import { itemsOf } from '../../core/manifests/value';
 import { CaBundlePlan } from '../../core/plan';
 
 /*
@@ -17,21 +18,21 @@ export const CA_BUNDLE_FILE = `${FOLDER}/ca.crt`;
  * @param security further fields of the init container's security context, for a pod that may not have them
  */
 export function addBundleToPod(
-  spec: Fields,
-  readers: Fields[],
+  spec: k8s.PodSpec,
+  readers: k8s.Container[],
   { secretNames, image }: CaBundlePlan,
-  security: Fields = {},
+  security: k8s.SecurityContext = {},
 ): void {
-  const name = freeName(NAME, [...mapsOf(spec.initContainers), ...mapsOf(spec.containers)]);
-  const bundleVolume = freeName(NAME, mapsOf(spec.volumes));
-  const sourcesVolume = freeName(SOURCES, mapsOf(spec.volumes));
+  const name = freeName(NAME, [...itemsOf(spec.initContainers), ...itemsOf(spec.containers)]);
+  const bundleVolume = freeName(NAME, itemsOf(spec.volumes));
+  const sourcesVolume = freeName(SOURCES, itemsOf(spec.volumes));
   for (const container of readers) {
     container.volumeMounts = [
-      ...mapsOf(container.volumeMounts),
+      ...itemsOf(container.volumeMounts),
       { mountPath: FOLDER, name: bundleVolume, readOnly: true },
     ];
   }
-  const joining = {
+  const joining: k8s.Container = {
     // unlike cat, awk ends a last line that has no line break
     command: ['bash', '-c', `awk 1 /etc/${SOURCES}/*.crt > ${CA_BUNDLE_FILE}`],
     image,
@@ -43,26 +44,26 @@ export function addBundleToPod(
       { mountPath: `/etc/${SOURCES}`, name: sourcesVolume, readOnly: true },
     ],
   };
-  const sources = secretNames.map((secret) => ({
+  const sources = secretNames.map((secret): k8s.VolumeProjection => ({
     secret: { items: [{ key: 'ca.crt', path: `${secret}.crt` }], name: secret },
   }));
-  spec.initContainers = [joining, ...mapsOf(spec.initContainers)];
+  spec.initContainers = [joining, ...itemsOf(spec.initContainers)];
   spec.volumes = [
-    ...mapsOf(spec.volumes),
+    ...itemsOf(spec.volumes),
     { emptyDir: { medium: 'Memory', sizeLimit: '1Mi' }, name: bundleVolume },
     { name: sourcesVolume, projected: { sources } },
   ];
 }
 
 /** Returns the name, with a number if a container or volume of the pod already has it. */
-function freeName(wanted: string, others: Fields[]): string {
+function freeName(wanted: string, others: { name: string }[]): string {
   let name = wanted;
   for (let number = 2; others.some((other) => other.name === name); number++) name = `${wanted}-${number}`;
   return name;
 }
 
 /** Returns the spec of a component's pods, in which the main container has the bundle, if there is one. */
-export function withCaBundle(bundle: CaBundlePlan | undefined, spec: Fields): Fields {
-  if (bundle) addBundleToPod(spec, mapsOf(spec.containers).slice(0, 1), bundle);
+export function withCaBundle(bundle: CaBundlePlan | undefined, spec: k8s.PodSpec): k8s.PodSpec {
+  if (bundle) addBundleToPod(spec, itemsOf(spec.containers).slice(0, 1), bundle);
   return spec;
 }

@@ -1,18 +1,19 @@
-import { lastingMetadata, Manifest } from './manifest';
+import { lastingMetadata } from './manifest';
 import { bytes } from './quantity';
+import type * as k8s from '../../core/manifests/k8s';
 import { ClaimAccess, WorkloadPlan } from '../../core/plan';
 
-const MODES: Record<ClaimAccess, string> = {
+const MODES = {
   [ClaimAccess.ONE_NODE]: 'ReadWriteOnce',
   [ClaimAccess.MANY_NODES]: 'ReadWriteMany',
   [ClaimAccess.MANY_READERS]: 'ReadOnlyMany',
-};
+} as const;
 
 /** Renders the shared claims that the library creates. */
-export function sharedClaims(plan: WorkloadPlan): Manifest[] {
+export function sharedClaims(plan: WorkloadPlan): k8s.PersistentVolumeClaim[] {
   return (plan.claims ?? [])
     .filter((claim) => claim.bytes !== undefined)
-    .map((claim) => ({
+    .map((claim): k8s.PersistentVolumeClaim => ({
       apiVersion: 'v1',
       kind: 'PersistentVolumeClaim',
       metadata: lastingMetadata(plan, claim.name),

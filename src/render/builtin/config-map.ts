@@ -1,10 +1,11 @@
-import { Lazy } from 'cdk8s';
 import { askingMark } from './change-marks';
-import { Manifest, metadata } from './manifest';
+import { metadata } from './manifest';
 import { ownerName, partName } from './names';
 import { prepareScripts } from './prepare-container';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { sortedKeys } from '../../core/manifests/value';
+import { lazy } from '../../core/manifests/write/lazy';
 import { ComponentLife, ComponentPlan, FilePlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 
 /** The API server rejects larger ConfigMaps. */
@@ -99,7 +100,7 @@ export function configMap(
   plan: WorkloadPlan,
   component: ComponentPlan,
   tasks: () => TaskPlan[],
-): Manifest {
+): k8s.ConfigMap {
   const data = configData(path, plan, component);
   return {
     apiVersion: 'v1',
@@ -107,7 +108,7 @@ export function configMap(
     metadata: metadata(plan, ownerName(plan, component), component.name, askingMark(component)),
     // a Job can't be changed, and pods that it creates later must find the files that it was created with
     immutable: component.life === ComponentLife.RUN_TO_COMPLETION && !component.finish?.schedule ? true : undefined,
-    data: plan.commonFiles === undefined ? data : Lazy.any({ produce: () => commonData(path, plan, data, tasks()) }),
+    data: plan.commonFiles === undefined ? data : lazy(() => commonData(path, plan, data, tasks())),
   };
 }
 

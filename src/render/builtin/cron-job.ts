@@ -1,15 +1,16 @@
 import { Manifest, metadata } from './manifest';
 import { labels, OWN_LABELS, partName } from './names';
+import type * as k8s from '../../core/manifests/k8s';
 import { SchedulePlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 
 /** Renders a task on a schedule. `schedule` and `jobSpec` may be Lazy. */
 export function cronJob(
   plan: WorkloadPlan,
   task: string,
-  schedule: any,
-  jobSpec: any,
+  schedule: string,
+  jobSpec: k8s.JobSpec,
   { concurrent, timeZone }: TaskPlan,
-): Manifest {
+): k8s.CronJob {
   return {
     apiVersion: 'batch/v1',
     kind: 'CronJob',
@@ -27,7 +28,7 @@ export function cronJob(
 export const KEPT_RUNS = 3;
 
 /** Returns the CronJob that creates a Job on a schedule, or the Job if there is no schedule. The label of a queue is only on the Jobs. */
-export function scheduledJob(job: Manifest, schedule?: SchedulePlan): Manifest {
+export function scheduledJob(job: k8s.Job, schedule?: SchedulePlan): k8s.Job | k8s.CronJob {
   if (!schedule) return job;
   const { suspend, ...spec } = job.spec;
   const all = job.metadata?.labels ?? {};
@@ -51,6 +52,6 @@ export function scheduledJob(job: Manifest, schedule?: SchedulePlan): Manifest {
 }
 
 /** Returns the Job that a CronJob creates, under the name of the CronJob. Other objects are returned unchanged. */
-export function jobOf(object: any): any {
+export function jobOf(object: Manifest): Manifest {
   return object.kind === 'CronJob' ? { ...object, kind: 'Job', spec: object.spec?.jobTemplate?.spec } : object;
 }

@@ -1,6 +1,7 @@
 import { contentHash } from './content-hash';
-import { Manifest, metadata } from './manifest';
+import { metadata } from './manifest';
 import { partName } from './names';
+import type * as k8s from '../../core/manifests/k8s';
 import { foreignTemplate } from '../../core/manifests/write/yaml-texts';
 import { DashboardPlan, PanelKind, PanelPlan, WorkloadPlan } from '../../core/plan';
 
@@ -19,8 +20,10 @@ const SIZES: Record<PanelKind, { w: number; h: number }> = {
 };
 const DATA_SOURCE = { type: 'prometheus', uid: '${datasource}' };
 
+type GridPosition = Record<'h' | 'w' | 'x' | 'y', number>;
+
 /** Places the panels side by side, in display order. A panel starts a new row if it does not fit or has another height. */
-function places(panels: PanelPlan[]): any[] {
+function places(panels: PanelPlan[]): GridPosition[] {
   let x = 0;
   let y = 0;
   let height = 0;
@@ -37,7 +40,7 @@ function places(panels: PanelPlan[]): any[] {
   });
 }
 
-function thresholds({ goodFrom, badFrom }: PanelPlan): any {
+function thresholds({ goodFrom, badFrom }: PanelPlan): object {
   return {
     mode: 'absolute',
     steps: [
@@ -48,7 +51,7 @@ function thresholds({ goodFrom, badFrom }: PanelPlan): any {
   };
 }
 
-function panelModel(panel: PanelPlan, gridPos: any, id: number): any {
+function panelModel(panel: PanelPlan, gridPos: GridPosition, id: number): object {
   const stat = panel.kind === PanelKind.STAT;
   return {
     id,
@@ -94,7 +97,7 @@ function limited({ goodFrom, badFrom }: PanelPlan): boolean {
 }
 
 /** The JSON model for Grafana. */
-function dashboardModel(plan: WorkloadPlan, dashboard: DashboardPlan): any {
+function dashboardModel(plan: WorkloadPlan, dashboard: DashboardPlan): object {
   const at = places(dashboard.panels);
   return {
     // identifies the dashboard after changes of its panels or title
@@ -111,12 +114,12 @@ function dashboardModel(plan: WorkloadPlan, dashboard: DashboardPlan): any {
 }
 
 /** Renders a ConfigMap, which the sidecar of Grafana's Helm chart finds by its label. */
-export function dashboardMap(plan: WorkloadPlan, dashboard: DashboardPlan): Manifest {
+export function dashboardMap(plan: WorkloadPlan, dashboard: DashboardPlan): k8s.ConfigMap {
   const own = metadata(plan, partName(plan, 'dashboard'));
   return {
     apiVersion: 'v1',
     kind: 'ConfigMap',
-    metadata: { ...own, labels: { ...own!.labels, grafana_dashboard: '1' } },
+    metadata: { ...own, labels: { ...own.labels, grafana_dashboard: '1' } },
     data: {
       [`${plan.namespaceName}-${plan.name}.json`]: foreignTemplate(
         `${JSON.stringify(dashboardModel(plan, dashboard), undefined, 1)}\n`,

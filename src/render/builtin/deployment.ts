@@ -1,15 +1,16 @@
 import { acceptedRisks } from './accepted-risks';
-import { Manifest, metadata } from './manifest';
+import { metadata } from './manifest';
 import { partName, selector } from './names';
 import { podTemplate } from './pod';
 import { durableVolumes } from './volumes';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, UpdateOrder, WorkloadPlan } from '../../core/plan';
 
 /** Seconds without progress after which a Deployment counts as failed. It must be longer than minReadySeconds. */
 const PROGRESS_SECONDS = 600;
 
-function strategy(path: string, component: ComponentPlan): any {
+function strategy(path: string, component: ComponentPlan): k8s.DeploymentStrategy {
   switch (component.update.order) {
     case UpdateOrder.SURGE:
       return { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } };
@@ -29,7 +30,7 @@ function strategy(path: string, component: ComponentPlan): any {
 }
 
 /** Renders a component with interchangeable pods. */
-export function deployment(path: string, plan: WorkloadPlan, component: ComponentPlan): Manifest {
+export function deployment(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.Deployment {
   const durable = durableVolumes(component);
   if (durable.length > 0) {
     refuse({

@@ -1,6 +1,7 @@
-import { Manifest, metadata } from './manifest';
+import { metadata } from './manifest';
 import { partName, selectorOf } from './names';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { BudgetPlan, ComponentLife, ComponentPlan, WorkloadPlan } from '../../core/plan';
 
 /** Whether the owner of a component's pods has a number of replicas that the eviction API can read. A Job has none. */
@@ -9,7 +10,12 @@ export function isScaled({ life }: ComponentPlan): boolean {
 }
 
 /** Renders a PodDisruptionBudget, which limits evictions such as node drains. Rolling updates ignore it. */
-export function disruptionBudget(path: string, plan: WorkloadPlan, budget: BudgetPlan, scaled = isScaled): Manifest {
+export function disruptionBudget(
+  path: string,
+  plan: WorkloadPlan,
+  budget: BudgetPlan,
+  scaled = isScaled,
+): k8s.PodDisruptionBudget {
   const what = `budget of ${budget.components.join(', ') || 'nothing'}`;
   const components = budget.components.map(
     (name) =>

@@ -1,7 +1,7 @@
-import { declaredReplicas } from './admission-policy';
-import { Manifest } from './manifest';
+import { declaredReplicas, PolicyOrBinding } from './admission-policy';
 import { scaleInGuardName, selector } from './names';
 import { updatePolicy } from './update-policy';
+import type * as k8s from '../../core/manifests/k8s';
 import { Duty, WorkloadPlan } from '../../core/plan';
 
 /*
@@ -15,7 +15,7 @@ import { Duty, WorkloadPlan } from '../../core/plan';
 const IS_COMPLETE =
   "has(params.status.conditions) && params.status.conditions.exists(c, c.type == 'Complete' && c.status == 'True')";
 
-const VALIDATION = {
+const VALIDATION: k8s.Validation = {
   expression: `${declaredReplicas('object')} >= ${declaredReplicas('oldObject')} || ${IS_COMPLETE}`,
   messageExpression:
     "'the Job ' + params.metadata.name + ' is not complete, so the members to remove may still hold data: " +
@@ -23,7 +23,7 @@ const VALIDATION = {
 };
 
 /** Renders the policy and its binding, if components have drainsFirst and a task moves their data. */
-export function drainGuard(plan: WorkloadPlan): Manifest[] {
+export function drainGuard(plan: WorkloadPlan): PolicyOrBinding[] {
   const guarded = plan.components.filter((component) => component.drainsFirst);
   const task = plan.tasks.find(({ duty }) => duty === Duty.SPREAD);
   if (guarded.length === 0 || !task) return [];

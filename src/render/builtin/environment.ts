@@ -5,6 +5,7 @@ import { POD_NAME, withOwnName } from './own-name';
 import { needsIndex, toldNames, toldRanks } from './ranks';
 import { runScriptVariables } from './run-script';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import {
   ComponentLife,
   ComponentPlan,
@@ -17,23 +18,23 @@ import {
 import { withoutShadowed } from '../../core/platform/defaults';
 
 /** Renders environment variables with plain values, sorted by name. An empty variable gets no value, because the API server drops it. */
-export function environment(variables: Record<string, string> | undefined): any[] {
+export function environment(variables: Record<string, string> | undefined): k8s.EnvVar[] {
   return Object.entries(variables ?? {})
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([name, value]) => ({ name, value: literal(value) || undefined }));
+    .map(([name, value]): k8s.EnvVar => ({ name, value: literal(value) || undefined }));
 }
 
-export function secretVariable({ name, secretName, key }: SecretVariablePlan): any {
+export function secretVariable({ name, secretName, key }: SecretVariablePlan): k8s.EnvVar {
   return { name, valueFrom: { secretKeyRef: { key, name: secretName } } };
 }
 
 /** Renders the user's variables from Secrets. */
-export function addedSecretVariables(pod: PodPlan | undefined): any[] {
+export function addedSecretVariables(pod: PodPlan | undefined): k8s.EnvVar[] {
   return (pod?.secretVariables ?? []).map(secretVariable);
 }
 
 /** Renders all of the user's variables, for containers in which the library sets none. */
-export function addedVariables(pod: PodPlan | undefined): any[] {
+export function addedVariables(pod: PodPlan | undefined): k8s.EnvVar[] {
   return [...environment(pod?.environment), ...addedSecretVariables(pod)];
 }
 
@@ -43,7 +44,7 @@ export function mergedEnvironment(
   part: string,
   ours: Record<string, string> | undefined,
   users: Record<string, string> | undefined,
-): any[] {
+): k8s.EnvVar[] {
   for (const [name, value] of Object.entries({ ...ours, ...users })) {
     if (typeof value === 'string') continue;
     refuse({
@@ -69,7 +70,7 @@ export function mergedEnvironment(
 }
 
 /** The field with the pod's index, as the Job controller sets it. The controller would add this variable itself, but after all others. */
-const INDEX = {
+const INDEX: k8s.EnvVar = {
   name: 'JOB_COMPLETION_INDEX',
   valueFrom: {
     fieldRef: { apiVersion: 'v1', fieldPath: "metadata.annotations['batch.kubernetes.io/job-completion-index']" },
@@ -83,12 +84,12 @@ const FIELDS: Record<PodFact, string> = {
 };
 
 /** Renders a variable with the value of a field of the pod. */
-export function fieldVariable(name: string, fieldPath: string): { name: string; valueFrom: object } {
+export function fieldVariable(name: string, fieldPath: string): k8s.EnvVar {
   return { name, valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath } } };
 }
 
 /** Returns all variables of a component's main container, sorted by name. Values can only refer to earlier variables, so index and name come first. */
-export function containerEnvironment(path: string, plan: WorkloadPlan, component: ComponentPlan): any[] {
+export function containerEnvironment(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.EnvVar[] {
   const { name: part, secretVariables: ownSecrets = [] } = component;
   const told = toldRanks(plan, component);
   const indexed = Object.entries({ ...component.indexedEnvironment, ...told.indexed });
@@ -106,11 +107,11 @@ export function containerEnvironment(path: string, plan: WorkloadPlan, component
   const pod = withoutShadowed(plan.site, component.pod, taken);
   const secretVariables = [...ownSecrets, ...(pod?.secretVariables ?? [])];
   const named = [
-    ...mergedEnvironment(path, part, ours, pod?.environment).map(({ name, value }) => ({
+    ...mergedEnvironment(path, part, ours, pod?.environment).map(({ name, value }): k8s.EnvVar => ({
       name,
       value: value && Object.hasOwn(ours, name) ? withJobName(component, withOwnName(component, ours[name])) : value,
     })),
-    ...indexed.map(([name, value]) => ({
+    ...indexed.map(([name, value]): k8s.EnvVar => ({
       name,
       value: withJobName(component, value.split('{index}').map(literal).join(`$(${INDEX.name})`)),
     })),

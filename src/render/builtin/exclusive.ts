@@ -1,4 +1,5 @@
 import { contentHash } from './content-hash';
+import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, WorkloadPlan } from '../../core/plan';
 
 /*
@@ -21,12 +22,9 @@ export function exclusiveLabels(plan: WorkloadPlan, { exclusiveBy }: ComponentPl
 }
 
 /** `topologyKey`: the node label that names the group. */
-export function exclusiveAffinity(
-  plan: WorkloadPlan,
-  topologyKey: string,
-): { podAffinity: object; podAntiAffinity: object } {
-  const own = { matchLabels: { [EXCLUSIVE_LABEL]: ownerOf(plan) } };
-  const others = {
+export function exclusiveAffinity(plan: WorkloadPlan, topologyKey: string): k8s.Affinity {
+  const own: k8s.LabelSelector = { matchLabels: { [EXCLUSIVE_LABEL]: ownerOf(plan) } };
+  const others: k8s.LabelSelector = {
     matchExpressions: [
       { key: EXCLUSIVE_LABEL, operator: 'Exists' },
       { key: EXCLUSIVE_LABEL, operator: 'NotIn', values: [ownerOf(plan)] },

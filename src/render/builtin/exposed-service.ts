@@ -1,7 +1,8 @@
-import { Manifest, metadata } from './manifest';
+import { metadata } from './manifest';
 import { endpointName, memberEndpointName } from './names';
 import { answering, endpointSelector, servicePort } from './service';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { Audience, EndpointPlan, EndpointRole, ExposedBy, ExposurePlan, WorkloadPlan } from '../../core/plan';
 
 /**
@@ -12,7 +13,7 @@ import { Audience, EndpointPlan, EndpointRole, ExposedBy, ExposurePlan, Workload
 const HOST_ANNOTATIONS = ['external-dns.alpha.kubernetes.io/hostname', 'external-dns.kubernetes.io/hostname'];
 
 /** Renders the Services for clients outside of the Kubernetes cluster. */
-export function exposedServices(path: string, plan: WorkloadPlan): Manifest[] {
+export function exposedServices(path: string, plan: WorkloadPlan): k8s.Service[] {
   return plan.endpoints.flatMap((endpoint) => {
     if (!endpoint.exposure) return [];
     const { component } = answering(path, plan, endpoint);
@@ -30,7 +31,7 @@ function exposedService(
   endpoint: EndpointPlan,
   exposure: ExposurePlan,
   ordinal?: number,
-): Manifest {
+): k8s.Service {
   const { component, port } = answering(path, plan, endpoint);
   if (port.audience !== Audience.OUTSIDE) {
     refuse({

@@ -3,6 +3,7 @@ import { containerSecurity } from './pod-security';
 import { smallResources } from './prepare-container';
 import { plainScriptText } from './script-text';
 import { memoryVolume, secretMount, secretVolume } from './volumes';
+import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { caFile } from '../../core/store/encryption';
@@ -19,9 +20,9 @@ const MEMORY_BYTES = 192 * MIB;
 
 /** The additions to a pod. */
 interface JavaTrust {
-  readonly volumes: object[];
-  readonly mounts: object[];
-  readonly containers: object[];
+  readonly volumes: k8s.Volume[];
+  readonly mounts: k8s.VolumeMount[];
+  readonly containers: k8s.Container[];
 }
 
 /** Returns the variable that selects the trust store. It is not JAVA_TOOL_OPTIONS, which images and users set for their agents. */
@@ -32,8 +33,8 @@ export function javaTrustVariables({ javaAuthorities = [] }: ComponentPlan): Rec
 /** Renders the init container, its volumes, and the mount of the main container. */
 export function javaTrust({ javaAuthorities = [], image, resources }: ComponentPlan): JavaTrust {
   if (javaAuthorities.length === 0) return { volumes: [], mounts: [], containers: [] };
-  const mount = { name: JAVA_TRUST, mountPath: FOLDER };
-  const container = {
+  const mount: k8s.VolumeMount = { name: JAVA_TRUST, mountPath: FOLDER };
+  const container: k8s.Container = {
     name: JAVA_TRUST,
     image,
     command: [

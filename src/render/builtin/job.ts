@@ -1,14 +1,15 @@
 import { acceptedRisks } from './accepted-risks';
 import { askingMark, waitingMark } from './change-marks';
 import { hasIndexes } from './indexes';
-import { Manifest, metadata } from './manifest';
+import { metadata } from './manifest';
 import { ownerName, partName } from './names';
 import { podTemplate } from './pod';
 import { checkRanks } from './ranks';
 import { failingExitCodes } from './run-script';
-import { sweepFields } from './sweep';
+import { FailureFields, sweepFields } from './sweep';
 import { durableVolumes } from './volumes';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, DoneWhen, FinishPlan, UpdateOrder, WorkloadPlan } from '../../core/plan';
 import { queueLabels } from '../queued';
 
@@ -30,7 +31,7 @@ export function countingOf(component: ComponentPlan): Counting {
 }
 
 /** Renders how failures count. By default, an eviction is not a failure of the work. */
-export function failurePolicy(path: string, part: string, container: string, counting: Counting): any {
+export function failurePolicy(path: string, part: string, container: string, counting: Counting): FailureFields {
   const { attempts, fatalExitCodes = [], uncountedExitCodes: uncounted = [], counted = [], countsEvictions } = counting;
   const wrong = [...fatalExitCodes, ...uncounted].find((code) => !Number.isInteger(code) || code < 1 || code > 255);
   if (wrong !== undefined) {
@@ -52,7 +53,7 @@ export function failurePolicy(path: string, part: string, container: string, cou
       change: 'remove it',
     });
   }
-  const onExit = (action: string, codes: number[]) =>
+  const onExit = (action: k8s.PodFailurePolicyRule['action'], codes: number[]): k8s.PodFailurePolicyRule[] =>
     codes.length === 0
       ? []
       : [
@@ -81,7 +82,7 @@ export function failurePolicy(path: string, part: string, container: string, cou
   };
 }
 
-function successPolicy(path: string, plan: WorkloadPlan, component: ComponentPlan): any {
+function successPolicy(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.SuccessPolicy | undefined {
   if (component.finish?.doneWhen !== DoneWhen.FIRST) return undefined;
   if (plan.site.kubernetesMinor < MINOR_WITH_SUCCESS_POLICY) {
     refuse({
@@ -96,7 +97,7 @@ function successPolicy(path: string, plan: WorkloadPlan, component: ComponentPla
 }
 
 /** Renders the number of pods, and which of them must succeed. With indexes, each pod has a stable host name. */
-function completion(path: string, plan: WorkloadPlan, component: ComponentPlan): any {
+function completion(path: string, plan: WorkloadPlan, component: ComponentPlan): Partial<k8s.JobSpec> {
   if (!hasIndexes(component)) return { parallelism: component.replicas };
   return {
     completionMode: 'Indexed',
@@ -107,7 +108,7 @@ function completion(path: string, plan: WorkloadPlan, component: ComponentPlan):
 }
 
 /** Renders the failure policy. The API server accepts rules for exit codes only with `restartPolicy: Never`, so not with inPlace. */
-function failures(path: string, component: ComponentPlan): any {
+function failures(path: string, component: ComponentPlan): FailureFields {
   const { name, finish } = component;
   const counting = countingOf(component);
   if (!finish?.inPlace) return failurePolicy(path, name, name, counting);
@@ -126,7 +127,7 @@ function failures(path: string, component: ComponentPlan): any {
 }
 
 /** Renders a component whose pods end when their work is done. */
-export function workJob(path: string, plan: WorkloadPlan, component: ComponentPlan): Manifest {
+export function workJob(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.Job {
   const { finish, update } = component;
   if (update.order !== UpdateOrder.REPLACE) {
     refuse({
@@ -155,7 +156,7 @@ export function workJob(path: string, plan: WorkloadPlan, component: ComponentPl
   return {
     apiVersion: 'batch/v1',
     kind: 'Job',
-    metadata: { ...described, labels: { ...queueLabels(path, plan, 'batch/job'), ...described!.labels } },
+    metadata: { ...described, labels: { ...queueLabels(path, plan, 'batch/job'), ...described.labels } },
     spec: {
       ...counted,
       activeDeadlineSeconds: finish?.deadlineSeconds,

@@ -1,5 +1,6 @@
 import { podTemplate } from './pod';
 import { claimTemplate, durableVolumes } from './volumes';
+import type * as k8s from '../../core/manifests/k8s';
 import { plainDocument } from '../../core/manifests/write/plain-yaml';
 import { embeddedYaml } from '../../core/manifests/write/yaml-texts';
 import { ComponentPlan, WorkloadPlan } from '../../core/plan';
@@ -8,18 +9,18 @@ import { ComponentPlan, WorkloadPlan } from '../../core/plan';
  * Returns the template of pods that another component creates. The launcher sets the image, the ports, the memory and the CPU. Persistent volumes
  * are generic ephemeral volumes, so the launcher needs no permission for claims.
  */
-export function launchedTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan): any {
+export function launchedTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.PodTemplateSpec {
   const { metadata, spec } = podTemplate(path, plan, { ...component, ports: [] });
   const [{ image: _, resources, ...main }, ...sidecars] = spec.containers;
-  const disk = (quantities: any) =>
-    quantities['ephemeral-storage'] && { 'ephemeral-storage': quantities['ephemeral-storage'] };
-  const claims = durableVolumes(component).map((volume) => ({
+  const disk = (quantities: k8s.ResourceRequirements['limits']) =>
+    quantities?.['ephemeral-storage'] ? { 'ephemeral-storage': quantities['ephemeral-storage'] } : undefined;
+  const claims = durableVolumes(component).map((volume): k8s.Volume => ({
     name: volume.name,
     ephemeral: { volumeClaimTemplate: { spec: claimTemplate(path, plan, component, volume).spec } },
   }));
-  const container = {
+  const container: k8s.Container = {
     ...main,
-    resources: disk(resources.requests) && { limits: disk(resources.limits), requests: disk(resources.requests) },
+    resources: disk(resources?.requests) && { limits: disk(resources?.limits), requests: disk(resources?.requests) },
   };
   return {
     metadata,
@@ -35,7 +36,7 @@ export function withLaunchedPods(path: string, plan: WorkloadPlan, component: Co
   const manifests = plan.components
     .filter(({ launchedBy }) => launchedBy?.component === component.name)
     .map((launched) => {
-      const pod = { apiVersion: 'v1', kind: 'Pod', ...launchedTemplate(path, plan, launched) };
+      const pod: k8s.Pod = { apiVersion: 'v1', kind: 'Pod', ...launchedTemplate(path, plan, launched) };
       // JSON drops undefined fields and shared references
       return [launched.launchedBy!.variable, embeddedYaml(plainDocument(JSON.parse(JSON.stringify(pod))))];
     });

@@ -1,5 +1,6 @@
 import { bytes, cpu, parseQuantity } from './quantity';
-import { Fields, mapOf, mapsOf } from '../../core/manifests/value';
+import type * as k8s from '../../core/manifests/k8s';
+import { itemsOf } from '../../core/manifests/value';
 import { ComponentPlan, SitePlan } from '../../core/plan';
 import { cpuLimitOf } from '../../core/platform/limits';
 
@@ -12,11 +13,11 @@ const DISK = 'ephemeral-storage';
 const SMALL_CPU_MILLIS = 50;
 
 /** Returns the resources of a container with the platform's CPU limit. */
-export function withCpuLimit<Resources extends Fields | undefined>(
+export function withCpuLimit<Resources extends k8s.ResourceRequirements | undefined>(
   site: SitePlan,
   resources: Resources,
-): Resources | Fields {
-  const { limits, requests } = mapOf(resources);
+): Resources | k8s.ResourceRequirements {
+  const { limits, requests }: k8s.ResourceRequirements = resources ?? {};
   if (!site.admission?.limits || limits?.cpu !== undefined) return resources;
   const cpuMillis = requests?.cpu === undefined ? SMALL_CPU_MILLIS : Math.round(parseQuantity(requests.cpu)! * 1000);
   return {
@@ -27,12 +28,12 @@ export function withCpuLimit<Resources extends Fields | undefined>(
 }
 
 /** Returns the resources of a container with the platform's ephemeral storage. `volumeBytes`: the sizes of the volumes on the node's disk, which count too. */
-export function withDiskLimit<Resources extends Fields | undefined>(
+export function withDiskLimit<Resources extends k8s.ResourceRequirements | undefined>(
   { admission }: SitePlan,
   resources: Resources,
   volumeBytes = 0,
-): Resources | Fields {
-  const { limits, requests } = mapOf(resources);
+): Resources | k8s.ResourceRequirements {
+  const { limits, requests }: k8s.ResourceRequirements = resources ?? {};
   if (!admission?.limits || limits?.[DISK] !== undefined) return resources;
   const { diskBytes } = admission.limits;
   const requested = parseQuantity(requests?.[DISK]) ?? diskBytes;
@@ -46,27 +47,27 @@ export function withDiskLimit<Resources extends Fields | undefined>(
 }
 
 /** Returns the resources of a container with both limits. */
-export function limited<Resources extends Fields | undefined>(
+export function limited<Resources extends k8s.ResourceRequirements | undefined>(
   site: SitePlan,
   resources: Resources,
   volumeBytes = 0,
-): Resources | Fields {
+): Resources | k8s.ResourceRequirements {
   return withDiskLimit(site, withCpuLimit(site, resources), volumeBytes);
 }
 
 /** Returns the spec of a pod with limits for all containers. The kubelet compares the volumes with the sum of the limits, so the first container covers them. */
-export function withLimits(site: SitePlan, spec: Fields): Fields {
+export function withLimits(site: SitePlan, spec: k8s.PodSpec): k8s.PodSpec {
   if (!site.admission?.limits) return spec;
-  const onDisk = mapsOf(spec.volumes).filter(({ emptyDir }) => emptyDir && emptyDir.medium !== 'Memory');
-  const volumeBytes = onDisk.reduce((sum, { emptyDir }) => sum + (parseQuantity(emptyDir.sizeLimit) ?? 0), 0);
-  const withOwn = (container: Fields, covered = 0) => ({
+  const onDisk = itemsOf(spec.volumes).filter(({ emptyDir }) => emptyDir && emptyDir.medium !== 'Memory');
+  const volumeBytes = onDisk.reduce((sum, { emptyDir }) => sum + (parseQuantity(emptyDir?.sizeLimit) ?? 0), 0);
+  const withOwn = (container: k8s.Container, covered = 0): k8s.Container => ({
     ...container,
     resources: limited(site, container.resources, covered),
   });
   return {
     ...spec,
-    containers: mapsOf(spec.containers).map((container, at) => withOwn(container, at === 0 ? volumeBytes : 0)),
-    ...(spec.initContainers && { initContainers: mapsOf(spec.initContainers).map((container) => withOwn(container)) }),
+    containers: itemsOf(spec.containers).map((container, at) => withOwn(container, at === 0 ? volumeBytes : 0)),
+    ...(spec.initContainers && { initContainers: itemsOf(spec.initContainers).map((container) => withOwn(container)) }),
   };
 }
 
@@ -78,6 +79,6 @@ export function volumeBytesOf({ volumes = [] }: ComponentPlan): number {
 }
 
 /** Whether a container has a limit of ephemeral storage. */
-export function hasDiskLimit({ resources }: Fields): boolean {
+export function hasDiskLimit({ resources }: k8s.Container): boolean {
   return resources?.limits?.[DISK] !== undefined;
 }

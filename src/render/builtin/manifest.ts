@@ -1,10 +1,11 @@
 import { ApiObjectProps } from 'cdk8s';
 import { labels, lastingLabels, workloadLabels } from './names';
+import type * as k8s from '../../core/manifests/k8s';
 import { ServiceMesh, WorkloadPlan } from '../../core/plan';
 import { orNone } from '../../core/plan/absent';
 import { NO_WAYPOINT } from '../../core/platform/network';
 
-/** The manifest of an object. */
+/** An object of any kind, or a custom resource. Functions that build a built-in object return its type instead. */
 export type Manifest = ApiObjectProps;
 
 /** Returns the metadata of an object in the workload's namespace. `part`: the component or task to which it belongs. */
@@ -13,7 +14,7 @@ export function metadata(
   name: string,
   part?: string,
   annotations?: Record<string, string>,
-): ApiObjectProps['metadata'] {
+): k8s.ObjectMeta {
   return {
     name,
     namespace: plan.namespaceName,
@@ -23,7 +24,7 @@ export function metadata(
 }
 
 /** Returns the metadata of a Service for pods. */
-export function serviceMetadata(plan: WorkloadPlan, name: string, part: string): ApiObjectProps['metadata'] {
+export function serviceMetadata(plan: WorkloadPlan, name: string, part: string): k8s.ObjectMeta {
   return {
     ...metadata(plan, name, part),
     labels: { ...labels(plan, part), ...(plan.site.serviceMesh === ServiceMesh.ISTIO && NO_WAYPOINT) },
@@ -36,6 +37,6 @@ export function lastingMetadata(
   name: string,
   part?: string,
   annotations?: Record<string, string>,
-): ApiObjectProps['metadata'] {
+): k8s.ObjectMeta {
   return { ...metadata(plan, name, part, annotations), labels: lastingLabels(plan, part) };
 }

@@ -7,11 +7,10 @@ import { ScrapeWay, WorkloadPlan } from '../../core/plan';
 /** Renders the PodMonitor, the alerts and the dashboard of a workload, as far as it has them. */
 export function monitoringObjects(plan: WorkloadPlan): Manifest[] {
   const { monitoring } = plan;
-  return !monitoring
-    ? []
-    : [
-        ...(monitoring.scrape.way === ScrapeWay.POD_MONITOR ? [podMonitor(plan, monitoring)] : []),
-        ...(monitoring.alerts.length > 0 ? [alertRules(plan, monitoring)] : []),
-        ...(monitoring.dashboard ? [dashboardMap(plan, monitoring.dashboard)] : []),
-      ];
+  if (!monitoring) return [];
+  const objects: Manifest[] = [];
+  if (monitoring.scrape.way === ScrapeWay.POD_MONITOR) objects.push(podMonitor(plan, monitoring));
+  if (monitoring.alerts.length > 0) objects.push(alertRules(plan, monitoring));
+  if (monitoring.dashboard) objects.push(dashboardMap(plan, monitoring.dashboard));
+  return objects;
 }

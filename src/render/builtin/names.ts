@@ -1,4 +1,5 @@
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { ComponentLife, ComponentPlan, EndpointPlan, EndpointRole, SitePlan, WorkloadPlan } from '../../core/plan';
 
 /** The label with the system's name. */
@@ -18,7 +19,7 @@ export function selector(plan: WorkloadPlan, component: string): Record<string, 
 }
 
 /** Returns the selector for the pods of several components. */
-export function selectorOf(plan: WorkloadPlan, components: string[]): any {
+export function selectorOf(plan: WorkloadPlan, components: string[]): k8s.LabelSelector {
   return components.length === 1
     ? { matchLabels: selector(plan, components[0]) }
     : {

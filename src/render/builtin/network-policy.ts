@@ -1,16 +1,17 @@
-import { Lazy } from 'cdk8s';
-import { Manifest, metadata } from './manifest';
+import { metadata } from './manifest';
 import { partName, selector } from './names';
 import { exclusiveTasks } from './task';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
+import { lazy } from '../../core/manifests/write/lazy';
 import { Audience, ComponentPlan, PortPlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 
-function podsOf(plan: WorkloadPlan, part: string): any {
+function podsOf(plan: WorkloadPlan, part: string): k8s.NetworkPolicyPeer {
   return { podSelector: { matchLabels: selector(plan, part) } };
 }
 
 /** Selects all pods of a namespace by the label that the API server adds to namespaces. */
-export function namespacePeer(name: string): any {
+export function namespacePeer(name: string): k8s.NetworkPolicyPeer {
   return { namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } } };
 }
 
@@ -20,7 +21,7 @@ function namesOf(task: TaskPlan): string[] {
 }
 
 /** Selects the Prometheus server. A system may serve its metrics on a port that has another purpose. */
-function collectors({ monitoring }: WorkloadPlan, port: PortPlan): any[] {
+function collectors({ monitoring }: WorkloadPlan, port: PortPlan): k8s.NetworkPolicyPeer[] {
   const collects =
     port.audience === Audience.MONITORING || port.name === monitoring?.port
       ? monitoring?.collectorNamespace
@@ -34,8 +35,12 @@ function collectors({ monitoring }: WorkloadPlan, port: PortPlan): any[] {
  * address if a load balancer or a node translates it.
  * https://kubernetes.io/docs/concepts/services-networking/network-policies/#behavior-of-to-and-from-selectors (ipBlock)
  */
-function ingress(plan: WorkloadPlan, component: ComponentPlan, tasks: TaskPlan[]): any[] | undefined {
-  const rules = component.ports.flatMap((port) => {
+function ingress(
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  tasks: TaskPlan[],
+): k8s.NetworkPolicyIngressRule[] | undefined {
+  const rules = component.ports.flatMap((port): k8s.NetworkPolicyIngressRule[] => {
     if (port.audience === Audience.OUTSIDE) return [{ ports: [{ port: port.number, protocol: 'TCP' }] }];
     const peers = [
       ...[...new Set(port.peers ?? [])]
@@ -52,12 +57,12 @@ function ingress(plan: WorkloadPlan, component: ComponentPlan, tasks: TaskPlan[]
     return peers.length > 0 ? [{ from: peers, ports: [{ port: port.number, protocol: 'TCP' }] }] : [];
   });
   const anyPort = [...new Set(component.anyPortPeers ?? [])].sort().map((peer) => podsOf(plan, peer));
-  const all = anyPort.length > 0 ? [...rules, { from: anyPort }] : rules;
+  const all: k8s.NetworkPolicyIngressRule[] = anyPort.length > 0 ? [...rules, { from: anyPort }] : rules;
   return all.length > 0 ? all : undefined;
 }
 
 /** Refuses all connections to the pods of a task. */
-export function closedPolicy(plan: WorkloadPlan, task: string): Manifest {
+export function closedPolicy(plan: WorkloadPlan, task: string): k8s.NetworkPolicy {
   return {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',
@@ -72,7 +77,7 @@ export function networkPolicy(
   plan: WorkloadPlan,
   component: ComponentPlan,
   tasks: () => TaskPlan[],
-): Manifest {
+): k8s.NetworkPolicy {
   for (const port of component.ports) {
     const stranger = (port.peers ?? []).find((peer) => !plan.components.some((candidate) => candidate.name === peer));
     if (stranger !== undefined) {
@@ -90,7 +95,7 @@ export function networkPolicy(
     kind: 'NetworkPolicy',
     metadata: metadata(plan, partName(plan, component.name), component.name),
     spec: {
-      ingress: Lazy.any({ produce: () => ingress(plan, component, tasks()) }),
+      ingress: lazy(() => ingress(plan, component, tasks())),
       podSelector: { matchLabels: selector(plan, component.name) },
       policyTypes: ['Ingress'],
     },

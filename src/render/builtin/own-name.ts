@@ -1,8 +1,12 @@
 import { literal } from './command';
+import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan } from '../../core/plan';
 
 /** The variable with the pod's name. Kubernetes replaces references to it in later variables and in the command. */
-export const POD_NAME = { name: 'POD_NAME', valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.name' } } };
+export const POD_NAME: k8s.EnvVar = {
+  name: 'POD_NAME',
+  valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.name' } },
+};
 
 /** Escapes a text of a component's command or environment, and turns each `namePlaceholder` into a reference to the pod's name. */
 export function withOwnName({ namePlaceholder }: ComponentPlan, text: string): string {

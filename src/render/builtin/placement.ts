@@ -1,5 +1,6 @@
 import { exclusiveAffinity } from './exclusive';
 import { selector } from './names';
+import type * as k8s from '../../core/manifests/k8s';
 import {
   ComponentLife,
   ComponentPlan,
@@ -53,14 +54,22 @@ export function hasAntiAffinity(component: ComponentPlan): boolean {
   );
 }
 
-function affinityTerm(plan: WorkloadPlan, matchLabels: Record<string, string>, placement: PlacementPlan): any {
+function affinityTerm(
+  plan: WorkloadPlan,
+  matchLabels: Record<string, string>,
+  placement: PlacementPlan,
+): k8s.PodAffinityTerm {
   return {
     labelSelector: { matchLabels },
     topologyKey: topologyKey(plan, placement.over),
   };
 }
 
-function podAntiAffinity(plan: WorkloadPlan, component: ComponentPlan, labels: Record<string, string>): any {
+function podAntiAffinity(
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  labels: Record<string, string>,
+): k8s.PodAntiAffinity | undefined {
   const apart = (component.placement ?? []).filter((placement) => isApart(component, placement));
   const hard = apart.filter((placement) => placement.hard);
   const soft = apart.filter((placement) => !placement.hard);
@@ -76,11 +85,13 @@ function podAntiAffinity(plan: WorkloadPlan, component: ComponentPlan, labels: R
 }
 
 /** Restricts members to the zones of the plan, because the limits only cover those, and keeps steady pods off interruptible nodes. */
-function nodeAffinity({ site }: WorkloadPlan, component: ComponentPlan): any {
+function nodeAffinity({ site }: WorkloadPlan, component: ComponentPlan): k8s.NodeAffinity | undefined {
   const byZone =
     site.zones.length > 0 &&
     (component.placement ?? []).some((placement) => placement.hard && placement.over === Domain.ZONE);
-  const zones = byZone ? [{ key: site.zoneLabel, operator: 'In', values: [...site.zones].sort() }] : [];
+  const zones: k8s.NodeSelectorRequirement[] = byZone
+    ? [{ key: site.zoneLabel, operator: 'In', values: [...site.zones].sort() }]
+    : [];
   const steady = component.steady && !site.interruptible?.onRequest;
   const terms = (steady ? steadyTerms(site) : [[]]).map((term) => ({ matchExpressions: [...zones, ...term] }));
   return byZone || steady
@@ -89,9 +100,13 @@ function nodeAffinity({ site }: WorkloadPlan, component: ComponentPlan): any {
 }
 
 /** Returns the terms of which a node that is not interruptible matches one: it lacks Karpenter's label, and one of the platform's labels. */
-function steadyTerms({ interruptible }: SitePlan): object[][] {
+function steadyTerms({ interruptible }: SitePlan): k8s.NodeSelectorRequirement[][] {
   const lacking = (labels: Record<string, string> = {}) =>
-    Object.entries(labels).map(([key, value]) => ({ key, operator: 'NotIn', values: [value] }));
+    Object.entries(labels).map(([key, value]): k8s.NodeSelectorRequirement => ({
+      key,
+      operator: 'NotIn',
+      values: [value],
+    }));
   const [karpenter] = lacking(KARPENTER_SPOT);
   const own = lacking(interruptible?.labels);
   return own.length === 0 || own.some(({ key }) => key === karpenter.key)
@@ -100,13 +115,17 @@ function steadyTerms({ interruptible }: SitePlan): object[][] {
 }
 
 /** `labels`: the selector of the pods, if they are not labelled by this library. */
-export function affinity(plan: WorkloadPlan, component: ComponentPlan, labels = selector(plan, component.name)): any {
+export function affinity(
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  labels = selector(plan, component.name),
+): k8s.Affinity | undefined {
   const nodes = nodeAffinity(plan, component);
   if (component.exclusiveBy !== undefined) {
     return { nodeAffinity: nodes, ...exclusiveAffinity(plan, component.exclusiveBy) };
   }
   const pods = podAntiAffinity(plan, component, labels);
-  const together =
+  const together: k8s.PodAffinity | undefined =
     component.togetherBy === undefined
       ? undefined
       : {
@@ -121,10 +140,10 @@ export function topologySpread(
   plan: WorkloadPlan,
   component: ComponentPlan,
   labels = selector(plan, component.name),
-): any {
+): k8s.TopologySpreadConstraint[] | undefined {
   const constraints = (component.placement ?? [])
     .filter((placement) => !isApart(component, placement))
-    .map((placement) => ({
+    .map((placement): k8s.TopologySpreadConstraint => ({
       labelSelector: { matchLabels: labels },
       matchLabelKeys: rollsBySurge(component) ? ['pod-template-hash'] : undefined,
       maxSkew: placement.even ? 1 : placement.atMost,

@@ -1,8 +1,9 @@
 import { OWN_LABELS } from './names';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { PodPlan, TolerationPlan } from '../../core/plan';
 
-function toleration({ key, value, effect }: TolerationPlan): any {
+function toleration({ key, value, effect }: TolerationPlan): k8s.Toleration {
   return {
     effect,
     key,
@@ -12,7 +13,9 @@ function toleration({ key, value, effect }: TolerationPlan): any {
 }
 
 /** Returns the user's additions to the spec of a pod. */
-export function specAdditions(pod: PodPlan | undefined): any {
+export function specAdditions(
+  pod: PodPlan | undefined,
+): Pick<k8s.PodSpec, 'imagePullSecrets' | 'nodeSelector' | 'priorityClassName' | 'tolerations'> {
   const list = <T>(items: T[] | undefined) => (items && items.length > 0 ? items : undefined);
   return {
     imagePullSecrets: list(pod?.imagePullSecrets?.map((name) => ({ name }))),

@@ -1,5 +1,6 @@
 import { Manifest, metadata } from './manifest';
 import { selectorOf } from './names';
+import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, MonitoringPlan, ScrapePlan, ScrapeWay, WorkloadPlan } from '../../core/plan';
 
 /** Returns the metrics port of a component, if it has one. */
@@ -11,9 +12,9 @@ function metricsPort(plan: WorkloadPlan, component: ComponentPlan) {
 export const OPERATOR_API = 'monitoring.coreos.com/v1';
 
 /** The metadata, with the labels by which a Prometheus server selects the object. */
-export function operatorMetadata(plan: WorkloadPlan, { labels }: ScrapePlan): Manifest['metadata'] {
+export function operatorMetadata(plan: WorkloadPlan, { labels }: ScrapePlan): k8s.ObjectMeta {
   const own = metadata(plan, plan.name);
-  return { ...own, labels: { ...labels, ...own!.labels } };
+  return { ...own, labels: { ...labels, ...own.labels } };
 }
 
 /** Renders a PodMonitor. The workload's Jobs have no metrics port and are omitted. */
@@ -23,7 +24,12 @@ export function podMonitor(plan: WorkloadPlan, { port, scrape }: MonitoringPlan)
 }
 
 /** Renders a PodMonitor for a named port, with a selector for pods that may be labelled by an operator. */
-export function podMonitorOf(plan: WorkloadPlan, scrape: ScrapePlan, port: string, podSelector: any): Manifest {
+export function podMonitorOf(
+  plan: WorkloadPlan,
+  scrape: ScrapePlan,
+  port: string,
+  podSelector: k8s.LabelSelector,
+): Manifest {
   return {
     apiVersion: OPERATOR_API,
     kind: 'PodMonitor',

@@ -1,4 +1,5 @@
 import { refuse, warn } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { PodMountPlan, PodPlan, SitePlan } from '../../core/plan';
 import { includes } from '../../core/platform/defaults';
 
@@ -7,10 +8,10 @@ import { includes } from '../../core/platform/defaults';
 const volumeName = (at: number) => `pods-mount-${at}`;
 
 /** Renders the volumes of the user's files. They keep the default mode, because the pods of operators may have no group for volumes. */
-export function addedVolumes(pod: PodPlan | undefined): any[] {
+export function addedVolumes(pod: PodPlan | undefined): k8s.Volume[] {
   return (pod?.mounts ?? []).map(({ secretName, configMapName, keys }, at) => {
     const items = keys && { items: keys.map((key) => ({ key, path: key })) };
-    const source =
+    const source: Omit<k8s.Volume, 'name'> =
       secretName === undefined
         ? { configMap: { name: configMapName, ...items } }
         : { secret: { secretName, ...items } };
@@ -19,8 +20,12 @@ export function addedVolumes(pod: PodPlan | undefined): any[] {
 }
 
 /** Renders the mounts of these volumes. */
-export function addedMounts(pod: PodPlan | undefined): any[] {
-  return (pod?.mounts ?? []).map(({ path }, at) => ({ name: volumeName(at), mountPath: path, readOnly: true }));
+export function addedMounts(pod: PodPlan | undefined): k8s.VolumeMount[] {
+  return (pod?.mounts ?? []).map(({ path }, at): k8s.VolumeMount => ({
+    name: volumeName(at),
+    mountPath: path,
+    readOnly: true,
+  }));
 }
 
 /** The mounts that an operator supports. */

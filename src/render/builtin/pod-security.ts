@@ -1,5 +1,5 @@
 import { refuse } from '../../core/guarantees/message';
-import { Fields } from '../../core/manifests/value';
+import type * as k8s from '../../core/manifests/k8s';
 import { SitePlan } from '../../core/plan';
 
 /*
@@ -9,7 +9,7 @@ import { SitePlan } from '../../core/plan';
 const ASSIGNED = ['fsGroup', 'runAsGroup', 'runAsUser', 'seLinuxOptions'];
 
 /** Returns the security context of a pod: all processes run as this user, and volumes belong to its group, unless the platform assigns the ids. */
-export function podSecurity(path: string, site: SitePlan, part: string, user: number): any {
+export function podSecurity(path: string, site: SitePlan, part: string, user: number): k8s.PodSecurityContext {
   if (!Number.isInteger(user) || user < 1) {
     refuse({
       path,
@@ -31,14 +31,14 @@ export function podSecurity(path: string, site: SitePlan, part: string, user: nu
 }
 
 /** Returns the security context of a pod or container without the ids that the platform assigns itself. */
-export function withoutIds({ admission }: SitePlan, context: Fields): Fields {
+export function withoutIds({ admission }: SitePlan, context: k8s.PodSecurityContext): k8s.PodSecurityContext {
   return admission?.assignsUsers
     ? Object.fromEntries(Object.entries(context).filter(([field]) => !ASSIGNED.includes(field)))
     : context;
 }
 
 /** The security context of each container. */
-export function containerSecurity(): any {
+export function containerSecurity(): k8s.SecurityContext {
   return {
     allowPrivilegeEscalation: false,
     capabilities: { drop: ['ALL'] },

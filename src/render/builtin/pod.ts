@@ -40,6 +40,7 @@ import {
   volumeMount,
 } from './volumes';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { CheckPlan, ComponentLife, ComponentPlan, ResourcePlan, WorkloadPlan } from '../../core/plan';
 import { orNone } from '../../core/plan/absent';
 
@@ -51,7 +52,7 @@ export function hasPermissions(component: ComponentPlan): boolean {
 }
 
 /** Memory request and limit are equal. */
-export function resources(plan: ResourcePlan): any {
+export function resources(plan: ResourcePlan): k8s.ResourceRequirements {
   const memory = bytes(plan.memoryBytes);
   const disk = plan.diskBytes === undefined ? {} : { 'ephemeral-storage': bytes(plan.diskBytes) };
   return {
@@ -60,7 +61,7 @@ export function resources(plan: ResourcePlan): any {
   };
 }
 
-function probe(check: CheckPlan | undefined): any {
+function probe(check: CheckPlan | undefined): k8s.Probe | undefined {
   return (
     check && {
       exec: check.http ? undefined : { command: check.command.map(literal) },
@@ -72,7 +73,12 @@ function probe(check: CheckPlan | undefined): any {
   );
 }
 
-function mainContainer(path: string, plan: WorkloadPlan, component: ComponentPlan, mounts: any[]): any {
+function mainContainer(
+  path: string,
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  mounts: k8s.VolumeMount[],
+): k8s.Container {
   const { farewell, ports } = component;
   const env = containerEnvironment(path, plan, {
     ...component,
@@ -87,7 +93,7 @@ function mainContainer(path: string, plan: WorkloadPlan, component: ComponentPla
     livenessProbe: probe(component.alive ?? stallCheck(component)),
     ports:
       ports.length > 0
-        ? ports.map((port) => ({ name: port.name, containerPort: port.number, protocol: 'TCP' }))
+        ? ports.map((port): k8s.ContainerPort => ({ name: port.name, containerPort: port.number, protocol: 'TCP' }))
         : undefined,
     readinessProbe: probe(component.gate),
     resources: resources(component.resources),
@@ -97,9 +103,9 @@ function mainContainer(path: string, plan: WorkloadPlan, component: ComponentPla
   };
 }
 
-function companions(path: string, component: ComponentPlan, { env, volumeMounts }: any): any[] {
+function companions(path: string, component: ComponentPlan, { env, volumeMounts }: k8s.Container): k8s.Container[] {
   return (component.companions ?? []).map(
-    ({ name, image = component.image, command, memoryBytes, cpuMillis, isolated }) => {
+    ({ name, image = component.image, command, memoryBytes, cpuMillis, isolated }): k8s.Container => {
       if (component.life === ComponentLife.RUN_TO_COMPLETION) {
         refuse({
           path,
@@ -122,7 +128,7 @@ function companions(path: string, component: ComponentPlan, { env, volumeMounts 
   );
 }
 
-function checkSidecars(path: string, component: ComponentPlan, initContainers: any[]): void {
+function checkSidecars(path: string, component: ComponentPlan, initContainers: k8s.Container[]): void {
   const names = [...new Set([component.name, 'prepare', ...initContainers.map(({ name }) => name)])];
   for (const sidecar of [...(component.companions ?? []), ...(component.pod?.sidecars ?? [])]) {
     if (typeof sidecar?.name !== 'string' || names.includes(sidecar.name)) {
@@ -139,7 +145,7 @@ function checkSidecars(path: string, component: ComponentPlan, initContainers: a
 }
 
 /** Returns the pod template of a component. */
-export function podTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan): any {
+export function podTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.PodTemplateSpec {
   const prepared = isPrepared(component);
   const permitted = hasPermissions(component);
   const all = component.volumes ?? [];
@@ -152,7 +158,7 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
   const trust = javaTrust(component);
   const named = account(plan.site, component);
 
-  const volumes = [
+  const volumes: k8s.Volume[] = [
     ...(component.runPath !== undefined ? [memoryVolume('run')] : []),
     ...(ownTemporary || prepared ? [temporaryVolume(component.temporaryBytes)] : []),
     ...(hasFiles(component) ? [{ name: 'config', configMap: { name: configMapName(plan, component) } }] : []),
@@ -169,9 +175,9 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
     ...named.volumes,
     ...addedVolumes(component.pod),
   ];
-  const mounts = [
+  const mounts: k8s.VolumeMount[] = [
     ...(component.runPath !== undefined ? [{ name: 'run', mountPath: component.runPath }] : []),
-    ...(hasFiles(component) && !prepared ? [{ name: 'config', mountPath: component.filesPath, readOnly: true }] : []),
+    ...(hasFiles(component) && !prepared ? [{ name: 'config', mountPath: component.filesPath!, readOnly: true }] : []),
     ...live.mounts,
     ...(ownTemporary ? [temporaryMount()] : []),
     ...all.map(volumeMount),
@@ -243,7 +249,11 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
  * Renders the volume and the mount of the files that change in running pods, if a component has some. The mount has no `subPath`, because the kubelet
  * would not update it: https://kubernetes.io/docs/concepts/configuration/configmap/#mounted-configmaps-are-updated-automatically
  */
-function liveFiles(path: string, plan: WorkloadPlan, component: ComponentPlan): { volumes: any[]; mounts: any[] } {
+function liveFiles(
+  path: string,
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+): { volumes: k8s.Volume[]; mounts: k8s.VolumeMount[] } {
   const names = (component.files ?? [])
     .filter(({ live }) => live)
     .map(({ name }) => name)
@@ -258,7 +268,11 @@ function liveFiles(path: string, plan: WorkloadPlan, component: ComponentPlan): 
       change: 'remove live',
     });
   }
-  const items = names.map((name) => ({ key: name, path: name, mode: name.endsWith('.sh') ? 0o555 : undefined }));
+  const items = names.map((name): k8s.KeyToPath => ({
+    key: name,
+    path: name,
+    mode: name.endsWith('.sh') ? 0o555 : undefined,
+  }));
   return {
     volumes: [{ name: 'live', configMap: { name: configMapName(plan, component), items } }],
     mounts: [{ name: 'live', mountPath: `${component.runPath}/live`, readOnly: true }],

@@ -6,6 +6,7 @@ import { bytes, cpu } from './quantity';
 import { plainScriptText, scriptText } from './script-text';
 import { durableVolumes, temporaryMount, volumeMount } from './volumes';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, ResourcePlan, SitePlan, VolumePlan, WorkloadPlan } from '../../core/plan';
 
 /** The label that Kubernetes copies from the node to the pod. Other labels must be read from the node. */
@@ -100,7 +101,11 @@ function founderVolume(path: string, component: ComponentPlan): VolumePlan {
 }
 
 /** The resources of the init container. They only count if they are larger than those of all containers together. */
-export function smallResources(resources: ResourcePlan, mostBytes = 64 * 1024 * 1024, mostMillis = 100): any {
+export function smallResources(
+  resources: ResourcePlan,
+  mostBytes = 64 * 1024 * 1024,
+  mostMillis = 100,
+): k8s.ResourceRequirements {
   const memory = bytes(Math.min(mostBytes, resources.memoryBytes));
   const part = (millis: number | undefined) => (millis === undefined ? undefined : cpu(Math.min(mostMillis, millis)));
   return {
@@ -110,7 +115,7 @@ export function smallResources(resources: ResourcePlan, mostBytes = 64 * 1024 * 
 }
 
 /** The init container. It copies files, finds the zone, and decides which member bootstraps the system. */
-export function prepareContainer(path: string, plan: WorkloadPlan, component: ComponentPlan): any {
+export function prepareContainer(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.Container {
   const { runPath, prepare } = component;
   if (runPath === undefined || !runPath.startsWith('/')) {
     refuse({
@@ -133,8 +138,8 @@ export function prepareContainer(path: string, plan: WorkloadPlan, component: Co
     MEMBER_DIR: runPath!,
     ...(asksApi(plan, component) && apiVariables(plan.site)),
   };
-  const fields: any[] = [];
-  const mounts: any[] = [
+  const fields: k8s.EnvVar[] = [];
+  const mounts: k8s.VolumeMount[] = [
     { name: 'config', mountPath: '/config', readOnly: true },
     { name: 'run', mountPath: runPath },
     temporaryMount(),

@@ -62,7 +62,8 @@ export function canonicalQuantity(text: string): string | undefined {
   const [, sign, digits, exponential, exponent = '0', suffix = ''] = match;
   const binary = suffix.endsWith('i');
   const [whole, fraction = ''] = digits.split('.');
-  const power = binary ? 0 : exponential ? Number(exponent) : DECIMAL_EXPONENTS[suffix];
+  const decimalPower = exponential ? Number(exponent) : DECIMAL_EXPONENTS[suffix];
+  const power = binary ? 0 : decimalPower;
   const factor = binary ? 1024n ** BigInt(BINARY.indexOf(suffix)) : 1n;
   // in billionths, rounded away from zero
   const shift = NANO + power - fraction.length;

@@ -1,9 +1,12 @@
 import { fromLiteral } from './command';
 import { sortedJson } from './content-hash';
 import { jobOf } from './cron-job';
+import { Manifest } from './manifest';
 import { memberEndpointName, ownerName } from './names';
 import { topologyKey, unreachableDomains } from './placement';
 import { parseQuantity } from './quantity';
+import type * as k8s from '../../core/manifests/k8s';
+import { Fields } from '../../core/manifests/value';
 import {
   BudgetPlan,
   CheckPlan,
@@ -30,16 +33,26 @@ import {
 
 /** Reports a patch with an effect that can't be expressed in a plan. */
 type Report = (
-  object: any,
+  object: Pick<Known, 'kind' | 'metadata'>,
   field: string,
   got: unknown,
   expected: string,
   guarantee: 'survives' | 'servesDuringMaintenance',
 ) => void;
 
-type Find = (kind: string, name: string) => any;
+type Find = <Name extends Kind>(kind: Name, name: string | undefined) => OfKind<Name> | undefined;
 
-const KINDS: Record<ComponentLife, string> = {
+/** A patch can remove any field, so this file also reads required fields with `?.`. */
+type Owner = k8s.StatefulSet | k8s.Deployment | k8s.Job;
+type Known = Owner | k8s.Service | k8s.PodDisruptionBudget;
+type Kind = Known['kind'];
+type OfKind<Name extends Kind> = Extract<Known, { kind: Name }>;
+
+function ofKind<Name extends Kind>(kind: Name, objects: Manifest[]): OfKind<Name>[] {
+  return objects.filter((object): object is OfKind<Name> => object.kind === kind);
+}
+
+const KINDS: Record<ComponentLife, Owner['kind']> = {
   [ComponentLife.MEMBER]: 'StatefulSet',
   [ComponentLife.STATELESS]: 'Deployment',
   [ComponentLife.RUN_TO_COMPLETION]: 'Job',
@@ -49,7 +62,7 @@ const NO_PLACE = { over: Domain.HOST, atMost: 0 };
 /** The default of Kubernetes. */
 const GRACE_SECONDS = 30;
 
-export function readBack(plan: WorkloadPlan, objects: any[]): WorkloadPlan {
+export function readBack(plan: WorkloadPlan, objects: Manifest[]): WorkloadPlan {
   const conflicts: ConflictPlan[] = [...plan.conflicts];
   const report: Report = (object, field, got, expected, guarantee) => {
     const promised =
@@ -63,12 +76,12 @@ export function readBack(plan: WorkloadPlan, objects: any[]): WorkloadPlan {
     });
   };
   const withJobs = objects.map(jobOf);
-  const find: Find = (kind, name) => withJobs.find((object) => object.kind === kind && object.metadata?.name === name);
+  const find: Find = (kind, name) => ofKind(kind, withJobs).find((object) => object.metadata?.name === name);
 
   const components = plan.components.map((component) => {
     const owner = find(KINDS[component.life], ownerName(plan, component));
     if (!owner) return component;
-    if (component.life === ComponentLife.MEMBER) {
+    if (owner.kind === 'StatefulSet') {
       checkStatefulSet(owner, component, report);
       checkHeadless(owner, find('Service', owner.spec?.serviceName), report);
       checkExposed(plan, component, find, report);
@@ -81,12 +94,12 @@ export function readBack(plan: WorkloadPlan, objects: any[]): WorkloadPlan {
   return { ...plan, components, budgets, conflicts };
 }
 
-function readComponent(plan: WorkloadPlan, component: ComponentPlan, owner: any, report: Report): ComponentPlan {
+function readComponent(plan: WorkloadPlan, component: ComponentPlan, owner: Owner, report: Report): ComponentPlan {
   const pod = owner.spec?.template?.spec ?? {};
-  const container = (pod.containers ?? []).find((candidate: any) => candidate.name === component.name) ?? {};
+  const container: Partial<k8s.Container> =
+    (pod.containers ?? []).find((candidate) => candidate.name === component.name) ?? {};
   checkCommands(component, owner, container, report);
-  const written =
-    component.life === ComponentLife.RUN_TO_COMPLETION ? (owner.spec?.parallelism ?? 1) : (owner.spec?.replicas ?? 1);
+  const written = owner.kind === 'Job' ? (owner.spec?.parallelism ?? 1) : (owner.spec?.replicas ?? 1);
   const replicas = component.suspended && written === 0 ? component.replicas : written;
   return {
     ...component,
@@ -104,7 +117,7 @@ function readComponent(plan: WorkloadPlan, component: ComponentPlan, owner: any,
 
 // ---- workload object
 
-function checkStatefulSet(owner: any, component: ComponentPlan, report: Report): void {
+function checkStatefulSet(owner: k8s.StatefulSet, component: ComponentPlan, report: Report): void {
   const { podManagementPolicy = 'OrderedReady', updateStrategy = {}, replicas = 1 } = owner.spec ?? {};
   if (podManagementPolicy !== 'Parallel' && component.gate && replicas > 1) {
     report(
@@ -137,7 +150,7 @@ function checkStatefulSet(owner: any, component: ComponentPlan, report: Report):
   }
 }
 
-function checkHeadless(owner: any, service: any, report: Report): void {
+function checkHeadless(owner: k8s.StatefulSet, service: k8s.Service | undefined, report: Report): void {
   if (!service) {
     report(owner, 'spec.serviceName', owner.spec?.serviceName, 'the headless Service of the component', 'survives');
     return;
@@ -163,10 +176,11 @@ function checkHeadless(owner: any, service: any, report: Report): void {
 }
 
 /** Nodes of a training job find each other by DNS name. Without these fields they would wait forever. */
-function rankNames(service: any): ConflictPlan[] {
-  const expected: Record<string, unknown> = { clusterIP: 'None', publishNotReadyAddresses: true };
-  return Object.keys(expected)
-    .filter((field) => service && service.spec?.[field] !== expected[field])
+function rankNames(service: k8s.Service | undefined): ConflictPlan[] {
+  if (!service) return [];
+  const expected: k8s.Service['spec'] = { clusterIP: 'None', publishNotReadyAddresses: true };
+  return (['clusterIP', 'publishNotReadyAddresses'] as const)
+    .filter((field) => service.spec?.[field] !== expected[field])
     .map((field) => ({
       setting: `Service ${service.metadata?.name}: spec.${field}`,
       got: text(service.spec?.[field]),
@@ -181,10 +195,11 @@ function checkExposed(plan: WorkloadPlan, component: ComponentPlan, find: Find, 
     ({ component: name, role }) => name === component.name && role === EndpointRole.EACH,
   )) {
     for (let ordinal = 0; ordinal < component.replicas; ordinal++) {
-      const service = find('Service', memberEndpointName(plan, component, endpoint, ordinal));
+      const name = memberEndpointName(plan, component, endpoint, ordinal);
+      const service = find('Service', name);
       if (service?.spec?.publishNotReadyAddresses !== true) {
         report(
-          service,
+          service ?? { kind: 'Service', metadata: { name } },
           'spec.publishNotReadyAddresses',
           service?.spec?.publishNotReadyAddresses ?? false,
           'true, because a member serves the data that it leads before it is ready and while it stops',
@@ -195,7 +210,7 @@ function checkExposed(plan: WorkloadPlan, component: ComponentPlan, find: Find, 
   }
 }
 
-function checkSelector(owner: any, report: Report): void {
+function checkSelector(owner: Owner, report: Report): void {
   if (owner.kind === 'Job') return; // Kubernetes generates its selector
   const podLabels = owner.spec?.template?.metadata?.labels ?? {};
   if (!selects(owner.spec?.selector, podLabels)) {
@@ -209,22 +224,22 @@ function checkSelector(owner: any, report: Report): void {
   }
 }
 
-function readUpdate(planned: UpdatePlan, owner: any): UpdatePlan {
-  const spec = owner.spec ?? {};
+function readUpdate(planned: UpdatePlan, owner: Owner): UpdatePlan {
+  const minReadySeconds = owner.kind === 'Job' ? undefined : owner.spec?.minReadySeconds;
   return {
-    order: readOrder(owner.kind, spec),
-    settleSeconds: spec.minReadySeconds ?? (planned.settleSeconds === undefined ? undefined : 0),
+    order: readOrder(owner),
+    settleSeconds: minReadySeconds ?? (planned.settleSeconds === undefined ? undefined : 0),
   };
 }
 
-function readOrder(kind: string, spec: any): UpdateOrder {
+function readOrder({ kind, spec }: Owner): UpdateOrder {
   if (kind === 'StatefulSet') {
-    return spec.updateStrategy?.type === 'OnDelete' ? UpdateOrder.REPLACE : UpdateOrder.SERIAL;
+    return spec?.updateStrategy?.type === 'OnDelete' ? UpdateOrder.REPLACE : UpdateOrder.SERIAL;
   }
   if (kind === 'Job') return UpdateOrder.REPLACE;
-  if (spec.strategy?.type === 'Recreate') return UpdateOrder.ALL_AT_ONCE;
+  if (spec?.strategy?.type === 'Recreate') return UpdateOrder.ALL_AT_ONCE;
   // the only other type is RollingUpdate, and Kubernetes uses 25 % for both values by default
-  const { maxSurge = '25%', maxUnavailable = '25%' } = spec.strategy?.rollingUpdate ?? {};
+  const { maxSurge = '25%', maxUnavailable = '25%' } = spec?.strategy?.rollingUpdate ?? {};
   if (isZero(maxUnavailable)) return UpdateOrder.SURGE;
   return isZero(maxSurge) && maxUnavailable === 1 ? UpdateOrder.SERIAL : UpdateOrder.ALL_AT_ONCE;
 }
@@ -236,7 +251,12 @@ function isZero(value: number | string): boolean {
 // ---- container
 
 /** Another command may be correct, but it can't be checked. The guarantees depend on the engine's command. */
-function checkCommands(component: ComponentPlan, owner: any, container: any, report: Report): void {
+function checkCommands(
+  component: ComponentPlan,
+  owner: Owner,
+  container: Partial<k8s.Container>,
+  report: Report,
+): void {
   const gate = component.gate?.command;
   const gotGate = container.readinessProbe?.exec?.command?.map(fromLiteral);
   if (gate && gotGate && sortedJson(gate) !== sortedJson(gotGate)) {
@@ -272,7 +292,12 @@ function checkCommands(component: ComponentPlan, owner: any, container: any, rep
   }
 }
 
-function readResources(planned: ResourcePlan, resources: any, owner: any, report: Report): ResourcePlan {
+function readResources(
+  planned: ResourcePlan,
+  resources: k8s.ResourceRequirements | undefined,
+  owner: Owner,
+  report: Report,
+): ResourcePlan {
   const requested = parseQuantity(resources?.requests?.memory);
   const limit = parseQuantity(resources?.limits?.memory);
   if (limit === undefined || (requested !== undefined && requested !== limit)) {
@@ -298,7 +323,7 @@ function readResources(planned: ResourcePlan, resources: any, owner: any, report
 }
 
 /** A probe only equals the planned one if it has the same command or URL. */
-function readProbe(planned: CheckPlan | undefined, probe: any): CheckPlan | undefined {
+function readProbe(planned: CheckPlan | undefined, probe: k8s.Probe | undefined): CheckPlan | undefined {
   const asked = probe?.httpGet && planned?.http && isAsked(planned.http, probe.httpGet);
   if (!probe?.exec && !asked) return undefined;
   const failures = probe.failureThreshold ?? 3;
@@ -311,11 +336,15 @@ function readProbe(planned: CheckPlan | undefined, probe: any): CheckPlan | unde
   };
 }
 
-function isAsked(http: HttpCheckPlan, httpGet: any): boolean {
+function isAsked(http: HttpCheckPlan, httpGet: k8s.HTTPGetAction): boolean {
   return http.path === httpGet.path && http.port === httpGet.port;
 }
 
-function readFarewell(planned: FarewellPlan | undefined, pod: any, container: any): FarewellPlan | undefined {
+function readFarewell(
+  planned: FarewellPlan | undefined,
+  pod: Partial<k8s.PodSpec>,
+  container: Partial<k8s.Container>,
+): FarewellPlan | undefined {
   const command = container.lifecycle?.preStop?.exec?.command;
   const graceSeconds = pod.terminationGracePeriodSeconds ?? GRACE_SECONDS;
   if (!planned && !command && graceSeconds === GRACE_SECONDS) return undefined;
@@ -328,14 +357,13 @@ function readFarewell(planned: FarewellPlan | undefined, pod: any, container: an
   };
 }
 
-function readVolume(plan: WorkloadPlan, planned: VolumePlan, owner: any): VolumePlan {
-  const claim = (owner.spec?.volumeClaimTemplates ?? []).find(
-    (candidate: any) => candidate.metadata?.name === planned.name,
+function readVolume(plan: WorkloadPlan, planned: VolumePlan, owner: Owner): VolumePlan {
+  const statefulSet = owner.kind === 'StatefulSet' ? owner.spec : undefined;
+  const claim = (statefulSet?.volumeClaimTemplates ?? []).find(
+    (candidate) => candidate.metadata?.name === planned.name,
   );
   if (!claim) {
-    const volume = (owner.spec?.template?.spec?.volumes ?? []).find(
-      (candidate: any) => candidate.name === planned.name,
-    );
+    const volume = (owner.spec?.template?.spec?.volumes ?? []).find((candidate) => candidate.name === planned.name);
     return {
       ...planned,
       durable: volume?.persistentVolumeClaim !== undefined,
@@ -343,7 +371,7 @@ function readVolume(plan: WorkloadPlan, planned: VolumePlan, owner: any): Volume
       inMemory: volume?.emptyDir?.medium === 'Memory' ? true : planned.inMemory && false,
     };
   }
-  const { whenDeleted = 'Retain', whenScaled = 'Retain' } = owner.spec?.persistentVolumeClaimRetentionPolicy ?? {};
+  const { whenDeleted = 'Retain', whenScaled = 'Retain' } = statefulSet?.persistentVolumeClaimRetentionPolicy ?? {};
   const retain = whenDeleted === 'Retain' && whenScaled === 'Retain';
   const storageClass = claim.spec?.storageClassName;
   return {
@@ -363,11 +391,11 @@ function readPlacement(
   plan: WorkloadPlan,
   component: ComponentPlan,
   replicas: number,
-  owner: any,
+  owner: Owner,
 ): PlacementPlan[] | undefined {
   const template = owner.spec?.template ?? {};
   const podLabels = template.metadata?.labels ?? {};
-  const own = (term: any) => selects(term?.labelSelector, podLabels);
+  const own = (term: Pick<k8s.PodAffinityTerm, 'labelSelector'>) => selects(term?.labelSelector, podLabels);
   const domain = (key: string) => [Domain.HOST, Domain.ZONE].find((over) => topologyKey(plan, over) === key);
   const found: PlacementPlan[] = [];
   const note = (key: string, atMost: number, hard: boolean) => {
@@ -412,39 +440,35 @@ function readPlacement(
 function readBudgets(
   plan: WorkloadPlan,
   components: ComponentPlan[],
-  objects: any[],
+  objects: Manifest[],
   find: Find,
   report: Report,
 ): BudgetPlan[] {
   const podLabels = (component: ComponentPlan) =>
     find(KINDS[component.life], ownerName(plan, component))?.spec?.template?.metadata?.labels ?? {};
-  return objects
-    .filter((object) => object.kind === 'PodDisruptionBudget')
-    .flatMap((budget): BudgetPlan[] => {
-      const selected = components.filter((component) => selects(budget.spec?.selector, podLabels(component)));
-      if (selected.length === 0) {
-        report(
-          budget,
-          'spec.selector',
-          budget.spec?.selector,
-          'a selector that matches pods, because the budget protects nothing otherwise',
-          'servesDuringMaintenance',
-        );
-        return [];
-      }
-      const names = selected.map((component) => component.name);
-      const planned = plan.budgets.find(
-        ({ components: theirs }) => [...theirs].sort().join() === [...names].sort().join(),
+  return ofKind('PodDisruptionBudget', objects).flatMap((budget): BudgetPlan[] => {
+    const selected = components.filter((component) => selects(budget.spec?.selector, podLabels(component)));
+    if (selected.length === 0) {
+      report(
+        budget,
+        'spec.selector',
+        budget.spec?.selector,
+        'a selector that matches pods, because the budget protects nothing otherwise',
+        'servesDuringMaintenance',
       );
-      const pods = selected.reduce((sum, component) => sum + component.replicas, 0);
-      return [
-        { ...planned, components: planned?.components ?? names, maxUnavailable: allowed(budget.spec ?? {}, pods) },
-      ];
-    });
+      return [];
+    }
+    const names = selected.map((component) => component.name);
+    const planned = plan.budgets.find(
+      ({ components: theirs }) => [...theirs].sort().join() === [...names].sort().join(),
+    );
+    const pods = selected.reduce((sum, component) => sum + component.replicas, 0);
+    return [{ ...planned, components: planned?.components ?? names, maxUnavailable: allowed(budget.spec ?? {}, pods) }];
+  });
 }
 
 /** Returns the number of evictions that a budget allows while all pods are healthy. Kubernetes rounds percentages up. */
-function allowed({ maxUnavailable, minAvailable }: any, pods: number): number {
+function allowed({ maxUnavailable, minAvailable }: k8s.PodDisruptionBudgetSpec, pods: number): number {
   const count = (value: number | string) =>
     typeof value === 'string' && value.endsWith('%')
       ? Math.ceil((Number(value.slice(0, -1)) * pods) / 100)
@@ -456,12 +480,12 @@ function allowed({ maxUnavailable, minAvailable }: any, pods: number): number {
 // ---- selectors
 
 /** Whether a label selector matches these labels. A missing selector matches nothing, and an empty one matches everything. */
-export function selects(selector: any, podLabels: Record<string, string>): boolean {
+export function selects(selector: Fields | undefined, podLabels: Record<string, string>): boolean {
   if (!selector) return false;
   const matches = Object.entries(selector.matchLabels ?? {}).every(([key, value]) => podLabels[key] === value);
   return (
     matches &&
-    (selector.matchExpressions ?? []).every(({ key, operator, values = [] }: any) => {
+    (selector.matchExpressions ?? []).every(({ key, operator, values = [] }: Fields) => {
       switch (operator) {
         case 'In':
           return key in podLabels && values.includes(podLabels[key]);
@@ -479,5 +503,6 @@ export function selects(selector: any, podLabels: Record<string, string>): boole
 }
 
 function text(value: unknown): string {
-  return value === undefined ? 'nothing' : typeof value === 'string' ? value : sortedJson(value);
+  if (value === undefined) return 'nothing';
+  return typeof value === 'string' ? value : sortedJson(value);
 }

@@ -1,6 +1,13 @@
-import { declaredReplicas, firstOrdinal, listedAsDraining, quoted, variablesOf } from './admission-policy';
-import { Manifest } from './manifest';
+import {
+  declaredReplicas,
+  firstOrdinal,
+  listedAsDraining,
+  quoted,
+  variablesOf,
+  PolicyOrBinding,
+} from './admission-policy';
 import { updatePolicy } from './update-policy';
+import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, MemberRecordPlan, WorkloadPlan } from '../../core/plan';
 
 /*
@@ -20,8 +27,8 @@ const VARIABLES: Record<string, string> = {
   declared: 'variables.owners.filter(o, o in variables.draining && !(o in variables.drainingBefore))',
 };
 
-function validations({ configMapName, steps }: MemberRecordPlan): object[] {
-  return ['removed', 'declared'].map((members) => ({
+function validations({ configMapName, steps }: MemberRecordPlan): k8s.Validation[] {
+  return ['removed', 'declared'].map((members): k8s.Validation => ({
     expression: `size(variables.${members}) == 0`,
     messageExpression:
       `'the ConfigMap ${configMapName} lists these members as owners of data: ' + variables.${members}.map(o, string(o)).join(', ')` +
@@ -30,7 +37,7 @@ function validations({ configMapName, steps }: MemberRecordPlan): object[] {
 }
 
 /** Renders the policy and its binding for a component whose members keep a record. */
-export function recordGuard(plan: WorkloadPlan, component: ComponentPlan): Manifest[] {
+export function recordGuard(plan: WorkloadPlan, component: ComponentPlan): PolicyOrBinding[] {
   const { memberRecord } = component;
   if (!memberRecord) return [];
   // the guard of scale-ins refuses all removals through /scale

@@ -1,11 +1,14 @@
-import { Manifest, metadata } from './manifest';
+import { metadata } from './manifest';
 import { clusterRoleName, foundingMarker, labels, partName, serviceAccountName, zoneReaderName } from './names';
 import { emptyReports } from './prepare-container';
+import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, PermissionPlan, WorkloadPlan } from '../../core/plan';
 
 export const RBAC = 'rbac.authorization.k8s.io';
 
-export function policyRule(permission: PermissionPlan): any {
+type RbacObject = k8s.Role | k8s.RoleBinding | k8s.ClusterRole | k8s.ClusterRoleBinding;
+
+export function policyRule(permission: PermissionPlan): k8s.PolicyRule {
   const { apiGroup, resource, verbs, resourceNames } = permission;
   return {
     apiGroups: [apiGroup],
@@ -16,7 +19,7 @@ export function policyRule(permission: PermissionPlan): any {
 }
 
 /** Renders a Role and its RoleBinding. `rules` may be a Lazy. */
-export function role(plan: WorkloadPlan, part: string, name: string, rules: any): Manifest[] {
+export function role(plan: WorkloadPlan, part: string, name: string, rules: k8s.PolicyRule[]): RbacObject[] {
   return [
     {
       apiVersion: `${RBAC}/v1`,
@@ -35,7 +38,7 @@ export function role(plan: WorkloadPlan, part: string, name: string, rules: any)
 }
 
 /** Renders a component's permissions: in its own namespace, in others, and cluster-wide. */
-export function componentRoles(plan: WorkloadPlan, component: ComponentPlan): Manifest[] {
+export function componentRoles(plan: WorkloadPlan, component: ComponentPlan): RbacObject[] {
   const permissions = component.permissions ?? [];
   const wide = permissions.filter(({ clusterWide }) => clusterWide);
   const narrow = permissions.filter(({ clusterWide }) => !clusterWide);
@@ -54,7 +57,12 @@ export function componentRoles(plan: WorkloadPlan, component: ComponentPlan): Ma
 }
 
 /** Renders a Role in another namespace. */
-function roleElsewhere(plan: WorkloadPlan, component: ComponentPlan, namespace: string, rules: any[]): Manifest[] {
+function roleElsewhere(
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  namespace: string,
+  rules: k8s.PolicyRule[],
+): RbacObject[] {
   return role(plan, component.name, clusterRoleName(plan, component), rules).map((manifest) => ({
     ...manifest,
     metadata: { ...manifest.metadata, namespace },
@@ -62,7 +70,7 @@ function roleElsewhere(plan: WorkloadPlan, component: ComponentPlan, namespace: 
 }
 
 /** The permissions to create and read the ConfigMaps that decide the bootstrap. `create` can't be restricted to a name. */
-export function foundingRole(plan: WorkloadPlan, component: ComponentPlan): Manifest[] {
+export function foundingRole(plan: WorkloadPlan, component: ComponentPlan): RbacObject[] {
   return role(plan, component.name, `${partName(plan, component.name)}-founding`, [
     policyRule({ apiGroup: '', resource: 'configmaps', verbs: ['create'] }),
     policyRule({
@@ -75,7 +83,7 @@ export function foundingRole(plan: WorkloadPlan, component: ComponentPlan): Mani
 }
 
 /** The permission to read the zone of a node, for all components that need it. Nodes are cluster-scoped, so this is a ClusterRole. */
-export function zoneReader(plan: WorkloadPlan, [first, ...others]: ComponentPlan[]): Manifest[] {
+export function zoneReader(plan: WorkloadPlan, [first, ...others]: ComponentPlan[]): RbacObject[] {
   return clusterRole(
     plan,
     first,
@@ -90,10 +98,10 @@ function clusterRole(
   plan: WorkloadPlan,
   component: ComponentPlan,
   name: string,
-  rules: any[],
+  rules: k8s.PolicyRule[],
   others: ComponentPlan[] = [],
-): Manifest[] {
-  const clusterWide = { name, labels: labels(plan, component.name) };
+): RbacObject[] {
+  const clusterWide: k8s.ObjectMeta = { name, labels: labels(plan, component.name) };
   return [
     {
       apiVersion: `${RBAC}/v1`,

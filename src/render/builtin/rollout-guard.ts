@@ -5,9 +5,10 @@ import {
   firstOrdinal,
   inNamespaceOf,
   variablesOf,
+  PolicyOrBinding,
 } from './admission-policy';
-import { Manifest } from './manifest';
 import { partName, rolloutGuardName, selector, workloadLabels } from './names';
+import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, WorkloadPlan } from '../../core/plan';
 
 /*
@@ -32,7 +33,7 @@ const VARIABLES: Record<string, string> = {
   ready: 'has(params.status.readyReplicas) ? params.status.readyReplicas : 0',
 };
 
-const VALIDATIONS = [
+const VALIDATIONS: k8s.Validation[] = [
   {
     expression: '!variables.podReady || variables.ordinal >= variables.end || variables.ready >= variables.pods',
     messageExpression:
@@ -42,7 +43,7 @@ const VALIDATIONS = [
 ];
 
 /** Renders one policy and a binding for each StatefulSet, if components have guardedRollout. */
-export function rolloutGuard(path: string, plan: WorkloadPlan): Manifest[] {
+export function rolloutGuard(path: string, plan: WorkloadPlan): PolicyOrBinding[] {
   const guarded = plan.components.filter((component) => component.guardedRollout);
   if (guarded.length === 0) return [];
   checkPolicyVersion(path, plan, guarded, {
@@ -81,7 +82,11 @@ export function rolloutGuard(path: string, plan: WorkloadPlan): Manifest[] {
   ];
 }
 
-function binding(plan: WorkloadPlan, component: ComponentPlan, policyName: string): Manifest {
+function binding(
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  policyName: string,
+): k8s.ValidatingAdmissionPolicyBinding {
   return {
     apiVersion: ADMISSION_API,
     kind: 'ValidatingAdmissionPolicyBinding',

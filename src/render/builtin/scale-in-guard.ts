@@ -5,12 +5,13 @@ import {
   listedAsDraining,
   quoted,
   variablesOf,
+  PolicyOrBinding,
 } from './admission-policy';
-import { Manifest } from './manifest';
 import { scaleInGuardName } from './names';
 import { recordGuard } from './record-guard';
 import { DRAINING_ANNOTATION } from './remembered';
 import { updatePolicy } from './update-policy';
+import type * as k8s from '../../core/manifests/k8s';
 import { WorkloadPlan } from '../../core/plan';
 
 /*
@@ -36,7 +37,7 @@ const VARIABLES: Record<string, string> = {
 const STEPS =
   'declare them as draining, apply, wait until nothing is left on them, and lower replicas in a later change';
 
-const validations = (steps = STEPS) => [
+const validations = (steps = STEPS): k8s.Validation[] => [
   {
     expression: 'variables.first == variables.firstBefore',
     message: "spec.ordinals can't be changed: members would go that nobody emptied",
@@ -54,7 +55,7 @@ const validations = (steps = STEPS) => [
 ];
 
 /** Renders the policy and its binding for all components with drainsFirst. */
-export function scaleInGuard(path: string, plan: WorkloadPlan): Manifest[] {
+export function scaleInGuard(path: string, plan: WorkloadPlan): PolicyOrBinding[] {
   const guarded = plan.components.filter((component) => component.drainsFirst);
   if (guarded.length === 0) return [];
   checkPolicyVersion(path, plan, guarded, {
@@ -63,7 +64,10 @@ export function scaleInGuard(path: string, plan: WorkloadPlan): Manifest[] {
     instead: 'run cdk8s-data check',
   });
   const steps = guarded.find(({ memberRecord }) => memberRecord)?.memberRecord?.steps;
-  const checks = { validations: validations(steps), variables: variablesOf(VARIABLES) };
+  const checks: k8s.ValidatingAdmissionPolicySpec = {
+    validations: validations(steps),
+    variables: variablesOf(VARIABLES),
+  };
   return [
     ...updatePolicy(plan, { name: scaleInGuardName(plan), components: guarded, checksScale: true, checks }),
     ...guarded.flatMap((component) => recordGuard(plan, component)),

@@ -1,5 +1,6 @@
 import { Manifest } from './manifest';
 import { policyRule, RBAC } from './role';
+import type * as k8s from '../../core/manifests/k8s';
 
 const EXTERNAL_SECRETS = 'external-secrets.io/v1';
 
@@ -26,10 +27,10 @@ export interface SecretCopy {
  * Renders the objects with which the External Secrets Operator copies a Secret: the permission in the source namespace, and the request in the target
  * namespace. https://external-secrets.io/latest/provider/kubernetes
  */
-export function secretCopy(copy: SecretCopy): { source: Manifest[]; target: Manifest[] } {
+export function secretCopy(copy: SecretCopy): { source: (k8s.Role | k8s.RoleBinding)[]; target: Manifest[] } {
   const { name, targetName = name, roleName, from, to, secretName, trustSecretName, refreshMinutes } = copy;
   const labels = { 'app.kubernetes.io/managed-by': 'cdk8s-data' };
-  const [atSource, atTarget] = [
+  const [atSource, atTarget]: k8s.ObjectMeta[] = [
     { name: roleName, namespace: from, labels },
     { name, namespace: to, labels },
   ];
@@ -56,7 +57,7 @@ export function secretCopy(copy: SecretCopy): { source: Manifest[]; target: Mani
         kind: 'ServiceAccount',
         metadata: atTarget,
         automountServiceAccountToken: false,
-      },
+      } satisfies k8s.ServiceAccount,
       {
         apiVersion: EXTERNAL_SECRETS,
         kind: 'SecretStore',

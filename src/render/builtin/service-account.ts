@@ -1,9 +1,10 @@
-import { lastingMetadata, Manifest } from './manifest';
+import { lastingMetadata } from './manifest';
 import { serviceAccountName } from './names';
+import type * as k8s from '../../core/manifests/k8s';
 import { IdentityPlan, WorkloadPlan } from '../../core/plan';
 
 /** Renders a separate ServiceAccount for each component and task, which all runs of a work share. Pods only get a token if they need the API server. */
-export function serviceAccount(plan: WorkloadPlan, part: string, identity?: IdentityPlan): Manifest {
+export function serviceAccount(plan: WorkloadPlan, part: string, identity?: IdentityPlan): k8s.ServiceAccount {
   return {
     apiVersion: 'v1',
     kind: 'ServiceAccount',

@@ -1,7 +1,8 @@
 import { sortedJson } from './content-hash';
-import { Manifest, serviceMetadata } from './manifest';
+import { serviceMetadata } from './manifest';
 import { endpointName, partName, selector } from './names';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import {
   Audience,
   ComponentLife,
@@ -15,7 +16,7 @@ import {
 
 const POD_NAME_LABEL = 'statefulset.kubernetes.io/pod-name';
 
-export function servicePort(port: PortPlan): any {
+export function servicePort(port: PortPlan): k8s.ServicePort {
   return { appProtocol: port.appProtocol, name: port.name, port: port.number, protocol: 'TCP', targetPort: port.name };
 }
 
@@ -24,7 +25,7 @@ export function needsHeadlessService(component: ComponentPlan): boolean {
 }
 
 /** Renders the headless Service that gives each pod a DNS name. */
-export function headlessService(plan: WorkloadPlan, component: ComponentPlan): Manifest {
+export function headlessService(plan: WorkloadPlan, component: ComponentPlan): k8s.Service {
   return {
     apiVersion: 'v1',
     kind: 'Service',
@@ -40,9 +41,9 @@ export function headlessService(plan: WorkloadPlan, component: ComponentPlan): M
 }
 
 /** Renders a Service for each member. Its ports are open before the member is ready, because members must find each other first. */
-export function memberServices(plan: WorkloadPlan, component: ComponentPlan): Manifest[] {
+export function memberServices(plan: WorkloadPlan, component: ComponentPlan): k8s.Service[] {
   return Array.from({ length: component.replicas }, (_, ordinal) => `${partName(plan, component.name)}-${ordinal}`).map(
-    (pod) => ({
+    (pod): k8s.Service => ({
       apiVersion: 'v1',
       kind: 'Service',
       metadata: serviceMetadata(plan, pod, component.name),
@@ -137,7 +138,7 @@ export function endpointSelector(
 }
 
 /** Renders one Service for all endpoints with the same suffix. */
-function clientService(path: string, plan: WorkloadPlan, endpoints: EndpointPlan[]): Manifest {
+function clientService(path: string, plan: WorkloadPlan, endpoints: EndpointPlan[]): k8s.Service {
   const name = endpointName(plan, endpoints[0]);
   const ports: PortPlan[] = [];
   const selectors = new Set<string>();
@@ -170,7 +171,7 @@ function clientService(path: string, plan: WorkloadPlan, endpoints: EndpointPlan
 }
 
 /** Renders the Services for clients inside the Kubernetes cluster. */
-export function clientServices(path: string, plan: WorkloadPlan): Manifest[] {
+export function clientServices(path: string, plan: WorkloadPlan): k8s.Service[] {
   const bySuffix = new Map<string | undefined, EndpointPlan[]>();
   for (const endpoint of plan.endpoints.filter(({ exposure }) => exposure === undefined)) {
     bySuffix.set(endpoint.suffix, [...(bySuffix.get(endpoint.suffix) ?? []), endpoint]);

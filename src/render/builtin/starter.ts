@@ -17,6 +17,7 @@ import { plainScriptText } from './script-text';
 import { serviceAccount } from './service-account';
 import { onSite } from './site-pod';
 import { temporaryMount, temporaryVolume } from './volumes';
+import type * as k8s from '../../core/manifests/k8s';
 import { AfterPlan, ComponentPlan, PodPlan, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { forHelpers, withoutShadowed } from '../../core/platform/defaults';
@@ -37,7 +38,7 @@ export function starterName(plan: Pick<WorkloadPlan, 'name'>): string {
   return partName(plan, PART);
 }
 
-function rules({ apiVersion, resource, name, starter: before }: AfterPlan, own: string): unknown[] {
+function rules({ apiVersion, resource, name, starter: before }: AfterPlan, own: string): k8s.PolicyRule[] {
   return [
     { apiGroup: apiVersion.split('/')[0], resource, verbs: ['get'], resourceNames: [name] },
     ...(before === undefined ? [] : [{ apiGroup: 'batch', resource: 'jobs', verbs: ['get'], resourceNames: [before] }]),
@@ -50,7 +51,7 @@ function rules({ apiVersion, resource, name, starter: before }: AfterPlan, own: 
  * Renders a Job that waits for earlier work. Its template is in a suspended CronJob, so the API server, policies and patches see it when the
  * manifests are applied.
  */
-export function waitingJob(path: string, plan: WorkloadPlan, component: ComponentPlan, job: Manifest): Manifest[] {
+export function waitingJob(path: string, plan: WorkloadPlan, component: ComponentPlan, job: k8s.Job): Manifest[] {
   const template = scheduledJob({ ...job, spec: { ...job.spec, suspend: true } }, NEVER);
   return [template, ...starter(path, plan, component, component.finish!.after!, job.metadata!.labels!)];
 }
@@ -140,6 +141,6 @@ function starter(
           }),
         },
       },
-    },
+    } satisfies k8s.Job,
   ];
 }

@@ -1,14 +1,18 @@
 import { acceptedRisks } from './accepted-risks';
-import { Manifest, metadata } from './manifest';
+import { metadata } from './manifest';
 import { partName, selector } from './names';
 import { podTemplate } from './pod';
 import { remembered } from './remembered';
 import { claimTemplate, durableVolumes } from './volumes';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, UpdateOrder, WorkloadPlan } from '../../core/plan';
 
 /** The retention policy of claims applies to the whole StatefulSet. */
-function retention(path: string, component: ComponentPlan): any {
+function retention(
+  path: string,
+  component: ComponentPlan,
+): k8s.StatefulSetPersistentVolumeClaimRetentionPolicy | undefined {
   const volumes = durableVolumes(component);
   if (volumes.length === 0) return undefined;
   const retain = volumes[0].retain ?? true;
@@ -30,13 +34,13 @@ function retention(path: string, component: ComponentPlan): any {
  * With a partition, pods that are created during a rolling update get the new template. Otherwise they get the old one, whose files may be deleted, or which
  * may be the reason why the pod is down (newVersionedStatefulSetPod in pkg/controller/statefulset/stateful_set_utils.go of Kubernetes).
  */
-function updateStrategy(plan: WorkloadPlan, component: ComponentPlan): any {
+function updateStrategy(plan: WorkloadPlan, component: ComponentPlan): k8s.StatefulSetUpdateStrategy {
   const newTemplate = plan.commonFiles !== undefined || component.guardedRollout;
   return { type: 'RollingUpdate', rollingUpdate: newTemplate ? { partition: 0 } : undefined };
 }
 
 /** Renders a component with stable names and separate volumes for its pods. */
-export function statefulSet(path: string, plan: WorkloadPlan, component: ComponentPlan): Manifest {
+export function statefulSet(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.StatefulSet {
   if (component.update.order !== UpdateOrder.SERIAL) {
     refuse({
       path,

@@ -1,4 +1,5 @@
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { SweepPlan, WorkloadPlan } from '../../core/plan';
 
 /** Since this version, a Job can count failures for each index (KEP-3850, beta and enabled by default in 1.29). */
@@ -36,18 +37,15 @@ export function sweepVariables(
 }
 
 /** The fields of a Job that define how failures count. */
-interface Failures {
-  readonly backoffLimit: number;
-  readonly podFailurePolicy: { readonly rules: { readonly action: string }[] };
-}
+export type FailureFields = Pick<k8s.JobSpec, 'backoffLimit' | 'podFailurePolicy'>;
 
 /** Renders the fields of a Job with an index for each trial. The limit and the fatal exit codes of `failures` apply to each trial. */
 export function sweepFields(
   path: string,
   { site }: WorkloadPlan,
   sweep: SweepPlan,
-  { backoffLimit, podFailurePolicy }: Failures,
-): object {
+  { backoffLimit, podFailurePolicy }: FailureFields,
+): Partial<k8s.JobSpec> {
   if (site.kubernetesMinor < MINOR_WITH_LIMIT_PER_INDEX) {
     refuse({
       path,
@@ -70,8 +68,8 @@ export function sweepFields(
     backoffLimitPerIndex: backoffLimit,
     completions: sweep.trials.length,
     maxFailedIndexes: sweep.maxFailed,
-    podFailurePolicy: {
-      rules: podFailurePolicy.rules.map((rule) =>
+    podFailurePolicy: podFailurePolicy && {
+      rules: podFailurePolicy.rules.map((rule): k8s.PodFailurePolicyRule =>
         rule.action === 'FailJob' ? { ...rule, action: 'FailIndex' } : rule,
       ),
     },

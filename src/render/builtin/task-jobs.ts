@@ -1,4 +1,4 @@
-import { JsonPatch, Lazy } from 'cdk8s';
+import { JsonPatch } from 'cdk8s';
 import { leavingMark } from './change-marks';
 import { contentHash } from './content-hash';
 import { cronJob } from './cron-job';
@@ -13,6 +13,8 @@ import { sharedTask } from './shared-job';
 import { exclusiveTasks, identityOf, isPermitted, taskData, taskJobSpec } from './task';
 import { whileSame } from './while-same';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
+import { lazy } from '../../core/manifests/write/lazy';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 
@@ -81,11 +83,11 @@ export class TaskJobs {
     const hashed = () => nameOf([produce(), job?.appliedPatches ?? []]);
     const { commonFiles } = this.plan;
     const scripts = () => (commonFiles === undefined ? hashed() : partName(this.plan, commonFiles));
-    const jobSpec = Lazy.any({ produce: () => taskJobSpec(this.path, this.plan, content(), scripts()) });
+    const jobSpec = lazy(() => taskJobSpec(this.path, this.plan, content(), scripts()));
 
     if (identityOf(this.plan, first) === name) this.rendered.add(serviceAccount(this.plan, name, first.identity));
     if (isPermitted(first)) {
-      const rules = Lazy.any({ produce: () => content().permissions!.map(policyRule) });
+      const rules = lazy(() => content().permissions!.map(policyRule));
       for (const manifest of role(this.plan, name, plain, rules)) this.rendered.add(manifest);
     }
     if (first.closed) this.rendered.add(closedPolicy(this.plan, name));
@@ -98,8 +100,8 @@ export class TaskJobs {
           kind: 'ConfigMap',
           metadata: metadata(this.plan, plain, name),
           immutable: true,
-          data: Lazy.any({ produce: () => taskData(this.path, content()) }),
-        },
+          data: lazy(() => taskData(this.path, content())),
+        } satisfies k8s.ConfigMap,
         hashed,
       );
     }
@@ -112,7 +114,13 @@ export class TaskJobs {
     }
     if (scheduled) {
       job = this.rendered.add(
-        cronJob(this.plan, name, Lazy.any({ produce: () => content().schedule }), jobSpec, first),
+        cronJob(
+          this.plan,
+          name,
+          lazy(() => content().schedule!),
+          jobSpec,
+          first,
+        ),
       );
     } else {
       job = this.rendered.add(
@@ -121,7 +129,7 @@ export class TaskJobs {
           kind: 'Job',
           metadata: metadata(this.plan, plain, name, leavingMark(first)),
           spec: jobSpec,
-        },
+        } satisfies k8s.Job,
         hashed,
       );
     }
@@ -148,8 +156,8 @@ export class TaskJobs {
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: metadata(this.plan, name, task),
-      data: Lazy.any({ produce: () => ({ name: job.name }) }),
-    });
+      data: lazy(() => ({ name: job.name })),
+    } satisfies k8s.ConfigMap);
   }
 
   private checkTaskIsNew(name: string): void {

@@ -23,6 +23,7 @@ import {
   volumeMount,
 } from './volumes';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { TaskPlan, WorkloadPlan } from '../../core/plan';
 import { orNone } from '../../core/plan/absent';
 import { withoutShadowed } from '../../core/platform/defaults';
@@ -54,7 +55,7 @@ export function identityOf(plan: WorkloadPlan, task: TaskPlan): string {
 }
 
 /** Renders the spec of a task's Job. `scripts`: the name of the ConfigMap with its scripts. */
-export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, scripts: string): any {
+export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, scripts: string): k8s.JobSpec {
   const part = `task ${task.name}`;
   if (task.command.length === 0) {
     refuse({ path, what: `command of ${part}`, got: 'none', expected: 'a command', change: 'set command' });
@@ -73,7 +74,7 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
       change: `remove ${taken.name} from pods.secretVariables`,
     });
   }
-  const env = [
+  const env: k8s.EnvVar[] = [
     ...mergedEnvironment(path, part, environment, pod?.environment),
     ...secretVariables.map(secretVariable),
     ...addedSecretVariables(pod),
@@ -90,7 +91,7 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
   const memory = bytes(task.memoryBytes);
   const disk = scratch?.bytes === undefined || scratch.durable ? {} : { 'ephemeral-storage': bytes(scratch.bytes) };
   const named = account(plan.site, { ...task, resources: task });
-  const volumes = [
+  const volumes: k8s.Volume[] = [
     memoryVolume('run'),
     temporaryVolume(task.temporaryBytes),
     ...(scratch ? [scratchVolume(plan.site, scratch)] : []),
@@ -104,7 +105,7 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
     ...named.volumes,
     ...addedVolumes(pod),
   ];
-  const mounts = [
+  const mounts: k8s.VolumeMount[] = [
     { name: 'run', mountPath: '/run/task' },
     temporaryMount(),
     ...(scratch ? [volumeMount(scratch)] : []),

@@ -1,8 +1,8 @@
 import { sortedJson } from './content-hash';
-import { Manifest } from './manifest';
 import { MANAGED_BY_LABEL, MANAGER, NAME_LABEL, selector } from './names';
 import { needsHeadlessService } from './service';
 import { warn } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { WorkloadPlan } from '../../core/plan';
 
 type Selector = Record<string, string>;
@@ -11,11 +11,11 @@ type Selector = Record<string, string>;
  * Returns the Services for clients with selectors that differ from each other and from those of the headless Services, if the platform demands that.
  * They only use labels that the pods have anyway, so they select the same pods, and no pod restarts.
  */
-export function withUniqueSelectors(path: string, plan: WorkloadPlan, services: Manifest[]): Manifest[] {
+export function withUniqueSelectors(path: string, plan: WorkloadPlan, services: k8s.Service[]): k8s.Service[] {
   if (!plan.site.admission?.uniqueSelectors) return services;
   const taken = plan.components.filter(needsHeadlessService).map(({ name }) => sortedJson(selector(plan, name)));
-  return services.map((service) => {
-    const free = equivalents(service.spec.selector).find((one) => !taken.includes(sortedJson(one)));
+  return services.map((service): k8s.Service => {
+    const free = equivalents(service.spec.selector!).find((one) => !taken.includes(sortedJson(one)));
     if (free === undefined) {
       const problem = 'too many Services select the same pods, and the platform rejects equal selectors';
       warn({

@@ -1,6 +1,8 @@
 import { sortedJson } from './content-hash';
 import { jobOf } from './cron-job';
+import { Manifest } from './manifest';
 import { COMPONENT_LABEL } from './names';
+import type * as k8s from '../../core/manifests/k8s';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { ConflictPlan } from '../../core/plan';
 
@@ -19,9 +21,9 @@ export function unreadPatches(objects: PlannedObject[], scheduled: string[] = []
     .flatMap((object) => {
       const read = scheduled.includes(object.metadata.getLabel(COMPONENT_LABEL) ?? '')
         ? jobOf
-        : (same: unknown) => same;
+        : (same: Manifest) => same;
       const rendered = read({ ...object.rendered(), kind: object.kind });
-      const ours = (rendered.spec?.template?.spec?.initContainers ?? []).map(({ name }: any) => name);
+      const ours = (rendered.spec?.template?.spec?.initContainers ?? []).map(({ name }: k8s.Container) => name);
       const before = parts(rendered.kind, rendered, ours);
       const after = parts(rendered.kind, read(object.toJson()), ours);
       return Object.keys({ ...before, ...after })
@@ -44,7 +46,7 @@ function text(value: unknown): string {
   return value === undefined ? '' : sortedJson(value);
 }
 
-function parts(kind: string, object: any, ours: string[]): Parts {
+function parts(kind: string, object: Manifest, ours: string[]): Parts {
   switch (kind) {
     case 'ConfigMap':
       return named('file', Object.entries(object.data ?? {}));
@@ -69,8 +71,8 @@ function parts(kind: string, object: any, ours: string[]): Parts {
 }
 
 /** The fields by which pods find each other, and those that define when the work is done. */
-function jobParts(spec: any, ours: string[]): Parts {
-  const pod = spec.template?.spec ?? {};
+function jobParts(spec: Partial<k8s.JobSpec>, ours: string[]): Parts {
+  const pod: Partial<k8s.PodSpec> = spec.template?.spec ?? {};
   return {
     ...podParts(pod, ours),
     'completionMode': spec.completionMode,
@@ -80,13 +82,13 @@ function jobParts(spec: any, ours: string[]): Parts {
 }
 
 /** The fields of the library's own containers. Containers that a patch adds are the user's. */
-function podParts(pod: any, ours: string[]): Parts {
-  const main = pod.containers?.[0] ?? {};
-  const before = (name: string) => pod.initContainers?.find((container: any) => container.name === name);
+function podParts(pod: Partial<k8s.PodSpec>, ours: string[]): Parts {
+  const main: Partial<k8s.Container> = pod.containers?.[0] ?? {};
+  const before = (name: string) => pod.initContainers?.find((container) => container.name === name);
   return {
     ...named(
       'env',
-      (main.env ?? []).map((e: any) => [e.name, e]),
+      (main.env ?? []).map((e) => [e.name, e]),
     ),
     ...named(
       'init container',

@@ -1,6 +1,6 @@
-import { ADMISSION_API, inNamespaceOf } from './admission-policy';
-import { Manifest } from './manifest';
+import { ADMISSION_API, inNamespaceOf, PolicyOrBinding } from './admission-policy';
 import { partName, workloadLabels } from './names';
+import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, WorkloadPlan } from '../../core/plan';
 
 /** A policy that refuses some updates of the StatefulSets of components. */
@@ -10,17 +10,17 @@ export interface UpdatePolicy {
   /** Whether it also checks updates through `/scale`. */
   readonly checksScale?: boolean;
   /** The fields of its spec that decide: `validations`, `variables` and `paramKind`. */
-  readonly checks: object;
+  readonly checks: k8s.ValidatingAdmissionPolicySpec;
   /** The objects that it reads as `params`. */
-  readonly paramRef?: object;
+  readonly paramRef?: k8s.ParamRef;
 }
 
 /** Renders the policy and its binding. */
 export function updatePolicy(
   plan: WorkloadPlan,
   { name, components, checksScale, checks, paramRef }: UpdatePolicy,
-): Manifest[] {
-  const metadata = () => ({ name, labels: workloadLabels(plan) });
+): PolicyOrBinding[] {
+  const metadata = (): k8s.ObjectMeta => ({ name, labels: workloadLabels(plan) });
   return [
     {
       apiVersion: ADMISSION_API,

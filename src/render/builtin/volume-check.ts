@@ -4,6 +4,7 @@ import { smallResources } from './prepare-container';
 import { plainScriptText } from './script-text';
 import { sharedVolumes } from './volumes';
 import { Problem } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import { ClaimAccess, ComponentPlan, SitePlan, WorkloadPlan } from '../../core/plan';
 
 /*
@@ -14,7 +15,10 @@ import { ClaimAccess, ComponentPlan, SitePlan, WorkloadPlan } from '../../core/p
 const NAME = 'check-volumes';
 
 /** Renders the init container that checks the shared volumes to which the pods write, if the platform asks for it. */
-export function volumeCheck(site: SitePlan, { shared = [], image, resources, withoutShell }: ComponentPlan): object[] {
+export function volumeCheck(
+  site: SitePlan,
+  { shared = [], image, resources, withoutShell }: ComponentPlan,
+): k8s.Container[] {
   const written = shared.filter(({ readOnly }) => !readOnly);
   if (!site.checkSharedVolumes || withoutShell || written.length === 0) return [];
   return [

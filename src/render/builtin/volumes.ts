@@ -1,5 +1,6 @@
 import { bytes } from './quantity';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
 import {
   ComponentPlan,
   ConfigMountPlan,
@@ -15,21 +16,21 @@ import {
 const MINOR_WITH_REPEATED_CLAIMS = 35;
 
 /** An in-memory folder for small files that must not outlive the pod. */
-export function memoryVolume(name: string): any {
+export function memoryVolume(name: string): k8s.Volume {
   return { name, emptyDir: { medium: 'Memory', sizeLimit: bytes(16 * 1024 * 1024) } };
 }
 
 /** The folder /tmp, because the root file system is read-only. `limit`: the size in bytes above which the kubelet evicts the pod. */
-export function temporaryVolume(limit?: number): any {
+export function temporaryVolume(limit?: number): k8s.Volume {
   return { name: 'tmp', emptyDir: limit === undefined ? {} : { sizeLimit: bytes(limit) } };
 }
 
-export function temporaryMount(): any {
+export function temporaryMount(): k8s.VolumeMount {
   return { name: 'tmp', mountPath: '/tmp' };
 }
 
 /** A Secret with files that only the pod's group can read. The kubelet gives the files to root and that group. */
-export function secretVolume(secret: SecretMountPlan): any {
+export function secretVolume(secret: SecretMountPlan): k8s.Volume {
   const items = secret.key === undefined ? undefined : [{ key: secret.key, path: secret.key }];
   return {
     name: secret.name,
@@ -37,16 +38,16 @@ export function secretVolume(secret: SecretMountPlan): any {
   };
 }
 
-export function secretMount(secret: SecretMountPlan): any {
+export function secretMount(secret: SecretMountPlan): k8s.VolumeMount {
   return { name: secret.name, mountPath: secret.path, readOnly: true };
 }
 
 /** A ConfigMap that is not created with the component. */
-export function configMapVolume(config: ConfigMountPlan): any {
+export function configMapVolume(config: ConfigMountPlan): k8s.Volume {
   return { name: config.name, configMap: { name: config.configMapName, optional: config.optional || undefined } };
 }
 
-export function configMapMount(config: ConfigMountPlan): any {
+export function configMapMount(config: ConfigMountPlan): k8s.VolumeMount {
   return { name: config.name, mountPath: config.path, readOnly: true };
 }
 
@@ -57,13 +58,13 @@ export function configMapMount(config: ConfigMountPlan): any {
 export function sharedVolumes(
   { kubernetesMinor }: SitePlan,
   shared: SharedVolumePlan[],
-): { volumes: object[]; mounts: object[] } {
+): { volumes: k8s.Volume[]; mounts: k8s.VolumeMount[] } {
   const mayRepeat = kubernetesMinor >= MINOR_WITH_REPEATED_CLAIMS;
   const volumeOf = (mount: SharedVolumePlan) =>
     mayRepeat ? mount : shared.find(({ claim }) => claim === mount.claim)!;
   return {
     volumes: [...new Set(shared.map(volumeOf))].map((volume) => sharedVolume(volume, shared)),
-    mounts: shared.map((mount) => ({
+    mounts: shared.map((mount): k8s.VolumeMount => ({
       name: volumeOf(mount).name,
       mountPath: mount.path,
       readOnly: mount.readOnly || undefined,
@@ -75,17 +76,17 @@ export function sharedVolumes(
  * A shared claim. Volumes that a pod only reads are also read-only in the volume source and not just in the mount. Otherwise the kubelet would change the group
  * of the files, and a disk for many readers would be attached for writing.
  */
-function sharedVolume({ name, claim }: SharedVolumePlan, all: SharedVolumePlan[]): object {
+function sharedVolume({ name, claim }: SharedVolumePlan, all: SharedVolumePlan[]): k8s.Volume {
   const reads = all.every((other) => other.claim !== claim || other.readOnly);
   return { name, persistentVolumeClaim: { claimName: claim, readOnly: reads || undefined } };
 }
 
 /** With the type `Directory`, the pod waits for the folder, and the kubelet creates no empty one. */
-export function nodeFolderVolume({ name, source }: NodeFolderPlan): object {
+export function nodeFolderVolume({ name, source }: NodeFolderPlan): k8s.Volume {
   return { name, hostPath: { path: source, type: 'Directory' } };
 }
 
-export function nodeFolderMount({ name, path }: NodeFolderPlan): object {
+export function nodeFolderMount({ name, path }: NodeFolderPlan): k8s.VolumeMount {
   return { name, mountPath: path, readOnly: true };
 }
 
@@ -104,7 +105,7 @@ export function checkShared(path: string, plan: WorkloadPlan, component: Compone
 }
 
 /** An emptyDir, which is deleted with the pod. */
-export function ephemeralVolume(volume: VolumePlan): any {
+export function ephemeralVolume(volume: VolumePlan): k8s.Volume {
   return {
     name: volume.name,
     emptyDir: {
@@ -115,9 +116,9 @@ export function ephemeralVolume(volume: VolumePlan): any {
 }
 
 /** The volume of a task. Kubernetes creates the claim of a persistent one with the pod, and deletes it with the pod. */
-export function scratchVolume({ storageClass }: SitePlan, volume: VolumePlan): any {
+export function scratchVolume({ storageClass }: SitePlan, volume: VolumePlan): k8s.Volume {
   if (!volume.durable) return ephemeralVolume(volume);
-  const spec = {
+  const spec: k8s.PersistentVolumeClaimSpec = {
     accessModes: ['ReadWriteOnce'],
     resources: { requests: { storage: bytes(volume.bytes!) } },
     storageClassName: volume.storageClass ?? storageClass,
@@ -126,12 +127,17 @@ export function scratchVolume({ storageClass }: SitePlan, volume: VolumePlan): a
   return { name: volume.name, ephemeral: { volumeClaimTemplate: { spec } } };
 }
 
-export function volumeMount(volume: VolumePlan): any {
+export function volumeMount(volume: VolumePlan): k8s.VolumeMount {
   return { name: volume.name, mountPath: volume.path };
 }
 
 /** The claim template, from which each member gets a claim. */
-export function claimTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan, volume: VolumePlan): any {
+export function claimTemplate(
+  path: string,
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  volume: VolumePlan,
+): k8s.PersistentVolumeClaim {
   if (volume.bytes === undefined) {
     refuse({
       path,
@@ -163,7 +169,13 @@ export function ephemeralVolumes(component: ComponentPlan): VolumePlan[] {
 }
 
 /** The API server rejects volumes with the same name and mounts with the same path. */
-export function checkMounts(path: string, part: string, claims: string[], volumes: any[], mounts: any[]): void {
+export function checkMounts(
+  path: string,
+  part: string,
+  claims: string[],
+  volumes: k8s.Volume[],
+  mounts: k8s.VolumeMount[],
+): void {
   const names = [...claims, ...volumes.map((volume) => volume.name)];
   const twice = names.find((name, at) => names.indexOf(name) !== at);
   if (twice !== undefined) {

@@ -1,14 +1,18 @@
 import { createHash } from 'crypto';
+import type * as k8s from '../../core/manifests/k8s';
 import { WorkloadPlan } from '../../core/plan';
 
 /** The pod templates of Kafka's operators have no nodeSelector, so it is rendered as a node affinity and merged into the existing term. */
-export function withNodeSelector(ours: any, nodeSelector: Record<string, string> | undefined): any {
+export function withNodeSelector(
+  ours: k8s.Affinity | undefined,
+  nodeSelector: Record<string, string> | undefined,
+): k8s.Affinity | undefined {
   if (!nodeSelector) return ours;
   const wanted = Object.entries(nodeSelector)
     .sort()
-    .map(([key, value]) => ({ key, operator: 'In', values: [value] }));
+    .map(([key, value]): k8s.NodeSelectorRequirement => ({ key, operator: 'In', values: [value] }));
   const before =
-    ours?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions ?? [];
+    ours?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms[0].matchExpressions ?? [];
   const nodeSelectorTerms = [{ matchExpressions: [...before, ...wanted] }];
   return { ...ours, nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } };
 }

@@ -2,7 +2,8 @@ import { ApiObject, Chart } from 'cdk8s';
 import { INetworkPolicyPeer, Namespaces, Pods } from 'cdk8s-plus-27';
 import { GrantedFolder, GrantedValue, Grantee, GranteeContainer } from './grantee';
 import { changePodTemplates, PodTemplate, podTemplatesIn } from './pod-templates';
-import { Fields, mapOf, mapsOf } from '../../core/manifests/value';
+import type * as k8s from '../../core/manifests/k8s';
+import { mapOf, itemsOf } from '../../core/manifests/value';
 import { chartNamespace } from '../../core/props/construct';
 import { literal } from '../../render/builtin/command';
 import { contentHash } from '../../render/builtin/content-hash';
@@ -47,15 +48,15 @@ export class ManifestGrantee implements Grantee {
     return this.granted.flat();
   }
 
-  private addGrants(pod: Fields, containers: ManifestContainer[]): void {
+  private addGrants(pod: k8s.PodTemplateSpec, containers: ManifestContainer[]): void {
     pod.metadata = { ...pod.metadata, labels: { ...pod.metadata?.labels, ...this.podLabels } };
-    for (const written of [...mapsOf(pod.spec.initContainers), ...mapsOf(pod.spec.containers)]) {
+    for (const written of [...itemsOf(pod.spec.initContainers), ...itemsOf(pod.spec.containers)]) {
       containers.find(({ name }) => name === written.name)?.addGrants(written);
     }
     const folders = new Map(
       containers.flatMap((container) => container.folders).map((folder) => [folder.volumeName, folder]),
     );
-    if (folders.size > 0) pod.spec.volumes = [...mapsOf(pod.spec.volumes), ...[...folders.values()].map(volume)];
+    if (folders.size > 0) pod.spec.volumes = [...itemsOf(pod.spec.volumes), ...[...folders.values()].map(volume)];
   }
 }
 
@@ -63,15 +64,15 @@ export class ManifestGrantee implements Grantee {
 function selectedLabels(templates: PodTemplate[]): Record<string, string> | undefined {
   const [{ selector }] = templates;
   const labels = mapOf(selector?.matchLabels);
-  return templates.length === 1 && Object.keys(labels).length > 0 && mapsOf(selector?.matchExpressions).length === 0
+  return templates.length === 1 && Object.keys(labels).length > 0 && itemsOf(selector?.matchExpressions).length === 0
     ? labels
     : undefined;
 }
 
-function containersOf(spec: Fields): ManifestContainer[] {
+function containersOf(spec: k8s.PodSpec): ManifestContainer[] {
   return [
-    ...mapsOf(spec.containers).map((container) => new ManifestContainer(container, true)),
-    ...mapsOf(spec.initContainers).map(
+    ...itemsOf(spec.containers).map((container) => new ManifestContainer(container, true)),
+    ...itemsOf(spec.initContainers).map(
       (container) => new ManifestContainer(container, container.restartPolicy === 'Always'),
     ),
   ];
@@ -84,11 +85,11 @@ class ManifestContainer implements GranteeContainer {
   private readonly variables = new Map<string, GrantedValue>();
 
   constructor(
-    container: Fields,
+    container: k8s.Container,
     public readonly longRunning: boolean,
   ) {
     this.name = container.name;
-    this.declared = mapsOf(container.env).map(({ name }) => name);
+    this.declared = itemsOf(container.env).map(({ name }) => name);
   }
 
   public hasVariable(name: string): boolean {
@@ -104,27 +105,27 @@ class ManifestContainer implements GranteeContainer {
   }
 
   /** The granted variables come first, because Kubernetes expands `$(PGHOST)` only in later ones. */
-  public addGrants(container: Fields): void {
+  public addGrants(container: k8s.Container): void {
     if (this.variables.size > 0) {
-      const own = mapsOf(container.env).filter(({ name }) => !this.variables.has(name));
+      const own = itemsOf(container.env).filter(({ name }) => !this.variables.has(name));
       container.env = [...[...this.variables].map(([name, value]) => variable(name, value)), ...own];
     }
     if (this.folders.length > 0) {
-      const mounts = this.folders.map(({ volumeName, path }) => ({
+      const mounts = this.folders.map(({ volumeName, path }): k8s.VolumeMount => ({
         mountPath: path,
         name: volumeName,
         readOnly: true,
       }));
-      container.volumeMounts = [...mapsOf(container.volumeMounts), ...mounts];
+      container.volumeMounts = [...itemsOf(container.volumeMounts), ...mounts];
     }
   }
 }
 
-function variable(name: string, value: GrantedValue): Fields {
+function variable(name: string, value: GrantedValue): k8s.EnvVar {
   return typeof value === 'string' ? { name, value: literal(value) } : secretVariable({ name, ...value });
 }
 
-function volume({ volumeName: name, source }: GrantedFolder): Fields {
+function volume({ volumeName: name, source }: GrantedFolder): k8s.Volume {
   if ('configMapName' in source) return { configMap: { name: source.configMapName }, name };
   const { secretName, key } = source;
   return { name, secret: key === undefined ? { secretName } : { items: [{ key, path: key }], secretName } };

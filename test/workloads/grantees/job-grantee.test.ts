@@ -63,7 +63,7 @@ function podsOfWork(chart: Chart): any[] {
   const launched = pods
     .flatMap(({ spec }) => spec.containers[0].env ?? [])
     .filter(({ value }) => /^kind: Pod$/m.test(value ?? ''));
-  return [...pods, ...launched.map(({ value }) => parse(value))].filter(({ metadata }) => {
+  return [...pods, ...launched.map(({ value }) => parse(value!))].filter(({ metadata }) => {
     const { 'app.kubernetes.io/instance': instance = '', 'app.kubernetes.io/component': component } =
       metadata?.labels ?? {};
     return instance.startsWith('work') && component !== 'wait';

@@ -1,7 +1,8 @@
-import { Lazy } from 'cdk8s';
-import { EgressRule, toApiServer, toDns, toStores } from './rules';
+import { toApiServer, toDns, toStores } from './rules';
+import type * as k8s from '../../../core/manifests/k8s';
+import { lazy } from '../../../core/manifests/write/lazy';
 import { ComponentPlan, ObjectStoreRequest, TaskPlan, WorkloadPlan } from '../../../core/plan';
-import { Manifest, metadata } from '../manifest';
+import { metadata } from '../manifest';
 import { INSTANCE_LABEL, NAME_LABEL, partName, selector } from '../names';
 import { hasPermissions } from '../pod';
 import { asksApi } from '../prepare-container';
@@ -52,11 +53,11 @@ export function backupStores({ backup, restore, pair }: WorkloadPlan): ObjectSto
 }
 
 /** Renders the policy of some pods, if the platform asks for egress rules. `pods` is called again at synthesis, so that it includes later declarations. */
-export function egressPolicy(plan: WorkloadPlan, pods: () => Connecting): Manifest[] {
+export function egressPolicy(plan: WorkloadPlan, pods: () => Connecting): k8s.NetworkPolicy[] {
   const { egress } = plan.site;
   if (!egress) return [];
   const { name, labels } = pods();
-  const rules = ({ peers, usesApiServer, stores }: Connecting): EgressRule[] => [
+  const rules = ({ peers, usesApiServer, stores }: Connecting): k8s.NetworkPolicyEgressRule[] => [
     toDns(egress),
     ...(peers.length > 0 ? [{ to: peers.map((matchLabels) => ({ podSelector: { matchLabels } })) }] : []),
     ...(usesApiServer ? [toApiServer(egress)] : []),
@@ -68,7 +69,7 @@ export function egressPolicy(plan: WorkloadPlan, pods: () => Connecting): Manife
       kind: 'NetworkPolicy',
       metadata: metadata(plan, `${partName(plan, name)}-egress`, name),
       spec: {
-        egress: Lazy.any({ produce: () => rules(pods()) }),
+        egress: lazy(() => rules(pods())),
         podSelector: { matchLabels: labels },
         policyTypes: ['Egress'],
       },

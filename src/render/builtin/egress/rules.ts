@@ -1,4 +1,5 @@
 import { isIP } from 'net';
+import type * as k8s from '../../../core/manifests/k8s';
 import { EgressPlan, ObjectStoreKind, ObjectStoreRequest } from '../../../core/plan';
 import { sortedJson } from '../content-hash';
 import { namespacePeer } from '../network-policy';
@@ -7,12 +8,6 @@ import { namespacePeer } from '../network-policy';
  * The rules of egress policies, by destination. Most network plugins see a connection after its Service has been replaced by a pod or an endpoint, so the
  * rules name the ports of these.
  */
-
-/** A rule of a NetworkPolicy. Without `to` it allows all addresses, and without `ports` all ports. */
-export interface EgressRule {
-  readonly to?: object[];
-  readonly ports?: object[];
-}
 
 /** OpenShift's DNS pods listen on the second port. */
 const DNS_PORTS = [53, 5353];
@@ -28,31 +23,39 @@ const POD_IDENTITY_AGENT = ['169.254.170.23/32', 'fd00:ec2::23/128'];
 /** GKE's metadata server without Dataplane V2: https://cloud.google.com/kubernetes-engine/docs/concepts/workload-identity */
 const GKE_METADATA = { range: '169.254.169.252/32', port: 988 };
 
-export function tcp(ports: number[]): object[] {
+export function tcp(ports: number[]): k8s.NetworkPolicyPort[] {
   return ports.map((port) => ({ port, protocol: 'TCP' }));
 }
 
-function blocks(ranges: string[]): object[] {
+function blocks(ranges: string[]): k8s.NetworkPolicyPeer[] {
   return ranges.map((cidr) => ({ ipBlock: { cidr } }));
 }
 
-function toAddresses(ranges: string[] | undefined, ports: number[] | undefined): EgressRule {
+/** Without `ranges` the rule allows all addresses, and without `ports` all ports. */
+function toAddresses(ranges: string[] | undefined, ports: number[] | undefined): k8s.NetworkPolicyEgressRule {
   return { to: ranges && blocks(ranges), ports: ports && tcp(ports) };
 }
 
-export function toDns({ dnsAddresses }: EgressPlan): EgressRule {
+export function toDns({ dnsAddresses }: EgressPlan): k8s.NetworkPolicyEgressRule {
   return {
     to: dnsAddresses && [...DNS_NAMESPACES.map(namespacePeer), ...blocks(dnsAddresses)],
-    ports: DNS_PORTS.flatMap((port) => ['UDP', 'TCP'].map((protocol) => ({ port, protocol }))),
+    ports: DNS_PORTS.flatMap((port) => (['UDP', 'TCP'] as const).map((protocol) => ({ port, protocol }))),
   };
 }
 
-export function toApiServer({ apiServerAddresses, apiServerPorts = API_SERVER_PORTS }: EgressPlan): EgressRule {
+export function toApiServer({
+  apiServerAddresses,
+  apiServerPorts = API_SERVER_PORTS,
+}: EgressPlan): k8s.NetworkPolicyEgressRule {
   return toAddresses(apiServerAddresses, apiServerPorts);
 }
 
 /** Returns the rules for the stores and their cloud identities, each once. `namespaceName`: that of the pods. */
-export function toStores(egress: EgressPlan, namespaceName: string, stores: ObjectStoreRequest[]): EgressRule[] {
+export function toStores(
+  egress: EgressPlan,
+  namespaceName: string,
+  stores: ObjectStoreRequest[],
+): k8s.NetworkPolicyEgressRule[] {
   const rules = stores.flatMap((store) => [toEndpoint(egress, namespaceName, store), ...toIdentity(store)]);
   return [...new Map(rules.map((rule) => [sortedJson(rule), rule])).values()];
 }
@@ -62,7 +65,7 @@ function toEndpoint(
   { storeAddresses }: EgressPlan,
   ownNamespace: string,
   { endpoint }: ObjectStoreRequest,
-): EgressRule {
+): k8s.NetworkPolicyEgressRule {
   if (endpoint === undefined) return toAddresses(storeAddresses, [HTTPS]);
   const [, scheme, host, port] = /^(https?):\/\/([A-Za-z0-9.-]+)(?::(\d+))?$/.exec(endpoint) ?? [];
   // The endpoint contains a token, whose value is only known at deployment.
@@ -74,7 +77,7 @@ function toEndpoint(
 }
 
 /** A declared role of AWS or identity of Azure needs no service on the node, because the pods exchange the token of their ServiceAccount. */
-function toIdentity({ kind, keys, identity }: ObjectStoreRequest): EgressRule[] {
+function toIdentity({ kind, keys, identity }: ObjectStoreRequest): k8s.NetworkPolicyEgressRule[] {
   if (keys) return [];
   switch (kind) {
     case ObjectStoreKind.S3:

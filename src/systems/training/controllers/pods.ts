@@ -1,5 +1,6 @@
 import { Training } from './asked';
 import { refuse } from '../../../core/guarantees/message';
+import type * as k8s from '../../../core/manifests/k8s';
 import { ComponentPlan, RolePlan, WorkloadPlan } from '../../../core/plan';
 import { admittedVolumeBytes } from '../../../core/platform/limits';
 import { sharedClaims } from '../../../render/builtin/claim';
@@ -58,7 +59,7 @@ export function rankTemplate(
   training: Training,
   role: RolePlan,
   wanted: Wanted,
-): any {
+): k8s.PodTemplateSpec {
   const { container, port, indexField, addresses } = wanted;
   const waits = addresses !== undefined && waitsForPods(training.component);
   const start = waits
@@ -75,12 +76,12 @@ export function rankTemplate(
   });
   const [first, ...sidecars] = template.spec.containers;
   const meeting = training.ranks.port;
-  const main = {
+  const main: k8s.Container = {
     ...first,
     name: container,
     command: waits ? supervisedCommand(training.component)?.map(literal) : first.command,
-    ports: first.ports?.map((one: any) => (one.name === meeting && port !== undefined ? { ...one, name: port } : one)),
-    env: first.env?.map((one: any) =>
+    ports: first.ports?.map((one) => (one.name === meeting && port !== undefined ? { ...one, name: port } : one)),
+    env: first.env?.map((one) =>
       indexField !== undefined && one.name === 'JOB_COMPLETION_INDEX'
         ? { name: one.name, valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: indexField } } }
         : one,

@@ -1,8 +1,9 @@
 import { ApiObject } from 'cdk8s';
 import { checkVariableName, setNamedVariable } from './client-variables';
 import { CaBundleOptions } from './grant-options';
+import type * as k8s from '../../../core/manifests/k8s';
 import { once } from '../../../core/manifests/once';
-import { Fields, mapsOf } from '../../../core/manifests/value';
+import { itemsOf } from '../../../core/manifests/value';
 import { CaBundlePlan, SitePlan } from '../../../core/plan';
 import { Platform } from '../../../core/platform/platform';
 import { checkedImage } from '../../../core/props/image';
@@ -76,22 +77,24 @@ function addWhenWritten(object: ApiObject, bundle: Bundle): void {
   });
   changePodTemplates(object, ({ spec }) => {
     const names = [...bundle.containers].map(({ name }) => name);
-    const readers = [...mapsOf(spec.initContainers), ...mapsOf(spec.containers)].filter(({ name }) =>
+    const readers = [...itemsOf(spec.initContainers), ...itemsOf(spec.containers)].filter(({ name }) =>
       names.includes(name),
     );
     if (readers.length === 0) return;
     addBundleToPod(spec, readers, planOf(bundle), security);
     limitJoiningContainer(site, spec);
-    const missing = pullSecrets.filter((name) => !mapsOf(spec.imagePullSecrets).some((secret) => secret.name === name));
+    const missing = pullSecrets.filter(
+      (name) => !itemsOf(spec.imagePullSecrets).some((secret) => secret.name === name),
+    );
     if (missing.length > 0) {
-      spec.imagePullSecrets = [...mapsOf(spec.imagePullSecrets), ...missing.map((name) => ({ name }))];
+      spec.imagePullSecrets = [...itemsOf(spec.imagePullSecrets), ...missing.map((name) => ({ name }))];
     }
   });
 }
 
 /** In a pod without a limit of ephemeral storage, that of the init container would become the limit of the whole pod. */
-function limitJoiningContainer(site: SitePlan, { initContainers: [joining], containers }: Fields): void {
-  joining.resources = mapsOf(containers).some(hasDiskLimit)
+function limitJoiningContainer(site: SitePlan, { initContainers: [joining] = [], containers }: k8s.PodSpec): void {
+  joining.resources = itemsOf(containers).some(hasDiskLimit)
     ? limited(site, joining.resources)
     : withCpuLimit(site, joining.resources);
 }

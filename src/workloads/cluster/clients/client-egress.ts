@@ -1,6 +1,7 @@
 import { Chart } from 'cdk8s';
 import { INetworkPolicyPeer, IPodSelector } from 'cdk8s-plus-27';
 import { ClusterName } from './secret-copies';
+import type * as k8s from '../../../core/manifests/k8s';
 import { PlainObject } from '../../../core/manifests/write/plain-object';
 import { SitePlan } from '../../../core/plan';
 import { Platform } from '../../../core/platform/platform';
@@ -42,7 +43,10 @@ export class ClientEgress {
     const id = `NetworkPolicy-${policyName}-in-${namespaceName}`;
     if (this.policies.has(id)) return;
     this.policies.add(id);
-    const members = { ...(!isBeside && namespacePeer(cluster.namespaceName)), podSelector: selectorOf(cluster) };
+    const members: k8s.NetworkPolicyPeer = {
+      ...(!isBeside && namespacePeer(cluster.namespaceName)),
+      podSelector: selectorOf(cluster),
+    };
     new PlainObject(Chart.of(peer), id, {
       apiVersion: 'networking.k8s.io/v1',
       kind: 'NetworkPolicy',
@@ -52,12 +56,12 @@ export class ClientEgress {
         podSelector,
         policyTypes: ['Egress'],
       },
-    });
+    } satisfies k8s.NetworkPolicy);
   }
 }
 
 /** The NetworkPolicy of cdk8s-plus can't express a rule for all addresses. It reads the selectors of all versions with this internal method too. */
-function selectorOf(pods: IPodSelector): object {
+function selectorOf(pods: IPodSelector): k8s.LabelSelector {
   const { matchLabels, matchExpressions } = (pods.toPodSelectorConfig().labelSelector as any)._toKube();
   return { ...(matchLabels && { matchLabels }), ...(matchExpressions?.length > 0 && { matchExpressions }) };
 }

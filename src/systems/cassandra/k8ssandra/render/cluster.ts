@@ -5,6 +5,7 @@ import { racks, sharesNodes } from './racks';
 import { needsReaper, REAPER, reaper } from './reaper';
 import { cassandraYaml, jvmOptions } from './settings';
 import { storeAnnotation } from './store-access';
+import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
@@ -51,7 +52,7 @@ export function cluster(path: string, plan: WorkloadPlan): Manifest {
           volumes: [
             { name: 'tls', secret: { defaultMode: 0o440, secretName: serverSecret(plan) } },
             ...addedVolumes(node.pod),
-          ],
+          ] satisfies k8s.Volume[],
         },
         // Without it, anyone who reaches the management API can create a superuser.
         managementApiAuth: {
@@ -76,7 +77,7 @@ export function cluster(path: string, plan: WorkloadPlan): Manifest {
             accessModes: ['ReadWriteOnce'],
             resources: { requests: { storage: bytes(volume.bytes!) } },
             storageClassName: volume.storageClass ?? plan.site.storageClass,
-          },
+          } satisfies k8s.PersistentVolumeClaimSpec,
         },
         tolerations,
       },
@@ -87,9 +88,16 @@ export function cluster(path: string, plan: WorkloadPlan): Manifest {
 }
 
 /** The operator completes containers with these names. Their security contexts make the pods meet the restricted Pod Security Standard. */
-function containers({ site }: WorkloadPlan, { pod }: ComponentPlan): object {
-  const own = (name: string, more: object = {}) => ({ name, ...more, securityContext: containerSecurity() });
-  const sized = (cpu: string, memory: string) => ({
+function containers(
+  { site }: WorkloadPlan,
+  { pod }: ComponentPlan,
+): Pick<k8s.PodSpec, 'containers' | 'initContainers'> {
+  const own = (name: string, more: Partial<k8s.Container> = {}): k8s.Container => ({
+    name,
+    ...more,
+    securityContext: containerSecurity(),
+  });
+  const sized = (cpu: string, memory: string): Partial<k8s.Container> => ({
     resources: limited(site, { limits: { memory }, requests: { cpu, memory } }),
   });
   // Resources replace the operator's defaults for these two containers as a whole.
@@ -110,7 +118,7 @@ function containers({ site }: WorkloadPlan, { pod }: ComponentPlan): object {
   };
 }
 
-function podMetadata(path: string, plan: WorkloadPlan): object | undefined {
+function podMetadata(path: string, plan: WorkloadPlan): k8s.ObjectMeta | undefined {
   const [{ name, pod }] = plan.components;
   // The operator leaves the backup's name in the pods until the datacenter changes. With this annotation, removing `restore` is such a change.
   const restored = plan.restore && { 'cdk8s-data/restored-from': plan.restore.source };
@@ -126,7 +134,7 @@ function podMetadata(path: string, plan: WorkloadPlan): object | undefined {
 }
 
 /** Renders the ServiceAccounts of the members and of Reaper. The operator has no field for pull Secrets, so the pods get them from there. */
-export function serviceAccounts(plan: WorkloadPlan): Manifest[] {
+export function serviceAccounts(plan: WorkloadPlan): k8s.ServiceAccount[] {
   const [{ name, pod }] = plan.components;
   return [
     serviceAccount(plan, name, storeOf(plan)?.identity),

@@ -1,5 +1,6 @@
 import { managementSecret, serverSecret } from './certificates';
 import { KEYS, storeSecrets } from './store-access';
+import type * as k8s from '../../../../core/manifests/k8s';
 import { ObjectStoreKind, ObjectStoreRequest, WorkloadPlan } from '../../../../core/plan';
 import { MIB } from '../../../../core/props/bytes';
 import { mostStarts } from '../../../../core/props/schedule';
@@ -43,10 +44,10 @@ export function medusa(plan: WorkloadPlan): object | undefined {
     containerResources: resources(),
     initContainerResources: resources(),
     // With the default of one second, a busy Medusa would make its member unready, and be restarted during a backup.
-    livenessProbe: { failureThreshold: 30, timeoutSeconds: 10 },
+    livenessProbe: { failureThreshold: 30, timeoutSeconds: 10 } satisfies k8s.Probe,
     // The operator's own schedule for purges names the datacenter by `datacenterName`, and then finds none.
     purgeBackups: false,
-    readinessProbe: { timeoutSeconds: 10 },
+    readinessProbe: { timeoutSeconds: 10 } satisfies k8s.Probe,
     securityContext: containerSecurity(),
     serviceProperties: {
       encryption: { clientSecretName: managementSecret(plan), serverSecretName: managementSecret(plan) },

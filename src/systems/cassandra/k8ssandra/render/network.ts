@@ -1,9 +1,10 @@
 import { storeOf } from './medusa';
 import { memberLabels, PORTS } from './names';
 import { needsReaper, REAPER, REAPER_PORTS, reaperLabels } from './reaper';
+import type * as k8s from '../../../../core/manifests/k8s';
 import { WorkloadPlan } from '../../../../core/plan';
 import { backupStores, Connecting } from '../../../../render/builtin/egress/policy';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { metadata } from '../../../../render/builtin/manifest';
 import { partName, selector } from '../../../../render/builtin/names';
 import { namespacePeer } from '../../../../render/builtin/network-policy';
 import { clientServices } from '../../../../render/builtin/service';
@@ -16,30 +17,34 @@ const OPERATORS: Record<string, string>[] = [
 ];
 
 const pods = (matchLabels: Record<string, string>) => ({ podSelector: { matchLabels: { ...matchLabels } } });
-const rule = (from: object[], ...ports: number[]) => ({
+const rule = (from: k8s.NetworkPolicyPeer[], ...ports: number[]): k8s.NetworkPolicyIngressRule => ({
   from,
   ports: ports.map((port) => ({ port, protocol: 'TCP' })),
 });
 
 /** Renders the Service for clients, with the same name and port as on built-in objects. */
-export function clientService(path: string, plan: WorkloadPlan): Manifest {
+export function clientService(path: string, plan: WorkloadPlan): k8s.Service {
   const [service] = clientServices(path, plan);
   return {
     ...service,
     spec: {
       ...service.spec,
-      ports: [{ ...service.spec.ports[0], targetPort: 'native' }],
+      ports: [{ ...service.spec.ports![0], targetPort: 'native' }],
       selector: memberLabels(plan),
     },
   };
 }
 
 /** Admits the members, the operators, Reaper, the setup Job and Prometheus. Grants add policies for clients. */
-export function networkPolicies(plan: WorkloadPlan, operatorNamespace: string): Manifest[] {
+export function networkPolicies(plan: WorkloadPlan, operatorNamespace: string): k8s.NetworkPolicy[] {
   const operators = () => OPERATORS.map((labels) => ({ ...namespacePeer(operatorNamespace), ...pods(labels) }));
   const collectors = (port: number) =>
     plan.monitoring ? [rule([namespacePeer(plan.monitoring.collectorNamespace)], port)] : [];
-  const policy = (name: string, labels: Record<string, string>, ingress: object[]): Manifest => ({
+  const policy = (
+    name: string,
+    labels: Record<string, string>,
+    ingress: k8s.NetworkPolicyIngressRule[],
+  ): k8s.NetworkPolicy => ({
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',
     metadata: metadata(plan, name),

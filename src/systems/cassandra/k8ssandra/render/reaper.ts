@@ -1,4 +1,5 @@
 import { managementSecret } from './certificates';
+import type * as k8s from '../../../../core/manifests/k8s';
 import { WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { forHelpers } from '../../../../core/platform/defaults';
@@ -48,7 +49,7 @@ export function reaper(path: string, plan: WorkloadPlan): object | undefined {
   if (!needsReaper(plan)) return undefined;
   const [{ pod, volumes = [] }] = plan.components;
   const { nodeSelector = {}, tolerations } = specAdditions(pod);
-  const matchExpressions = Object.entries(nodeSelector).map(([key, value]) => ({
+  const matchExpressions = Object.entries(nodeSelector).map(([key, value]): k8s.NodeSelectorRequirement => ({
     key,
     operator: 'In',
     values: [value],
@@ -57,9 +58,11 @@ export function reaper(path: string, plan: WorkloadPlan): object | undefined {
   return {
     ServiceAccountName: serviceAccountName(plan, REAPER),
     additionalEnvVars: orNone(addedVariables(forHelpers(plan.site, pod))),
-    affinity: orNone(matchExpressions) && {
-      nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchExpressions }] } },
-    },
+    affinity:
+      orNone(matchExpressions) &&
+      ({
+        nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchExpressions }] } },
+      } satisfies k8s.Affinity),
     // Full repairs. The default, incremental repairs, marks the data files, which can only be undone while a member is stopped.
     autoScheduling: { enabled: true, repairType: 'ADAPTIVE' },
     deploymentMode: 'SINGLE',
@@ -76,7 +79,7 @@ export function reaper(path: string, plan: WorkloadPlan): object | undefined {
       accessModes: ['ReadWriteOnce'],
       resources: { requests: { storage: '1Gi' } },
       storageClassName: volumes.find(({ durable }) => durable)?.storageClass ?? plan.site.storageClass,
-    },
+    } satisfies k8s.PersistentVolumeClaimSpec,
     storageType: 'local',
     tolerations,
   };

@@ -1,4 +1,5 @@
 import { kept } from './kept';
+import type * as k8s from '../../../../core/manifests/k8s';
 import { ObjectStoreRequest, StoreCaRequest, StoreKeysRequest, WorkloadPlan } from '../../../../core/plan';
 import { Manifest, metadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
@@ -60,5 +61,5 @@ function secret(plan: WorkloadPlan, part: string, file: string, content: string)
     metadata: metadata(plan, partName(plan, part)),
     data,
     type: 'Opaque',
-  });
+  } satisfies k8s.Secret);
 }

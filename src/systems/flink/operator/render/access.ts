@@ -1,6 +1,7 @@
+import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, PermissionPlan, WorkloadPlan } from '../../../../core/plan';
 import { componentConnections, Connecting } from '../../../../render/builtin/egress/policy';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { metadata } from '../../../../render/builtin/manifest';
 import { partName, selector } from '../../../../render/builtin/names';
 import { LEADER } from '../../identity';
 
@@ -23,7 +24,11 @@ export function leaderPermissions(standalone: boolean, permissions: PermissionPl
 }
 
 /** Renders a NetworkPolicy for the operator, which reads the job's status from the JobManager and stops the job there. */
-export function operatorPolicy(plan: WorkloadPlan, leader: ComponentPlan, operatorNamespace?: string): Manifest[] {
+export function operatorPolicy(
+  plan: WorkloadPlan,
+  leader: ComponentPlan,
+  operatorNamespace?: string,
+): k8s.NetworkPolicy[] {
   const rest = leader.ports.find(({ name }) => name === 'rest');
   if (!rest) return [];
   return [

@@ -1,3 +1,4 @@
+import type * as k8s from '../../../../core/manifests/k8s';
 import { Audience, ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { volumeBytesOf } from '../../../../render/builtin/limits';
 import { ownerName } from '../../../../render/builtin/names';
@@ -32,7 +33,7 @@ export function flinkTemplate(
   plan: WorkloadPlan,
   component: ComponentPlan,
   leadsStandalone = false,
-): any {
+): k8s.PodTemplateSpec {
   const {
     settings: _,
     files: __,
@@ -75,7 +76,7 @@ export function flinkTemplate(
 }
 
 /** Returns the resources of a Flink process. The memory is that of the whole process, and not only the heap. */
-export function resource({ site }: WorkloadPlan, component: ComponentPlan): any {
+export function resource({ site }: WorkloadPlan, component: ComponentPlan): object {
   const { cpuMillis, memoryBytes, diskBytes: declared } = component.resources;
   // the operator writes it as request and as limit
   const diskBytes = site.admission?.limits ? site.admission.limits.diskBytes + volumeBytesOf(component) : declared;

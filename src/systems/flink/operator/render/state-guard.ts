@@ -1,8 +1,9 @@
+import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { MIB } from '../../../../core/props/bytes';
 import { literal } from '../../../../render/builtin/command';
 import { limited } from '../../../../render/builtin/limits';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { metadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
 import { resources } from '../../../../render/builtin/pod';
 import { FACTS_FILE, GUARD } from '../../identity';
@@ -15,7 +16,7 @@ import { plainScript } from '../../scripts';
 const SCRIPTS = ['flink-member.sh', 'guard-leader.sh', 'record.sh', 'runs.sh', 'store.sh'];
 const SCRIPTS_PATH = '/etc/flink/guard';
 /** The volume with the job's configuration, which Flink adds to the pod (FlinkConfMountDecorator). */
-const FLINK_CONFIG = { name: 'flink-config-volume', mountPath: '/etc/flink/config', readOnly: true };
+const FLINK_CONFIG: k8s.VolumeMount = { name: 'flink-config-volume', mountPath: '/etc/flink/config', readOnly: true };
 /** For Hadoop's shell, a Java process with a heap of 96 MiB. */
 const MEMORY_BYTES = 512 * MIB;
 
@@ -25,7 +26,7 @@ function stateFolder({ settings = {} }: ComponentPlan): string | undefined {
 }
 
 /** Renders the ConfigMap with the scripts, and with the facts for `check`. */
-export function guardFiles(plan: WorkloadPlan, leader: ComponentPlan, worker: ComponentPlan): Manifest[] {
+export function guardFiles(plan: WorkloadPlan, leader: ComponentPlan, worker: ComponentPlan): k8s.ConfigMap[] {
   if (stateFolder(leader) === undefined) return [];
   const files = [...(worker.files ?? []).filter(({ name }) => name === FACTS_FILE), ...SCRIPTS.map(plainScript)];
   return [
@@ -39,7 +40,11 @@ export function guardFiles(plan: WorkloadPlan, leader: ComponentPlan, worker: Co
 }
 
 /** Adds the init container to the pod template of the JobManager. It has the variables and volumes of the JobManager, and so its access to the store. */
-export function withGuard(plan: WorkloadPlan, leader: ComponentPlan, template: any): any {
+export function withGuard(
+  plan: WorkloadPlan,
+  leader: ComponentPlan,
+  template: k8s.PodTemplateSpec,
+): k8s.PodTemplateSpec {
   const state = stateFolder(leader);
   if (state === undefined) return template;
   const {
@@ -50,7 +55,7 @@ export function withGuard(plan: WorkloadPlan, leader: ComponentPlan, template: a
   const { beginsWith, replacesState } = leader.program!;
   const declared = beginsWith === undefined ? [] : [beginsWith, ...(replacesState ? [leader.run!] : [])];
   const { cpuMillis, cpuLimitMillis = cpuMillis, memoryBytes } = leader.resources;
-  const guard = {
+  const guard: k8s.Container = {
     name: GUARD,
     image: leader.image,
     command: ['bash', `${SCRIPTS_PATH}/guard-leader.sh`, state, plan.name, ...declared].map(literal),
@@ -60,9 +65,13 @@ export function withGuard(plan: WorkloadPlan, leader: ComponentPlan, template: a
       resources({ cpuMillis, cpuLimitMillis, memoryBytes: Math.min(MEMORY_BYTES, memoryBytes) }),
     ),
     securityContext: main.securityContext,
-    volumeMounts: [...main.volumeMounts, FLINK_CONFIG, { name: GUARD, mountPath: SCRIPTS_PATH, readOnly: true }],
+    volumeMounts: [
+      ...(main.volumeMounts ?? []),
+      FLINK_CONFIG,
+      { name: GUARD, mountPath: SCRIPTS_PATH, readOnly: true },
+    ],
   };
-  const scripts = { name: GUARD, configMap: { name: partName(plan, GUARD) } };
+  const scripts: k8s.Volume = { name: GUARD, configMap: { name: partName(plan, GUARD) } };
   return {
     ...template,
     spec: { ...template.spec, initContainers: [...initContainers, guard], volumes: [...volumes, scripts] },

@@ -3,6 +3,7 @@ import { memberResource, Operator } from './member';
 import { monitoringObjects } from './monitoring';
 import { networkPolicy } from './network-policy';
 import { brokersHost, restClass } from './topics';
+import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, PermissionPlan, WorkloadPlan } from '../../../../core/plan';
 import { Manifest, metadata } from '../../../../render/builtin/manifest';
 import { partName, serviceAccountName } from '../../../../render/builtin/names';
@@ -22,7 +23,7 @@ export function confluentCluster(path: string, plan: WorkloadPlan, operator: Ope
   const [controllers, brokers] = [CONTROLLER, BROKER].map((part) => plan.components.find(({ name }) => name === part)!);
   return [
     // unlike those of built-in objects, they don't disable the token, because the operator's init container uses it
-    ...plan.components.map(({ name }) => ({
+    ...plan.components.map(({ name }): k8s.ServiceAccount => ({
       apiVersion: 'v1',
       kind: 'ServiceAccount',
       metadata: metadata(plan, serviceAccountName(plan, name), name),
@@ -79,10 +80,10 @@ function kafka(path: string, plan: WorkloadPlan, brokers: ComponentPlan, operato
 }
 
 /** The Service of built-in objects, without the port for passwords. It uses a port number, because the operator's ports have other names. */
-function clientService(path: string, plan: WorkloadPlan): Manifest {
+function clientService(path: string, plan: WorkloadPlan): k8s.Service {
   const [service] = clientServices(path, {
     ...plan,
     endpoints: plan.endpoints.filter(({ port }) => port === CLIENTS.port),
   });
-  return { ...service, spec: { ...service.spec, ports: [{ ...service.spec.ports[0], targetPort: PORTS.external }] } };
+  return { ...service, spec: { ...service.spec, ports: [{ ...service.spec.ports![0], targetPort: PORTS.external }] } };
 }

@@ -2,6 +2,7 @@ import { memberImages } from './images';
 import { isSecured, PORTS, secretOf } from './listeners';
 import { exporter } from './monitoring';
 import { serverSettings } from './settings';
+import type * as k8s from '../../../../core/manifests/k8s';
 import { Fields } from '../../../../core/manifests/value';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
@@ -93,7 +94,7 @@ function podTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan)
     affinity: withNodeSelector(affinity(plan, component), nodeSelector),
     annotations: podAnnotations(path, name, scrapeAnnotationsOf(plan, PORTS.metrics), pod),
     envVars: orNone([
-      ...Object.entries(pod?.environment ?? {}).map(([key, value]) => ({ name: key, value })),
+      ...Object.entries(pod?.environment ?? {}).map(([key, value]): k8s.EnvVar => ({ name: key, value })),
       ...addedSecretVariables(pod),
     ]),
     labels: podLabels(path, name, selector(plan, name), pod),
@@ -101,7 +102,7 @@ function podTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan)
     priorityClassName,
     resources: limited(plan.site, resources(component.resources)),
     // it is not known whether the image works with a read-only root file system
-    securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
+    securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } } satisfies k8s.SecurityContext,
     serviceAccountName: serviceAccountName(plan, name),
     terminationGracePeriodSeconds: farewell?.graceSeconds,
     tolerations,

@@ -1,7 +1,8 @@
 import { PORTS } from './listeners';
+import type * as k8s from '../../../../core/manifests/k8s';
 import { WorkloadPlan } from '../../../../core/plan';
 import { componentConnections, Connecting } from '../../../../render/builtin/egress/policy';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { metadata } from '../../../../render/builtin/manifest';
 import { selector, selectorOf } from '../../../../render/builtin/names';
 import { namespacePeer } from '../../../../render/builtin/network-policy';
 import { OPERATOR_LABELS } from '../values';
@@ -10,14 +11,17 @@ import { OPERATOR_LABELS } from '../values';
  * Admits the members and the operator to all ports, because Confluent does not document which ones they use. The Job and Prometheus get one port
  * each. Grants add policies for clients. Only this policy keeps clients from the Admin REST API, which accepts their certificates too.
  */
-export function networkPolicy(plan: WorkloadPlan, operatorNamespace: string): Manifest {
+export function networkPolicy(plan: WorkloadPlan, operatorNamespace: string): k8s.NetworkPolicy {
   const members = {
     podSelector: selectorOf(
       plan,
       plan.components.map(({ name }) => name),
     ),
   };
-  const rule = (peer: object, port: number) => ({ from: [peer], ports: [{ port, protocol: 'TCP' }] });
+  const rule = (peer: k8s.NetworkPolicyPeer, port: number): k8s.NetworkPolicyIngressRule => ({
+    from: [peer],
+    ports: [{ port, protocol: 'TCP' }],
+  });
   return {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',

@@ -1,4 +1,5 @@
 import { CLUSTER_LABEL } from './names';
+import type * as k8s from '../../../../core/manifests/k8s';
 import { Credentials, EndpointPlan, EndpointRole, ExposedBy, WorkloadPlan } from '../../../../core/plan';
 import { exposureAnnotations } from '../../../../render/builtin/exposed-service';
 import { fullNames } from '../../../../render/builtin/names';
@@ -23,7 +24,9 @@ export function listeners(path: string, plan: WorkloadPlan): any[] {
       name: port.name,
       // Strimzi's own policy would allow all clients. This limits it to the cluster's pods, and each client gets a separate policy.
       networkPolicyPeers:
-        exposed.length > 0 ? undefined : [{ podSelector: { matchLabels: { [CLUSTER_LABEL]: plan.name } } }],
+        exposed.length > 0
+          ? undefined
+          : [{ podSelector: { matchLabels: { [CLUSTER_LABEL]: plan.name } } } satisfies k8s.NetworkPolicyPeer],
       port: port.number,
       tls: endpoint.encrypted,
       type: listenerType(exposed),

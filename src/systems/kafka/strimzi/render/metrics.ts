@@ -1,4 +1,6 @@
+import type * as k8s from '../../../../core/manifests/k8s';
 import { ScrapeWay, WorkloadPlan } from '../../../../core/plan';
+import { withoutUndefined } from '../../../../core/plan/absent';
 import { alertRules } from '../../../../render/builtin/alert-rules';
 import { dashboardMap } from '../../../../render/builtin/dashboard';
 import { Manifest, metadata } from '../../../../render/builtin/manifest';
@@ -32,8 +34,8 @@ export function metricsObjects(plan: WorkloadPlan, podLabels: Record<string, str
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: metadata(plan, mapName(plan)),
-      data: { [RULES]: monitoring.exporterRules },
-    },
+      data: withoutUndefined({ [RULES]: monitoring.exporterRules }),
+    } satisfies k8s.ConfigMap,
     ...(monitoring.scrape.way === ScrapeWay.POD_MONITOR
       ? [podMonitorOf(plan, monitoring.scrape, PORT.name, { matchLabels: podLabels })]
       : []),

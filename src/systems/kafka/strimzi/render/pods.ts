@@ -1,6 +1,7 @@
 import { scrapeAnnotations } from './metrics';
 import { poolSelector } from './names';
 import { refuse } from '../../../../core/guarantees/message';
+import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, PodPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { addedSecretVariables } from '../../../../render/builtin/environment';
@@ -10,8 +11,21 @@ import { specAdditions } from '../../../../render/builtin/pod-additions';
 import { addedMounts, addedVolumes, MountLimit, withinLimit } from '../../../../render/builtin/pod-mounts';
 import { withNodeSelector } from '../../custom-resources';
 
+/** Strimzi's templates have some of the fields of a pod and of a container. */
+type PodTemplate = { metadata?: k8s.ObjectMeta } & Pick<
+  k8s.PodSpec,
+  | 'affinity'
+  | 'imagePullSecrets'
+  | 'priorityClassName'
+  | 'terminationGracePeriodSeconds'
+  | 'tolerations'
+  | 'topologySpreadConstraints'
+  | 'volumes'
+>;
+type ContainerTemplate = Pick<k8s.Container, 'env' | 'securityContext' | 'volumeMounts'>;
+
 /** The security context for the pod security level `restricted`. Strimzi only sets it if its operator is configured to. */
-const RESTRICTED = {
+const RESTRICTED: k8s.SecurityContext = {
   allowPrivilegeEscalation: false,
   capabilities: { drop: ['ALL'] },
   runAsNonRoot: true,
@@ -26,7 +40,7 @@ export const MOUNT_LIMIT: MountLimit = {
 };
 
 /** Returns the template of a container with the user's variables and files. */
-export function containerTemplate(pod: PodPlan | undefined): object {
+export function containerTemplate(pod: PodPlan | undefined): ContainerTemplate {
   return {
     env: orNone([
       ...Object.entries(pod?.environment ?? {}).map(([name, value]) => ({ name, value })),
@@ -41,7 +55,12 @@ export function containerTemplate(pod: PodPlan | undefined): object {
  * Returns the pod template of a pool. It contains the placement, which Strimzi does not define itself. `scales`: whether the number of nodes may
  * change.
  */
-export function podTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan, scales: boolean): any {
+export function podTemplate(
+  path: string,
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  scales: boolean,
+): { pod: PodTemplate; kafkaContainer: ContainerTemplate; initContainer: ContainerTemplate } {
   const { pod, farewell } = component;
   checkPodAdditions(path, component);
   const labels = poolSelector(plan, component.name);
@@ -49,7 +68,7 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
     pod: {
       ...userAdditions(pod, affinity(plan, component, labels), scrapeAnnotations(plan)),
       terminationGracePeriodSeconds: farewell?.graceSeconds,
-      topologySpreadConstraints: topologySpread(plan, component, labels)?.map((constraint: any) =>
+      topologySpreadConstraints: topologySpread(plan, component, labels)?.map((constraint) =>
         scales ? forAnyNumber(plan, constraint) : constraint,
       ),
     },
@@ -87,13 +106,17 @@ export function checkPodAdditions(path: string, component: ComponentPlan): void 
  * limit changes with the number. Strimzi restarts brokers for a changed template before it drains removed brokers. With the new, lower
  * limit, a restarted broker would find no place in its zone, and the drain would never start.
  */
-function forAnyNumber({ site }: WorkloadPlan, constraint: any): any {
+function forAnyNumber({ site }: WorkloadPlan, constraint: k8s.TopologySpreadConstraint): k8s.TopologySpreadConstraint {
   if (constraint.topologyKey !== site.zoneLabel || site.zones.length === 0) return constraint;
   return { ...constraint, maxSkew: 1, minDomains: constraint.minDomains && site.zones.length };
 }
 
 /** Returns the user's additions in the form of Strimzi's templates, merged with the library's affinity and annotations. */
-export function userAdditions(pod: PodPlan | undefined, ours?: any, annotations: Record<string, string> = {}): any {
+export function userAdditions(
+  pod: PodPlan | undefined,
+  ours?: k8s.Affinity,
+  annotations: Record<string, string> = {},
+): PodTemplate {
   const { nodeSelector, ...additions } = specAdditions(pod);
   const metadata = { annotations: orNone({ ...pod?.annotations, ...annotations }), labels: orNone(pod?.labels) };
   return {

@@ -1,5 +1,6 @@
 import { Construct } from 'constructs';
 import { BACKUP_PLUGIN } from './release';
+import type * as k8s from '../../../../core/manifests/k8s';
 import { withoutUndefined } from '../../../../core/plan/absent';
 import { notInChart } from '../../../../operators/install/helm';
 import { Installation } from '../../../../operators/install/installation';
@@ -10,7 +11,7 @@ import { chartVersionOf, podsValues } from '../values';
  * The operator promotes no standby of a cluster with backups while the plugin does not answer (Reconcile in internal/controller/cluster_controller.go).
  * So the plugin's only pod is replaced 5 s after its node is marked as lost, instead of Kubernetes' default of 300 s.
  */
-const TOLERATIONS = ['not-ready', 'unreachable'].map((taint) => ({
+const TOLERATIONS = ['not-ready', 'unreachable'].map((taint): k8s.Toleration => ({
   effect: 'NoExecute',
   key: `node.kubernetes.io/${taint}`,
   operator: 'Exists',

@@ -7,6 +7,7 @@ import { API_VERSION, clusterLabels, POOLER_LABEL } from './names';
 import { hostRules, managedRoles } from './roles';
 import { delayQueries } from './site-delay';
 import { siteAnnotations, withSetupPassword, withSites } from './sites';
+import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, Domain, PrincipalPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { majorOf } from '../../../../core/props/version';
@@ -145,7 +146,7 @@ function placement(plan: WorkloadPlan, server: ComponentPlan): object {
   const { nodeSelector, tolerations } = specAdditions(server.pod);
   const hard = server.placement?.some((one) => one.over === Domain.HOST && one.hard);
   // A Job fills each new volume, and so decides its zone. The limit must count the pods of these Jobs too.
-  const labelSelector = {
+  const labelSelector: k8s.LabelSelector = {
     matchExpressions: [{ key: POOLER_LABEL, operator: 'DoesNotExist' }],
     matchLabels: clusterLabels(plan),
   };
@@ -157,7 +158,7 @@ function placement(plan: WorkloadPlan, server: ComponentPlan): object {
       tolerations,
       topologyKey: plan.site.hostLabel,
     },
-    topologySpreadConstraints: topologySpread(plan, server)?.map((constraint: object) => ({
+    topologySpreadConstraints: topologySpread(plan, server)?.map((constraint): k8s.TopologySpreadConstraint => ({
       ...constraint,
       labelSelector,
     })),

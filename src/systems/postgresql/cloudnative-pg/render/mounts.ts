@@ -1,4 +1,5 @@
 import { posix } from 'path';
+import type * as k8s from '../../../../core/manifests/k8s';
 import { PodPlan } from '../../../../core/plan';
 import { MountLimit, withinLimit } from '../../../../render/builtin/pod-mounts';
 
@@ -13,12 +14,14 @@ export const MOUNT_LIMIT: MountLimit = {
 };
 
 /** Renders the user's files as the field `projectedVolumeTemplate`. */
-export function projectedVolume(pod: PodPlan | undefined): object | undefined {
-  const sources = (withinLimit(pod, MOUNT_LIMIT)?.mounts ?? []).map(({ path, secretName, configMapName, keys }) => {
-    const items = keys?.map((key) => ({ key, path: posix.join(posix.relative(FOLDER, path), key) }));
-    return secretName === undefined
-      ? { configMap: { items, name: configMapName } }
-      : { secret: { items, name: secretName } };
-  });
+export function projectedVolume(pod: PodPlan | undefined): k8s.ProjectedVolumeSource | undefined {
+  const sources = (withinLimit(pod, MOUNT_LIMIT)?.mounts ?? []).map(
+    ({ path, secretName, configMapName, keys }): k8s.VolumeProjection => {
+      const items = keys?.map((key) => ({ key, path: posix.join(posix.relative(FOLDER, path), key) }));
+      return secretName === undefined
+        ? { configMap: { items, name: configMapName } }
+        : { secret: { items, name: secretName } };
+    },
+  );
   return sources.length > 0 ? { sources } : undefined;
 }

@@ -1,9 +1,10 @@
-import { Lazy } from 'cdk8s';
 import { METRICS_PORT } from './monitoring';
 import { clusterLabels } from './names';
+import type * as k8s from '../../../../core/manifests/k8s';
+import { lazy } from '../../../../core/manifests/write/lazy';
 import { PrincipalPlan, WorkloadPlan } from '../../../../core/plan';
 import { backupStores, Connecting } from '../../../../render/builtin/egress/policy';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { metadata } from '../../../../render/builtin/manifest';
 import { selector } from '../../../../render/builtin/names';
 import { namespacePeer } from '../../../../render/builtin/network-policy';
 import { CAPTURES, HEARTBEAT, PORT, SERVER, SETUP } from '../../identity';
@@ -17,9 +18,9 @@ export function networkPolicy(
   plan: WorkloadPlan,
   operatorNamespace: string,
   principals: () => PrincipalPlan[],
-): Manifest {
+): k8s.NetworkPolicy {
   const pods = (matchLabels: Record<string, string>) => ({ podSelector: { matchLabels } });
-  const rule = (from: object[], ...ports: number[]) => ({
+  const rule = (from: k8s.NetworkPolicyPeer[], ...ports: number[]): k8s.NetworkPolicyIngressRule => ({
     from,
     ports: ports.map((port) => ({ port, protocol: 'TCP' })),
   });
@@ -37,13 +38,12 @@ export function networkPolicy(
       ...own,
       ingress: [
         rule([own, { ...namespacePeer(operatorNamespace), ...pods(OPERATOR_LABELS) }], PORT.number, STATUS_PORT),
-        Lazy.any({
-          produce: () =>
-            rule(
-              tasks().map((task) => pods(selector(plan, task))),
-              PORT.number,
-            ),
-        }),
+        lazy(() =>
+          rule(
+            tasks().map((task) => pods(selector(plan, task))),
+            PORT.number,
+          ),
+        ),
         ...(plan.monitoring ? [rule([namespacePeer(plan.monitoring.collectorNamespace)], METRICS_PORT)] : []),
       ],
       policyTypes: ['Ingress'],

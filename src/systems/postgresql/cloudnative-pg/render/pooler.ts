@@ -1,6 +1,7 @@
 import { Lazy } from 'cdk8s';
 import { API_VERSION, POOLER_LABEL } from './names';
 import { poolerHostRules } from './roles';
+import type * as k8s from '../../../../core/manifests/k8s';
 import { PrincipalPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { forHelpers } from '../../../../core/platform/defaults';
@@ -49,7 +50,10 @@ export function poolerObjects(path: string, plan: WorkloadPlan, principals: () =
         // With hard placement, an additional pod might find no node.
         deploymentStrategy:
           pooler.replicas > 1
-            ? { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 }, type: 'RollingUpdate' }
+            ? ({
+                rollingUpdate: { maxSurge: 0, maxUnavailable: 1 },
+                type: 'RollingUpdate',
+              } satisfies k8s.DeploymentStrategy)
             : undefined,
         instances: pooler.replicas,
         pgbouncer: {
@@ -79,10 +83,13 @@ export function poolerObjects(path: string, plan: WorkloadPlan, principals: () =
             topologySpreadConstraints: topologySpread(plan, pooler, matchLabels),
             volumes: orNone(addedVolumes(added)),
           },
-        },
+        } satisfies k8s.PodTemplateSpec,
         type: 'rw',
       },
     },
-    ...budgets.map((budget) => ({ ...budget, spec: { ...budget.spec, selector: { matchLabels } } })),
+    ...budgets.map((budget): k8s.PodDisruptionBudget => ({
+      ...budget,
+      spec: { ...budget.spec, selector: { matchLabels } },
+    })),
   ];
 }

@@ -1,5 +1,6 @@
+import type * as k8s from '../../../../core/manifests/k8s';
 import { AlertPlan, AlertSeverity, WorkloadPlan } from '../../../../core/plan';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { metadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
 
 /* How far a site is behind its primary. https://cloudnative-pg.io/docs/1.30/monitoring#user-defined-metrics */
@@ -34,7 +35,7 @@ export function delayQueries(plan: WorkloadPlan): object | undefined {
 }
 
 /** Renders the ConfigMap with the query. */
-export function delayObjects(plan: WorkloadPlan): Manifest[] {
+export function delayObjects(plan: WorkloadPlan): k8s.ConfigMap[] {
   if (!plan.pair || !plan.monitoring) return [];
   const named = metadata(plan, partName(plan, PART));
   return [

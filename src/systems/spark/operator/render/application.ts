@@ -1,3 +1,4 @@
+import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, FinishPlan, PodFact, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { cpuLimitOf } from '../../../../core/platform/limits';
@@ -105,7 +106,7 @@ function pods(path: string, plan: WorkloadPlan, component: ComponentPlan, settin
  * Returns the pod template. The operator finds Spark's container by its name. Of the library's scripts, the driver only keeps the clean-up: the operator
  * makes the SparkApplication a second owner of the executors, so Kubernetes does not delete them with their driver.
  */
-function template(path: string, plan: WorkloadPlan, component: ComponentPlan): Fields {
+function template(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.PodTemplateSpec {
   const environment = Object.fromEntries(
     Object.entries(component.environment ?? {}).filter(
       ([name]) => name === EARLIER_EXECUTORS || !SCRIPT_VARIABLES.includes(name),

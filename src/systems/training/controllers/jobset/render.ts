@@ -1,3 +1,4 @@
+import type * as k8s from '../../../../core/manifests/k8s';
 import { DoneWhen, RolePlan, WorkloadPlan } from '../../../../core/plan';
 import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
 import { countingOf, failurePolicy } from '../../../../render/builtin/job';
@@ -30,7 +31,7 @@ export function jobSetSpec(
   plan: WorkloadPlan,
   training: Training,
   { container, labels, itself, deadline = training.component.finish?.deadlineSeconds }: JobSetWay = {},
-): any {
+): Record<string, unknown> {
   const {
     component: { finish },
     ranks,
@@ -70,7 +71,7 @@ export function jobSetSpec(
             parallelism: role.replicas,
             template: { ...template, spec: { ...template.spec, restartPolicy: 'Never' } },
           },
-        },
+        } satisfies k8s.JobTemplateSpec,
       };
     }),
     // the other roles never end on their own
@@ -97,7 +98,7 @@ export function jobSet(path: string, plan: WorkloadPlan, name: string): Manifest
     {
       apiVersion: 'jobset.x-k8s.io/v1alpha2',
       kind: 'JobSet',
-      metadata: { ...own, labels: { ...queueLabels(path, plan, JOB_SET.work), ...own!.labels } },
+      metadata: { ...own, labels: { ...queueLabels(path, plan, JOB_SET.work), ...own.labels } },
       spec: { ...jobSetSpec(path, plan, training), suspend: training.component.finish?.suspended || undefined },
     },
   ];

@@ -1,3 +1,4 @@
+import type * as k8s from '../../../../core/manifests/k8s';
 import { DoneWhen, RolePlan, WorkloadPlan } from '../../../../core/plan';
 import { VOLCANO_SCHEDULER } from '../../../../operators/queues';
 import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
@@ -27,7 +28,7 @@ export function volcanoJob(path: string, plan: WorkloadPlan, name: string): Mani
     {
       apiVersion: 'batch.volcano.sh/v1alpha1',
       kind: 'Job',
-      metadata: { ...own, labels: { ...queueLabels(path, plan, VOLCANO_JOB.work), ...own!.labels } },
+      metadata: { ...own, labels: { ...queueLabels(path, plan, VOLCANO_JOB.work), ...own.labels } },
       spec: {
         // 0 would be read as the default of 3, and without restarts the number has no effect
         maxRetry: Math.max(1, training.startOvers),
@@ -43,7 +44,7 @@ export function volcanoJob(path: string, plan: WorkloadPlan, name: string): Mani
 }
 
 /** The first matching policy applies. If a pod is lost, all pods restart, because the others would wait for it forever. */
-function policies({ component: { finish }, startOvers }: Training): any[] {
+function policies({ component: { finish }, startOvers }: Training): object[] {
   const codes = [...new Set(finish?.fatalExitCodes ?? [])].sort((a, b) => a - b);
   return [
     ...codes.map((exitCode) => ({ action: 'TerminateJob', exitCode })),
@@ -51,7 +52,7 @@ function policies({ component: { finish }, startOvers }: Training): any[] {
   ];
 }
 
-function task(path: string, plan: WorkloadPlan, training: Training, role: RolePlan, at: number): any {
+function task(path: string, plan: WorkloadPlan, training: Training, role: RolePlan, at: number): object {
   const told = toldTo(training, role, (of, index) => host(plan, of, index));
   const template = rankTemplate(path, plan, training, role, { container: role.name, told, indexField: INDEX });
   const chief = at === 0 && training.component.finish?.doneWhen === DoneWhen.FIRST;
@@ -59,6 +60,6 @@ function task(path: string, plan: WorkloadPlan, training: Training, role: RolePl
     name: role.name,
     policies: chief ? [{ action: 'CompleteJob', event: 'TaskCompleted' }] : undefined,
     replicas: role.replicas,
-    template: { ...template, spec: { ...template.spec, restartPolicy: 'Never' } },
+    template: { ...template, spec: { ...template.spec, restartPolicy: 'Never' } } satisfies k8s.PodTemplateSpec,
   };
 }

@@ -1,4 +1,5 @@
 import { refuse } from '../../../../../core/guarantees/message';
+import type * as k8s from '../../../../../core/manifests/k8s';
 import { WorkloadPlan } from '../../../../../core/plan';
 import { VOLCANO_SCHEDULER } from '../../../../../operators/queues';
 import { Training } from '../../asked';
@@ -7,7 +8,7 @@ import { Training } from '../../asked';
  * Returns how a job of the training-operator runs and ends. The operator counts restarts of containers, and the job fails when their number reaches
  * the limit: pkg/core/job.go at the tag v1.9.4. Finished jobs are kept, because a GitOps tool would create them again and repeat the training.
  */
-export function runPolicy(path: string, plan: WorkloadPlan, training: Training, gangs: boolean): any {
+export function runPolicy(path: string, plan: WorkloadPlan, training: Training, gangs: boolean): object {
   const {
     component: { finish },
     ranks,
@@ -40,6 +41,6 @@ export function runPolicy(path: string, plan: WorkloadPlan, training: Training, 
  * Adds the deadline of the job to its pods. The operator checks the deadline only when an object changes, because its timer is a FakeWorkQueue:
  * pkg/controller.v1/pytorch/pytorchjob_controller.go at the tag v1.9.4. A job that hangs changes nothing, until the kubelet stops one of its pods.
  */
-export function withDeadline({ component: { finish } }: Training, template: any): any {
+export function withDeadline({ component: { finish } }: Training, template: k8s.PodTemplateSpec): k8s.PodTemplateSpec {
   return { ...template, spec: { ...template.spec, activeDeadlineSeconds: finish?.deadlineSeconds } };
 }

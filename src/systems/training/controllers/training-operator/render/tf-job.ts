@@ -29,7 +29,7 @@ export function tfJob(path: string, plan: WorkloadPlan, name: string, gangs: boo
     {
       apiVersion: 'kubeflow.org/v1',
       kind: 'TFJob',
-      metadata: { ...own, labels: { ...queueLabels(path, plan, TF_JOB.work), ...own!.labels } },
+      metadata: { ...own, labels: { ...queueLabels(path, plan, TF_JOB.work), ...own.labels } },
       spec: {
         runPolicy: runPolicy(path, plan, training, gangs),
         successPolicy: chief ? undefined : 'AllWorkers',
@@ -55,7 +55,7 @@ function replicaOf(path: string, { name }: RolePlan): string {
 }
 
 /** Returns the pods of a role. The operator replaces failed pods, including evicted ones: pkg/controller.v1/common/pod.go. */
-function replicaSpec(path: string, plan: WorkloadPlan, training: Training, role: RolePlan): any {
+function replicaSpec(path: string, plan: WorkloadPlan, training: Training, role: RolePlan): object {
   return {
     replicas: role.replicas,
     restartPolicy: 'OnFailure',
