@@ -53,6 +53,7 @@ function thresholds({ goodFrom, badFrom }: PanelPlan): object {
 
 function panelModel(panel: PanelPlan, gridPos: GridPosition, id: number): object {
   const stat = panel.kind === PanelKind.STAT;
+  const thresholdsMode = limited(panel) ? 'line' : 'off';
   return {
     id,
     type: stat ? 'stat' : 'timeseries',
@@ -68,7 +69,7 @@ function panelModel(panel: PanelPlan, gridPos: GridPosition, id: number): object
           ? { color: { mode: 'thresholds' } }
           : {
               color: { mode: 'palette-classic' },
-              custom: { thresholdsStyle: { mode: limited(panel) ? 'line' : 'off' } },
+              custom: { thresholdsStyle: { mode: thresholdsMode } },
             }),
       },
       overrides: [],

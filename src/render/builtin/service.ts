@@ -113,17 +113,16 @@ export function answering(
 ): { component: ComponentPlan; port: PortPlan } {
   const component = plan.components.find((candidate) => candidate.name === endpoint.component);
   const port = component?.ports.find((candidate) => candidate.name === endpoint.port);
-  return component && port
-    ? { component, port }
-    : refuse({
-        path,
-        what: `endpoint ${endpoint.name}`,
-        got: `port "${endpoint.port}" of component "${endpoint.component}"`,
-        expected: component
-          ? `one of its ports: ${component.ports.map((p) => p.name).join(', ') || 'none'}`
-          : `one of the components: ${plan.components.map((c) => c.name).join(', ')}`,
-        change: 'use an existing port',
-      });
+  if (component && port) return { component, port };
+  return refuse({
+    path,
+    what: `endpoint ${endpoint.name}`,
+    got: `port "${endpoint.port}" of component "${endpoint.component}"`,
+    expected: component
+      ? `one of its ports: ${component.ports.map((p) => p.name).join(', ') || 'none'}`
+      : `one of the components: ${plan.components.map((c) => c.name).join(', ')}`,
+    change: 'use an existing port',
+  });
 }
 
 /** Returns the labels that select the pods of an endpoint. */
