@@ -2,7 +2,8 @@ import { CertManagerProps } from './props';
 import { orNone, withoutUndefined } from '../../core/plan/absent';
 import { podValues, pullSecrets, variables } from '../install/helm';
 import { Asked } from '../install/installation';
-import { apart, Quantities } from '../vendor/controller';
+import { apart } from '../vendor/controller';
+import { Quantities } from '../vendor/controller-choice';
 
 /** The components of cert-manager, by their chart labels and their keys in the values. The controller's values are at the top level. */
 const PARTS = { controller: 'controller', webhook: 'webhook', cainjector: 'cainjector' };

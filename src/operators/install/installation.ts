@@ -22,7 +22,7 @@ import { withResolvedTokens } from '../../core/props/tokens';
 import { wholeNumber } from '../../core/props/values';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { watchNames } from '../../render/unique-names';
-import { ControllerChoice } from '../vendor/controller';
+import { ControllerChoice } from '../vendor/controller-choice';
 import { CatalogueEntry, sourceOf } from '../vendor/entry';
 import { Part, PARTS } from '../vendor/parts';
 import { readRelease } from '../vendor/release';

@@ -6,7 +6,7 @@ import type * as k8s from '../../core/manifests/k8s';
 import { SitePlan } from '../../core/plan';
 import { orNone } from '../../core/plan/absent';
 import { limited } from '../../render/builtin/limits';
-import { ControllerChoice } from '../vendor/controller';
+import { ControllerChoice } from '../vendor/controller-choice';
 import { KustomizationSource } from '../vendor/entry';
 
 /** A folder of the project's repository that a GitOps tool builds with Kustomize and applies. */

@@ -1,7 +1,7 @@
 import { ContainerResources } from 'cdk8s-plus-27';
 import { resourcesOf } from '../../core/props/resources';
 import { bytes, cpu } from '../../render/builtin/quantity';
-import { Quantities } from '../vendor/controller';
+import { Quantities } from '../vendor/controller-choice';
 
 /** Formats the resources of a container for manifests. */
 export function quantities(path: string, resources: ContainerResources | undefined): Quantities | undefined {

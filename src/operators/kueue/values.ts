@@ -5,7 +5,8 @@ import { orNone, withoutUndefined } from '../../core/plan/absent';
 import { moved, notInChart, podValues, pullSecrets } from '../install/helm';
 import { Asked } from '../install/installation';
 import { namespaceTerms } from '../install/namespace-choice';
-import { apart, Quantities } from '../vendor/controller';
+import { apart } from '../vendor/controller';
+import { Quantities } from '../vendor/controller-choice';
 import { Watched } from '../vendor/watched';
 
 /** Returns the values for the chart: charts/kueue/values.yaml at the tag v0.19.2. */

@@ -2,7 +2,8 @@ import { FlinkOperatorProps } from './props';
 import { orNone, withoutUndefined } from '../../../core/plan/absent';
 import { moved, podValues, pullSecrets, variables } from '../../../operators/install/helm';
 import { Asked } from '../../../operators/install/installation';
-import { apart, Quantities } from '../../../operators/vendor/controller';
+import { apart } from '../../../operators/vendor/controller';
+import { Quantities } from '../../../operators/vendor/controller-choice';
 import { Watched } from '../../../operators/vendor/watched';
 
 /** The chart's default settings of the operator. They are repeated here, because a value for the same field replaces them. */

@@ -2,7 +2,8 @@ import { StrimziOperatorProps } from './props';
 import { orNone, withoutUndefined } from '../../../core/plan/absent';
 import { podValues, pullSecrets, variables } from '../../../operators/install/helm';
 import { Asked } from '../../../operators/install/installation';
-import { apart, Quantities } from '../../../operators/vendor/controller';
+import { apart } from '../../../operators/vendor/controller';
+import { Quantities } from '../../../operators/vendor/controller-choice';
 import { Watched } from '../../../operators/vendor/watched';
 
 /** Labels of the chart's pods. Its values can't change them. */

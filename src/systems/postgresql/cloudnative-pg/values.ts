@@ -7,7 +7,8 @@ import { orNone, withoutUndefined } from '../../../core/plan/absent';
 import { shown } from '../../../core/props/values';
 import { moved, podValues, pullSecrets } from '../../../operators/install/helm';
 import { Asked } from '../../../operators/install/installation';
-import { apart, Quantities } from '../../../operators/vendor/controller';
+import { apart } from '../../../operators/vendor/controller';
+import { Quantities } from '../../../operators/vendor/controller-choice';
 import { CatalogueEntry, isVersion } from '../../../operators/vendor/entry';
 
 /** A label of the operator's pods, in the release and in the chart. */

@@ -2,7 +2,8 @@ import { SparkOperatorProps } from './props';
 import { orNone, withoutUndefined } from '../../../core/plan/absent';
 import { podValues, pullSecrets, variables } from '../../../operators/install/helm';
 import { Asked } from '../../../operators/install/installation';
-import { apart, Quantities } from '../../../operators/vendor/controller';
+import { apart } from '../../../operators/vendor/controller';
+import { Quantities } from '../../../operators/vendor/controller-choice';
 import { Watched } from '../../../operators/vendor/watched';
 
 /** Returns the values for the chart: charts/spark-operator-chart/values.yaml at the tag v2.5.2. */

@@ -9,7 +9,7 @@ import {
   variables,
 } from '../../../../operators/install/helm';
 import { Asked } from '../../../../operators/install/installation';
-import { Quantities } from '../../../../operators/vendor/controller';
+import { Quantities } from '../../../../operators/vendor/controller-choice';
 
 /** Returns the values for the chart: charts/jobset/values.yaml at the tag v0.12.0. */
 export function jobSetValues(

@@ -3,7 +3,7 @@ import { refuse } from '../../../../core/guarantees/message';
 import { orNone, withoutUndefined } from '../../../../core/plan/absent';
 import { apartByAffinity, notInChart, podValues, pullSecrets, variables } from '../../../../operators/install/helm';
 import { Asked } from '../../../../operators/install/installation';
-import { Quantities } from '../../../../operators/vendor/controller';
+import { Quantities } from '../../../../operators/vendor/controller-choice';
 
 /** Returns the values for the chart: charts/kubeflow-trainer/values.yaml at the tag v2.3.0. */
 export function trainerValues(

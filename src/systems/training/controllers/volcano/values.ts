@@ -4,7 +4,7 @@ import { orNone, withoutUndefined } from '../../../../core/plan/absent';
 import { apartByAffinity, notInChart, podValues, pullSecrets } from '../../../../operators/install/helm';
 import { Asked } from '../../../../operators/install/installation';
 import { namespaceTerms } from '../../../../operators/install/namespace-choice';
-import { Quantities } from '../../../../operators/vendor/controller';
+import { Quantities } from '../../../../operators/vendor/controller-choice';
 import { Watched } from '../../../../operators/vendor/watched';
 
 /** The components of Volcano, by their keys in the values and their pod labels. */
