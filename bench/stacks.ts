@@ -27,7 +27,7 @@ function replaced(text: string, pattern: RegExp, replacement: string): string {
 
 /** Returns the example with a chart and a namespace for each copy of its production stack. */
 function withStacks(example: string, stacks: number): string {
-  const [platform] = /^Platform\..*(?=\.applyTo)/m.exec(example)!;
+  const [platform] = /^Platform\.[^;]*(?=\.applyTo)/m.exec(example)!;
   return replaced(
     replaced(example, /watches: \['shop'\]/, 'watches: [chart.namespace!]'),
     /^const app = [^]*/m,
