@@ -2,6 +2,7 @@ import { execFileSync } from 'child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { dirname, join } from 'path';
+import { PYTHON } from '../python';
 
 /** The situation that world.py simulates. */
 export interface Situation {
@@ -45,12 +46,11 @@ export function simulate(
     };
     const env = {
       PATH: process.env.PATH,
-      PYENV_ROOT: process.env.PYENV_ROOT,
       CURRENT_TASK: 'users-setup-1',
       ...environment,
       ...folders,
     };
-    const lines = execFileSync('python3', [join(__dirname, 'world.py'), folder, script], {
+    const lines = execFileSync(PYTHON, [join(__dirname, 'world.py'), folder, script], {
       env,
       input: JSON.stringify(world),
       encoding: 'utf8',

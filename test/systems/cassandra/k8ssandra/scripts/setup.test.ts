@@ -1,6 +1,7 @@
 import { execFileSync } from 'child_process';
 import { tmpdir } from 'os';
 import { join } from 'path';
+import { PYTHON } from '../../python';
 
 const SOURCES = join(__dirname, '../../../../../src');
 const FINISHED = { finishTime: '2026-12-25T12:00:00Z' };
@@ -50,7 +51,7 @@ function run(
   };
   const folder = script === 'backup-age.py' ? 'systems/cassandra/scripts' : 'systems/cassandra/k8ssandra/scripts';
   const input = JSON.stringify({ keyspaces: ['system', 'system_auth'], objects: withBackups(), ends: ENDS, ...world });
-  const printed = execFileSync('python3', [join(__dirname, 'world.py'), join(SOURCES, folder, script)], {
+  const printed = execFileSync(PYTHON, [join(__dirname, 'world.py'), join(SOURCES, folder, script)], {
     env,
     input,
     encoding: 'utf8',
