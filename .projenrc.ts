@@ -33,6 +33,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     'constructs@^10.3.0',
     'fast-check@^4',
     'kubernetes-models@^4', // only its types: src/core/manifests/k8s.ts
+    'jest-environment-node@^30', // test/setup/environment.cjs extends it
     'playwright-core@^1', // drives the Chromium of the machine, and downloads no browser
     'tsx@^4',
   ],
@@ -40,7 +41,6 @@ const project = new cdk8s.ConstructLibraryCdk8s({
 
   // Inline source maps would be most of the compiled files' size, and Node.js would read them at each start with tsx.
   tsconfig: { compilerOptions: { inlineSourceMap: false, inlineSources: false } },
-  typecheckTests: true,
   tsconfigDev: {
     compilerOptions: { paths: { 'cdk8s-data': ['../src/index.ts'] } }, // examples import the library by its name
     include: ['../examples/**/*.ts', '../bench/**/*.ts', '../conformance/**/*.ts'],
@@ -68,7 +68,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     tsconfigPath: './test/tsconfig.json', // it resolves the import 'cdk8s-data'
     commandOptions: { fix: false },
   },
-  prettier: true, // ESLint reports unformatted code
+  prettier: true,
   prettierOptions: {
     settings: {
       printWidth: 120,
@@ -130,7 +130,9 @@ project.addTask('format', {
 });
 
 // compile: the library reads shell scripts from lib/. This folder is deleted first, so that removed files are not published.
-project.compileTask.prependExec('rm -rf lib');
+project.compileTask.reset('rm -rf lib');
+// missing-dev-dependency asks for the minimum versions of the peers; see peerDependencyOptions.
+project.compileTask.exec('jsii --silence-warnings reserved-word missing-dev-dependency');
 project.compileTask.exec('node build/copy-scripts.mjs');
 project.compileTask.exec('node build/entry.mjs');
 project.npmignore?.include('/lib/**/scripts/*');
@@ -156,8 +158,21 @@ project.tasks.tryFind('package:python')?.prependSpawn(project.compileTask);
 // projen sets ts-jest, whatever the options say.
 project.jest!.config.transform = { '\\.ts$': '<rootDir>/test/setup/transformer.cjs' };
 
-// test: an error of jsii fails the tests.
-project.testTask.prependSpawn(project.compileTask);
+const typecheck = project.addTask('typecheck', {
+  description: 'Check the types of the library, the tests and the examples',
+  exec: 'tsc -p test/tsconfig.json --incremental --tsBuildInfoFile .cache/test.tsbuildinfo',
+});
+project.addTask('format:check', {
+  description: 'Check the format of the TypeScript files',
+  exec: 'prettier --check --cache --log-level warn "**/*.ts"',
+});
+// Prettier can skip unchanged files. ESLint can't, because its rules read the types of other files.
+project.eslint?.addRules({ 'prettier/prettier': 'off' });
+
+// test: only jest uses more than one core, so the other steps run in pairs. Some tests read the compiled library.
+project.testTask.reset('node build/in-parallel.mjs compile typecheck');
+project.testTask.execArgs(['jest', '--ci'], { receiveArgs: true });
+project.testTask.exec('node build/in-parallel.mjs eslint format:check');
 
 // The script of the page of `survives` runs in browsers. It has the types of the DOM, which the library must not see.
 const pageScripts = 'src/cli/survives/page/scripts';
@@ -168,7 +183,7 @@ new javascript.TypescriptConfig(project, {
   compilerOptions: { allowJs: true, checkJs: true, noEmit: true, lib: ['es2022', 'dom'], types: ['node'] },
 }).addExtends(project.tsconfig!);
 project.eslint?.addLintPattern(`${pageScripts}/page.mjs`);
-project.testTask.exec(`tsc -p ${pageScripts}`);
+typecheck.exec(`tsc -p ${pageScripts}`);
 project.addTask('test:browser', {
   description: 'Test the page of `survives` in Chromium (after compile)',
   exec: 'jest --ci --testMatch "**/test/**/*.browser.ts"',
@@ -220,6 +235,7 @@ for (const task of [
 project.gitignore.exclude('.jsii.tabl.json', '/examples/*/dist/', '__pycache__/', '/.venv/');
 project.npmignore?.exclude(
   '.jsii.tabl.json',
+  '/.cache/',
   '/.ci/',
   '/.git-blame-ignore-revs',
   '/API.md',
