@@ -57,8 +57,10 @@ const project = new cdk8s.ConstructLibraryCdk8s({
       testEnvironment: '<rootDir>/test/setup/environment.cjs',
       maxWorkers: '100%', // jest would leave one core free; it reads a percentage above 100 as a number of workers
       additionalOptions: {
+        // reading a global is slow in jest's sandbox
         sandboxInjectedGlobals: ['Array', 'JSON', 'Map', 'Math', 'Number', 'Object', 'Set', 'String'],
-      }, // reading a global is slow in jest's sandbox
+        workerGracefulExitTimeout: 10_000, // on a busy machine, jest would take a slow exit for a leak
+      },
       testTimeout: 120_000, // some tests start programs, which takes long on a busy machine
       moduleNameMapper: { '^cdk8s-data$': '<rootDir>/src' },
     },
