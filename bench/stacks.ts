@@ -11,7 +11,7 @@ const SHOP = join(ROOT, 'examples/shop');
 const HELM_RUNS = 5;
 const REPORT_USAGE = "require('fs').writeFileSync('usage.json', JSON.stringify(process.cpuUsage()));";
 
-export interface StackOptions {
+interface StackOptions {
   /** The numbers of stacks, each with the number of its runs. */
   readonly rounds: readonly [stacks: number, runs: number][];
   /** A folder with charts for the baseline. Default: a chart with the objects of one stack. */

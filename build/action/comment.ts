@@ -1,7 +1,7 @@
 // Source: https://docs.github.com/en/rest/issues/comments
 
 /** The comments of a pull request. */
-export interface Thread {
+interface Thread {
   /** The URL of the repository in the API. */
   readonly api: string;
   readonly number: number;

@@ -4,7 +4,7 @@ import { namesOf } from './tags';
 import { IMAGES, KnownImage } from '../../src/core/props/known-images';
 
 /** The result of `docker manifest inspect --verbose`. */
-export interface Inspection {
+interface Inspection {
   readonly status: number | null;
   readonly stdout: string;
   readonly stderr: string;

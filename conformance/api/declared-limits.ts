@@ -3,7 +3,7 @@ import { Duration } from 'cdk8s';
 import { builtIn, delivered, newChart, operator, strimzi, strimziConnect } from './objects-with-limits';
 import { Certificates, GitOpsTool, OperatorInstall, Platform, Scrape } from 'cdk8s-data';
 
-export interface DeclaredLimit {
+interface DeclaredLimit {
   readonly kind: string;
   /** The path, as in `Limit`. A `*` at its end includes all fields below. */
   readonly path: string;

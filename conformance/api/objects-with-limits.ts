@@ -25,7 +25,7 @@ import {
   StrimziOperatorProps,
 } from 'cdk8s-data';
 
-export const NAMESPACE = 'limits';
+const NAMESPACE = 'limits';
 
 /** A chart in an app with a platform. */
 export function newChart(namespace = NAMESPACE): Chart {

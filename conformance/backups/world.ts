@@ -12,7 +12,7 @@ import { poll } from '../harness/poll';
 export const PATIENCE_SECONDS = 200;
 
 /** The result of a Job. */
-export interface Outcome {
+interface Outcome {
   /** `Complete`, or the reason of the failure. */
   readonly reason: string;
   readonly log: string;

@@ -5,7 +5,7 @@ import { tmpdir } from 'os';
 import { join } from 'path';
 
 /** In PEM format. */
-export interface PrivateCertificate {
+interface PrivateCertificate {
   readonly ca: string;
   readonly certificate: string;
   readonly key: string;

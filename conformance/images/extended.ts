@@ -6,7 +6,7 @@ import { SuiteImage, TopLayer } from './suite-image';
 import { artifact } from '../harness/artifacts/cache';
 import { command } from '../harness/artifacts/command';
 
-export interface Extension extends TopLayer {
+interface Extension extends TopLayer {
   /** The name of the image, with its tag. */
   readonly name: string;
   /** Further variables. */

@@ -21,7 +21,7 @@ export interface Image {
 }
 
 /** The date of every file, in seconds since 1970. It is not 0, because some programs interpret that as a missing date. */
-export const DATE = 315532800;
+const DATE = 315532800;
 const SECONDS = 600;
 
 /** Writes the image to `file`. The same folders always give the same bytes. */

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { stringify } from 'yaml';
 
 /** Returns the content of a file. The names of its objects start with the name of the file, to identify them in the output of kubectl. */
-export type Sample = (name: string) => string | Buffer;
+type Sample = (name: string) => string | Buffer;
 
 const SEED = 20;
 

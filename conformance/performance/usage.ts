@@ -19,7 +19,7 @@ export interface Share {
   readonly scripts: number;
 }
 
-export interface Usage {
+interface Usage {
   /** Since the start of the pod, with its init containers. */
   readonly cpuSeconds: Share;
   /** The proportional set size: pages that several processes share are divided between them. */

@@ -45,7 +45,7 @@ export function readProof(): Proof {
 }
 
 /** The inputs on which a suite's measurements depend. */
-export function suiteKey(suite: string): string {
+function suiteKey(suite: string): string {
   const {
     worlds,
     example: name,

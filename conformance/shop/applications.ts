@@ -5,7 +5,7 @@ import { containerId } from '../harness/kubernetes/status';
 import { expected } from '../harness/promises/broken';
 import { Figures, seconds } from '../harness/record';
 
-export const CLIENTS = ['web', 'worker', 'mailer', 'news'];
+const CLIENTS = ['web', 'worker', 'mailer', 'news'];
 
 /** The users of PostgreSQL that these clients have. */
 const USERS = [...CLIENTS, 'migration'];

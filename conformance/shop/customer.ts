@@ -1,7 +1,7 @@
 // Uses the web application of the shop, whose source is in images/shop/web.
 import { World } from './world';
 
-export interface OrderState {
+interface OrderState {
   readonly paid: boolean;
   readonly mailed: boolean;
   readonly sold: boolean;

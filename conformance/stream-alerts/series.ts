@@ -7,7 +7,7 @@ import { samples } from '../harness/watching/scraped';
 
 export type Series = Record<string, string>;
 /** The value of a series so many seconds after the start, or undefined while it is not scraped. */
-export type Course = (seconds: number) => number | undefined;
+type Course = (seconds: number) => number | undefined;
 
 export const MINUTE = 60;
 const STEP_SECONDS = 30,

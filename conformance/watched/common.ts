@@ -150,7 +150,7 @@ function setStoreKey(world: WatchedWorld, key: string): Promise<unknown> {
 }
 
 /** The last good backup. Its age must grow beyond `recoveryPoint`, so other experiments run between `breakStore` and `backupAlerts`. */
-export interface BrokenStore {
+interface BrokenStore {
   readonly key: string;
   readonly lastBackup: number;
 }

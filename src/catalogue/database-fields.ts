@@ -1,5 +1,5 @@
 /** The field of a custom resource that sets the version of its database. */
-export interface DatabaseField {
+interface DatabaseField {
   readonly path: string;
   /** The database system, if the field contains a version and not an image. */
   readonly system?: string;

@@ -3,7 +3,7 @@ import { IConstruct } from 'constructs';
 import { Problem } from '../core/guarantees/message';
 
 /** Two objects that cdk8s writes to the same file. The second one replaces the first. */
-export interface SharedFile {
+interface SharedFile {
   readonly first: ApiObject;
   readonly second: ApiObject;
   readonly complaint: Omit<Problem, 'path'>;

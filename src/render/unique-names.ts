@@ -22,7 +22,7 @@ export interface Naming {
 }
 
 /** Objects that several runs share: claims and ServiceAccounts. */
-export interface SharedNaming {
+interface SharedNaming {
   /** The name of the work. */
   readonly work: string;
   /** How a run refers to a claim that another run creates: `Checkpoints.claim('mnist-checkpoints', { ... })`. */

@@ -1,5 +1,5 @@
 /** The database in a container image. */
-export interface DatabaseImage {
+interface DatabaseImage {
   readonly system: string;
   readonly version: string;
 }

@@ -5,7 +5,7 @@ import * as ts from 'typescript';
 const root = join(__dirname, '..', '..');
 
 /** A fenced TypeScript block of a Markdown file, as a program that can be compiled. */
-export interface Snippet {
+interface Snippet {
   /** The file and the line of the opening fence, for messages. */
   readonly at: string;
   /** The path of the program for the compiler, which resolves imports from there. */

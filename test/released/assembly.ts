@@ -14,7 +14,7 @@ export interface Member {
 }
 
 /** The parts of a jsii assembly that the tests change. */
-export interface Assembly {
+interface Assembly {
   readonly types: Record<string, { members: Member[]; properties: Member[]; methods: Member[] }>;
 }
 

@@ -6,7 +6,7 @@ import { command } from '../../harness/artifacts/command';
 
 const SECONDS = 600;
 
-export interface ModuleDefinitions {
+interface ModuleDefinitions {
   /** The name of the artifact. */
   readonly name: string;
   readonly title: string;

@@ -2,7 +2,7 @@
 import { spawn } from 'child_process';
 import { setPriority } from 'os';
 
-export interface Options {
+interface Options {
   readonly cwd?: string;
   /** Additional environment variables. */
   readonly env?: Record<string, string>;

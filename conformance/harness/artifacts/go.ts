@@ -11,7 +11,7 @@ const SECONDS = 3600;
 /** The environment does not depend on the machine, so the same inputs give the same program. The programs are static, so that they run in an empty image. */
 const ENV = { CGO_ENABLED: '0', GOFLAGS: '', GOTOOLCHAIN: 'local', GOWORK: 'off' };
 
-export interface GoProgram {
+interface GoProgram {
   /** The folder below go/, which is also the program's name. */
   readonly name: string;
   /** The folder, if it is elsewhere. */

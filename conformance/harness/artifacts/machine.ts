@@ -1,7 +1,7 @@
 // Checks the requirements for builds on this machine.
 import { execFileSync } from 'child_process';
 
-export interface Needs {
+interface Needs {
   /** The oldest supported version of Go, such as `1.24.0`. */
   readonly go?: string;
   /** Whether Debian packages must be unpacked. */

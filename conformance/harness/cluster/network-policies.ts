@@ -7,7 +7,7 @@ import { Parts } from './parts';
 import { Processes } from './processes';
 
 /** The name of the enforcer among the cluster's processes. */
-export const ENFORCER = 'network-policies';
+const ENFORCER = 'network-policies';
 
 const BRIDGE_FILTER = '/proc/sys/net/bridge/bridge-nf-call-iptables';
 const PATIENCE_SECONDS = 60;

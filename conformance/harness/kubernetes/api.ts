@@ -23,7 +23,7 @@ export interface KubeObject {
   readonly [more: string]: any;
 }
 
-export interface Answer {
+interface Answer {
   readonly status: number;
   // eslint-disable-next-line @typescript-eslint/no-explicit-any -- JSON
   readonly body: any;

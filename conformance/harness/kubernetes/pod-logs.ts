@@ -1,7 +1,7 @@
 // Follows the logs of a workload's pods, so that their lines are known even after a pod or its node is lost.
 import { Api } from './api';
 
-export interface Followed {
+interface Followed {
   readonly namespace: string;
   /** The beginning of the pods' names. */
   readonly prefix: string;

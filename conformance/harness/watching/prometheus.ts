@@ -20,7 +20,7 @@ export interface ActiveAlert {
   readonly activeAt: string;
 }
 
-export interface Series {
+interface Series {
   readonly metric: Record<string, string>;
   readonly value: [number, string];
 }

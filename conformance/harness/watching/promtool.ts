@@ -23,7 +23,7 @@ export interface Moment {
 }
 
 /** An alert in the manifests. */
-export interface AlertRule {
+interface AlertRule {
   readonly alert: string;
   expr: string;
   readonly labels: Record<string, string>;

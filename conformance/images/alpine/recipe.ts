@@ -17,7 +17,7 @@ const REPLACED_APPLETS = `
   unexpand uniq unlink uptime watch wc whoami yes`;
 
 /** The folders with the programs. Their paths stand for their contents. */
-export interface AlpinePrograms {
+interface AlpinePrograms {
   readonly busybox: string;
   readonly bash: string;
   readonly network: string;

@@ -4,7 +4,7 @@ import { join } from 'path';
 import { alpinePrograms, writeBashRoot } from '../alpine/recipe';
 import { cachedImage, SuiteImage } from '../suite-image';
 
-export const BASH_IMAGE = 'docker.io/library/bash:5.2.37';
+const BASH_IMAGE = 'docker.io/library/bash:5.2.37';
 
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const SOURCES = ['alpine', 'bash', 'base/applets.txt'];

@@ -36,7 +36,7 @@ const SECONDS = 900;
 
 export const DEBIAN_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-export interface DebianLayer {
+interface DebianLayer {
   /** The name in the cache and in messages: `postgresql`. */
   readonly name: string;
   readonly packages: readonly string[];

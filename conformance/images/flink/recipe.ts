@@ -17,13 +17,13 @@ const PACKAGES = ['curl', 'gettext-base', 'libjemalloc2'];
 const PROGRAMS = ['curl', 'envsubst'];
 
 /** An application. Its jars are added to Flink's image in /opt/flink/usrlib. */
-export interface FlinkApplication {
+interface FlinkApplication {
   /** The name of the image, with its tag. */
   readonly name: string;
   readonly jars: readonly string[];
 }
 
-export function flinkImageName(version: string): string {
+function flinkImageName(version: string): string {
   return `docker.io/library/flink:${version}-java21`;
 }
 

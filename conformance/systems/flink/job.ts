@@ -19,7 +19,7 @@ export async function countingImage(version: string, code: number): Promise<stri
   return applicationImage(version, { name: countingImageName(code), jars: [await countingJar(version, code)] });
 }
 
-export async function countingJar(version: string, code: number): Promise<string> {
+async function countingJar(version: string, code: number): Promise<string> {
   const flink = await flinkDistribution(version);
   return join(
     await artifact({

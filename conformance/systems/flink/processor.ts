@@ -4,7 +4,7 @@ import { LocalCluster } from '../../harness/cluster/cluster';
 import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
 import { isReady } from '../../harness/kubernetes/status';
 
-export type Component = 'leader' | 'worker' | 'savepoint';
+type Component = 'leader' | 'worker' | 'savepoint';
 
 /** A time limit that is longer than any experiment takes. */
 export const PATIENCE_SECONDS = 600;
@@ -12,7 +12,7 @@ export const PATIENCE_SECONDS = 600;
 const EVERY_MILLIS = 200;
 
 /** The state of the job in Flink's REST API. */
-export interface JobSeen {
+interface JobSeen {
   readonly id: string;
   readonly state: string;
   /** Whether all tasks run. Tasks of the source that got no range of numbers may have finished. */

@@ -2,7 +2,7 @@
 import { CLUSTER, NAMESPACE, TOTALS } from './declaration';
 import { Api } from '../../harness/kubernetes/api';
 
-export interface Total {
+interface Total {
   readonly order: string;
   readonly key: string;
   readonly count: number;

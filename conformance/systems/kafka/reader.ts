@@ -5,7 +5,7 @@ import { Api } from '../../harness/kubernetes/api';
 import { Broken } from '../../harness/promises/broken';
 
 /** Options of a reader. */
-export interface Consumer {
+interface Consumer {
   readonly namespace: string;
   /** The pod of the witness. */
   readonly pod: string;

@@ -3,7 +3,7 @@ import { ApiObject, Chart, JsonPatch, Size } from 'cdk8s';
 import { Cpu, Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
 import { KafkaCluster, KafkaTopic } from 'cdk8s-data';
 
-export interface Witness {
+interface Witness {
   readonly image: string;
   readonly writesTo: KafkaTopic;
   readonly reads: KafkaTopic;

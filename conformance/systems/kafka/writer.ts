@@ -11,7 +11,7 @@ export interface Acknowledged {
   readonly at: number;
 }
 
-export interface Refused {
+interface Refused {
   readonly reason: string;
   readonly at: number;
 }

@@ -11,9 +11,9 @@ import { Broken } from '../../harness/promises/broken';
 export const PATIENCE_SECONDS = 720;
 const POLL_MS = 3000;
 
-export type Component = 'driver' | 'executor';
+type Component = 'driver' | 'executor';
 
-export function isRunning(pod: KubeObject): boolean {
+function isRunning(pod: KubeObject): boolean {
   return !pod.metadata.deletionTimestamp && pod.status.containerStatuses?.[0].state.running !== undefined;
 }
 

@@ -26,7 +26,7 @@ const DONE: Record<string, string> = {
 const FAILED = 'Failed';
 
 /** A line in the log of a trainer; see trainers/checkpoints.py. */
-export interface Said {
+interface Said {
   readonly pod: string;
   readonly event: string;
   readonly at: number;

@@ -21,7 +21,7 @@ interface Database {
 }
 
 /** A change between two versions that the stored data does not support. */
-export interface RefusedStep {
+interface RefusedStep {
   readonly path: Path;
   readonly objections: Objection[];
 }

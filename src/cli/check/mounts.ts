@@ -3,7 +3,7 @@ import { KubeObject } from '../../core/manifests/kube-object';
 import { at, mapsOf } from '../../core/manifests/value';
 
 /** A claim, or a folder of it, in a container. */
-export interface ClaimMount {
+interface ClaimMount {
   readonly container: string;
   readonly volume: string;
   /** The name of the claim or of its template. */

@@ -8,7 +8,7 @@ import { NAME_LABEL } from '../../render/builtin/names';
 import { STATE_VERSION_ANNOTATION, VERSION_ANNOTATION } from '../../render/builtin/remembered';
 
 /** The versions of a system, and the name by which its supported upgrades are found. */
-export interface SystemSoftware extends Software {
+interface SystemSoftware extends Software {
   readonly system: string;
 }
 

@@ -27,7 +27,7 @@ export interface Verdict {
   readonly needless: string[];
 }
 
-export interface Policy {
+interface Policy {
   /** Whether changes that were not judged make the command fail as well. */
   readonly strict?: boolean;
   readonly accepted?: Acceptance[];

@@ -10,7 +10,7 @@ export interface Option {
 }
 
 /** A parsed command line. */
-export interface CommandLine<Name extends string> {
+interface CommandLine<Name extends string> {
   /** The values of each option that was given. The list is empty for an option that takes no value. */
   readonly options: Partial<Record<Name, string[]>>;
   readonly positionals: string[];

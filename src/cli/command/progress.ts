@@ -4,7 +4,7 @@ const NEXT_MILLISECONDS = 200;
 const CLEAR_LINE = '\r\x1b[K';
 
 /** A stream such as the standard error. */
-export interface Terminal {
+interface Terminal {
   readonly isTTY?: boolean;
   readonly columns?: number;
   write(text: string): unknown;

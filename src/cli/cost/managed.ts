@@ -18,7 +18,7 @@ export interface Managed {
   readonly rates: readonly Rate[];
 }
 
-export interface Own {
+interface Own {
   readonly item: Item;
   readonly priced: Priced;
   readonly traffic?: Traffic;

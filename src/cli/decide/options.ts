@@ -5,7 +5,7 @@ import { Finding, when } from './system';
 import { operationInWords } from './words';
 
 /** A way to run the system, with the reasons for or against it. */
-export interface Option {
+interface Option {
   readonly title: string;
   readonly chosen: boolean;
   /** Whether it is chosen, possible or ruled out. */

@@ -8,7 +8,7 @@ export const CHECKED_ON = '2026-12-25';
 export const COMMITS_UNTIL = '2026-08-22';
 
 /** An open report that the operator lost data. */
-export interface LossReport {
+interface LossReport {
   readonly text: string;
   readonly source: string;
   /** Whether the maintainers have confirmed it. */

@@ -34,7 +34,7 @@ interface Format<T> {
   print(value: T): string;
 }
 
-export interface Question<T> extends Format<T> {
+interface Question<T> extends Format<T> {
   /** The workloads that it affects. */
   readonly kinds: readonly WorkloadKind[];
 }

@@ -9,7 +9,7 @@ import { statement } from './words';
 export type Origin = 'assumed' | 'declared' | 'recorded' | 'set';
 
 /** An answer as `--set` takes it, and as a sentence. */
-export interface ShownAnswer {
+interface ShownAnswer {
   readonly name: QuestionName;
   readonly value: string;
   readonly words: string;

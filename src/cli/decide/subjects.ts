@@ -23,7 +23,7 @@ export interface Subject extends Case {
   readonly items?: readonly Item[];
 }
 
-export interface Subjects {
+interface Subjects {
   readonly subjects: readonly Subject[];
   readonly warnings: readonly string[];
 }

@@ -9,13 +9,13 @@ import { imagesOf } from '../../operators/vendor/images';
 import { unlisted } from '../../operators/vendor/unlisted';
 
 /** An image, with the objects that name it. */
-export interface FoundImage {
+interface FoundImage {
   readonly image: string;
   readonly objects: string[];
 }
 
 /** An object whose images, or some of them, the manifests don't name. */
-export interface Unlisted {
+interface Unlisted {
   readonly object: string;
   readonly reason: string;
 }

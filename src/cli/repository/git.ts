@@ -12,7 +12,7 @@ import { MOST_MEGABYTES, statusOf } from '../../core/manifests/read/folder';
 import { wrong } from '../../core/manifests/read/usage-error';
 
 /** The previous state of a folder or file. */
-export interface Base {
+interface Base {
   /** The path of its copy. */
   readonly path: string;
   /** Returns the reason why git has no previous state of a file in the working tree. */

@@ -9,7 +9,7 @@ import { tmpdir } from 'os';
 import { delimiter, isAbsolute, join } from 'path';
 import { MOST_MEGABYTES, statusOf } from '../../core/manifests/read/folder';
 
-export const MOST_SECONDS = 60;
+const MOST_SECONDS = 60;
 
 /** The output of a tool, or its error. */
 export type Output = { readonly text: string } | { readonly error: string };

@@ -11,7 +11,7 @@ import { readAccepted } from '../command/accepted-file';
 export const ACCEPTED_FILE = 'cdk8s-data.survives';
 
 /** A finding that a person reviewed. */
-export interface Acceptance {
+interface Acceptance {
   /** The system as in the text output: `shop/db`. */
   readonly system: string;
   readonly event: EventName;
@@ -22,7 +22,7 @@ export interface Acceptance {
 }
 
 /** An object or a file that was not judged, and that a person reviewed. */
-export interface Exemption extends Pick<Acceptance, 'reason' | 'environment'> {
+interface Exemption extends Pick<Acceptance, 'reason' | 'environment'> {
   /** Its name in the text output: `shop/Deployment/notes`. */
   readonly notJudged: string;
 }

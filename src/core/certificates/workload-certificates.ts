@@ -19,7 +19,7 @@ const API_VERSION = 'cert-manager.io/v1';
  */
 const PRIVATE_KEY = { algorithm: 'ECDSA', encoding: 'PKCS8', size: 256 };
 
-export interface WorkloadCertificatesProps {
+interface WorkloadCertificatesProps {
   /** The workload's name: the first part of all object names. */
   readonly workload: string;
   readonly namespaceName: string;

@@ -55,7 +55,7 @@ export interface Beside {
 }
 
 /** The versions that an object sets for its members. */
-export interface SaidSoftware {
+interface SaidSoftware {
   /** The name of the software in the rules for updates, such as `kafka`. */
   readonly system: string;
   readonly version?: string;

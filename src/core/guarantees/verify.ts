@@ -8,7 +8,7 @@ import { Finding, RuleDefinition } from './rules/rule-definition';
 import { constant } from './words';
 
 /** The result of the rules for a plan, as messages. */
-export interface Verdict {
+interface Verdict {
   /** Violated rules without an accepted risk, and accepted risks for rules that don't exist. */
   readonly errors: string[];
   /** Accepted risks for rules that are not violated. */

@@ -22,7 +22,7 @@ import { shown } from '../props/values';
  * The standard node labels of Kubernetes.
  * @see https://kubernetes.io/docs/reference/labels-annotations-taints/#topologykubernetesiozone
  */
-export const ZONE_LABEL = 'topology.kubernetes.io/zone';
+const ZONE_LABEL = 'topology.kubernetes.io/zone';
 const HOST_LABEL = 'kubernetes.io/hostname';
 
 /**

@@ -1,5 +1,5 @@
 /** A prop of this library with an example of its value. Its path begins at the struct that contains the other name. */
-export interface FamiliarName {
+interface FamiliarName {
   readonly prop: string;
   readonly example: string;
 }

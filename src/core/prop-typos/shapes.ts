@@ -14,7 +14,7 @@ export interface Shapes {
   readonly types: Record<string, TypeShape>;
 }
 
-export interface TypeShape {
+interface TypeShape {
   readonly constructs?: CallShape;
   readonly statics: Record<string, CallShape>;
   readonly methods: Record<string, CallShape>;

@@ -3,7 +3,7 @@ import { CallShape, Shapes } from './shapes';
 import { written } from '../props/values';
 
 /** A value in a call that has a different type than declared, or a required value that is missing. */
-export interface WrongValue {
+interface WrongValue {
   /** The parameter or prop: `resources.memory`. */
   readonly what: string;
   readonly got: string;

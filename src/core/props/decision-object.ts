@@ -45,7 +45,7 @@ export interface Declaration {
 }
 
 /** The facts that only the construct has. */
-export interface DecidedWorkload {
+interface DecidedWorkload {
   readonly kind: WorkloadKind;
   readonly plan: WorkloadPlan;
   readonly operator?: { readonly operatorName: string; readonly version: string };

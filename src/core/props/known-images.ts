@@ -4,7 +4,7 @@
  */
 
 /** The contents of an image, according to its Dockerfile. */
-export interface ImageBuild {
+interface ImageBuild {
   readonly base: string;
   /** `none` if all programs are static. */
   readonly libc: 'glibc' | 'musl' | 'none';

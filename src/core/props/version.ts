@@ -2,7 +2,7 @@ import { shown } from './values';
 import { refuse } from '../guarantees/message';
 
 /** The versions of a system that the library accepts. */
-export interface SupportedVersions {
+interface SupportedVersions {
   /** The function that users call, such as `KafkaVersion.of`. */
   readonly factory: string;
   /** The version that errors suggest. */

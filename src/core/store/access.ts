@@ -3,7 +3,7 @@ import { IdentityPlan, ObjectStoreRequest, SecretVariablePlan, SitePlan } from '
 import { shown } from '../props/values';
 
 /** The keys and the cloud identity with which pods access object stores. */
-export interface StoreAccess {
+interface StoreAccess {
   readonly secretVariables: SecretVariablePlan[];
   readonly identity?: IdentityPlan;
 }

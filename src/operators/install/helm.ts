@@ -9,7 +9,7 @@ import { specAdditions } from '../../render/builtin/pod-additions';
 import { ChartSource } from '../vendor/entry';
 
 /** A Helm chart that a GitOps tool installs. */
-export interface HelmInstallation {
+interface HelmInstallation {
   readonly chart: ChartSource;
   readonly version: string;
   /** The name of the Helm release, and of the objects that install it. */

@@ -10,7 +10,7 @@ import { ControllerChoice } from '../vendor/controller-choice';
 import { KustomizationSource } from '../vendor/entry';
 
 /** A folder of the project's repository that a GitOps tool builds with Kustomize and applies. */
-export interface KustomizedInstallation {
+interface KustomizedInstallation {
   readonly source: KustomizationSource;
   readonly version: string;
   /** The name of the objects that install it. */

@@ -3,7 +3,7 @@ import { refuse } from '../../core/guarantees/message';
 import { Watched } from '../vendor/watched';
 
 /** The namespaces for an operator whose webhooks handle objects of other workloads. */
-export interface NamespaceChoice {
+interface NamespaceChoice {
   readonly watches?: string[];
   readonly watchesAll?: boolean;
 }

@@ -47,7 +47,7 @@ export interface FluxInstallOptions {
 }
 
 /** @internal */
-export interface InstallWay {
+interface InstallWay {
   readonly vendored?: { readonly folder: string; readonly definitionsIn?: Chart };
   readonly argoCd?: { readonly namespaceName: string; readonly project: string };
   readonly flux?: { readonly everySeconds: number };

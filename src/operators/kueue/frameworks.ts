@@ -3,7 +3,7 @@ import { compareVersions } from '../../core/props/version';
 import { SPARK_WORK } from '../queues';
 
 /** A kind of work that Kueue can suspend. */
-export interface Integration {
+interface Integration {
   /** Its name in Kueue's configuration. */
   readonly name: string;
   /** The first version of Kueue that does not enable it by default. Undefined if all versions enable it. */

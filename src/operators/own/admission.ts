@@ -33,7 +33,7 @@ interface Asked {
   readonly path: string;
 }
 
-export interface AdmissionRequest {
+interface AdmissionRequest {
   /** The path of the construct. */
   readonly path: string;
   readonly resources: Resource[];

@@ -42,7 +42,7 @@ const ALIVE = { everySeconds: 20, timeoutSeconds: 1 };
 const READY = { everySeconds: 10, timeoutSeconds: 1 };
 const CERTIFICATE_PATH = '/tmp/k8s-webhook-server/serving-certs';
 /** The inputs for the plan of a controller. */
-export interface ControllerRequest {
+interface ControllerRequest {
   readonly path: string;
   readonly name: string;
   readonly namespaceName: string;

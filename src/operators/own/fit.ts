@@ -14,7 +14,7 @@ export interface Misfit {
 }
 
 /** A value as the API server stores it, and the errors in it. */
-export interface Fit {
+interface Fit {
   /** The value with defaults, with quantities in canonical form, and without undefined fields. */
   readonly value: any;
   readonly misfits: Misfit[];

@@ -14,7 +14,7 @@ const ACCOUNT = 'account';
 const FOLDER = '/run/account';
 
 /** The parts of a pod that name its user. */
-export interface Account {
+interface Account {
   readonly volumes: k8s.Volume[];
   readonly mounts: k8s.VolumeMount[];
   readonly containers: k8s.Container[];

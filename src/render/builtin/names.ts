@@ -55,7 +55,7 @@ export function serviceAccountName(plan: WorkloadPlan, part: string): string {
 }
 
 /** Returns the name of the work of which the workload may be a run. */
-export function workName({ workName: name, name: run }: WorkloadPlan): string {
+function workName({ workName: name, name: run }: WorkloadPlan): string {
   return name ?? run;
 }
 

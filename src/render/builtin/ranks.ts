@@ -8,7 +8,7 @@ import { refuse } from '../../core/guarantees/message';
 import { ComponentPlan, RolePlan, WorkloadPlan } from '../../core/plan';
 
 /** The variables of a component's pods. A Job has only one template for all of its pods. */
-export interface Told {
+interface Told {
   /** Variables with plain values. */
   readonly plain: Record<string, string>;
   /** Variables with `{index}` in their values, a placeholder for the pod's index. */

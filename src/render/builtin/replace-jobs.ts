@@ -9,7 +9,7 @@ export const OPENSSL_API: FilePlan = { name: 'openssl-api.sh', content: plainScr
 export const JOBS_VARIABLE = 'TASK_JOBS';
 
 /** The additions to a task whose Job deletes the Jobs of other declarations. scripts/replace-jobs.sh has the reason. */
-export interface JobReplacement {
+interface JobReplacement {
   readonly environment: Record<string, string>;
   /** The scripts for images with bash and openssl. */
   readonly files: FilePlan[];

@@ -4,7 +4,7 @@ import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, WorkloadPlan } from '../../core/plan';
 
 /** A policy that refuses some updates of the StatefulSets of components. */
-export interface UpdatePolicy {
+interface UpdatePolicy {
   readonly name: string;
   readonly components: ComponentPlan[];
   /** Whether it also checks updates through `/scale`. */

@@ -42,7 +42,7 @@ export interface WorkerMemory {
 }
 
 /** A leader's memory, in bytes. */
-export interface LeaderMemory {
+interface LeaderMemory {
   readonly process: number;
   readonly metaspace: number;
   readonly overhead: number;

@@ -18,7 +18,7 @@ const PROVIDERS = {
 };
 
 /** The values from which the settings are derived. */
-export interface Derived {
+interface Derived {
   readonly applicationId: string;
   readonly topologyVersion?: string;
   readonly work: Work;

@@ -77,7 +77,7 @@ const PIECES: [factor: string, minimum: string][] = [
 ];
 
 /** The context of the settings. */
-export interface Surroundings {
+interface Surroundings {
   /** The number of known zones. */
   readonly zones?: number;
   /** Settings that apply if the given ones don't define a value: for a topic, those of the cluster. */

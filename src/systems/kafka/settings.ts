@@ -32,7 +32,7 @@ const OWNED = [
 ];
 
 /** Returns the prefix by which a setting is reserved for the library, if there is one. */
-export function ownerOf(setting: string): string | undefined {
+function ownerOf(setting: string): string | undefined {
   return OWNED.find((prefix) => setting.startsWith(prefix));
 }
 

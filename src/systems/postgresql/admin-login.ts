@@ -5,7 +5,7 @@ import { CertificatePlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 
 /** How a Job logs in. */
-export type Login = Required<Pick<TaskPlan, 'environment' | 'secrets' | 'secretVariables'>>;
+type Login = Required<Pick<TaskPlan, 'environment' | 'secrets' | 'secretVariables'>>;
 
 /** The scripts read the certificate there. */
 const TLS = '/etc/postgresql/tls';

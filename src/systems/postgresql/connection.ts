@@ -7,7 +7,7 @@ import { authority } from '../../workloads/cluster/clients/url';
 export const DIALECTS = [UrlDialect.STANDARD, UrlDialect.JDBC, UrlDialect.ASYNCPG, UrlDialect.PRISMA];
 
 /** The login of a client. None of its names needs encoding in a URL. */
-export interface Login {
+interface Login {
   readonly host: string;
   readonly database: string;
   readonly role: string;

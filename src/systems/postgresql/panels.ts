@@ -5,7 +5,7 @@ import { DashboardPlan, PanelPlan, WorkloadPlan } from '../../core/plan';
 import { backupPanels, freeVolumePanel } from '../../workloads/cluster/panels';
 
 /** The series that the panels read. postgres_exporter and CloudNativePG have them under different names. */
-export interface PostgresSeries {
+interface PostgresSeries {
   /** The connections, with the label `state`. */
   readonly connections: string;
   readonly longestTransaction: string;

@@ -9,7 +9,7 @@ import { contentHash } from '../../render/builtin/content-hash';
 import { OPENSSL_API, replacingJobs } from '../../render/builtin/replace-jobs';
 
 /** The declarations that the setup task applies. */
-export interface Setup extends Declared {
+interface Setup extends Declared {
   readonly initializeAgain?: string;
 }
 

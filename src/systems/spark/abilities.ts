@@ -5,7 +5,7 @@ import { BatchRequest } from '../../workloads/batch';
 export type Way = 'built-in objects' | 'spark-operator';
 
 /** Something that a batch job can ask for, and that only one way supports. */
-export interface Ability {
+interface Ability {
   /** The prop that asks for it. */
   readonly prop: string;
   readonly isAsked: (request: BatchRequest) => boolean;

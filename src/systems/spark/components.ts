@@ -43,7 +43,7 @@ export interface Application {
 }
 
 /** The declaration of a batch job or a stream processor. */
-export interface Work extends Pick<
+interface Work extends Pick<
   BatchRequest,
   | 'path'
   | 'name'

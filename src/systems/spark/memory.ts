@@ -15,7 +15,7 @@ const LEAST_OVERHEAD_MIB = 384;
 const LEAST_HEAP_MIB = 512;
 
 /** The memory of a pod in MiB. */
-export interface PodMemory {
+interface PodMemory {
   readonly total: number;
   readonly heap: number;
   readonly overhead: number;

@@ -21,7 +21,7 @@ export const EARLIER_EXECUTORS = 'EARLIER_EXECUTORS';
 export const SCRIPT_VARIABLES = [EARLIER_EXECUTORS, EXECUTOR_POD, 'POD_NAME', 'SPARK_DRIVER_BIND_ADDRESS'];
 
 /** A driver to start. */
-export interface Start {
+interface Start {
   readonly name: string;
   readonly namespaceName: string;
   readonly image: string;

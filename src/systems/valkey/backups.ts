@@ -12,7 +12,7 @@ import { BackupRequest } from '../../workloads/cluster/rclone';
 import { sharedScript } from '../../workloads/cluster/scripts';
 
 /** The backups of a cluster, and the one from which it starts. */
-export interface Recovery {
+interface Recovery {
   readonly backup?: BackupPlan;
   readonly restore?: RestorePlan;
 }

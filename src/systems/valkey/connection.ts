@@ -7,7 +7,7 @@ import { authority } from '../../workloads/cluster/clients/url';
 export const DIALECTS = [UrlDialect.STANDARD, UrlDialect.REDIS_PY];
 
 /** The login of a client. None of its names needs encoding in a URL. */
-export interface Login {
+interface Login {
   readonly host: string;
   /** Undefined for a client that sends only a password. */
   readonly userName?: string;

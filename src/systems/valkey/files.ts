@@ -13,7 +13,7 @@ export function script(name: string): FilePlan {
 }
 
 /** The values from which the settings of a server are derived. */
-export interface ServerSettings {
+interface ServerSettings {
   readonly replicas: number;
   readonly memory: Memory;
   /** Undefined without persistent storage. */

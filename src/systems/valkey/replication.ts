@@ -12,7 +12,7 @@ export const MOST_REPLICAS = 7;
 /** A replica counts for `min-replicas-to-write` until it has been silent for longer than this. */
 export const MAX_LAG_SECONDS = 10;
 /** The lag is counted in whole seconds and checked once a second. The rest is for a busy server. */
-export const LOSS_SECONDS = 15;
+const LOSS_SECONDS = 15;
 
 /** The default of `failoverAfter`, and that of Valkey's `busy-reply-threshold`. */
 const FAILOVER_SECONDS = 5;

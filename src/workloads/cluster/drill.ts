@@ -78,7 +78,7 @@ export function withDrill(
 }
 
 /** The parts of a drill that depend on the system. */
-export interface SystemDrill {
+interface SystemDrill {
   /** The folder of the backups in the store. */
   readonly folder: string;
   /** The script, which sources drill.sh, and the further scripts that it sources. */

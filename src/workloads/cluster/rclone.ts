@@ -22,7 +22,7 @@ const TRUSTED = '/opt/authorities/ca-certificates.crt';
 const MOST_PARTS = 10000;
 
 /** The parts of a pod that reads or writes the backups of a cluster. */
-export interface StoreClient {
+interface StoreClient {
   readonly environment: Record<string, string>;
   readonly secretVariables: SecretVariablePlan[];
   /** The private CA of the store. Add these to the other Secrets of the pod. */

@@ -12,7 +12,7 @@ import {
 } from '../../core/plan';
 
 /** The values that a framework adds to a request. */
-export interface Gang {
+interface Gang {
   /** The framework's name in lower case. */
   readonly system: string;
   /** The name of the component. */

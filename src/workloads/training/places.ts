@@ -14,7 +14,7 @@ import { accessTo, agree } from '../../core/store/access';
 import { caFile, caMounts, commonKmsKey } from '../../core/store/encryption';
 
 /** The fields that give the pods of a job access to its stores. */
-export interface Places {
+interface Places {
   readonly environment: Record<string, string>;
   readonly secretVariables: SecretVariablePlan[];
   readonly secrets: SecretMountPlan[];

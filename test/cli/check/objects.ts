@@ -33,7 +33,7 @@ export function image(tag: string): any {
   return template({ containers: [{ name: 'store', image: `store:${tag}` }] });
 }
 
-export interface SetChange {
+interface SetChange {
   readonly name?: string;
   /** The namespace, or null for none. */
   readonly namespace?: string | null;

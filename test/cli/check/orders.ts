@@ -11,7 +11,7 @@ import {
   Rule,
 } from '../../../src';
 
-export interface Orders {
+interface Orders {
   readonly replicas?: number;
   readonly draining?: number[];
   readonly version?: KafkaVersion;

@@ -11,7 +11,7 @@ interface JsonFinding {
 }
 
 /** The fields of the JSON output that tests read. */
-export interface JsonDecision {
+interface JsonDecision {
   readonly name: string;
   readonly verdict: string;
   readonly answers: Record<string, { readonly value: string; readonly origin: string }>;

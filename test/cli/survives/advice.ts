@@ -285,7 +285,7 @@ const nameIn = (reference: string) => reference.split('/')[1];
 /** Advice that changes no manifest. */
 const FOR_PEOPLE = /(^|; )(accept this|check that|add (ConfigMap|Secret) )/;
 
-export interface Followed {
+interface Followed {
   readonly system: string;
   readonly event: string;
   readonly change: string;

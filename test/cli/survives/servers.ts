@@ -2,7 +2,7 @@ import { statefulSet, WorkloadOptions } from './manifests';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 
 /** A server of each system with its data in a folder, and the options that name another folder. */
-export interface Sample {
+interface Sample {
   readonly engine: string;
   readonly image: string;
   readonly folder: string;

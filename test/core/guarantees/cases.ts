@@ -21,7 +21,7 @@ import {
 
 const MEBI = 2 ** 20;
 
-export interface Case {
+interface Case {
   /** The situation. It is the name of the test. */
   readonly when: string;
   readonly plan: WorkloadPlan;

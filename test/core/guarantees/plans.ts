@@ -71,7 +71,7 @@ export function voters(n: number, change: Partial<GroupPlan> = {}): GroupPlan {
   return copies({ name: 'quorum', copies: n, servesWith: majority, acknowledgedBy: majority, votes: true, ...change });
 }
 
-export interface Changes {
+interface Changes {
   promise?: Partial<PromisePlan>;
   site?: Partial<SitePlan>;
   components?: ComponentPlan[];

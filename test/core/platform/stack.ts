@@ -31,7 +31,7 @@ import {
 /* Small declarations of all kinds of constructs, for features that cross them. */
 
 /** The values that a program may take from elsewhere. */
-export interface Values {
+interface Values {
   readonly image?: string;
   readonly store?: ObjectStore;
   readonly pods?: PodPlan;

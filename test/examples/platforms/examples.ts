@@ -6,7 +6,7 @@ import { parseQuantity } from '../../../src/render/builtin/quantity';
 import { appsOf, NAMES, podTemplates } from '../programs';
 
 /** The objects that the library writes for an example. */
-export interface Example {
+interface Example {
   readonly manifests: any[];
   /** The pod templates, also those of Spark's executors, by the names of their objects. */
   readonly pods: { readonly owner: string; readonly metadata: any; readonly spec: any }[];

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { Schema } from '../../../src';
 
 /** A schema, and values that match it or nearly match it. */
-export interface Sample {
+interface Sample {
   readonly schema: Schema;
   readonly values: fc.Arbitrary<any>;
 }

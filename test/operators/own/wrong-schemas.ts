@@ -6,7 +6,7 @@ const item = Schema.object({ name: text, port: Schema.integer({ optional: true }
 const rule = (expression: string) => [{ rule: expression, message: 'is wrong' }];
 
 /** An invalid schema, with the expected message after the path of the construct. `accepted`: the API server would accept the schema. */
-export interface WrongSchema {
+interface WrongSchema {
   readonly situation: string;
   readonly spec: () => Schema;
   readonly told: string;

@@ -54,7 +54,7 @@ export interface Declaration {
   readonly grants?: GrantDeclaration[];
 }
 
-export interface PlatformDeclaration {
+interface PlatformDeclaration {
   readonly kind: 'aks' | 'eks' | 'gke' | 'on-prem';
   readonly zones: string[];
   readonly kubernetesVersion?: string;
@@ -63,21 +63,21 @@ export interface PlatformDeclaration {
   readonly volumesFollowPods?: boolean;
 }
 
-export interface StorageDeclaration {
+interface StorageDeclaration {
   readonly durable: boolean;
   readonly kib: number;
   readonly retain?: boolean;
   readonly storageClass?: string;
 }
 
-export interface ResourcesDeclaration {
+interface ResourcesDeclaration {
   readonly requestMib?: number;
   readonly limitMib?: number;
   readonly cpuMillis?: number;
   readonly cpuLimitMillis?: number;
 }
 
-export interface OutsideDeclaration {
+interface OutsideDeclaration {
   readonly host: string;
   /** The host name of each broker. */
   readonly brokerHost: string;
@@ -89,20 +89,20 @@ export interface OutsideDeclaration {
   readonly externalDns?: boolean;
 }
 
-export interface TopicDeclaration {
+interface TopicDeclaration {
   readonly name: string;
   readonly partitions: number;
   readonly replicationFactor?: number;
   readonly config?: Record<string, string>;
 }
 
-export interface UserDeclaration {
+interface UserDeclaration {
   readonly name: string;
   readonly password: boolean;
   readonly secret?: string;
 }
 
-export interface GrantDeclaration {
+interface GrantDeclaration {
   /** The construct ID of the workload. */
   readonly workload: string;
   /** The index of the topic, modulo the number of topics. */

@@ -32,7 +32,7 @@ interface Piece {
   readonly needs: number;
 }
 
-export interface Promised {
+interface Promised {
   /** The part of the Kubernetes cluster that fails. */
   readonly loses: 'node' | 'zone';
   readonly keepsAcknowledgedWrites: boolean;

@@ -7,7 +7,7 @@ import { addressOf, stored, survived } from '../judge';
 import { CassandraWorld } from '../world';
 
 /** A way in which a member that was just killed loses its data. */
-export type Loss = (world: CassandraWorld, pod: KubeObject) => Promise<void>;
+type Loss = (world: CassandraWorld, pod: KubeObject) => Promise<void>;
 
 const claimOf = ({ metadata }: KubeObject) => `data-${metadata.name}`;
 

@@ -10,7 +10,7 @@ import { CassandraWorld } from '../world';
 export const TAKEN_OVER: CassandraDeclaration = { ...DISKS, namespace: 'cassandra-released' };
 
 /** The manifests of the release for that declaration. */
-export function releasedRing(): KubeObject[] {
+function releasedRing(): KubeObject[] {
   return releasedObjects('622ad5b', 'cassandra');
 }
 

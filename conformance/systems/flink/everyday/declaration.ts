@@ -33,7 +33,7 @@ export const ORDERS = 'orders',
   TOTALS = 'totals',
   LAKE = 'lake',
   REJECTED = 'rejected';
-export const SQL_FILE = '../examples/flink-sql/archive.sql';
+const SQL_FILE = '../examples/flink-sql/archive.sql';
 
 export interface EverydayDeclaration {
   /** The program, and the name of its processor: `archive` is in SQL, and `totals` in Python. */

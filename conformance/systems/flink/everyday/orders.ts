@@ -14,7 +14,7 @@ export const PRINT_ORDERS =
   'for ((id = 1; id <= 36000; id++)); do ' +
   'printf \'{"id":%d,"customer":"c%d","amount":%d}\\n\' $id $((id % 7)) $((id % 20 * 10)); ((id % 10)) || sleep 0.5; done';
 
-export function amountOf(id: number): number {
+function amountOf(id: number): number {
   return (id % 20) * 10;
 }
 

@@ -45,7 +45,7 @@ export const MISTAKEN_MIRROR = 'mistaken';
 export const SINK = 'archive',
   SINK_FOLDER = '/tmp/archive';
 
-export interface CaptureDeclaration {
+interface CaptureDeclaration {
   readonly capture: 'running' | 'suspended' | 'removed';
 }
 

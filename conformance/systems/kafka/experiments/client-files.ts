@@ -1,6 +1,6 @@
 // Writes a client's properties with embedded credentials, for clients that are not declared and have no mounted files.
 
-export interface Credentials {
+interface Credentials {
   readonly ca: string;
   readonly certificate?: string;
   readonly key?: string;

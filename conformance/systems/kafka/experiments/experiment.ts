@@ -15,7 +15,7 @@ export interface Figures extends Measured {
   readonly refusedForCopies: number;
 }
 
-export interface Expectation {
+interface Expectation {
   /** The limit for interrupted writes in seconds, which follows from the guarantee. */
   readonly gapBelow?: number;
   /** Whether no message may be rejected because of too few copies in sync. The guarantees allow for one missing member. */

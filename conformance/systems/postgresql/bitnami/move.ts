@@ -30,7 +30,7 @@ export function commandsOfPage(): { before: string; after: string } {
   return { before, after: after.join('') };
 }
 
-export interface Target {
+interface Target {
   readonly namespace: string;
   /** Applies the page's program, and waits until its setup Job is complete. */
   readonly install: () => Promise<void>;

@@ -10,7 +10,7 @@ import { PostgresWorld } from '../world';
 import { READER } from '../worlds';
 
 /** The manifests of the release for the declaration `TAKEN_OVER`. */
-export function releasedCluster(): KubeObject[] {
+function releasedCluster(): KubeObject[] {
   return releasedObjects('622ad5b', 'postgresql');
 }
 

@@ -3,7 +3,7 @@ import { Fields, isMap, mapOf } from '../../../core/manifests/value';
 import { Path } from '../path';
 
 /** The reaction of the API server to stored values that do not fit a narrower schema. */
-export enum Loss {
+enum Loss {
   DROPPED = 'the API server drops stored values that the new schema does not have',
   INVALID = 'stored objects that do not fit the new schema are invalid, and the API server may refuse their next change',
 }

@@ -47,7 +47,7 @@ export function turnOf({ cheaperAbove }: Managed): string {
     : `; above ${Number(cheaperAbove.toPrecision(2))} MB/s of writes it saves nothing`;
 }
 
-export function managedSection({ estimates, prices: { clouds, currency } }: Report): Section {
+function managedSection({ estimates, prices: { clouds, currency } }: Report): Section {
   const systems = estimates.filter(({ item }) => item.data);
   const without = systems.filter(({ bills }) => bills.every(({ managed }) => !managed));
   const isOffered = (engine = '') =>
@@ -87,7 +87,7 @@ export function bestSavings({ estimates }: Report): (Saving & { readonly names: 
     .slice(0, MOST_SAVINGS);
 }
 
-export function savingsSection(report: Report): Section {
+function savingsSection(report: Report): Section {
   const {
     clouds: [cloud],
     currency,

@@ -9,7 +9,7 @@ import { Kind, KINDS, Period } from '../model';
 
 const CHANGE_PREFIXES = { added: 'added: ', removed: 'removed: ', changed: '' };
 
-export interface Row {
+interface Row {
   /** Whether it is a part of the row above. */
   readonly isPart?: boolean;
   readonly cells: readonly string[];

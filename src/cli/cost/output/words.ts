@@ -1,6 +1,6 @@
 import { Kind } from '../model';
 
-export const NOT_COUNTED = 'not counted';
+const NOT_COUNTED = 'not counted';
 
 export const KIND_WORDS: Readonly<Record<Kind, string>> = {
   cores: 'cores',

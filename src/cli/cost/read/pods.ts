@@ -112,7 +112,7 @@ function volumesOf(claims: readonly Fields[], times: number): { volumes: Volume[
   };
 }
 
-export function quantityOf(value: unknown): number | undefined {
+function quantityOf(value: unknown): number | undefined {
   const number = parseQuantity(textOf(value));
   return number !== undefined && Number.isFinite(number) && number >= 0 ? number : undefined;
 }

@@ -119,7 +119,7 @@ export class Spec {
   }
 }
 
-export interface PoolOptions {
+interface PoolOptions {
   readonly name: string;
   readonly role: string;
   readonly replicas: Fact<number>;

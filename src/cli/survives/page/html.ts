@@ -5,7 +5,7 @@ export class Html {
 }
 
 /** Strings are text. `false` and `undefined` are omitted, so that a part can be conditional. */
-export type Content = Html | string | number | false | undefined | readonly Content[];
+type Content = Html | string | number | false | undefined | readonly Content[];
 
 /** A tag for templates of markup. It escapes the strings in the placeholders, which must be in text or in attributes with double quotes. */
 export function html(parts: TemplateStringsArray, ...contents: Content[]): Html {

@@ -13,7 +13,7 @@ interface Replication {
   readonly fields?: readonly DecidingField[];
 }
 
-export interface FixedPrimary extends Replication {
+interface FixedPrimary extends Replication {
   /** Whether replicas delete their data to follow a primary that starts empty. */
   readonly followsEmpty?: boolean;
   /** The reason why a crash loses writes that are not on the disk yet, and the change. */

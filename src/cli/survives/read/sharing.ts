@@ -22,7 +22,7 @@ export interface Sharing {
 export const OWN_CLAIMS = 'give each server its own claim, with a StatefulSet and volumeClaimTemplates';
 
 /** Returns the durable volume of a server, and the path of its data in that volume. */
-export function placeOf({ data, pool }: Recognized): { volume: string; path: string } | undefined {
+function placeOf({ data, pool }: Recognized): { volume: string; path: string } | undefined {
   if (!data?.mount || pool.storage.value === 'pod') return undefined;
   const { identity, subPath, path } = data.mount;
   return {

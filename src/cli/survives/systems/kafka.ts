@@ -125,7 +125,7 @@ function topicsOfJobs({ source, labels }: Pool, inventory: Inventory): Topic[] {
   );
 }
 
-export interface KafkaOptions {
+interface KafkaOptions {
   /** Whether the rack of a broker is its zone. */
   readonly racks: boolean;
   readonly topics?: readonly Topic[];

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'buffer';
 
 /** The text of a file, or the reason why kubectl refuses its encoding. */
-export interface Decoded {
+interface Decoded {
   readonly text: string;
   /** Whether bytes were replaced by U+FFFD because they are not UTF-8. kubectl replaces them too. */
   readonly replaced: boolean;

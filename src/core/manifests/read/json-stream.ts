@@ -2,7 +2,7 @@ import { wholeNumber } from './plain-value';
 import { isMap } from '../value';
 
 /** A JSON object in a text. */
-export interface JsonObject {
+interface JsonObject {
   readonly value: unknown;
   /** The offsets of its beginning and its end. */
   readonly from: number;

@@ -53,7 +53,7 @@ export function wholeNumber(value: bigint): number | bigint {
 }
 
 /** Returns the same for a number with a fraction or an exponent, which may still be whole: `1e17`. */
-export function number(value: number): number | bigint {
+function number(value: number): number | bigint {
   if (!Number.isInteger(value) || Number.isSafeInteger(value) || Math.abs(value) >= 1e21) {
     return value === 0 ? 0 : value;
   }

@@ -5,7 +5,7 @@ import { TOO_DEEP } from './nesting';
 import { QUOTED } from './yaml-indentation';
 
 /** A position in the text of a document, with a remark. */
-export interface TextRemark {
+interface TextRemark {
   readonly offset: number;
   readonly text: string;
 }

@@ -5,13 +5,13 @@ import { indentEnclosed } from './yaml-indentation';
 import { readNodes } from './yaml-nodes';
 
 /** A position in a file, with a remark. */
-export interface Remark {
+interface Remark {
   readonly line: number;
   readonly text: string;
 }
 
 /** A document of a file. */
-export interface YamlDocument {
+interface YamlDocument {
   /** The line where its content begins. */
   readonly line: number;
   readonly value: unknown;

@@ -3,7 +3,7 @@ import { IConstruct } from 'constructs';
 import { warn } from '../../guarantees/message';
 
 /** The classes of a copy of cdk8s that write an app. */
-export interface Cdk8sCopy {
+interface Cdk8sCopy {
   readonly App: typeof App;
   readonly Yaml: typeof Yaml;
 }

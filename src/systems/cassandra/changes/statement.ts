@@ -1,7 +1,7 @@
 /* Reads the statements of a keyspace's `schema`, as far as comparing them needs it. keyspace-check.ts has refused all other kinds. */
 
 /** A table, a type, an index or a column. Cassandra skips a statement that creates it if it exists. */
-export interface Definition {
+interface Definition {
   /** Its kind and name: `table users`, `column users.name`. */
   readonly subject: string;
   /** The statement's part that defines it, without comments, and with uniform case and blanks. */

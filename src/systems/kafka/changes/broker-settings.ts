@@ -9,7 +9,7 @@ export interface ClusterSettings {
 }
 
 /** A changed broker setting that deletes records of topics without their own setting. */
-export interface BrokerLoss {
+interface BrokerLoss {
   readonly key: string;
   readonly todo: string;
 }

@@ -7,7 +7,7 @@ import { EXTERNAL, INTERNAL } from '../listeners';
 /* Changes of the cluster itself that a rolling restart can't make. docs/kafka/changes.md has their steps. */
 
 /** A change of the cluster, without its name. */
-export type OfCluster = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
+type OfCluster = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
 
 const NEW_CLUSTER = 'create a second cluster and move the data';
 

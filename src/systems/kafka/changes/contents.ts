@@ -2,7 +2,7 @@ import { Settings } from './kept-records';
 import { Right } from './rights';
 import { DeclaredSystem } from '../../../core/changes/system-change';
 
-export interface DeclaredTopic {
+interface DeclaredTopic {
   readonly partitions: number;
   readonly replicas: number;
   readonly settings: Settings;

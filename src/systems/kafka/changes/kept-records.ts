@@ -26,7 +26,7 @@ export interface Kept {
 }
 
 /** Records that are deleted after a change. */
-export interface Loss {
+interface Loss {
   /** The setting of the topic that causes the loss. */
   readonly key: string;
   readonly what: string;

@@ -10,7 +10,7 @@ export interface Right {
 }
 
 /** A resource that a user may no longer use. */
-export interface LostRight {
+interface LostRight {
   readonly type: string;
   readonly name: string;
   readonly operations: string[];

@@ -5,7 +5,7 @@ import { WorkloadPlan } from '../../../core/plan';
 import { majorOf } from '../../../core/props/version';
 
 /** The `PostgresCluster` of a site. */
-export interface SiteCluster {
+interface SiteCluster {
   readonly scope: Construct;
   readonly site: PostgresSite;
   readonly plan: WorkloadPlan;

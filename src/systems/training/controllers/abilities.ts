@@ -6,7 +6,7 @@ import { Ability } from '../../../workloads/training/needs';
 import { SINGLE_PROCESS } from '../../../workloads/training/single-process';
 
 /** Whether the feature is supported, and how. */
-export interface Means {
+interface Means {
   readonly can: boolean;
   readonly how: string;
 }

@@ -14,7 +14,7 @@ import { startVariables, supervisedCommand, waitsForPods } from '../../../render
 import { serviceAccount } from '../../../render/builtin/service-account';
 
 /** The requirements of a controller for its pods. */
-export interface Wanted {
+interface Wanted {
   /** The name of the training container. */
   readonly container: string;
   /**

@@ -5,7 +5,7 @@ import { SHELL } from '../../../workloads/training/command';
 export type Derived = Record<string, { readonly right: string[]; readonly change: string }>;
 
 /** How the processes of a node are started. */
-export type Start =
+type Start =
   /** By torchrun, with its own arguments: https://docs.pytorch.org/docs/stable/elastic/run.html */
   | { readonly by: 'torchrun'; readonly options: Map<string, string> }
   /** By Python, which starts one process. */

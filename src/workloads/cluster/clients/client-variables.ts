@@ -9,7 +9,7 @@ import { Call } from '../../grantees/grantees';
 export type ClientVariables = Record<string, string | { readonly secretKey: string }>;
 
 /** A grant that sets variables. */
-export interface SettingGrant extends Call {
+interface SettingGrant extends Call {
   readonly cluster: IConstruct;
   /** How to give the grant a prefix. */
   prefixFix(prefix: string): string;

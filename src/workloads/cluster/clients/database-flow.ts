@@ -5,7 +5,7 @@ import { refuse } from '../../../core/guarantees/message';
 import { FlowDirection, FlowEnd } from '../../../core/plan';
 
 /** The delivery capabilities of a database, and its grants. */
-export interface FlowDatabase {
+interface FlowDatabase {
   readonly flowName: string;
   readonly keepsAcknowledgedWrites: boolean;
   /** The reason why it has no transactions that span a checkpoint, and the fix. Undefined if it has them. */

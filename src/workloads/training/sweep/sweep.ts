@@ -40,7 +40,7 @@ export interface SweepOptions {
 }
 
 /** A validated sweep. */
-export interface SweepRequest extends Omit<SweepOptions, 'trialDeadline'> {
+interface SweepRequest extends Omit<SweepOptions, 'trialDeadline'> {
   readonly trialSeconds?: number;
   /** The parameters of each trial. */
   readonly trials: Record<string, string>[];

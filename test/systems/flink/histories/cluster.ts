@@ -34,7 +34,7 @@ const API_SERVER = `
   printf $status`;
 
 /** The result of an apply. */
-export interface Outcome {
+interface Outcome {
   readonly workerStarted: boolean;
   /** The state with which the job has started. Undefined if it does not run. */
   readonly restored?: string;

@@ -14,7 +14,7 @@ import {
   TrainingJobProps,
 } from '../../../../src';
 
-export const FRAMEWORKS: Record<string, ITrainingFramework> = {
+const FRAMEWORKS: Record<string, ITrainingFramework> = {
   workers: TensorFlow.multiWorker({ workers: 3 }),
   servers: TensorFlow.parameterServer({ workers: 2, parameterServers: 1, evaluator: true }),
   nodes: PyTorch.distributed({ nodes: 3, processesPerNode: 2 }),

@@ -24,7 +24,7 @@ export const NAMESPACE = 'capture-failover',
 /** The most log that a slot keeps, in files of 16 MiB. */
 export const KEPT_FILES = 16;
 
-export interface FailoverDeclaration {
+interface FailoverDeclaration {
   readonly control: boolean;
   /** The memory of an instance. */
   readonly mebibytes: number;

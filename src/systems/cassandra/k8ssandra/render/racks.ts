@@ -4,7 +4,7 @@ import { SINGLE_RACK } from '../../identity';
 import { racksOf } from '../../ring';
 
 /** A rack of a K8ssandraCluster. */
-export interface Rack {
+interface Rack {
   readonly name: string;
   readonly nodeAffinityLabels?: Record<string, string>;
 }

@@ -27,7 +27,7 @@ export function isHighlyAvailable(settings: Record<string, string>): boolean {
 }
 
 /** How a changed job restores its state. */
-export enum UpgradeMode {
+enum UpgradeMode {
   /** From a savepoint with which the job is stopped. An unhealthy job continues from its last checkpoint. */
   SAVEPOINT = 'savepoint',
   /** From the last checkpoint. */

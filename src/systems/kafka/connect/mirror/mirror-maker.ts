@@ -29,7 +29,7 @@ export const OWNED_BY_MIRROR: OwnedSettings = [
   ],
 ];
 
-export interface Mirrored {
+interface Mirrored {
   /** The name of the source in MirrorMaker's topics and positions. */
   readonly alias: string;
   readonly topics: string[];

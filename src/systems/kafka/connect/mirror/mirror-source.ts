@@ -37,7 +37,7 @@ export interface KafkaExternalSourceOptions {
 }
 
 /** The workers as a client of a source. */
-export interface SourceClient {
+interface SourceClient {
   readonly properties: Record<string, string>;
   /** The user, if this program declares it. */
   readonly user?: KafkaUser;

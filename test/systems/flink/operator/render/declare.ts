@@ -14,7 +14,7 @@ import {
   StreamProcessorProps,
 } from '../../../../../src';
 
-export const OPERATOR: ExistingFlinkOperatorOptions = { version: '1.15.0', watches: ['streams'] };
+const OPERATOR: ExistingFlinkOperatorOptions = { version: '1.15.0', watches: ['streams'] };
 
 /** A stream processor on the Flink operator. */
 export function processor(
