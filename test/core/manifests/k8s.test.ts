@@ -156,7 +156,6 @@ test('the library writes no field that the API lacks', () => {
   expect(builders.flatMap(unknownFields)).toEqual([]);
 });
 
-test('each built-in object outside of Kafka Connect has its type', () => {
-  const checked = builders.filter((path) => !path.includes('/kafka/connect/'));
-  expect(checked.flatMap(untypedObjects)).toEqual([]);
+test('each built-in object has its type', () => {
+  expect(builders.flatMap(untypedObjects)).toEqual([]);
 });

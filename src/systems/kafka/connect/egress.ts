@@ -1,5 +1,6 @@
 import { Construct } from 'constructs';
 import { WORKER } from './identity';
+import type * as k8s from '../../../core/manifests/k8s';
 import { PlainObject } from '../../../core/manifests/write/plain-object';
 import { WorkloadPlan } from '../../../core/plan';
 import { tcp } from '../../../render/builtin/egress/rules';
@@ -30,6 +31,6 @@ export function allowEgress(
       kind: 'NetworkPolicy',
       metadata: metadata(plan, name, WORKER),
       spec: { egress: [{ ports: tcp([port]) }], podSelector: { matchLabels: podLabels }, policyTypes: ['Egress'] },
-    });
+    } satisfies k8s.NetworkPolicy);
   }
 }
