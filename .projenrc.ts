@@ -113,6 +113,16 @@ project.eslint?.allowDevDeps('**/examples/**');
 project.eslint?.allowDevDeps('**/bench/**');
 project.eslint?.allowDevDeps('**/build/**');
 project.eslint?.allowDevDeps('**/conformance/**');
+project.eslint?.addRules({
+  'no-nested-ternary': 'error',
+  'no-restricted-syntax': [
+    'error',
+    {
+      selector: 'SpreadElement > ConditionalExpression > ObjectExpression[properties.length=0]',
+      message: 'Write the optional field itself, withoutUndefined({ ... }), or ...(condition && { ... }).',
+    },
+  ],
+});
 project.eslint?.addOverride({
   files: ['src/render/builtin/**'],
   rules: { '@typescript-eslint/no-explicit-any': 'error' },
