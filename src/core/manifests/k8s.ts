@@ -79,34 +79,34 @@ export type {
   IVolumeProjection as VolumeProjection,
 } from 'kubernetes-models/v1';
 
-type ObjectMeta = NonNullable<core.IPod['metadata']>;
-type LabelSelector = apps.IDeploymentSpec['selector'];
+export type ObjectMeta = NonNullable<core.IPod['metadata']>;
+export type LabelSelector = apps.IDeploymentSpec['selector'];
 
 /** Replaces the types of some fields. */
 type With<Type, Fields> = Omit<Type, keyof Fields> & Fields;
 
 /** Undefined quantities are not written. */
 type Quantities = Partial<core.IResourceRequirements['limits']>;
-type ResourceRequirements = With<core.IResourceRequirements, { limits?: Quantities; requests?: Quantities }>;
-type Container = With<core.IContainer, { resources?: ResourceRequirements }>;
+export type ResourceRequirements = With<core.IResourceRequirements, { limits?: Quantities; requests?: Quantities }>;
+export type Container = With<core.IContainer, { resources?: ResourceRequirements }>;
 
 /** `TolerationPlan.effect` is a public string, and is written as the user gave it. */
-type Toleration = With<core.IToleration, { effect?: string }>;
-type PodSpec = With<
+export type Toleration = With<core.IToleration, { effect?: string }>;
+export type PodSpec = With<
   core.IPodSpec,
   { containers: Container[]; initContainers?: Container[]; tolerations?: Toleration[] }
 >;
 
 // The schema makes each `spec` optional, but these objects are invalid without it.
-type Pod = With<core.IPod, { spec: PodSpec }>;
-type PodTemplateSpec = With<core.IPodTemplateSpec, { spec: PodSpec }>;
-type PersistentVolumeClaim = With<core.IPersistentVolumeClaim, { spec: core.IPersistentVolumeClaimSpec }>;
-type Service = With<core.IService, { spec: core.IServiceSpec }>;
+export type Pod = With<core.IPod, { spec: PodSpec }>;
+export type PodTemplateSpec = With<core.IPodTemplateSpec, { spec: PodSpec }>;
+export type PersistentVolumeClaim = With<core.IPersistentVolumeClaim, { spec: core.IPersistentVolumeClaimSpec }>;
+export type Service = With<core.IService, { spec: core.IServiceSpec }>;
 
 type WithPods<Spec> = With<Spec, { template: PodTemplateSpec }>;
-type Deployment = With<apps.IDeployment, { spec: WithPods<apps.IDeploymentSpec> }>;
-type StatefulSet = With<apps.IStatefulSet, { spec: WithPods<apps.IStatefulSetSpec> }>;
-type JobSpec = WithPods<batch.IJobSpec>;
-type Job = With<batch.IJob, { spec: JobSpec }>;
-type JobTemplateSpec = With<batch.IJobTemplateSpec, { spec: JobSpec }>;
-type CronJob = With<batch.ICronJob, { spec: With<batch.ICronJobSpec, { jobTemplate: JobTemplateSpec }> }>;
+export type Deployment = With<apps.IDeployment, { spec: WithPods<apps.IDeploymentSpec> }>;
+export type StatefulSet = With<apps.IStatefulSet, { spec: WithPods<apps.IStatefulSetSpec> }>;
+export type JobSpec = WithPods<batch.IJobSpec>;
+export type Job = With<batch.IJob, { spec: JobSpec }>;
+export type JobTemplateSpec = With<batch.IJobTemplateSpec, { spec: JobSpec }>;
+export type CronJob = With<batch.ICronJob, { spec: With<batch.ICronJobSpec, { jobTemplate: JobTemplateSpec }> }>;
