@@ -23,7 +23,8 @@ export function refusedByBrokers(was: Settings, is: Settings, topics: Iterable<S
   return lowered(largestOf({ topic: {}, brokers: was }), largestOf({ topic: {}, brokers: is }));
 }
 
-function largestOf({ topic, brokers }: Kept): number {
+/** Returns the size of the largest batch that a topic accepts. */
+export function largestOf({ topic, brokers }: Kept): number {
   return Number(topic[TOPIC_SIZE] ?? brokers[BROKER_SIZE] ?? DEFAULT);
 }
 

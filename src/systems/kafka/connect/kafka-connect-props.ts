@@ -49,6 +49,7 @@ export interface KafkaConnectProps {
   readonly plugins?: ConnectPlugin[];
   /**
    * Settings of the workers, such as `offset.flush.interval.ms`. Those for addresses, identity and security are refused.
+   * Converters apply to a capture only with its `inheritsConverters`.
    * @default - keys and values are JSON without schemas; the tasks of a lost worker move at once
    */
   readonly config?: Record<string, string>;

@@ -89,7 +89,9 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       change: 'give one of them another connectName, and its connectors other names',
     };
     this.workload = new PlannedWorkload(this, plan, renderer, naming, request.pods);
-    this.workload.addTask('connectors', () => connectorsTask(plan, [...this.connectors.values()]));
+    this.workload.addTask('connectors', () =>
+      connectorsTask(plan, [...this.connectors.values()], this.workload.components[0].secrets!),
+    );
     this.workload.addTask('restart', () => restartTask(plan));
     grantee.planned(this.workload);
     this.home = {
@@ -100,6 +102,9 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       exactlyOnce: delivery === Delivery.EXACTLY_ONCE,
       keepsAcknowledgedWrites: kafka.plan.promise.keepsAcknowledgedWrites,
       kafka,
+      brokerSettings: client.common.server!.serverSettings,
+      workerSettings: plan.components[0].settings!,
+      heapBytes: plan.components[0].resources.heapBytes!,
       user: client.user,
       clientOf,
       add: (connector) => this.add(connector),

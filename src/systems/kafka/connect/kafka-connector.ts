@@ -1,5 +1,6 @@
 import { INetworkPolicyPeer } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
+import { CapturedFormat, keepingNulls, warnOfUnfitFormats, withOwnConverters } from './formats';
 import { SECRETS_PATH, sinkGroup } from './identity';
 import { checkSettings, OwnedSettings } from './settings';
 import { CAPTURE_PREFIX } from '../../../core/flow/capture';
@@ -35,6 +36,7 @@ export interface CommonConnectorOptions {
   readonly config?: Record<string, string>;
   /**
    * Settings with values from Secrets. A Secret that the workers don't mount yet restarts them.
+   * A missing one stops only this connector.
    * @default - none
    */
   readonly secrets?: ConnectorSecret[];
@@ -79,6 +81,10 @@ export interface ConnectorHome {
   /** Whether the Kafka cluster does. */
   readonly keepsAcknowledgedWrites: boolean;
   readonly kafka: KafkaCluster;
+  readonly brokerSettings: Record<string, string>;
+  readonly workerSettings: Record<string, string>;
+  /** The heap of each worker. */
+  readonly heapBytes: number;
   /** The workers' user. Undefined in a plaintext cluster. */
   readonly user?: KafkaUser;
   /** Returns the workers as a client of a cluster. */
@@ -90,6 +96,9 @@ export interface ConnectorHome {
   /** Allows the workers to connect to addresses outside of the program. */
   allowEgress(addresses: string[]): void;
 }
+
+/** The records in the topics of captures. Their sinks may belong to other workers. */
+export const capturedTopics = new WeakMap<KafkaTopic, CapturedFormat>();
 
 /** The settings that follow from the options of every connector. */
 export const OF_OPTIONS: OwnedSettings = [
@@ -138,7 +147,15 @@ export class KafkaConnector extends Construct {
       ...userSettings(home, what, options, reads.length > 0 ? [...OF_OPTIONS, ...OF_READS] : OF_OPTIONS),
     };
     checkOwnSlot(path, what, options.config);
-    home.add({ name, settings, suspended });
+    const captures = (options.reads ?? []).flatMap((topic) => capturedTopics.get(topic) ?? []);
+    warnOfUnfitFormats({ path, what }, home.workerSettings, settings, captures);
+    // Other connectors may leave a required field empty, and rely on its default.
+    const carriesRows = captures.length > 0 || className.startsWith('io.debezium.');
+    home.add({
+      name,
+      settings: carriesRows ? keepingNulls({ path, what }, withOwnConverters(home.workerSettings, settings)) : settings,
+      suspended,
+    });
     for (const topic of reads) home.user?.allowConsume(topic, group);
     for (const topic of writes) home.user?.allowProduce(topic);
     return new KafkaConnector(home.scope, name);
@@ -191,17 +208,21 @@ export function userSettings(
         change: 'remove one of them',
       });
     }
-    settings[setting] = `\${directory:${mountSecret(home, secretName)}:${key}}`;
+    settings[setting] = `\${directory:${mountSecret(home, secretName, { optional: true })}:${key}}`;
   });
   checkSettings(path, `${what}.config`, settings, owned);
   return settings;
 }
 
 /** Mounts a Secret, or one of its keys, into the workers. Returns the folder. */
-export function mountSecret(home: ConnectorHome, secretName: string, key?: string): string {
+export function mountSecret(
+  home: ConnectorHome,
+  secretName: string,
+  { key, optional }: Pick<SecretMountPlan, 'key' | 'optional'>,
+): string {
   const folder = key === undefined ? secretName : `${secretName}_${key}`;
   const path = `${SECRETS_PATH}/${folder}`;
-  home.mount({ name: `secret-${contentHash(folder, 10)}`, secretName, path, key });
+  home.mount({ name: `secret-${contentHash(folder, 10)}`, secretName, path, key, optional });
   return path;
 }
 

@@ -1,3 +1,4 @@
+import { JSON_CONVERTERS } from './formats';
 import { INTERNAL_TOPICS, internalTopic } from './identity';
 import { refuse } from '../../../core/guarantees/message';
 import { Delivery } from '../../../core/plan';
@@ -11,13 +12,6 @@ const PROVIDERS = {
   'config.providers': 'directory,env',
   'config.providers.directory.class': 'org.apache.kafka.common.config.provider.DirectoryConfigProvider',
   'config.providers.env.class': 'org.apache.kafka.common.config.provider.EnvVarConfigProvider',
-};
-
-export const JSON_CONVERTERS = {
-  'key.converter': 'org.apache.kafka.connect.json.JsonConverter',
-  'key.converter.schemas.enable': 'false',
-  'value.converter': 'org.apache.kafka.connect.json.JsonConverter',
-  'value.converter.schemas.enable': 'false',
 };
 
 const OWNED: OwnedSettings = [

@@ -1,6 +1,6 @@
 import { CONNECTOR_FILE, REST_PORT, WORKER } from './identity';
 import { script } from './scripts';
-import { ContentPlan, Duty, FilePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
+import { ContentPlan, Duty, FilePlan, SecretMountPlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
 import { MIB } from '../../../core/props/bytes';
 import { FREQUENT_TASK } from '../../../workloads/cluster/frequent-task';
@@ -33,20 +33,17 @@ function task(
   };
 }
 
-/** The task that makes the declared connectors the only ones. */
-export function connectorsTask(plan: WorkloadPlan, connectors: ContentPlan[]): TaskPlan {
-  const suspended = connectors
-    .filter((connector) => connector.suspended)
-    .map(({ name }) => name)
-    .sort()
-    .join(' ');
-  const environment = {
-    MEMBER_DIR: '/run/task',
-    CURRENT_FILE: '/etc/task/current/name',
-    ...(suspended !== '' && { SUSPENDED: suspended }),
-  };
+/** The task that makes the declared connectors the only ones. `secrets`: those that the workers mount. */
+export function connectorsTask(plan: WorkloadPlan, connectors: ContentPlan[], secrets: SecretMountPlan[]): TaskPlan {
+  const environment = { MEMBER_DIR: '/run/task', CURRENT_FILE: '/etc/task/current/name' };
+  const files = connectors.map(connectorFile);
+  for (const { name, suspended } of connectors) {
+    if (suspended) files.push({ name: `${name}.suspended`, content: 'true\n' });
+  }
   return {
-    ...task(plan, 'connectors', environment, connectors.map(connectorFile)),
+    ...task(plan, 'connectors', environment, files),
+    // The workers start without these, so the task looks whether they exist.
+    secrets: secrets.filter(({ optional }) => optional),
     when: TaskWhen.ONCE,
     job: 'sync',
     exclusive: true,

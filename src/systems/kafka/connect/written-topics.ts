@@ -1,10 +1,17 @@
 import { ConnectorHome } from './kafka-connector';
 import { refuse } from '../../../core/guarantees/message';
+import { MIB } from '../../../core/props/bytes';
 import { shown } from '../../../core/props/values';
+import { largestOf } from '../changes/record-size';
 import { KafkaTopic, KafkaTopicOptions } from '../kafka-topic';
 
-/** The default of a producer's `max.request.size`. */
-const LARGEST_REQUEST = 1024 * 1024;
+/**
+ * The size of a record that captures and mirrors can write by default. One record above a limit stops all their topics.
+ * A producer measures it before compression and a broker after it, so this also matters for topics with a lower limit.
+ */
+export const LARGEST_RECORD = 16 * MIB;
+/** The settings of a producer that limit the size of a record, with their defaults. */
+const PRODUCER_LIMITS = { 'max.request.size': MIB, 'buffer.memory': 32 * MIB };
 
 /** The topics that a capture or a mirror writes, by the names under which the user asks for them. */
 export class WrittenTopics {
@@ -19,10 +26,16 @@ export class WrittenTopics {
 
   /** The settings with which the connector can write the largest records that a topic accepts. */
   public get producerSettings(): Record<string, string> {
-    const largest = Math.max(
-      ...[...this.topics.values()].map(({ options }) => Number(options.config?.['max.message.bytes'] ?? 0)),
-    );
-    return largest > LARGEST_REQUEST ? { 'producer.override.max.request.size': String(largest) } : {};
+    const { brokerSettings: brokers, workerSettings } = this.home;
+    const limits = [...this.topics.values()].map(({ options }) => largestOf({ topic: options.config ?? {}, brokers }));
+    const largest = Math.max(LARGEST_RECORD, ...limits);
+    const settings: Record<string, string> = {};
+    for (const [name, byDefault] of Object.entries(PRODUCER_LIMITS)) {
+      if (largest > Number(workerSettings[`producer.${name}`] ?? byDefault)) {
+        settings[`producer.override.${name}`] = String(largest);
+      }
+    }
+    return settings;
   }
 
   /** Declares a topic. */

@@ -17,8 +17,8 @@ describe('a capture', () => {
     });
     expect(topics('events')).toEqual(
       expect.arrayContaining([
-        'orders.crm.Customer 6 3',
-        'orders.public.orders 6 3',
+        'orders.crm.Customer 6 3 max.message.bytes=16777216',
+        'orders.public.orders 6 3 max.message.bytes=16777216',
         expect.stringMatching(/^heartbeat.orders 1 3/),
       ]),
     );
@@ -61,6 +61,39 @@ describe('a capture', () => {
         'orders',
       )['skipped.operations'],
     ).toBe('t');
+  });
+
+  test.each<[string, Captured]>([
+    ['its topics', { options: { topicOptions: { partitions: 1, config: { 'cleanup.policy': 'compact,delete' } } } }],
+    ['the cluster', { cluster: { config: { 'log.cleanup.policy': 'compact' } } }],
+  ])('warns that the compaction of %s loses large values, until wholeRows is set', (_, change) => {
+    const warned = (wholeRows?: boolean) =>
+      warnings(() => captured({ ...change, options: { ...change.options, wholeRows } }));
+    expect(warned()).toEqual([expect.stringMatching(/lose large.*Write wholeRows: true/)]);
+    expect([...warned(true), ...warned(false)]).toEqual([]);
+  });
+
+  test('writes records of 16 MiB, and lowers no limit of the workers', () => {
+    const limit = (change?: Captured) => objects(change).settings('orders')['producer.override.max.request.size'];
+    expect(limit()).toBe('16777216');
+    expect(limit({ props: { config: { 'producer.max.request.size': '20000000' } } })).toBeUndefined();
+  });
+
+  test.each<[string, Captured]>([
+    ['its topics', { options: { topicOptions: { partitions: 1, config: { 'max.message.bytes': '50000000' } } } }],
+    ['the cluster', { cluster: { config: { 'message.max.bytes': '50000000' } } }],
+  ])('writes records up to the declared limit of %s', (_, change) => {
+    const { settings, topics } = objects(change);
+    expect(settings('orders')).toMatchObject({
+      'producer.override.max.request.size': '50000000',
+      'producer.override.buffer.memory': '50000000',
+    });
+    expect(topics('events').join()).not.toContain('16777216');
+  });
+
+  test('fetches fewer rows of its snapshot at once into a smaller heap', () => {
+    const rows = (props: Captured['props']) => objects({ props }).settings('orders')['snapshot.fetch.size'];
+    expect([rows({}), rows({ resources: { memory: { limit: Size.mebibytes(512) } } })]).toEqual(['64', '16']);
   });
 
   test('starts again under another connector and slot, in the same topics', () => {

@@ -153,6 +153,21 @@ describe('a connector', () => {
     );
   });
 
+  test('keeps neither the workers nor the Job from starting while its Secret is missing', () => {
+    const { pod } = synth(declared({ secrets: [{ setting: 'token', secretName: 'warehouse', key: 'token' }] }).chart);
+    for (const { volumes } of [pod('Deployment', 'connect-worker'), pod('Job', 'connect-sync')]) {
+      expect(volumes.filter(({ secret }: any) => secret?.optional)).toMatchObject([
+        { secret: { secretName: 'warehouse' } },
+      ]);
+    }
+  });
+
+  test('is suspended by a file, because Linux limits the size of a variable', () => {
+    const { find, variables } = synth(declared({ suspended: true }).chart);
+    expect(Object.keys(find('ConfigMap', 'connect-sync').data)).toContain('archive.suspended');
+    expect(JSON.stringify(variables('Job', 'connect-sync'))).not.toContain('archive');
+  });
+
   test('refers to the file of a Secret, which is mounted once', () => {
     const secrets = ['user', 'password'].map((key) => ({ setting: `connection.${key}`, secretName: 'warehouse', key }));
     const { settings, pod } = synth(declared({ secrets }).chart);

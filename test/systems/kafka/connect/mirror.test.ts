@@ -21,8 +21,8 @@ const outside = (name: string) => ({
   }),
 });
 
-function mirrored(options: Partial<KafkaMirrorOptions> = {}) {
-  const declared = workers();
+function mirrored(options: Partial<KafkaMirrorOptions> = {}, config?: Record<string, string>) {
+  const declared = workers({ props: { config } });
   const old = kafka(declared.chart, 'old');
   old.addTopic('orders.v1', ORDERS);
   return {
@@ -52,9 +52,18 @@ describe('a mirror', () => {
     expect(settings('from-old')).toMatchObject({
       'topics': 'orders\\.v1',
       'source.consumer.isolation.level': 'read_committed',
-      'producer.override.max.request.size': '4000000',
+      'producer.override.max.request.size': '16777216',
     });
     expect(settings('from-old-positions')).toMatchObject({ 'groups': 'billing', 'sync.group.offsets.enabled': 'true' });
+  });
+
+  test('compresses its copy with gzip, unless it or the workers name a codec', () => {
+    const setting = 'producer.override.compression.type';
+    const codec = (...declared: Parameters<typeof mirrored>) =>
+      synth(mirrored(...declared).chart).settings('from-old')[setting];
+    expect(codec()).toBe('gzip');
+    expect(codec({ config: { [setting]: 'zstd' } })).toBe('zstd');
+    expect(codec({}, { 'producer.compression.type': 'lz4' })).toBeUndefined();
   });
 
   test('can change nothing at the source', () => {

@@ -15,16 +15,25 @@ export interface KafkaCaptureOptions extends CommonConnectorOptions {
    */
   readonly tables: string[];
   /**
-   * The options of each table's topic, `<capture>.<schema>.<table>`. A compacted topic needs a table with a key, and does not show `TRUNCATE`.
+   * The options of each table's topic, `<capture>.<schema>.<table>`. A compacted topic needs `wholeRows` and a table
+   * with a key, and does not show `TRUNCATE`. A record above `max.message.bytes` stops the capture; that limit is
+   * 16 MiB unless the topic or the cluster sets one.
    * @default - one partition, and the cluster's settings
    */
   readonly topicOptions?: KafkaTopicOptions;
   /**
    * Whether each change contains the whole previous row (`REPLICA IDENTITY FULL`), which makes the log larger. Otherwise large values that an update
    * does not change arrive as `__debezium_unavailable_value`. Tables keep the setting if you remove this option.
+   * Compaction and JDBC sinks cause a warning unless it is set; `false` states that the tables have no large values.
    * @default - only for tables without a key
    */
   readonly wholeRows?: boolean;
+  /**
+   * Whether it writes with the converters in the workers' `config`, like other connectors. Otherwise it writes JSON
+   * without schemas. Its own `config` overrides both. Records that the topics already have keep their format.
+   * @default - false, with a warning if the workers have another format
+   */
+  readonly inheritsConverters?: boolean;
   /**
    * How much log the whole server writes in a second. `longestAbsence` follows from it.
    * @default Size.mebibytes(1)

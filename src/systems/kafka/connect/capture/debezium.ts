@@ -1,8 +1,9 @@
 import { CaptureConnection } from '../../../../core/flow/capture';
 import { refuse, warn } from '../../../../core/guarantees/message';
+import { MIB } from '../../../../core/props/bytes';
 import { compareMinors } from '../../../../core/props/version';
 import { ConnectPlugin } from '../plugins';
-import { JSON_CONVERTERS, OwnedSettings } from '../settings';
+import { OwnedSettings } from '../settings';
 
 /*
  * Debezium's connector for PostgreSQL: https://debezium.io/documentation/reference/3.7/connectors/postgresql.html
@@ -108,7 +109,15 @@ interface Captured {
   readonly trustPath: string;
   readonly exactlyOnce: boolean;
   readonly compacted: boolean;
+  /** The heap of a worker. */
+  readonly heapBytes: number;
 }
+
+/**
+ * The heap for each row that the initial snapshot fetches at once. The driver holds two fetches, and bytea has twice its
+ * size there, so this is enough for rows of 1 MiB on average. By default Debezium fetches 10,240 rows of any size.
+ */
+const HEAP_PER_FETCHED_ROW = 16 * MIB;
 
 /** Debezium's default begins with two underscores, which are reserved for Kafka. */
 const HEARTBEAT = 'heartbeat';
@@ -117,7 +126,7 @@ export function heartbeatTopic(prefix: string): string {
   return `${HEARTBEAT}.${prefix}`;
 }
 
-/** Returns the settings of a capture. */
+/** Returns the settings of a capture, apart from its converters. */
 export function debeziumSettings({
   prefix,
   tables,
@@ -126,9 +135,9 @@ export function debeziumSettings({
   trustPath,
   exactlyOnce,
   compacted,
+  heapBytes,
 }: Captured): Record<string, string> {
   return {
-    ...JSON_CONVERTERS,
     'connector.class': DEBEZIUM_CLASS,
     'tasks.max': '1',
     'database.hostname': connection.host,
@@ -157,7 +166,8 @@ export function debeziumSettings({
     // JSON without a schema would have decimals as bytes without their scale.
     'decimal.handling.mode': 'string',
     // By default the queue holds 8,192 changes of any size.
-    'max.queue.size.in.bytes': String(32 * 1024 * 1024),
+    'max.queue.size.in.bytes': String(32 * MIB),
+    'snapshot.fetch.size': String(Math.floor(heapBytes / HEAP_PER_FETCHED_ROW)),
     ...(exactlyOnce && { 'exactly.once.support': 'required' }),
   };
 }

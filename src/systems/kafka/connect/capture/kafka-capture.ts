@@ -1,12 +1,14 @@
 import { Chart, Duration, Size } from 'cdk8s';
 import { KafkaCaptureOptions } from './capture-options';
 import { checkCaptureValues, debeziumSettings, heartbeatTopic, OWNED_BY_CAPTURE } from './debezium';
-import { refuse } from '../../../../core/guarantees/message';
+import { refuse, warn } from '../../../../core/guarantees/message';
 import { GIB } from '../../../../core/props/bytes';
 import { required, shown, wholeSeconds, word } from '../../../../core/props/values';
-import { KafkaTopic } from '../../kafka-topic';
-import { ConnectorHome, mountSecret, OF_OPTIONS, userSettings } from '../kafka-connector';
-import { WrittenTopics } from '../written-topics';
+import { BROKER_SIZE, TOPIC_SIZE } from '../../changes/record-size';
+import { KafkaTopic, KafkaTopicOptions } from '../../kafka-topic';
+import { Call, effectiveConverters, JSON_CONVERTERS, keepingNulls, warnOfSkippedConverter } from '../formats';
+import { capturedTopics, ConnectorHome, mountSecret, OF_OPTIONS, userSettings } from '../kafka-connector';
+import { LARGEST_RECORD, WrittenTopics } from '../written-topics';
 
 /** Heartbeats only carry the position, which the workers store in their own topic. */
 const HEARTBEATS = { partitions: 1, config: { 'retention.ms': '3600000', 'segment.ms': '3600000' } };
@@ -20,7 +22,8 @@ export class KafkaCapture {
   public static _of(home: ConnectorHome, name: string, options: KafkaCaptureOptions): KafkaCapture {
     const { scope, connectName, namespaceName, exactlyOnce } = home;
     const call = { path: scope.node.path, what: `addCapture('${name}')` };
-    const { database, topicOptions = { partitions: 1 }, wholeRows = false, snapshotAgain, suspended } = options;
+    const { database, wholeRows = false, snapshotAgain, suspended } = options;
+    const topicOptions = withRecordLimit(home, options.topicOptions ?? { partitions: 1 });
     const tables = checkedTables(call, options.tables);
     const run =
       snapshotAgain === undefined
@@ -28,6 +31,10 @@ export class KafkaCapture {
         : word(call.path, `${call.what}.snapshotAgain`, snapshotAgain, 'lost-2026-12');
     const config = userSettings(home, call.what, options, [...OWNED_BY_CAPTURE, ...OF_OPTIONS]);
     checkCaptureValues(call.path, call.what, config);
+    const compacted = isCompacted(home, topicOptions);
+    const hasPlaceholders = options.wholeRows === undefined;
+    if (compacted && hasPlaceholders) warnOfLostValues(call);
+    const converters = chooseConverters(call, home, options.inheritsConverters, config);
     const connection = database._connectCapture({
       ...call,
       name: `${connectName}-${name}`,
@@ -42,18 +49,21 @@ export class KafkaCapture {
     const topics = new WrittenTopics(home, call.what, `the capture ${name}`);
     for (const table of tables) topics.add(table, `${name}.${table}`, topicOptions);
     new WrittenTopics(home, call.what, `the capture ${name}`).add('heartbeats', heartbeatTopic(name), HEARTBEATS);
-    const settings = debeziumSettings({
+    const debezium = debeziumSettings({
       prefix: name,
       tables,
       connection,
-      passwordPath: mountSecret(home, connection.secretName, 'password'),
-      trustPath: mountSecret(home, connection.trustSecretName, 'ca.crt'),
+      passwordPath: mountSecret(home, connection.secretName, { key: 'password' }),
+      trustPath: mountSecret(home, connection.trustSecretName, { key: 'ca.crt' }),
       exactlyOnce,
-      compacted: /compact/.test(topicOptions.config?.['cleanup.policy'] ?? ''),
+      compacted,
+      heapBytes: home.heapBytes,
     });
+    const settings = keepingNulls(call, { ...converters, ...debezium, ...topics.producerSettings, ...config });
+    for (const table of tables) capturedTopics.set(topics.get(table), { settings, hasPlaceholders });
     const connectorName = run === undefined ? name : `${name}-${run}`;
     if (!connection.isReplica) {
-      home.add({ name: connectorName, settings: { ...settings, ...topics.producerSettings, ...config }, suspended });
+      home.add({ name: connectorName, settings, suspended });
     }
     return new KafkaCapture(connectorName, connection.slot, absence, topics);
   }
@@ -77,9 +87,34 @@ export class KafkaCapture {
   }
 }
 
-interface Call {
-  readonly path: string;
-  readonly what: string;
+/** Ordinary rows exceed Kafka's default limit of 1 MiB. */
+function withRecordLimit({ brokerSettings }: ConnectorHome, options: KafkaTopicOptions): KafkaTopicOptions {
+  if (BROKER_SIZE in brokerSettings) return options;
+  return { ...options, config: { [TOPIC_SIZE]: String(LARGEST_RECORD), ...options.config } };
+}
+
+function isCompacted({ brokerSettings }: ConnectorHome, { config }: KafkaTopicOptions): boolean {
+  return /compact/.test(config?.['cleanup.policy'] ?? brokerSettings['log.cleanup.policy'] ?? '');
+}
+
+function warnOfLostValues(call: Call): void {
+  warn({
+    ...call,
+    problem:
+      'its compacted topics lose large (TOASTed) values, because the record of an update that does not change one ' +
+      'has only a placeholder, and replaces the record with the value',
+    change: 'write wholeRows: true, or wholeRows: false if no row exceeds 2 kB',
+  });
+}
+
+function chooseConverters(
+  call: Call,
+  { workerSettings }: ConnectorHome,
+  inherits: boolean | undefined,
+  config: Record<string, string>,
+): Record<string, string> {
+  if (inherits === undefined) warnOfSkippedConverter(call, workerSettings, config);
+  return inherits ? effectiveConverters(workerSettings, config) : JSON_CONVERTERS;
 }
 
 function checkedTables({ path, what: call }: Call, tables: string[]): string[] {

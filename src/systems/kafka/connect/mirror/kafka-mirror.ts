@@ -1,15 +1,24 @@
 import { checkNoLoop } from './loops';
-import { checkpointsTopic, offsetsTopic, OWNED_BY_MIRROR, positionSettings, recordSettings } from './mirror-maker';
+import {
+  checkpointsTopic,
+  compressionSettings,
+  offsetsTopic,
+  OWNED_BY_MIRROR,
+  positionSettings,
+  recordSettings,
+} from './mirror-maker';
 import { KafkaMirrorSource } from './mirror-source';
 import { refuse } from '../../../../core/guarantees/message';
 import { required, shown, wholeNumber } from '../../../../core/props/values';
 import { KafkaCluster } from '../../kafka-cluster';
 import { KafkaTopic } from '../../kafka-topic';
+import { Call } from '../formats';
 import { CommonConnectorOptions, ConnectorHome, OF_OPTIONS, userSettings } from '../kafka-connector';
 import { WrittenTopics } from '../written-topics';
 
 /**
  * Options of a mirror. `config` takes settings of MirrorMaker, such as `offset.lag.max`, for both of its connectors.
+ * The copy is compressed with gzip, unless `producer.override.compression.type` names another codec.
  */
 export interface KafkaMirrorOptions extends CommonConnectorOptions {
   /** The cluster to copy from. The target is the cluster of the workers. */
@@ -73,7 +82,12 @@ export class KafkaMirror {
     const { suspended } = options;
     home.add({
       name,
-      settings: { ...recordSettings(mirrored, tasks, exactlyOnce), ...copies.producerSettings, ...config },
+      settings: {
+        ...recordSettings(mirrored, tasks, exactlyOnce),
+        ...compressionSettings(home.workerSettings),
+        ...copies.producerSettings,
+        ...config,
+      },
       suspended,
     });
     if (groups.length > 0) {
@@ -91,11 +105,6 @@ export class KafkaMirror {
   public topic(name: string): KafkaTopic {
     return this.topics.get(name);
   }
-}
-
-interface Call {
-  readonly path: string;
-  readonly what: string;
 }
 
 function checkedNames({ path, what: call }: Call, prop: string, names: string[], least: number): string[] {

@@ -91,6 +91,14 @@ export function recordSettings(mirrored: Mirrored, tasks: number, exactlyOnce: b
   };
 }
 
+/**
+ * Returns the settings that compress the copy, unless the workers have a codec. MirrorMaker unpacks all records. Only
+ * gzip can be read by every client without a further library.
+ */
+export function compressionSettings(workers: Record<string, string>): Record<string, string> {
+  return 'producer.compression.type' in workers ? {} : { 'producer.override.compression.type': 'gzip' };
+}
+
 /** Returns the settings of the connector that copies the positions of groups. By default it finds a group after ten minutes, and never writes its position. */
 export function positionSettings(mirrored: Mirrored): Record<string, string> {
   return {

@@ -152,6 +152,6 @@ function checkedSecretName(path: string, name?: string): string {
 /** The properties of a client name the two folders that grants have. */
 function mountCredentials(home: ConnectorHome, folder: string, secretName: string): void {
   const name = folder.slice(folder.lastIndexOf('/') + 1);
-  home.mount({ name: `${name}-user`, secretName, path: `${folder}/user` });
-  home.mount({ name: `${name}-trust`, secretName, path: `${folder}/trust`, key: 'ca.crt' });
+  home.mount({ name: `${name}-user`, secretName, path: `${folder}/user`, optional: true });
+  home.mount({ name: `${name}-trust`, secretName, path: `${folder}/trust`, key: 'ca.crt', optional: true });
 }

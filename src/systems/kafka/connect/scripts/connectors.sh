@@ -3,12 +3,13 @@
 #
 # Guarantees:
 # - Each declared connector exists with exactly the declared settings. One with equal settings is not restarted.
-# - The connectors of SUSPENDED are stopped, and all others run. A new connector of SUSPENDED never starts.
+# - Suspended connectors are stopped, and all others run. A new suspended connector never starts.
 # - Other connectors are deleted first, so that a renamed one never runs twice. Their positions stay in Kafka.
 # - A connector that the workers refuse delays no other. It is tried again, because its plugin or its Secret may come with the next pods.
+# - A connector whose Secret is missing is neither created nor changed, and delays no other. The log names the Secret.
 #
-# Environment: SUSPENDED (names); the variables of task.sh and rest.sh.
-# Files beside this script: NAME.connector.json with the settings of each connector.
+# Environment: the variables of task.sh and rest.sh.
+# Files beside this script: NAME.connector.json with the settings of each connector; NAME.suspended.
 set -euo pipefail
 shopt -s nullglob
 
@@ -25,7 +26,18 @@ pairs() {
 }
 
 is_suspended() {
-  [[ " ${SUSPENDED:-} " == *" $1 "* ]]
+  [ -e "$files/$1.suspended" ]
+}
+
+# A worker would use the reference to a missing file as the value. This pod has the folders that may be empty.
+has_secrets() {
+  local name=$1 settings=$2 folder key
+  while IFS=: read -r _ folder key; do
+    if [ -d "$folder" ] && [ ! -e "$folder/$key" ]; then
+      echo "connector $name: the Secret at $folder does not exist, or lacks the key $key" >&2
+      return 1
+    fi
+  done < <(grep -oE '[$][{]directory:[^}]+' <<< "$settings")
 }
 
 delete_connector() {
@@ -38,6 +50,7 @@ create_connector() {
   if is_suspended "$name"; then
     state=STOPPED
   fi
+  has_secrets "$name" "$settings" || return 1
   rest POST /connectors "{\"name\":\"$name\",\"initial_state\":\"$state\",\"config\":$settings}" || return 1
   echo "connector $name: created"
 }
@@ -46,6 +59,7 @@ update_settings() {
   local name=$1 settings=$2
   rest GET "/connectors/$name/config" || return 1
   if [ "$(pairs <<< "$rest_answer")" != "$(pairs <<< "$settings")" ]; then
+    has_secrets "$name" "$settings" || return 1
     rest PUT "/connectors/$name/config" "$settings" || return 1
     echo "connector $name: changed"
   fi

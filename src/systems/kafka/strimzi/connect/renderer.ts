@@ -1,4 +1,4 @@
-import { kafkaConnect, kafkaConnector } from './resources';
+import { kafkaConnect, kafkaConnector, renewalScripts } from './resources';
 import { refuse } from '../../../../core/guarantees/message';
 import { Duty, WorkloadPlan } from '../../../../core/plan';
 import { checkSees } from '../../../../operators/custom-resources/custom-renderer';
@@ -65,6 +65,7 @@ export function strimziConnectRenderer(
         newest = current;
         return [
           kafkaConnect(request, current, connectPods(plan.name), user),
+          renewalScripts(current),
           ...metricsObjects(current, connectPods(plan.name)),
         ];
       };

@@ -1,4 +1,5 @@
-import { ComponentPlan, ContentPlan, WorkloadPlan } from '../../../../core/plan';
+import type * as k8s from '../../../../core/manifests/k8s';
+import { ComponentPlan, ContentPlan, PodPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { MIB } from '../../../../core/props/bytes';
 import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
@@ -7,6 +8,7 @@ import { Manifest, metadata } from '../../../../render/builtin/manifest';
 import { affinity, topologySpread } from '../../../../render/builtin/placement';
 import { resources } from '../../../../render/builtin/pod';
 import { bytes } from '../../../../render/builtin/quantity';
+import { script } from '../../connect/scripts';
 import { WorkersRequest } from '../../connect/workers-plan';
 import { KafkaUser } from '../../kafka-user';
 import { metricsConfig, scrapeAnnotations } from '../render/metrics';
@@ -18,6 +20,10 @@ import { checkPodAdditions, containerTemplate, userAdditions } from '../render/p
 const MOUNTS = '/mnt';
 /** Variables of start.sh. Strimzi has fields for them. */
 const OF_SCRIPT = ['KAFKA_HEAP_OPTS', 'WORKER_OPTS'];
+
+/** The scripts that restart a worker after a mounted Secret has changed. */
+const RENEWAL_PATH = `${MOUNTS}/etc/kafka-connect/renewal`;
+const HOOK = 'strimzi-hook.sh';
 
 /** Renders the KafkaConnect: https://strimzi.io/docs/operators/1.2.0/configuring#type-KafkaConnectSpec-reference */
 export function kafkaConnect(
@@ -35,7 +41,8 @@ export function kafkaConnect(
     ...config
   } = worker.settings!;
   const heap = `${worker.resources.heapBytes! / MIB}m`;
-  const pod = withGrants(worker);
+  const pod = withRenewal(plan, withGrants(worker));
+  const additions = userAdditions(pod, affinity(plan, worker, podLabels), scrapeAnnotations(plan));
   checkPodAdditions(request.path, worker);
   return {
     apiVersion: API_VERSION,
@@ -61,7 +68,8 @@ export function kafkaConnect(
       template: {
         connectContainer: containerTemplate(pod),
         pod: {
-          ...userAdditions(pod, affinity(plan, worker, podLabels), scrapeAnnotations(plan)),
+          ...additions,
+          volumes: additions.volumes?.map((volume) => markOptional(worker, volume)),
           terminationGracePeriodSeconds: worker.farewell!.graceSeconds,
           // Strimzi's 5 MiB are too small for the native libraries of codecs and drivers.
           tmpDirSizeLimit: bytes(worker.temporaryBytes!),
@@ -90,6 +98,36 @@ export function kafkaConnector(plan: WorkloadPlan, { name, settings, suspended }
   };
 }
 
+/** Renders the ConfigMap with the scripts that restart a worker after a mounted Secret has changed. */
+export function renewalScripts(plan: WorkloadPlan): Manifest {
+  return {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: metadata(plan, renewalName(plan)),
+    data: Object.fromEntries(['renew.sh', HOOK].map((name) => [name, script(name).content])),
+  };
+}
+
+function renewalName(plan: WorkloadPlan): string {
+  return `${plan.name}-renewal`;
+}
+
+function withRenewal(plan: WorkloadPlan, pod: PodPlan): PodPlan {
+  return {
+    ...pod,
+    environment: { BASH_ENV: `${RENEWAL_PATH}/${HOOK}`, ...pod.environment },
+    mounts: [...(pod.mounts ?? []), { path: RENEWAL_PATH, configMapName: renewalName(plan) }],
+  };
+}
+
+/** Lets the workers start without a Secret that only connectors need. */
+function markOptional({ secrets = [], pod }: ComponentPlan, volume: k8s.Volume): k8s.Volume {
+  const isSame = ({ secretName }: { secretName?: string }) => secretName === volume.secret?.secretName;
+  if (!volume.secret || pod?.mounts?.some(isSame)) return volume;
+  const isOptional = secrets.filter(isSame).every(({ optional }) => optional);
+  return isOptional ? { ...volume, secret: { ...volume.secret, optional: true } } : volume;
+}
+
 /** In another namespace the Secrets are copies, so their names come from the mounts. */
 function credentials(
   {
@@ -106,7 +144,7 @@ function credentials(
 }
 
 /** Returns the user's additions together with the files and variables of connectors and grants. */
-function withGrants(worker: ComponentPlan): ComponentPlan['pod'] {
+function withGrants(worker: ComponentPlan): PodPlan {
   const { pod, secrets = [], configs = [], environment = {}, secretVariables = [] } = worker;
   const granted = Object.fromEntries(Object.entries(environment).filter(([name]) => !OF_SCRIPT.includes(name)));
   return {

@@ -51,7 +51,8 @@ describe('connectors.sh', () => {
 
   test('deletes other connectors before it creates one, and creates a suspended one stopped', () => {
     worker({ 'GET /connectors': [200, ['old', 'by hand']] });
-    expect(run('connectors.sh', [SETTINGS], { SUSPENDED: 'a archive' }).changes).toEqual([
+    box.write('files/archive.suspended', 'true');
+    expect(run('connectors.sh', [SETTINGS]).changes).toEqual([
       'DELETE /connectors/old',
       'DELETE /connectors/by%20hand',
       'POST /connectors',
@@ -74,6 +75,20 @@ describe('connectors.sh', () => {
       out: expect.stringContaining('no such class'),
       changes: ['PUT /connectors/archive/config', 'POST /connectors'],
     });
+  });
+
+  test('neither creates nor changes a connector whose Secret is missing, names it, and applies the others', () => {
+    existing(SETTINGS);
+    box.write('warehouse/user', 'kafka');
+    const reference = (folder: string, key: string) => `\${directory:${box.path(folder)}:${key}}`;
+    const password = reference('warehouse', 'password');
+    const complete = { name: 'later', user: reference('warehouse', 'user'), ca: reference('only-in-workers', 'ca') };
+    expect(run('connectors.sh', [{ ...SETTINGS, password }, { name: 'broken', password }, complete])).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(/connector broken: .*warehouse does not exist, or lacks the key password/),
+      changes: ['POST /connectors'],
+    });
+    expect(box.read('bodies')).toContain('"later"');
   });
 
   test('changes nothing while the workers fail', () => {

@@ -1,0 +1,183 @@
+import { warn } from '../../../core/guarantees/message';
+
+/*
+ * The converters of connectors, which decide the format of records. A connector that names no class for its keys or
+ * values uses the workers' converter with the workers' options, and its own options for it are ignored.
+ */
+
+type Settings = Record<string, string>;
+
+/** The construct and the call that declare a connector, for messages. */
+export interface Call {
+  readonly path: string;
+  readonly what: string;
+}
+
+/** The records that a capture writes. */
+export interface CapturedFormat {
+  readonly settings: Settings;
+  /** Whether an update may have a placeholder for a large value. */
+  readonly hasPlaceholders: boolean;
+}
+
+const CONVERTERS = ['key.converter', 'value.converter'];
+const JSON_CONVERTER = 'org.apache.kafka.connect.json.JsonConverter';
+/** Kafka also accepts the simple name of a class, with and without its suffix. */
+const IS_JSON = /^(org\.apache\.kafka\.connect\.json\.)?Json(Converter)?$/;
+const IS_CONFLUENT = /^(io\.confluent\.connect\.\w+\.)?(Avro|Protobuf|JsonSchema)(Converter)?$/;
+/** These converters read records of any format. */
+const IS_RAW = /(^|\.)(String|ByteArray)(Converter)?$/;
+const PLAIN_JSON = 'JSON without schemas';
+
+export const JSON_CONVERTERS = {
+  'key.converter': JSON_CONVERTER,
+  'key.converter.schemas.enable': 'false',
+  'value.converter': JSON_CONVERTER,
+  'value.converter.schemas.enable': 'false',
+};
+
+const REPLACE_NULL = 'replace.null.with.default';
+/** The transforms of Debezium and Kafka that have that option. */
+const REPLACING_TRANSFORMS = [
+  'ExtractNewRecordState',
+  'Cast',
+  'ExtractField',
+  'HeaderFrom',
+  'InsertField',
+  'MaskField',
+  'ReplaceField',
+  'SetSchemaMetadata',
+  'TimestampConverter',
+  'ValueToKey',
+];
+
+/** Returns the class and the options of one converter. */
+function selectConverter(settings: Settings, converter: string): Settings {
+  return Object.fromEntries(Object.entries(settings).filter(([name]) => `${name}.`.startsWith(`${converter}.`)));
+}
+
+/** Returns the settings of the converters that a connector runs with. */
+export function effectiveConverters(workers: Settings, connector: Settings): Settings {
+  const settings: Settings = {};
+  for (const converter of CONVERTERS) {
+    Object.assign(settings, selectConverter(converter in connector ? connector : workers, converter));
+  }
+  return settings;
+}
+
+/**
+ * Adds the options with which converters and transforms keep a null, unless they are set. Debezium puts the default of
+ * each column into the schema, and they would replace a NULL by it, when they write and when they read.
+ */
+export function keepingNulls(call: Call, settings: Settings): Settings {
+  const options: Settings = {};
+  for (const converter of CONVERTERS) {
+    if (IS_JSON.test(settings[converter])) options[`${converter}.${REPLACE_NULL}`] = 'false';
+    if (IS_CONFLUENT.test(settings[converter])) options[`${converter}.ignore.default.for.nullables`] = 'true';
+  }
+  for (const alias of settings.transforms?.split(',') ?? []) {
+    const transform = `transforms.${alias.trim()}`;
+    const simpleName = settings[`${transform}.type`]?.replace(/^.*\.|\$.*$/g, '');
+    if (REPLACING_TRANSFORMS.includes(simpleName)) options[`${transform}.${REPLACE_NULL}`] = 'false';
+    if (simpleName === 'Flatten') {
+      warn({
+        ...call,
+        problem: "the transform Flatten replaces a NULL by its column's default, and has no option against that",
+        change: 'use io.debezium.transforms.ExtractNewRecordState if a nullable column has a default',
+      });
+    }
+  }
+  return { ...options, ...settings };
+}
+
+/** Returns the settings of a connector that names the converters which it has inherited, so that it can set options. */
+export function withOwnConverters(workers: Settings, connector: Settings): Settings {
+  const settings = { ...connector };
+  for (const name of ignoredOptions(connector)) delete settings[name];
+  return { ...settings, ...effectiveConverters(workers, connector) };
+}
+
+function ignoredOptions(connector: Settings): string[] {
+  const inherited = CONVERTERS.filter((converter) => !(converter in connector));
+  return inherited.flatMap((converter) => Object.keys(selectConverter(connector, converter)));
+}
+
+function describeFormat(settings: Settings, converter: string): string {
+  if (!IS_JSON.test(settings[converter])) return settings[converter].replace(/^.*\.|Converter$/g, '');
+  return /^false$/i.test(settings[`${converter}.schemas.enable`]) ? PLAIN_JSON : 'JSON with schemas';
+}
+
+/** Warns if the workers have a format that a capture with this `config` neither uses nor overrides. */
+export function warnOfSkippedConverter(call: Call, workers: Settings, config: Settings): void {
+  const skipped = CONVERTERS.find(
+    (converter) =>
+      describeFormat(workers, converter) !== PLAIN_JSON &&
+      !(converter in config || `${converter}.schemas.enable` in config),
+  );
+  if (skipped === undefined) return;
+  warn({
+    ...call,
+    problem: `it writes ${PLAIN_JSON}, although the workers' ${skipped} is ${describeFormat(workers, skipped)}`,
+    change: 'write inheritsConverters: true, or false if its topics already have records or readers',
+  });
+}
+
+/** Warns of formats with which a connector can't work. `captures`: those that it reads. */
+export function warnOfUnfitFormats(
+  call: Call,
+  workers: Settings,
+  connector: Settings,
+  captures: CapturedFormat[],
+): void {
+  const own = withOwnConverters(workers, connector);
+  warnOfIgnoredOptions(call, workers, connector);
+  warnOfOtherFormat(call, own, captures);
+  if (/(^|\.)JdbcSink(Connector)?$/.test(own['connector.class'])) checkJdbcSink(call, own, captures);
+}
+
+function warnOfIgnoredOptions(call: Call, workers: Settings, connector: Settings): void {
+  for (const name of ignoredOptions(connector).filter((option) => connector[option] !== workers[option])) {
+    const converter = name.split('.', 2).join('.');
+    warn({
+      path: call.path,
+      what: `${call.what}.config['${name}']`,
+      problem: 'Kafka ignores it, because the connector names no class for that converter',
+      change: `add '${converter}': '${workers[converter]}'`,
+    });
+  }
+}
+
+function warnOfOtherFormat(call: Call, own: Settings, captures: CapturedFormat[]): void {
+  // With schema.content, the converter adds a schema to plain JSON.
+  const parsing = CONVERTERS.filter((name) => !IS_RAW.test(own[name]) && !(`${name}.schema.content` in own));
+  for (const converter of parsing) {
+    const format = describeFormat(own, converter);
+    const other = captures.map(({ settings }) => describeFormat(settings, converter)).find((each) => each !== format);
+    if (other === undefined) continue;
+    warn({
+      ...call,
+      problem: `its ${converter} reads ${format}, but a capture writes ${other} to its topics`,
+      change: 'give both the same converter',
+    });
+  }
+}
+
+function checkJdbcSink(call: Call, own: Settings, captures: CapturedFormat[]): void {
+  if (captures.some(({ hasPlaceholders }) => hasPlaceholders)) {
+    warn({
+      ...call,
+      problem: 'it can overwrite a large (TOASTed) value with the placeholder in the record of an update',
+      change: 'write wholeRows: true in the capture, or wholeRows: false if no row exceeds 2 kB',
+    });
+  }
+  // A transform may add a schema.
+  if (!own.transforms && describeFormat(own, 'value.converter') === PLAIN_JSON) {
+    warn({
+      ...call,
+      problem: `a JDBC sink takes its columns from the schema of each record, but it reads ${PLAIN_JSON}`,
+      change:
+        "set key.converter.schemas.enable and value.converter.schemas.enable to 'true' in the workers' config, " +
+        'and write the topics in that format: a capture does with inheritsConverters: true',
+    });
+  }
+}

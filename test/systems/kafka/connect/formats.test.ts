@@ -1,0 +1,118 @@
+import { Captured, captured, SINK, synth, workers } from './declare';
+import { KafkaConnect, KafkaConnectorOptions } from '../../../../src';
+import { warnings } from '../../kafka-streams/declare';
+
+const JSON_CLASS = 'org.apache.kafka.connect.json.JsonConverter';
+const REPLACES = 'value.converter.replace.null.with.default';
+const SCHEMAS = { 'key.converter.schemas.enable': 'true', 'value.converter.schemas.enable': 'true' };
+const AVRO = {
+  'value.converter': 'io.confluent.connect.avro.AvroConverter',
+  'value.converter.schema.registry.url': 'https://registry.example.com',
+};
+const JDBC = { className: 'io.debezium.connector.jdbc.JdbcSinkConnector' };
+
+/** Returns the settings of a capture and of its sink, and the warnings. */
+function pipeline(change: Captured, sink?: KafkaConnectorOptions) {
+  let settings!: (connector: string) => Record<string, string>;
+  const warned = warnings(() => {
+    const { chart, connect, capture } = captured(change);
+    if (sink) connect.addConnector('sink', { reads: [capture.topic('public.orders')], ...sink });
+    settings = synth(chart).settings;
+  });
+  return { capture: settings('orders'), sink: sink && settings('sink'), warned };
+}
+
+describe('a NULL in a column with a default', () => {
+  const withConfig = (config: Record<string, string>) => pipeline({ options: { config } });
+
+  test('stays null in the keys and values of a capture, unless its config says otherwise', () => {
+    expect(withConfig({}).capture).toMatchObject({
+      [REPLACES]: 'false',
+      'key.converter.replace.null.with.default': 'false',
+    });
+    expect(withConfig({ [REPLACES]: 'true' }).capture[REPLACES]).toBe('true');
+  });
+
+  test('stays null in Avro', () => {
+    expect(withConfig(AVRO).capture['value.converter.ignore.default.for.nullables']).toBe('true');
+  });
+
+  test('stays null in transforms, and one that can not keep it causes a warning', () => {
+    const { capture, warned } = withConfig({
+      'transforms': 'unwrap, drop,flat',
+      'transforms.unwrap.type': 'io.debezium.transforms.ExtractNewRecordState',
+      'transforms.drop.type': 'org.apache.kafka.connect.transforms.ReplaceField$Value',
+      'transforms.flat.type': 'org.apache.kafka.connect.transforms.Flatten$Value',
+    });
+    const options = ['unwrap', 'drop', 'flat'].map((name) => capture[`transforms.${name}.replace.null.with.default`]);
+    expect(options).toEqual(['false', 'false', undefined]);
+    expect(warned).toEqual([expect.stringContaining('Flatten replaces a NULL')]);
+  });
+
+  test('stays null in a sink of the capture, also in other workers', () => {
+    const { chart, events, capture } = captured({ options: { config: SCHEMAS } });
+    const other = new KafkaConnect(chart, 'sinks', { kafka: events, replicas: 2, config: SCHEMAS });
+    other.addConnector('sink', { ...SINK, reads: [capture.topic('public.orders')] });
+    expect(other.plan.contents![0].settings).toMatchObject({
+      ...SCHEMAS,
+      'value.converter': JSON_CLASS,
+      [REPLACES]: 'false',
+    });
+  });
+
+  test('stays null in other connectors of Debezium, while unrelated ones keep their settings', () => {
+    const { chart, connect } = workers();
+    connect.addConnector('mysql', { className: 'io.debezium.connector.mysql.MySqlConnector' });
+    connect.addConnector('other', SINK);
+    const { settings } = synth(chart);
+    expect(settings('mysql')).toMatchObject({ 'value.converter.schemas.enable': 'false', [REPLACES]: 'false' });
+    expect(Object.keys(settings('other'))).toEqual(['connector.class', 'name', 'tasks.max']);
+  });
+});
+
+describe('a converter of the workers', () => {
+  test.each([AVRO, SCHEMAS])('does not change the format of a capture, but causes a warning: %j', (config) => {
+    const { capture, warned } = pipeline({ props: { config } });
+    expect(capture).toEqual(pipeline({}).capture);
+    expect(warned).toEqual([expect.stringContaining('Write inheritsConverters: true')]);
+  });
+
+  test.each([{ inheritsConverters: false }, { config: AVRO }])('causes no warning for a capture with %j', (options) => {
+    expect(pipeline({ props: { config: AVRO }, options }).warned).toEqual([]);
+  });
+
+  test('applies with its options to a capture that inherits it', () => {
+    expect(pipeline({ props: { config: AVRO }, options: { inheritsConverters: true } }, SINK)).toMatchObject({
+      capture: { ...AVRO, 'key.converter': JSON_CLASS },
+      sink: AVRO,
+      warned: [],
+    });
+  });
+});
+
+describe('a sink', () => {
+  test('for JDBC causes warnings without schemas and whole rows, and none after their advice', () => {
+    expect(pipeline({}, JDBC).warned).toEqual([
+      expect.stringContaining('overwrite a large'),
+      expect.stringContaining('takes its columns from the schema'),
+    ]);
+    expect(
+      pipeline({ props: { config: SCHEMAS }, options: { inheritsConverters: true, wholeRows: true } }, JDBC).warned,
+    ).toEqual([]);
+  });
+
+  test('causes a warning if it parses another format than its capture writes', () => {
+    expect(pipeline({}, { ...SINK, config: AVRO }).warned).toEqual([
+      expect.stringContaining('reads Avro, but a capture writes JSON without schemas'),
+    ]);
+    const config = { 'value.converter': 'org.apache.kafka.connect.storage.StringConverter' };
+    expect(pipeline({}, { ...SINK, config }).warned).toEqual([]);
+  });
+
+  test('causes a warning for an option that Kafka ignores, which stays without effect', () => {
+    expect(pipeline({}, { ...SINK, config: { 'value.converter.schemas.enable': 'true' } })).toMatchObject({
+      sink: { 'value.converter.schemas.enable': 'false' },
+      warned: [expect.stringContaining(`Add 'value.converter': '${JSON_CLASS}'`)],
+    });
+  });
+});
