@@ -31,6 +31,7 @@ const WRITES = {
   untimedConnections: '# connection(s) without a timeout',
   writePause: 'longest pause of the writer # s',
   wrongRows: '# wrong row(s)',
+  wrongValues: '# wrong value(s)',
 };
 
 const DURATIONS = {
@@ -178,6 +179,7 @@ const COUNTS = {
   restored: '# record(s) restored',
   retries: '# retried',
   rows: '# row(s)',
+  values: '# values compared',
   runs: '# run(s)',
   sales: '# sale(s)',
   series: '# series',

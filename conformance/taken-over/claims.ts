@@ -3,6 +3,7 @@ import { Claim, claim, DERIVED, KEEPS, ONCE, SERVES } from '../harness/claim';
 import { Rule } from 'cdk8s-data';
 
 const taken = claim('taken-over');
+const capture = claim('taken-over-capture');
 
 export const TAKEN_OVER_CLAIMS: readonly Claim[] = [
   taken('install', DERIVED, [], 'the manifests of the first release are applied to an empty cluster'),
@@ -56,4 +57,20 @@ export const TAKEN_OVER_CLAIMS: readonly Claim[] = [
     [],
     'a Cassandra ring of the release 622ad5b is updated while a client writes with its password',
   ),
+
+  capture(
+    'install',
+    DERIVED,
+    [],
+    'the release 2f5c2a9e makes a backup, and captures a NULL as the default of its column',
+  ),
+  capture(
+    'take-over',
+    ONCE,
+    [],
+    'one apply updates PostgreSQL, Kafka and the capture under a writer; later NULLs arrive as null',
+  ),
+  capture('old-backup', DERIVED, [], 'a new cluster starts from the backup of the release'),
+  capture('new-backup', DERIVED, [], 'a new cluster starts from a later backup in the same store'),
+  capture('repair', DERIVED, [], '`snapshotAgain` corrects the rows that the release has captured wrongly'),
 ];

@@ -4,6 +4,7 @@ import { Rule } from 'cdk8s-data';
 
 const proves = claim('kafka-connect'),
   failover = claim('kafka-connect-failover');
+const values = claim('kafka-connect-values');
 const END_TO_END = [Rule.DELIVERY_END_TO_END];
 
 export const KAFKA_CONNECT_CLAIMS: readonly Claim[] = [
@@ -100,5 +101,33 @@ export const KAFKA_CONNECT_CLAIMS: readonly Claim[] = [
     ONCE,
     END_TO_END,
     'control: without the CronJob the first primary of a slot keeps it as a standby and loses it, so the second switchover ends the capture',
+  ),
+
+  values('install', DERIVED, [], 'four captures take their snapshots; seeded changes and a migration follow'),
+  values(
+    'every-change',
+    DERIVED,
+    [],
+    'each record has the documented value of each column, with NULLs, defaults and rows of 2 MiB',
+  ),
+  values('compacted', DERIVED, [], 'with `wholeRows`, the records that compaction leaves are the rows of the table'),
+  values(
+    'defaults',
+    DERIVED,
+    [],
+    'control: with `replace.null.with.default` and without `wholeRows`, NULLs and large values are lost',
+  ),
+  values('wide-rows', DERIVED, [], 'the snapshot of a table that is larger than the heap restarts no worker'),
+  values(
+    'missing-secret',
+    DERIVED,
+    [],
+    'two sinks are added; one runs, and the Job names the missing Secret of the other',
+  ),
+  values(
+    'jdbc-sink',
+    DERIVED,
+    [],
+    'a capture with `inheritsConverters` and a JDBC sink rebuild a table with its NULLs',
   ),
 ];

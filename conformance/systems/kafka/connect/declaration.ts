@@ -21,6 +21,7 @@ import {
   Metrics,
   Platform,
   PostgresCluster,
+  PostgresClusterProps,
   PostgresDatabase,
   PostgresVersion,
 } from 'cdk8s-data';
@@ -62,7 +63,7 @@ const INIT_SQL = [
 ];
 
 export const STORAGE = DataStorage.persistent(Size.gibibytes(2));
-const SINGLE = { replicas: 1, guarantees: { survives: Failure.NONE, servesDuringMaintenance: false } };
+export const SINGLE = { replicas: 1, guarantees: { survives: Failure.NONE, servesDuringMaintenance: false } };
 /** Short-lived processes on a busy machine gain nothing from the second compiler. */
 export const FAST_JAVA = '-XX:TieredStopAtLevel=1';
 const FAST_START = { environment: { KAFKA_OPTS: FAST_JAVA } };
@@ -118,6 +119,17 @@ export function addWorkers(
   });
 }
 
+/** Adds one instance on built-in objects. */
+export function addPostgres(chart: Chart, name: string, more: Partial<PostgresClusterProps> = {}): PostgresCluster {
+  return new PostgresCluster(chart, name, {
+    ...SINGLE,
+    version: PostgresVersion.V17,
+    storage: STORAGE,
+    resources: small(256),
+    ...more,
+  });
+}
+
 /** Adds the database with its tables, and a client that may change them. */
 export function addOrders(chart: Chart, db: PostgresCluster): PostgresDatabase {
   const database = db.addDatabase(DATABASE, { initSql: INIT_SQL });
@@ -155,16 +167,7 @@ export function declare({ capture }: CaptureDeclaration): KubeObject[] {
   addSink(connect, addMirror(chart, connect, reader));
   addMistakenMirror(connect, events);
   const allowsCaptures = capture === 'removed';
-  const database = addOrders(
-    chart,
-    new PostgresCluster(chart, 'db', {
-      ...SINGLE,
-      version: PostgresVersion.V17,
-      storage: STORAGE,
-      resources: small(256),
-      allowsCaptures,
-    }),
-  );
+  const database = addOrders(chart, addPostgres(chart, 'db', { allowsCaptures }));
   if (capture !== 'removed') {
     const changes = connect.addCapture(CAPTURE, { database, tables: TABLES, suspended: capture === 'suspended' });
     changes.topic('public.orders').grantConsume(reader, { group: CAPTURE });

@@ -1,30 +1,17 @@
 // The experiments with a capture. Each runs under a writer that inserts, updates and deletes.
 import { CapturedTable } from './captured-table';
-import { CAPTURE, CAPTURED, DATABASE, declare, REMOVED, SUSPENDED, WRITER } from './declaration';
+import { CAPTURE, CAPTURED, declare, REMOVED, SUSPENDED, WRITER } from './declaration';
 import { ConnectWorld, WORKER, WORKERS } from './world';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { expected } from '../../../harness/promises/broken';
 import { Figures, seconds } from '../../../harness/record';
-import { CLIENT_CONTAINER, PSQL } from '../../postgresql/witness';
+import { CLIENT_CONTAINER } from '../../postgresql/witness';
 
 const SERVER_POD = 'db-server-0';
 
 /** Returns the table in the instance on built-in objects. */
 export function builtinTable(world: ConnectWorld): CapturedTable {
-  return new CapturedTable(world, async (sql) => {
-    const { code, out, err } = await world.api.exec(world.namespace, SERVER_POD, 'server', [
-      PSQL,
-      '-qAt',
-      '-d',
-      DATABASE,
-      '-c',
-      sql,
-    ]);
-    if (code !== 0) {
-      throw new Error(`${sql}: ${err}`);
-    }
-    return out.trim();
-  });
+  return new CapturedTable(world, (sql) => world.query([sql]));
 }
 
 export async function install(world: ConnectWorld, table: CapturedTable, objects: KubeObject[]): Promise<Figures> {

@@ -44,6 +44,12 @@ export const DEBEZIUM = fromMaven(
   'io.debezium:debezium-connector-postgres:3.7.1.Final:tar.gz:plugin',
   '0b2ec2bb5b84dacf4501773aca754bba05c299ca2ae278985f1af260460af955',
 );
+/** Debezium's sink for databases. */
+export const JDBC = fromMaven(
+  'debezium-jdbc',
+  'io.debezium:debezium-connector-jdbc:3.6.0.Final:tar.gz:plugin',
+  'c23af8d416f0f801ffb0271b1a8fd9b5360ff8d66b0dd650e066bb56ecfddc05',
+);
 /** Kafka's connectors for files. */
 export const FILES = fromMaven(
   'connect-file',

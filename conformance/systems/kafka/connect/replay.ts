@@ -3,8 +3,10 @@ import { secondsSince } from '../../../harness/record';
 
 /** The rows of the table, and what the topic contains. */
 export class Replay {
-  /** The amount of each order. */
-  public readonly rows = new Map<number, string>();
+  /** The columns of each order. */
+  public readonly rows = new Map<number, Record<string, unknown>>();
+  /** The number of records from snapshots. */
+  public snapshotRows = 0;
   public changes = 0;
   /** The changes that the topic has more than once. */
   public twice = 0;
@@ -32,10 +34,13 @@ export class Replay {
     }
     this.seen.add(change);
     this.changes++;
+    if (op === 'r') {
+      this.snapshotRows++;
+    }
     if (op === 'd') {
       this.rows.delete(id);
     } else {
-      this.rows.set(id, after.amount);
+      this.rows.set(id, after);
     }
   }
 
@@ -47,8 +52,9 @@ export class Replay {
 
   /** Returns the number of rows that are missing, extra or different. */
   public differences(table: Map<number, string>): number {
-    return [...new Set([...table.keys(), ...this.rows.keys()])].filter((id) => table.get(id) !== this.rows.get(id))
-      .length;
+    return [...new Set([...table.keys(), ...this.rows.keys()])].filter(
+      (id) => table.get(id) !== this.rows.get(id)?.amount,
+    ).length;
   }
 
   private time(committed: number): void {

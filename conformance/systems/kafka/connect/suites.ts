@@ -1,7 +1,8 @@
 // The suites of Kafka Connect.
 import { CAPTURED, declare, REMOVED, SUSPENDED } from './declaration';
 import { COPIED_AGAIN, declare as declareFailover, WITH_CONTROL } from './failover/declaration';
-import { DEBEZIUM, FILES } from './plugin';
+import { DEBEZIUM, FILES, JDBC } from './plugin';
+import { declare as declareValues } from './values/declaration';
 import { Suite } from '../../../harness/suite';
 import { BACKUP_PLUGIN, CLOUDNATIVE_PG } from '../../../images/cloudnative-pg/recipe';
 import { MIRROR_MAKER } from '../../../images/mirror-maker/recipe';
@@ -31,5 +32,14 @@ export const KAFKA_CONNECT_SUITES: readonly Suite[] = [
     images: [POSTGRESQL, ...CLOUDNATIVE_PG, ...BACKUP_PLUGIN],
     downloads: [DEBEZIUM.download],
     alerts: true,
+  },
+  {
+    ...COMMON,
+    name: 'kafka-connect-values',
+    file: 'systems/kafka/connect/tests/kafka-connect-values.test.ts',
+    about: 'the records of a capture have the values of their rows, also after compaction and in a JDBC sink',
+    declared: () => [{ sinks: false }, { sinks: true }].flatMap(declareValues),
+    images: [POSTGRESQL],
+    downloads: [DEBEZIUM.download, JDBC.download],
   },
 ];

@@ -1,5 +1,5 @@
 // A namespace with Kafka and Kafka Connect, on which the experiments run.
-import { FAST_JAVA } from './declaration';
+import { DATABASE, FAST_JAVA } from './declaration';
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { Api, KubeObject, Selection } from '../../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../../harness/kubernetes/namespace';
@@ -7,6 +7,7 @@ import { condition, isReady } from '../../../harness/kubernetes/status';
 import { poll } from '../../../harness/poll';
 import { Rules } from '../../../harness/watching/promtool';
 import { forPrometheusOperator } from '../../../harness/watching/scraped';
+import { PSQL } from '../../postgresql/witness';
 
 export const PATIENCE_SECONDS = 150;
 /** Jobs start many Java processes, and rolling restarts pause after each pod. */
@@ -22,6 +23,7 @@ export class ConnectWorld {
   public constructor(
     public readonly cluster: LocalCluster,
     public readonly namespace: string,
+    private readonly workers = 2,
   ) {
     this.api = cluster.api;
     this.allPods = { apiVersion: 'v1', kind: 'Pod', namespace };
@@ -85,9 +87,15 @@ export class ConnectWorld {
     );
   }
 
+  /** Runs statements as the superuser of an instance on built-in objects, each in a transaction. */
+  public async query(statements: string[], cluster = 'db'): Promise<string> {
+    const psql = [PSQL, '-qAt', '--set=ON_ERROR_STOP=1', '-d', DATABASE, ...statements.flatMap((sql) => ['-c', sql])];
+    return (await this.api.output(this.namespace, `${cluster}-server-0`, 'server', psql)).trim();
+  }
+
   /** Returns an answer of the REST API, from inside of a worker. */
   public async rest(path: string): Promise<any> {
-    const [worker] = await this.pods(WORKERS, 2);
+    const [worker] = await this.pods(WORKERS, this.workers);
     const { code, out } = await this.api.exec(this.namespace, worker.metadata.name, WORKER, [
       'wget',
       '-qO-',
@@ -160,7 +168,8 @@ export class ConnectWorld {
     await poll(what, holds, { seconds, explain: (message) => this.withLogs(message) });
   }
 
-  private async applyAndWait(objects: KubeObject[], outcome = 'Complete'): Promise<void> {
+  /** Applies objects beside those of the declaration, and waits until their Jobs have this condition. */
+  public async applyAndWait(objects: KubeObject[], outcome = 'Complete'): Promise<void> {
     await this.api.applyAll(objects.filter((object) => !forPrometheusOperator(object)));
     const names = objects.filter(({ kind }) => kind === 'Job').map(({ metadata }) => metadata.name);
     await this.explained(
