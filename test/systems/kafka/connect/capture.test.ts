@@ -57,9 +57,9 @@ describe('a capture', () => {
   test('skips TRUNCATE only for compacted topics, which refuse a record without a key', () => {
     expect(objects().settings('orders')['skipped.operations']).toBe('none');
     expect(
-      objects({ options: { topicOptions: { partitions: 1, config: { 'cleanup.policy': 'compact' } } } }).settings(
-        'orders',
-      )['skipped.operations'],
+      objects({
+        options: { wholeRows: true, topicOptions: { partitions: 1, config: { 'cleanup.policy': 'compact' } } },
+      }).settings('orders')['skipped.operations'],
     ).toBe('t');
   });
 
