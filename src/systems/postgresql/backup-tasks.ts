@@ -10,6 +10,9 @@ import {
 } from '../../workloads/cluster/backup-tasks';
 import { BackupRequest } from '../../workloads/cluster/rclone';
 
+/** backup.sh ends with it if a database allows no connections. A retry would only repeat the other dumps. */
+const DATABASE_OMITTED = 70;
+
 /** Returns the task that dumps all databases into the store, and the one that finds the newest dump. */
 export function backupTasks(request: BackupRequest, plan: WorkloadPlan, initializeAgain?: string): TaskPlan[] {
   if (!plan.backup) return [];
@@ -17,7 +20,8 @@ export function backupTasks(request: BackupRequest, plan: WorkloadPlan, initiali
   const configMapName = newestBackupMap(plan.name);
   return [
     scheduledBackupTask(request, plan, {
-      script: script('backup.sh').content,
+      script: script('backup.sh'),
+      fatalExitCodes: [DATABASE_OMITTED],
       memoryMebibytes: 384,
       minDeadlineSeconds: 12 * 3600,
       initializeAgain,

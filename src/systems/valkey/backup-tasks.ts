@@ -11,7 +11,6 @@ import { tlsSecret } from '../../workloads/cluster/clients/credentials';
 import { drillTask } from '../../workloads/cluster/drill';
 import { headlessName } from '../../workloads/cluster/members/addresses';
 import { BackupRequest } from '../../workloads/cluster/rclone';
-import { inlined, sharedScript } from '../../workloads/cluster/scripts';
 
 /** The user of the backups can copy all data, but change no key. It stores the identifier of the data as a function. */
 export const BACKUP_LOGIN: UserRules = {
@@ -51,7 +50,7 @@ function backupTask(request: BackupRequest, plan: WorkloadPlan, initializeAgain?
   const headless = dnsName(plan.site, headlessName(request, SERVER));
   const servers = Array.from({ length: replicas }, (_, ordinal) => `${plan.name}-${SERVER}-${ordinal}.${headless}`);
   return scheduledBackupTask(request, plan, {
-    script: inlined(script('backup.sh'), [sharedScript('store.sh')]),
+    script: script('backup.sh'),
     memoryMebibytes: 256,
     minDeadlineSeconds: 3600,
     initializeAgain,

@@ -1,5 +1,5 @@
 import { BackupRequest, partMebibytes, storeClient } from './rclone';
-import { sharedScript } from './scripts';
+import { inlined, sharedScript } from './scripts';
 import { BackupPlan, ComponentPlan, FilePlan, RestorePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { contentHash } from '../../render/builtin/content-hash';
@@ -14,8 +14,9 @@ export const BACKUP = 'backup';
 
 /** The parts of the scheduled backup that depend on the system. */
 interface SystemBackup extends Pick<TaskPlan, 'environment' | 'secrets' | 'secretVariables' | 'scratch' | 'uses'> {
-  /** The text of the script, with all that it sources: see `inlined`. */
-  readonly script: string;
+  /** The script, which sources store.sh and retention.sh. */
+  readonly script: FilePlan;
+  readonly fatalExitCodes?: number[];
   /** The memory of the pod, without the buffers of uploads. */
   readonly memoryMebibytes: number;
   readonly minDeadlineSeconds: number;
@@ -38,7 +39,8 @@ export function scheduledBackupTask(request: BackupRequest, plan: WorkloadPlan, 
     deadlineSeconds: Math.max(system.minDeadlineSeconds, 4 * restoresSeconds),
     image,
     user,
-    command: ['bash', '-c', system.script],
+    command: ['bash', '-c', inlined(system.script, ['store.sh', 'retention.sh'].map(sharedScript))],
+    fatalExitCodes: system.fatalExitCodes,
     memoryBytes: (system.memoryMebibytes + 4 * partMebibytes(request)) * MIB,
     cpuMillis: 100,
     temporaryBytes: 16 * MIB,

@@ -4,6 +4,8 @@
 # Guarantees:
 # - A backup is the folder <time of its start>-<identifier of the system>. The file `complete` is written last, and a restore ignores folders without it.
 # - Each database is consistent in itself, but two databases are dumped at different times.
+# - A database that allows no connections can't be dumped. The backup of the others is completed, but the Job fails,
+#   and keeps the old backups, which may have the only copy.
 # - The server may be unreachable for five minutes at the start. An enforcer of NetworkPolicies admits a new pod late, and each retry would be a new pod.
 # - The backup records the word of initializeAgain, so that find-backup.sh can tell a new word from a used one.
 # - Old backups are deleted only after a complete one, and only those with the same identifier. initdb chooses the identifier, so a cluster that was
@@ -13,10 +15,15 @@
 set -euo pipefail
 export PGSSLMODE=verify-full PGSSLROOTCERT=/etc/postgresql/tls/ca.crt PGSSLCERT=/etc/postgresql/tls/tls.crt PGSSLKEY=/etc/postgresql/tls/tls.key
 
-# rclone ignores the region that EKS sets in the pods.
-if [[ $BACKUPS == :s3,provider=AWS,* ]]; then
-  export RCLONE_S3_REGION=${RCLONE_S3_REGION:-${AWS_REGION:-}}
-fi
+# shellcheck source=../../../workloads/cluster/scripts/store.sh
+. "${BASH_SOURCE%/*}/store.sh"
+# shellcheck source=../../../workloads/cluster/scripts/retention.sh
+. "${BASH_SOURCE%/*}/retention.sh"
+
+# initdb creates the first two again. The limit -2 marks a database whose DROP DATABASE was interrupted.
+readonly USER_DATABASES="datname NOT IN ('template0', 'template1') AND datconnlimit <> -2"
+# The Job is not retried after this exit code.
+readonly DATABASE_OMITTED=70
 
 query() {
   psql --no-align --tuples-only --field-separator=' ' --command="$1"
@@ -36,23 +43,19 @@ upload() {
 
 dump_databases() {
   local databases oid database
-  databases=$(query 'SELECT oid, datname FROM pg_database WHERE datallowconn AND NOT datistemplate')
+  databases=$(query "SELECT oid, datname FROM pg_database WHERE datallowconn AND $USER_DATABASES")
   while read -r oid database; do
     # Without a timeout, a lock that is never released would block this backup and all later ones.
     PGDATABASE=$database pg_dump --format=custom --create --lock-wait-timeout=10min | upload "${database//[^a-zA-Z0-9_]/_}.$oid.dump"
   done <<< "$databases"
 }
 
-delete_expired_backups() {
-  local oldest_kept folder other
-  oldest_kept=$(date -u --date="$KEEP_DAYS days ago" +%Y%m%dT%H%M%SZ)
-  for folder in $("$RCLONE" lsf --dirs-only "$BACKUPS"); do
-    other=${folder%/}
-    if [[ $other == *-$system && $other != "$backup" && $other < $oldest_kept ]]; then
-      "$RCLONE" purge "$BACKUPS/$folder"
-      echo "deleted the backup $other"
-    fi
-  done
+exit_if_database_omitted() {
+  if [ -n "$closed_databases" ]; then
+    echo "error: the backup lacks the databases that allow no connections: $closed_databases." \
+      'To admit only superusers, run: ALTER DATABASE <name> ALLOW_CONNECTIONS true CONNECTION LIMIT 0' >&2
+    exit "$DATABASE_OMITTED"
+  fi
 }
 
 wait_for_server
@@ -60,10 +63,12 @@ system=$(query 'SELECT system_identifier FROM pg_control_system()')
 backup=$(date -u +%Y%m%dT%H%M%SZ)-$system
 
 pg_dumpall --roles-only | upload roles.sql
+closed_databases=$(query "SELECT string_agg(datname, ', ') FROM pg_database WHERE NOT datallowconn AND $USER_DATABASES")
 dump_databases
 if [ -n "${INITIALIZE_AGAIN:-}" ]; then
   echo "$INITIALIZE_AGAIN" | upload "initialized-$INITIALIZE_AGAIN"
 fi
 date -u +%FT%TZ | upload complete
 echo "the backup $backup is complete"
-delete_expired_backups
+exit_if_database_omitted
+delete_expired_backups "$backup"

@@ -66,6 +66,7 @@ run_query() {
     refuse "the backup has no database $DATABASE"
   fi
   query "CREATE ROLE $CHECKER LOGIN BYPASSRLS IN ROLE pg_read_all_data; GRANT CONNECT ON DATABASE :\"database\" TO $CHECKER"
+  query 'ALTER DATABASE :"database" CONNECTION LIMIT -1'
   values=$(PGUSER=$CHECKER PGDATABASE=$DATABASE psql --no-psqlrc --quiet --no-align --tuples-only --pset=null=NULL --command="${CHECK:-$HAS_ROWS}")
   if [[ $values =~ ^t([|[:space:]]t)*$ ]]; then
     return

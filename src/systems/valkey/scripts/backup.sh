@@ -14,6 +14,8 @@ set -euo pipefail
 
 # shellcheck source=../../../workloads/cluster/scripts/store.sh
 . "${BASH_SOURCE%/*}/store.sh"
+# shellcheck source=../../../workloads/cluster/scripts/retention.sh
+. "${BASH_SOURCE%/*}/retention.sh"
 
 : "${TLS:=/etc/tls}"
 : "${VOLUME:=/snapshot}"
@@ -116,23 +118,10 @@ store_snapshot() {
   sha256sum < "$SNAPSHOT" | cut -c-64 | upload complete
 }
 
-delete_expired_backups() {
-  local oldest_kept folders folder other
-  oldest_kept=$(date -u --date="$KEEP_DAYS days ago" +%Y%m%dT%H%M%SZ)
-  folders=$(list_store --dirs-only "$BACKUPS")
-  for folder in $folders; do
-    other=${folder%/}
-    if [[ $other == *-$identifier && $other != "$backup" && $other < $oldest_kept ]]; then
-      "$RCLONE" purge "$BACKUPS/$folder"
-      echo "deleted the backup $other"
-    fi
-  done
-}
-
 wait_for_servers
 choose_origin
 identify_data
 backup=$(date -u +%Y%m%dT%H%M%SZ)-$identifier
 store_snapshot
 echo "the backup $backup from $origin is complete"
-delete_expired_backups
+delete_expired_backups "$backup"

@@ -1,7 +1,13 @@
 import { callsOf, sandboxOfEachTest, SCRIPTS } from './box';
+import { declare, STORE } from '../declare';
 
 const box = sandboxOfEachTest((one) => {
-  one.command('bin/psql', { when: 'system_identifier', out: '42\n' }, { out: '5 postgres\n16384 made by/hand\n' });
+  one.command(
+    'bin/psql',
+    { when: 'system_identifier', out: '42\n' },
+    { when: 'NOT datallowconn', out: '\n' },
+    { out: '5 postgres\n16384 made by/hand\n' },
+  );
   one.command('bin/pg_isready');
   one.command('bin/pg_dumpall');
   one.command('bin/pg_dump');
@@ -27,7 +33,10 @@ test('a backup records the word of initializeAgain before it is complete', () =>
 
 test('old backups of the same data are deleted, but not those of data that was lost', () => {
   backup();
-  expect(callsOf(box(), 'rclone purge')).toEqual(['rclone purge store/20200101T030000Z-42/']);
+  expect(callsOf(box(), 'rclone delete')).toEqual([
+    'rclone delete store/20200101T030000Z-42 --retries 1 --include /complete',
+    'rclone delete store/20200101T030000Z-42 --retries 1',
+  ]);
 });
 
 test.each(['pg_dump', 'pg_dumpall', 'psql'])(
@@ -36,16 +45,53 @@ test.each(['pg_dump', 'pg_dumpall', 'psql'])(
     box().command(`bin/${program}`, { code: 1 });
     expect(backup().code).toBe(1);
     expect(written()).not.toContain('complete');
-    expect(callsOf(box(), 'rclone purge')).toEqual([]);
+    expect(callsOf(box(), 'rclone delete')).toEqual([]);
   },
 );
+
+test('a database that allows no connections fails the Job once, after the backup of the others', () => {
+  box().command('bin/psql', { when: 'NOT datallowconn', out: 'seed\n' }, { out: '42\n' });
+  const { code, out } = backup();
+  expect(out).toContain('allow no connections: seed.');
+  expect(written()).toContain('complete');
+  expect(callsOf(box(), 'rclone delete')).toEqual([]);
+  const { rules } = declare({ backup: { store: STORE } }).find('CronJob').spec.jobTemplate.spec.podFailurePolicy;
+  expect(rules).toContainEqual({ action: 'FailJob', onExitCodes: expect.objectContaining({ values: [code] }) });
+});
+
+describe('a store that refuses the clean-up', () => {
+  const UPLOADS = { when: 'rcat', run: 'cat >/dev/null; exit' };
+  const expired = (count: number) => ({
+    when: 'lsf',
+    out: Array.from({ length: count }, (_, at) => `${1990 + at}0101T030000Z-42/\n`).join(''),
+  });
+
+  test('of one backup keeps that one whole, and deletes the others', () => {
+    box().command('bin/rclone', UPLOADS, expired(2), { when: 'delete store/1990', code: 1 });
+    expect(backup()).toMatchObject({ code: 0, out: expect.stringContaining('deleted the backup 1991') });
+    expect(callsOf(box(), 'rclone delete store/19900101T030000Z-42')).toHaveLength(1);
+  });
+
+  test('of all backups is not asked for each', () => {
+    box().command('bin/rclone', UPLOADS, expired(25), { code: 1 });
+    expect(backup()).toMatchObject({ code: 0, out: expect.stringContaining('after 20 refusals') });
+    expect(callsOf(box(), 'rclone delete')).toHaveLength(20);
+  });
+
+  test('already at the listing does not make the Job repeat the dump', () => {
+    box().command('bin/rclone', UPLOADS, { code: 1 });
+    expect(backup()).toMatchObject({ code: 0, out: expect.stringContaining("the store can't be listed") });
+  });
+});
 
 describe('a server that refuses the new pod', () => {
   beforeEach(() => {
     const admitted = `[ "$(grep -c ^pg_isready ${box().path('calls')})" -ge 3 ]`;
     box().command('bin/sleep');
     box().command('bin/pg_isready', { run: `${admitted}; exit` });
-    box().command('bin/psql', { run: `${admitted} || { echo 'Connection refused' >&2; exit 2; }; echo 42; exit` });
+    box().command('bin/psql', {
+      run: `${admitted} || { echo 'Connection refused' >&2; exit 2; }; [[ $* == *string_agg* ]] || echo 42; exit`,
+    });
   });
 
   test('is backed up when it admits the pod', () => {

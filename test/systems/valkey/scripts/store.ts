@@ -11,7 +11,9 @@ export function simulateStore(box: Sandbox): Record<string, string> {
     { when: 'lsf', run: 'cd "${@: -1}" || exit 3; find . -type f -printf "%P\\n"; exit' },
     { when: 'rcat', run: 'mkdir -p "${2%/*}" && cat > "$2"; exit' },
     { when: 'cat', run: 'cat "$2"; exit' },
-    { when: 'purge', run: 'rm -r "$2"; exit' },
+    { when: '--include /complete', run: 'rm -f "$2/complete"; exit' },
+    { when: 'delete', run: 'rm -f "$2"/*; exit' },
+    { when: 'rmdirs', run: 'rmdir "$2"; exit' },
   );
   return { RCLONE: 'rclone', BACKUPS: box.path('store') };
 }
