@@ -18,10 +18,15 @@ function trial(declaration: Declaration, prefix: string): [Rules, Moment[]] {
     ...cronJob('created', -30 * DAY),
     ...cronJob('status_last_successful_time', -secondsAgo),
   });
+  const scheduled = (secondsAgo: number, active = 0) => ({
+    ...cronJob('status_last_schedule_time', -secondsAgo),
+    ...cronJob('status_active', active),
+  });
   const job = (metric: string, value: number, labels = '') => ({
     [`kube_job_${metric}{${namespace}, job_name="${JOB}"${labels}}`]: lasting(value),
   });
   const failed = (reason: string, pods = 1) => ({
+    ...scheduled(600),
     ...job('created', -600),
     ...job('failed', 1, ', condition="true"'),
     ...job('status_failed', pods, `, reason="${reason}"`),
@@ -37,7 +42,10 @@ function trial(declaration: Declaration, prefix: string): [Rules, Moment[]] {
     labels,
     summary: `The drill ${JOB} has restored the newest backup, but the data is too old, or the restore was too slow.`,
   };
-  const overdue = { alert: `${prefix}DrillOverdue`, summary: 'No drill has passed for 173 hours.' };
+  const overdue = {
+    alert: `${prefix}DrillOverdue`,
+    summary: 'No drill has passed for 173 hours, or since the last failed one.',
+  };
   const moments = [
     { what: 'a drill passed six days ago', series: passed(6 * DAY), firing: [] },
     { what: 'a drill failed', series: { ...passed(7 * DAY), ...failed('BackoffLimitExceeded') }, firing: [failure] },
@@ -48,6 +56,13 @@ function trial(declaration: Declaration, prefix: string): [Rules, Moment[]] {
     },
     { what: 'a drill missed a guarantee', series: { ...passed(7 * DAY), ...failed('') }, firing: [miss] },
     { what: 'a later drill passed', series: { ...passed(60), ...failed('BackoffLimitExceeded') }, firing: [] },
+    { what: 'a failed Job was deleted', series: { ...passed(3 * DAY), ...scheduled(DAY) }, firing: [overdue] },
+    { what: 'a drill still runs', series: { ...passed(3 * DAY), ...scheduled(DAY, 1) }, firing: [] },
+    {
+      what: 'drills were suspended after a failure',
+      series: { ...passed(3 * DAY), ...scheduled(DAY), ...cronJob('spec_suspend', 1) },
+      firing: [],
+    },
     { what: 'the last drill passed eight days ago', series: passed(8 * DAY), firing: [overdue] },
     { what: 'no drill has ever passed', series: cronJob('created', -8 * DAY), firing: [overdue] },
   ];

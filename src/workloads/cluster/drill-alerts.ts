@@ -37,8 +37,16 @@ export function drillAlerts(prefix: string, plan: WorkloadPlan): Alert[] {
     {
       name: `${prefix}DrillOverdue`,
       severity: AlertSeverity.WARNING,
-      expression: overdue.expression,
-      summary: `No drill has passed for ${Math.floor(overdue.seconds / 3600)} hours.`,
+      expression: `(${overdue.expression}) or (${lastRunFailed(namespaceName, cronJob)} unless on () (${failed}))`,
+      summary: `No drill has passed for ${Math.floor(overdue.seconds / 3600)} hours, or since the last failed one.`,
     },
   ].map((alert) => ({ ...alert, rule: Rule.RECOVERY_PROVIDED.id, forSeconds: MINUTE }));
+}
+
+/** Returns the condition that the last scheduled run has ended without success. It still holds when its Job is gone. */
+function lastRunFailed(namespaceName: string, cronJob: string): string {
+  const metric = (name: string) => `max(kube_cronjob_${name}{namespace="${namespaceName}", cronjob="${cronJob}"})`;
+  const lastSuccess = `${metric('status_last_successful_time')} or vector(0)`;
+  const isIdle = `${metric('status_active')} == 0 unless ${metric('spec_suspend')} == 1`;
+  return `${metric('status_last_schedule_time')} > (${lastSuccess}) and ${isIdle}`;
 }

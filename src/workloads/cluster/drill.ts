@@ -115,8 +115,8 @@ export function drillTask(
     schedule,
     timeZone: 'Etc/UTC',
     deadlineSeconds,
-    // The claim is only deleted with the pod. The Job must stay until the alert for an overdue drill takes over from that for a failed one.
-    keptSeconds: Math.max(24 * HOUR, deadlineSeconds + 2 * HOUR),
+    // The PVC is only deleted with the pod. The alert for an overdue drill then takes over from that for a failed one.
+    keptSeconds: 24 * HOUR,
     attempts: 0,
     fatalExitCodes: [GUARANTEE_MISSED],
     image: server.image,

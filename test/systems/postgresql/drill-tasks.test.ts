@@ -174,3 +174,15 @@ test.each<[any, RegExp]>([
 ])('bad input %#', (drill, error) => {
   expect(() => drilled(drill)).toThrow(error);
 });
+
+test('the PVC of a large drill is deleted after a day too', () => {
+  const storage = DataStorage.persistent(Size.gibibytes(1000));
+  const { find } = declare({ ...OPERATED, storage, backup: { store: STORE, drill: {} } });
+  expect(find('CronJob', 'db-drill').spec.jobTemplate.spec.ttlSecondsAfterFinished).toBe(86400);
+});
+
+test.each([{}, OPERATED])('a drill can be excluded from the health of an Application of Argo CD: %#', (props) => {
+  const { app, db } = declare({ ...props, backup: { store: STORE, drill: {} } });
+  db.object('CronJob', 'db-drill').metadata.addAnnotation('argocd.argoproj.io/ignore-healthcheck', 'true');
+  expect(app.synthYaml()).toContain('argocd.argoproj.io/ignore-healthcheck: "true"');
+});
