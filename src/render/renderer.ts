@@ -25,6 +25,11 @@ export interface Renderer {
    */
   readonly backupFolder?: (plan: WorkloadPlan) => string;
   /**
+   * Returns the format of the backups that it writes and restores, for messages. Only equal formats are compatible.
+   * @default - `<system> without an operator`
+   */
+  readonly backupFormat?: (plan: WorkloadPlan) => string;
+  /**
    * The operations that it supports, and how far they are automated.
    * @default - the engine's list for built-in objects
    */

@@ -5,12 +5,25 @@ import { ObjectStoreRequest, WorkloadPlan } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { Renderer } from '../../render/renderer';
 
-/** A cluster that writes backups. */
-interface Writer {
-  readonly path: string;
-  readonly address: string;
-  /** The Kubernetes cluster, if the address only has a meaning inside of it. */
+/** A folder of a store. */
+interface Location {
+  readonly service: string;
+  readonly folder: string;
+  /** The Kubernetes cluster, if the service only has a meaning inside of it. */
   readonly platform?: Platform;
+}
+
+/** A cluster that writes or restores backups. */
+interface StoreUser {
+  readonly path: string;
+  /** The store and the cluster's name, by which a `restore` refers to the backups. */
+  readonly source: Location;
+  readonly format: string;
+}
+
+interface Writer extends StoreUser {
+  /** The folder that it writes, which an operator derives from `source`. */
+  readonly target: Location;
   /** Whether a shared folder is an error, and not a warning. */
   readonly isStrict: boolean;
 }
@@ -20,34 +33,68 @@ const writersOf = once<Writer[], IConstruct>(() => []);
 /** Programs of earlier releases may have run with a shared folder, so these systems only get a warning, unless a cluster has a drill. */
 const RELEASED_WITH_BACKUPS = ['postgresql', 'cassandra'];
 
-/** Reports two clusters of an app that write their backups into one folder. */
-export function claimBackupFolder(scope: IConstruct, plan: WorkloadPlan, renderer: Renderer): void {
-  const { name, namespaceName, system, backup } = plan;
-  if (!backup) return;
+/** Reports two clusters of an app that write their backups into one folder, and a restore from another format. */
+export function checkBackupFolders(scope: IConstruct, plan: WorkloadPlan, renderer: Renderer): void {
+  const { name, namespaceName, system, backup, restore } = plan;
   const { path, root } = scope.node;
-  const { store } = backup;
-  const folder = [store.bucket, ...(renderer.backupFolder ? [renderer.backupFolder(plan)] : [store.path, name])]
-    .filter(Boolean)
-    .join('/');
-  const { service, isInternal } = serviceOf(store, namespaceName);
-  const writer = {
-    path,
-    address: `${service} ${folder}`,
-    platform: isInternal ? Platform._appliedTo(scope) : undefined,
-    isStrict: backup.drill !== undefined || !RELEASED_WITH_BACKUPS.includes(system),
+  const format = renderer.backupFormat?.(plan) ?? `${system} without an operator`;
+  const locate = (store: ObjectStoreRequest, ...folders: string[]): Location => {
+    const { service, isInternal } = serviceOf(store, namespaceName);
+    const folder = [store.bucket, ...folders].filter(Boolean).join('/');
+    return { service, folder, platform: isInternal ? Platform._appliedTo(scope) : undefined };
   };
-  const other = writersOf(root).find(
-    ({ address, platform }) => address === writer.address && platform === writer.platform,
-  );
-  if (other) {
-    (writer.isStrict || other.isStrict ? refuse : warn)({
-      path,
-      what: 'backup.store',
-      problem: `${other.path} writes its backups into the same folder, ${folder}, so a restore could return the data of the other cluster`,
-      change: `give the store of one of them another path, such as path: '${[store.path, namespaceName].filter(Boolean).join('-')}'`,
+  if (backup) {
+    const { store } = backup;
+    const source = locate(store, store.path, name);
+    const target = renderer.backupFolder ? locate(store, renderer.backupFolder(plan)) : source;
+    const isStrict = backup.drill !== undefined || !RELEASED_WITH_BACKUPS.includes(system);
+    const writer = { path, source, format, target, isStrict };
+    reportSharedFolder(writer, writersOf(root), [store.path, namespaceName].filter(Boolean).join('-'));
+    writersOf(root).push(writer);
+  }
+  if (restore) {
+    const reader = { path, format, source: locate(restore.store, restore.store.path, restore.source) };
+    let hasWarned = false;
+    // The cluster that writes the backups may be declared later.
+    scope.node.addValidation({
+      validate: () => {
+        hasWarned ||= warnOfOtherFormat(reader, writersOf(root));
+        return [];
+      },
     });
   }
-  writersOf(root).push(writer);
+}
+
+function reportSharedFolder({ path, target, isStrict }: Writer, writers: Writer[], freePath: string): void {
+  const other = writers.find((writer) => isSame(writer.target, target));
+  if (!other) return;
+  (isStrict || other.isStrict ? refuse : warn)({
+    path,
+    what: 'backup.store',
+    problem: `${other.path} writes its backups into the same folder, ${target.folder}, so a restore could return the data of the other cluster`,
+    change: `give the store of one of them another path, such as path: '${freePath}'`,
+  });
+}
+
+/**
+ * Returns whether it has warned. It is no error, because a cluster with data ignores `restore`, and because the store
+ * may have backups from before a change of the other cluster.
+ */
+function warnOfOtherFormat({ path, source, format }: StoreUser, writers: Writer[]): boolean {
+  const named = writers.filter((writer) => writer.path !== path && isSame(writer.source, source));
+  if (named.length === 0 || named.some((writer) => writer.format === format)) return false;
+  const [other] = named;
+  warn({
+    path,
+    what: 'restore',
+    problem: `${other.path} writes backups of ${other.format}, which ${format} can't restore`,
+    change: `unless this cluster already has its data, declare it as ${other.format}, or remove restore and copy the data with a client`,
+  });
+  return true;
+}
+
+function isSame(one: Location, other: Location): boolean {
+  return one.service === other.service && one.folder === other.folder && one.platform === other.platform;
 }
 
 /** The short name of a Service means another store in each namespace, and its full name another one in each Kubernetes cluster. */

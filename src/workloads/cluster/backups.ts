@@ -1,7 +1,7 @@
 import { Duration, Size } from 'cdk8s';
 import { PlanRequest } from './engine';
-import { refuse } from '../../core/guarantees/message';
-import { BackupPlan, ObjectStoreRequest, RestorePlan } from '../../core/plan';
+import { refuse, warn } from '../../core/guarantees/message';
+import { BackupPlan, ObjectStoreRequest, RestorePlan, WorkloadPlan } from '../../core/plan';
 import { longestInterval } from '../../core/props/schedule';
 import { required, shown, written } from '../../core/props/values';
 import { ObjectStore } from '../../core/store/object-store';
@@ -109,6 +109,27 @@ export function storeOf(path: string, what: string, store: ObjectStore): ObjectS
       change: `write ${written(what, example)}`,
     })
   );
+}
+
+/** Warns once of each endpoint without TLS through which the backups of a plan pass. */
+export function warnOfPlaintextStores(path: string, { backup, restore, pair }: WorkloadPlan): void {
+  const endpoints = {
+    'backup.store': backup?.store.endpoint,
+    'backup.drill.store': backup?.drill?.store.endpoint,
+    'restore.store': restore?.store.endpoint,
+    'the store of the other site': pair?.otherStore.endpoint,
+  };
+  const reported = new Set<string>();
+  for (const [what, endpoint] of Object.entries(endpoints)) {
+    if (!endpoint?.startsWith('http://') || reported.has(endpoint)) continue;
+    reported.add(endpoint);
+    warn({
+      path,
+      what,
+      problem: `${endpoint} has no TLS, so anyone on the network path can read or change the backups`,
+      change: 'write the endpoint with https://, and caSecretName if its CA is private',
+    });
+  }
 }
 
 function keepDays(path: string, keep = Duration.days(30)): number {

@@ -7,7 +7,8 @@ import {
   PodSelectorConfig,
 } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
-import { claimBackupFolder } from './backup-folders';
+import { checkBackupFolders } from './backup-folders';
+import { warnOfPlaintextStores } from './backups';
 import { ClusterUsers, UsersHome } from './clients/cluster-users';
 import { ownCertificate } from './clients/credentials';
 import { ClientProtocol, ClientUser } from './clients/protocol';
@@ -156,7 +157,8 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
       },
       props.pods,
     );
-    claimBackupFolder(this, this.base, mechanism);
+    checkBackupFolders(this, this.base, mechanism);
+    warnOfPlaintextStores(path, this.base);
     this._access = mechanism.access?.(this.base);
     this.findCaSecret = () => this._access?.caSecretName ?? this.addPublicCertificate(certificates);
     if (props.decision !== undefined) {

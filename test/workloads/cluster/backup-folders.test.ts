@@ -35,7 +35,8 @@ const postgres =
       backup: { store: STORE },
       ...props,
     });
-const operated = postgres({ operator: CloudNativePg.existing({ version: '1.30.2' }) });
+const operator = CloudNativePg.existing({ version: '1.30.2' });
+const operated = postgres({ operator });
 const cassandra =
   (path?: string): Cluster =>
   (chart) =>
@@ -47,8 +48,8 @@ const cassandra =
       backup: { store: ObjectStore.s3({ bucket: 'backups', region: 'eu-west-1', path }) },
     });
 
-/** Declares the clusters in two namespaces, and returns how a shared folder is reported. */
-function report(clusters: Cluster[], { platformEach = false } = {}): string {
+/** Declares the clusters in two namespaces, and returns the error, or the warning that has the text `about`. */
+function report(clusters: Cluster[], { platformEach = false, about = 'same folder' } = {}): string {
   const written = jest.spyOn(process.stderr, 'write').mockImplementation(() => true);
   const app = new App();
   const platform = () => Platform.onPrem({ zones: ['zone-a', 'zone-b', 'zone-c'], kubernetesVersion: '1.34' });
@@ -59,7 +60,8 @@ function report(clusters: Cluster[], { platformEach = false } = {}): string {
       if (platformEach) platform().applyTo(chart);
       declare(chart);
     });
-    return written.mock.calls.map(([text]) => String(text)).find((text) => text.includes('same folder')) ?? 'nothing';
+    for (const construct of app.node.findAll()) construct.node.validate();
+    return written.mock.calls.map(([text]) => String(text)).find((text) => text.includes(about)) ?? 'nothing';
   } catch (error) {
     return `error: ${(error as Error).message}`;
   } finally {
@@ -100,4 +102,44 @@ test('two Kubernetes clusters share a bucket of a cloud, but no Service', () => 
   const internal = valkey(at('https://s3.store.svc:9000'));
   expect(report([valkey(), valkey()], { platformEach: true })).toMatch(/^error.*same folder/);
   expect(report([internal, internal], { platformEach: true })).toBe('nothing');
+});
+
+describe('a restore', () => {
+  const restoring = (props = {}) =>
+    postgres({ backup: undefined, restore: { store: STORE, clusterName: 'db' }, ...props });
+
+  test.each<[string, Cluster[], RegExp]>([
+    [
+      'of dumps by the operator',
+      [postgres(), restoring({ operator })],
+      /^warning: c1\/db: restore: c0\/db writes backups of postgresql without an operator, which postgresql 17 on/,
+    ],
+    ['of an archive that is declared later', [restoring(), operated], /declare it as postgresql 17 on CloudNativePG/],
+    ['by a successor with the same name and store', [operated, restoring({ backup: { store: STORE } })], /^warning/],
+    [
+      'of the archive of another major version',
+      [operated, restoring({ operator, version: PostgresVersion.of('18.1') })],
+      /^warning/,
+    ],
+    ['of another system', [valkey(), restoring()], /^warning.*backups of valkey/],
+    ['of dumps by a later major version', [postgres(), restoring({ version: PostgresVersion.of('18.1') })], /^nothing/],
+    ['from a store that has both formats', [postgres(), operated, restoring({ operator })], /^nothing/],
+    ['of a cluster of another app', [valkey(STORE, 'other'), restoring()], /^nothing/],
+  ])('%s', (_, clusters, expected) => {
+    expect(report(clusters, { about: "can't restore" })).toMatch(expected);
+  });
+});
+
+describe('a store without TLS', () => {
+  const store = at('http://s3.example.com');
+
+  test.each<[string, Cluster, RegExp]>([
+    ['for snapshots', valkey(store), /^warning: c0\/db: backup.store: http:\/\/s3.example.com has no TLS/],
+    ['for an archive', postgres({ operator, backup: { store } }), /^warning.*backup.store/],
+    ['for a drill', postgres({ backup: { store: STORE, drill: { store } } }), /^warning.*backup.drill.store/],
+    ['for a restore', postgres({ restore: { store, clusterName: 'db' } }), /^warning.*restore.store/],
+    ['after the fix', valkey(at('https://s3.example.com')), /^nothing/],
+  ])('%s', (_, cluster, expected) => {
+    expect(report([cluster], { about: 'no TLS' })).toMatch(expected);
+  });
 });

@@ -29,6 +29,7 @@ export function k8ssandraRenderer(
     issuesCertificates: false,
     access: (plan) => ({ podLabels: () => memberLabels(plan) }),
     // Each pod has a subfolder with its name, so clusters with other names can share a folder.
+    backupFormat: ({ system }) => `${system} on k8ssandra-operator`,
     backupFolder: (plan) => `${folderOf(plan)}/${plan.name}-*`,
     render: (scope, plan) => {
       checkPlan(path, plan);

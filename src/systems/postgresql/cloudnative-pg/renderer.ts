@@ -8,6 +8,7 @@ import { connections, networkPolicy } from './render/network-policy';
 import { checkPlan } from './render/plan-check';
 import { poolerObjects } from './render/pooler';
 import { delayObjects } from './render/site-delay';
+import { majorOf } from '../../../core/props/version';
 import { CustomWorkload, Operating } from '../../../operators/custom-resources/custom-workload';
 import { isRunBy } from '../../../operators/install/one-operator';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
@@ -24,6 +25,7 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
     issuesCertificates: false,
     access: (plan) => ({ podLabels: () => clusterLabels(plan) }),
     backupFolder: (plan) => [plan.backup!.store.path, archiveFolder(plan, plan.name)].filter(Boolean).join('/'),
+    backupFormat: ({ system, version }) => `${system} ${majorOf(version)} on CloudNativePG`,
     render: (scope, plan) => {
       checkPlan(path, plan, lacksPlugin);
       isRunBy(scope, operator, plan.namespaceName);
