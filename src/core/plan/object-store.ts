@@ -80,6 +80,11 @@ export interface ObjectStoreRequest {
    */
   readonly ca?: StoreCaRequest;
   /**
+   * Whether `endpoint` is known to accept the upload checksums of current AWS SDKs.
+   * @default false
+   */
+  readonly checksums?: boolean;
+  /**
    * The KMS key that encrypts written objects. Amazon S3 only.
    * @default - the default encryption of the bucket
    */

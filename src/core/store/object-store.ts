@@ -2,7 +2,7 @@ import { IStore, StoreRequest } from './store';
 import { storeSink, storeSource } from './store-flow';
 import type { ISink, ISource } from '../flow/ends';
 import type { FlowClient, FlowConnection, SinkUse } from '../flow/flow-client';
-import { refuse } from '../guarantees/message';
+import { refuse, warn } from '../guarantees/message';
 import { ObjectStoreKind, ObjectStoreRequest, StoreCaRequest } from '../plan';
 import { acceptsToken } from '../props/tokens';
 import { shown } from '../props/values';
@@ -83,6 +83,12 @@ export interface S3CompatibleOptions extends ObjectStoreOptions {
    * @default 'ca.crt'
    */
   readonly caKey?: string;
+  /**
+   * Whether CloudNativePG's uploads carry the checksums of current AWS SDKs (`x-amz-checksum-*`). A bucket with Object
+   * Lock may refuse uploads without a checksum, and older stores refuse these. It has no effect on other clients.
+   * @default false
+   */
+  readonly checksums?: boolean;
 }
 
 /**
@@ -194,7 +200,13 @@ export class ObjectStore implements IStore, ISource, ISink {
     const keys = { secretName, accessKey, secretKey };
     const where = { bucket, path: prefix(path, options.path), endpoint, region };
     const ca = caOf(path, options);
-    return new ObjectStore({ kind: ObjectStoreKind.S3, ...where, keys, ca });
+    return new ObjectStore({
+      kind: ObjectStoreKind.S3,
+      ...where,
+      keys,
+      ca,
+      ...(options.checksums && { checksums: true }),
+    });
   }
 
   /** Azure Data Lake Storage Gen2. @throws if an option is not valid */
@@ -353,6 +365,16 @@ function prefix(path: string, got = ''): string {
       'names separated by single slashes, without a slash at either end',
       "'teams/shop/fraud'",
     );
+  }
+  const names = got.split('/');
+  const plainNames = names.filter((name) => name !== '.' && name !== '..');
+  if (plainNames.length < names.length) {
+    warn({
+      path,
+      what: 'path',
+      problem: `'${got}' has the name '.' or '..', which clients treat differently: rclone writes backups there, but a restore finds none`,
+      change: `write path: '${plainNames.join('/')}', and move existing objects there or make a new backup`,
+    });
   }
   return got;
 }

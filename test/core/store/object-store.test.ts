@@ -163,3 +163,15 @@ test.each<[string, () => unknown, string]>([
 ])('%s is refused', (_, act, text) => {
   expect(act).toThrow(text);
 });
+
+test.each([
+  ['../x', [expect.stringContaining("Write path: 'x'")]],
+  ['a/./b', [expect.stringContaining("Write path: 'a/b'")]],
+  ['.a/v1..2', []],
+])('the path %s gets a warning only if it has a relative name', (path, warnings) => {
+  const written = jest.spyOn(process.stderr, 'write').mockImplementation(() => true);
+  ObjectStore.s3({ bucket: 'backups', path });
+  const texts = written.mock.calls.map(([text]) => text);
+  written.mockRestore();
+  expect(texts).toEqual(warnings);
+});
