@@ -21,6 +21,11 @@ export interface BackupPlan {
    */
   readonly bytesPerSecond?: number;
   /**
+   * The number of files of a write-ahead log (WAL) that are archived at the same time.
+   * @default - one, if the system archives a WAL
+   */
+  readonly parallelWalUploads?: number;
+  /**
    * The regular trial restore.
    * @default - none
    */

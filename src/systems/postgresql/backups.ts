@@ -1,5 +1,7 @@
 import { PostgresBackupOptions } from './postgres-options';
+import { refuse } from '../../core/guarantees/message';
 import { BackupPlan, PromisePlan, WorkloadPlan } from '../../core/plan';
+import { shown } from '../../core/props/values';
 import { majorOf } from '../../core/props/version';
 import { backupSpeed, copiesPlan } from '../../workloads/cluster/backups';
 import { withDrill } from '../../workloads/cluster/drill';
@@ -8,6 +10,8 @@ import { PlanRequest } from '../../workloads/cluster/engine';
 /** An allowance for the upload of one file of the write-ahead log, which has 16 MiB. */
 const UPLOAD_SECONDS = 30;
 const SHORTEST_ARCHIVE_SECONDS = 30;
+/** Each upload is a Python process, and they share the 1 GiB of the plugin's sidecar with a full backup. */
+const MAX_PARALLEL_WAL_UPLOADS = 8;
 
 /** The smallest `recoveryPoint` that an archive of the log provides. */
 export const LEAST_ARCHIVE_LOSS_SECONDS = SHORTEST_ARCHIVE_SECONDS + UPLOAD_SECONDS;
@@ -27,15 +31,40 @@ export function backupPlan(request: PlanRequest, options: PostgresBackupOptions)
 
 function schedulePlan(request: PlanRequest, options: PostgresBackupOptions): BackupPlan {
   const { path, promise, storage, operatorName } = request;
+  checkParallelWalUploads(request, options);
   if (operatorName === undefined) return copiesPlan(request, options);
   // The archive provides the recovery point, so the schedule does not depend on it.
   const copies = copiesPlan({ ...request, promise: { ...promise, recoveryPointSeconds: undefined } }, options);
   return {
     ...copies,
+    parallelWalUploads: options.parallelWalUploads,
     losesSeconds: archiveSeconds(promise) + UPLOAD_SECONDS,
     // The log since the last full backup is replayed. It is assumed to be no larger than the volume.
     restoresSeconds: copies.restoresSeconds + Math.ceil(storage.bytes / backupSpeed(path, options)),
   };
+}
+
+function checkParallelWalUploads({ path, operatorName }: PlanRequest, options: PostgresBackupOptions): void {
+  const count = options.parallelWalUploads;
+  if (count === undefined) return;
+  const what = 'backup.parallelWalUploads';
+  if (operatorName === undefined) {
+    refuse({
+      path,
+      what,
+      problem: 'a cluster without an operator archives no WAL',
+      change: 'remove parallelWalUploads',
+    });
+  }
+  if (!Number.isInteger(count) || count < 1 || count > MAX_PARALLEL_WAL_UPLOADS) {
+    refuse({
+      path,
+      what,
+      got: shown(count),
+      expected: `a whole number from 1 to ${MAX_PARALLEL_WAL_UPLOADS}`,
+      change: 'write backup: { parallelWalUploads: 4 }',
+    });
+  }
 }
 
 /**

@@ -38,6 +38,12 @@ export interface PostgresBackupOptions {
    */
   readonly speed?: Size;
   /**
+   * The number of WAL files that CloudNativePG archives at the same time, from 1 to 8. Raise it if the alert
+   * `PostgresArchiveBehind` fires. A failover gets slower, because the standby first asks the store for as many files.
+   * @default 1
+   */
+  readonly parallelWalUploads?: number;
+  /**
    * A regular trial restore of the newest backup.
    * @default - none
    */

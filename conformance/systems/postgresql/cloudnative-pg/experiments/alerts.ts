@@ -72,12 +72,16 @@ export async function alerts(world: CloudNativePgWorld): Promise<Figures> {
   let seen: Sample[] = [];
   // The instances cache their metrics, and the plugin reports a backup some time after its end.
   await world.local.until(
-    'the metrics show the backup and both standbys',
+    'the metrics show the backup, both standbys and no waiting WAL',
     async () => {
       await new Promise((go) => setTimeout(go, 2000));
       seen = await scraped(world);
       return (
         seen.some(({ metric, value }) => metric === LAST_BACKUP && value > -3600) &&
+        // The samples are repeated, so a WAL file that waits now would wait for ever.
+        seen.some(
+          ({ labels, value }) => labels.includes('"ready"') && labels.endsWith(`"${primary}"`) && value === 0,
+        ) &&
         seen.some(({ metric, value }) => metric.endsWith('streaming_replicas') && value === 2)
       );
     },

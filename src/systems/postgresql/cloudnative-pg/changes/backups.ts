@@ -31,6 +31,7 @@ export const OBJECT_STORE: KnownKind = {
     return [
       ...place(change, next),
       ...retention(change),
+      ...change.has(Effect.CONTENTS, 'configuration.wal.maxParallel', 'the plugin copies this many WAL files at once'),
       ...change.has(
         Effect.CONTENTS,
         'configuration.data.additionalCommandArgs',

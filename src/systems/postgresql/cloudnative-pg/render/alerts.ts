@@ -1,12 +1,16 @@
 import { siteBehind } from './site-delay';
 import { AlertPlan, AlertSeverity, WorkloadPlan } from '../../../../core/plan';
 import { longestInterval } from '../../../../core/props/schedule';
+import { allowedBackupAge } from '../../../../workloads/cluster/task-alerts';
 
 const { CRITICAL, WARNING } = AlertSeverity;
 const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/postgresql-operator.md';
 
 /** A replica site has no primary and no commits, and all its instances are behind by design. */
 const ONLY_AT_PRIMARY = ['PostgresNoPrimary', 'PostgresCommitsWait', 'PostgresStandbyBehind'];
+
+/** Has two samples of a counter at any usual scrape interval, although the instances cache their queries for 30 s. */
+const MIN_RANGE_SECONDS = 150;
 
 type Alert = Omit<AlertPlan, 'runbook'>;
 
@@ -108,7 +112,8 @@ function ofVolumes(claims: string): Alert {
   };
 }
 
-function ofBackups({ name, backup, pair }: WorkloadPlan, pods: string): Alert[] {
+function ofBackups(plan: WorkloadPlan, pods: string): Alert[] {
+  const { name, backup, pair } = plan;
   if (!backup) return [];
   const interval = longestInterval(name, 'backup.schedule', backup.schedule);
   // At a replica site, the instance that reads the other store also archives.
@@ -123,6 +128,7 @@ function ofBackups({ name, backup, pair }: WorkloadPlan, pods: string): Alert[] 
       summary:
         'The write-ahead log does not reach the store. A restore would lose the newest writes, and the log fills the volume.',
     },
+    archiveBehind(plan, pods, onPrimary),
     {
       name: 'PostgresBackupOld',
       rule: 'recovery/provided',
@@ -133,4 +139,25 @@ function ofBackups({ name, backup, pair }: WorkloadPlan, pods: string): Alert[] 
       summary: 'The last scheduled backup has not been completed.',
     },
   ];
+}
+
+/**
+ * No metric has the age of the oldest WAL file that waits. But files are archived in order, so one has waited for a
+ * whole range if fewer were archived in it than waited at its start. This also finds an upload that hangs.
+ */
+function archiveBehind(plan: WorkloadPlan, pods: string, onPrimary: string): Alert {
+  const seconds = Math.max(MIN_RANGE_SECONDS, Math.ceil(allowedBackupAge(plan, plan.backup!)));
+  const waiting = `cnpg_collector_pg_wal_archive_status${pods.replace('}', ',value="ready"}')}`;
+  const waitedAtStart = `max by (pod) (${waiting} offset ${seconds}s)`;
+  const archived = `sum by (pod) (increase(cnpg_pg_stat_archiver_archived_count${pods}[${seconds}s]))`;
+  // `increase` misses a file that was archived before the first sample of the range.
+  const neverEmpty = `min by (pod) (min_over_time(${waiting}[${seconds}s])) > 0`;
+  return {
+    name: 'PostgresArchiveBehind',
+    rule: 'recovery/provided',
+    severity: plan.promise.recoveryPointSeconds === undefined ? WARNING : CRITICAL,
+    expression: `${waitedAtStart} > ${archived} and ${neverEmpty}${onPrimary}`,
+    forSeconds: 60,
+    summary: `The WAL archive of {{ $labels.pod }} is more than ${seconds} s behind. A restore would lose these writes.`,
+  };
 }

@@ -17,6 +17,11 @@ const PLUGIN = 'barman-cloud.cloudnative-pg.io';
 export const BACKUPS = 'backups';
 const RESTORE = 'restore';
 export const OTHER_SITE = 'other-site';
+/**
+ * Before 3.20 (plugin 0.15.0), Barman writes each archive for GCS to the node's disk before it uploads it, by default
+ * up to 100 GB. An existing operator may have such a plugin. An archive exceeds this size by at most one file of 1 GiB.
+ */
+const SMALL_ARCHIVES = '--max-archive-size=256MB';
 
 /** The fields of the Cluster that archive the write-ahead log. */
 export function archiving(plan: WorkloadPlan): object {
@@ -98,9 +103,7 @@ export function backupObjects(plan: WorkloadPlan): Manifest[] {
 }
 
 function objectStore(plan: WorkloadPlan, part: string, store: ObjectStoreRequest, retentionPolicy?: string): Manifest {
-  const { endpoint, region } = store;
-  // A standby asks the cluster's own store for missing files before it is promoted. Asking for several at once only makes the fail-over slower.
-  const maxParallel = part === RESTORE ? 4 : undefined;
+  const { endpoint, region, checksums } = store;
   const { data, wal } = part === BACKUPS ? uploads(store) : { data: {}, wal: {} };
   return {
     apiVersion: 'barmancloud.cnpg.io/v1',
@@ -110,7 +113,7 @@ function objectStore(plan: WorkloadPlan, part: string, store: ObjectStoreRequest
       configuration: {
         ...location(store),
         data: { ...data, compression: 'gzip' },
-        wal: { ...wal, compression: 'gzip', maxParallel },
+        wal: { ...wal, compression: 'gzip', maxParallel: parallelWalFiles(plan, part) },
       },
       instanceSidecarConfiguration: {
         env: orNone(
@@ -118,7 +121,7 @@ function objectStore(plan: WorkloadPlan, part: string, store: ObjectStoreRequest
             ...(region && { AWS_DEFAULT_REGION: region }),
             // Many stores that are compatible with S3 reject the checksums that boto3 sends by default.
             ...(endpoint && {
-              AWS_REQUEST_CHECKSUM_CALCULATION: 'when_required',
+              AWS_REQUEST_CHECKSUM_CALCULATION: checksums ? 'when_supported' : 'when_required',
               AWS_RESPONSE_CHECKSUM_VALIDATION: 'when_required',
             }),
           }),
@@ -130,8 +133,20 @@ function objectStore(plan: WorkloadPlan, part: string, store: ObjectStoreRequest
   };
 }
 
+/**
+ * One setting covers uploads and downloads. A standby asks the cluster's own store for missing files before it is
+ * promoted, and asking for several at once makes the failover slower. So that store has no default.
+ */
+function parallelWalFiles({ backup }: WorkloadPlan, part: string): number | undefined {
+  if (part === RESTORE) return 4;
+  return part === BACKUPS ? backup?.parallelWalUploads : undefined;
+}
+
 /** Returns the fields for uploads of full backups and of the log. The plugin has no field for the KMS key, so it is an argument of Barman. */
-function uploads({ kmsKeyArn }: ObjectStoreRequest): { data: object; wal: object } {
+function uploads({ kind, kmsKeyArn }: ObjectStoreRequest): { data: object; wal: object } {
+  if (kind === ObjectStoreKind.GCS) {
+    return { data: { additionalCommandArgs: [BACKUP_CONNECTION, SMALL_ARCHIVES] }, wal: {} };
+  }
   if (kmsKeyArn === undefined) return { data: { additionalCommandArgs: [BACKUP_CONNECTION] }, wal: {} };
   const key = `--sse-kms-key-id=${kmsKeyArn}`;
   return {

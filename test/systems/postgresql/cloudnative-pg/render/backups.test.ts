@@ -1,0 +1,34 @@
+import { ObjectStore, PostgresBackupOptions } from '../../../../../src';
+import { declare, OPERATED, STORE, variables } from '../../declare';
+
+const storeSpec = (backup: PostgresBackupOptions) => declare({ ...OPERATED, backup }).find('ObjectStore').spec;
+
+test('only a full backup on GCS is split into archives that fit on the disk of a node', () => {
+  const argumentsFor = (store: ObjectStore) => storeSpec({ store }).configuration.data.additionalCommandArgs;
+  expect(argumentsFor(ObjectStore.gcs({ bucket: 'backups' }))).toEqual([
+    ...argumentsFor(STORE),
+    '--max-archive-size=256MB',
+  ]);
+});
+
+test.each([
+  [undefined, 'when_required'],
+  [true, 'when_supported'],
+])('with checksums: %s, uploads to a compatible store have one %s', (checksums, calculation) => {
+  const store = ObjectStore.s3Compatible({ bucket: 'locked', endpoint: 'https://s3', secretName: 'keys', checksums });
+  const sidecar = storeSpec({ store }).instanceSidecarConfiguration;
+  expect(variables(sidecar).AWS_REQUEST_CHECKSUM_CALCULATION).toBe(calculation);
+});
+
+test('WAL files are uploaded in parallel only on request', () => {
+  expect(storeSpec({ store: STORE }).configuration.wal.maxParallel).toBeUndefined();
+  expect(storeSpec({ store: STORE, parallelWalUploads: 8 }).configuration.wal.maxParallel).toBe(8);
+});
+
+test.each([0, 1.5, 9])('%s parallel uploads are refused', (parallelWalUploads) => {
+  expect(() => storeSpec({ store: STORE, parallelWalUploads })).toThrow('expected a whole number from 1 to 8');
+});
+
+test('parallel uploads need the operator', () => {
+  expect(() => declare({ backup: { store: STORE, parallelWalUploads: 2 } })).toThrow('archives no WAL');
+});
