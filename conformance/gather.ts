@@ -74,11 +74,14 @@ type Last = 'kwok' | 'apiServers' | 'definitions' | 'complete';
 
 /** Builds the parts for suites that need no cluster. */
 export async function gatherAlone(suites: readonly Suite[]): Promise<void> {
-  if (suites.length === 0) {
-    return;
+  for (const { programs } of suites) {
+    if (programs) {
+      await programs.install();
+    } else {
+      await promtool();
+      await exporterJar();
+    }
   }
-  await promtool();
-  await exporterJar();
 }
 
 /** Returns the parts of a cluster. Builds run one at a time, because each uses all cores. */

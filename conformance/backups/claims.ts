@@ -28,6 +28,20 @@ function drills(system: string, backup: string): Claim[] {
   ];
 }
 
+const RETENTION = 'retention works in a protected bucket';
+const WHOLE = 'no database is omitted in silence';
+const inBucket = claim('buckets');
+
+function retention(system: string, backup: string): Claim[] {
+  return Object.entries({
+    'released': `${backup} of the release 2f5c2a9e is restored, and later expires`,
+    'versioned': `${backup} expires in a versioned bucket, and is restored from its versions`,
+    'locked': `${backup} expires under Object Lock, with only the documented permissions`,
+    'append-only': `${backup} expires, but the user may not delete; the Job warns and succeeds`,
+    'purged': `control: ${backup} is purged, which erases its versions, and fails under Object Lock`,
+  }).map(([name, done]) => inBucket(`${system}-${name}`, RETENTION, RULES, done));
+}
+
 export const BACKUP_CLAIMS: readonly Claim[] = [
   proves('valkey-backup', POINT, RULES, 'three pods of Valkey are backed up from a replica'),
   ...drills('valkey', "Valkey's snapshot"),
@@ -56,4 +70,14 @@ export const BACKUP_CLAIMS: readonly Claim[] = [
     RULES,
     'the alerts of all three drills are evaluated with simulated metrics of their Jobs',
   ),
+  claim('archive-alerts')(
+    'moments',
+    POINT,
+    RULES,
+    'the alerts of the WAL archive are evaluated with simulated backlogs',
+  ),
+  ...retention('postgresql', "PostgreSQL's dump"),
+  ...retention('valkey', "Valkey's snapshot"),
+  inBucket('template', WHOLE, RULES, 'a template database is dumped and restored; the control omits it'),
+  inBucket('closed', WHOLE, RULES, 'a database allows no connections; the Job fails until its advice is followed'),
 ];

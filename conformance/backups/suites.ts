@@ -1,4 +1,6 @@
 // The suites of backups and restore drills.
+import { declare as declareInBucket } from './buckets/declaration';
+import { installPrograms, VERSIONS } from './buckets/programs';
 import { ARCHIVE, declare, DUMPS, VALKEY } from './declaration';
 import { Suite } from '../harness/suite';
 import { BASH } from '../images/bash/recipe';
@@ -29,6 +31,26 @@ export const BACKUP_SUITES: readonly Suite[] = [
     worlds: [],
     declared: () => [VALKEY, DUMPS, ARCHIVE].flatMap((declaration) => declare({ ...declaration, metrics: true })),
     alone: true,
+    long: true, // because of its builds
+  },
+  {
+    name: 'archive-alerts',
+    file: 'backups/tests/archive-alerts.test.ts',
+    about: 'a WAL archive that is further behind than the RPO raises an alert',
+    worlds: [],
+    declared: () => declare({ ...ARCHIVE, metrics: true }),
+    alone: true,
+    long: true, // because of its builds
+  },
+  {
+    name: 'buckets',
+    file: 'backups/tests/buckets.test.ts',
+    about: 'backups and their retention work with versioning, Object Lock and the documented permissions',
+    worlds: [],
+    declared: () => declareInBucket('https://s3.example.com', 'backups'),
+    sources: RCLONE.sources,
+    alone: true,
+    programs: { install: installPrograms, versions: VERSIONS },
     long: true, // because of its builds
   },
 ];

@@ -54,6 +54,8 @@ export interface Suite {
   readonly training?: readonly TrainingPart[];
   /** Whether it needs no cluster. */
   readonly alone?: boolean;
+  /** The programs of such a suite. Default: promtool and the JMX exporter. */
+  readonly programs?: { readonly install: () => Promise<unknown>; readonly versions: string };
   /** Whether it needs the API servers of all versions. */
   readonly everyVersion?: boolean;
   /** The suite that includes this one. */

@@ -132,7 +132,7 @@ export function proven(suite: string): SuiteProof | undefined {
 function versions(name: string, kubernetes: string): string {
   const suite = SUITES.find((s) => s.name === name)!;
   if (suite.alone) {
-    return `promtool ${PROMTOOL_VERSION}, JMX exporter ${EXPORTER_VERSION}`;
+    return suite.programs?.versions ?? `promtool ${PROMTOOL_VERSION}, JMX exporter ${EXPORTER_VERSION}`;
   }
   return [
     `Kubernetes ${suite.everyVersion ? [kubernetes, ...API_SERVER_VERSIONS].sort().join(', ') : kubernetes}`,

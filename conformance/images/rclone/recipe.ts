@@ -9,8 +9,9 @@ const MODULE = 'github.com/rclone/rclone',
   FOLDER = join(__dirname, 'program');
 const VERSION = pinned(FOLDER, MODULE);
 
-async function build(): Promise<string> {
-  const program = join(
+/** Returns the path of the program. */
+export async function rcloneProgram(): Promise<string> {
+  return join(
     await goProgram({
       name: 'rclone',
       folder: FOLDER,
@@ -19,6 +20,10 @@ async function build(): Promise<string> {
     }),
     'rclone',
   );
+}
+
+async function build(): Promise<string> {
+  const program = await rcloneProgram();
   return cachedImage(
     'rclone',
     {

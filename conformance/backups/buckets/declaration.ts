@@ -1,0 +1,43 @@
+// The program of the suite `buckets`: a cluster of each system that copies its backups with rclone.
+import { App, Chart, Size, Testing } from 'cdk8s';
+import { KubeObject } from '../../harness/kubernetes/api';
+import {
+  DataStorage,
+  Failure,
+  ObjectStore,
+  Platform,
+  PostgresCluster,
+  PostgresVersion,
+  ValkeyCluster,
+  ValkeyVersion,
+} from 'cdk8s-data';
+
+/** These are also the names of the clusters. */
+export const SYSTEMS = ['postgresql', 'valkey'] as const;
+export type System = (typeof SYSTEMS)[number];
+
+/** The dump of so many rows exceeds the size up to which rclone uploads a stream in one request. */
+export const ROWS = 20_000;
+
+export function declare(endpoint: string, bucket: string): KubeObject[] {
+  const app = new App();
+  Platform.onPrem({ kubernetesVersion: '1.34' }).applyTo(app);
+  const chart = new Chart(app, 'buckets', { namespace: 'buckets' });
+  const store = ObjectStore.s3Compatible({ endpoint, bucket, secretName: 'keys', caSecretName: 'ca' });
+  const common = {
+    replicas: 1,
+    storage: DataStorage.persistent(Size.gibibytes(4)),
+    guarantees: { survives: Failure.NONE, servesDuringMaintenance: false },
+  };
+  new PostgresCluster(chart, 'postgresql', {
+    ...common,
+    version: PostgresVersion.V17,
+    backup: { store, drill: { check: `SELECT count(*) = ${ROWS} FROM orders` } },
+  }).addDatabase('shop');
+  new ValkeyCluster(chart, 'valkey', {
+    ...common,
+    version: ValkeyVersion.V8,
+    backup: { store, drill: { check: 'EXISTS order:1' } },
+  });
+  return Testing.synth(chart);
+}
