@@ -5,6 +5,7 @@ import { BUILTIN } from './builtin/builtin-renderer';
 import { ownerWarnings } from './builtin/volume-check';
 import { addNeighbour, threatToNeighbours } from './neighbours';
 import { Renderer, Rendering } from './renderer';
+import { SecretEntry, secretRegister } from './secret-register';
 import { onSteadyNodes } from './steady-nodes';
 import { Naming, watchNames } from './unique-names';
 import { message, warn } from '../core/guarantees/message';
@@ -54,6 +55,7 @@ export class PlannedWorkload {
     ));
     this.rendering = operatedBy.render(scope, base);
     watchNames(scope, naming);
+    secretRegister(scope).addLate(() => this.createdSecrets());
     addNeighbour(scope, base);
     scope.node.addValidation({ validate: () => this.findings() });
   }
@@ -137,6 +139,19 @@ export class PlannedWorkload {
   private withLateSecrets(component: ComponentPlan): ComponentPlan {
     const late = this.lateSecrets.get(component.name);
     return late ? { ...component, secrets: [...(component.secrets ?? []), ...late] } : component;
+  }
+
+  private createdSecrets(): SecretEntry[] {
+    const { plan, operatedBy, scope: owner } = this;
+    const { path } = owner.node;
+    const sources = new Map<string, string>();
+    for (const task of plan.tasks) {
+      for (const name of task.createdSecrets ?? []) sources.set(name, `the ${task.name} Job of ${path}`);
+    }
+    // an operator that takes over the duty of a task creates its Secrets
+    for (const name of operatedBy.createdSecrets?.(plan) ?? []) sources.set(name, `the operator of ${path}`);
+    const { namespaceName } = plan;
+    return [...sources].map(([name, source]) => ({ origin: 'generated', owner, source, namespaceName, name }));
   }
 
   /** cdk8s validates the whole app several times, so the result is cached until something changes. */

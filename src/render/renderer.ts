@@ -44,6 +44,11 @@ export interface Renderer {
    * @default false
    */
   readonly startsTogether?: boolean;
+  /**
+   * Returns the names of the Secrets that the operator creates for a plan.
+   * @default - none
+   */
+  readonly createdSecrets?: (plan: WorkloadPlan) => string[];
   /** Whether it issues the workload's certificates. */
   readonly issuesCertificates: boolean;
   /** @throws if it can't render the plan */

@@ -1,6 +1,7 @@
 import { ApiObject, Chart } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { sharedFiles } from './file-names';
+import { secretRegister } from './secret-register';
 import { Complaint, message, warn } from '../core/guarantees/message';
 import type * as k8s from '../core/manifests/k8s';
 import { PlainObject } from '../core/manifests/write/plain-object';
@@ -103,6 +104,8 @@ function duplicates(root: IConstruct): Found {
       seen.set(key, node);
     }
   }
+  // workloads with the same name also share all their Secrets
+  if (found.size === 0) secretRegister(root).warnOfCollisions([...seen.values()]);
   const reported = new Set<IConstruct>();
   for (const { first, second, complaint } of sharedFiles(root, [...seen.values()])) {
     const owner = workloadOf(second) ?? second;

@@ -108,6 +108,11 @@ export interface TaskPlan {
    * @default - none
    */
   readonly leaves?: string[];
+  /**
+   * Names of the Secrets that the task creates. Synthesis warns if anything else writes to them.
+   * @default - none
+   */
+  readonly createdSecrets?: string[];
   /** The scripts that it runs, in `/etc/task/files`. */
   readonly files: FilePlan[];
   /**

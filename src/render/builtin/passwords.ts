@@ -7,7 +7,11 @@ import { Duty, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 export function passwordsTask(plan: WorkloadPlan, secretNames: string[]): TaskPlan {
   const { image, user } = plan.components[0];
   const task = passwordCreation(plan.namespaceName, plan.scriptImage ?? image, user);
-  return { ...task, environment: { ...task.environment, SECRETS: secretNames.map((name) => `${name}\n`).join('') } };
+  return {
+    ...task,
+    createdSecrets: secretNames,
+    environment: { ...task.environment, SECRETS: secretNames.map((name) => `${name}\n`).join('') },
+  };
 }
 
 /** The same task without the names of Secrets. A system that calculates passwords adds a script that sources passwords.sh. */

@@ -58,6 +58,8 @@ function primaryTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
   const generated = users
     .filter(({ _hasOwnSecret }) => !_hasOwnSecret)
     .map(({ roleName, secretName }) => `${roleName}=${secretName}`);
+  const createdSecrets = users.filter(({ _hasOwnSecret }) => !_hasOwnSecret).map(({ secretName }) => secretName);
+  if (!operated) createdSecrets.push(initializedSecret(plan.name, initializeAgain));
   return {
     name: SETUP,
     when: TaskWhen.ONCE,
@@ -92,6 +94,7 @@ function primaryTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
         : [{ apiGroup: '', resource: 'configmaps', verbs: ['delete'], resourceNames: [newestBackupMap(plan.name)] }]),
       ...replacing.permissions,
     ],
+    createdSecrets,
     exclusive: true,
     closed: true,
     uses: [PORT.name],

@@ -24,6 +24,7 @@ export function usersTask({ name, namespaceName }: Owner, image: string, users: 
     .filter((user) => user._passwordOnly)
     .map(({ userName }) => `${userName}\n`)
     .join('');
+  const generated = sorted.filter((user) => !user._hasPasswordSecret).map(({ userName }) => userName);
   const creation = passwordCreation(namespaceName, image, VALKEY_USER);
   return {
     ...creation,
@@ -32,12 +33,10 @@ export function usersTask({ name, namespaceName }: Owner, image: string, users: 
     environment: {
       ...creation.environment,
       CLUSTER: name,
-      USERS: sorted
-        .filter((user) => !user._hasPasswordSecret)
-        .map(({ userName }) => userName)
-        .join(' '),
+      USERS: generated.join(' '),
       TMPDIR: '/run/task', // in memory, because the requests contain passwords
     },
+    createdSecrets: [ADMIN, ...generated].map((user) => passwordSecret(name, user)),
     files: [
       ...creation.files,
       script('users.sh'),

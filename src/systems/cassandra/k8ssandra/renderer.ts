@@ -3,7 +3,7 @@ import { cluster, serviceAccounts } from './render/cluster';
 import { kept } from './render/kept';
 import { folderOf, medusaObjects } from './render/medusa';
 import { monitoringObjects } from './render/monitoring';
-import { memberLabels } from './render/names';
+import { createdSecrets, memberLabels } from './render/names';
 import { clientService, connections, networkPolicies } from './render/network';
 import { checkPlan } from './render/plan-check';
 import { operatedTask } from './render/setup-task';
@@ -27,6 +27,7 @@ export function k8ssandraRenderer(
     name,
     operations: OPERATIONS,
     issuesCertificates: false,
+    createdSecrets,
     access: (plan) => ({ podLabels: () => memberLabels(plan) }),
     // Each pod has a subfolder with its name, so clusters with other names can share a folder.
     backupFormat: ({ system }) => `${system} on k8ssandra-operator`,

@@ -2,6 +2,7 @@ import { operations } from './operations';
 import { access, connections } from './render/access';
 import { strimziCluster } from './render/cluster';
 import { topic, user } from './render/contents';
+import { createdSecrets } from './render/names';
 import { Duty } from '../../../core/plan';
 import { CustomWorkload } from '../../../operators/custom-resources/custom-workload';
 import { isRunBy } from '../../../operators/install/one-operator';
@@ -28,6 +29,7 @@ export function strimziRenderer(path: string, operator: IInstalledOperator, drai
     claimPrefix: (cluster) => `data-0-${cluster}-${cluster}-`,
     operations: operations(drainCleaner),
     issuesCertificates: true,
+    createdSecrets,
     access: (plan) => access(path, plan),
     render: (scope, plan) => {
       isRunBy(scope, operator, plan.namespaceName);

@@ -3,7 +3,7 @@ import { backupObjects } from './render/backups';
 import { cluster } from './render/cluster';
 import { database } from './render/database';
 import { monitoringObjects } from './render/monitoring';
-import { clusterLabels } from './render/names';
+import { clusterLabels, createdSecrets } from './render/names';
 import { connections, networkPolicy } from './render/network-policy';
 import { checkPlan } from './render/plan-check';
 import { poolerObjects } from './render/pooler';
@@ -23,6 +23,7 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
     operations: OPERATIONS,
     // The operator's own authority keeps its key in the same Secret as its certificate, which clients in other namespaces must read.
     issuesCertificates: false,
+    createdSecrets,
     access: (plan) => ({ podLabels: () => clusterLabels(plan) }),
     backupFolder: (plan) => [plan.backup!.store.path, archiveFolder(plan, plan.name)].filter(Boolean).join('/'),
     backupFormat: ({ system, version }) => `${system} ${majorOf(version)} on CloudNativePG`,

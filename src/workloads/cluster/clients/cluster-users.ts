@@ -11,6 +11,7 @@ import { FlowClient } from '../../../core/flow/flow-client';
 import { Complaint, refuse } from '../../../core/guarantees/message';
 import { CertificatePlan, PrincipalPlan, SitePlan, TaskPlan } from '../../../core/plan';
 import { Access } from '../../../render/access';
+import { secretRegister } from '../../../render/secret-register';
 import { Grantee } from '../../grantees/grantee';
 import { granteesOf } from '../../grantees/grantees';
 
@@ -81,6 +82,16 @@ export class ClusterUsers<User extends ClientUser> {
     const { password, secretName: passwordSecret } = authentication;
     if (password && passwordSecret === undefined && !protocol.createsPasswords) {
       home.addPassword(credentials.secretName);
+    }
+    if (passwordSecret !== undefined) {
+      secretRegister(this.cluster).add({
+        origin: 'supplied',
+        owner: this.cluster,
+        source: `addUser('${name}') of ${this.cluster.node.path}`,
+        namespaceName: home.namespaceName,
+        name: passwordSecret,
+        key: credentials.password,
+      });
     }
     const given = passwordSecret === undefined ? {} : { passwordSecret };
     home.addPrincipal(() => ({

@@ -14,7 +14,7 @@ import { memberScript } from '../scripts';
 export type ConnectionValues = Record<string, string>;
 
 /** The placeholders that the Job replaces. */
-const PASSWORD = '{password}';
+export const PASSWORD = '{password}';
 export const ENCODED_PASSWORD = '{encodedPassword}';
 
 /** The name of the task of `asTask()`. */

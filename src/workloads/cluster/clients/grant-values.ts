@@ -1,10 +1,11 @@
 import { addCaBundle } from './ca-bundle';
 import { ClientAccess, ClientTarget } from './client-access';
 import { checkVariableName, ClientVariables, prefixed, setNamedVariable, setVariables } from './client-variables';
-import { ConnectionSecrets, ConnectionValues, filledKeys } from './connection-secrets';
+import { ConnectionSecrets, ConnectionValues, filledKeys, PASSWORD } from './connection-secrets';
 import { UrlGrantOptions } from './grant-options';
 import { ClientUser } from './protocol';
-import { addSecretWriter } from './secret-writers';
+import { checkSecretWriter } from './secret-writers';
+import { secretRegister } from '../../../render/secret-register';
 import { Grantee, GranteeContainer } from '../../grantees/grantee';
 import { Call } from '../../grantees/grantees';
 
@@ -65,10 +66,9 @@ export class GrantValues<User extends ClientUser> {
       }
     }
     if (grant.secret !== undefined) {
-      for (const [key, text] of filledKeys(call, grant.secret, connection.values)) {
-        this.addKey(call, grantee, user, grant.secret.name, key, text);
-      }
-      addSecretWriter(call, this.cluster, { name: grant.secret.name, namespaceName: place.namespaceName });
+      const keys = filledKeys(call, grant.secret, connection.values);
+      checkSecretWriter(call, this.cluster, { name: grant.secret.name, namespaceName: place.namespaceName });
+      for (const [key, text] of keys) this.addKey(call, grantee, user, grant.secret.name, key, text);
     }
   }
 
@@ -79,12 +79,22 @@ export class GrantValues<User extends ClientUser> {
   }
 
   private addKey(call: Call, grantee: Grantee, user: User, secretName: string, key: string, text: string): void {
-    this.secrets.add(
-      call,
-      this.clients.copies.originalOf(this.clients.placeOfWorkload(grantee), secretName),
+    const place = this.clients.placeOfWorkload(grantee);
+    const original = this.clients.copies.originalOf(place, secretName);
+    this.secrets.add(call, original, key, user, text);
+
+    const isOwnSecret = original === user._credentials.secretName;
+    const isPasswordKey = key === user._credentials.password;
+    const changesNothing = isOwnSecret && isPasswordKey && text === PASSWORD;
+    if (changesNothing) return;
+    secretRegister(this.cluster).add({
+      origin: 'granted',
+      owner: this.cluster,
+      source: `${call.what} of ${call.path}`,
+      namespaceName: place.namespaceName,
+      name: secretName,
       key,
-      user,
-      text,
-    );
+      besideOwnPassword: isOwnSecret && !isPasswordKey,
+    });
   }
 }

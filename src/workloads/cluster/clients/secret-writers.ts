@@ -2,7 +2,8 @@ import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { ClusterName } from './secret-copies';
 import { refuse, sentences } from '../../../core/guarantees/message';
-import { once } from '../../../core/manifests/once';
+import { namespaceOf } from '../../../core/props/construct';
+import { secretRegister } from '../../../render/secret-register';
 import { Call } from '../../grantees/grantees';
 
 /* The External Secrets Operator removes all other keys from a Secret that it writes. So a Secret that is a copy can't have another writer. */
@@ -13,22 +14,17 @@ interface NamedSecret {
   readonly namespaceName: string;
 }
 
-/** For each app, the first cluster that writes each Secret. */
-const writersOf = once<Map<string, IConstruct & ClusterName>, IConstruct>(() => new Map());
-
 const REPLACES = 'a copy from another namespace replaces all keys of a Secret';
 
-/** Records that a cluster writes keys of a Secret. @throws if a cluster in another namespace writes to it too */
-export function addSecretWriter(call: Call, cluster: IConstruct & ClusterName, secret: NamedSecret): void {
-  const writers = writersOf(cluster.node.root);
+/** Checks a Secret before a cluster adds keys to it. @throws if a cluster in another namespace writes to it too */
+export function checkSecretWriter(call: Call, cluster: IConstruct & ClusterName, secret: NamedSecret): void {
   const id = `${secret.namespaceName}/${secret.name}`;
-  const first = writers.get(id);
+  const first = secretRegister(cluster).firstGrantor(secret);
   if (first === undefined) {
-    writers.set(id, cluster);
     if (cluster.namespaceName !== secret.namespaceName) {
       cluster.node.addValidation({ validate: () => declaredToo(call, cluster.node.root, secret) });
     }
-  } else if (first.namespaceName !== cluster.namespaceName) {
+  } else if (namespaceOf(first) !== cluster.namespaceName) {
     refuse({
       ...call,
       problem: `${first.node.path} writes the Secret ${id} too, and ${REPLACES}`,

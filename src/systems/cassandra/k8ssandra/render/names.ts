@@ -1,5 +1,6 @@
 import { WorkloadPlan } from '../../../../core/plan';
 import { FIXED_ANNOTATION_PREFIX } from '../../../../render/builtin/remembered';
+import { operatorRoles } from '../../operated';
 
 /* The names that the operators derive: apis/cassandra/v1beta1/cassandradatacenter_types.go of cass-operator, pkg/reaper/resource.go of k8ssandra-operator. */
 
@@ -26,4 +27,9 @@ export function podPrefix(clusterName: string): string {
 /** Returns the name of a rack's StatefulSet. */
 export function statefulSetName({ name }: WorkloadPlan, rack: string): string {
   return `${podPrefix(name)}${rack}-sts`;
+}
+
+/** Returns the Secrets that the operator creates: those of its superusers, and the login of Reaper's web interface. */
+export function createdSecrets({ name }: WorkloadPlan): string[] {
+  return [...Object.values(operatorRoles(name)), `${name}-reaper-ui`];
 }

@@ -52,6 +52,12 @@ export function userObjectName(plan: WorkloadPlan, user: string): string {
   return `${plan.name}-${user}`;
 }
 
+/** Returns the Secrets that Strimzi creates for a cluster and its users. */
+export function createdSecrets(plan: WorkloadPlan): string[] {
+  const ofUsers = (plan.principals ?? []).map(({ name }) => userObjectName(plan, name));
+  return [...TAKEN_SECRETS.map((suffix) => `${plan.name}-${suffix}`), ...ofUsers];
+}
+
 export function checkUserName(path: string, plan: WorkloadPlan, user: string): void {
   const name = userObjectName(plan, user);
   const what = `addUser('${user}')`;

@@ -1,0 +1,146 @@
+import { ApiObject } from 'cdk8s';
+import { IConstruct } from 'constructs';
+import { message, Problem, warn } from '../core/guarantees/message';
+import { indexed, once } from '../core/manifests/once';
+import { at, keysOf, mapOf } from '../core/manifests/value';
+
+/** A Secret, or one of its keys, with the source of its content. */
+export interface SecretEntry {
+  /**
+   * - `generated`: a Job, cert-manager or an operator creates the Secret with credentials.
+   * - `granted`: a Job writes a key for a grant.
+   * - `supplied`: the program provides the content.
+   */
+  readonly origin: 'generated' | 'granted' | 'supplied';
+  /** The construct that declares it. */
+  readonly owner: IConstruct;
+  /** The source, for messages: `the setup Job of shop/db`. */
+  readonly source: string;
+  readonly namespaceName: string;
+  readonly name: string;
+  /** Undefined if the source determines the whole Secret. */
+  readonly key?: string;
+  /** Whether a grant adds the key beside the password of its own user. */
+  readonly besideOwnPassword?: boolean;
+}
+
+type SecretName = Pick<SecretEntry, 'namespaceName' | 'name'>;
+
+/**
+ * The Secrets of an app. Most are created in the Kubernetes cluster, so the comparison of objects' names misses them.
+ * Their names join those of a cluster and a user with a hyphen, and so can be equal by coincidence.
+ */
+class SecretRegister {
+  private readonly entries = new Map<string, SecretEntry[]>();
+  private readonly lateEntries: (() => SecretEntry[])[] = [];
+  private readonly warned = new Set<string>();
+
+  public add(entry: SecretEntry): void {
+    this.entries.set(idOf(entry), [...(this.entries.get(idOf(entry)) ?? []), entry]);
+  }
+
+  /** Adds entries that are only complete at synthesis. */
+  public addLate(produce: () => SecretEntry[]): void {
+    this.lateEntries.push(produce);
+  }
+
+  /** Returns the first cluster with a grant that writes to a Secret. */
+  public firstGrantor(secret: SecretName): IConstruct | undefined {
+    return this.entries.get(idOf(secret))?.find(({ origin }) => origin === 'granted')?.owner;
+  }
+
+  /** Warns once of each pair of sources that collide. `objects`: all objects of the app. */
+  public warnOfCollisions(objects: ApiObject[]): void {
+    const all = [
+      ...this.lateEntries.flatMap((produce) => produce()),
+      ...objects.flatMap(declaredBy),
+      ...[...this.entries.values()].flat(),
+    ];
+    for (const entries of indexed(all, (entry) => [idOf(entry)]).values()) {
+      entries.forEach((entry, position) => {
+        for (const earlier of entries.slice(0, position)) this.report(findCollision(earlier, entry));
+      });
+    }
+  }
+
+  private report(collision?: Problem): void {
+    if (!collision || this.warned.has(message(collision))) return;
+    this.warned.add(message(collision));
+    warn(collision);
+  }
+}
+
+const registers = once<SecretRegister, IConstruct>(() => new SecretRegister());
+
+/** Returns the register of a construct's app. */
+export function secretRegister(scope: IConstruct): SecretRegister {
+  return registers(scope.node.root);
+}
+
+function idOf({ namespaceName, name }: SecretName): string {
+  return `${namespaceName}/${name}`;
+}
+
+/** Returns the Secret that an object is, or that a controller creates for it. */
+function declaredBy(object: ApiObject): SecretEntry[] {
+  const entry = (origin: SecretEntry['origin'], name: string, key?: string): SecretEntry => {
+    const source = `the ${object.kind} ${object.node.path}`;
+    return { origin, owner: object, source, namespaceName: object.metadata.namespace ?? '', name, key };
+  };
+  switch (`${object.apiGroup}/${object.kind}`) {
+    case 'cert-manager.io/Certificate':
+      return [entry('generated', at(object.toJson(), 'spec', 'secretName'))];
+    case 'core/Secret': {
+      const { data, stringData } = object.toJson();
+      return keysOf(mapOf(data), mapOf(stringData)).map((key) => entry('supplied', object.name, key));
+    }
+    case 'bitnami.com/SealedSecret': {
+      const keys = Object.keys(mapOf(at(object.toJson(), 'spec', 'encryptedData')));
+      return keys.map((key) => entry('supplied', object.name, key));
+    }
+    case 'external-secrets.io/ExternalSecret': {
+      const { name = object.name, creationPolicy } = mapOf(at(object.toJson(), 'spec', 'target'));
+      const isOurs = object.metadata.getLabel('app.kubernetes.io/managed-by') === 'cdk8s-data';
+      // the grant has registered the keys of such a copy
+      const copiesGrantedKeys = isOurs && name !== object.name;
+      return copiesGrantedKeys || ['Merge', 'None'].includes(creationPolicy) ? [] : [entry('supplied', name)];
+    }
+    default:
+      return [];
+  }
+}
+
+function findCollision(first: SecretEntry, second: SecretEntry): Problem | undefined {
+  if (second.origin === 'granted') return findGrantCollision(second, first);
+  if (first.origin === 'granted') return findGrantCollision(first, second);
+  // A program may supply a Secret that would otherwise be generated, such as a password from a lost cluster.
+  if (first.origin === 'supplied' || second.origin === 'supplied') return undefined;
+  return {
+    path: second.owner.node.path,
+    what: `Secret ${idOf(second)}`,
+    problem: `${first.source} and ${second.source} both create it, so the clients of one get the other's credentials`,
+    change:
+      'rename the user with addUser(), or rename a construct that is not installed yet. ' +
+      'If both were applied, replace these credentials',
+  };
+}
+
+function findGrantCollision(grant: SecretEntry, other: SecretEntry): Problem | undefined {
+  const place = { path: grant.owner.node.path, what: `Secret ${idOf(grant)}` };
+  const sameCluster = grant.owner === other.owner;
+  if (other.key === undefined) {
+    if (sameCluster && grant.besideOwnPassword) return undefined;
+    return {
+      ...place,
+      problem: `${grant.source} writes to it, but it belongs to ${other.source}, so keys can be overwritten or exposed`,
+      change: 'use another secret.name in the grant',
+    };
+  }
+  // a cluster itself refuses two grants with different values
+  if (other.key !== grant.key || (sameCluster && other.origin === 'granted')) return undefined;
+  return {
+    ...place,
+    problem: `${grant.source} overwrites the key ${grant.key}, which ${other.source} also provides`,
+    change: 'use another key, secret.name or user in the grant',
+  };
+}
