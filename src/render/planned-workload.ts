@@ -9,6 +9,7 @@ import { SecretEntry, secretRegister } from './secret-register';
 import { onSteadyNodes } from './steady-nodes';
 import { Naming, watchNames } from './unique-names';
 import { message, warn } from '../core/guarantees/message';
+import { unlimitedRiskWarnings } from '../core/guarantees/risk-limits';
 import { verify } from '../core/guarantees/verify';
 import {
   ComponentPlan,
@@ -169,16 +170,18 @@ export class PlannedWorkload {
   }
 
   /** The objects are only read back after a patch. Without patches they match the plan, as a test checks. */
-  private checkRendered() {
+  private readBack(): WorkloadPlan {
     const read = this.rendering.readBack();
-    return verify({ ...read, conflicts: [...read.conflicts, ...this.conflicts] }, this.scope.node.path);
+    return { ...read, conflicts: [...read.conflicts, ...this.conflicts] };
   }
 
   /** Checks the plan against the rules, and also the objects if they were patched. */
   private check(): string[] {
     const { path } = this.scope.node;
-    const planned = verify(this.plan, path);
-    const rendered = this.rendering.patches === 0 ? planned : this.checkRendered();
+    const { plan } = this;
+    const patchedPlan = this.rendering.patches === 0 ? plan : this.readBack();
+    const planned = verify(plan, path);
+    const rendered = patchedPlan === plan ? planned : verify(patchedPlan, path);
     const unproven =
       this.base.unproven === undefined
         ? []
@@ -186,10 +189,11 @@ export class PlannedWorkload {
             `${path}: version: ${this.base.unproven} is not covered by this library's tests. Test it before you use it in production.`,
           ];
     const needless = planned.warnings.filter((warning) => rendered.warnings.includes(warning));
-    const ofPlatform = [...admissionWarnings(this.plan), ...ownerWarnings(this.plan)].map((problem) =>
+    const ofPlatform = [...admissionWarnings(plan), ...ownerWarnings(plan)].map((problem) =>
       message({ path, ...problem }),
     );
-    for (const warning of [...needless, ...unproven, ...ofPlatform]) this.warnOnce(warning);
+    const unlimited = unlimitedRiskWarnings(patchedPlan, path);
+    for (const warning of [...needless, ...unlimited, ...unproven, ...ofPlatform]) this.warnOnce(warning);
     const patched = this.rendering.patchedObjects.map(({ kind, name }) => `${kind} ${name}`).join(', ');
     const broken = rendered.errors
       .filter((error) => !planned.errors.includes(error))

@@ -41,5 +41,30 @@ export class Risk {
     public readonly rule: Rule,
     /** Why the risk is acceptable. */
     public readonly reason: string,
+    /** The settings and patched fields to which the risk is limited. Undefined if it has no limit. */
+    public readonly settings?: string[],
   ) {}
+
+  /**
+   * Returns a risk of `Rule.GUARANTEES_CONTRADICTION` that accepts only some settings or patched fields.
+   *
+   * @param settings the names that the errors print, such as `config['synchronous_commit']` or
+   * `Cluster db: spec.description`. A name includes the fields below it.
+   * @throws without a name, or for another rule
+   */
+  public limitedTo(...settings: string[]): Risk {
+    const place = { path: 'Risk.limitedTo', what: this.rule.id };
+    if (this.rule.id !== Rule.GUARANTEES_CONTRADICTION.id) {
+      refuse({ ...place, problem: 'this rule checks the workload, not single settings', change: 'remove limitedTo()' });
+    }
+    if (settings.length === 0 || settings.some((setting) => typeof setting !== 'string' || setting === '')) {
+      refuse({
+        ...place,
+        got: JSON.stringify(settings),
+        expected: 'one or more names of settings or fields, each as an argument',
+        change: `copy them from the error, such as limitedTo("config['synchronous_commit']")`,
+      });
+    }
+    return new Risk(this.rule, this.reason, [...(this.settings ?? []), ...settings]);
+  }
 }

@@ -1,8 +1,9 @@
 import { DECISION_RISKS } from './decision-risks';
 import { message } from './message';
 import { nearest } from './nearest';
+import { covers, isWithin, limitCall } from './risk-limits';
 import { RULES } from './rules';
-import { Failure, WorkloadPlan } from '../plan';
+import { AcceptedRiskPlan, Failure, WorkloadPlan } from '../plan';
 import { PLACEMENT_DOMAINS } from './rules/placement-domains';
 import { Finding, RuleDefinition } from './rules/rule-definition';
 import { constant } from './words';
@@ -30,36 +31,34 @@ export function verify(plan: WorkloadPlan, path: string, rules: RuleDefinition[]
   }
 
   const accepted = new Set(plan.acceptedRisks.map((risk) => risk.rule));
-  const broken = rules
-    .map((rule) => ({ rule, findings: rule.check(planFor(rule, plan, accepted)) }))
-    .filter(({ findings }) => findings.length > 0);
-  const brokenIds = new Set(broken.map(({ rule }) => rule.id));
-  const known = new Set(rules.map((rule) => rule.id));
-  const acceptable: string[] = [...known, ...DECISION_RISKS];
+  const acceptable: string[] = [...rules.map((rule) => rule.id), ...DECISION_RISKS];
+  const errors = [...accepted].filter((id) => !acceptable.includes(id)).map((id) => unknownRisk(path, id, acceptable));
+  const warnings: string[] = [];
+  for (const rule of rules) {
+    const findings = rule.check(planFor(rule, plan, accepted));
+    const risks = plan.acceptedRisks.filter((risk) => risk.rule === rule.id);
+    for (const finding of findings) {
+      if (risks.some((risk) => covers(risk, finding))) continue;
+      errors.push(violation(path, rule.id, finding, plan.changes?.[rule.id] ?? finding.change));
+    }
+    warnings.push(...risks.flatMap((risk) => needlessRisk(path, risk, findings)));
+  }
+  // Groups that share their pods can have the same finding.
+  return { errors: [...new Set(errors)], warnings: [...new Set(warnings)] };
+}
 
-  return {
-    // Groups that share their pods can have the same finding.
-    errors: [
-      ...new Set([
-        ...[...accepted].filter((id) => !acceptable.includes(id)).map((id) => unknownRisk(path, id, acceptable)),
-        ...broken
-          .filter(({ rule }) => !accepted.has(rule.id))
-          .flatMap(({ rule, findings }) =>
-            findings.map((finding) => violation(path, rule.id, finding, plan.changes?.[rule.id] ?? finding.change)),
-          ),
-      ]),
-    ],
-    warnings: [...accepted]
-      .filter((id) => known.has(id) && !brokenIds.has(id))
-      .map((id) =>
-        message({
-          path,
-          what: 'acceptedRisks',
-          problem: `the rule '${id}' is not violated here`,
-          change: 'remove it, unless the same program needs it for another configuration',
-        }),
-      ),
-  };
+/** Returns a warning if a risk accepts no finding, or one for each of its limits that accepts none. */
+function needlessRisk(path: string, { rule, settings }: AcceptedRiskPlan, findings: Finding[]): string[] {
+  const warning = (where: string) =>
+    message({
+      path,
+      what: 'acceptedRisks',
+      problem: `the rule '${rule}' is not violated ${where}`,
+      change: 'remove it, unless the same program needs it for another configuration',
+    });
+  if (settings === undefined) return findings.length === 0 ? [warning('here')] : [];
+  const unused = settings.filter((limit) => !findings.some((finding) => isWithin(finding, limit)));
+  return unused.map((limit) => warning(`by ${limit}`));
 }
 
 /**
@@ -74,12 +73,13 @@ function planFor(rule: RuleDefinition, plan: WorkloadPlan, accepted: ReadonlySet
     : { ...plan, promise: { ...plan.promise, survives: Failure.NODE } };
 }
 
-function violation(path: string, id: string, { problem }: Finding, change: string): string {
+function violation(path: string, id: string, { problem, setting }: Finding, change: string): string {
+  const limit = setting === undefined ? '' : limitCall([setting]);
   return message({
     path,
     what: id,
     problem,
-    change: `${change}, or accept the risk: acceptedRisks: [Risk.accept(${constantOf(id)}, 'why')]`,
+    change: `${change}, or accept the risk: acceptedRisks: [Risk.accept(${constantOf(id)}, 'why')${limit}]`,
   });
 }
 

@@ -36,6 +36,11 @@ export interface AcceptedRiskPlan {
   readonly rule: string;
   /** The reason that the user gives. */
   readonly reason: string;
+  /**
+   * The settings and patched fields that may violate the rule, as in `ConflictPlan.setting`.
+   * @default - all
+   */
+  readonly settings?: string[];
 }
 
 /**

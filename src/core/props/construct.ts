@@ -36,7 +36,7 @@ export function namespaceOf(construct: Construct): string {
 export function acceptedRisks(path: string, risks: Risk[] = []): AcceptedRiskPlan[] {
   const example = "Risk.accept(Rule.STORAGE_DURABLE, 'rebuilt from the log in 5 minutes')";
   return risks.map((risk) => {
-    const { rule, reason } = required(path, 'acceptedRisks', risk, 'reason', example);
-    return { rule: required(path, 'acceptedRisks', rule, 'id', example).id, reason };
+    const { rule, reason, settings } = required(path, 'acceptedRisks', risk, 'reason', example);
+    return { rule: required(path, 'acceptedRisks', rule, 'id', example).id, reason, settings };
   });
 }

@@ -1,6 +1,6 @@
 import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
-import { addsOnlyMetadata } from './added-metadata';
+import { patchedFields } from './patched-fields';
 import { refuse } from '../../core/guarantees/message';
 import { withImages } from '../../core/manifests/image-fields';
 import type * as k8s from '../../core/manifests/k8s';
@@ -136,11 +136,12 @@ export function customJob(
 
 /** The rules don't read custom resources, so a patch below `spec` that adds more than labels and annotations counts as a contradiction of the guarantees. */
 function withPatches(plan: WorkloadPlan, patched: PlannedObject[]): WorkloadPlan {
-  const changed = patched.filter(
-    (object) => !addsOnlyMetadata(object.apiGroup, object.rendered().spec, object.toJson().spec),
-  );
-  const conflicts = changed.map(({ kind, name }) => ({
-    setting: `${kind} ${name}`,
+  const settings = patched.flatMap((object) => {
+    const fields = patchedFields(object.apiGroup, object.rendered().spec, object.toJson().spec);
+    return fields.map((field) => `${object.kind} ${object.plainName}: ${field}`);
+  });
+  const conflicts = settings.map((setting) => ({
+    setting,
     got: 'a patch',
     expected: "the rendered value, because the rules can't check others",
     guarantee: 'the guarantees',

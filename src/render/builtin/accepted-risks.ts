@@ -15,7 +15,9 @@ const SUMMARY_ANNOTATION = 'cdk8s-data/summary';
 export function acceptedRisks(plan: WorkloadPlan): Record<string, string> | undefined {
   const sorted = [...plan.acceptedRisks].sort((a, b) => (a.rule < b.rule ? -1 : 1));
   const annotations = withoutUndefined({
-    ...(sorted.length > 0 && { [RISKS_ANNOTATION]: sortedJson(sorted.map(({ rule, reason }) => ({ rule, reason }))) }),
+    ...(sorted.length > 0 && {
+      [RISKS_ANNOTATION]: sortedJson(sorted.map(({ rule, reason, settings }) => ({ rule, reason, settings }))),
+    }),
     [UNPROVEN_ANNOTATION]: plan.unproven,
     [SUMMARY_ANNOTATION]: plan.summary,
   });

@@ -29,7 +29,7 @@ export function unreadPatches(objects: PlannedObject[], scheduled: string[] = []
       return Object.keys({ ...before, ...after })
         .filter((part) => text(before[part]) !== text(after[part]))
         .map((part) => ({
-          setting: `${object.kind} ${object.name}: ${part}`,
+          setting: `${object.kind} ${object.plainName}: ${part}`,
           got: 'a patch',
           expected: "the rendered value, because the rules can't check others",
           guarantee: 'the guarantees',

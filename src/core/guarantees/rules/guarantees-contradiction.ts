@@ -14,10 +14,15 @@ const PATCHED = 'a patch';
 
 function finding({ setting, got, expected, guarantee }: ConflictPlan): Finding {
   if (got === PATCHED) {
-    return { problem: `${setting} is patched, so the rules can't check the guarantees`, change: 'remove the patch' };
+    return {
+      setting,
+      problem: `${setting} is patched, so the rules can't check the guarantees`,
+      change: 'remove the patch',
+    };
   }
   const lower = lowered(guarantee);
   return {
+    setting,
     problem: `${setting} is ${got}, but ${lower ? `for ${guarantee} it ` : ''}must be ${expected}`,
     change: `correct or remove the setting${lower ? `, or ${lower}` : ''}`,
   };

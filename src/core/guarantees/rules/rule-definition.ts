@@ -6,6 +6,8 @@ export interface Finding {
   readonly problem: string;
   /** The smallest change that fixes it: a clause that begins with a verb. */
   readonly change: string;
+  /** The setting or patched field that causes it, if an accepted risk can be limited to that. */
+  readonly setting?: string;
 }
 
 /** A rule about plans. Rules use guarantees, groups and components, and don't depend on the system. */

@@ -1,0 +1,41 @@
+import { message } from './message';
+import { GUARANTEES_CONTRADICTION } from './rules/guarantees-contradiction';
+import { Finding } from './rules/rule-definition';
+import { AcceptedRiskPlan, WorkloadPlan } from '../plan';
+
+/** Whether a risk accepts a finding of its rule. */
+export function covers({ settings }: AcceptedRiskPlan, finding: Finding): boolean {
+  return settings === undefined || settings.some((limit) => isWithin(finding, limit));
+}
+
+/** Whether a finding is about a setting, or about a field below it. */
+export function isWithin({ setting }: Finding, limit: string): boolean {
+  return setting === limit || ['.', '[', ':'].some((separator) => setting?.startsWith(limit + separator));
+}
+
+/** Returns how a program limits a risk: `.limitedTo("config['fsync']")`. */
+export function limitCall(settings: string[]): string {
+  return `.limitedTo(${settings.map((setting) => JSON.stringify(setting)).join(', ')})`;
+}
+
+/** Lists the contradictions that pass only because a risk has no limit. */
+export function unlimitedRiskWarnings(plan: WorkloadPlan, path: string): string[] {
+  const { id, check } = GUARANTEES_CONTRADICTION;
+  const risks = plan.acceptedRisks.filter(({ rule }) => rule === id);
+  const limited = risks.filter(({ settings }) => settings !== undefined);
+  const findings = check(plan);
+  if (limited.length === risks.length || findings.length === 0) return [];
+
+  const covered = findings.filter((finding) => !limited.some((risk) => covers(risk, finding)));
+  const settings = [...new Set(covered.map(({ setting }) => setting!))];
+  const place = { path, what: 'acceptedRisks' };
+  const problem = `the risk '${id}' has no limit, so it accepts all later settings and patches`;
+  if (settings.length === 0) return [message({ ...place, problem, change: 'keep only the limited risks' })];
+  return [
+    message({
+      ...place,
+      problem: `${problem}, and these: ${covered.map((finding) => finding.problem).join('; ')}`,
+      change: `append ${limitCall(settings)} to Risk.accept(), without those that you don't intend`,
+    }),
+  ];
+}

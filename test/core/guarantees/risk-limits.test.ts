@@ -1,0 +1,99 @@
+import { JsonPatch } from 'cdk8s';
+import { Risk, Rule } from '../../../src';
+import { Shop, validated } from '../../fixtures/shop';
+
+const RISK = Risk.accept(Rule.GUARANTEES_CONTRADICTION, 'we only add a description');
+const DESCRIPTION = 'Cluster db: spec.description';
+const COMMIT = "config['synchronous_commit']";
+
+function described(acceptedRisks: Risk[], config = {}, ...patches: JsonPatch[]) {
+  return validated((shop) =>
+    shop
+      .cloudNativePg('db', { acceptedRisks, config })
+      .object('Cluster', 'db')
+      .addJsonPatch(JsonPatch.add('/spec/description', 'orders'), ...patches),
+  );
+}
+
+/** The arguments of `limitedTo()` in messages. */
+function proposed(messages: string[]): string[] {
+  return messages.flatMap((text) => JSON.parse(`[${/\.limitedTo\((".*")\)/.exec(text)![1]}]`));
+}
+
+test('a risk that is limited to a patch does not accept a setting', () => {
+  expect(proposed(described([RISK.limitedTo(DESCRIPTION)], { synchronous_commit: 'off' }).errors)).toEqual([COMMIT]);
+});
+
+test.each([
+  [DESCRIPTION, ['Cluster db: spec.postgresql.parameters.fsync']],
+  ['Cluster db: spec.postgresql', [DESCRIPTION]],
+  ['Cluster db', []],
+  ['Cluster d', [DESCRIPTION, 'Cluster db: spec.postgresql.parameters.fsync']],
+])('the limit %s leaves the patches %j', (limit, left) => {
+  const { errors } = described([RISK.limitedTo(limit)], {}, JsonPatch.add('/spec/postgresql/parameters/fsync', 'off'));
+  expect(proposed(errors)).toEqual(left);
+});
+
+test('a risk without a limit prints once what it covers', () => {
+  const { errors, warnings } = described([RISK], { synchronous_commit: 'off' });
+  expect(errors).toEqual([]);
+  expect(warnings).toEqual([expect.stringContaining(`${COMMIT} is off`)]);
+  expect(proposed(warnings)).toEqual([COMMIT, DESCRIPTION]);
+});
+
+test('a risk without a limit is reported beside limited ones that cover everything', () => {
+  expect(described([RISK, RISK.limitedTo(DESCRIPTION)]).warnings).toEqual([
+    expect.stringContaining('Keep only the limited'),
+  ]);
+});
+
+test('a limit that covers nothing causes a warning', () => {
+  expect(described([RISK.limitedTo(DESCRIPTION), RISK.limitedTo(COMMIT)])).toEqual({
+    errors: [],
+    warnings: [expect.stringContaining(`is not violated by ${COMMIT}`)],
+  });
+});
+
+const VARIABLE = JsonPatch.add('/spec/template/spec/containers/0/env/-', { name: 'TZ', value: 'UTC' });
+
+test.each<[string, (shop: Shop, acceptedRisks: Risk[]) => unknown]>([
+  [
+    'a setting of a topic',
+    (shop, acceptedRisks) =>
+      shop
+        .kafka('events', { acceptedRisks })
+        .addTopic('logs', { partitions: 1, config: { 'min.insync.replicas': '1' } }),
+  ],
+  [
+    'a patch of a StatefulSet',
+    (shop, acceptedRisks) =>
+      shop.valkey('cache', { acceptedRisks }).object('StatefulSet', 'cache-server').addJsonPatch(VARIABLE),
+  ],
+  ...(['postgres', 'cloudNativePg'] as const).map((system): [string, (shop: Shop, risks: Risk[]) => void] => [
+    `a patch of a Job whose hash changes (${system})`,
+    (shop, acceptedRisks) => {
+      const db = shop[system]('db', { acceptedRisks });
+      db.object('Job', 'db-setup').addJsonPatch(VARIABLE);
+      if (acceptedRisks.length > 0) db.addUser('later');
+    },
+  ]),
+])('the limit that an error proposes accepts %s', (_, declare) => {
+  const settings = proposed(validated((shop) => declare(shop, [])).errors);
+  expect(validated((shop) => declare(shop, [RISK.limitedTo(...settings)]))).toEqual({ errors: [], warnings: [] });
+});
+
+test('the manifests show the limit to reviewers', () => {
+  const db = new Shop().cloudNativePg('db', { acceptedRisks: [RISK.limitedTo(COMMIT)] });
+  const { annotations } = db.object('Cluster', 'db').toJson().metadata;
+  expect(JSON.parse(annotations['cdk8s-data/accepted-risks'])).toMatchObject([{ settings: [COMMIT] }]);
+});
+
+test.each([[[]], [['']], [[[COMMIT]]]])('the limits %j are refused', (settings) => {
+  expect(() => RISK.limitedTo(...(settings as string[]))).toThrow('expected one or more names');
+});
+
+test('a rule about the whole workload cannot be limited', () => {
+  expect(() => Risk.accept(Rule.STORAGE_DURABLE, 'it is only a cache').limitedTo('storage')).toThrow(
+    'Remove limitedTo()',
+  );
+});
