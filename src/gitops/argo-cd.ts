@@ -7,9 +7,9 @@ import { checkedName } from './names';
 import { STAGES } from './stage';
 import { refuse } from '../core/guarantees/message';
 import type * as k8s from '../core/manifests/k8s';
+import { SYNC_OPTIONS } from '../core/manifests/size';
 import { lazy } from '../core/manifests/write/lazy';
 
-const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 const WAVE = 'argocd.argoproj.io/sync-wave';
 
 /** Keeps an object when it is removed from git or when its Application is deleted: https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/ */

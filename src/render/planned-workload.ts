@@ -6,6 +6,7 @@ import { ownerWarnings } from './builtin/volume-check';
 import { addNeighbour, threatToNeighbours } from './neighbours';
 import { Renderer, Rendering } from './renderer';
 import { SecretEntry, secretRegister } from './secret-register';
+import { checkSizes } from './size-limits';
 import { onSteadyNodes } from './steady-nodes';
 import { Naming, watchNames } from './unique-names';
 import { message, warn } from '../core/guarantees/message';
@@ -159,7 +160,7 @@ export class PlannedWorkload {
   private findings(): string[] {
     const threat = threatToNeighbours(this.scope, this.base);
     if (threat) this.warnOnce(message(threat));
-    const state = `${this.conflicts.length} ${this.rendering.patches}`;
+    const state = [this.conflicts.length, this.contents.length, this.principals.length, this.rendering.patches].join();
     if (this.checked?.state !== state) this.checked = { state, errors: this.check() };
     return this.checked.errors;
   }
@@ -193,12 +194,14 @@ export class PlannedWorkload {
       message({ path, ...problem }),
     );
     const unlimited = unlimitedRiskWarnings(patchedPlan, path);
-    for (const warning of [...needless, ...unlimited, ...unproven, ...ofPlatform]) this.warnOnce(warning);
+    const sizes = checkSizes(this.scope);
+    const warnings = [...needless, ...unlimited, ...unproven, ...ofPlatform, ...sizes.warnings];
+    for (const warning of warnings) this.warnOnce(warning);
     const patched = this.rendering.patchedObjects.map(({ kind, name }) => `${kind} ${name}`).join(', ');
     const broken = rendered.errors
       .filter((error) => !planned.errors.includes(error))
       .map((error) => `${error} (after the patch of ${patched})`);
     // cdk8s adds the path
-    return [...planned.errors, ...broken].map((error) => error.replace(`${path}: `, ''));
+    return [...planned.errors, ...broken, ...sizes.errors].map((error) => error.replace(`${path}: `, ''));
   }
 }

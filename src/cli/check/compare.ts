@@ -2,8 +2,9 @@ import { worldOf } from './change';
 import { badness, ChangeClass } from './change-class';
 import { Difference } from './difference';
 import { keysAbove, Path, pathKey, pathText } from './path';
-import { RULES } from './rules';
+import { RULES, TASK_RULES } from './rules';
 import { Judgement, RuleDefinition } from './rules/rule-definition';
+import { isReplacedTask } from './tasks';
 import { Change, World } from './world';
 import { KubeObject, nameText, ObjectName } from '../../core/manifests/kube-object';
 import { progress } from '../command/progress';
@@ -41,7 +42,7 @@ export function compare(previous: KubeObject[], next: KubeObject[]): Finding[] {
 }
 
 /** Judges the differences of an object. The first rule that recognizes a difference judges it. */
-export function judge(change: Change, world: World, rules: RuleDefinition[] = RULES): Finding[] {
+export function judge(change: Change, world: World, rules = rulesFor(change)): Finding[] {
   let open = change.differences;
   return rules.flatMap((rule) => {
     const { used, left } = assign(rule.judge(change, open, world), open);
@@ -56,6 +57,10 @@ export function judge(change: Change, world: World, rules: RuleDefinition[] = RU
       judged,
     }));
   });
+}
+
+function rulesFor({ before, after }: Change): RuleDefinition[] {
+  return before && after && isReplacedTask(before, after) ? TASK_RULES : RULES;
 }
 
 const HIDDEN = '(hidden)';

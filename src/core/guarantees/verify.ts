@@ -9,7 +9,7 @@ import { Finding, RuleDefinition } from './rules/rule-definition';
 import { constant } from './words';
 
 /** The result of the rules for a plan, as messages. */
-interface Verdict {
+export interface Verdict {
   /** Violated rules without an accepted risk, and accepted risks for rules that don't exist. */
   readonly errors: string[];
   /** Accepted risks for rules that are not violated. */

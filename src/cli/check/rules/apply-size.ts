@@ -1,8 +1,8 @@
 import { RuleDefinition } from './rule-definition';
 import { jsonText } from '../../../core/manifests/json-text';
+import { dataBytes, MOST_DATA, needsServerSideApply } from '../../../core/manifests/size';
 import { ChangeClass } from '../change-class';
 import { Difference } from '../difference';
-import { needsServerSideApply } from '../size';
 
 export const APPLY_SIZE: RuleDefinition = {
   id: 'change/apply-size',
@@ -14,6 +14,8 @@ export const APPLY_SIZE: RuleDefinition = {
     'https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go',
   judge: ({ before, after }, open) => {
     if (!before || !after || needsServerSideApply(before) || !needsServerSideApply(after)) return [];
+    // server-side apply does not help against change/data-size
+    if (['ConfigMap', 'Secret'].includes(after.kind) && dataBytes(after) > MOST_DATA) return [];
     const todo =
       'it becomes too large for kubectl apply, which stores the whole object in an annotation of at most 262,144 bytes: apply it with --server-side, ' +
       'or set ServerSideApply=true in Argo CD before this change. Flux always applies on the server';

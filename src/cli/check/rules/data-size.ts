@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
+import { dataBytes, MOST_DATA } from '../../../core/manifests/size';
 import { ChangeClass } from '../change-class';
 import { isUnder } from '../path';
-import { dataBytes, MOST_DATA } from '../size';
 
 const DATA = ['data', 'binaryData', 'stringData'];
 

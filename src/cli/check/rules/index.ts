@@ -133,3 +133,6 @@ export const RULES: RuleDefinition[] = [
   ADDED,
   FIELD,
 ];
+
+/** The rules for the Job or ConfigMap of a changed task. It is a new object, so only its size can prevent the apply. */
+export const TASK_RULES: RuleDefinition[] = [SKIPPED_FILE, DATA_SIZE, APPLY_SIZE, TASK];

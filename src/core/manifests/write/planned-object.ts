@@ -1,6 +1,7 @@
 import { ApiObjectProps, JsonPatch } from 'cdk8s';
 import { Construct } from 'constructs';
 import { PlainObject } from './plain-object';
+import { SYNC_OPTIONS } from '../size';
 
 /** The annotation that marks patched objects. */
 export const PATCHED_ANNOTATION = 'cdk8s-data/patched';
@@ -58,9 +59,13 @@ export class PlannedObject extends PlainObject {
   public toJson(): any {
     const json = super.toJson();
     if (this.applied.length === 0) return json;
+    // unlike a patch, the program may extend the sync options with addAnnotation()
+    const syncOptions =
+      this.manifest.metadata?.annotations?.[SYNC_OPTIONS] && this.metadata.toJson().annotations[SYNC_OPTIONS];
     const annotations = {
       ...json.metadata?.annotations,
       ...this.manifest.metadata?.annotations,
+      ...(syncOptions && { [SYNC_OPTIONS]: syncOptions }),
       [PATCHED_ANNOTATION]: 'true',
     };
     return { ...json, metadata: { ...json.metadata, annotations } };

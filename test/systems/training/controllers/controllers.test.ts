@@ -358,5 +358,5 @@ test('a patch of the custom resource is reported as a contradiction of the guara
       .findAll()
       .flatMap((node) => node.node.validate())
       .join(),
-  ).toContain("TFJob mnist-r7 is patched, so the rules can't check the guarantees");
+  ).toMatch(/TFJob mnist-r7: spec\.\S+ is patched, so the rules can't check the guarantees/);
 });

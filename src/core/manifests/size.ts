@@ -1,15 +1,18 @@
-import { jsonText } from '../../core/manifests/json-text';
-import { annotationOf, KubeObject } from '../../core/manifests/kube-object';
-import { at, mapOf } from '../../core/manifests/value';
+import { jsonText } from './json-text';
+import { annotationOf, KubeObject } from './kube-object';
+import { at, Fields, mapOf } from './value';
 
 /** The most bytes that all values of a ConfigMap or a Secret may have together: MaxSecretSize in pkg/apis/core/types.go. */
 export const MOST_DATA = 1024 * 1024;
 
 /** The most bytes that all annotations of an object may have: TotalAnnotationSizeLimitB in apimachinery, pkg/api/validation/objectmeta.go. */
-const MOST_ANNOTATIONS = 256 * 1024;
+export const MOST_ANNOTATIONS = 256 * 1024;
 
 /** The annotation in which `kubectl apply` stores the whole object, unless it applies on the server. */
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+
+/** The annotation with the options of Argo CD for one object. */
+export const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 
 /** The bytes of all values of a ConfigMap or a Secret. */
 export function dataBytes(object: KubeObject): number {
@@ -20,15 +23,25 @@ export function dataBytes(object: KubeObject): number {
   return object.kind === 'Secret' ? encoded('data') + plain('stringData') : plain('data') + encoded('binaryData');
 }
 
-/** The bytes of all annotations after `kubectl apply` has added its own. */
+/** The bytes of an object as kubectl encodes it. Go writes each of `<`, `>` and `&` as an escape of six bytes. */
+export function objectBytes(object: KubeObject): number {
+  const json = jsonText(object);
+  return Buffer.byteLength(json) + 5 * (json.match(/[<>&]/g)?.length ?? 0);
+}
+
+/** The bytes of the keys and values of annotations. */
+export function annotationBytes(annotations: Fields): number {
+  return Object.entries(annotations).reduce((sum, [key, value]) => sum + Buffer.byteLength(`${key}${value}`), 0);
+}
+
+/** The bytes of all annotations after `kubectl apply` has added its own, which ends with a line break. */
 function appliedAnnotationBytes(object: KubeObject): number {
-  const others = Object.entries(mapOf(at(object, 'metadata', 'annotations'))).filter(([key]) => key !== LAST_APPLIED);
-  const own = Buffer.byteLength(jsonText(object)) + 1 + LAST_APPLIED.length;
-  return others.reduce((sum, [key, value]) => sum + Buffer.byteLength(key) + Buffer.byteLength(String(value)), own);
+  const annotations = { ...mapOf(at(object, 'metadata', 'annotations')), [LAST_APPLIED]: '\n' };
+  return annotationBytes(annotations) + objectBytes(object);
 }
 
 /** Whether `kubectl apply` needs `--server-side` for the object, and no annotation makes Argo CD use it. */
 export function needsServerSideApply(object: KubeObject): boolean {
-  const options = annotationOf(object, 'argocd.argoproj.io/sync-options') ?? '';
+  const options = annotationOf(object, SYNC_OPTIONS) ?? '';
   return !options.includes('ServerSideApply=true') && appliedAnnotationBytes(object) > MOST_ANNOTATIONS;
 }

@@ -1,0 +1,138 @@
+import { Lazy } from 'cdk8s';
+import { IConstruct } from 'constructs';
+import { fromLiteral } from './builtin/command';
+import { message } from '../core/guarantees/message';
+import { Verdict } from '../core/guarantees/verify';
+import { annotationOf, KubeObject } from '../core/manifests/kube-object';
+import {
+  annotationBytes,
+  dataBytes,
+  MOST_ANNOTATIONS,
+  MOST_DATA,
+  needsServerSideApply,
+  objectBytes,
+  SYNC_OPTIONS,
+} from '../core/manifests/size';
+import { Fields, isMap, mapsOf } from '../core/manifests/value';
+import { PlannedObject } from '../core/manifests/write/planned-object';
+import { MIB } from '../core/props/bytes';
+
+interface Limit {
+  readonly bytes: number;
+  /** The effect of more bytes, for messages. */
+  readonly effect: string;
+  /** Whether an administrator can raise it, so that a larger declaration may work. */
+  readonly configurable?: boolean;
+}
+
+/** MAX_ARG_STRLEN with pages of 4 KiB, without the closing null byte: execve(2). */
+const ONE_STRING: Limit = { bytes: 128 * 1024 - 1, effect: "Linux can't start the container" };
+/** A quarter of the default stack limit: execve(2). */
+const ALL_STRINGS: Limit = { bytes: 2 * MIB, effect: "by default Linux can't start the container", configurable: true };
+const DATA: Limit = { bytes: MOST_DATA, effect: 'the API server refuses it' };
+const ANNOTATIONS: Limit = { bytes: MOST_ANNOTATIONS, effect: 'the API server refuses it' };
+/** The default of etcd's --max-request-bytes. */
+const STORED: Limit = { bytes: 1.5 * MIB, effect: 'etcd may refuse it', configurable: true };
+/** MaxRequestBodyBytes in pkg/server/config.go of k8s.io/apiserver. */
+const REQUEST: Limit = { bytes: 3 * MIB, effect: 'the API server refuses it' };
+
+/** Shorter objects are within all limits, because a character has at most 3 bytes in UTF-8, and 6 in JSON. */
+const SAFE_LENGTH = MOST_ANNOTATIONS / 6 - 1000;
+
+const SHRINK =
+  'move large values of your own into an image or into a ConfigMap of pods.mounts. ' +
+  'If it lists topics, databases, users or connectors, declare the newest in a second cluster';
+
+/** The size of a part of an object. */
+interface Measurement {
+  readonly part: string;
+  readonly bytes: number;
+  readonly limit: Limit;
+}
+
+/** Compares the objects of a workload with the limits of Linux and Kubernetes. */
+export function checkSizes(workload: IConstruct): Verdict {
+  const verdict: Verdict = { errors: [], warnings: [] };
+  for (const object of workload.node.findAll()) {
+    if (!isPlanned(object) || textLength(object.content()) < SAFE_LENGTH) continue;
+    const manifest: KubeObject = object.toJson();
+    const place = { path: workload.node.path, what: `${object.kind} ${object.plainName}` };
+    const exceeded = measure(manifest).filter(({ bytes, limit }) => bytes > limit.bytes);
+    for (const { part, bytes, limit } of exceeded) {
+      const problem = `the size of ${part} is ${inBytes(bytes)}, and ${limit.effect} above ${inBytes(limit.bytes)}`;
+      (limit.configurable ? verdict.warnings : verdict.errors).push(message({ ...place, problem, change: SHRINK }));
+    }
+    if (exceeded.every(({ limit }) => limit.configurable) && needsServerSideApply(manifest)) {
+      const problem = `with ${inBytes(objectBytes(manifest))} it does not fit into the annotation of client-side apply`;
+      verdict.warnings.push(message({ ...place, problem, change: serverSideFix(object, manifest) }));
+    }
+  }
+  return verdict;
+}
+
+/** cdk8s makes instanceof true for every ApiObject. */
+function isPlanned(construct: IConstruct): construct is PlannedObject {
+  return PlannedObject.prototype.isPrototypeOf(construct);
+}
+
+/** Counts the characters of keys and values. Unlike `toJson()`, it copies nothing and calls no resolver. */
+function textLength(value: unknown): number {
+  if (value === null || typeof value !== 'object') return String(value).length + 1;
+  if (value instanceof Lazy) return textLength(value.produce());
+  // only cdk8s can resolve other tokens
+  if (!Array.isArray(value) && value.constructor !== Object) return Infinity;
+  let length = 1;
+  for (const key in value) length += key.length + 1 + textLength((value as Fields)[key]);
+  return length;
+}
+
+function measure(manifest: KubeObject): Measurement[] {
+  if (['ConfigMap', 'Secret'].includes(manifest.kind) && dataBytes(manifest) > DATA.bytes) {
+    return [{ part: 'its data', bytes: dataBytes(manifest), limit: DATA }];
+  }
+  const bytes = objectBytes(manifest);
+  const measurements: Measurement[] = [{ part: 'the object', bytes, limit: bytes > REQUEST.bytes ? REQUEST : STORED }];
+  // custom resources have their containers and templates in many places
+  for (const fields of nestedMaps(manifest)) {
+    measurements.push(...measureProcess(fields));
+    if (isMap(fields.annotations)) {
+      measurements.push({ part: 'its annotations', bytes: annotationBytes(fields.annotations), limit: ANNOTATIONS });
+    }
+  }
+  return measurements;
+}
+
+function nestedMaps(value: unknown): Fields[] {
+  if (Array.isArray(value)) return value.flatMap(nestedMaps);
+  return isMap(value) ? [value, ...Object.values(value).flatMap(nestedMaps)] : [];
+}
+
+/** Measures the variables and arguments in a map, if it describes a container. */
+function measureProcess({ name, env, envVars, command = [], args = [] }: Fields): Measurement[] {
+  const strings: Measurement[] = [];
+  const add = (part: string, text: string) =>
+    strings.push({ part, bytes: Buffer.byteLength(fromLiteral(text)), limit: ONE_STRING });
+  for (const variable of mapsOf(env ?? envVars)) {
+    add(`the variable ${variable.name}`, `${variable.name}=${variable.value ?? ''}`);
+  }
+  // an operator may pass other `args` than those of a named container in a file
+  if (typeof name === 'string') {
+    [command, args].flat().forEach((text, at) => add(`argument ${at} of the container ${name}`, String(text)));
+  }
+  if (strings.length === 0) return [];
+  // each string also needs a null byte and a pointer
+  const bytes = strings.reduce((sum, string) => sum + string.bytes + 1 + 8, 0);
+  return [...strings, { part: "a container's variables and arguments", bytes, limit: ALL_STRINGS }];
+}
+
+function serverSideFix({ kind, plainName }: PlannedObject, manifest: KubeObject): string {
+  const options = [annotationOf(manifest, SYNC_OPTIONS), 'ServerSideApply=true'].filter(Boolean).join(',');
+  return (
+    'use kubectl apply --server-side. For Argo CD, and to end this warning, write ' +
+    `object('${kind}', '${plainName}').metadata.addAnnotation('${SYNC_OPTIONS}', '${options}')`
+  );
+}
+
+function inBytes(bytes: number): string {
+  return `${bytes.toLocaleString('en')} bytes`;
+}
