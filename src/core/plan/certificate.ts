@@ -26,6 +26,16 @@ export interface CertificatePlan {
    */
   readonly dnsNames: string[];
   /**
+   * The privileged role that its subject logs in as, such as `the superuser`. Synthesis then warns of a shared issuer.
+   * @default - none
+   */
+  readonly logsInAs?: string;
+  /**
+   * Whether each client certificate of the same issuer gets that role too, whatever its subject.
+   * @default false
+   */
+  readonly acceptsAnySubject?: boolean;
+  /**
    * Whether the Secret also has the key `tls-combined.pem`, with the private key and the certificate in one file.
    * @default false
    */

@@ -32,8 +32,6 @@ export class CassandraCluster extends DataCluster {
   public readonly port: number = CQL_PORT.number;
   /** The name that drivers need as their local datacenter. */
   public readonly datacenter: string = DATACENTER;
-  /** The port between members only checks the issuer of a certificate. @internal */
-  protected readonly _acceptsAnyPeer: boolean = true;
   private readonly users: ClusterUsers<CassandraUser>;
   private readonly keyspaces: CassandraKeyspace[] = [];
   private readonly keepsAcknowledgedWrites: boolean;

@@ -1,5 +1,5 @@
 import { CassandraOptions } from './cassandra-options';
-import { adminSecret, CQL_PORT, memberHosts, NODE, SYSTEM } from './identity';
+import { adminSecret, CQL_PORT, MEMBER_LOGIN, memberHosts, NODE, SYSTEM } from './identity';
 import { KNOWN_VERSIONS } from './known-settings';
 import { memberResources } from './memory';
 import { checkedJvmOptions, nodeComponent } from './node';
@@ -107,7 +107,9 @@ export class CassandraEngine implements IDataEngine {
           credentials: Credentials.PASSWORD,
         },
       ],
-      certificates: [ownCertificate(request, NODE, [...hosts, ...memberNames(request, NODE, site)])],
+      certificates: [
+        { ...ownCertificate(request, NODE, [...hosts, ...memberNames(request, NODE, site)]), ...MEMBER_LOGIN },
+      ],
       tasks: [],
       ...(metrics && { monitoring: monitoring(request, metrics) }),
       operations: OPERATIONS,

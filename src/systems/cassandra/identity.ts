@@ -48,3 +48,6 @@ export function memberHosts({ name, namespaceName }: { name: string; namespaceNa
 /** The roles that hold the permissions on a keyspace. Names of users have no underscores, so they can't be equal. */
 export const readerRole = (keyspace: string) => `${keyspace}_reader`;
 export const writerRole = (keyspace: string) => `${keyspace}_writer`;
+
+/** The port between members only checks the issuer of a certificate. */
+export const MEMBER_LOGIN = { logsInAs: 'a member', acceptsAnySubject: true };

@@ -1,7 +1,7 @@
 /* The differences of a cluster that k8ssandra-operator runs. */
 
 import { CassandraOptions } from './cassandra-options';
-import { ADMIN_PATH, BACKUP_AGE, CASSANDRA_USER, DATACENTER, MANAGEMENT, NODE } from './identity';
+import { ADMIN_PATH, BACKUP_AGE, CASSANDRA_USER, DATACENTER, MANAGEMENT, MEMBER_LOGIN, NODE } from './identity';
 import { Node, serverOptions } from './node';
 import { WITH_OPERATOR } from './ring';
 import { script } from './scripts';
@@ -66,7 +66,7 @@ export function operatedPlan(
     components: [
       operatedNode(node, member, options.image ?? imageName(IMAGES.operatedCassandra, imageRegistry, plan.version)),
     ],
-    certificates: certificates(request),
+    certificates: certificates(request).map((certificate) => ({ ...certificate, ...MEMBER_LOGIN })),
     ...(monitoring && {
       monitoring: { ...monitoring, ...withoutUndefined({ runbooks: metrics?.runbooks }) },
     }),

@@ -299,7 +299,10 @@ export class KafkaEngine implements IDataEngine {
   private certificates(request: PlanRequest, combined: boolean): CertificatePlan[] {
     if (this.options.plaintext) return [];
     const { name, namespaceName, site } = request;
-    const own = (holder: string, dnsNames: string[]) => ownCertificate(request, holder, dnsNames);
+    const own = (holder: string, dnsNames: string[]) => ({
+      ...ownCertificate(request, holder, dnsNames),
+      logsInAs: 'a super user',
+    });
     const { externalAccess } = this.options;
     const external = externalAccess ? externalNames(externalAccess, request.replicas) : [];
     return [

@@ -39,14 +39,6 @@ export function warnOfSuperuserAccess(
       change: `add '${SUPERUSER}' to Certificates.secrets(), with a client certificate for the subject CN=${name}-${SUPERUSER},O=${namespaceName}`,
     });
   }
-  if (certificates?._issuer?.kind !== 'ClusterIssuer') return;
-  warn({
-    path,
-    what: 'certificates',
-    problem: `a client that gets a certificate with the subject CN=${name}-${SUPERUSER},O=${namespaceName} from the ClusterIssuer ${certificates._issuer.name} can log in as the superuser`,
-    change:
-      'remove certificates to get a separate authority, or let an approval policy of cert-manager limit the subjects',
-  });
 }
 
 /** CloudNativePG creates one role with a database of the same name, and keeps its password in the Secret `<cluster>-app`. The setup Job uses that role. */

@@ -148,7 +148,9 @@ function commonPlan(request: PlanRequest, options: PostgresOptions): WorkloadPla
     ],
     certificates: [
       serverCertificate(request),
-      ...(hasSuperuserCertificate(request) ? [ownCertificate(request, SUPERUSER, [])] : []),
+      ...(hasSuperuserCertificate(request)
+        ? [{ ...ownCertificate(request, SUPERUSER, []), logsInAs: 'the superuser' }]
+        : []),
     ],
     tasks: [],
     backup,

@@ -15,6 +15,7 @@ import { ClientProtocol, ClientUser } from './clients/protocol';
 import { DataClusterProps } from './cluster-props';
 import { storageOf } from './data-storage';
 import { Certificates, secretNameOf } from '../../core/certificates/certificates';
+import { warnOfSharedIssuer } from '../../core/certificates/shared-issuer';
 import { WorkloadCertificates } from '../../core/certificates/workload-certificates';
 import { resolveGuarantees } from '../../core/guarantees/guarantees';
 import { refuse } from '../../core/guarantees/message';
@@ -64,8 +65,6 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
   public readonly namespaceName: string;
   /** Labels and Secrets that an operator defines. Undefined if those of the engine apply. @internal */
   protected readonly _access?: Access;
-  /** Whether the members accept each client certificate of their authority as that of a member. @internal */
-  protected readonly _acceptsAnyPeer: boolean = false;
   /** The registry of default images, from the props or the platform. @internal */
   protected readonly _imageRegistry?: string;
   private readonly base: WorkloadPlan;
@@ -136,6 +135,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     }
     checkGuards(path, props, this.base);
     if (!mechanism.issuesCertificates) {
+      warnOfSharedIssuer(path, certificates, this.base.certificates);
       this.certificates = new WorkloadCertificates(this, 'certificates', {
         workload: this.clusterName,
         namespaceName: this.namespaceName,
@@ -294,7 +294,8 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
   }
 
   private addLateCertificate(plan: CertificatePlan): void {
-    this.certificates!.add(plan, { forTls: !this._acceptsAnyPeer });
+    const wouldLogIn = this.base.certificates.some(({ acceptsAnySubject }) => acceptsAnySubject);
+    this.certificates!.add(plan, { forTls: !wouldLogIn });
     this.lateCertificates.push(plan);
   }
 }
