@@ -9,7 +9,7 @@ import { SecretEntry, secretRegister } from './secret-register';
 import { checkSizes } from './size-limits';
 import { onSteadyNodes } from './steady-nodes';
 import { Naming, watchNames } from './unique-names';
-import { message, warn } from '../core/guarantees/message';
+import { message, warningOnce } from '../core/guarantees/message';
 import { unlimitedRiskWarnings } from '../core/guarantees/risk-limits';
 import { verify } from '../core/guarantees/verify';
 import {
@@ -40,7 +40,7 @@ export class PlannedWorkload {
   private readonly contents: (() => ContentPlan)[] = [];
   private readonly principals: (() => PrincipalPlan)[] = [];
   private readonly conflicts: ConflictPlan[] = [];
-  private readonly warned = new Set<string>();
+  private readonly warnOnce = warningOnce();
   private checked?: { readonly state: string; readonly errors: string[] };
 
   /** `pods`: the user's additions to the pods of tasks that are declared later. `naming`: the names from which object names are made. */
@@ -163,11 +163,6 @@ export class PlannedWorkload {
     const state = [this.conflicts.length, this.contents.length, this.principals.length, this.rendering.patches].join();
     if (this.checked?.state !== state) this.checked = { state, errors: this.check() };
     return this.checked.errors;
-  }
-
-  private warnOnce(warning: string): void {
-    if (!this.warned.has(warning)) warn(warning);
-    this.warned.add(warning);
   }
 
   /** The objects are only read back after a patch. Without patches they match the plan, as a test checks. */

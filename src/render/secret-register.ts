@@ -1,6 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { message, Problem, warn } from '../core/guarantees/message';
+import { message, Problem, warningOnce } from '../core/guarantees/message';
 import { indexed, once } from '../core/manifests/once';
 import { at, keysOf, mapOf } from '../core/manifests/value';
 
@@ -33,7 +33,7 @@ type SecretName = Pick<SecretEntry, 'namespaceName' | 'name'>;
 class SecretRegister {
   private readonly entries = new Map<string, SecretEntry[]>();
   private readonly lateEntries: (() => SecretEntry[])[] = [];
-  private readonly warned = new Set<string>();
+  private readonly warnOnce = warningOnce();
 
   public add(entry: SecretEntry): void {
     this.entries.set(idOf(entry), [...(this.entries.get(idOf(entry)) ?? []), entry]);
@@ -64,9 +64,7 @@ class SecretRegister {
   }
 
   private report(collision?: Problem): void {
-    if (!collision || this.warned.has(message(collision))) return;
-    this.warned.add(message(collision));
-    warn(collision);
+    if (collision) this.warnOnce(message(collision));
   }
 }
 

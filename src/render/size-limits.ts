@@ -6,10 +6,11 @@ import { Verdict } from '../core/guarantees/verify';
 import { annotationOf, KubeObject } from '../core/manifests/kube-object';
 import {
   annotationBytes,
+  asksForServerSideApply,
   dataBytes,
+  fitsClientSideApply,
   MOST_ANNOTATIONS,
   MOST_DATA,
-  needsServerSideApply,
   objectBytes,
   SYNC_OPTIONS,
 } from '../core/manifests/size';
@@ -62,7 +63,9 @@ export function checkSizes(workload: IConstruct): Verdict {
       const problem = `the size of ${part} is ${inBytes(bytes)}, and ${limit.effect} above ${inBytes(limit.bytes)}`;
       (limit.configurable ? verdict.warnings : verdict.errors).push(message({ ...place, problem, change: SHRINK }));
     }
-    if (exceeded.every(({ limit }) => limit.configurable) && needsServerSideApply(manifest)) {
+    // the library's own annotation does not show that the user applies on the server
+    const confirmed = asksForServerSideApply(manifest) && !(SYNC_OPTIONS in object.renderedAnnotations);
+    if (exceeded.every(({ limit }) => limit.configurable) && !confirmed && !fitsClientSideApply(manifest)) {
       const problem = `with ${inBytes(objectBytes(manifest))} it does not fit into the annotation of client-side apply`;
       verdict.warnings.push(message({ ...place, problem, change: serverSideFix(object, manifest) }));
     }
@@ -126,6 +129,7 @@ function measureProcess({ name, env, envVars, command = [], args = [] }: Fields)
 }
 
 function serverSideFix({ kind, plainName }: PlannedObject, manifest: KubeObject): string {
+  if (asksForServerSideApply(manifest)) return 'use kubectl apply --server-side, as Argo CD and Flux do for it';
   const options = [annotationOf(manifest, SYNC_OPTIONS), 'ServerSideApply=true'].filter(Boolean).join(',');
   return (
     'use kubectl apply --server-side. For Argo CD, and to end this warning, write ' +

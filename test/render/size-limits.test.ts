@@ -66,7 +66,7 @@ test('a ConfigMap above 1 MiB is refused, also if it grows after a validation', 
   const { errors } = validated((shop) => {
     const db = shop.postgres('db');
     db.node.validate();
-    withSql(db, text(1024 * KIB));
+    withSql(db, '€'.repeat(342 * KIB));
   });
   expect(errors).toEqual([expect.stringMatching(/^ConfigMap db-setup: the size of its data/)]);
 });
@@ -85,13 +85,9 @@ test.each([
   expect(fixed).toEqual({ errors: [], warnings: [] });
 });
 
-test('the annotation for server-side apply stays on a patched object that has other sync options', () => {
-  const key = 'argocd.argoproj.io/sync-options';
-  const cluster = new Shop().cloudNativePg('db').object('Cluster', 'db');
-  const options = `${cluster.toJson().metadata.annotations[key]},ServerSideApply=true`;
-  cluster.addJsonPatch(JsonPatch.remove('/metadata/annotations'));
-  cluster.metadata.addAnnotation(key, options);
-  expect(cluster.toJson().metadata.annotations[key]).toBe(options);
+test('an object that the library marks for Argo CD causes the warning too, because kubectl ignores the mark', () => {
+  const { warnings } = validated((shop) => shop.cloudNativePg('db', { pods: { environment: variables(3) } }));
+  expect(warnings).toContainEqual(expect.stringMatching(/Cluster db: .*--server-side, as Argo CD and Flux do/));
 });
 
 test.each([

@@ -46,3 +46,12 @@ export function refuse(complaint: Complaint | Problem): never {
 export function warn(complaint: Complaint | Problem | string): void {
   process.stderr.write(`warning: ${typeof complaint === 'string' ? complaint : message(complaint)}\n`);
 }
+
+/** Returns a `warn` that prints each text once, because cdk8s validates an app several times. */
+export function warningOnce(): (warning: string) => void {
+  const warned = new Set<string>();
+  return (warning) => {
+    if (!warned.has(warning)) warn(warning);
+    warned.add(warning);
+  };
+}

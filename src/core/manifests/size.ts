@@ -34,14 +34,18 @@ export function annotationBytes(annotations: Fields): number {
   return Object.entries(annotations).reduce((sum, [key, value]) => sum + Buffer.byteLength(`${key}${value}`), 0);
 }
 
-/** The bytes of all annotations after `kubectl apply` has added its own, which ends with a line break. */
-function appliedAnnotationBytes(object: KubeObject): number {
+/** Whether the annotations are within their limit after `kubectl apply` has added its own, with a final line break. */
+export function fitsClientSideApply(object: KubeObject): boolean {
   const annotations = { ...mapOf(at(object, 'metadata', 'annotations')), [LAST_APPLIED]: '\n' };
-  return annotationBytes(annotations) + objectBytes(object);
+  return annotationBytes(annotations) + objectBytes(object) <= MOST_ANNOTATIONS;
+}
+
+/** Whether an annotation makes Argo CD apply the object on the server. */
+export function asksForServerSideApply(object: KubeObject): boolean {
+  return (annotationOf(object, SYNC_OPTIONS) ?? '').includes('ServerSideApply=true');
 }
 
 /** Whether `kubectl apply` needs `--server-side` for the object, and no annotation makes Argo CD use it. */
 export function needsServerSideApply(object: KubeObject): boolean {
-  const options = annotationOf(object, SYNC_OPTIONS) ?? '';
-  return !options.includes('ServerSideApply=true') && appliedAnnotationBytes(object) > MOST_ANNOTATIONS;
+  return !asksForServerSideApply(object) && !fitsClientSideApply(object);
 }

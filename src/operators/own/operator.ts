@@ -11,7 +11,7 @@ import { OperatorResource } from './operator-resource';
 import { userRoles } from './user-roles';
 import { Certificates, secretNameOf } from '../../core/certificates/certificates';
 import { WorkloadCertificates } from '../../core/certificates/workload-certificates';
-import { refuse } from '../../core/guarantees/message';
+import { refuse, warningOnce } from '../../core/guarantees/message';
 import { nearest } from '../../core/guarantees/nearest';
 import { verify } from '../../core/guarantees/verify';
 import { UsageError } from '../../core/manifests/read/usage-error';
@@ -25,6 +25,7 @@ import { withResolvedTokens } from '../../core/props/tokens';
 import { required } from '../../core/props/values';
 import { BuiltinWorkload } from '../../render/builtin/builtin-workload';
 import { workloadLabels } from '../../render/builtin/names';
+import { checkSizes } from '../../render/size-limits';
 import { watchNames } from '../../render/unique-names';
 
 /** k8s.io/api, apiextensions/v1, KubeAPIApprovedAnnotation. */
@@ -55,6 +56,7 @@ export class Operator extends Construct {
   private readonly resources: Resource[];
   private readonly watched?: string[];
   private readonly workload: BuiltinWorkload;
+  private readonly warnOnce = warningOnce();
   private readonly others: PlannedObject[] = [];
   private readonly certificates?: WorkloadCertificates;
 
@@ -248,8 +250,10 @@ export class Operator extends Construct {
 
   /** Checks the rendered objects against the rules, including patches. */
   private findings(): string[] {
-    return verify(this.workload.readBack(), this.node.path).errors.map((error) =>
-      error.replace(`${this.node.path}: `, ''),
-    );
+    const { path } = this.node;
+    const sizes = checkSizes(this);
+    for (const warning of sizes.warnings) this.warnOnce(warning);
+    const errors = [...verify(this.workload.readBack(), path).errors, ...sizes.errors];
+    return errors.map((error) => error.replace(`${path}: `, ''));
   }
 }

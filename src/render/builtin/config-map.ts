@@ -8,9 +8,6 @@ import { sortedKeys } from '../../core/manifests/value';
 import { lazy } from '../../core/manifests/write/lazy';
 import { ComponentLife, ComponentPlan, FilePlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 
-/** The API server rejects larger ConfigMaps. */
-const MOST_BYTES = 1024 * 1024;
-
 type Files = Record<string, string>;
 
 /** Renders files as the data of a ConfigMap. */
@@ -37,26 +34,9 @@ export function fileData(path: string, part: string, files: FilePlan[], besides:
     }
     data[file.name] = file.content;
   }
-  checkSize(path, part, data);
   const sorted: Files = {};
   for (const name of sortedKeys(data)) sorted[name] = data[name];
   return sorted;
-}
-
-function checkSize(path: string, part: string, data: Files): void {
-  const texts = [...Object.keys(data), ...Object.values(data)];
-  // counting the bytes of all scripts is slow, and a text has at most three bytes for each unit of its length
-  if (3 * texts.reduce((sum, text) => sum + text.length, 0) <= MOST_BYTES) return;
-  const size = texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0);
-  if (size > MOST_BYTES) {
-    refuse({
-      path,
-      what: `files of ${part}`,
-      got: `${size} bytes`,
-      expected: `at most ${MOST_BYTES}`,
-      change: 'move large files into the image',
-    });
-  }
 }
 
 const gathered = new WeakMap<ComponentPlan, Files>();

@@ -394,3 +394,7 @@ test('a controller can own custom resources of another operator', () => {
     'kafka.strimzi.io/kafkas',
   );
 });
+
+test('a variable of the controller that is too long for Linux is refused', () => {
+  expect(() => objectsOf({ environment: { RULES: 'x'.repeat(128 * 1024) } })).toThrow('the size of the variable RULES');
+});

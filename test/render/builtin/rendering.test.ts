@@ -767,11 +767,6 @@ describe('a component is refused with', () => {
       'file prepare.sh of member: got the same name twice',
     ],
     [
-      'files that are larger than a ConfigMap',
-      { runPath: '/run/member', files: [{ name: 'a', content: 'x'.repeat(1024 * 1024) }] },
-      'files of member: got',
-    ],
-    [
       'a label of the library',
       { pod: { labels: { 'app.kubernetes.io/component': 'x' } } },
       'label app.kubernetes.io/component of member: got "x"',

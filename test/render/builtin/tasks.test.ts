@@ -104,17 +104,6 @@ test.each([
   expect(job.name).not.toBe(first.metadata.name);
 });
 
-test('the size of the files is counted in bytes', () => {
-  const synth = (content: string) => {
-    const { chart, workload } = setup();
-    workload.addTask('users', () => task({ files: [{ name: 'a', content }] }));
-    return chart.toJson();
-  };
-  const largest = '€'.repeat((1024 * 1024 - 1) / 3);
-  expect(synth(largest)).toContainEqual(expect.objectContaining({ data: { a: largest } }));
-  expect(() => synth(`${largest}x`)).toThrow('got 1048577 bytes, expected at most 1048576');
-});
-
 test('a task with permissions has a separate Role and a token, and trusts only the CA of the cluster', () => {
   const { chart, workload } = setup();
   workload.addTask('users', () => task({ permissions: [{ apiGroup: '', resource: 'secrets', verbs: ['create'] }] }));

@@ -1,7 +1,6 @@
 import { ApiObjectProps, JsonPatch } from 'cdk8s';
 import { Construct } from 'constructs';
 import { PlainObject } from './plain-object';
-import { SYNC_OPTIONS } from '../size';
 
 /** The annotation that marks patched objects. */
 export const PATCHED_ANNOTATION = 'cdk8s-data/patched';
@@ -27,6 +26,11 @@ export class PlannedObject extends PlainObject {
   /** The name without the hash of a late name. It is known immediately. */
   public get plainName(): string {
     return this.manifest.metadata!.name!;
+  }
+
+  /** The annotations that the library has rendered, without those of the program. */
+  public get renderedAnnotations(): Record<string, string> {
+    return this.manifest.metadata?.annotations ?? {};
   }
 
   /** The patches in the order in which they are applied. */
@@ -59,13 +63,9 @@ export class PlannedObject extends PlainObject {
   public toJson(): any {
     const json = super.toJson();
     if (this.applied.length === 0) return json;
-    // unlike a patch, the program may extend the sync options with addAnnotation()
-    const syncOptions =
-      this.manifest.metadata?.annotations?.[SYNC_OPTIONS] && this.metadata.toJson().annotations[SYNC_OPTIONS];
     const annotations = {
       ...json.metadata?.annotations,
       ...this.manifest.metadata?.annotations,
-      ...(syncOptions && { [SYNC_OPTIONS]: syncOptions }),
       [PATCHED_ANNOTATION]: 'true',
     };
     return { ...json, metadata: { ...json.metadata, annotations } };
