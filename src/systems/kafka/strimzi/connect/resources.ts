@@ -99,7 +99,7 @@ export function kafkaConnector(plan: WorkloadPlan, { name, settings, suspended }
 }
 
 /** Renders the ConfigMap with the scripts that restart a worker after a mounted Secret has changed. */
-export function renewalScripts(plan: WorkloadPlan): Manifest {
+export function renewalScripts(plan: WorkloadPlan): k8s.ConfigMap {
   return {
     apiVersion: 'v1',
     kind: 'ConfigMap',
