@@ -36,27 +36,24 @@ function creationOrder(principal: PrincipalPlan): number {
 export function hostRules(principals: PrincipalPlan[], { encrypted }: EndpointPlan): string[] {
   const users = loginsOf(principals);
   const creators = loginsOf(principals.filter(createsDatabases));
-  return [
-    ...(encrypted || users.length === 0
-      ? []
-      : [
-          ...(creators.length === 0 ? [] : [`hostnossl postgres ${creators} all scram-sha-256`]),
-          `hostnossl postgres,template1,${SETUP_ROLE} all all reject`,
-          `hostnossl all ${users} all scram-sha-256`,
-        ]),
-    'hostnossl all all all reject',
-    ...(users.length === 0
-      ? []
-      : [
-          `hostssl all ${SETUP_ROLE} all scram-sha-256`,
-          // by name, because a removed user keeps its groups
-          ...(creators.length === 0 ? [] : [`hostssl postgres ${creators} all scram-sha-256`]),
-          // From another database, a writer could drop its own.
-          `hostssl postgres,template1,${SETUP_ROLE} +${DECLARED_USERS} all reject`,
-          `hostssl all ${users} all scram-sha-256`,
-          `hostssl all +${DECLARED_USERS} all reject`,
-        ]),
-  ];
+  const systemDatabases = `postgres,template1,${SETUP_ROLE}`;
+  const rules: string[] = [];
+  if (!encrypted && users.length > 0) {
+    if (creators.length > 0) rules.push(`hostnossl postgres ${creators} all scram-sha-256`);
+    rules.push(`hostnossl ${systemDatabases} all all reject`);
+    rules.push(`hostnossl all ${users} all scram-sha-256`);
+  }
+  rules.push('hostnossl all all all reject');
+  rules.push(`hostssl all ${SETUP_ROLE} all scram-sha-256`);
+  // by name, because a removed user keeps its groups
+  if (creators.length > 0) rules.push(`hostssl postgres ${creators} all scram-sha-256`);
+  if (users.length > 0) {
+    // From another database, a writer could drop its own.
+    rules.push(`hostssl ${systemDatabases} +${DECLARED_USERS} all reject`);
+    rules.push(`hostssl all ${users} all scram-sha-256`);
+  }
+  rules.push(`hostssl all +${DECLARED_USERS} all reject`);
+  return rules;
 }
 
 /**

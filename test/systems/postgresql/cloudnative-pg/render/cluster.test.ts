@@ -101,6 +101,14 @@ describe('users', () => {
     ]);
   });
 
+  test('that were removed stay rejected when the last one is removed', () => {
+    expect(declare(OPERATED).find('Cluster').spec.postgresql.pg_hba).toEqual([
+      'hostnossl all all all reject',
+      'hostssl all cdk8s_data_setup all scram-sha-256',
+      'hostssl all +cdk8s_data_users all reject',
+    ]);
+  });
+
   test('get a Database with a valid name, which stays when its object is deleted', () => {
     expect(granted()('Database', 'db-order-lines').spec).toMatchObject({
       name: 'order_lines',
