@@ -1,6 +1,6 @@
 import { GrantSecretOptions } from './grant-options';
 import { ClientUser } from './protocol';
-import { refuse } from '../../../core/guarantees/message';
+import { refuse, warn } from '../../../core/guarantees/message';
 import { isMap } from '../../../core/manifests/value';
 import { FilePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
@@ -146,10 +146,22 @@ export function filledKeys(
         change,
       });
     }
+    warnOfDollarPassword(call, key, text);
     return [
       key,
       text.replace(/(?<!\$)\{([a-zA-Z]+)\}/g, (placeholder, name) => valueOf(call, placeholder, name, values)),
     ];
+  });
+}
+
+/** The Job replaces these placeholders also after a dollar sign, on which texts like `$plain${password}` rely. */
+function warnOfDollarPassword(call: Call, key: string, text: string): void {
+  const placeholder = [PASSWORD, ENCODED_PASSWORD].find((each) => text.includes(`$${each}`));
+  if (placeholder === undefined) return;
+  warn({
+    ...call,
+    problem: `$${placeholder} in the key ${key} of secret.keys becomes a dollar sign and the password`,
+    change: `write ${placeholder} for the password alone, or another name such as \${PASSWORD} for a variable`,
   });
 }
 

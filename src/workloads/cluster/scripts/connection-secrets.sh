@@ -4,7 +4,10 @@
 # Guarantees:
 # - Each declared key has the current password of its user. Other keys of the Secrets are kept.
 # - The Secrets are also written if the command fails, because one wrong database must not stop the clients of the others. The Job still fails.
-# - A missing password delays no Secret of another user. A Secret is written with all its keys or not at all.
+# - A Secret that can't be written delays no other. The Job fails at the end, and names each of them.
+# - A Secret is written with all its keys or not at all.
+# - If the command has skipped a password, the server keeps the former one, and so do these Secrets. The command writes
+#   a line with the name of each such password Secret to the file $SKIPPED_PASSWORDS.
 # - A superseded Job writes nothing.
 # - Passwords appear in no command line and in no log.
 #
@@ -24,18 +27,21 @@ if [ -e "$files/api-connect.sh" ]; then
 fi
 
 : "${PASSWORD_TRIES:=60}"
+export SKIPPED_PASSWORDS=${SKIPPED_PASSWORDS:-/run/task/skipped-passwords}
+
+# For each Secret that is not written, the reason.
+declare -A problems=()
 
 is_superseded() {
   api 200 GET "$CONFIG_MAPS/$CURRENT_MAP"
   [[ $api_answer != *"\"$CURRENT_TASK\""* ]]
 }
 
-# read_password SECRET: sets `password`. Fails, and sets `missing`, if the Secret or its key does not exist.
+# read_password SECRET: sets `password`. Fails if the Secret or its key does not exist.
 read_password() {
   local pattern='"data": *\{[^}]*"password": *"([^"]+)"'
   api '200 404' GET "$SECRETS/$1"
   if [[ ! $api_answer =~ $pattern ]]; then
-    missing=$1
     return 1
   fi
   # The dot keeps a line break at the end of the password.
@@ -67,16 +73,23 @@ base64_value() {
   printf %s "$value" | base64 -w 0
 }
 
-# collect_data SECRET: sets `data` to the members of the Secret's JSON field of this name.
+# collect_data SECRET: sets `data` to the members of the Secret's JSON field of this name. Adds the Secret to `pending`
+# if its password may still appear.
 collect_data() {
-  local secret key password_secret text
+  local key password_secret text
   data=''
-  while read -r secret key password_secret text; do
-    if [ "$secret" = "$1" ]; then
-      read_password "$password_secret" || return 1
-      data+="${data:+,}\"$key\":\"$(base64_value "$text")\""
+  while read -r _ key password_secret text; do
+    if grep -qsxF "$password_secret" "$SKIPPED_PASSWORDS"; then
+      problems[$1]="the password in the Secret $password_secret was not applied"
+      return 1
     fi
-  done < "$files/connection-secrets"
+    if ! read_password "$password_secret"; then
+      problems[$1]="the Secret $password_secret does not exist, or has no key password"
+      pending+=("$1")
+      return 1
+    fi
+    data+="${data:+,}\"$key\":\"$(base64_value "$text")\""
+  done < <(grep -a "^${1//./[.]} " "$files/connection-secrets")
 }
 
 # write_secret SECRET: it gets none of the cluster's labels, because a GitOps tool would prune it.
@@ -84,22 +97,25 @@ write_secret() {
   local metadata="{\"name\":\"$1\",\"labels\":{\"app.kubernetes.io/managed-by\":\"cdk8s-data\"}}"
   api '201 409' POST "$SECRETS" "{\"metadata\":$metadata,\"data\":{$data}}"
   if [ "$api_status" = 409 ]; then
-    api 200 PATCH "$SECRETS/$1" "{\"data\":{$data}}"
+    api '200 422' PATCH "$SECRETS/$1" "{\"data\":{$data}}"
   fi
+  if [ "$api_status" = 422 ]; then
+    problems[$1]='the API server refuses the change, for example because the Secret is immutable'
+    return
+  fi
+  unset "problems[$1]"
   echo "the Secret $1 has the current password"
 }
 
-# Removes the Secrets that it has written from `pending`.
+# Leaves the Secrets that wait for a password in `pending`.
 write_pending_secrets() {
-  local secret remaining=()
-  for secret in "${pending[@]}"; do
+  local secret secrets=("${pending[@]}")
+  pending=()
+  for secret in "${secrets[@]}"; do
     if collect_data "$secret"; then
       write_secret "$secret"
-    else
-      remaining+=("$secret")
     fi
   done
-  pending=("${remaining[@]}")
 }
 
 status=0
@@ -112,9 +128,14 @@ for ((try = 1; try <= PASSWORD_TRIES; try++)); do
   fi
   write_pending_secrets
   if ((${#pending[@]} == 0)); then
-    exit "$status"
+    break
   fi
   sleep "$API_PAUSE_SECONDS"
 done
-echo "the Secret ${pending[-1]} can't be written: the Secret $missing does not exist, or has no key password" >&2
-exit 1
+for secret in "${!problems[@]}"; do
+  echo "the Secret $secret can't be written: ${problems[$secret]}" >&2
+  if ((status == 0)); then
+    status=1
+  fi
+done
+exit "$status"

@@ -9,6 +9,7 @@ import {
   UrlDialect,
 } from '../../../../src';
 import { cassandra, deployment, find, kafka, postgres, shop, valkey, variables } from '../../grantees/shop';
+import { warningsOf } from '../../training/declare';
 
 const PLAINTEXT = {
   acceptsPlaintext: true,
@@ -326,4 +327,16 @@ describe('a chart that reads the login of Kafka from a Secret', () => {
       "'wiki' has a certificate. Write user: cluster.addUser('wiki', { authentication: KafkaAuthentication.scram() })",
     );
   });
+});
+
+test.each([
+  ['${password}', /becomes a dollar sign and the password/],
+  ['${encodedPassword}', /rite \{encodedPassword\} for the password alone/],
+  ['${host} ${PASSWORD} {password}', /^$/],
+])('the text %s is kept, with a warning if a password looks like a variable', (text, warning) => {
+  const chart = shop();
+  const orders = postgres(chart).addDatabase('orders');
+  const secret = { name: 'wiki-env', keys: { ini: text } };
+  expect(warningsOf(() => orders.grantRead(deployment(chart, 'wiki'), { secret }))).toMatch(warning);
+  expect(written(chart)).toEqual({ 'wiki-env/ini': text });
 });

@@ -10,7 +10,7 @@ beforeEach(() => {
     API_PAUSE_SECONDS: '0',
     PASSWORD_TRIES: '2',
   });
-  Object.assign(pod.environment, { API_DIR: pod.path('account') });
+  Object.assign(pod.environment, { API_DIR: pod.path('account'), SKIPPED_PASSWORDS: pod.path('skipped') });
   pod.write('account/token', 'token');
   pod.write('account/namespace', 'shop');
   pod.write('requests', '');
@@ -40,6 +40,7 @@ function run(
         GET*/configmaps/*) printf 'HTTP/1.0 200 OK\\r\\n\\r\\n{"data":{"name":"${current}"}}' ;;
         GET*) if [ -e "$secret" ]; then printf 'HTTP/1.0 200 OK\\r\\n\\r\\n'; cat "$secret"; else printf 'HTTP/1.0 404 Not Found\\r\\n\\r\\n'; fi ;;
         POST*) printf 'HTTP/1.0 ${exists ? 409 : 201} Status\\r\\n\\r\\n' ;;
+        PATCH*/immutable) printf 'HTTP/1.0 422 Invalid\\r\\n\\r\\n' ;;
         PATCH*) printf 'HTTP/1.0 200 OK\\r\\n\\r\\n' ;;
       esac
       if [ "$method" != GET ]; then echo "$method $(tail -n 1 <<<"$request")" >>'${pod.path('requests')}'; fi`,
@@ -113,5 +114,28 @@ test('a superseded Job writes nothing', () => {
   expect(run(['wiki key own ={password};'], { own: 'x' }, { current: 'db-setup-bbbbbbbbbb' })).toMatchObject({
     code: 0,
     requests: [],
+  });
+});
+
+test('each missing password is named', () => {
+  const { out } = run(['blog key first ={password};', 'wiki key second ={password};'], {});
+  expect(out.match(/\w+(?= does not exist)/g)?.sort()).toEqual(['first', 'second']);
+});
+
+test('a password that the setup has skipped is not written, because the server has kept the former one', () => {
+  pod.command('bin/setup', { run: 'echo own-2 >>"$SKIPPED_PASSWORDS"; exit 1' });
+  const keys = ['blog key own-2 ={password};', 'wiki key own ={password};'];
+  expect(run(keys, { 'own-2': 'x\r', 'own': 'x' }, { command: 'setup' })).toMatchObject({
+    code: 1,
+    requests: [{ name: 'wiki' }],
+    out: expect.stringContaining('the password in the Secret own-2 was not applied'),
+  });
+});
+
+test('an immutable Secret fails the Job, and delays no other', () => {
+  const keys = ['immutable key own ={password};', 'wiki key own ={password};'];
+  expect(run(keys, { own: 'x' }, { exists: true })).toMatchObject({
+    code: 1,
+    out: expect.stringMatching(/wiki has the current password\nthe Secret immutable can't be written/),
   });
 });
