@@ -45,6 +45,7 @@ export function setupFiles(declared: Declared, major: number): FilePlan[] {
       sqlFile(`${database.databaseName}.database.sql`, inDatabase(database, declared, major)),
     ),
     ...(databases.length > 0 ? [sqlFile('rights.sql', [...(operated ? [END_FORMER_OWNERS] : []), ...RIGHTS])] : []),
+    ...(operated && databases.length > 0 ? [sqlFile('late-roles.sql', [FAIL_IF_LATE])] : []),
     ...(databases.some(hasDataGrant) ? [sqlFile('data-rights.sql', DATA_RIGHTS)] : []),
     ...(declared.captures?.length ? [sqlFile(PUBLISH_FILE.name, PUBLISH_FILE.parts)] : []),
     // on a separate line, because the text may end with a comment
@@ -154,6 +155,7 @@ function inDatabase(database: PostgresDatabase, { operated, users, captures }: D
     ...(hasDataGrant(database) ? [`\\set writer ${writerRole}`, '\\ir data-rights.sql'] : []),
     ...(hasInitSql(database) ? once(database, operated) : []),
     ...(captures ? setUpCaptures(name, captures, operated) : []),
+    ...(operated ? ['\\ir late-roles.sql'] : []),
   ];
 }
 
@@ -161,18 +163,53 @@ function inDatabase(database: PostgresDatabase, { operated, users, captures }: D
 const ACTING_AS_OWNER = `SELECT setrole FROM pg_db_role_setting JOIN pg_database ON oid = setdatabase
       WHERE datname = :'DBNAME' AND 'role=' || :'owner' = ANY (setconfig)`;
 
-/** The declared users that the Job may change. With an operator, it is no member of removed users. */
-const USERS = `pg_auth_members, text(member::regrole) AS name
-  WHERE roleid = '${DECLARED_USERS}'::regrole AND pg_has_role(member, 'USAGE')`;
+/** The roles that own an object in this database. Default privileges are not reassigned. */
+const OWNING_OBJECTS = `SELECT refobjid FROM pg_shdepend JOIN pg_database ON oid = dbid
+      WHERE datname = :'DBNAME' AND deptype = 'o' AND classid <> 'pg_default_acl'::regclass`;
 
-/** An operator removes a user from the owner's group, but does not end its sessions. The Job fails and tries again until the operator has done its part. */
+/** The roles that must act as the owner in this database, and those that act as any role there. */
+const WITH_ROLE_SETTING = `SELECT unnest(string_to_array(:'owners', ','))::regrole::oid
+      UNION SELECT setrole FROM pg_db_role_setting JOIN pg_database ON oid = setdatabase, unnest(setconfig) AS setting
+      WHERE datname = :'DBNAME' AND setting LIKE 'role=%'`;
+
+/**
+ * The declared users among the roles of a query, if the Job may change them. With an operator, it is no member of
+ * removed users. No statement is for all users, because the work would grow with databases times users.
+ */
+function usersAmong(query: string): string {
+  return `pg_auth_members, text(member::regrole) AS name
+  WHERE member = ANY (ARRAY(${query}))
+    AND roleid = '${DECLARED_USERS}'::regrole AND pg_has_role(member, 'USAGE')`;
+}
+
+/** Returns an expression for `\gexec` that reports a message. `%s` is replaced by a value, which users may choose. */
+function raise(level: 'WARNING' | 'EXCEPTION', message: string, value: string): string {
+  return `format('DO %L', format('BEGIN RAISE ${level} USING MESSAGE = %L; END',
+    format('${message}', ${value})))`;
+}
+
+/**
+ * An operator removes a user from the owner's group, but does not end its sessions. It neither creates nor changes a
+ * role whose Secret is broken. So the Job continues with the owners that the server has, and `:late` names the roles
+ * that differ from the declaration.
+ */
 const END_FORMER_OWNERS = `
-SELECT CASE WHEN pg_has_role(member, :'owner', 'MEMBER')
-    THEN format('DO $$ BEGIN RAISE ''the operator has not removed %s from %s yet''; END $$', name, :'owner')
-    ELSE format('SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usesysid = %s', member) END
-  FROM ${USERS}
-    AND name <> ALL (string_to_array(:'owners', ','))
-    AND member IN (${ACTING_AS_OWNER}) \\gexec`;
+WITH declared AS (
+    SELECT name, pg_has_role(to_regrole(name), 'USAGE') IS TRUE AS is_ready
+      FROM unnest(string_to_array(:'owners', ',')) AS name WHERE name <> :'owner'),
+  not_removed AS (
+    SELECT name FROM ${usersAmong(ACTING_AS_OWNER)} AND pg_has_role(member, :'owner', 'MEMBER')
+    EXCEPT SELECT name FROM declared)
+SELECT array_to_string(:'owner'::text || ARRAY(SELECT name FROM declared WHERE is_ready UNION TABLE not_removed), ',') AS owners,
+  array_to_string(ARRAY(SELECT name FROM declared WHERE NOT is_ready UNION TABLE not_removed), ', ') AS late \\gset
+SELECT format('SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usesysid = %s', member)
+  FROM ${usersAmong(ACTING_AS_OWNER)}
+    AND name <> ALL (string_to_array(:'owners', ',')) \\gexec`;
+
+/** The Job fails and tries again until the operator has done its part. */
+const FAIL_IF_LATE = `
+SELECT ${raise('EXCEPTION', 'the operator has not applied the roles %s yet: see status.managedRolesStatus of the Cluster', ":'late'")}
+  WHERE :'late' <> '' \\gexec`;
 
 /**
  * The permissions in one database. Only its owner can alter a table, so the sessions of the users in `:owners` act as the database's owner, and share its
@@ -194,7 +231,7 @@ const RIGHTS = [
   // REASSIGN OWNED would also move whole databases, so their owners are omitted. Users with a grant for data keep their temporary tables and large objects.
   `
 SELECT format('REASSIGN OWNED BY %s TO %s', name, :'owner')
-  FROM ${USERS}
+  FROM ${usersAmong(OWNING_OBJECTS)}
     AND member NOT IN (SELECT datdba FROM pg_database)
     AND (name <> ALL (string_to_array(:'writers', ',')) OR member IN (${ACTING_AS_OWNER})) \\gexec`,
   // Without being a superuser, only a role itself may change its defaults.
@@ -203,7 +240,7 @@ SELECT format('SET ROLE %s', name),
     format('ALTER ROLE %s IN DATABASE %s SET role TO %s', name, :'DBNAME',
       CASE WHEN name = ANY (string_to_array(:'owners', ',')) THEN :'owner' ELSE 'DEFAULT' END),
     'SET ROLE NONE'
-  FROM ${USERS} \\gexec`,
+  FROM ${usersAmong(WITH_ROLE_SETTING)} \\gexec`,
   // Objects that were created before these defaults have no permissions yet. Permissions that people have changed are kept.
   `
 SELECT format('GRANT ALL ON %1$s TO %2$s; GRANT SELECT ON %1$s TO %3$s', oid::regclass, :'owner', :'reader')

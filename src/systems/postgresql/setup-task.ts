@@ -49,15 +49,19 @@ function primaryTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
   const replacing = replacingJobs(plan, SETUP);
   const passwords = operated
     ? []
-    : users.map(({ roleName, secretName, _hasOwnSecret }, at) => ({
+    : users.map(({ roleName, secretName }, at) => ({
         name: `password-${at}`,
         secretName,
         path: `/etc/postgresql/users/${roleName}`,
-        optional: !_hasOwnSecret,
+        // A pod that waits for a Secret revokes nothing.
+        optional: true,
       }));
-  const generated = users
-    .filter(({ _hasOwnSecret }) => !_hasOwnSecret)
-    .map(({ roleName, secretName }) => `${roleName}=${secretName}`);
+  const listSecrets = (own: boolean) =>
+    users
+      .filter(({ _hasOwnSecret }) => _hasOwnSecret === own)
+      .map(({ roleName, secretName }) => `${roleName}=${secretName}`);
+  const generated = listSecrets(false);
+  const ownSecrets = operated ? [] : listSecrets(true);
   const createdSecrets = users.filter(({ _hasOwnSecret }) => !_hasOwnSecret).map(({ secretName }) => secretName);
   if (!operated) createdSecrets.push(initializedSecret(plan.name, initializeAgain));
   return {
@@ -74,6 +78,7 @@ function primaryTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
       ...replacing.environment,
       ...(databases.length > 0 && { DATABASES: databases.map(({ databaseName }) => databaseName).join(' ') }),
       ...(generated.length > 0 && { GENERATED: generated.join(' ') }),
+      ...(ownSecrets.length > 0 && { OWN_SECRETS: ownSecrets.join(' ') }),
       ...(operated
         ? { CLUSTER: plan.name, ...(plan.restore && { RESTORE: contentHash([plan.restore, plan.backup?.store], 10) }) }
         : { INITIALIZED: initializedSecret(plan.name, initializeAgain), NEWEST_BACKUP: newestBackupMap(plan.name) }),

@@ -10,6 +10,8 @@
 # - Existing Secrets are never changed, and the Job can't read them through the API server.
 # - The record of the volume exists before any user can log in.
 # - A database that fails, for example in its initSql, delays neither the other databases nor any password.
+# - A missing or malformed password delays no revocation and no other user. Its user keeps the former password, and the
+#   Job fails at the end.
 # - Passwords appear in no command line and in no log: psql sends only their hashes.
 #
 # Environment:
@@ -19,11 +21,12 @@
 #   TASK_JOBS       the label selector of the cluster's setup Jobs
 #   DATABASES       the declared databases
 #   GENERATED       `role=secret` for each random password
+#   OWN_SECRETS     `role=secret` for each other password; unset with an operator
 #   INITIALIZED     the Secret that records that the volume has data; unset with an operator
 #   NEWEST_BACKUP   the ConfigMap of find-backup.sh; unset with an operator
+#   SKIPPED_PASSWORDS  see connection-secrets.sh
 #   with an operator also the variables of open-cluster.sh
 set -euo pipefail
-shopt -s nullglob
 
 files=$(dirname "${BASH_SOURCE[0]}")
 # shellcheck source=../../../render/builtin/scripts/openssl-api.sh
@@ -43,12 +46,7 @@ export PGOPTIONS PGCONNECT_TIMEOUT=10
 # With an operator only ca.crt is mounted, and libpq ignores the missing files.
 export PGSSLMODE=verify-full PGSSLROOTCERT=/etc/postgresql/tls/ca.crt PGSSLCERT=/etc/postgresql/tls/tls.crt PGSSLKEY=/etc/postgresql/tls/tls.key
 
-declare -A passwords
-
-fail() {
-  echo "$*" >&2
-  exit 1
-}
+declare -A created_passwords
 
 has_operator() {
   [ -z "${INITIALIZED:-}" ]
@@ -89,17 +87,6 @@ create_secret() {
   api '201 409' POST "$SECRETS" "$secret"
 }
 
-read_mounted_passwords() {
-  local file role
-  for file in "$USERS_DIR"/*/password; do
-    role=$(basename "$(dirname "$file")")
-    if [ "$(wc -l < "$file")" != 0 ]; then
-      fail "the password of $role contains a line break, with which it can't log in. Create its Secret again."
-    fi
-    passwords[$role]=$(< "$file")
-  done
-}
-
 create_random_passwords() {
   local entry role secret password
   for entry in ${GENERATED:-}; do
@@ -108,9 +95,7 @@ create_random_passwords() {
     password=$(openssl rand -hex 24)
     create_secret "$secret" "$role" "$password"
     if [ "$api_status" = 201 ]; then
-      passwords[$role]=$password
-    elif ! has_operator && [ ! -e "$USERS_DIR/$role/password" ]; then
-      fail "another Job has just created $secret; the next pod will mount it"
+      created_passwords[$role]=$password
     fi
   done
 }
@@ -155,13 +140,37 @@ record_volume() {
   api '200 404' DELETE "$CONFIG_MAPS/$NEWEST_BACKUP"
 }
 
+# read_password ROLE: sets `password`. Fails, and sets `problem`, if psql would set another password than clients send.
+read_password() {
+  local file=$USERS_DIR/$1/password LC_ALL=C
+  password=${created_passwords[$1]:-}
+  problem=''
+  if [ -n "$password" ]; then
+    return
+  fi
+  if [ ! -s "$file" ]; then
+    problem='does not exist, or has no password under the key password'
+  elif IFS='' read -r -d '' password < "$file"; then
+    problem='has a NUL byte in its password'
+  elif [[ $password == *$'\n'* || $password == *$'\r' ]]; then
+    problem='has a line break in its password'
+  fi
+  [ -z "$problem" ]
+}
+
+# Adds a message to `skipped` for each password that can't be used.
 set_passwords() {
-  local role output
+  local entry role secret password problem output
   exit_if_superseded
-  for role in "${!passwords[@]}"; do
-    if ! output=$(printf '%s\n' "${passwords[$role]}" "${passwords[$role]}" | psql --command="\\password $role" 2>&1); then
+  for entry in ${GENERATED:-} ${OWN_SECRETS:-}; do
+    role=${entry%=*}
+    secret=${entry#*=}
+    if ! read_password "$role"; then
+      skipped+=("the password of $role is unchanged: the Secret $secret $problem")
+      echo "$secret" >> "${SKIPPED_PASSWORDS:-/dev/null}"
+    elif ! output=$(printf '%s\n' "$password" "$password" | psql --command="\\password $role" 2>&1); then
       echo "$output" >&2
-      return 1
+      failed+=("the password of $role")
     fi
   done
 }
@@ -181,13 +190,12 @@ apply_declaration() {
     run_sql "$database.database.sql" || failed+=("the database $database")
   done
   if ! has_operator; then
-    set_passwords || failed+=('the passwords')
+    set_passwords
   fi
 }
 
 exit_if_superseded
 delete_other_jobs
-read_mounted_passwords
 create_random_passwords
 
 if has_operator; then
@@ -200,6 +208,7 @@ fi
 
 # An operator creates roles and databases at the same time, and the server may restart, so a failed step is repeated.
 for ((try = 0; try <= TRIES; try++)); do
+  skipped=()
   wait_for_server
   if lock; then
     apply_declaration
@@ -208,10 +217,19 @@ for ((try = 0; try <= TRIES; try++)); do
   fi
   unlock
   if ((${#failed[@]} == 0)); then
-    echo 'everything is as declared'
-    exit 0
+    break
   fi
   printf 'failed to set up %s\n' "${failed[@]}" >&2
   sleep "$PAUSE_SECONDS"
 done
-exit 1
+
+# The Job's next pod mounts the Secrets again, also one that another Job has just created.
+if ((${#skipped[@]} > 0)); then
+  printf '%s\n' "${skipped[@]}" >&2
+  echo 'this has delayed no revocation. Correct the Secrets; if the Job has failed, delete it and apply again.' >&2
+  exit 1
+fi
+if ((${#failed[@]} > 0)); then
+  exit 1
+fi
+echo 'everything is as declared'

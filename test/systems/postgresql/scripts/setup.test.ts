@@ -76,18 +76,30 @@ test('an existing password is kept', () => {
   expect(box().read('passwords')).toBe('existing\nexisting\n');
 });
 
-test('a password with a line break is reported, because clients would send it and the Job would not', () => {
-  box().write('users/report/password', 'typed\n');
-  expect(setup()).toMatchObject({
+test.each([
+  ['typed\n', 'has a line break'],
+  ['typed\r', 'has a line break'],
+  ['ty\0ped', 'has a NUL byte'],
+  ['', 'does not exist, or has no password'],
+  [undefined, 'does not exist'],
+])('the password %j delays no revocation and no other user, and fails the Job at the end', (password, problem) => {
+  if (password !== undefined) box().write('users/report/password', password);
+  box().write('users/web/password', ' pä\\ss ');
+  const environment = { OWN_SECRETS: 'report=broken web=intact', SKIPPED_PASSWORDS: box().path('skipped') };
+  expect(setup(environment)).toMatchObject({
     code: 1,
-    out: expect.stringContaining('the password of report contains a line break'),
+    out: expect.stringContaining(`the password of report is unchanged: the Secret broken ${problem}`),
   });
+  expect(['roles.sql', 'orders.database.sql'].map(position)).not.toContain(-1);
+  expect(box().read('passwords')).toBe('random\nrandom\n pä\\ss \n pä\\ss \n');
+  expect(box().read('skipped')).toBe('broken\n');
 });
 
 test('a password that exists but is not mounted yet is left to the next pod', () => {
   api({ 'POST*': '409 Conflict' });
   expect(setup().code).toBe(1);
   expect(box().has('passwords')).toBe(false);
+  expect(position('roles.sql')).toBeGreaterThan(-1);
 });
 
 test.each(['201 Created', '409 Conflict'])(
