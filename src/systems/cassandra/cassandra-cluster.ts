@@ -70,14 +70,9 @@ export class CassandraCluster extends DataCluster {
     });
     if (!operated) this._addPassword(adminSecret(plan.name));
     this._addTask(SETUP, () => {
-      const ofUsers = <T>(value: (user: CassandraUser) => T) =>
-        Object.fromEntries(this.users.all.map((user) => [user.userName, value(user)]));
+      const users = Object.fromEntries(this.users.all.map((user) => [user.userName, this.rolesOf(user)]));
       const keyspaces = Object.fromEntries(this.keyspaces.map(({ keyspaceName, _schema }) => [keyspaceName, _schema]));
-      const task = setupTask(
-        plan,
-        { keyspaces, users: ofUsers((user) => this.rolesOf(user)) },
-        ofUsers(({ secretName }) => secretName),
-      );
+      const task = setupTask(plan, { keyspaces, users }, this.users.all);
       return this.users.secrets.addedTo(
         operated ? operatedSetup(plan, task, this._imageRegistry) : task,
         script('api-connect.sh'),
@@ -118,7 +113,10 @@ export class CassandraCluster extends DataCluster {
    */
   public addUser(name: string, options: CassandraUserOptions = {}): CassandraUser {
     const authentication = passwordOf(this.node.path, name, options);
-    return this.users.add(name, { authentication, create: (credentials) => CassandraUser._of(name, credentials) });
+    return this.users.add(name, {
+      authentication,
+      create: (credentials) => CassandraUser._of(name, credentials, options),
+    });
   }
 
   /**

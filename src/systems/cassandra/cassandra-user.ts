@@ -17,8 +17,8 @@ export interface CassandraUserOptions {
  */
 export class CassandraUser {
   /** @internal */
-  public static _of(userName: string, credentials: UserCredentials): CassandraUser {
-    return new CassandraUser(userName, credentials);
+  public static _of(userName: string, credentials: UserCredentials, options: CassandraUserOptions): CassandraUser {
+    return new CassandraUser(userName, credentials, options.passwordSecret !== undefined);
   }
 
   /** The Secret with its password, under the key `password`. */
@@ -29,6 +29,8 @@ export class CassandraUser {
     public readonly userName: string,
     /** The location of its credentials. @internal */
     public readonly _credentials: UserCredentials,
+    /** Whether the program names an existing Secret. @internal */
+    public readonly _hasOwnSecret: boolean,
   ) {
     this.secretName = _credentials.secretName;
   }

@@ -1,3 +1,4 @@
+import { CassandraUser } from './cassandra-user';
 import {
   ADMIN,
   ADMIN_PATH,
@@ -16,7 +17,7 @@ import { TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { replacingJobs } from '../../render/builtin/replace-jobs';
 
-/** The content of contents.json. */
+/** The keyspaces and roles in contents.json. */
 export interface Contents {
   /** The statements of each keyspace's schema. */
   readonly keyspaces: Record<string, string[]>;
@@ -25,11 +26,20 @@ export interface Contents {
 }
 
 /** Writes a map with one entry in each line. */
-function lines(map: Record<string, string[]>): string {
+function lines(map: Record<string, string | string[]>): string {
   return Object.entries(map)
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([name, list]) => `\n  "${name}": ${JSON.stringify(list)}`)
+    .map(([name, value]) => `\n  "${name}": ${JSON.stringify(value)}`)
     .join(',');
+}
+
+function contentsJson(contents: Contents, users: CassandraUser[]): string {
+  const secrets = (own: boolean) =>
+    Object.fromEntries(
+      users.filter((user) => user._hasOwnSecret === own).map((user) => [user.userName, user.secretName]),
+    );
+  const maps = Object.entries({ ...contents, generated: secrets(false), ownSecrets: secrets(true) });
+  return `{${maps.map(([name, map]) => `"${name}": {${lines(map)}}`).join(',\n')}}\n`;
 }
 
 /** Lets the task fail after its work while the ring still has members that are declared as decommissioned. */
@@ -52,11 +62,8 @@ function checkingDecommissioned({ name, components: [{ draining = [] }] }: Workl
   };
 }
 
-/**
- * The task that creates keyspaces, roles and their permissions.
- * @param passwords the Secret of each user
- */
-export function setupTask(plan: WorkloadPlan, contents: Contents, passwords: Record<string, string>): TaskPlan {
+/** The task that creates keyspaces, roles and their permissions. */
+export function setupTask(plan: WorkloadPlan, contents: Contents, users: CassandraUser[]): TaskPlan {
   const {
     components: [{ image }],
     groups: [{ copies }],
@@ -83,17 +90,20 @@ export function setupTask(plan: WorkloadPlan, contents: Contents, passwords: Rec
     files: [
       script('common.py'),
       script('contents.py'),
-      {
-        name: CONTENTS_FILE,
-        content: `{"keyspaces": {${lines(contents.keyspaces)}},\n"users": {${lines(contents.users)}}}\n`,
-      },
+      { name: CONTENTS_FILE, content: contentsJson(contents, users) },
     ],
     secrets: [
       { name: 'tls', secretName, path: TLS_PATH, key: 'ca.crt' },
       { name: 'admin', secretName: adminSecret(plan.name), path: ADMIN_PATH },
-      ...Object.keys(passwords)
-        .sort()
-        .map((user, at) => ({ name: `password-${at}`, secretName: passwords[user], path: `/etc/users/${user}` })),
+      ...[...users]
+        .sort((a, b) => (a.userName < b.userName ? -1 : 1))
+        .map((user, at) => ({
+          name: `password-${at}`,
+          secretName: user.secretName,
+          path: `/etc/users/${user.userName}`,
+          // A pod that waits for a Secret revokes nothing.
+          optional: true,
+        })),
     ],
     permissions: replacing.permissions,
     exclusive: true,

@@ -5,13 +5,16 @@
 # - Only users that are or were declared are changed. They are the members of declared_users. An existing role with a declared name becomes one.
 # - A user has the creator's permissions on its tables only while it may write to their keyspace. Otherwise the role <user>_<keyspace>_owner keeps
 #   them, also after the user was dropped, and a later grant gives that role to the user.
+# - A missing or malformed password delays no revocation and no other user. Its user keeps the former password, and the
+#   Job fails at the end.
 # - Only the newest Job makes changes. It asks the API server, because a mounted ConfigMap can be two minutes old.
 # - The Jobs of other declarations are deleted first, so that a return to one of them runs it again.
 #
 # Environment: HOST, CURRENT_TASK (the name of this Job), CURRENT_MAP (the ConfigMap with the name of the newest), TASK_JOBS (a label selector),
-# and that of common.py.
+# SKIPPED_PASSWORDS (see connection-secrets.sh), and that of common.py.
 import collections
 import json
+import os
 import pathlib
 import sys
 import time
@@ -34,6 +37,9 @@ PASSWORDS = pathlib.Path(env.get("USERS_DIR", "/etc/users"))
 DECLARED = "declared_users"
 RIGHTS = {"reader": ["SELECT"], "writer": ["SELECT", "MODIFY", "CREATE"]}
 ATTEMPTS = 5
+# With the default pause two minutes, in which the kubelet mounts a new Secret.
+MOUNT_CHECKS = 14
+MISSING = "does not exist, or has no password under the key password"
 QUERIES = [
     "SELECT JSON role, member_of FROM system_auth.roles",
     "SELECT JSON role, resource, permissions FROM system_auth.role_permissions",
@@ -120,42 +126,75 @@ def create_keyspace(name):
             yield f"GRANT {right} ON KEYSPACE \"{name}\" TO '{name}_{kind}'"
 
 
-def password_of(user):
-    password = (PASSWORDS / user / "password").read_text()
-    if "\n" in password:
-        sys.exit(f"the password of {user} contains a line break. Create its Secret again")
+# Raises a ValueError that says what is wrong with the Secret, and contains nothing of the password.
+def read_password(user):
+    try:
+        password = (PASSWORDS / user / "password").read_bytes().decode()
+    except FileNotFoundError:
+        password = ""
+    except UnicodeDecodeError:
+        raise ValueError("has a password that is not UTF-8") from None
+    if not password:
+        raise ValueError(MISSING)
+    if "\n" in password or "\r" in password:
+        raise ValueError("has a line break in its password")
+    if "\0" in password:
+        raise ValueError("has a NUL byte in its password")
     return password
 
 
-def set_up_user(user, groups, roles):
+# Returns the usable passwords and the problems of the others, both by user.
+def read_passwords():
+    passwords, problems = {}, {}
+    for user in CONTENTS["users"]:
+        try:
+            passwords[user] = read_password(user)
+        except ValueError as problem:
+            problems[user] = str(problem)
+    return passwords, problems
+
+
+def set_up_user(user, groups, roles, password):
     owners = {owner_role(user, keyspace) for keyspace in CONTENTS["keyspaces"] if f"{keyspace}_writer" in groups}
     has = roles.get(user, set())
     needs = {DECLARED, *groups, *(owners & roles.keys())}
     verb = "ALTER" if user in roles else "CREATE"
-    yield f"{verb} ROLE '{user}' WITH LOGIN = true AND PASSWORD = {literal(password_of(user))}"
+    if password:
+        yield f"{verb} ROLE '{user}' WITH LOGIN = true AND PASSWORD = {literal(password)}"
+    elif user not in roles:
+        yield f"CREATE ROLE '{user}'"
     for group in sorted(needs - has):
         yield f"GRANT '{group}' TO '{user}'"
     for group in sorted(has - needs):
         yield f"REVOKE {literal(group)} FROM '{user}'"
 
 
-def statements(roles, ending):
-    yield f"CREATE ROLE IF NOT EXISTS {DECLARED}"
-    for name in CONTENTS["keyspaces"]:
-        yield from create_keyspace(name)
-    for user, groups in CONTENTS["users"].items():
-        yield from set_up_user(user, groups, roles)
+def statements(roles, ending, passwords):
     for user, keyspace, table, _ in ending:
         yield f'REVOKE ALL PERMISSIONS ON TABLE "{keyspace}"."{table}" FROM {literal(user)}'
     for user, has in roles.items():
         if DECLARED in has and user not in CONTENTS["users"]:
             yield f"DROP ROLE {literal(user)}"
+    yield f"CREATE ROLE IF NOT EXISTS {DECLARED}"
+    for name in CONTENTS["keyspaces"]:
+        yield from create_keyspace(name)
+    for user, groups in CONTENTS["users"].items():
+        yield from set_up_user(user, groups, roles, passwords.get(user))
     for name, schema in CONTENTS["keyspaces"].items():
         if schema:
             yield f'USE "{name}"'
             yield from schema
 
 
+def report_skipped(problems):
+    with open(env.get("SKIPPED_PASSWORDS", os.devnull), "w") as skipped:
+        for user, problem in problems.items():
+            secret = CONTENTS["ownSecrets"].get(user) or CONTENTS["generated"][user]
+            print(f"the password of {user} is unchanged: the Secret {secret} {problem}", flush=True)
+            print(secret, file=skipped)
+
+
+# Returns the problems of the passwords that it has skipped.
 # cqlsh continues after a failed statement, so the permissions are copied in a call of their own before any is revoked.
 def apply_contents():
     rows = until(read_rows, 3 * PAUSE)
@@ -163,19 +202,46 @@ def apply_contents():
     ending = [ownership for ownership in ownerships_in(rows) if must_end(ownership, roles)]
     if ending:
         cql(copy_to_owner_roles(ending))
-    cql(statements(roles, ending))
+    passwords, problems = read_passwords()
+    report_skipped(problems)
+    cql(statements(roles, ending, passwords))
     for user, keyspace, table, _ in ending:
         print(f"moved the permissions of {user} on {keyspace}.{table} to the role {owner_role(user, keyspace)}")
+    return problems
+
+
+def apply_with_retries():
+    for _ in range(ATTEMPTS):
+        try:
+            return apply_contents()
+        except Waiting as failure:
+            print(failure, flush=True)
+            time.sleep(3 * PAUSE)
+    sys.exit(1)
+
+
+# Another Job creates the random passwords at the same time. Returns whether all that were missing have appeared.
+def wait_for_generated(problems):
+    files = [PASSWORDS / user / "password" for user in CONTENTS["generated"] if problems.get(user) == MISSING]
+    if not files:
+        return False
+    print("waiting for the Secrets with random passwords", flush=True)
+    for _ in range(MOUNT_CHECKS):
+        time.sleep(3 * PAUSE)
+        if all(file.exists() for file in files):
+            return True
+    return False
 
 
 until(delete_other_jobs)
 configure_cqlsh(env["HOST"])
-for _ in range(ATTEMPTS):
-    try:
-        apply_contents()
-        print("everything is as declared")
-        sys.exit()
-    except Waiting as failure:
-        print(failure, flush=True)
-        time.sleep(3 * PAUSE)
-sys.exit(1)
+skipped_users = apply_with_retries()
+if wait_for_generated(skipped_users):
+    skipped_users = apply_with_retries()
+if skipped_users:
+    sys.exit(
+        f"everything is as declared except the passwords of {', '.join(skipped_users)}. "
+        "Correct their Secrets; if the Job has failed, delete it and apply again."
+    )
+print("everything is as declared")
+sys.exit()

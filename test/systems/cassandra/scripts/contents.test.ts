@@ -53,10 +53,10 @@ test('a later Job takes away what is not declared, but only from its own users',
     by_hand: ['profiles_writer'],
   });
   expect(statements.filter((text: string) => /shop|gone|by_hand/.test(text))).toEqual([
+    "DROP ROLE 'gone'",
     "ALTER ROLE 'shop' WITH LOGIN = true AND PASSWORD = 'it''s'",
     "GRANT 'profiles_reader' TO 'shop'",
     "REVOKE 'profiles_writer' FROM 'shop'",
-    "DROP ROLE 'gone'",
   ]);
 });
 
@@ -141,11 +141,43 @@ test('the Job fails if the ring has another password for the superuser, so that 
   expect(run({}, { answers: { cqlsh: [null] }, error }).exit).toMatch(/has another password than the ring/);
 });
 
-test('a password with a line break is refused, because nobody could log in with it', () => {
-  expect(run({}, { files: { 'users/shop/password': 'secret\n' } })).toMatchObject({
-    exit: expect.stringMatching(/line break/),
-    statements: [],
+test.each([
+  ['secret\n', 'has a line break'],
+  ['secret\r', 'has a line break'],
+  ['sec\0ret', 'has a NUL byte'],
+  ['', 'does not exist, or has no password'],
+  [undefined, 'does not exist'],
+])('the password %j delays no revocation, and fails the Job at the end', (password, problem) => {
+  const { exit, log, statements } = run(
+    { shop: ['declared_users', 'profiles_writer'], gone: ['declared_users'] },
+    { files: password === undefined ? {} : { 'users/shop/password': password }, pauses: 20 },
+  );
+  expect(exit).toContain('except the passwords of shop');
+  expect(log).toContain(`the Secret users-shop-password ${problem}`);
+  expect(statements).toEqual(expect.arrayContaining(["DROP ROLE 'gone'", "REVOKE 'profiles_writer' FROM 'shop'"]));
+  expect(statements.join()).not.toContain('PASSWORD');
+});
+
+test('the pod starts without the Secret of a user', () => {
+  expect(job.spec.template.spec.volumes).toContainEqual({
+    name: 'password-0',
+    secret: expect.objectContaining({ optional: true }),
   });
+});
+
+test("a new user can't log in until its random password is mounted, which fails no pod", () => {
+  const { exit, statements } = run(
+    {},
+    {
+      files: {},
+      mountedLater: { 'users/shop/password': 'late' },
+      answers: { cqlsh: [listed({}), '', listed({ shop: null })] },
+    },
+  );
+  expect([exit, statements.filter((text: string) => text.includes("ROLE 'shop'"))]).toEqual([
+    0,
+    ["CREATE ROLE 'shop'", "ALTER ROLE 'shop' WITH LOGIN = true AND PASSWORD = 'late'"],
+  ]);
 });
 
 test('the Job deletes those of other declarations, so that a return to one of them runs it again', () => {

@@ -55,6 +55,8 @@ def run(command, **_):
 
 
 def sleep(_):
+    for name, text in world.pop('mountedLater', {}).items():
+        common.write_private(folder / name, text)
     world['waited'] = world.get('waited', 0) + world.get('secondsPerPause', 0)
     seen['ring'] = {**seen['ring'], **world.pop('appearing')} if 'appearing' in world else seen['ring']
     world['pauses'] = world.get('pauses', 3) - 1
