@@ -128,9 +128,10 @@ export class ValkeyCluster extends DataCluster {
   public addUser(name: string, options: ValkeyUserOptions = {}): ValkeyUser {
     const authentication = passwordOf(this.node.path, name, options);
     const hasSecret = authentication.secretName !== undefined;
+    const home = { path: this.node.path, hasSentinels: this.sentinels.length > 0 };
     const user = this.users.add(name, {
       authentication,
-      create: (credentials) => ValkeyUser._of(this.node.path, name, credentials, hasSecret),
+      create: (credentials) => ValkeyUser._of(home, name, credentials, hasSecret),
     });
     if (hasSecret) this._mountSecret(SERVER, passwordMount(name, user.secretName));
     return user;

@@ -1,4 +1,5 @@
 import { ISecret } from 'cdk8s-plus-27';
+import { warnOfSentinelChannel } from './sentinel-channel';
 import { refuse } from '../../core/guarantees/message';
 import { RightPlan } from '../../core/plan';
 import { shown } from '../../core/props/values';
@@ -30,18 +31,24 @@ export interface ValkeyUserOptions {
   readonly passwordSecret?: ISecret;
 }
 
+/** The cluster of a user. */
+interface Home {
+  readonly path: string;
+  readonly hasSentinels: boolean;
+}
+
 /**
  * A user of a Valkey cluster. It has only the permissions that are granted to it.
  */
 export class ValkeyUser {
   /** @internal */
   public static _of(
-    path: string,
+    home: Home,
     userName: string,
     credentials: UserCredentials,
     hasPasswordSecret: boolean,
   ): ValkeyUser {
-    return new ValkeyUser(path, userName, credentials, hasPasswordSecret);
+    return new ValkeyUser(home, userName, credentials, hasPasswordSecret);
   }
 
   /** Its name. */
@@ -62,7 +69,7 @@ export class ValkeyUser {
   private readonly commands = new Set<string>();
 
   private constructor(
-    private readonly path: string,
+    private readonly home: Home,
     userName: string,
     credentials: UserCredentials,
     hasPasswordSecret: boolean,
@@ -114,6 +121,7 @@ export class ValkeyUser {
    */
   public allowChannels(channels: string): void {
     this.allow(CHANNELS, 'channels', channels);
+    if (this.home.hasSentinels) warnOfSentinelChannel(this.home.path, this.userName, channels);
   }
 
   /** Allows all keys and channels, and the commands that `ValkeyCluster.grantFullAccess()` lists. */
@@ -131,7 +139,7 @@ export class ValkeyUser {
   public allowCommand(command: string): void {
     if (!ALLOWABLE.includes(String(command).toLowerCase())) {
       refuse({
-        path: this.path,
+        path: this.home.path,
         what: `allowCommand() of '${this.userName}'`,
         got: shown(command),
         expected: `one of ${ALLOWABLE.join(', ')}, because other commands are either allowed already or administer the server`,
@@ -159,7 +167,7 @@ export class ValkeyUser {
   private allow(prefix: keyof typeof this.patterns, what: string, pattern: string): void {
     if (typeof pattern !== 'string' || !/^[!-~]+$/.test(pattern)) {
       refuse({
-        path: this.path,
+        path: this.home.path,
         what: `${what} of '${this.userName}'`,
         got: shown(pattern),
         expected: 'a pattern of ASCII characters without spaces',
@@ -169,7 +177,7 @@ export class ValkeyUser {
     if (/^[~&]|\*,/.test(pattern)) {
       const problem = `'${pattern}' is one pattern, in which commas and a leading ~ or & are ordinary characters`;
       refuse({
-        path: this.path,
+        path: this.home.path,
         what: `${what} of '${this.userName}'`,
         problem,
         change: 'omit the prefix of ACL files, and make one grant for each pattern',

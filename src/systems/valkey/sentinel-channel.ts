@@ -1,0 +1,38 @@
+import { warn } from '../../core/guarantees/message';
+
+/** Sentinels take the addresses of the primary and of their peers from this channel of the servers. */
+const SENTINEL_CHANNEL = '__sentinel__:hello';
+
+/** The parts of a glob-style pattern: an escaped character, a class in brackets, or any other character. */
+const GLOB_PARTS = /\\.|\[(?:\\.|[^\]])*\]?|./g;
+
+/** Warns of a pattern that includes the Sentinels' channel. scripts/common.sh excludes that channel from `*`. */
+export function warnOfSentinelChannel(path: string, userName: string, pattern: string): void {
+  if (pattern === '*' || !matches(pattern, SENTINEL_CHANNEL)) return;
+  warn({
+    path,
+    what: `channels of '${userName}'`,
+    problem: `'${pattern}' lets the user publish to ${SENTINEL_CHANNEL}, where Sentinels read the primary's address`,
+    change: `write a prefix such as '${userName}:*', or '*', which excludes that channel`,
+  });
+}
+
+function matches(pattern: string, name: string): boolean {
+  let rests = [name];
+  for (const [part] of pattern.matchAll(GLOB_PARTS)) {
+    if (rests.length === 0) return false;
+    const [longest] = rests;
+    rests =
+      part === '*'
+        ? Array.from({ length: longest.length + 1 }, (_, at) => longest.slice(at))
+        : rests.filter((rest) => rest !== '' && accepts(part, rest[0])).map((rest) => rest.slice(1));
+  }
+  return rests.includes('');
+}
+
+function accepts(part: string, character: string): boolean {
+  if (!part.startsWith('[')) return part === '?' || part.endsWith(character);
+  const ranges = [...part.replace(/^\[\^?|\]$/g, '').matchAll(/\\?(.)(?:-(.))?/g)];
+  const isListed = ranges.some(([, from, to = from]) => [from, character, to].sort()[1] === character);
+  return isListed !== part.startsWith('[^');
+}
