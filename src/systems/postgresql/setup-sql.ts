@@ -46,6 +46,10 @@ export function setupFiles(declared: Declared, major: number): FilePlan[] {
     ),
     ...(databases.length > 0 ? [sqlFile('rights.sql', [...(operated ? [END_FORMER_OWNERS] : []), ...RIGHTS])] : []),
     ...(operated && databases.length > 0 ? [sqlFile('late-roles.sql', [FAIL_IF_LATE])] : []),
+    ...(databases.some(hasReadGrant) ? [sqlFile('definer-functions.sql', [WARN_OF_DEFINER_FUNCTIONS])] : []),
+    ...(declared.users.some(({ _createsDatabases }) => _createsDatabases)
+      ? [sqlFile('open-databases.sql', [WARN_OF_OPEN_DATABASES])]
+      : []),
     ...(databases.some(hasDataGrant) ? [sqlFile('data-rights.sql', DATA_RIGHTS)] : []),
     ...(declared.captures?.length ? [sqlFile(PUBLISH_FILE.name, PUBLISH_FILE.parts)] : []),
     // on a separate line, because the text may end with a comment
@@ -60,6 +64,10 @@ export function setupFiles(declared: Declared, major: number): FilePlan[] {
 
 function hasInitSql({ _options: { initSql = [] } }: PostgresDatabase): boolean {
   return initSql.length > 0;
+}
+
+function hasReadGrant({ _groups, readerRole }: PostgresDatabase): boolean {
+  return [..._groups.values()].includes(readerRole);
 }
 
 function hasDataGrant({ _roles, writerRole }: PostgresDatabase): boolean {
@@ -97,7 +105,8 @@ SELECT format('CREATE ROLE %s', name)
     ...optionalGroups.map((group) => `COMMENT ON ROLE ${group} IS '${MANAGED}';`),
     `
 CREATE TEMPORARY TABLE users AS
-  SELECT member FROM pg_auth_members WHERE roleid = '${DECLARED_USERS}'::regrole;`,
+  SELECT member, rolcanlogin AS had_login FROM pg_auth_members JOIN pg_roles ON pg_roles.oid = member
+  WHERE roleid = '${DECLARED_USERS}'::regrole;`,
     // Databases that were removed from the program have groups too.
     `
 CREATE TEMPORARY TABLE earlier_memberships AS
@@ -114,6 +123,13 @@ CREATE TEMPORARY TABLE earlier_memberships AS
     ]),
     ...creators.map(({ roleName }) => `ALTER ROLE ${roleName} CREATEDB;`),
     ...(hasExporter ? EXPORTER_LOGIN : []),
+    // Otherwise a later user of the same name would have this password until it gets its own.
+    `
+SELECT format('ALTER ROLE %s PASSWORD NULL', member::regrole) FROM users JOIN pg_authid ON oid = member
+  WHERE rolpassword IS NOT NULL AND NOT (had_login AND rolcanlogin) \\gexec`,
+    `
+SELECT ${raise('WARNING', 'the removed user %s is declared again: unless its Secret is new, its former clients can log in', 'rolname')}
+  FROM users JOIN pg_roles ON oid = member WHERE rolcanlogin AND NOT had_login \\gexec`,
     // A session keeps the role that it acts as, even if its user has left that group. With `\;` psql sends both statements at once, so the server
     // ends the sessions even if the Job is killed after the commit.
     `
@@ -155,6 +171,7 @@ function inDatabase(database: PostgresDatabase, { operated, users, captures }: D
     ...(hasDataGrant(database) ? [`\\set writer ${writerRole}`, '\\ir data-rights.sql'] : []),
     ...(hasInitSql(database) ? once(database, operated) : []),
     ...(captures ? setUpCaptures(name, captures, operated) : []),
+    ...(hasReadGrant(database) ? ['\\ir definer-functions.sql'] : []),
     ...(operated ? ['\\ir late-roles.sql'] : []),
   ];
 }
@@ -182,10 +199,10 @@ function usersAmong(query: string): string {
     AND roleid = '${DECLARED_USERS}'::regrole AND pg_has_role(member, 'USAGE')`;
 }
 
-/** Returns an expression for `\gexec` that reports a message. `%s` is replaced by a value, which users may choose. */
-function raise(level: 'WARNING' | 'EXCEPTION', message: string, value: string): string {
+/** Returns an expression for `\gexec` that reports a message. It quotes the values, which users may choose. */
+function raise(level: 'WARNING' | 'EXCEPTION', message: string, values: string): string {
   return `format('DO %L', format('BEGIN RAISE ${level} USING MESSAGE = %L; END',
-    format('${message}', ${value})))`;
+    format('${message}', ${values})))`;
 }
 
 /**
@@ -252,6 +269,19 @@ SELECT format('GRANT ALL ON SCHEMA %1$I TO %2$s; GRANT USAGE ON SCHEMA %1$I TO %
   FROM pg_namespace
   WHERE nspacl IS NULL AND nspowner::regrole::text = ANY (string_to_array(:'owners', ',')) \\gexec`,
 ];
+
+/** By default all roles may call a function. Applications may rely on that, so the Job only reports it. */
+const WARN_OF_DEFINER_FUNCTIONS = `
+SELECT ${raise('WARNING', 'readers of %s can call %s with the privileges of its owner: if it changes data, revoke EXECUTE on it from PUBLIC', ":'DBNAME', oid::regprocedure")}
+  FROM pg_proc
+  WHERE prosecdef AND proowner = :'owner'::regrole AND prorettype <> 'trigger'::regtype
+    AND has_function_privilege('public', oid, 'EXECUTE') \\gexec`;
+
+/** By default all roles may connect to a new database, and it does not inherit the privileges of its template. */
+const WARN_OF_OPEN_DATABASES = `
+SELECT ${raise('WARNING', 'all users can connect to the database %1$I: run REVOKE ALL ON DATABASE %1$I FROM PUBLIC', 'datname')}
+  FROM pg_database JOIN pg_auth_members ON member = datdba
+  WHERE roleid = to_regrole('${DECLARED_USERS}') AND has_database_privilege('public', pg_database.oid, 'CONNECT') \\gexec`;
 
 /** Without TRUNCATE, which ignores row-level security. */
 const ON_ROWS = 'SELECT, INSERT, UPDATE, DELETE';

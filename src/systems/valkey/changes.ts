@@ -165,7 +165,7 @@ function lostRules(was: string, is?: string): InCluster[] {
       {
         path: [],
         effect: Effect.CONTENTS,
-        todo: 'the servers remove the user and close its connections within two minutes; its Secret stays',
+        todo: 'the servers remove the user and close its connections within two minutes. A later user of this name gets the same password, unless it has a new passwordSecret',
       },
     ];
   }

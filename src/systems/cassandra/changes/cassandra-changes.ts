@@ -47,7 +47,13 @@ function userChanges(was: Contents, is: Contents): Change[] {
   return Object.entries(was.users).flatMap(([name, roles]): Change[] => {
     if (!Object.hasOwn(is.users, name)) {
       return [
-        { kind, name, path: [], effect: Effect.CONTENTS, todo: 'its role is dropped; its Secret and its tables stay' },
+        {
+          kind,
+          name,
+          path: [],
+          effect: Effect.CONTENTS,
+          todo: 'its role is dropped; its tables stay. Delete its Secret, or a later user of this name gets the same password',
+        },
       ];
     }
     const kept = is.users[name];

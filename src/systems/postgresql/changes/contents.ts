@@ -105,7 +105,7 @@ function userChanges(was: Contents, is: Contents): OfContent[] {
           ...user,
           path: [],
           effect: Effect.CONTENTS,
-          todo: 'it can no longer log in, and its sessions end; its role and its Secret stay',
+          todo: 'it can no longer log in, and its sessions end; its role stays. Delete its Secret, or a later user of this name gets the same password',
         },
       ];
     }

@@ -189,6 +189,9 @@ apply_declaration() {
   for database in ${DATABASES:-}; do
     run_sql "$database.database.sql" || failed+=("the database $database")
   done
+  if [ -e "$files/open-databases.sql" ]; then
+    run_sql open-databases.sql || failed+=('the check of other databases')
+  fi
   if ! has_operator; then
     set_passwords
   fi

@@ -246,7 +246,10 @@ function roles(change: SpecChange): Consequence[] {
         return told(
           Effect.IGNORED,
           `the role ${name} stays in PostgreSQL with its open sessions and its rights, and can log in unless pg_hba rejects it: let this rule through. ` +
-            `To remove it, run REASSIGN OWNED BY ${name} TO <new owner> and then DROP OWNED BY ${name} in each database, and DROP ROLE ${name}`,
+            `To remove it, run REASSIGN OWNED BY ${name} TO <new owner> and then DROP OWNED BY ${name} in each database, and DROP ROLE ${name}` +
+            (was[name].passwordSecret
+              ? '. Delete its Secret, or a later user of this name gets the same password'
+              : ''),
         );
       }
       // a group that was removed from the list is reported itself
