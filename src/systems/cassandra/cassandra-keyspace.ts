@@ -7,6 +7,7 @@ import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { databaseFlow } from '../../workloads/cluster/clients/database-flow';
 import { PasswordGrantOptions } from '../../workloads/cluster/clients/grant-options';
 import { Connection } from '../../workloads/cluster/clients/grant-values';
+import { UserGrants } from '../../workloads/cluster/clients/user-grants';
 
 /**
  * Options of a keyspace.
@@ -61,7 +62,7 @@ export class CassandraKeyspace implements ISource, ISink {
   }
 
   /** For each user with access, the role that is granted to it. @internal */
-  public readonly _roles = new Map<CassandraUser, string>();
+  public readonly _roles = new UserGrants();
 
   private constructor(
     private readonly home: Home,

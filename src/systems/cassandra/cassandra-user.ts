@@ -10,6 +10,13 @@ export interface CassandraUserOptions {
    * @default - a random password is created in the cluster
    */
   readonly passwordSecret?: ISecret;
+  /**
+   * The user that this one replaces, in the same cluster. While both are declared, both have the grants of either, so
+   * clients can move to the new password while the old one still works.
+   * The permission to alter or drop a table stays with the user that has created it.
+   * @default - none
+   */
+  readonly successorOf?: CassandraUser;
 }
 
 /**
@@ -18,11 +25,13 @@ export interface CassandraUserOptions {
 export class CassandraUser {
   /** @internal */
   public static _of(userName: string, credentials: UserCredentials, options: CassandraUserOptions): CassandraUser {
-    return new CassandraUser(userName, credentials, options.passwordSecret !== undefined);
+    return new CassandraUser(userName, credentials, options.passwordSecret !== undefined, options.successorOf);
   }
 
   /** The Secret with its password, under the key `password`. */
   public readonly secretName: string;
+  /** The first user of its chain of `successorOf`, or itself. @internal */
+  public readonly _original: CassandraUser;
 
   private constructor(
     /** The name of its role. */
@@ -31,7 +40,9 @@ export class CassandraUser {
     public readonly _credentials: UserCredentials,
     /** Whether the program names an existing Secret. @internal */
     public readonly _hasOwnSecret: boolean,
+    successorOf?: CassandraUser,
   ) {
+    this._original = successorOf?._original ?? this;
     this.secretName = _credentials.secretName;
   }
 }

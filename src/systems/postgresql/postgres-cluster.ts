@@ -188,6 +188,9 @@ export class PostgresCluster extends DataCluster {
   public addUser(name: string, options: PostgresUserOptions = {}): PostgresUser {
     const { path } = this.node;
     checkUserRole(path, name);
+    if (options.successorOf !== undefined) {
+      this.users.checkIsOwn(`addUser('${name}').successorOf`, options.successorOf);
+    }
     return this.users.add(name, {
       authentication: passwordOf(path, name, options),
       create: (credentials) => {
@@ -227,7 +230,9 @@ export class PostgresCluster extends DataCluster {
       ...this.databases.map(({ databaseName }) => `the database ${databaseName}`),
       ...this.users.all.map(({ userName }) => `the user ${userName}`),
       ...this.databases.flatMap(({ _groups }) =>
-        [..._groups].map(([{ userName }, group]) => `the grant of ${group} to ${userName}`),
+        this.users.all
+          .filter((user) => _groups.has(user))
+          .map((user) => `the grant of ${_groups.get(user)} to ${user.userName}`),
       ),
     ];
   }

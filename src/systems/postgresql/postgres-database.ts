@@ -11,6 +11,7 @@ import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { databaseFlow } from '../../workloads/cluster/clients/database-flow';
 import { UrlGrantOptions } from '../../workloads/cluster/clients/grant-options';
 import { checkPlaintext, dialectOf } from '../../workloads/cluster/clients/url';
+import { UserGrants } from '../../workloads/cluster/clients/user-grants';
 
 /**
  * Options of a database.
@@ -89,7 +90,7 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
   /** The groups that exist. @internal */
   public readonly _roles: string[] = [];
   /** The group of each user with access. @internal */
-  public readonly _groups = new Map<PostgresUser, string>();
+  public readonly _groups = new UserGrants();
 
   private constructor(
     private readonly home: Home,

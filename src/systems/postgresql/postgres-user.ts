@@ -13,6 +13,12 @@ export interface PostgresUserOptions {
    */
   readonly passwordSecret?: ISecret;
   /**
+   * The user that this one replaces, in the same cluster. While both are declared, both have the grants of either, so
+   * clients can move to the new password while the old one still works. `createsDatabases` is not passed on.
+   * @default - none
+   */
+  readonly successorOf?: PostgresUser;
+  /**
    * Whether it may create databases, as the test runners of Django and Rails do. For that it may connect to the database `postgres`, from where it
    * can also drop each database for which it has `grantReadWrite()`.
    * @default false
@@ -31,6 +37,7 @@ export class PostgresUser {
       credentials,
       options.passwordSecret !== undefined,
       options.createsDatabases === true,
+      options.successorOf,
     );
   }
 
@@ -38,6 +45,8 @@ export class PostgresUser {
   public readonly roleName: string;
   /** The Secret with its password, under the key `password`. */
   public readonly secretName: string;
+  /** The first user of its chain of `successorOf`, or itself. @internal */
+  public readonly _original: PostgresUser;
 
   private constructor(
     /** The name under which it was declared. */
@@ -48,7 +57,9 @@ export class PostgresUser {
     public readonly _hasOwnSecret: boolean,
     /** @internal */
     public readonly _createsDatabases: boolean,
+    successorOf?: PostgresUser,
   ) {
+    this._original = successorOf?._original ?? this;
     this.roleName = userRole(userName);
     this.secretName = _credentials.secretName;
   }

@@ -67,7 +67,7 @@ function hasInitSql({ _options: { initSql = [] } }: PostgresDatabase): boolean {
 }
 
 function hasReadGrant({ _groups, readerRole }: PostgresDatabase): boolean {
-  return [..._groups.values()].includes(readerRole);
+  return _groups.isGranted(readerRole);
 }
 
 function hasDataGrant({ _roles, writerRole }: PostgresDatabase): boolean {

@@ -29,6 +29,12 @@ export interface ValkeyUserOptions {
    * @default - a password is created in the cluster
    */
   readonly passwordSecret?: ISecret;
+  /**
+   * The user that this one replaces, in the same cluster. While both are declared, both have the grants of either, so
+   * clients can move to the new password while the old one still works.
+   * @default - none
+   */
+  readonly successorOf?: ValkeyUser;
 }
 
 /** The cluster of a user. */
@@ -47,8 +53,9 @@ export class ValkeyUser {
     userName: string,
     credentials: UserCredentials,
     hasPasswordSecret: boolean,
+    successorOf?: ValkeyUser,
   ): ValkeyUser {
-    return new ValkeyUser(home, userName, credentials, hasPasswordSecret);
+    return new ValkeyUser(home, userName, credentials, hasPasswordSecret, successorOf);
   }
 
   /** Its name. */
@@ -61,23 +68,22 @@ export class ValkeyUser {
   public readonly _hasPasswordSecret: boolean;
   /** Whether its password also logs in without a user name. @internal */
   public _passwordOnly = false;
-  private readonly patterns = {
-    [READ]: new Set<string>(),
-    [READ_WRITE]: new Set<string>(),
-    [CHANNELS]: new Set<string>(),
-  };
-  private readonly commands = new Set<string>();
+  private readonly patterns: Record<typeof READ | typeof READ_WRITE | typeof CHANNELS, Set<string>>;
+  private readonly commands: Set<string>;
 
   private constructor(
     private readonly home: Home,
     userName: string,
     credentials: UserCredentials,
     hasPasswordSecret: boolean,
+    successorOf?: ValkeyUser,
   ) {
     this.userName = userName;
     this.secretName = credentials.secretName;
     this._credentials = credentials;
     this._hasPasswordSecret = hasPasswordSecret;
+    this.patterns = successorOf?.patterns ?? { [READ]: new Set(), [READ_WRITE]: new Set(), [CHANNELS]: new Set() };
+    this.commands = successorOf?.commands ?? new Set();
   }
 
   /** Its ACL rules, such as `~session:*`. Clients need INFO and ROLE to check a connection. */
