@@ -3,6 +3,7 @@ import { API_SUITES } from './api/suites';
 import { BACKUP_SUITES } from './backups/suites';
 import { CLUSTER_LOST_SUITES } from './cluster-lost/suites';
 import { GITOPS_SUITES } from './gitops/suites';
+import { GRANT_HISTORY_SUITES } from './grant-histories/suites';
 import { Suite } from './harness/suite';
 import { READER_SUITES } from './manifests/suites';
 import { OPERATOR_SUITES } from './operators/suites';
@@ -34,6 +35,7 @@ export const SUITES: readonly Suite[] = [
   ...VALKEY_SUITES,
   ...WATCHED_SUITES,
   ...CASSANDRA_SUITES,
+  ...GRANT_HISTORY_SUITES,
   ...FLINK_SUITES,
   ...KAFKA_STREAMS_SUITES,
   ...KAFKA_CONNECT_SUITES,

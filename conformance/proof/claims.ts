@@ -3,6 +3,7 @@ import { API_CLAIMS } from '../api/claims';
 import { BACKUP_CLAIMS } from '../backups/claims';
 import { CLUSTER_LOST_CLAIMS } from '../cluster-lost/claims';
 import { GITOPS_CLAIMS } from '../gitops/claims';
+import { GRANT_HISTORY_CLAIMS } from '../grant-histories/claims';
 import { Claim } from '../harness/claim';
 import { OPERATOR_CLAIMS } from '../operators/claims';
 import { PERFORMANCE_CLAIMS } from '../performance/claims';
@@ -32,6 +33,7 @@ export const CLAIMS: readonly Claim[] = [
   ...VALKEY_CLAIMS,
   ...WATCHED_CLAIMS,
   ...CASSANDRA_CLAIMS,
+  ...GRANT_HISTORY_CLAIMS,
   ...FLINK_CLAIMS,
   ...KAFKA_STREAMS_CLAIMS,
   ...KAFKA_CONNECT_CLAIMS,

@@ -73,7 +73,9 @@ export class Connection {
     const timer = this.seconds === Infinity ? undefined : setTimeout(giveUp, this.seconds * 1000);
     try {
       if (!this.failure) {
-        this.socket.write(`*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`);
+        this.socket.write(
+          `*${words.length}\r\n${words.map((word) => `$${Buffer.byteLength(word)}\r\n${word}\r\n`).join('')}`,
+        );
       }
       for (;;) {
         const read = parse(this.received, 0);

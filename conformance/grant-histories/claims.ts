@@ -1,0 +1,19 @@
+// The claims of the suite of grant histories.
+import { Claim, claim } from '../harness/claim';
+
+const grants = (experiment: string, done: string) => claim('grant-histories')(experiment, 'grants', [], done);
+const HISTORIES = 'seeded changes with one broken Secret each, and a rotation: exactly the declared access works';
+const CHANNELS = "a user with full access publishes to all channels but the Sentinels'";
+
+export const GRANT_HISTORY_CLAIMS: readonly Claim[] = [
+  grants('postgresql', `PostgreSQL's setup Job applies ${HISTORIES}`),
+  grants('warnings', 'the Job names a `SECURITY DEFINER` function, an open database and a reused name'),
+  grants('idle-users', 'a user without a grant causes no statement in any database'),
+  grants('last-user', 'with a stand-in for CloudNativePG, the last user is removed, and rejected'),
+  grants('skipped-roles', "that stand-in skips two roles: another former owner's session ends, and the Job names them"),
+  grants('valkey', `Valkey loads the ACL files of ${HISTORIES}`),
+  grants('valkey-channels', `in Valkey, ${CHANNELS}`),
+  grants('redis', `Redis loads the ACL files of ${HISTORIES}`),
+  grants('redis-channels', `in Redis, ${CHANNELS}`),
+  grants('cassandra', `Cassandra's setup Job applies ${HISTORIES}`),
+];
