@@ -104,6 +104,12 @@ export interface TaskPlan {
    */
   readonly environment?: Record<string, string>;
   /**
+   * The variables of `environment` that have one record on each line, and may be of any length. Above 16 KiB such a
+   * variable is empty, and its lines are in the files `/etc/task/lists/<part>/<variable>`.
+   * @default - none
+   */
+  readonly listVariables?: string[];
+  /**
    * Names of the ConfigMaps that the task creates and other pods wait for.
    * @default - none
    */

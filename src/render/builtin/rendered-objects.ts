@@ -91,6 +91,27 @@ export class RenderedObjects {
     });
   }
 
+  /**
+   * Adds objects whose number depends on later declarations. Their names must contain a hash of their content.
+   * Validation is the only hook that cdk8s calls before it collects the objects.
+   */
+  public addAtSynthesis(produce: () => Manifest[]): void {
+    let added: string[] = [];
+    const validate = () => {
+      const manifests = new Map(produce().map((manifest) => [`${manifest.kind} ${manifest.metadata!.name}`, manifest]));
+      for (const outdated of added.filter((key) => !manifests.has(key))) {
+        this.scope.node.tryRemoveChild(this.rendered.get(outdated)!.node.id);
+        this.rendered.delete(outdated);
+      }
+      for (const [key, manifest] of manifests) {
+        if (!added.includes(key)) this.add(manifest);
+      }
+      added = [...manifests.keys()];
+      return [];
+    };
+    this.scope.node.addValidation({ validate });
+  }
+
   public add(manifest: Manifest, lateName?: () => string): PlannedObject {
     const { kind, metadata: { name, namespace } = {} } = manifest;
     const elsewhere = namespace === undefined || namespace === this.namespaceName ? '' : ` in ${namespace}`;

@@ -11,6 +11,7 @@ import { policyRule, role } from './role';
 import { serviceAccount } from './service-account';
 import { sharedTask } from './shared-job';
 import { exclusiveTasks, identityOf, isPermitted, taskData, taskJobSpec } from './task';
+import { listConfigMaps } from './task-lists';
 import { whileSame } from './while-same';
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
@@ -105,6 +106,7 @@ export class TaskJobs {
         hashed,
       );
     }
+    if (first.listVariables) this.rendered.addAtSynthesis(() => listConfigMaps(this.plan, content()));
     for (const task of exclusiveTasks(first)) {
       this.addCurrent(task, {
         get name() {

@@ -12,6 +12,7 @@ import { containerSecurity, podSecurity } from './pod-security';
 import { bytes, cpu } from './quantity';
 import { SharedTask } from './shared-job';
 import { onSite } from './site-pod';
+import { listParts } from './task-lists';
 import {
   checkMounts,
   memoryVolume,
@@ -63,6 +64,8 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
   const { secrets = [], borrowed = [], secretVariables = [], scratch } = task;
   const permitted = isPermitted(task);
   const environment = { ...(permitted && apiVariables(plan.site)), ...task.environment };
+  const lists = listParts(plan, task);
+  for (const { variable } of lists) environment[variable] = '';
   const own = [...Object.keys(environment), ...secretVariables.map(({ name }) => name)];
   const pod = withoutShadowed(plan.site, task.pod, own);
   const taken = pod?.secretVariables?.find(({ name }) => own.includes(name));
@@ -104,6 +107,10 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
     ...secrets.map(secretVolume),
     ...named.volumes,
     ...addedVolumes(pod),
+    ...lists.map(({ configMapName }, i) => ({
+      name: `list-${i}`,
+      configMap: { name: configMapName, defaultMode: 0o444 },
+    })),
   ];
   const mounts: k8s.VolumeMount[] = [
     { name: 'run', mountPath: '/run/task' },
@@ -116,6 +123,7 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
     ...secrets.map(secretMount),
     ...named.mounts,
     ...addedMounts(pod),
+    ...lists.map((_, i) => ({ name: `list-${i}`, mountPath: `/etc/task/lists/${i}`, readOnly: true })),
   ];
   checkMounts(path, part, [], volumes, mounts);
   return {

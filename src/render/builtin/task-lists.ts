@@ -1,0 +1,60 @@
+import { contentHash } from './content-hash';
+import { Manifest, metadata } from './manifest';
+import { partName, TASK_HASH_LENGTH } from './names';
+import { TaskPlan, WorkloadPlan } from '../../core/plan';
+
+/*
+ * Moves the long lists of a task from its variables into ConfigMaps. Linux starts no program with a variable above
+ * 128 KiB, and a client-side `kubectl apply` copies each object into an annotation of at most 256 KiB.
+ */
+
+/** A Job has several lists. Short ones stay in it, where a reviewer sees their changes line by line. */
+const MOST_VARIABLE_BYTES = 16 * 1024;
+/** Leaves space for the escapes of JSON. */
+const MOST_PART_BYTES = 192 * 1024;
+
+/** Consecutive lines of a long list. */
+export interface ListPart {
+  readonly variable: string;
+  readonly text: string;
+  /** It ends with a hash, so that a Job never reads a part of another declaration. */
+  readonly configMapName: string;
+}
+
+/** Returns the parts of all long lists of a task. */
+export function listParts(plan: WorkloadPlan, { name, environment = {}, listVariables = [] }: TaskPlan): ListPart[] {
+  return listVariables
+    .filter((variable) => Buffer.byteLength(environment[variable] ?? '') > MOST_VARIABLE_BYTES)
+    .flatMap((variable) =>
+      splitBetweenLines(environment[variable]).map((text, index) => {
+        const hash = contentHash([variable, index, text], TASK_HASH_LENGTH);
+        return { variable, text, configMapName: `${partName(plan, name)}-list-${hash}` };
+      }),
+    );
+}
+
+/** Renders a ConfigMap for each part. */
+export function listConfigMaps(plan: WorkloadPlan, task: TaskPlan): Manifest[] {
+  return listParts(plan, task).map(({ variable, text, configMapName }) => ({
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: metadata(plan, configMapName, task.name),
+    immutable: true,
+    data: { [variable]: text },
+  }));
+}
+
+function splitBetweenLines(text: string): string[] {
+  const parts: string[] = [];
+  let free = 0;
+  for (const line of text.split(/(?<=\n)/)) {
+    const bytes = Buffer.byteLength(line);
+    if (bytes > free) {
+      parts.push('');
+      free = MOST_PART_BYTES;
+    }
+    parts[parts.length - 1] += line;
+    free -= bytes;
+  }
+  return parts;
+}
