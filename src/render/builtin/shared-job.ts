@@ -39,6 +39,10 @@ export function sharedTask(path: string, plan: WorkloadPlan, job: string, tasks:
     cpuMillis: Math.max(...tasks.map(({ cpuMillis }) => cpuMillis ?? 0)) || undefined,
     temporaryBytes: Math.max(...tasks.map(({ temporaryBytes = 0 }) => temporaryBytes)) || undefined,
     environment: { ...environment(path, job, tasks), ...replacing?.environment },
+    listVariables: unique(
+      tasks.flatMap(({ listVariables = [] }) => listVariables),
+      String,
+    ),
     files: distinctFiles([...RUNNER, ...(replacing?.files ?? []), ...tasks.flatMap(({ files }) => files)]),
     secrets: unique(
       tasks.flatMap(({ secrets = [] }) => secrets),
@@ -61,10 +65,11 @@ export function sharedTask(path: string, plan: WorkloadPlan, job: string, tasks:
   };
 }
 
-/** Clients wait for contents and users, so tasks that take long run last. */
+/** Revocations are the most urgent. Clients wait for users and contents, so tasks that take long run last. */
 function turn({ duty, takesLong }: TaskPlan): number {
-  if (takesLong) return 2;
-  return duty === Duty.CONTENTS || duty === Duty.PRINCIPALS ? 0 : 1;
+  if (takesLong) return 3;
+  if (duty === Duty.PRINCIPALS) return 0;
+  return duty === Duty.CONTENTS ? 1 : 2;
 }
 
 function environment(path: string, job: string, tasks: TaskPlan[]): Record<string, string> {

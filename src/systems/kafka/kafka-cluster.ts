@@ -15,10 +15,11 @@ import { CLIENTS, EXTERNAL, Listener, SCRAM } from './listeners';
 import { checkedDraining } from './rebalance';
 import { derivedReplication, replicationConflicts } from './replication';
 import { RESERVED_USERS } from './subjects';
-import { TaskHome, topicsTask, usersTask } from './tasks';
+import { loginsTask, TaskHome, topicsTask, usersTask } from './tasks';
+import { overlappingTransactionalIds } from './transactional-ids';
 import { FlowClient } from '../../core/flow/flow-client';
-import { refuse, warn } from '../../core/guarantees/message';
-import { ConflictPlan, Failure } from '../../core/plan';
+import { message, refuse, warn } from '../../core/guarantees/message';
+import { ConflictPlan, PromisePlan } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { propertiesFile } from '../../core/props/properties-file';
 import { required } from '../../core/props/values';
@@ -45,11 +46,14 @@ export class KafkaCluster extends DataCluster {
   public readonly _operator?: IClusterOperator;
   private readonly home: TaskHome;
   private readonly topics = new Map<string, KafkaTopic>();
+  /** The names of the topics by their names in metrics. */
+  private readonly metricNames = new Map<string, string>();
   private readonly users: ClusterUsers<KafkaUser>;
   private readonly revoked: string[] = [];
   private warned = false;
-  private readonly warnedOfPrefixes = new Set<string>();
-  private readonly survives: Failure;
+  private hasLogins = false;
+  private readonly warnedOfAcls = new Set<string>();
+  private readonly promise: PromisePlan;
   private readonly flowClients = new Map<string, KafkaFlowClient>();
   private readonly plaintext: boolean;
   private readonly replicas: number;
@@ -67,7 +71,7 @@ export class KafkaCluster extends DataCluster {
     this.plaintext = props.plaintext ?? false;
     this.replicas = props.replicas - checkedDraining(this.node.path, props.replicas, props.draining).length; // without draining brokers
     this.config = props.config ?? {};
-    this.survives = this.plan.promise.survives;
+    this.promise = this.plan.promise;
     this.external = props.externalAccess;
     this.knowsSettings = props.version.proven; // newer versions may have other settings
     this.users = this._manageUsers<KafkaUser>({
@@ -84,7 +88,7 @@ export class KafkaCluster extends DataCluster {
       },
     });
     this.node.addValidation({ validate: () => this.warnOfUnreachable() });
-    this.node.addValidation({ validate: () => this.warnOfPrefixes() });
+    this.node.addValidation({ validate: () => this.warnOfAcls() });
     this.home = {
       site: this.plan.site,
       name: this.clusterName,
@@ -111,7 +115,8 @@ export class KafkaCluster extends DataCluster {
       });
     }
     // Topic.hasCollision: metric names contain underscores instead of dots
-    const rival = [...this.topics.keys()].find((other) => other.replace(/\./g, '_') === name.replace(/\./g, '_'));
+    const metricName = name.replace(/\./g, '_');
+    const rival = this.metricNames.get(metricName);
     if (rival) {
       refuse({
         path: this.node.path,
@@ -129,6 +134,7 @@ export class KafkaCluster extends DataCluster {
     const topic = KafkaTopic._of(home, name, options, options.replicationFactor ?? this.defaultReplicationFactor());
     if (this.topics.size === 0) this._addTask('topics', () => topicsTask(this.home, [...this.topics.values()]));
     this.topics.set(name, topic);
+    this.metricNames.set(metricName, name);
     this._addContent(() => topic._toPlan());
     this._addConflicts(this.topicConflicts(topic));
     return topic;
@@ -159,10 +165,15 @@ export class KafkaCluster extends DataCluster {
       });
     }
     const authentication = options.authentication ?? KafkaAuthentication.certificate();
-    return this.users.add(name, {
+    const user = this.users.add(name, {
       authentication,
       create: (credentials) => KafkaUser._of(this.node.path, name, authentication, credentials, successorOf),
     });
+    if (authentication.password && !this.hasLogins) {
+      this._addTask('logins', () => loginsTask(this.home, this.users.all, this.revoked));
+      this.hasLogins = true;
+    }
+    return user;
   }
 
   /**
@@ -338,7 +349,11 @@ export class KafkaCluster extends DataCluster {
       user,
       secrets: user && this.users.clients.copies.secretsIn(place, user),
       properties: this.clientProperties(user),
-      cluster: { serverSettings: this.config, copies: this.defaultReplicationFactor(), survives: this.survives },
+      cluster: {
+        serverSettings: this.config,
+        copies: this.defaultReplicationFactor(),
+        survives: this.promise.survives,
+      },
       mountPath: this.users.clients.mountPath,
     });
     this.flowClients.set(client.path, known);
@@ -366,13 +381,34 @@ export class KafkaCluster extends DataCluster {
     return [];
   }
 
-  /** Warns once about each processor whose permissions on internal topics cover more than these. */
-  private warnOfPrefixes(): string[] {
-    for (const warning of sharedPrefixes([...this.flowClients.values()], [...this.topics.keys()])) {
-      if (!this.warnedOfPrefixes.has(warning)) warn(warning);
-      this.warnedOfPrefixes.add(warning);
+  /** Warns once about each user that has more ACLs than the program seems to intend. */
+  private warnOfAcls(): string[] {
+    const clients = [...this.flowClients.values()];
+    const warnings = [
+      ...sharedPrefixes(clients, [...this.topics.keys()]),
+      ...overlappingTransactionalIds(this.node.path, this.users.all, clients),
+      ...this.contradictedRevocations(),
+    ];
+    for (const warning of warnings) {
+      if (!this.warnedOfAcls.has(warning)) warn(warning);
+      this.warnedOfAcls.add(warning);
     }
     return [];
+  }
+
+  /** `revoke()` itself refuses the users that are declared before it. */
+  private contradictedRevocations(): string[] {
+    return this.users.all
+      .filter(({ principal }) => this.revoked.includes(principal))
+      .map(({ principal, userName, authentication }) => {
+        const effect = authentication.password ? "keeps its ACLs, but can't log in" : 'keeps its login and its ACLs';
+        return message({
+          path: this.node.path,
+          what: `revoke('${principal}')`,
+          problem: `the user '${userName}' is declared after this call, so it ${effect}`,
+          change: 'remove its addUser() and its grants, or remove revoke()',
+        });
+      });
   }
 
   private defaultReplicationFactor(): number {
@@ -387,8 +423,8 @@ export class KafkaCluster extends DataCluster {
       const value = topic.options.config?.[key];
       if (value !== undefined) config[key] = value;
     }
-    const { promise, site } = this.plan;
-    const surroundings = { zones: site.zones.length, inherited: this.config };
+    const { promise, home } = this; // this.plan would list all topics again
+    const surroundings = { zones: home.site.zones.length, inherited: this.config };
     return replicationConflicts(derivedReplication(this.replicas), promise, this.replicas, config, surroundings).map(
       (conflict) => ({
         ...conflict,

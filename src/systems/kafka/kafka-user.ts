@@ -91,6 +91,11 @@ export class KafkaUser {
     }));
   }
 
+  /** Whether the other user is this one, or one of them is the other's successor. @internal */
+  public _sharesAclsWith(other: KafkaUser): boolean {
+    return this.acls === other.acls;
+  }
+
   /** The permissions, sorted by name. */
   public get rights(): KafkaAcl[] {
     return [...this.acls.keys()].sort().map((key) => this.acls.get(key)!);

@@ -8,6 +8,7 @@ import { ADMIN } from './subjects';
 import { TASK_TEMPORARY } from './temporary';
 import { Duty, FilePlan, SecretMountPlan, SitePlan, TaskPlan, TaskWhen } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
+import { contentHash } from '../../render/builtin/content-hash';
 import { Owner, tlsSecret } from '../../workloads/cluster/clients/credentials';
 import { headlessName } from '../../workloads/cluster/members/addresses';
 
@@ -94,6 +95,19 @@ export function exclusiveTask(
   };
 }
 
+/** Returns a task that reads lists of any length. `planner`: the awk program that its script calls. */
+function bulkTask(
+  home: TaskHome,
+  name: string,
+  duty: Duty,
+  planner: string,
+  lists: Record<string, string>,
+  secrets: SecretMountPlan[] = [],
+): TaskPlan {
+  const files = [script('bulk-task.sh'), script(planner)];
+  return { ...task(home, name, duty, lists, secrets, files), listVariables: Object.keys(lists) };
+}
+
 /** Creates and updates the declared topics. */
 export function topicsTask(home: TaskHome, topics: KafkaTopic[]): TaskPlan {
   const records = topics.map((t) =>
@@ -106,36 +120,41 @@ export function topicsTask(home: TaskHome, topics: KafkaTopic[]): TaskPlan {
         .map((key) => `${key}=${t.options.config![key]}`),
     ].join(' '),
   );
-  return task(home, 'topics', Duty.CONTENTS, { TOPICS: lines(records) });
+  return bulkTask(home, 'topics', Duty.CONTENTS, 'topic-calls.awk', { TOPICS: lines(records) });
 }
 
-/** Sets the passwords and permissions of the declared users. */
+/** Revokes principals, and sets the ACLs of the declared users. */
 export function usersTask(home: TaskHome, users: KafkaUser[], revoked: string[]): TaskPlan {
-  const withPassword = users.filter((u) => u.authentication.password);
-  return task(
-    home,
-    'users',
-    Duty.PRINCIPALS,
-    {
-      ACLS: lines(
-        users.flatMap((u) =>
-          u.rights.map((r) =>
-            [r.operation, r.resourceType, r.prefixed ? 'PREFIXED' : 'LITERAL', r.resourceName, u.principal].join(' '),
-          ),
-        ),
-      ),
-      PRINCIPALS: lines(users.map((u) => u.principal)),
-      SCRAM_USERS: lines(withPassword.map((u) => u.userName)),
-      ...(revoked.length > 0 && { REVOKED: lines(revoked) }),
-    },
-    withPassword.map((u) => ({
-      name: `user-${u.userName}`.slice(0, 63),
-      secretName: u.secretName,
-      path: `/etc/kafka/users/${u.userName}`,
-      // a Secret that the user provides may be missing, which must not prevent the Job from running its other tasks
-      ...(u.authentication.secretName !== undefined && { optional: true }),
-    })),
+  const acls = users.flatMap(({ rights, principal }) =>
+    rights.map((r) =>
+      [r.operation, r.resourceType, r.prefixed ? 'PREFIXED' : 'LITERAL', r.resourceName, principal].join(' '),
+    ),
   );
+  return bulkTask(home, 'users', Duty.PRINCIPALS, 'acl-calls.awk', {
+    ACLS: lines(acls),
+    PRINCIPALS: lines(users.map((u) => u.principal)),
+    ...(revoked.length > 0 && { REVOKED: lines(revoked) }),
+  });
+}
+
+/** Sets the passwords of the declared users. It starts a JVM for each, so the other tasks run first. */
+export function loginsTask(home: TaskHome, users: KafkaUser[], revoked: string[]): TaskPlan {
+  const withPassword = users.filter((user) => user.authentication.password && !revoked.includes(user.principal));
+  const lists = { SCRAM_USERS: lines(withPassword.map(({ userName, secretName }) => `${userName} ${secretName}`)) };
+  const secrets = withPassword.map(({ userName, secretName }) => ({
+    name: passwordVolume(userName),
+    secretName,
+    path: `/etc/kafka/users/${userName}`,
+    // a required Secret that is missing would keep the pod from starting, and so block all revocations
+    optional: true,
+  }));
+  return { ...bulkTask(home, 'logins', Duty.PRINCIPALS, 'password.awk', lists, secrets), takesLong: true };
+}
+
+/** The names of volumes and of users both have up to 63 characters. */
+function passwordVolume(userName: string): string {
+  const name = `user-${userName}`;
+  return name.length <= 63 ? name : `${name.slice(0, 52)}-${contentHash(userName, 10)}`;
 }
 
 /** Formats one record per line. */

@@ -305,10 +305,13 @@ describe('a user with a password', () => {
       user: cluster.addUser('report', { authentication: KafkaAuthentication.scram() }),
     });
     expect(environment('passwords').SECRETS).toBe('events-report-password\n');
-    expect(environment()).toMatchObject({ SCRAM_USERS: 'report\n', PRINCIPALS: 'User:report\n' });
+    expect(environment()).toMatchObject({
+      SCRAM_USERS: 'report events-report-password\n',
+      PRINCIPALS: 'User:report\n',
+    });
     expect(job().spec.template.spec.volumes).toContainEqual({
       name: 'user-report',
-      secret: { secretName: 'events-report-password', defaultMode: 0o440 },
+      secret: { secretName: 'events-report-password', defaultMode: 0o440, optional: true },
     });
     expect(objects().some((o) => o.kind === 'Secret')).toBe(false);
     expect(objects().find((o) => o.metadata.name === 'events-report-client').data['client.properties']).toContain(
@@ -321,7 +324,7 @@ describe('a user with a password', () => {
     const secret = Secret.fromSecretName(chart, 'mine', 'report-password');
     cluster.addUser('report', { authentication: KafkaAuthentication.scram({ secret }) }).allowProduce('orders');
     expect(objects().some((o) => o.metadata.name.startsWith('events-passwords'))).toBe(false);
-    expect(environment().SCRAM_USERS).toBe('report\n');
+    expect(environment().SCRAM_USERS).toBe('report report-password\n');
   });
 
   test('gets the CA certificate of the cluster, but none of its private keys', () => {
@@ -359,7 +362,7 @@ describe('a user with successorOf', () => {
     ]);
     expect(rights('User:report-2')).toEqual(rights('User:report'));
     expect(environment('passwords').SECRETS).toBe('events-report-password\nevents-report-2-password\n');
-    expect(environment().SCRAM_USERS).toBe('report\nreport-2\n');
+    expect(environment().SCRAM_USERS).toBe('report events-report-password\nreport-2 events-report-2-password\n');
   });
 
   test('and its predecessor have the same ACLs while the pods of a workload are replaced', () => {

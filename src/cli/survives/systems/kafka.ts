@@ -1,6 +1,6 @@
-import { labelOf, nameOf } from '../../../core/manifests/kube-object';
+import { KubeObject, labelOf, nameOf } from '../../../core/manifests/kube-object';
 import { indexed, once } from '../../../core/manifests/once';
-import { mapsOf } from '../../../core/manifests/value';
+import { at, mapsOf } from '../../../core/manifests/value';
 import { bitnami, OFFICIAL, official, setting } from '../data-definition';
 import { Server, settingsOf, SystemDefinition } from '../definition';
 import { Design, Fact, fieldsOf, OpenPart, Part, Pool, sizeOf, withRole } from '../model';
@@ -102,6 +102,14 @@ const jobsByInstance = once((inventory: Inventory) =>
   indexed(inventory.all('batch/Job'), (job) => [labelOf(job, INSTANCE) ?? []].flat()),
 );
 
+/** A long table of this library is in ConfigMaps instead of its variable. */
+function mountedTopics(job: KubeObject, inventory: Inventory): string {
+  return mapsOf(podSpecOf(job).volumes)
+    .map((volume) => inventory.named('ConfigMap', at(volume, 'configMap', 'name'), job))
+    .map((configMap) => textOf(at(configMap, 'data', 'TOPICS')) ?? '')
+    .join('\n');
+}
+
 /** Returns the topics that Jobs of the same instance create: with `kafka-topics.sh`, or from this library's table of name, partitions and copies. */
 function topicsOfJobs({ source, labels }: Pool, inventory: Inventory): Topic[] {
   const jobs = (jobsByInstance(inventory).get(labels[INSTANCE]) ?? []).filter((job) =>
@@ -109,7 +117,8 @@ function topicsOfJobs({ source, labels }: Pool, inventory: Inventory): Topic[] {
   );
   return jobs.flatMap((job) =>
     mapsOf(podSpecOf(job).containers).flatMap((container) => {
-      const table = textOf(mapsOf(container.env).find(({ name }) => name === 'TOPICS')?.value) ?? '';
+      const variable = mapsOf(container.env).find(({ name }) => name === 'TOPICS');
+      const table = variable ? (textOf(variable.value) ?? mountedTopics(job, inventory)) : '';
       const fact = (path: string, digits?: string) =>
         digits === undefined ? undefined : { value: Number(digits), field: fieldOf(job, path, digits) };
       return [

@@ -20,7 +20,12 @@ export interface Contents {
 
 /** Reads the variables that tasks.ts and live-settings.ts write. In release 7a4735d several Jobs had them. */
 export function contentsOf({ workloads, files }: DeclaredSystem): Contents {
-  const records = (variable: string) => workloads.flatMap(({ environment }) => recordsOf(environment[variable]));
+  // a long list is in ConfigMaps, under the name of its variable
+  const sources = workloads.flatMap(({ environment, configMaps }) => [
+    environment,
+    ...configMaps.map((name) => files[name] ?? {}),
+  ]);
+  const records = (variable: string) => sources.flatMap((source) => recordsOf(source[variable]));
   const users = new Map<string, Right[]>(records('PRINCIPALS').map((principal) => [principal, []]));
   for (const record of records('ACLS')) {
     // a principal may contain spaces

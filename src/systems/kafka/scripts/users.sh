@@ -1,138 +1,83 @@
 #!/usr/bin/env bash
-# Task that creates the declared users and their ACLs. Running it again changes no ACL.
+# Task that revokes users, and gives the declared ones their ACLs. It reads no Secret of a user.
 #
 # Guarantees:
-# - Each user of SCRAM_USERS can log in with the password of its Secret (SCRAM-SHA-512). Passwords are never part of a command line. The task
-#   sets them each time, because Kafka keeps only a salted hash, which does not show whether the password changed.
-# - The declared principals (those of ACLS, PRINCIPALS, and User:NAME of SCRAM_USERS) have exactly the declared ALLOW ACLs: the task adds the
-#   missing ones before it removes the others. Their DENY ACLs stay, because they were set by hand.
-# - A principal of REVOKED loses all its ALLOW ACLs and, if it is User:NAME, its SCRAM-SHA-512 login. Other principals are not changed.
+# - A principal of REVOKED loses its ALLOW ACLs and, if it is User:NAME, its SCRAM-SHA-512 login.
+# - The principals of ACLS and PRINCIPALS have exactly the declared ALLOW ACLs. DENY ACLs stay, because they were set
+#   by hand. Other principals are not changed.
+# - Removals come first, and no rejected call prevents one. Only a principal that also gains ACLs loses its others
+#   last, so that its clients are not interrupted when a prefix replaces a name.
 #
 # Environment
-#   ACLS        one rule per line: OPERATION RESOURCE_TYPE PATTERN_TYPE RESOURCE_NAME PRINCIPAL, separated by tabs, or by
-#               blanks if the name contains none. The principal is the rest of the line and may contain blanks:
-#               `Read Topic Literal orders User:CN=billing, O=shop`. Operations and types as in kafka-acls, in upper or lower case.
-#   SCRAM_USERS names, separated by white space; the password is read from $USERS_DIR/NAME/password
-#   PRINCIPALS  other declared principals, one per line;  REVOKED  principals, one per line
-#   USERS_DIR (/etc/kafka/users); the other variables as in task.sh and kafka-member.sh
-# shellcheck source=kafka-task.sh
-. "$(dirname "${BASH_SOURCE[0]}")/kafka-task.sh"
+#   ACLS        one per line: OPERATION RESOURCE_TYPE PATTERN_TYPE RESOURCE_NAME PRINCIPAL. The principal is the rest of
+#               the line, and may contain blanks: `READ TOPIC LITERAL orders User:CN=billing, O=shop`
+#   PRINCIPALS  the declared principals, one per line
+#   REVOKED     principals, one per line
+#   The other variables as in bulk-task.sh.
+# shellcheck source=bulk-task.sh
+. "$(dirname "${BASH_SOURCE[0]}")/bulk-task.sh"
 
-: "${USERS_DIR:=/etc/kafka/users}"
-export LC_ALL=C # sort and comm agree
-
-lines() {
-  sed -E 's/^[[:blank:]]+//; s/[[:blank:]]+$//; /^$/d' <<<"$1"
+sorted() {
+  LC_ALL=C sort -u
 }
 
-# Prints the declared rules as `principal<tab>pattern<tab>type<tab>name<tab>operation<tab>host`, like found_rules. The values are those of the
-# listing (ResourceType, PatternType, AclOperation: upper case with `_`).
-declared_rules() {
-  local operation type pattern name principal
-  lines "${ACLS:-}" | while read -r operation type pattern name principal; do
-    printf '%s\t%s\t%s\t%s\t%s\t*\n' "$principal" "$(word "$pattern")" "$(word "$type")" "$name" "$(word "$operation")"
-  done | sort -u
+# Prints the declared ACLs in the format of acl-calls.awk.
+declared_acls() {
+  read_list ACLS | awk -v OFS='\t' '{ print substr($0, length($1 $2 $3 $4) + 5), $3, "*", $2, $4, $1 }' | sorted
 }
 
-# word TEXT: converts `TransactionalId` and `transactional-id` to `TRANSACTIONAL_ID`.
-word() {
-  sed -E 's/([a-z])([A-Z])/\1_\2/g; s/-/_/g' <<<"$1" | tr '[:lower:]' '[:upper:]'
-}
-
-# Prints the existing ALLOW rules. The listing (AclCommand.printAcls) has a line for each resource, followed by a line for each of its rules.
-found_rules() {
-  job_tool kafka-acls.sh --list >"$work/acls" || return 1
-  # shellcheck disable=SC2016 # the backquotes are the listing's
-  sed -nE '
-    s/^Current ACLs for resource `ResourcePattern\(resourceType=([A-Z_]+), name=(.*), patternType=([A-Z]+)\)`:.*$/R\t\3\t\1\t\2/p
-    s/^[[:blank:]]*\(principal=(.*), host=(.*), operation=([A-Z_]+), permissionType=([A-Z]+)\).*$/A\t\1\t\3\t\2\t\4/p' "$work/acls" |
+# Prints the existing ALLOW ACLs. The listing has a line for each resource, followed by a line for each of its ACLs.
+list_acls() {
+  job_tool kafka-acls.sh --list | sed -nE '
+    s/^Current ACLs for .*\(resourceType=([A-Z_]+), name=(.*), patternType=([A-Z]+)\).:.*$/R\t\3\t\1\t\2/p
+    s/^[[:blank:]]*\(principal=(.*), host=(.*), operation=([A-Z_]+), permissionType=ALLOW\).*$/A\t\1\t\2\t\3/p' |
     awk -F '\t' -v OFS='\t' '
-      $1 == "R" { pattern = $2; type = $3; name = $4; next }
-      $5 == "ALLOW" { print $2, pattern, type, name, $3, $4 }' | sort -u
+      $1 == "R" { pattern = $2; type = $3; name = $4 }
+      $1 == "A" { print $2, pattern, $3, type, name, $4 }' | sorted
 }
 
-declared_principals() {
-  local name
-  {
-    cut -f 1 "$work/declared"
-    lines "${PRINCIPALS:-}"
-    for name in ${SCRAM_USERS:-}; do echo "User:$name"; done
-  } | sort -u
+# of_principals in|outside FILE: prints the lines whose first field is, or is not, a first field of the file.
+of_principals() {
+  awk -F '\t' -v wanted="$1" 'FILENAME == ARGV[1] { named[$1] = 1; next } ($1 in named) == (wanted == "in")' "$2" -
 }
 
-# change OPTION: reads rules, and adds or removes them with as few calls as possible. A call applies all its operations to all its names. So the
-# operations on each name are joined first, and then the names with the same operations.
-change() {
-  local principal pattern type operations names host options field
-  awk -F '\t' -v OFS='\t' '
-    {
-      key = $1 OFS $2 OFS $3 OFS $6 OFS $4
-      if (key in operations) operations[key] = operations[key] " " $5
-      else { operations[key] = $5; keys[++count] = key }
-    }
-    END {
-      for (i = 1; i <= count; i++) {
-        split(keys[i], part, OFS)
-        joined = part[1] OFS part[2] OFS part[3] OFS part[4] OFS operations[keys[i]]
-        if (joined in names) names[joined] = names[joined] OFS part[5]
-        else { names[joined] = part[5]; calls[++number] = joined }
-      }
-      for (i = 1; i <= number; i++) print calls[i], names[calls[i]]
-    }' | while IFS=$'\t' read -r principal pattern type host operations names; do
-    options=("$1" --force --allow-principal "$principal" --allow-host "$host" --resource-pattern-type "$pattern")
-    for field in $operations; do options+=(--operation "$(camel "$field")"); done
-    while IFS= read -r field; do
-      case $type in
-        TOPIC) options+=(--topic "$field") ;;
-        GROUP) options+=(--group "$field") ;;
-        TRANSACTIONAL_ID) options+=(--transactional-id "$field") ;;
-        CLUSTER) options+=(--cluster) ;;
-        DELEGATION_TOKEN) options+=(--delegation-token "$field") ;;
-        USER) options+=(--user-principal "$field") ;;
-        *) echo "unknown resource type $type" >&2; return 1 ;;
-      esac
-    done < <(tr '\t' '\n' <<<"$names")
-    echo "$1 $principal: $operations on $type ($pattern) ${names//$'\t'/, }"
-    job_tool kafka-acls.sh "${options[@]}" >"$work/change" || return 1
-  done
+# Writes the ACLs to add to $work/missing, and those to remove to $work/surplus.
+compare_acls() {
+  list_acls | of_principals in "$work/managed" > "$work/found" || return 1
+  LC_ALL=C comm -13 "$work/found" "$work/declared" > "$work/missing" || return 1
+  LC_ALL=C comm -23 "$work/found" "$work/declared" > "$work/surplus"
 }
 
-# camel OPERATION: converts READ to Read and DESCRIBE_CONFIGS to DescribeConfigs, which the tool expects.
-camel() {
-  awk '{ n = split(tolower($0), part, "_"); for (i = 1; i <= n; i++) printf "%s%s", toupper(substr(part[i], 1, 1)), substr(part[i], 2) }' <<<"$1"
+# change_acls --add|--remove FILE
+change_acls() {
+  awk -v change="$1" -f "$here/acl-calls.awk" "$2" > "$work/calls" && run_calls "$work/calls"
 }
 
-bring_about() {
-  local name principal
-  stop_if_superseded
-  for name in ${SCRAM_USERS:-}; do
-    [ -s "$USERS_DIR/$name/password" ] || {
-      tell "waiting: the Secret of user $name has no password"
-      return 1
-    }
-    # The tool reads a properties file (ConfigCommand), in which a backslash must be escaped with another one.
-    printf 'SCRAM-SHA-512=password=%s\n' "$(sed 's/\\/\\\\/g' "$USERS_DIR/$name/password")" >"$work/password"
-    job_tool kafka-configs.sh --alter --entity-type users --entity-name "$name" --add-config-file "$work/password" || return 1
-  done
-  found_rules >"$work/found" || return 1
-  declared_rules >"$work/declared"
-  declared_principals >"$work/principals"
-  lines "${REVOKED:-}" | sort -u >"$work/revoked"
-  comm -13 "$work/found" "$work/declared" | change --add || return 1
-  sort -u "$work/principals" "$work/revoked" >"$work/whose"
-  comm -23 "$work/found" "$work/declared" |
-    awk -F '\t' 'NR == FNR { whose[$0]; next } $1 in whose' "$work/whose" - | change --remove || return 1
-  if [ -s "$work/revoked" ]; then
-    job_tool kafka-configs.sh --describe --entity-type users >"$work/users" || return 1
-    while IFS= read -r principal; do
-      name=${principal#User:}
-      # "SCRAM credential configs for user-principal 'NAME' are SCRAM-SHA-512=iterations=4096"
-      grep -F "user-principal '$name' are " "$work/users" | grep -q 'SCRAM-SHA-512=' || continue
-      echo "revoking the login of $name"
-      job_tool kafka-configs.sh --alter --entity-type users --entity-name "$name" --delete-config SCRAM-SHA-512 || return 1
-    done <"$work/revoked"
+revoke_logins() {
+  [ -s "$work/revoked" ] || return 0
+  list_logins | sed 's/^/User:/' | of_principals in "$work/revoked" | awk -v OFS='\t' '{
+    print "revoking the login of " $0, "kafka-configs.sh", "--alter", "--entity-type", "users",
+      "--entity-name", substr($0, 6), "--delete-config", "SCRAM-SHA-512"
+  }' > "$work/calls" && run_calls "$work/calls"
+}
+
+sync_users() {
+  local failed=0
+  compare_acls || return 1
+  of_principals outside "$work/missing" < "$work/surplus" > "$work/unreplaced" || return 1
+  change_acls --remove "$work/unreplaced" || failed=1
+  revoke_logins || failed=1
+  if [ -s "$work/missing" ]; then
+    change_acls --add "$work/missing" || failed=1
+    # A new listing also shows if --consumer of another version of the tool has added more than the declared ACLs.
+    compare_acls || return 1
+    change_acls --remove "$work/surplus" || failed=1
   fi
+  return "$failed"
 }
 
-until_done bring_about
+declared_acls > "$work/declared"
+read_list REVOKED > "$work/revoked"
+read_list PRINCIPALS | cut -f 1 - "$work/declared" "$work/revoked" | sorted > "$work/managed"
+until_done sync_users
 echo "the users and their ACLs are as declared"

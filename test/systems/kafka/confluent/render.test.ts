@@ -42,6 +42,8 @@ describe('the Job', () => {
     expect(object('ServiceAccount', serviceAccountName)).toBeDefined();
     const { data } = object('ConfigMap', volumes.find(({ name }: { name: string }) => name === 'files').configMap.name);
     expect(Object.keys(data)).toEqual([
+      'acl-calls.awk',
+      'bulk-task.sh',
       'config.sh',
       'kafka-member.sh',
       'kafka-task.sh',

@@ -50,14 +50,30 @@ test('partitions are added only to the declared topic, because the dot in its na
 });
 
 test('only settings with different values are set', () => {
-  job.command(
-    'kafka/bin/kafka-configs.sh',
-    { when: '--describe', out: recorded('4.3.1-topic-configs') },
-    { when: '--add-config-file', run: `cat "\${@: -1}" >'${job.path('added')}'; exit 0` },
-  );
   expect(topics('orders 6 3 min.insync.replicas=2 cleanup.policy=compact,delete retention.ms=-1').code).toBe(0);
-  expect(changes()).toHaveLength(1);
-  expect(job.read('added')).toBe('cleanup.policy=compact,delete\n');
+  expect(changes()).toEqual([
+    'configs --alter --entity-type topics --entity-name orders --add-config cleanup.policy=[compact,delete]',
+  ]);
+});
+
+test.each([
+  ['a rejected topic stops no other', 'InvalidReplicationFactorException', true],
+  ['after a timeout the remaining topics wait for the next try', 'TimeoutException', false],
+])('%s', (_, err, triesAll) => {
+  tools([{ when: '--create', code: 1, err }]);
+  const declared = Array.from({ length: 8 }, (__, i) => `new-${i} 1 3\n`).join('');
+  expect(job.script('topics', { TOPICS: declared, WAIT_SECONDS: '0' }).code).toBe(1);
+  expect(changes().length === 8).toBe(triesAll);
+});
+
+test('a Job that is superseded between two topics stops', () => {
+  job.write('current', 'this');
+  tools([{ when: '--create', run: `echo newer > '${job.path('current')}'; exit 0` }]);
+  const declared = Array.from({ length: 8 }, (_, i) => `new-${i} 1 3\n`).join('');
+  expect(job.script('topics', { TOPICS: declared, CURRENT_TASK: 'this', CURRENT_FILE: job.path('current') }).code).toBe(
+    3,
+  );
+  expect(changes().length).toBeLessThanOrEqual(3);
 });
 
 test('a setting that is not declared is reset to the default', () => {

@@ -8,7 +8,6 @@ beforeEach(() => {
     WAIT_SECONDS: '1',
     PAUSE_SECONDS: '0.2',
   });
-  job.environment.USERS_DIR = job.path('users');
   tools();
 });
 afterEach(() => job.remove());
@@ -27,29 +26,20 @@ const changes = () =>
 
 /** The ACLs of recorded/4.3.1-acls.txt in the format of the declaration. */
 const AS_THEY_ARE = [
-  'Write Topic LITERAL orders User:shop',
-  'Describe Topic LITERAL orders User:shop',
-  'Write Topic LITERAL a.b User:shop',
-  'Describe Topic LITERAL a.b User:shop',
-  'Read Topic PREFIXED ord User:billing',
-  'Read Group LITERAL billing User:billing',
-  'IdempotentWrite Cluster LITERAL kafka-cluster User:shop',
-  'Write TransactionalId PREFIXED shop- User:shop',
-  'Read Topic LITERAL orders User:CN=audit,OU=events,O=orders',
+  'WRITE TOPIC LITERAL orders User:shop',
+  'DESCRIBE TOPIC LITERAL orders User:shop',
+  'WRITE TOPIC LITERAL a.b User:shop',
+  'DESCRIBE TOPIC LITERAL a.b User:shop',
+  'READ TOPIC PREFIXED ord User:billing',
+  'READ GROUP LITERAL billing User:billing',
+  'IDEMPOTENT_WRITE CLUSTER LITERAL kafka-cluster User:shop',
+  'WRITE TRANSACTIONAL_ID PREFIXED shop- User:shop',
+  'READ TOPIC LITERAL orders User:CN=audit,OU=events,O=orders',
 ];
 const acls = (...lines: string[]) => ({ ACLS: lines.join('\n') + '\n' });
 
 test('ACLs that equal the declared ones are not changed', () => {
   expect(users(acls(...AS_THEY_ARE)).code).toBe(0);
-  expect(changes()).toEqual([]);
-});
-
-test('operations and resource types may be in upper case, as in the output of the tool', () => {
-  expect(
-    users(
-      acls(...AS_THEY_ARE.map((line) => line.replace('TransactionalId', 'TRANSACTIONAL_ID').replace('Read', 'READ'))),
-    ).code,
-  ).toBe(0);
   expect(changes()).toEqual([]);
 });
 
@@ -68,7 +58,7 @@ test('missing ACLs are added with as few calls as possible', () => {
 
 test('the name of a principal may contain spaces', () => {
   tools('');
-  users(acls('Read Topic Literal orders User:CN=billing, O=the shop'));
+  users(acls('READ TOPIC LITERAL orders User:CN=billing, O=the shop'));
   expect(changes()[0]).toContain('--allow-principal User:CN=billing, O=the shop --allow-host');
 });
 
@@ -90,7 +80,7 @@ test('the last ACL of a principal is removed if PRINCIPALS lists the principal',
 });
 
 test('ACLs of undeclared principals are not changed', () => {
-  expect(users(acls('Read Topic PREFIXED ord User:billing', 'Read Group LITERAL billing User:billing')).code).toBe(0);
+  expect(users(acls('READ TOPIC PREFIXED ord User:billing', 'READ GROUP LITERAL billing User:billing')).code).toBe(0);
   expect(changes()).toEqual([]);
 });
 
@@ -116,17 +106,34 @@ test('a revoked principal loses its ACLs and its password', () => {
   ]);
 });
 
-test('passwords are neither on a command line nor in the log', () => {
-  job.write('users/shop/password', 'Secret123');
-  job.command('kafka/bin/kafka-configs.sh', {
-    when: '--add-config-file',
-    run: `cat "\${@: -1}" >'${job.path('given')}'; exit 0`,
+test('a rejected grant prevents no removal, and revocations come before it', () => {
+  tools(undefined, [
+    {
+      when: '--describe',
+      out: "SCRAM credential configs for user-principal 'billing' are SCRAM-SHA-512=iterations=4096\n",
+    },
+  ]);
+  job.command('kafka/bin/kafka-acls.sh', { when: '--list', out: recorded('4.3.1-acls') }, { when: '--add', code: 1 });
+  const outcome = users({
+    ...acls('WRITE TOPIC PREFIXED ord User:shop'),
+    REVOKED: 'User:billing\n',
+    WAIT_SECONDS: '0',
   });
-  const outcome = users({ SCRAM_USERS: 'shop\n' });
-  expect(outcome.code).toBe(0);
-  expect(job.read('given')).toBe('SCRAM-SHA-512=password=Secret123\n');
-  expect(job.calls().join('\n') + outcome.out).not.toContain('Secret123');
-  expect(job.calls()[0]).toContain('--entity-type users --entity-name shop --add-config-file');
+  const [before, after] = job.calls().join('\n').split('--add');
+  expect(outcome.code).toBe(1);
+  expect(before).toMatch(/--remove .*User:billing[^]*billing --delete-config SCRAM-SHA-512/);
+  expect(before).not.toContain('User:shop');
+  expect(after).toMatch(/--remove .*User:shop .*--topic orders/);
+});
+
+test('a consumer gets its topics and its group in one call, also from a list in several files', () => {
+  tools('');
+  job.write('lists/0/ACLS', 'DESCRIBE TOPIC LITERAL a User:web\nREAD TOPIC LITERAL a User:web\n');
+  job.write('lists/1/ACLS', 'READ GROUP LITERAL g User:web\n');
+  expect(users({ ACLS: '', LISTS_DIR: job.path('lists') }).code).toBe(0);
+  expect(changes()).toEqual([
+    'acls --add --force --allow-principal User:web --allow-host * --resource-pattern-type LITERAL --consumer --topic a --group g',
+  ]);
 });
 
 test("if the ACLs can't be listed, nothing is removed", () => {
@@ -141,7 +148,7 @@ test('if a call fails, the task fails with its message', () => {
     { when: '--list', out: '' },
     { when: '--add', code: 1, err: 'NotControllerException' },
   );
-  const outcome = users(acls('Read Topic LITERAL orders User:shop'));
+  const outcome = users(acls('READ TOPIC LITERAL orders User:shop'));
   expect(outcome.code).toBe(1);
   expect(outcome.out).toContain('NotControllerException');
 });
