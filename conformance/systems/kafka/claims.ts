@@ -10,6 +10,7 @@ const control = claim('kafka-controls');
 const dayTwo = claim('kafka-day-two', 'Kafka');
 const upkeep = claim('kafka-upkeep', 'Kafka');
 const names = claim('kafka-names');
+const grants = claim('kafka-grants');
 const watched = claim('kafka-watched');
 
 export const KAFKA_CLAIMS: readonly Claim[] = [
@@ -292,6 +293,20 @@ export const KAFKA_CLAIMS: readonly Claim[] = [
     SURVIVES_ZONE,
     [Rule.PLACEMENT_DOMAINS],
     'control: with placement as a preference, two members share a zone while another zone is missing',
+  ),
+
+  grants(
+    'install',
+    DERIVED,
+    [],
+    'one broker gets users with long names, and passwords with quotes, backslashes and non-ASCII characters',
+  ),
+  grants('not-applied', DERIVED, [], 'control: the comparison detects a revocation that was not applied'),
+  grants(
+    'history',
+    DERIVED,
+    [],
+    'seeded changes of grants and passwords, three with a broken Secret: exactly the declared logins and ACLs work',
   ),
 
   names('install', DERIVED, [], 'three brokers and three controllers are installed without options for the network'),

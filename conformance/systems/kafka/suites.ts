@@ -1,4 +1,6 @@
 // The suites of Kafka.
+import { declare, SEED } from './grants/declaration';
+import { history } from './grants/history';
 import {
   AGED,
   GROWING,
@@ -67,6 +69,16 @@ export const KAFKA_SUITES: readonly Suite[] = [
     worlds: [THREE, RESTRICTED_NETWORK],
     images: [MUSL_LOOKUP],
     powerOverNodes: true,
+    nodes: true,
+    long: true,
+  },
+  {
+    name: 'kafka-grants',
+    file: 'systems/kafka/tests/kafka-grants.test.ts',
+    about: 'exactly the declared logins and ACLs of Kafka work after each change, also while a Secret is broken',
+    worlds: [],
+    declared: () => history(SEED).flatMap(declare),
+    kafka: true,
     nodes: true,
     long: true,
   },

@@ -1,0 +1,122 @@
+// Applies the steps of a history, and compares the broker's answers to each user with the declaration.
+import { readFileSync } from 'fs';
+import { join } from 'path';
+import { BALLAST, declare, NAMESPACE, principalOf, secretOf } from './declaration';
+import { aclsOf, Step, TOPICS, User } from './history';
+import { Api, KubeObject } from '../../../harness/kubernetes/api';
+import { namespaceOf, removeAtOnce } from '../../../harness/kubernetes/namespace';
+import { condition } from '../../../harness/kubernetes/status';
+import { expected } from '../../../harness/promises/broken';
+import { CLUSTER } from '../declaration';
+import { clientProperties } from '../experiments/client-files';
+import { PATIENCE_SECONDS } from '../world';
+
+export class GrantsWorld {
+  private objects: KubeObject[] = [];
+  /** Clients keep their credentials when a Secret is deleted. */
+  private readonly secrets = new Map<string, Record<string, string>>();
+
+  public constructor(private readonly api: Api) {}
+
+  /** Applies a step without pruning. Its Job must succeed, or fail in its first pod and name the broken Secret. */
+  public async apply(step: Step): Promise<void> {
+    await this.api.apply(namespaceOf(NAMESPACE));
+    await this.writeSecrets(step);
+    this.objects = declare(step);
+    const { metadata, spec } = this.objects.find((o) => o.kind === 'Job' && o.metadata.name.includes('-sync-'))!;
+    if (step.broken) spec.template.spec.containers[0].env.push({ name: 'SECRET_WAIT_SECONDS', value: '0' });
+    await this.api.applyAll(this.objects);
+
+    const hasEnded = (job: KubeObject) =>
+      job.metadata.name === metadata.name && (job.status?.succeeded > 0 || condition(job, 'Failed'));
+    const jobs = await this.api.until(
+      `the Job ${metadata.name} has ended`,
+      { apiVersion: 'batch/v1', kind: 'Job', namespace: NAMESPACE },
+      (all) => all.some(hasEnded),
+      PATIENCE_SECONDS,
+    );
+    const { status } = jobs.find(hasEnded)!;
+    const labels = `batch.kubernetes.io/job-name=${metadata.name}`;
+    const [pod] = await this.api.list({ apiVersion: 'v1', kind: 'Pod', namespace: NAMESPACE, labels });
+    const log = await this.api.logs(NAMESPACE, pod.metadata.name);
+    if (step.broken) {
+      const namesUser = log.includes(`password not changed: user ${step.broken.user}:`);
+      expected(status.failed === 1 && namesUser, `the Job did not fail once with the user's name: ${log}`);
+    } else {
+      expected(status.succeeded > 0, `the Job has failed: ${log}`);
+    }
+  }
+
+  /** Checks that exactly the logins and ACLs of the step work. */
+  public async verify({ users }: Step): Promise<void> {
+    const declared = [...users, BALLAST].flatMap((user) =>
+      aclsOf(user).map((acl) => `${principalOf(user)} has ${acl}`),
+    );
+    for (const user of users) {
+      // Kafka has no revocation list, so a revoked certificate connects, and may do nothing.
+      if (user.grants || user.login === 'certificate') declared.push(`${user.name} logs in`);
+      declared.push(...aclsOf(user).map((acl) => `${user.name} may ${acl}`));
+    }
+    const found = await this.observe(users);
+    const surplus = found.filter((line) => !declared.includes(line));
+    const missing = declared.filter((line) => !found.includes(line));
+    expected(surplus.length === 0, `not declared: ${surplus.join('; ')}`);
+    expected(missing.length === 0, `declared, but refused: ${missing.join('; ')}`);
+  }
+
+  public remove(): Promise<void> {
+    return removeAtOnce(this.api, NAMESPACE, this.objects, PATIENCE_SECONDS);
+  }
+
+  private async writeSecrets({ users, broken }: Step): Promise<void> {
+    for (const user of users) {
+      const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: secretOf(user), namespace: NAMESPACE } };
+      const fault = broken?.user === user.name && broken.fault;
+      if (fault === 'missing') {
+        await this.api.delete(secret);
+      } else if (user.login === 'own Secret') {
+        await this.api.apply({ ...secret, data: { password: base64(fault ? 'another\n' : user.password) } });
+      }
+    }
+  }
+
+  /** Returns the lines of Access.java. Unlike the official image, the tested one can run a source file. */
+  private async observe(users: User[]): Promise<string[]> {
+    const clients: string[] = [];
+    for (const user of [...users, { name: 'admin', login: 'certificate', password: '' } as const]) {
+      clients.push(user.name, base64(await this.propertiesOf(user)));
+    }
+    const script = `printf %s "$0" > /tmp/Access.java
+exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dlog4j2.level=OFF -cp '/opt/kafka/libs/*' /tmp/Access.java "$@"`;
+    const source = readFileSync(join(__dirname, 'Access.java'), 'utf8');
+    const command = ['bash', '-c', script, source, TOPICS.join(), ...clients];
+    const { code, out, err } = await this.api.exec(NAMESPACE, 'clients', 'clients', command, PATIENCE_SECONDS);
+    if (code !== 0) throw new Error(`the clients have failed: ${err}`);
+    return out.trim().split('\n');
+  }
+
+  private async propertiesOf(user: User): Promise<string> {
+    const ca = await this.read(`${CLUSTER}-admin-tls`, 'ca.crt');
+    const servers = `bootstrap.servers=${CLUSTER}.${NAMESPACE}.svc`;
+    const secret = secretOf(user);
+    if (user.login === 'certificate') {
+      const certificate = await this.read(secret, 'tls.crt');
+      return `${servers}:9092\n${clientProperties({ ca, certificate, key: await this.read(secret, 'tls.key') })}`;
+    }
+    const password = user.login === 'own Secret' ? user.password : await this.read(secret, 'password');
+    // for JAAS, and again for the properties file
+    const escaped = password.replace(/["\\]/g, '\\$&').replace(/\\/g, '\\\\');
+    return `${servers}:9094\n${clientProperties({ ca, user: user.name, password: escaped })}`;
+  }
+
+  private async read(secret: string, key: string): Promise<string> {
+    if (!this.secrets.has(secret)) {
+      this.secrets.set(secret, (await this.api.get('v1', 'Secret', secret, NAMESPACE))!.data);
+    }
+    return Buffer.from(this.secrets.get(secret)![key], 'base64').toString();
+  }
+}
+
+function base64(text: string): string {
+  return Buffer.from(text).toString('base64');
+}
