@@ -48,7 +48,9 @@ export class History {
     const anyId = () => this.pick([...this.rows.keys()]);
     const insert = () => this.insert('c', ({ samples }) => this.pick(samples));
     const update = () => this.update(anyId(), this.pick(this.columns.filter(({ required }) => !required)));
-    const remove = () => this.delete(anyId());
+    // The largest rows stay, so that they are also compared after the compaction.
+    const deletable = () => [...this.rows.keys()].filter((id) => this.rows.get(id)!.body !== ABOVE_KAFKA_DEFAULT);
+    const remove = () => this.delete(this.pick(deletable()));
     return Array.from({ length: count }, () => this.pick([insert, insert, update, update, update, remove])());
   }
 

@@ -114,8 +114,8 @@ interface Captured {
 }
 
 /**
- * The heap for each row that the initial snapshot fetches at once. The driver holds two fetches, and bytea has twice its
- * size there, so this is enough for rows of 1 MiB on average. By default Debezium fetches 10,240 rows of any size.
+ * The heap for each row that the initial snapshot fetches at once. The driver holds two fetches, and bytea has twice
+ * its size there, so this suits rows of 1 MiB on average. By default Debezium fetches 10,240 rows of any size.
  */
 const HEAP_PER_FETCHED_ROW = 16 * MIB;
 
