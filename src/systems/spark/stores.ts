@@ -111,11 +111,11 @@ function s3Settings(version: SparkVersion, { endpoint, region, keys }: ObjectSto
   const providers = version._isAtLeast(4, 0)
     ? 'software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider'
     : 'com.amazonaws.auth.DefaultAWSCredentialsProviderChain';
-  return withoutUndefined({
+  return {
     ...(!keys && { [PROVIDERS]: providers }),
     ...(endpoint !== undefined && { endpoint, 'endpoint.region': 'us-east-1', 'path.style.access': 'true' }),
-    'endpoint.region': region,
-  });
+    ...withoutUndefined({ 'endpoint.region': region }),
+  };
 }
 
 /** The webhook of AKS workload identity sets these variables in the pods, and Hadoop replaces the references. */
