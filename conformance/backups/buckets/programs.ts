@@ -4,23 +4,15 @@ import { once } from 'events';
 import { closeSync, openSync, readFileSync } from 'fs';
 import { dirname, join } from 'path';
 import { versitygw, VERSITYGW_VERSION } from '../../harness/artifacts';
-import { artifact, keyOf } from '../../harness/artifacts/cache';
-import { condaInstall } from '../../harness/artifacts/conda';
+import { DATABASE_VERSIONS, installDatabases } from '../../harness/local-servers';
 import { poll } from '../../harness/poll';
 import { RCLONE, rcloneProgram } from '../../images/rclone/recipe';
 
-const POSTGRESQL_VERSION = '17.10';
-const VALKEY_VERSION = '9.1.0';
 const TIMEOUT_MS = 600_000;
 /** PostgreSQL refuses to run as root. In a user namespace, the same user has another ID. */
 const UNPRIVILEGED = ['--user', '--map-user=nobody'];
 
-export const VERSIONS = [
-  `versitygw ${VERSITYGW_VERSION}`,
-  RCLONE.said,
-  `PostgreSQL ${POSTGRESQL_VERSION}`,
-  `Valkey ${VALKEY_VERSION}`,
-].join(', ');
+export const VERSIONS = [`versitygw ${VERSITYGW_VERSION}`, RCLONE.said, DATABASE_VERSIONS].join(', ');
 
 export type Environment = Record<string, string>;
 
@@ -32,18 +24,8 @@ export interface Outcome {
 
 /** Returns a PATH with all programs. */
 export async function installPrograms(): Promise<string> {
-  const packages = [`postgresql=${POSTGRESQL_VERSION}`, `valkey-server=${VALKEY_VERSION}`];
-  const databases = await artifact({
-    name: 'bucket-databases',
-    inputs: packages,
-    make: (folder) => {
-      // PostgreSQL's programs contain their path, and the cache renames the folder.
-      const finalPrefix = join(dirname(folder), keyOf(packages), 'conda');
-      return condaInstall(join(folder, 'conda'), `--relocate-prefix=${finalPrefix}`, ...packages);
-    },
-  });
   const built = [(await versitygw()).program, await rcloneProgram()].map((program) => dirname(program));
-  return [join(databases, 'conda/bin'), ...built, '/usr/bin', '/bin'].join(':');
+  return [await installDatabases(), ...built, '/usr/bin', '/bin'].join(':');
 }
 
 /** Runs programs without the variables of this process, so that they find no credentials of a real cloud. */

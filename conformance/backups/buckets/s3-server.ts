@@ -1,10 +1,9 @@
 // An S3 server on loopback, with versioning, Object Lock and bucket policies.
 import { hash } from 'crypto';
-import { once } from 'events';
 import { mkdirSync } from 'fs';
-import { AddressInfo, createServer } from 'net';
 import { join } from 'path';
 import { Environment, Programs } from './programs';
+import { freePort } from '../../harness/local-servers';
 
 const SECRET_KEY = 'only-for-tests';
 const XMLNS = 'xmlns="http://s3.amazonaws.com/doc/2006-03-01/"';
@@ -108,12 +107,4 @@ export class S3Server {
 
 function document(root: string, content: string): string {
   return `<${root} ${XMLNS}>${content}</${root}>`;
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return port;
 }
