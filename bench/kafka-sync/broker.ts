@@ -2,10 +2,10 @@
 import { execFileSync, spawn } from 'child_process';
 import { once } from 'events';
 import { copyFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'fs';
-import { AddressInfo, createServer } from 'net';
 import { join } from 'path';
 import { createInterface } from 'readline';
 import { copyJars } from '../../build/kafka-jars';
+import { freePort } from '../../conformance/harness/local-servers';
 import { launcher, toolsOf } from '../../conformance/images/kafka/tools';
 
 export const VERSION = '4.3.1';
@@ -95,9 +95,5 @@ export async function start(folder: string, name: string, protocol = 'SSL', java
 }
 
 async function freeAddress(): Promise<string> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return `127.0.0.1:${port}`;
+  return `127.0.0.1:${await freePort()}`;
 }

@@ -1,6 +1,7 @@
 import { contentHash } from './content-hash';
-import { Manifest, metadata } from './manifest';
+import { metadata } from './manifest';
 import { partName, TASK_HASH_LENGTH } from './names';
+import type * as k8s from '../../core/manifests/k8s';
 import { TaskPlan, WorkloadPlan } from '../../core/plan';
 
 /*
@@ -34,8 +35,8 @@ export function listParts(plan: WorkloadPlan, { name, environment = {}, listVari
 }
 
 /** Renders a ConfigMap for each part. */
-export function listConfigMaps(plan: WorkloadPlan, task: TaskPlan): Manifest[] {
-  return listParts(plan, task).map(({ variable, text, configMapName }) => ({
+export function listConfigMaps(plan: WorkloadPlan, task: TaskPlan): k8s.ConfigMap[] {
+  return listParts(plan, task).map(({ variable, text, configMapName }): k8s.ConfigMap => ({
     apiVersion: 'v1',
     kind: 'ConfigMap',
     metadata: metadata(plan, configMapName, task.name),

@@ -18,7 +18,7 @@ import { RESERVED_USERS } from './subjects';
 import { loginsTask, TaskHome, topicsTask, usersTask } from './tasks';
 import { overlappingTransactionalIds } from './transactional-ids';
 import { FlowClient } from '../../core/flow/flow-client';
-import { message, refuse, warn } from '../../core/guarantees/message';
+import { message, refuse, warn, warningOnce } from '../../core/guarantees/message';
 import { ConflictPlan, PromisePlan } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { propertiesFile } from '../../core/props/properties-file';
@@ -52,7 +52,7 @@ export class KafkaCluster extends DataCluster {
   private readonly revoked: string[] = [];
   private warned = false;
   private hasLogins = false;
-  private readonly warnedOfAcls = new Set<string>();
+  private readonly warnOnce = warningOnce();
   private readonly promise: PromisePlan;
   private readonly flowClients = new Map<string, KafkaFlowClient>();
   private readonly plaintext: boolean;
@@ -389,10 +389,7 @@ export class KafkaCluster extends DataCluster {
       ...overlappingTransactionalIds(this.node.path, this.users.all, clients),
       ...this.contradictedRevocations(),
     ];
-    for (const warning of warnings) {
-      if (!this.warnedOfAcls.has(warning)) warn(warning);
-      this.warnedOfAcls.add(warning);
-    }
+    for (const warning of warnings) this.warnOnce(warning);
     return [];
   }
 
