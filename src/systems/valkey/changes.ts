@@ -1,4 +1,5 @@
 import { BACKUP_USER, SERVER, USERS_FILE } from './identity';
+import { PUBLISH_EXCEPT_TO_SENTINELS } from './sentinel-channel';
 import { Effect } from '../../core/changes/known-kind';
 import { CompareSystems, DeclaredSystem, sameSystem, SystemChange } from '../../core/changes/system-change';
 import { Transition } from '../../core/changes/transition';
@@ -83,7 +84,8 @@ function declared(system?: DeclaredSystem): Declared | undefined {
     replicas: Number(server.environment.REPLICAS),
     template: server.template,
     settings: byFirstWord(files['valkey.conf']),
-    users: byFirstWord(files[USERS_FILE]),
+    // the selector follows from `&*`, and its patterns are no grants
+    users: byFirstWord(files[USERS_FILE]?.replaceAll(` ${PUBLISH_EXCEPT_TO_SENTINELS}`, '')),
   };
 }
 

@@ -6,7 +6,21 @@ const SENTINEL_CHANNEL = '__sentinel__:hello';
 /** The parts of a glob-style pattern: an escaped character, a class in brackets, or any other character. */
 const GLOB_PARTS = /\\.|\[(?:\\.|[^\]])*\]?|./g;
 
-/** Warns of a pattern that includes the Sentinels' channel. scripts/common.sh excludes that channel from `*`. */
+/**
+ * The rules for a user with all channels that allow PUBLISH on each but the Sentinels'. An ACL can't deny a channel, so
+ * a selector lists the names that end earlier, differ in a character, or are longer. PSUBSCRIBE still needs `&*`.
+ */
+export const PUBLISH_EXCEPT_TO_SENTINELS = `-publish (+publish ${channelsExcept(SENTINEL_CHANNEL).join(' ')})`;
+
+function channelsExcept(channel: string): string[] {
+  const patterns = [...channel].flatMap((character, length) => {
+    const prefix = channel.slice(0, length);
+    return [`&${prefix}`, `&${prefix}[^${character}]*`];
+  });
+  return [...patterns, `&${channel}?*`];
+}
+
+/** Warns of a pattern other than `*` that includes the Sentinels' channel. */
 export function warnOfSentinelChannel(path: string, userName: string, pattern: string): void {
   if (pattern === '*' || !matches(pattern, SENTINEL_CHANNEL)) return;
   warn({

@@ -1,5 +1,6 @@
 import { script } from './files';
 import { ADMIN, PASSWORD_ONLY_FILE, passwordSecret, USERS_FILE, VALKEY_USER } from './identity';
+import { PUBLISH_EXCEPT_TO_SENTINELS } from './sentinel-channel';
 import { TaskPlan } from '../../core/plan';
 import { passwordCreation } from '../../render/builtin/passwords';
 import { Owner } from '../../workloads/cluster/clients/credentials';
@@ -40,10 +41,7 @@ export function usersTask({ name, namespaceName }: Owner, image: string, users: 
     files: [
       ...creation.files,
       script('users.sh'),
-      {
-        name: USERS_FILE,
-        content: sorted.map(({ userName, rules }) => `${[userName, ...rules].join(' ')}\n`).join(''),
-      },
+      { name: USERS_FILE, content: sorted.map(userLine).join('') },
       ...(passwordOnly === '' ? [] : [{ name: PASSWORD_ONLY_FILE, content: passwordOnly }]),
     ],
     permissions: [
@@ -51,4 +49,10 @@ export function usersTask({ name, namespaceName }: Owner, image: string, users: 
       { apiGroup: '', resource: 'secrets', verbs: ['get'], resourceNames: [passwordSecret(name, ADMIN)] },
     ],
   };
+}
+
+function userLine({ userName, rules }: UserRules): string {
+  const words = [userName, ...rules];
+  if (rules.includes('&*')) words.push(PUBLISH_EXCEPT_TO_SENTINELS);
+  return `${words.join(' ')}\n`;
 }

@@ -16,3 +16,16 @@ test.each(['*', 'news:*', '__keyevent@*', '[^_]*', '*hello?', '\\*'])('the patte
 test('one instance has no Sentinels, and gets no warning', () => {
   expect(warning('*:*', 1)).not.toContain('__sentinel__');
 });
+
+test("a user with all channels publishes to each but the Sentinels'", () => {
+  const { file } = sessions({}, (cache) => {
+    cache.addUser('report').allowChannels('news*');
+    cache.addUser('shop').allowChannels('*');
+  });
+  const [report, shop] = file('users').split('\n');
+  const patterns = / -publish \(\+publish &(.*)\)$/.exec(shop)![1];
+  const allowed = new RegExp(`^(${patterns.replace(/ &/g, '|').replace(/\?/g, '.').replace(/\*/g, '.*')})$`);
+  const channels = ['news', '', '__', '__keyspace', '__sentinel__:hell', '__sentinel__:hello', '__sentinel__:hello2'];
+  expect(channels.filter((channel) => !allowed.test(channel))).toEqual(['__sentinel__:hello']);
+  expect(report).not.toContain('publish');
+});

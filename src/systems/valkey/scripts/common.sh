@@ -142,29 +142,14 @@ password_only_hashes() {
   done < "$FILES/password-only"
 }
 
-# Prints rules that allow PUBLISH on all channels except the one from which Sentinels take the primary's address. An ACL
-# can't deny a channel, so a selector lists the names that end earlier, differ in a character, or are longer.
-# Subscribing keeps `&*`, which PSUBSCRIBE needs.
-publish_except_to_sentinels() {
-  local channel=__sentinel__:hello length patterns=''
-  for ((length = 0; length < ${#channel}; length++)); do
-    patterns+=" &${channel:0:length} &${channel:0:length}[^${channel:length:1}]*"
-  done
-  echo "-publish (+publish$patterns &$channel?*)"
-}
-
 # acl RULES: prints the ACL file. Unless they are empty, RULES replace those of each user. A user without a password is omitted.
 acl() {
-  local name rules hash publishing further_passwords=''
-  publishing=$(publish_except_to_sentinels)
+  local name rules hash further_passwords=''
   if [ -z "$1" ]; then
     further_passwords=$(password_only_hashes)
   fi
   echo "user default on #$(digest "$REDISCLI_AUTH")$further_passwords ~* &* +@all"
   while read -r name rules; do
-    if [[ " $rules " == *' &* +@all '* ]]; then
-      rules+=" $publishing"
-    fi
     if hash=$(password_hash "$name"); then
       echo "user $name on #$hash ${1:-$rules}"
     else

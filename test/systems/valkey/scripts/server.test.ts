@@ -99,17 +99,6 @@ test('the users have derived passwords, and no command line contains one', () =>
   expect(pod.calls().join()).not.toContain(ADMIN_PASSWORD);
 });
 
-test("a user with all channels publishes to each but the Sentinels'", () => {
-  pod.write('files/users', 'report &news* +@all\nshop ~* &* +@all +info\n');
-  outcome([], { REPLICAS: '1' });
-  const [, report, shop] = pod.read('tmp/server.acl').split('\n');
-  const patterns = / -publish \(\+publish &(.*)\)$/.exec(shop)![1];
-  const allowed = new RegExp(`^(${patterns.replace(/ &/g, '|').replace(/\?/g, '.').replace(/\*/g, '.*')})$`);
-  const channels = ['news', '', '__', '__keyspace', '__sentinel__:hell', '__sentinel__:hello', '__sentinel__:hello2'];
-  expect(channels.filter((channel) => !allowed.test(channel))).toEqual(['__sentinel__:hello']);
-  expect(report).not.toContain('publish');
-});
-
 test('changed users are loaded again until the server accepts them, and then no more', () => {
   const count = (name: string) => `echo >>'${pod.path(name)}'; n=$(wc -l <'${pod.path(name)}')`;
   pod.command('bin/sleep', {
