@@ -57,9 +57,9 @@ create_connector() {
 
 update_settings() {
   local name=$1 settings=$2
+  has_secrets "$name" "$settings" || return 1
   rest GET "/connectors/$name/config" || return 1
   if [ "$(pairs <<< "$rest_answer")" != "$(pairs <<< "$settings")" ]; then
-    has_secrets "$name" "$settings" || return 1
     rest PUT "/connectors/$name/config" "$settings" || return 1
     echo "connector $name: changed"
   fi

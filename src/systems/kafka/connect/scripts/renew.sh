@@ -4,6 +4,7 @@
 # Guarantees:
 # - Kubernetes restarts the container with a renewed certificate or a changed password, within RENEW_PAUSE_SECONDS + RENEW_SPREAD_SECONDS.
 # - Each worker waits for a random part of RENEW_SPREAD_SECONDS, so that they seldom restart together.
+# - A file that disappears restarts nothing, so that connectors keep running after an optional Secret was deleted.
 #
 # Environment: CREDENTIALS (patterns of files), RENEW_PAUSE_SECONDS (60), RENEW_SPREAD_SECONDS (600).
 set -euo pipefail
@@ -14,13 +15,17 @@ worker=$1
 : "${RENEW_PAUSE_SECONDS:=60}"
 : "${RENEW_SPREAD_SECONDS:=600}"
 
-fingerprint() {
+checksums() {
   # shellcheck disable=SC2086 # the patterns are expanded here
-  cat $CREDENTIALS < /dev/null 2> /dev/null | sha256sum || true
+  sha256sum /dev/null $CREDENTIALS 2> /dev/null || true
 }
 
-at_start=$(fingerprint)
-while [ "$(fingerprint)" = "$at_start" ]; do
+has_new_credentials() {
+  grep -qvxF "$at_start" <<< "$(checksums)"
+}
+
+at_start=$(checksums)
+until has_new_credentials; do
   sleep "$RENEW_PAUSE_SECONDS"
   kill -0 "$worker" 2> /dev/null || exit 0
 done

@@ -91,6 +91,16 @@ describe('connectors.sh', () => {
     expect(box.read('bodies')).toContain('"later"');
   });
 
+  test('reports the missing Secret of an unchanged connector', () => {
+    box.write('warehouse/user', 'kafka');
+    const settings = { ...SETTINGS, password: `\${directory:${box.path('warehouse')}:password}` };
+    existing(settings);
+    expect(run('connectors.sh', [settings])).toMatchObject({
+      code: 1,
+      out: expect.stringContaining('lacks the key password'),
+    });
+  });
+
   test('changes nothing while the workers fail', () => {
     worker({ 'GET /connectors': [500, 'Request timed out'] });
     expect(run('connectors.sh', [SETTINGS])).toMatchObject({ code: 1, changes: [] });

@@ -55,3 +55,16 @@ describe('start.sh', () => {
     ).toMatchObject({ code: 7, out: expect.stringContaining('credentials have changed') });
   });
 });
+
+test('renew.sh ignores a deleted Secret, and restarts the worker when it returns with another password', () => {
+  const password = box.path('user/password');
+  box.write('user/password', 'first');
+  box.command('bin/sleep', {
+    when: 'pause',
+    run: `if [ -e ${password} ]; then rm ${password}; else echo second > ${password}; fi`,
+  });
+  box.write('files/worker.sh', `trap 'exit 7' TERM; bash ${box.path('files/renew.sh')} $$`);
+  const environment = { CREDENTIALS: box.path('user/*'), RENEW_PAUSE_SECONDS: 'pause', RENEW_SPREAD_SECONDS: '1' };
+  expect(box.runBeside(FOLDERS, 'worker.sh', environment).code).toBe(7);
+  expect(box.calls()).toEqual(['sleep pause', 'sleep pause', 'sleep 0']);
+});
