@@ -42,7 +42,8 @@ function mark(picture, scenario) {
   for (const zone of all(picture, '.zone')) setState(zone, scenario?.lostZones?.includes(zone.dataset.zone ?? '') ? 'lost' : '');
   for (const node of all(picture, '.node')) {
     const name = node.dataset.node ?? '';
-    setState(node, scenario?.lostNodes?.includes(name) ? 'lost' : scenario?.drainedNode === name ? 'drained' : '');
+    if (scenario?.lostNodes?.includes(name)) setState(node, 'lost');
+    else setState(node, scenario?.drainedNode === name ? 'drained' : '');
   }
   const states = new Map(scenario?.members);
   for (const member of all(picture, '.member')) {
