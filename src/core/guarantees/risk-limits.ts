@@ -1,7 +1,7 @@
 import { message } from './message';
+import { AcceptedRiskPlan, WorkloadPlan } from '../plan';
 import { GUARANTEES_CONTRADICTION } from './rules/guarantees-contradiction';
 import { Finding } from './rules/rule-definition';
-import { AcceptedRiskPlan, WorkloadPlan } from '../plan';
 
 /** Whether a risk accepts a finding of its rule. */
 export function covers({ settings }: AcceptedRiskPlan, finding: Finding): boolean {

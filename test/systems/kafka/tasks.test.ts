@@ -21,8 +21,9 @@ function synthesize(use: (cluster: KafkaCluster) => void, operator?: KafkaCluste
 /** Each service reads ten topics. */
 const company = (topics: number, services: number) => (cluster: KafkaCluster) => {
   const name = (i: number) => `commerce.orders.event-${i}.v1`;
-  for (let i = 0; i < topics; i++)
+  for (let i = 0; i < topics; i++) {
     cluster.addTopic(name(i), { partitions: 6, config: { 'retention.ms': '604800000' } });
+  }
   for (let i = 0; i < services; i++) {
     const user = cluster.addUser(`order-service-${i}`);
     for (let j = 0; j < 10; j++) user.allowConsume(name(10 * i + j), user.userName);
