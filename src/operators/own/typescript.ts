@@ -14,7 +14,7 @@ interface Interfaces {
 
 /** The fields of `metadata` that controllers read. Source: k8s.io/apimachinery, pkg/apis/meta/v1, ObjectMeta. */
 const METADATA = `/** The metadata of an object, as the API server gives it. */
-interface ObjectMetadata {
+export interface ObjectMetadata {
   name?: string;
   namespace?: string;
   uid?: string;
