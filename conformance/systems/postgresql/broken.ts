@@ -39,7 +39,7 @@ export const DEFECTS: readonly Defect[] = [
   // an older Job does not stop
   replaced('if [[ $api_answer != *"\\"$CURRENT_TASK\\""* ]]; then', 'if false; then'),
   // old backups are deleted even if they have other data
-  replaced('$other == *-$system && ', '', 'shop-backup'),
+  replaced('${name#*-} != "${newest#*-}" || ', '', 'shop-backup'),
   // an empty volume is initialized
   replaced("refuse 'the volume is empty", ": 'the volume is empty"),
   replaced('while [ -e "$etc/files/backup-question" ]', 'while false'),
