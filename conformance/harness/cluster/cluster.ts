@@ -171,7 +171,7 @@ export class LocalCluster {
     if (lost.length === 0) {
       throw new Error(`${zone} has no node`);
     }
-    killed.forEach(kill);
+    killed.forEach((pid) => send(pid, 'SIGKILL'));
     const names = lost.map((n) => `node-${n}`);
     await this.api.until(
       `${names.join(', ')} marked as lost`,
@@ -220,15 +220,25 @@ export class LocalCluster {
 
   /** Kills all processes of a container with SIGKILL. */
   public killContainer(pod: KubeObject, container: string): void {
-    const id = (pod.status.containerStatuses as { name: string; containerID: string }[])
-      .find((c) => c.name === container)
-      ?.containerID?.replace(/^.*:\/\//, '');
-    const index = Number(/^node-(\d+)$/.exec(pod.spec.nodeName)![1]);
-    const pids = id ? processesIn(nodeCgroup(this.parts.run, index), id) : [];
-    if (pids.length === 0) {
+    if (!this.signalContainer(pod, container, 'SIGKILL')) {
       throw new Error(`${pod.metadata.name}: no process of container ${container} to kill`);
     }
-    pids.forEach(kill);
+  }
+
+  /** Sends a signal to all processes of the container that the pod's status names. Returns whether it has any. */
+  public signalContainer(pod: KubeObject, container: string, signal: NodeJS.Signals): boolean {
+    const statuses: { name: string; containerID?: string }[] = [
+      ...(pod.status.containerStatuses ?? []),
+      ...(pod.status.initContainerStatuses ?? []),
+    ];
+    const id = statuses.find(({ name }) => name === container)?.containerID?.replace(/^.*:\/\//, '');
+    if (!id) {
+      return false;
+    }
+    const index = Number(/^node-(\d+)$/.exec(pod.spec.nodeName)![1]);
+    const pids = processesIn(nodeCgroup(this.parts.run, index), id);
+    pids.forEach((pid) => send(pid, signal));
+    return pids.length > 0;
   }
 
   /** Empties the disk of a claim, to simulate a lost disk. */
@@ -369,9 +379,9 @@ export class LocalCluster {
   }
 }
 
-function kill(pid: number): void {
+function send(pid: number, signal: NodeJS.Signals): void {
   try {
-    process.kill(pid, 'SIGKILL');
+    process.kill(pid, signal);
   } catch {
     /* it has already ended */
   }

@@ -2,6 +2,7 @@
 // volumes belong to no zone, like those of file servers.
 import * as fs from 'fs';
 import * as path from 'path';
+import { mountDisk } from './disks';
 import { ZONE_LABEL } from './zones';
 import { Api, KubeObject } from '../kubernetes/api';
 
@@ -73,6 +74,7 @@ export async function provision(api: Api, runFolder: string, claim: KubeObject):
   const folder = volumeFolder(runFolder, claim),
     shared = claim.spec.accessModes.includes('ReadWriteMany');
   fs.mkdirSync(folder, { recursive: true });
+  mountDisk(runFolder, claim, folder);
   if (shared) {
     fs.chmodSync(folder, 0o777);
   } // writable for all users, because the kubelet does not change the group of a hostPath

@@ -1,0 +1,107 @@
+// Runs a schedule while a client writes, and checks the two properties:
+// 1. No acknowledged write is lost, except as the declared guarantees permit.
+// 2. When the faults have ended, writes continue and all members return without a person.
+import { setTimeout as sleep } from 'timers/promises';
+import { FAULTS, Victim } from './faults';
+import { formatSchedule, Schedule, Step } from './schedule';
+import { Installation, Member, Target, Writes } from './target';
+import { LocalCluster } from '../harness/cluster/cluster';
+import { removeDisks, useDisks } from '../harness/cluster/disks';
+import { Broken } from '../harness/promises/broken';
+import { Figures, secondsSince } from '../harness/record';
+
+/** A target that is installed on a cluster. */
+export class Stage {
+  public readonly installation: Installation;
+
+  public constructor(
+    private readonly cluster: LocalCluster,
+    private readonly target: Target,
+  ) {
+    this.installation = target.open(cluster);
+  }
+
+  public async install(): Promise<void> {
+    useDisks(this.cluster.parts.folder, this.target.namespace);
+    await this.installation.install();
+  }
+
+  public async remove(): Promise<void> {
+    await this.installation.remove();
+    removeDisks(this.cluster.parts.folder, this.target.namespace);
+  }
+
+  /** Its errors name the schedule and its seed. */
+  public async run(schedule: Schedule): Promise<Figures> {
+    try {
+      return await this.measure(schedule);
+    } catch (error) {
+      const seed = schedule.seed === undefined ? '' : `seed ${schedule.seed}, `;
+      const message = `${this.target.name}, ${seed}SCHEDULE='${formatSchedule(schedule)}': ${(error as Error).message}`;
+      throw new (error instanceof Broken ? Broken : Error)(message, { cause: error });
+    }
+  }
+
+  private async measure(schedule: Schedule): Promise<Figures> {
+    const writes = await this.installation.write();
+    await this.injectFaults(schedule);
+    const ended = Date.now();
+    const runbooks = await this.recover(schedule, writes);
+    const heal = secondsSince(ended);
+    const faultSeconds = Math.max(0, ...schedule.steps.map(({ until }) => until));
+    return { ...(await writes.judge()), faultSeconds, heal, runbooks };
+  }
+
+  /** Returns when all faults have ended, also if one of them could not begin. */
+  private async injectFaults({ steps, rollingRestart }: Schedule): Promise<void> {
+    const members = await this.installation.members();
+    const victims = steps.map((step) => this.findVictim(step, members));
+    const running = steps.map(async ({ fault, from, until }, i) => {
+      await sleep(from * 1000);
+      const end = await FAULTS[fault](victims[i]);
+      await sleep((until - from) * 1000);
+      await end();
+    });
+    if (rollingRestart !== undefined) {
+      running.push(sleep(rollingRestart * 1000).then(() => this.installation.beginRollingRestart()));
+    }
+    await Promise.allSettled(running);
+    await Promise.all(running);
+  }
+
+  private findVictim(step: Step, members: readonly Member[]): Victim {
+    const { cluster, target } = this;
+    const role = target.roles.find(({ name }) => name === step.role);
+    const member = members.filter((each) => each.role === step.role)[step.index];
+    if (!role || !member) {
+      const known = members.map((each) => `${each.pod} (${each.role})`).join(', ');
+      throw new Error(`there is no member ${step.role}.${step.index} among ${known}`);
+    }
+    return { cluster, namespace: target.namespace, member, members, container: step.sidecar ?? role.container };
+  }
+
+  /** Returns the number of runbooks that the recovery needed. */
+  private async recover({ steps }: Schedule, writes: Writes): Promise<number> {
+    try {
+      await this.recovered(writes);
+      return 0;
+    } catch (error) {
+      const possible = this.target.exceptions.filter(({ after }) => steps.some(({ fault }) => after.includes(fault)));
+      for (const exception of possible) {
+        if (await this.installation.followRunbook?.(exception)) {
+          await this.recovered(writes);
+          return 1;
+        }
+      }
+      throw new Broken(`no recovery without a person: ${(error as Error).message}`, { cause: error });
+    }
+  }
+
+  /** Writes come first too, because the status of a pod may still show it as Ready just after a crash. */
+  private async recovered(writes: Writes): Promise<void> {
+    const { recoverySeconds } = this.target;
+    await writes.goesOn(recoverySeconds);
+    await this.installation.settled(recoverySeconds);
+    await writes.goesOn(recoverySeconds);
+  }
+}

@@ -1,0 +1,4 @@
+// The systems of the suite.
+import { Target } from './target';
+
+export const TARGETS: readonly Target[] = [];
