@@ -10,7 +10,7 @@
 # - The data folder appears only when initdb and the restore are complete. After an interruption both start again.
 # - SIGTERM and SIGINT cause a fast shutdown. On SIGTERM the server itself would wait for its clients until it is killed.
 # - The server is not process 1, because it treats an orphaned process that fails, such as one of kubectl exec, as a crash of its own.
-# - A renewed certificate is loaded without a restart.
+# - A renewed certificate and a changed CA are loaded without a restart.
 #
 # Environment: PGDATA, CLUSTER (the cluster's name); with a restore also the variables of restore.sh.
 set -euo pipefail
@@ -138,11 +138,15 @@ preload_statistics() {
   fi
 }
 
-# reload_renewed_certificate CERTIFICATE: the argument is the one that the server has loaded.
-reload_renewed_certificate() {
+mounted_certificates() {
+  cat "$etc/tls/tls.crt" "$etc/tls/ca.crt"
+}
+
+# reload_changed_certificates CERTIFICATES: the argument has those that the server has loaded.
+reload_changed_certificates() {
   local loaded=$1 mounted
   while sleep "$WATCH_SECONDS"; do
-    mounted=$(< "$etc/tls/tls.crt")
+    mounted=$(mounted_certificates)
     if [ "$mounted" != "$loaded" ]; then
       loaded=$mounted
       kill -HUP "$server"
@@ -151,12 +155,12 @@ reload_renewed_certificate() {
 }
 
 run_server() {
-  local certificate
-  certificate=$(< "$etc/tls/tls.crt")
+  local certificates
+  certificates=$(mounted_certificates)
   postgres "${settings[@]}" &
   server=$!
   trap 'kill -INT "$server"' TERM INT
-  reload_renewed_certificate "$certificate" &
+  reload_changed_certificates "$certificates" &
   # A signal ends the first wait, but not the server.
   wait "$server" || wait "$server"
 }

@@ -2,6 +2,7 @@ import { callsOf, sandboxOfEachTest, SCRIPTS } from './box';
 
 const box = sandboxOfEachTest((one) => {
   one.write('tls/tls.crt', 'first');
+  one.write('tls/ca.crt', 'first');
   one.write('run/.keep', '');
   one.write('volume/.keep', '');
   Object.assign(one.environment, { PGDATA: one.path('volume/pgdata'), RUN_DIR: one.path('run'), CLUSTER: 'db' });
@@ -131,10 +132,13 @@ test('SIGTERM becomes a fast shutdown, and the script waits for its end', () => 
   expect(start()).toMatchObject({ code: 0, out: 'fast shutdown' });
 });
 
-test('a renewed certificate is loaded', () => {
+test.each([
+  ['a renewed certificate', 'tls/tls.crt'],
+  ['a changed CA', 'tls/ca.crt'],
+])('%s is loaded', (_, file) => {
   server(
     box(),
-    `sleep 1; exec perl -e '$SIG{HUP} = sub { print "reload"; exit 0 }; system "echo second >${box().path('tls/tls.crt')}"; sleep 60; exit 1'`,
+    `sleep 1; exec perl -e '$SIG{HUP} = sub { print "reload"; exit 0 }; system "echo second >${box().path(file)}"; sleep 60; exit 1'`,
   );
   expect(start({ WATCH_SECONDS: '0.1' })).toMatchObject({ code: 0, out: 'reload' });
 });
