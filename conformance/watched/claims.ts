@@ -40,7 +40,12 @@ export const WATCHED_CLAIMS: readonly Claim[] = [
       [Rule.RECOVERY_PROVIDED],
       'the key of the store is wrong: a scheduled backup fails, and the last one becomes too old; a new backup ends both alerts',
     ),
-    proves(`${id}-all`, ALERTS, [], `each alert of ${system} has fired in one of these experiments`),
+    proves(
+      `${id}-all`,
+      ALERTS,
+      [],
+      `each alert of ${system} but that on certificates has fired in one of these experiments`,
+    ),
   ]),
   proves('postgresql-slots', DERIVED, [], 'the exporter reports the state of a replication slot'),
   proves(

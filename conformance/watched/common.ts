@@ -195,11 +195,11 @@ export async function backupAlerts(world: WatchedWorld, { key, lastBackup }: Bro
   return { ageSeconds };
 }
 
-/** No alert of the declaration lacks an experiment. */
+/** No alert of the declaration lacks an experiment. The test cluster's cert-manager serves no metrics, so `certificate-alerts` has that on certificates. */
 export function allFired(world: WatchedWorld): Figures {
-  const declared = rulesIn(world.system.declare({ metrics: true })).groups.flatMap(({ rules }) =>
-    rules.map(({ alert }) => alert),
-  );
+  const declared = rulesIn(world.system.declare({ metrics: true }))
+    .groups.flatMap(({ rules }) => rules.map(({ alert }) => alert))
+    .filter((alert) => alert !== `${world.system.prefix}CertificateNotRenewed`);
   const untried = declared.filter((alert) => !world.fired.has(alert));
   expected(untried.length === 0, `no experiment has made ${untried.join(', ')} fire`);
   return { alerts: declared.length };

@@ -1,4 +1,4 @@
-import { FILES_PATH, NODE, SETUP } from './identity';
+import { FILES_PATH, MANAGEMENT, NODE, SETUP } from './identity';
 import {
   CLUSTER_LABEL,
   COMPACTIONS,
@@ -16,6 +16,7 @@ import {
   UP,
 } from './metrics';
 import { Rule } from '../../core/guarantees/rule';
+import { withRunbooks } from '../../core/metrics/alerts';
 import {
   agentOption,
   AgentSetup,
@@ -34,6 +35,7 @@ import {
   PanelKind,
   PanelPlan,
 } from '../../core/plan';
+import { certificateNotRenewed } from '../../workloads/cluster/certificate-alert';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
 /** The page with the runbooks. The anchor is the alert's name in lower case. */
@@ -74,12 +76,6 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
   const of = seriesOf(request);
   const claims = `{namespace="${namespaceName}", persistentvolumeclaim=~"data-${name}-${NODE}-[0-9]+"}`;
   const members = `{namespace="${namespaceName}", statefulset="${name}-${NODE}"}`;
-  const renewal = ['namespace', 'exported_namespace']
-    .map(
-      (label) =>
-        `certmanager_certificate_renewal_timestamp_seconds{${label}="${namespaceName}", name="${name}-${NODE}"} > 0`,
-    )
-    .join(' or ');
   const alert = (
     title: string,
     rule: Rule,
@@ -156,14 +152,7 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
       `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < 0.4`,
       '{{ $labels.persistentvolumeclaim }} has {{ $value | humanizePercentage }} free: compactions need room to rewrite tables',
     ),
-    alert(
-      'CertificateNotRenewed',
-      Rule.SECURITY_ENCRYPTED,
-      WARNING,
-      2,
-      `time() - (${renewal}) > ${120 * MINUTE}`,
-      'cert-manager should have renewed the certificate {{ $labels.name }} {{ $value | humanizeDuration }} ago',
-    ),
+    ...withRunbooks([certificateNotRenewed('Cassandra', request, [NODE, MANAGEMENT])], runbooks),
     alert(
       'JobFailed',
       Rule.GUARANTEES_CONTRADICTION,

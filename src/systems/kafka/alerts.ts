@@ -19,6 +19,7 @@ import {
 import { Rule } from '../../core/guarantees/rule';
 import { ExportedMetric } from '../../core/metrics/jmx-exporter';
 import { AlertPlan, AlertSeverity } from '../../core/plan';
+import { overdueRenewals } from '../../workloads/cluster/certificate-alert';
 
 /**
  * The alerts of a Kafka cluster. docs/kafka/alerts.md is generated from them; docs/kafka/operations.md contains the runbooks.
@@ -74,16 +75,6 @@ export function freeSpace(watched: Watched): string {
     .join('|');
   const claims = `{namespace="${watched.namespaceName}", persistentvolumeclaim=~"${watched.claimPrefix}(${components})-[0-9]+"}`;
   return `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims}`;
-}
-
-/** The time at which cert-manager should renew each certificate of the cluster and its users. Without `honorLabels`, Prometheus overwrites the label `namespace`. */
-function renewalTime({ name, namespaceName }: Watched): string {
-  return ['namespace', 'exported_namespace']
-    .map(
-      (label) =>
-        `certmanager_certificate_renewal_timestamp_seconds{${label}="${namespaceName}", name=~"${name}-.+"} > 0`,
-    )
-    .join(' or ');
 }
 
 export const ALERTS: readonly AlertDefinition[] = [
@@ -246,7 +237,7 @@ export const ALERTS: readonly AlertDefinition[] = [
     why:
       'cert-manager repeats a failed renewal after an hour (https://cert-manager.io/docs/faq/): two hours are two failures. Requires the metrics of cert-manager,  ' +
       'which Prometheus must collect (prometheus.podmonitor.enabled in its Helm chart)',
-    expression: (watched) => `time() - (${renewalTime(watched)}) > ${120 * MINUTE}`,
+    expression: ({ name, namespaceName }) => overdueRenewals(namespaceName, `${name}-.+`),
   },
   {
     name: 'KafkaJobFailed',

@@ -1,9 +1,11 @@
 import { serverAlerts } from './alerts';
 import { METRICS_PORT } from './exporter';
+import { SERVER, SUPERUSER } from './identity';
 import { dashboard } from './panels';
 import { manualPage, withRunbooks } from '../../core/metrics/alerts';
 import { MetricsRequest } from '../../core/metrics/metrics';
 import { MonitoringPlan, WorkloadPlan } from '../../core/plan';
+import { certificateNotRenewed } from '../../workloads/cluster/certificate-alert';
 import { taskAlerts } from '../../workloads/cluster/task-alerts';
 
 const RUNBOOKS = manualPage('postgresql/alerts.md');
@@ -14,7 +16,11 @@ const RUNBOOKS = manualPage('postgresql/alerts.md');
  */
 export function monitoring(plan: WorkloadPlan, metrics: MetricsRequest, operated: boolean): MonitoringPlan {
   const { collectorNamespace, scrape, runbooks } = metrics;
-  const alerts = [...(operated ? [] : serverAlerts(plan)), ...taskAlerts('Postgres', plan)];
+  const alerts = [
+    ...(operated ? [] : serverAlerts(plan)),
+    certificateNotRenewed('Postgres', plan, [SERVER, SUPERUSER]),
+    ...taskAlerts('Postgres', plan),
+  ];
   return {
     port: METRICS_PORT.name,
     collectorNamespace,

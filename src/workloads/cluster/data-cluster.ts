@@ -10,7 +10,7 @@ import { Construct } from 'constructs';
 import { checkBackupFolders } from './backup-folders';
 import { warnOfPlaintextStores } from './backups';
 import { ClusterUsers, UsersHome } from './clients/cluster-users';
-import { ownCertificate } from './clients/credentials';
+import { ownCertificate, PUBLIC } from './clients/credentials';
 import { ClientProtocol, ClientUser } from './clients/protocol';
 import { DataClusterProps } from './cluster-props';
 import { storageOf } from './data-storage';
@@ -50,9 +50,6 @@ import { passwordsTask } from '../../render/builtin/passwords';
 import { checkedOperator } from '../../render/operator/checked-operator';
 import { PlannedWorkload } from '../../render/planned-workload';
 import { Renderer } from '../../render/renderer';
-
-/** The name of the certificate whose Secret only provides the certificate authority. */
-const PUBLIC = 'public';
 
 /**
  * The core construct for a data system, such as Kafka, on built-in Kubernetes objects or with an operator. You declare the guarantees; the engine derives the

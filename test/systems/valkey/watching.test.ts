@@ -52,7 +52,13 @@ test.each<[string, Partial<ValkeyClusterProps>, string[]]>([
   ['a single cache that evicts nothing', { replicas: 1, eviction: ValkeyEviction.NONE }, ['ValkeyMemoryFilling']],
   ['a single server with a volume', { replicas: 1, storage }, ['ValkeyMemoryFilling', 'ValkeyVolumeFilling']],
 ])('%s has only the alerts that can apply to it', (_, props, own) => {
-  const common = ['ValkeyNoPrimary', 'ValkeyWritesRefused', 'ValkeyConnectionsNearLimit', 'ValkeyJobFailed'];
+  const common = [
+    'ValkeyCertificateNotRenewed',
+    'ValkeyNoPrimary',
+    'ValkeyWritesRefused',
+    'ValkeyConnectionsNearLimit',
+    'ValkeyJobFailed',
+  ];
   expect(
     alertsOf(props)
       .map(({ name }) => name)

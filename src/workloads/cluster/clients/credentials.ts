@@ -2,6 +2,9 @@ import { refuse } from '../../../core/guarantees/message';
 import { CertificatePlan, Credentials } from '../../../core/plan';
 import { Access, CredentialFiles } from '../../../render/access';
 
+/** The name of the certificate whose Secret only provides the certificate authority. */
+export const PUBLIC = 'public';
+
 /** The cluster to which certificates belong. */
 export interface Owner {
   readonly name: string;

@@ -2,7 +2,7 @@ import { podPrefix } from './names';
 import { needsReaper, reaperName } from './reaper';
 import { AlertPlan, AlertSeverity, MonitoringPlan, WorkloadPlan } from '../../../../core/plan';
 import { partName } from '../../../../render/builtin/names';
-import { BACKUP_AGE, MANAGEMENT, NODE } from '../../identity';
+import { BACKUP_AGE } from '../../identity';
 
 const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/cassandra-operator.md';
 const DAY_MILLIS = 24 * 3600 * 1000;
@@ -11,17 +11,8 @@ const DAY_MILLIS = 24 * 3600 * 1000;
 export function alerts(plan: WorkloadPlan, monitoring: MonitoringPlan): AlertPlan[] {
   const runbooks = monitoring.runbooks ?? RUNBOOKS;
   const own = changed(plan, runbooks);
-  const bothCertificates = (alert: AlertPlan) => ({
-    ...alert,
-    expression: alert.expression.replaceAll(
-      `name="${partName(plan, NODE)}"`,
-      `name=~"${plan.name}-(${NODE}|${MANAGEMENT})"`,
-    ),
-  });
   return [
-    ...monitoring.alerts
-      .filter(({ name }) => name in own)
-      .map((alert) => bothCertificates({ ...alert, ...own[alert.name] })),
+    ...monitoring.alerts.filter(({ name }) => name in own).map((alert) => ({ ...alert, ...own[alert.name] })),
     ...(plan.backup ? [backupOld(plan, runbooks)] : []),
   ];
 }

@@ -37,6 +37,7 @@ test('a single instance without backups has no alerts for standbys or for the ar
     'PostgresConnectionsNearLimit',
     'PostgresTransactionIdsOld',
     'PostgresVolumeFilling',
+    'PostgresCertificateNotRenewed',
     'PostgresJobFailed',
   ]);
 });
