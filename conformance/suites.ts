@@ -4,6 +4,7 @@ import { BACKUP_SUITES } from './backups/suites';
 import { CLUSTER_LOST_SUITES } from './cluster-lost/suites';
 import { GITOPS_SUITES } from './gitops/suites';
 import { GRANT_HISTORY_SUITES } from './grant-histories/suites';
+import { GRAY_FAILURE_SUITES } from './gray-failures/suites';
 import { Suite } from './harness/suite';
 import { READER_SUITES } from './manifests/suites';
 import { OPERATOR_SUITES } from './operators/suites';
@@ -46,6 +47,7 @@ export const SUITES: readonly Suite[] = [
   ...STRICT_SUITES,
   ...TAKEN_OVER_SUITES,
   ...CLUSTER_LOST_SUITES,
+  ...GRAY_FAILURE_SUITES,
   ...BACKUP_SUITES,
   ...PERFORMANCE_SUITES,
 ];

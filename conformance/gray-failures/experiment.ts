@@ -10,6 +10,21 @@ import { removeDisks, useDisks } from '../harness/cluster/disks';
 import { Broken } from '../harness/promises/broken';
 import { Figures, secondsSince } from '../harness/record';
 
+/** The time before the end of the faults in which writes show that the system has recovered despite them. */
+const LAST_SECONDS = 15;
+
+/** Whether writes still fail when the faults end. Short faults don't count. */
+async function isBlockedToEnd(writes: Writes, faultSeconds: number): Promise<boolean> {
+  if (faultSeconds <= LAST_SECONDS) {
+    return false;
+  }
+  await sleep((faultSeconds - LAST_SECONDS) * 1000);
+  return writes.goesOn(LAST_SECONDS).then(
+    () => false,
+    () => true,
+  );
+}
+
 /** A target that is installed on a cluster. */
 export class Stage {
   public readonly installation: Installation;
@@ -44,17 +59,18 @@ export class Stage {
 
   private async measure(schedule: Schedule): Promise<Figures> {
     const writes = await this.installation.write();
-    await this.injectFaults(schedule);
-    const ended = Date.now();
-    const runbooks = await this.recover(schedule, writes);
-    const heal = secondsSince(ended);
+    const members = await this.installation.members();
     const faultSeconds = Math.max(0, ...schedule.steps.map(({ until }) => until));
-    return { ...(await writes.judge()), faultSeconds, heal, runbooks };
+    const [blocked] = await Promise.all([isBlockedToEnd(writes, faultSeconds), this.injectFaults(schedule, members)]);
+    const ended = Date.now();
+    const neededPerson = await this.recover(schedule, writes);
+    const heal = secondsSince(ended);
+    const figures = await writes.judge();
+    return { ...figures, faultSeconds, blockedToEnd: Number(blocked), heal, neededPerson: Number(neededPerson) };
   }
 
   /** Returns when all faults have ended, also if one of them could not begin. */
-  private async injectFaults({ steps, rollingRestart }: Schedule): Promise<void> {
-    const members = await this.installation.members();
+  private async injectFaults({ steps, rollingRestart }: Schedule, members: readonly Member[]): Promise<void> {
     const victims = steps.map((step) => this.findVictim(step, members));
     const running = steps.map(async ({ fault, from, until }, i) => {
       await sleep(from * 1000);
@@ -80,17 +96,17 @@ export class Stage {
     return { cluster, namespace: target.namespace, member, members, container: step.sidecar ?? role.container };
   }
 
-  /** Returns the number of runbooks that the recovery needed. */
-  private async recover({ steps }: Schedule, writes: Writes): Promise<number> {
+  /** Returns whether the recovery needed a runbook. */
+  private async recover({ steps }: Schedule, writes: Writes): Promise<boolean> {
     try {
       await this.recovered(writes);
-      return 0;
+      return false;
     } catch (error) {
       const possible = this.target.exceptions.filter(({ after }) => steps.some(({ fault }) => after.includes(fault)));
       for (const exception of possible) {
         if (await this.installation.followRunbook?.(exception)) {
           await this.recovered(writes);
-          return 1;
+          return true;
         }
       }
       throw new Broken(`no recovery without a person: ${(error as Error).message}`, { cause: error });

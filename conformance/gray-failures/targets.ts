@@ -1,4 +1,6 @@
 // The systems of the suite.
 import { Target } from './target';
+import { CLOUDNATIVE_PG_TARGET } from '../systems/postgresql/cloudnative-pg/gray-failures';
+import { POSTGRESQL_TARGET } from '../systems/postgresql/gray-failures';
 
-export const TARGETS: readonly Target[] = [];
+export const TARGETS: readonly Target[] = [POSTGRESQL_TARGET, CLOUDNATIVE_PG_TARGET];

@@ -3,6 +3,7 @@
 
 const WRITES = {
   acknowledged: '# acknowledged',
+  blockedToEnd: 'no writes until the faults ended',
   changedRecords: '# record(s) from the changed program',
   changes: '# change(s)',
   changesArrived: '# change(s) arrived meanwhile',
@@ -15,6 +16,7 @@ const WRITES = {
   lostSeconds: 'the writes of # s lost',
   missed: '# missed',
   onlyThere: '# row(s) only in the lost site',
+  neededPerson: 'needed a person',
   ordersBefore: '# order(s) before the loss',
   pause: 'longest pause # s',
   pausedSeconds: 'paused for # s',
@@ -182,7 +184,6 @@ const COUNTS = {
   rows: '# row(s)',
   values: '# values compared',
   runs: '# run(s)',
-  runbooks: '# runbook(s) needed',
   sales: '# sale(s)',
   series: '# series',
   served: '# served',

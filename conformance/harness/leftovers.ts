@@ -2,6 +2,7 @@
 import * as fs from 'fs';
 import * as path from 'path';
 import { removeCgroups, runsWithCgroups } from './cluster/cgroups';
+import { thawDisks } from './cluster/disks';
 
 /** The parent folder of all runs. */
 function runsFolder(cache: string): string {
@@ -18,6 +19,7 @@ export function newRun(cache: string): { readonly run: string; readonly folder: 
 }
 
 export function removeRun(cache: string, run: string): void {
+  thawDisks(path.join(runsFolder(cache), run));
   removeCgroups(run);
   fs.rmSync(path.join(runsFolder(cache), run), { recursive: true, force: true });
 }

@@ -4,6 +4,7 @@ import { BACKUP_CLAIMS } from '../backups/claims';
 import { CLUSTER_LOST_CLAIMS } from '../cluster-lost/claims';
 import { GITOPS_CLAIMS } from '../gitops/claims';
 import { GRANT_HISTORY_CLAIMS } from '../grant-histories/claims';
+import { GRAY_FAILURE_CLAIMS } from '../gray-failures/claims';
 import { Claim } from '../harness/claim';
 import { OPERATOR_CLAIMS } from '../operators/claims';
 import { PERFORMANCE_CLAIMS } from '../performance/claims';
@@ -44,6 +45,7 @@ export const CLAIMS: readonly Claim[] = [
   ...STRICT_CLAIMS,
   ...TAKEN_OVER_CLAIMS,
   ...CLUSTER_LOST_CLAIMS,
+  ...GRAY_FAILURE_CLAIMS,
   ...BACKUP_CLAIMS,
   ...PERFORMANCE_CLAIMS,
 ];

@@ -18,9 +18,17 @@ export function summaryTable(claims: readonly Claim[], proof: Proof): string[] {
         const { experiments, outdated } = proof[claim.suite],
           { figures } = experiments[claim.experiment];
         const event = `[${claim.summary!.event}](#${claim.suite})${outdated ? ' *(out of date)*' : ''}`;
-        return row(claim.summary!.system, event, writesLost(claim, figures), longestPause(claim, figures));
+        const pause = `${longestPause(claim, figures)}${howPauseEnded(figures)}`;
+        return row(claim.summary!.system, event, writesLost(claim, figures), pause);
       }),
   ];
+}
+
+function howPauseEnded({ neededPerson, blockedToEnd }: Figures): string {
+  if (neededPerson) {
+    return '; **needs a person**';
+  }
+  return blockedToEnd ? ', until the fault ended' : '';
 }
 
 export function writesLost(claim: Claim, { lost, lostInFailure, lostSeconds, records }: Figures): string {

@@ -235,10 +235,15 @@ export class LocalCluster {
     if (!id) {
       return false;
     }
-    const index = Number(/^node-(\d+)$/.exec(pod.spec.nodeName)![1]);
-    const pids = processesIn(nodeCgroup(this.parts.run, index), id);
+    const pids = this.processesOf(pod, id);
     pids.forEach((pid) => send(pid, signal));
     return pids.length > 0;
+  }
+
+  /** Returns the processes of a pod, or of its container with this id. */
+  public processesOf(pod: KubeObject, id = pod.metadata.uid): number[] {
+    const index = Number(/^node-(\d+)$/.exec(pod.spec.nodeName)![1]);
+    return processesIn(nodeCgroup(this.parts.run, index), id);
   }
 
   /** Empties the disk of a claim, to simulate a lost disk. */

@@ -1,5 +1,5 @@
 // Small ext4 file systems on loop devices. Unlike a folder, such a volume can hang or be full without harm to the machine.
-import { execFile, execFileSync } from 'child_process';
+import { execFile, execFileSync, spawnSync } from 'child_process';
 import * as fs from 'fs';
 import * as path from 'path';
 import { promisify } from 'util';
@@ -40,6 +40,19 @@ export function removeDisks(runFolder: string, namespace: string): void {
     execFileSync('umount', ['--lazy', path.join(runFolder, 'volumes', name)]);
   }
   fs.rmSync(images, { recursive: true, force: true });
+}
+
+/** Thaws the disks of a run that was interrupted, because processes that wait for a frozen disk outlive it. Works outside of the run's namespaces. */
+export function thawDisks(runFolder: string): void {
+  const folder = imageFolder(runFolder, '');
+  for (const name of fs.existsSync(folder) ? fs.readdirSync(folder, { recursive: true, encoding: 'utf8' }) : []) {
+    const find = ['--noheadings', '--output', 'NAME', '--associated', path.join(folder, name)];
+    const device = execFileSync('losetup', find, { encoding: 'utf8' }).trim();
+    if (device) {
+      // It fails for a disk that is not frozen.
+      spawnSync('unshare', ['--mount', 'sh', '-c', 'mount "$0" "$1" && fsfreeze --unfreeze "$1"', device, folder]);
+    }
+  }
 }
 
 export class Disk {

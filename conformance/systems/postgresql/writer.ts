@@ -2,6 +2,7 @@
 import { Client, PATIENCE_SECONDS } from './client';
 import { Ledger } from './ledger';
 import { CLIENT_CONTAINER, WITNESS } from './witness';
+import { Writes } from '../../gray-failures/target';
 import { Api } from '../../harness/kubernetes/api';
 import { PodLogs } from '../../harness/kubernetes/pod-logs';
 import { Broken } from '../../harness/promises/broken';
@@ -37,6 +38,13 @@ export class Writer extends Ledger {
       }
       await new Promise((go) => setTimeout(go, 200));
     }
+  }
+
+  /** Waits for writes, and returns those that follow. */
+  public async beginPeriod(): Promise<Writes> {
+    await this.goesOn();
+    const since = Date.now();
+    return { goesOn: (seconds) => this.goesOn(seconds), judge: () => this.judge(since) };
   }
 
   /** Returns the rows in the database of a client, such as one of a restored cluster. */

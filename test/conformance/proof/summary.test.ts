@@ -11,6 +11,9 @@ test.each([
   [KEEPS, { lost: 0, longestGap: 1.5 }, 'none | 1.5 s'],
   [KEEPS, { lostInFailure: 1200, longestGap: 7 }, '1,200 | 7 s'],
   [KEEPS, { lostSeconds: 40, promoted: 30 }, 'those of 40 s | 30 s'],
+  [KEEPS, { lost: 0, longestGap: 8, blockedToEnd: 0, neededPerson: 0 }, 'none | 8 s'],
+  [KEEPS, { lost: 0, longestGap: 61, blockedToEnd: 1, neededPerson: 0 }, 'none | 61 s, until the fault ended'],
+  [KEEPS, { lost: 0, longestGap: 300, blockedToEnd: 1, neededPerson: 1 }, 'none | 300 s; **needs a person**'],
   [ONCE, { records: 10, running: 20 }, 'none | 20 s'],
 ])('an event with %s and %j has a row', (guarantee, figures, cells) => {
   expect(summaryTable([crash(guarantee)], measured(figures)).slice(2)).toEqual([

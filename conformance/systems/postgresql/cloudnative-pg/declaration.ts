@@ -37,6 +37,8 @@ export interface Declaration {
   readonly store?: StoreOptions;
   /** Whether the cluster has a pooler, metrics, a second database and more clients. */
   readonly complete?: boolean;
+  /** Whether it has only the pooler of these. */
+  readonly pooled?: boolean;
   /** Whether the reader was removed from the program. */
   readonly revoked?: boolean;
   /** The access of a further user without a workload. */
@@ -96,7 +98,8 @@ export function declare(d: Declaration): KubeObject[] {
     ...(d.single && SINGLE),
     ...(d.backup && { backup: { store: storeIn(d.namespace, d.paths?.backup, d.store) } }),
     ...(d.paths && { restore: { store: storeIn(d.namespace, d.paths.restore), clusterName: CLUSTER } }),
-    ...(d.complete && { pooler: { replicas: 2 }, metrics: Metrics.ofSystem() }),
+    pooler: d.complete || d.pooled ? { replicas: 2 } : undefined,
+    metrics: d.complete ? Metrics.ofSystem() : undefined,
   });
   const orders = db.addDatabase(DATABASE, d.complete ? { extensions: ['vector'], initSql: ITEMS } : {});
   if (d.single) {

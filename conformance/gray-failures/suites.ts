@@ -1,0 +1,23 @@
+// The suite of faults without a crash.
+import { TARGETS } from './targets';
+import { Suite } from '../harness/suite';
+import { CASSANDRA } from '../images/cassandra/recipe';
+import { BACKUP_PLUGIN, CLOUDNATIVE_PG, PGBOUNCER } from '../images/cloudnative-pg/recipe';
+import { POSTGRESQL } from '../images/postgresql/recipe';
+import { HAPROXY, VALKEY } from '../images/valkey/recipe';
+
+export const GRAY_FAILURE_SUITES: readonly Suite[] = [
+  {
+    name: 'gray-failures',
+    file: 'gray-failures/tests/gray-failures.test.ts',
+    about:
+      'after frozen processes, hung and full disks and partitions, alone and in pairs, the systems keep their writes and recover',
+    worlds: [],
+    declared: () => TARGETS.flatMap((target) => target.declared()),
+    images: [POSTGRESQL, ...CLOUDNATIVE_PG, PGBOUNCER, ...BACKUP_PLUGIN, VALKEY, HAPROXY, CASSANDRA],
+    kafka: true,
+    powerOverNodes: true,
+    nodes: true,
+    long: true,
+  },
+];

@@ -1,0 +1,33 @@
+// The single instance of PostgreSQL as a target of the suite `gray-failures`.
+import { PATIENCE_SECONDS } from './client';
+import { declare, PostgresDeclaration } from './declaration';
+import { PostgresWorld, SERVER } from './world';
+import { PEER_FAULTS } from '../../gray-failures/faults';
+import { Target } from '../../gray-failures/target';
+import { rolloutRestart, rolledOut } from '../../harness/kubernetes/rollout';
+
+const DECLARATION: PostgresDeclaration = { namespace: 'gray-postgresql', name: 'shop', witness: true };
+const STATEFUL_SET = `${DECLARATION.name}-${SERVER}`;
+
+export const POSTGRESQL_TARGET: Target = {
+  name: 'postgresql',
+  system: 'PostgreSQL, one instance',
+  namespace: DECLARATION.namespace,
+  roles: [{ name: 'server', count: 1, container: SERVER, without: PEER_FAULTS }],
+  kept: {},
+  exceptions: [],
+  recoverySeconds: PATIENCE_SECONDS,
+  declared: () => declare(DECLARATION),
+  open(cluster) {
+    const world = new PostgresWorld(cluster, DECLARATION);
+    const { api, namespace } = world;
+    return {
+      install: () => world.settle(),
+      members: async () => [{ pod: world.podName, role: 'server', group: 'server', claim: world.claimName }],
+      write: () => world.writer.beginPeriod(),
+      beginRollingRestart: () => rolloutRestart(api, namespace, STATEFUL_SET),
+      settled: (seconds) => rolledOut(api, namespace, STATEFUL_SET, seconds),
+      remove: () => world.remove(),
+    };
+  },
+};
