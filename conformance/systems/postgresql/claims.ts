@@ -8,6 +8,9 @@ const GRANTS = 'grants',
   ONCE = 'initialized only once';
 const SECURE = [Rule.SECURITY_ENCRYPTED, Rule.SECURITY_AUTHENTICATED];
 
+const probePasses = (experiment: string, situation: string) =>
+  single(`probe-${experiment}`, DERIVED, [], `${situation}: no liveness probe fails`);
+
 export const POSTGRESQL_CLAIMS: readonly Claim[] = [
   single(
     'install',
@@ -103,6 +106,14 @@ export const POSTGRESQL_CLAIMS: readonly Claim[] = [
     'the node, the only one in its zone, stops, and returns when Kubernetes has marked it as lost',
     'its node is lost and comes back',
   ),
+  single('frozen', KEEPS, [], 'all processes are stopped with SIGSTOP: the server restarts', 'the server stays frozen'),
+  single('frozen-deleted', KEEPS, [], 'the pod of a frozen server is deleted: it ends before its grace period'),
+  probePasses('slow', 'the postmaster runs for only half a second in every ten'),
+  probePasses('lock', 'all logins wait for a lock on a catalog'),
+  probePasses('connections', 'all connections are used, including the reserved ones'),
+  probePasses('recovery', 'crash recovery makes no progress'),
+  probePasses('restore', 'a restore takes long'),
+  probePasses('full-disk', 'the volume is full'),
   single(
     'other-major',
     DERIVED,

@@ -21,6 +21,9 @@ export const SHOP: PostgresDeclaration = {
 /** The cluster of the negative controls. */
 export const FAULTY: PostgresDeclaration = { ...SHOP, namespace: 'postgresql-controls' };
 
+/** The cluster for the experiments with probes. Its volume is a file system that can be full. */
+export const PROBED: PostgresDeclaration = { namespace: 'postgresql-probes', name: 'shop', witness: true };
+
 export const VECTORS: PostgresDeclaration = {
   namespace: 'pgvector',
   name: 'search',

@@ -1,5 +1,13 @@
 import { hostName, METRICS, METRICS_ROLE, metricsSecret, PORT, PRIMARY } from './identity';
-import { Audience, ComponentLife, ComponentPlan, PortPlan, UpdateOrder, WorkloadPlan } from '../../core/plan';
+import {
+  Audience,
+  CheckPlan,
+  ComponentLife,
+  ComponentPlan,
+  PortPlan,
+  UpdateOrder,
+  WorkloadPlan,
+} from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { checkedImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
@@ -15,6 +23,14 @@ const USER = 65534;
 const TLS = '/etc/postgresql/tls';
 
 export const METRICS_PORT: PortPlan = { name: 'metrics', number: 9187, audience: Audience.MONITORING };
+
+/** The page at the root does not depend on the server. */
+const ANSWERS: CheckPlan = {
+  command: [],
+  http: { path: '/', port: METRICS_PORT.name },
+  everySeconds: 10,
+  timeoutSeconds: 5,
+};
 
 /** Collectors that are on by default, but need more rights, or only see the tables of the database `postgres`. */
 const UNUSED_COLLECTORS = ['wal', 'stat_user_tables', 'statio_user_tables'];
@@ -56,8 +72,8 @@ function exporter({ path, imageRegistry, pods }: PlanRequest, plan: WorkloadPlan
     },
     secretVariables: [{ name: 'DATA_SOURCE_PASS', secretName: metricsSecret(plan.name), key: 'password' }],
     secrets: [{ name: 'tls', secretName: plan.certificates[0].secretName, path: TLS, key: 'ca.crt' }],
-    // The page at the root does not depend on the server.
-    gate: { command: [], http: { path: '/', port: METRICS_PORT.name }, everySeconds: 10, timeoutSeconds: 5 },
+    gate: ANSWERS,
+    alive: ANSWERS,
     // two exporters would count everything twice
     update: { order: UpdateOrder.ALL_AT_ONCE },
     ...(pods && { pod }),

@@ -9,6 +9,9 @@ import { PlanRequest } from '../../workloads/cluster/engine';
 
 const FILES = '/etc/postgresql/files';
 
+/** The longest time that alive.sh waits for the server, with a margin. */
+const ANSWER_SECONDS = 30;
+
 const HOST_RULES = [
   'local all postgres peer',
   // The superuser has no password. Jobs log in with a certificate, whose whole subject must match, because other clusters may have the same issuer.
@@ -36,6 +39,7 @@ export function singleServer(request: PlanRequest, plan: WorkloadPlan, again?: s
     backup,
   } = plan;
   const superuser = superuserCertificate(plan);
+  const { graceSeconds } = server.farewell!;
   checkInitializeAgain(request.path, again);
   return {
     ...server,
@@ -46,11 +50,20 @@ export function singleServer(request: PlanRequest, plan: WorkloadPlan, again?: s
       ...Object.entries(server.settings!).map(([name, value]) => `--${name}=${value}`),
     ],
     environment: { CLUSTER: request.name, PGDATA: DATA_PATH },
+    alive: { command: ['bash', `${FILES}/alive.sh`], everySeconds: 15, timeoutSeconds: ANSWER_SECONDS },
+    farewell: {
+      command: ['bash', `${FILES}/stop.sh`],
+      waitSeconds: ANSWER_SECONDS,
+      stopSeconds: graceSeconds - ANSWER_SECONDS,
+      graceSeconds,
+    },
     // initdb and peer authentication look it up
     userName: 'postgres',
     filesPath: FILES,
     files: [
       script('start.sh'),
+      script('alive.sh'),
+      script('stop.sh'),
       {
         name: 'pg_hba.conf',
         content: [...HOST_RULES, ...(endpoint.encrypted ? [] : PLAINTEXT_RULES)].map((line) => `${line}\n`).join(''),

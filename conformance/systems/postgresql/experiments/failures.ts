@@ -9,7 +9,7 @@ import { PATIENCE_SECONDS } from '../client';
 import { PostgresWorld, SERVER } from '../world';
 
 /** Runs an event while the witness writes, waits until the instance has restarted, and compares the rows. */
-async function interrupted(
+export async function interrupted(
   world: PostgresWorld,
   event: (pod: KubeObject) => Promise<unknown>,
   check?: () => Promise<void>,

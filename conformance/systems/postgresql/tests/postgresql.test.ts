@@ -1,10 +1,12 @@
 // One instance of PostgreSQL without an operator. A witness writes all the time, and each acknowledged row must be in the database afterwards.
 import { LocalCluster } from '../../../harness/cluster/cluster';
+import { removeDisks, useDisks } from '../../../harness/cluster/disks';
 import { recorder } from '../../../harness/record';
 import { moveFromBitnami } from '../bitnami/move';
 import { Backups } from '../experiments/backups';
 import { drain, emptyDisk, kill, loseNode, otherMajor, restart } from '../experiments/failures';
 import { certificates, defaults, extension, install, logins, renew } from '../experiments/installation';
+import * as probes from '../experiments/probes';
 import {
   changePassword,
   createDatabases,
@@ -16,7 +18,7 @@ import {
   wrongInitSql,
 } from '../experiments/rights';
 import { PostgresWorld } from '../world';
-import { MOVED, READER, SHOP, VECTORS } from '../worlds';
+import { MOVED, PROBED, READER, SHOP, VECTORS } from '../worlds';
 
 let cluster: LocalCluster;
 let world: PostgresWorld;
@@ -68,6 +70,30 @@ describe('a cluster with clients', () => {
   test('starts from its backup with initializeAgain', () =>
     record('initialize-again', () => backups.initializeAgain()));
   test('is restored from a backup of several parts', () => record('large-backup', () => backups.large()));
+});
+
+describe('the liveness probe', () => {
+  const record = recorder('postgresql', true);
+
+  beforeAll(async () => {
+    world = new PostgresWorld(cluster, PROBED);
+    useDisks(cluster.parts.folder, world.namespace);
+    await world.settle();
+    await world.writer.goesOn();
+  });
+  afterAll(async () => {
+    await world.remove();
+    removeDisks(cluster.parts.folder, world.namespace);
+  });
+
+  test('passes on a full disk', () => record('probe-full-disk', () => probes.fullDisk(world)));
+  test('passes on a slow server', () => record('probe-slow', () => probes.slowServer(world)));
+  test('passes while logins wait for a lock', () => record('probe-lock', () => probes.lockedCatalog(world)));
+  test('passes at max_connections', () => record('probe-connections', () => probes.allConnectionsUsed(world)));
+  test('passes during a long crash recovery', () => record('probe-recovery', () => probes.longRecovery(world)));
+  test('restarts a frozen server', () => record('frozen', () => probes.frozen(world)));
+  test('ends a frozen pod that is deleted', () => record('frozen-deleted', () => probes.frozenAndDeleted(world)));
+  test('passes during a long restore', () => record('probe-restore', () => probes.longRestore(world)));
 });
 
 describe('a new cluster', () => {

@@ -1,0 +1,30 @@
+#!/usr/bin/env bash
+# Liveness probe of the single instance of PostgreSQL. It fails only if the server listens, but doesn't answer.
+#
+# Guarantees:
+# - It passes while nothing listens, as during initdb and a restore.
+# - It passes while the server rejects logins, as during crash recovery or at max_connections.
+# - It passes while logins wait for a lock or for the disk. A restart would end all sessions, and can't repair a disk.
+set -uo pipefail
+
+: "${PGPORT:=5432}" "${ANSWER_SECONDS:=15}"
+readonly NO_RESPONSE=2 TIMED_OUT=124
+
+# The server answers an SSLRequest before it takes a lock or reads a table. It then logs that the handshake was not completed.
+request_tls() {
+  exec 3<> "/dev/tcp/127.0.0.1/$1" || return
+  printf '\x00\x00\x00\x08\x04\xd2\x16\x2f' >&3
+  read -r -n 1 <&3
+}
+export -f request_tls
+
+pg_isready --quiet
+if (($? != NO_RESPONSE)); then
+  exit 0
+fi
+
+timeout "$ANSWER_SECONDS" bash -c "request_tls $PGPORT" 2> /dev/null
+if (($? == TIMED_OUT)); then
+  echo "the server listens, but has not answered for $ANSWER_SECONDS s"
+  exit 1
+fi
