@@ -28,6 +28,11 @@ export interface CheckPlan {
    * @default 3
    */
   readonly failures?: number;
+  /**
+   * Liveness probes only: seconds after which a container that has failed the probe is killed. A frozen process does not react to the stop signal.
+   * @default - the pod's termination grace period
+   */
+  readonly graceSeconds?: number;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { CheckPlan } from './check';
 import { SecretMountPlan, SecretVariablePlan } from './volume';
 
 /**
@@ -27,6 +28,16 @@ export interface CompanionPlan {
    * @default - it has the volumes and the environment of the main container
    */
   readonly isolated?: IsolationPlan;
+  /**
+   * Readiness probe. While it fails, the whole pod is not Ready.
+   * @default - the container is ready as soon as it runs
+   */
+  readonly gate?: CheckPlan;
+  /**
+   * Liveness probe. If it fails, this container is restarted.
+   * @default - none: the container is restarted only if its process ends
+   */
+  readonly alive?: CheckPlan;
 }
 
 /**

@@ -68,6 +68,7 @@ function probe(check: CheckPlan | undefined): k8s.Probe | undefined {
       failureThreshold: check.failures ?? 3,
       httpGet: check.http && { path: check.http.path, port: check.http.port },
       periodSeconds: check.everySeconds,
+      terminationGracePeriodSeconds: check.graceSeconds,
       timeoutSeconds: check.timeoutSeconds,
     }
   );
@@ -105,7 +106,7 @@ function mainContainer(
 
 function companions(path: string, component: ComponentPlan, { env, volumeMounts }: k8s.Container): k8s.Container[] {
   return (component.companions ?? []).map(
-    ({ name, image = component.image, command, memoryBytes, cpuMillis, isolated }): k8s.Container => {
+    ({ name, image = component.image, command, memoryBytes, cpuMillis, isolated, gate, alive }): k8s.Container => {
       if (component.life === ComponentLife.RUN_TO_COMPLETION) {
         refuse({
           path,
@@ -120,6 +121,8 @@ function companions(path: string, component: ComponentPlan, { env, volumeMounts 
         image,
         command: command.map((word) => withOwnName(component, word)),
         env: isolated ? orNone(isolated.secretVariables.map(secretVariable)) : env,
+        livenessProbe: probe(alive),
+        readinessProbe: probe(gate),
         resources: resources({ memoryBytes, cpuMillis }),
         securityContext: containerSecurity(),
         volumeMounts: isolated ? orNone(isolated.secrets.map(secretMount)) : volumeMounts,

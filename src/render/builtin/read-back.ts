@@ -333,6 +333,7 @@ function readProbe(planned: CheckPlan | undefined, probe: k8s.Probe | undefined)
     everySeconds: probe.periodSeconds ?? 10,
     timeoutSeconds: probe.timeoutSeconds ?? 1,
     failures: failures === 3 ? planned?.failures : failures,
+    graceSeconds: probe.terminationGracePeriodSeconds,
   };
 }
 
