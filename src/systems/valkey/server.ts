@@ -1,3 +1,4 @@
+import { script } from './files';
 import {
   ADMIN,
   DATA_PATH,
@@ -17,6 +18,7 @@ import {
 import { Images } from './images';
 import {
   Audience,
+  CheckPlan,
   CompanionPlan,
   ComponentLife,
   ComponentPlan,
@@ -39,7 +41,18 @@ export const CLIENT_PORT_NAME = 'client';
 
 const PROBE_SECONDS = 3;
 
-const run = (script: string) => ['bash', `${FILES_PATH}/${script}`];
+const run = (name: string) => ['bash', `${FILES_PATH}/${name}`];
+
+const ALIVE_SCRIPT = 'alive.sh';
+
+/** Fails for a frozen process. A rollback to a release without the script removes it from running pods, which must not fail them all at once. */
+function notFrozen(everySeconds: number, failures: number): CheckPlan {
+  const path = `${FILES_PATH}/${ALIVE_SCRIPT}`;
+  return { command: ['bash', '-c', `[ ! -e ${path} ] || . ${path}`], everySeconds, timeoutSeconds: 10, failures };
+}
+
+/** A minute is longer than the longest `failoverAfter`, so a frozen primary is replaced before it is restarted. */
+const RESTART_IF_FROZEN: CheckPlan = { ...notFrozen(15, 5), graceSeconds: 5 };
 
 function ports(replicas: number): PortPlan[] {
   const audience = Audience.CLIENTS;
@@ -67,8 +80,16 @@ export function withPlaintextPort(component: ComponentPlan): ComponentPlan {
 /** A Service can only select the primary by a label, which needs an operator, or by readiness, which would block restarts and drains. So each pod has a proxy. */
 function companions(images: Images): CompanionPlan[] {
   return [
-    { name: 'sentinel', command: run('sentinel.sh'), memoryBytes: 64 * MIB, cpuMillis: 50 },
-    { name: 'proxy', image: images.proxy, command: run('proxy.sh'), memoryBytes: 128 * MIB, cpuMillis: 100 },
+    { name: 'sentinel', command: run('sentinel.sh'), memoryBytes: 64 * MIB, cpuMillis: 50, alive: RESTART_IF_FROZEN },
+    {
+      name: 'proxy',
+      image: images.proxy,
+      command: run('proxy.sh'),
+      memoryBytes: 128 * MIB,
+      cpuMillis: 100,
+      gate: notFrozen(5, 2),
+      alive: RESTART_IF_FROZEN,
+    },
   ];
 }
 
@@ -87,6 +108,8 @@ export function serverComponent(
   failoverSeconds: number,
 ): ComponentPlan {
   const { replicas, resources, storage } = request;
+  // The probe would empty a single cache, with each restart and with the upgrade that adds it. ValkeyServerNotAnswering reports that server.
+  const survivesRestart = replicas > 1 || storage.durable;
   return {
     name: SERVER,
     life: ComponentLife.MEMBER,
@@ -99,14 +122,14 @@ export function serverComponent(
     ports: ports(replicas),
     environment: { HEADLESS: headlessName(request, SERVER), REPLICAS: String(replicas) },
     secretVariables: [{ name: 'REDISCLI_AUTH', secretName: passwordSecret(request.name, ADMIN), key: 'password' }],
-    files,
+    files: survivesRestart ? [...files, script(ALIVE_SCRIPT)] : files,
     filesPath: FILES_PATH,
     volumes: [
       dataVolume(DATA_PATH, storage),
       { name: 'run', path: '/tmp', bytes: 16 * MIB, durable: false, inMemory: true },
     ],
     secrets: [{ name: 'tls', secretName: tlsSecret(request, SERVER), path: TLS_PATH }],
-    // No liveness probe: the Sentinels replace a primary that hangs, and a restart would empty a cache that is only busy.
+    ...(survivesRestart && { alive: RESTART_IF_FROZEN }),
     // A server that runs a long script answers no probe, and must stay Ready.
     gate: {
       command: run('ready.sh'),

@@ -1,0 +1,45 @@
+#!/usr/bin/env bash
+# The probe that finds a frozen server, Sentinel or proxy in its container.
+#
+# Guarantees:
+# - It fails only if the process does not run at all, as after SIGSTOP or in a deadlock. An idle one wakes up for its timers at least once a second.
+# - It opens no connection. So a process passes that is slow, loads data, runs a script, has too many clients, or waits for DNS.
+# - A process that waits for its disk passes, because a restart would wait for that disk too.
+# - It passes while there is no such process, and in a sandbox whose kernel does not count context switches.
+
+: "${PROC:=/proc}"
+: "${WATCH_SECONDS:=3}"
+
+# Background threads have other names, and may go on while the main thread is stuck.
+THREAD_NAMES='valkey-server|redis-server|haproxy'
+
+# Prints the state and the context switches of each thread (proc_pid_status(5)).
+activity() {
+  grep -shE '^State:|ctxt_switches:' "${threads[@]}"
+}
+
+is_running_or_waits_for_disk() {
+  [[ $1 =~ State:[[:space:]]+[RD] ]]
+}
+
+has_counters() {
+  [[ $1 =~ ctxt_switches:[[:space:]]+[1-9] ]]
+}
+
+mapfile -t threads < <(grep -slxE "Name:\s+($THREAD_NAMES)" "$PROC"/[0-9]*/task/*/status)
+if ((${#threads[@]} == 0)); then
+  exit 0
+fi
+
+before=$(activity)
+if is_running_or_waits_for_disk "$before" || ! has_counters "$before"; then
+  exit 0
+fi
+for ((look = 0; look < WATCH_SECONDS * 4; look++)); do
+  sleep 0.25
+  if [ "$(activity)" != "$before" ]; then
+    exit 0
+  fi
+done
+echo "the process is frozen: it has not run for $WATCH_SECONDS s"
+exit 1

@@ -1,0 +1,32 @@
+import { spawnSync } from 'node:child_process';
+import { Size } from 'cdk8s';
+import { sessions } from './sessions';
+import { DataStorage, ValkeyClusterProps } from '../../../src';
+import type * as k8s from '../../../src/core/manifests/k8s';
+
+const template = (props: Partial<ValkeyClusterProps>) => sessions(props).template as k8s.PodTemplateSpec;
+const containers = (props: Partial<ValkeyClusterProps>) => template(props).spec!.containers;
+
+test.each<[string, Partial<ValkeyClusterProps>, string[]]>([
+  ['a cache with replicas', {}, ['server', 'sentinel', 'proxy']],
+  ['a single server with a volume', { replicas: 1, storage: DataStorage.persistent(Size.gibibytes(4)) }, ['server']],
+  ['a single cache, which a restart empties', { replicas: 1 }, []],
+])('the frozen containers of %s that are killed without the grace period of the pod', (_, props, names) => {
+  const killed = containers(props).filter(({ livenessProbe }) => livenessProbe?.terminationGracePeriodSeconds === 5);
+  expect(killed.map(({ name }) => name)).toEqual(names);
+  expect(sessions(props).file('alive.sh') !== undefined).toBe(names.length > 0);
+});
+
+test('a frozen proxy takes its pod out of the Service, and a frozen Sentinel does not', () => {
+  const probed = containers({}).filter(({ readinessProbe }) => readinessProbe);
+  expect(probed.map(({ name }) => name)).toEqual(['server', 'proxy']);
+});
+
+test('the probe passes after a rollback has removed its script', () => {
+  const [program, ...args] = containers({})[0].livenessProbe!.exec!.command!;
+  expect(spawnSync(program, args).status).toBe(0);
+});
+
+test('a single cache has the files of the release 2f5c2a9e, because an upgrade that changes them empties it', () => {
+  expect(template({ replicas: 1 }).metadata!.annotations).toEqual({ 'cdk8s-data/files': '01537ff3a14f2074' });
+});
