@@ -61,5 +61,7 @@ export const WATCHED_CLAIMS: readonly Claim[] = [
     'keys fill the memory: a warning while writes succeed, and a critical alert when they fail',
   ),
   proves('valkey-behind', ALERTS, [], 'a replica stays connected, but applies no writes'),
+  proves('valkey-not-answering', ALERTS, [], 'a script that has written never ends; the runbook restarts its server'),
+  proves('valkey-disconnected', ALERTS, [], 'a replica is cut off; the runbook takes its pod out of the Service'),
   proves('valkey-missing', ALERTS, [], 'a pod is lost'),
 ];

@@ -2,7 +2,9 @@
 import { turnOn } from './common';
 import { MAX_CLIENTS, USER } from './declaration';
 import { WatchedWorld } from './world';
+import { FAULTS } from '../gray-failures/faults';
 import { KubeObject } from '../harness/kubernetes/api';
+import { isReady } from '../harness/kubernetes/status';
 import { expected } from '../harness/promises/broken';
 import { Figures } from '../harness/record';
 import { Connection, Login, Reply } from '../systems/valkey/connection';
@@ -135,6 +137,49 @@ export async function replicaBehind(world: WatchedWorld): Promise<Figures> {
   expected((await world.active('ReplicaBehind')).length === 1, 'the other replica counts as behind too');
   await send(world, replica, ADMIN, 'CLIENT', 'UNPAUSE');
   await world.ends('ReplicaBehind');
+  return {};
+}
+
+/** The primary runs a script that has written and never ends. No probe restarts it, but the runbook does. */
+export async function endlessScript(world: WatchedWorld): Promise<Figures> {
+  const primary = await withRole(world, 'master');
+  await world.ends('ServerNotAnswering');
+  void send(world, primary, ADMIN, 'EVAL', "redis.call('SET', 'endless', 1) while true do end", '0');
+  await world.fires('ServerNotAnswering', new RegExp(`of ${primary.metadata.name} `));
+  expected((await world.active('ServerNotAnswering')).length === 1, 'the alert names a healthy server too');
+  await world.eventually('SCRIPT KILL is refused', async () =>
+    String(await send(world, primary, ADMIN, 'SCRIPT', 'KILL')).includes('UNKILLABLE'),
+  );
+  await send(world, primary, ADMIN, 'SHUTDOWN', 'NOSAVE');
+  await world.ends('ServerNotAnswering');
+  await world.settled();
+  return {};
+}
+
+/** A replica is cut off from the other pods. After the runbook's deletion, its new pod is not Ready until the cut ends. */
+export async function replicaDisconnected(world: WatchedWorld): Promise<Figures> {
+  const { cluster, namespace } = world;
+  await world.ends('ReplicaDisconnected');
+  const replica = await withRole(world, 'slave');
+  const { name, uid } = replica.metadata;
+  const pods = await world.pods('sessions-server-');
+  const members = pods.map(({ metadata }) => ({ pod: metadata.name, role: 'server', group: 'servers' }));
+  const member = members.find(({ pod }) => pod === name)!;
+  const heal = await FAULTS['partition-from-peers']({ cluster, namespace, member, members, container: 'server' });
+  try {
+    await world.fires('ReplicaDisconnected', new RegExp(`^${name} `));
+    expected((await world.active('ReplicaDisconnected')).length === 1, 'the alert names a healthy replica too');
+    await world.api.delete(replica);
+    await world.eventually('the new pod waits outside of the Service', async () => {
+      const [pod] = await world.pods(name);
+      const log = await world.api.logs(namespace, name, 'server');
+      return pod.metadata.uid !== uid && !isReady(pod) && /waiting:|Connecting to/.test(log);
+    });
+  } finally {
+    await heal();
+  }
+  await world.settled();
+  await world.ends('ReplicaDisconnected');
   return {};
 }
 

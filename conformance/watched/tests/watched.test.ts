@@ -15,9 +15,11 @@ import {
 import { POSTGRES, VALKEY, WatchedSystem } from '../declaration';
 import { failedSetup, postgresConnections, postgresRights, slots, turnOff, turnOnPostgres } from '../postgresql';
 import {
+  endlessScript,
   failedUsersJob,
   fullMemory,
   replicaBehind,
+  replicaDisconnected,
   replicaMissing,
   turnOnValkey,
   valkeyConnections,
@@ -71,6 +73,8 @@ test.concurrent('Valkey gets metrics and keeps its keys, and each alert fires fo
     await step('policies', policies);
     await step('memory', fullMemory);
     await step('connections', valkeyConnections);
+    await step('not-answering', endlessScript);
+    await step('disconnected', replicaDisconnected);
     await fillVolume(world);
     await step('dashboard', dashboard);
     await step('setup', failedUsersJob);

@@ -38,7 +38,8 @@ export function serverAlerts(plan: WorkloadPlan, eviction: ValkeyEviction): Aler
   return [
     noPrimary(plan),
     writesRefused(plan),
-    ...(plan.components[0].replicas > 1 ? [replicaMissing(plan), replicaBehind(plan)] : []),
+    serverNotAnswering(plan),
+    ...(plan.components[0].replicas > 1 ? [replicaDisconnected(plan), replicaMissing(plan), replicaBehind(plan)] : []),
     // The memory of a server that evicts keys is meant to be full.
     ...(eviction === ValkeyEviction.NONE ? [memoryFilling(plan)] : []),
     connectionsNearLimit(plan),
@@ -66,6 +67,33 @@ function writesRefused(plan: WorkloadPlan): Alert {
     // The errors of one failover stay in the range for two minutes.
     forSeconds: 3 * MINUTE,
     summary: 'The primary refuses writes with the error {{ $labels.err }}.',
+  };
+}
+
+/** A server that loads its data answers the exporter. `up` is 0 if the exporter does not answer either. */
+function serverNotAnswering(plan: WorkloadPlan): Alert {
+  return {
+    name: 'ValkeyServerNotAnswering',
+    rule: Rule.AVAILABILITY_SINGLE_POINT.id,
+    severity: WARNING,
+    expression: `min by (pod) (${exported(plan, 'redis_up')} or ${exported(plan, 'up')} == 0) == 0`,
+    // The liveness probe ends a freeze sooner.
+    forSeconds: 3 * MINUTE,
+    summary: 'The server or the exporter of {{ $labels.pod }} does not answer.',
+  };
+}
+
+function replicaDisconnected(plan: WorkloadPlan): Alert {
+  const copying = `${exported(plan, 'redis_master_sync_in_progress')} == 1`;
+  const loading = `${exported(plan, 'redis_loading_dump_file')} == 1`;
+  return {
+    name: 'ValkeyReplicaDisconnected',
+    rule: Rule.REPLICATION_COPIES.id,
+    severity: WARNING,
+    expression: `max by (pod) (${exported(plan, 'redis_master_link_up')}) == 0 unless on (pod) (${copying} or ${loading})`,
+    // A replica needs up to a minute to notice a silent primary (`repl-timeout`).
+    forSeconds: 3 * MINUTE,
+    summary: '{{ $labels.pod }} has no connection to the primary.',
   };
 }
 

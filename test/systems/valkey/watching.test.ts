@@ -48,13 +48,14 @@ test('the collector may only connect to the exporter, and clients may not', () =
 
 test.each<[string, Partial<ValkeyClusterProps>, string[]]>([
   ['a single cache', { replicas: 1 }, []],
-  ['a cache with replicas', {}, ['ValkeyReplicaMissing', 'ValkeyReplicaBehind']],
+  ['a cache with replicas', {}, ['ValkeyReplicaDisconnected', 'ValkeyReplicaMissing', 'ValkeyReplicaBehind']],
   ['a single cache that evicts nothing', { replicas: 1, eviction: ValkeyEviction.NONE }, ['ValkeyMemoryFilling']],
   ['a single server with a volume', { replicas: 1, storage }, ['ValkeyMemoryFilling', 'ValkeyVolumeFilling']],
 ])('%s has only the alerts that can apply to it', (_, props, own) => {
   const common = [
     'ValkeyCertificateNotRenewed',
     'ValkeyNoPrimary',
+    'ValkeyServerNotAnswering',
     'ValkeyWritesRefused',
     'ValkeyConnectionsNearLimit',
     'ValkeyJobFailed',
