@@ -4,7 +4,10 @@ import { Rule } from 'cdk8s-data';
 
 const LIMITED = 'a failure loses at most 15 s of writes',
   NOT_WIPED = 'an emptied primary does not wipe its replicas';
+const RESTARTED = 'a frozen process is restarted',
+  LEFT_ALONE = 'a probe restarts no busy process, and removes no serving pod from the Service';
 const proves = claim('valkey', 'Valkey'),
+  probes = claim('valkey-probes'),
   control = claim('valkey-controls');
 
 export const VALKEY_CLAIMS: readonly Claim[] = [
@@ -134,6 +137,17 @@ export const VALKEY_CLAIMS: readonly Claim[] = [
   proves('install-redis', DERIVED, [], 'the same cache is installed with the image of Redis 7.2'),
   proves('drain-redis', SERVES, [Rule.DISRUPTION_BUDGET], 'the primary of Redis is evicted'),
   proves('kill-redis', SURVIVES_NODE, [], 'the primary of Redis is killed, and restarts without data'),
+  probes('frozen-proxy', RESTARTED, [], 'a proxy gets SIGSTOP; its pod leaves the Service, and new connections work'),
+  probes('frozen-sentinel', RESTARTED, [], 'a Sentinel gets SIGSTOP'),
+  probes('frozen-server', RESTARTED, [], 'the primary gets SIGSTOP, with a `failoverAfter` of 50 s'),
+  probes('slow', LEFT_ALONE, [], 'the primary and its proxy run for a tenth of each second'),
+  probes('long-scripts', LEFT_ALONE, [], 'the primary runs scripts of half of `failoverAfter`, without a pause'),
+  probes('long-sync', LEFT_ALONE, [], 'a replica receives a slow full synchronization'),
+  probes('long-load', LEFT_ALONE, [], 'a replica loads its snapshot slowly'),
+  probes('full-proxies', LEFT_ALONE, [], 'clients open more connections to the Service than `maxclients`'),
+  probes('full-server', LEFT_ALONE, [], 'clients that bypass the proxies use all connections of the primary'),
+  probes('lost-quorum', LEFT_ALONE, [], 'no pod reaches another one'),
+  probes('no-dns', LEFT_ALONE, [], 'all DNS queries of the pods time out'),
   control(
     'no-pause',
     SERVES,

@@ -19,6 +19,7 @@ export interface ValkeyDeclaration {
   /** The size of a volume. The default is 1 GiB. */
   readonly volumeMebibytes?: number;
   readonly failoverSeconds?: number;
+  readonly maxClients?: number;
   /** Whether there is a user for programs outside of the app, with its password in `OUTSIDER_SECRET`. They get the certificate authority from `caSecretName`. */
   readonly outsider?: boolean;
   readonly image?: string;
@@ -38,6 +39,7 @@ export const TUNED: ValkeyDeclaration = {
   failoverSeconds: 50,
   outsider: true,
 };
+export const PROBED: ValkeyDeclaration = { ...STORE, namespace: 'probed', failoverSeconds: 50, maxClients: 220 };
 export const REDIS: ValkeyDeclaration = { namespace: 'redis', replicas: 3, image: REDIS_IMAGE };
 /** Their namespace is the one in the commands of docs/valkey/README.md. */
 export const SINGLE: ValkeyDeclaration = { namespace: 'shop', replicas: 1, crowded: true };
@@ -51,6 +53,7 @@ export function declare(declaration: ValkeyDeclaration): KubeObject[] {
     volumes,
     volumeMebibytes = 1024,
     failoverSeconds,
+    maxClients,
     outsider,
     image,
     readers = [],
@@ -65,6 +68,7 @@ export function declare(declaration: ValkeyDeclaration): KubeObject[] {
     replicas,
     storage: volumes ? DataStorage.persistent(Size.mebibytes(volumeMebibytes)) : undefined,
     failoverAfter: failoverSeconds === undefined ? undefined : Duration.seconds(failoverSeconds),
+    config: maxClients === undefined ? undefined : { maxclients: String(maxClients) },
     resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(256) } },
     guarantees: { survives: crowded ? Failure.NONE : Failure.ZONE },
   });

@@ -1,24 +1,21 @@
 // Runs the commands of docs/valkey/README.md.
-import { mkdtempSync, readFileSync, rmSync } from 'fs';
+import { mkdtempSync, rmSync } from 'fs';
 import { tmpdir } from 'os';
-import { dirname, join } from 'path';
+import { join } from 'path';
 import { CLIENT } from './declaration';
-import { PATIENCE_SECONDS, ValkeyWorld } from './world';
-import { command } from '../../harness/artifacts/command';
+import { ValkeyWorld } from './world';
+import { documentedCommands, runCommands } from '../../harness/documented';
 import { expected } from '../../harness/promises/broken';
 import { Figures } from '../../harness/record';
 
 export const SECTIONS = { bitnami: 'Coming from Bitnami', backup: 'Back up', restore: 'Restore' };
 
-/** Returns the first shell commands below a heading. */
-export function documentedCommands(heading: string): string {
-  const page = readFileSync(join(__dirname, '../../../docs/valkey/README.md'), 'utf8');
-  return new RegExp(`# ${heading}\\n.*?\`\`\`sh\\n(.*?)\`\`\``, 's').exec(page)![1];
+export function sectionCommands(heading: string): string {
+  return documentedCommands('valkey/README.md', heading);
 }
 
-export async function runDocumented({ cluster }: ValkeyWorld, heading: string, cwd?: string): Promise<void> {
-  const env = { PATH: `${dirname(cluster.kubectl)}:${process.env.PATH}`, KUBECONFIG: cluster.admin };
-  await command('bash', ['-e', '-c', documentedCommands(heading)], { seconds: PATIENCE_SECONDS, env, cwd });
+export function runDocumented({ cluster }: ValkeyWorld, heading: string, cwd?: string): Promise<void> {
+  return runCommands(cluster, sectionCommands(heading), { cwd });
 }
 
 /** Makes a backup, deletes a key, and restores the backup. */

@@ -60,13 +60,13 @@ export async function unplanned(
   const figures = await failure(writer);
   await writer.goesOn(PATIENCE_SECONDS);
   await world.settled();
+  return { ...(await judgeFailure(world, writer)), ...figures };
+}
+
+/** Stops a writer after a failure. Its lost writes must be within the documented limit. */
+export async function judgeFailure(world: ValkeyWorld, writer: Writer): Promise<Figures> {
   const lost = await lostWrites(world, writer);
   const seconds = lost.length === 0 ? 0 : (lost.at(-1)! - lost[0]) / 1000;
   expected(seconds <= LOSS_SECONDS, `the writes of ${seconds} s are lost, expected at most ${LOSS_SECONDS} s`);
-  return {
-    acknowledged: writer.acknowledged.size,
-    lostInFailure: lost.length,
-    longestGap: writer.longestGap,
-    ...figures,
-  };
+  return { acknowledged: writer.acknowledged.size, lostInFailure: lost.length, longestGap: writer.longestGap };
 }

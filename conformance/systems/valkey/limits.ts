@@ -14,7 +14,7 @@ import { Figures, secondsSince } from '../../harness/record';
 const MIB = 1024 * 1024;
 
 /** It counts CPU time, because TIME stands still during a script. */
-const BUSY_LOOP = "local stop = os.clock() + ARGV[1] while os.clock() < stop do end return 'done'";
+export const BUSY_LOOP = "local stop = os.clock() + ARGV[1] while os.clock() < stop do end return 'done'";
 
 /** Runs a script for 12 s, or longer on a busy machine. It must get its answer, another client must keep its connection, and the primary must stay. */
 export async function longScript(world: ValkeyWorld): Promise<Figures> {

@@ -80,15 +80,14 @@ export async function useGrant(world: ValkeyWorld): Promise<Figures> {
   return { refused: refusals.length };
 }
 
+export async function beginRollingRestart({ api, namespace }: ValkeyWorld): Promise<void> {
+  const set = (await api.get('apps/v1', 'StatefulSet', SERVERS, namespace))!;
+  const annotations = { 'kubectl.kubernetes.io/restartedAt': new Date().toISOString() };
+  await api.patch(set, { spec: { template: { metadata: { annotations } } } });
+}
+
 export function roll(world: ValkeyWorld): Promise<Figures> {
-  return planned(world, async () => {
-    const set = (await world.api.get('apps/v1', 'StatefulSet', SERVERS, world.namespace))!;
-    await world.api.patch(set, {
-      spec: {
-        template: { metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': new Date().toISOString() } } },
-      },
-    });
-  });
+  return planned(world, () => beginRollingRestart(world));
 }
 
 /** Deletes the primary's pod, which is the documented way to move the primary. */

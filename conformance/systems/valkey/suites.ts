@@ -1,7 +1,7 @@
 // The suites of Valkey.
 import { bitnamiRelease } from './bitnami';
-import { CACHE, declare, REDIS, SINGLE, SINGLE_STORE, STORE, TUNED } from './declaration';
-import { documentedCommands, SECTIONS } from './documented';
+import { CACHE, declare, PROBED, REDIS, SINGLE, SINGLE_STORE, STORE, TUNED } from './declaration';
+import { sectionCommands, SECTIONS } from './documented';
 import { Suite } from '../../harness/suite';
 import { BASH } from '../../images/bash/recipe';
 import { HAPROXY, REDIS as REDIS_SERVER, VALKEY } from '../../images/valkey/recipe';
@@ -21,10 +21,18 @@ export const VALKEY_SUITES: readonly Suite[] = [
         apiVersion: 'v1',
         kind: 'ConfigMap',
         metadata: { name: 'documented' },
-        data: { commands: Object.values(SECTIONS).map(documentedCommands).join('') },
+        data: { commands: Object.values(SECTIONS).map(sectionCommands).join('') },
       },
     ],
     images: [VALKEY, REDIS_SERVER, HAPROXY, BASH],
+  },
+  {
+    ...COMMON,
+    name: 'valkey-probes',
+    file: 'systems/valkey/tests/valkey-probes.test.ts',
+    about: "Valkey's probes restart frozen processes, and leave busy ones alone",
+    declared: () => declare(PROBED),
+    images: [VALKEY, HAPROXY, BASH],
   },
   {
     ...COMMON,

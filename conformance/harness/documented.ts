@@ -1,0 +1,23 @@
+// Runs the commands of the manual.
+import { readFileSync } from 'fs';
+import { dirname, join } from 'path';
+import { command } from './artifacts/command';
+import { LocalCluster } from './cluster/cluster';
+
+const LIMIT_SECONDS = 240;
+
+/** Returns the first shell commands below a heading of a page in docs/. */
+export function documentedCommands(page: string, heading: string): string {
+  const text = readFileSync(join(__dirname, '../../docs', page), 'utf8');
+  return new RegExp(`# ${heading}\\n.*?\`\`\`sh\\n(.*?)\`\`\``, 's').exec(text)![1];
+}
+
+/** Runs commands with the kubectl of a cluster. The first one that fails ends them. */
+export async function runCommands(
+  { kubectl, admin }: LocalCluster,
+  commands: string,
+  { cwd, env }: { cwd?: string; env?: Record<string, string> } = {},
+): Promise<void> {
+  const access = { PATH: `${dirname(kubectl)}:${process.env.PATH}`, KUBECONFIG: admin };
+  await command('bash', ['-e', '-c', commands], { seconds: LIMIT_SECONDS, env: { ...access, ...env }, cwd });
+}
