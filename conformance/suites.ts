@@ -2,6 +2,7 @@
 import { API_SUITES } from './api/suites';
 import { BACKUP_SUITES } from './backups/suites';
 import { CLUSTER_LOST_SUITES } from './cluster-lost/suites';
+import { FIRST_INSTALL_SUITES } from './first-install/suites';
 import { GITOPS_SUITES } from './gitops/suites';
 import { GRANT_HISTORY_SUITES } from './grant-histories/suites';
 import { GRAY_FAILURE_SUITES } from './gray-failures/suites';
@@ -45,6 +46,7 @@ export const SUITES: readonly Suite[] = [
   ...TRAINING_SUITES,
   ...SHOP_SUITES,
   ...STRICT_SUITES,
+  ...FIRST_INSTALL_SUITES,
   ...TAKEN_OVER_SUITES,
   ...CLUSTER_LOST_SUITES,
   ...GRAY_FAILURE_SUITES,

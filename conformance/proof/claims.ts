@@ -2,6 +2,7 @@
 import { API_CLAIMS } from '../api/claims';
 import { BACKUP_CLAIMS } from '../backups/claims';
 import { CLUSTER_LOST_CLAIMS } from '../cluster-lost/claims';
+import { FIRST_INSTALL_CLAIMS } from '../first-install/claims';
 import { GITOPS_CLAIMS } from '../gitops/claims';
 import { GRANT_HISTORY_CLAIMS } from '../grant-histories/claims';
 import { GRAY_FAILURE_CLAIMS } from '../gray-failures/claims';
@@ -43,6 +44,7 @@ export const CLAIMS: readonly Claim[] = [
   ...TRAINING_CLAIMS,
   ...SHOP_CLAIMS,
   ...STRICT_CLAIMS,
+  ...FIRST_INSTALL_CLAIMS,
   ...TAKEN_OVER_CLAIMS,
   ...CLUSTER_LOST_CLAIMS,
   ...GRAY_FAILURE_CLAIMS,
