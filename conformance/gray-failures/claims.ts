@@ -32,7 +32,7 @@ function claimsOfTarget(target: Target): Claim[] {
       GUARANTEE,
       [],
       `\`${formatSchedule(schedule)}\``,
-      name in alone ? describeEvent(schedule) : undefined,
+      name in alone ? describeEvent(schedule) : target.events?.[name],
     ),
   );
 }

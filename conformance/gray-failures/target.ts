@@ -77,6 +77,8 @@ export interface Target {
   readonly roles: readonly Role[];
   /** Schedules that have failed, in the notation of schedule.ts, by a name for the experiment. */
   readonly kept: Readonly<Record<string, string>>;
+  /** The kept schedules that get a row in the first table of the proof, with its text. */
+  readonly events?: Readonly<Record<string, string>>;
   readonly exceptions: readonly Exception[];
   /** The time limit for the recovery after the last fault has ended. It must also hold on a busy machine. */
   readonly recoverySeconds: number;

@@ -1,9 +1,10 @@
 // Valkey in the suite `gray-failures`: three pods with volumes.
-import { declare, STORE, ValkeyDeclaration } from './declaration';
+import { declare, SERVERS, STORE, ValkeyDeclaration } from './declaration';
 import { judgeFailure } from './judge';
-import { beginRollingRestart, install } from './maintenance';
+import { install } from './maintenance';
 import { PATIENCE_SECONDS, ValkeyWorld } from './world';
 import { Installation, Member, Target } from '../../gray-failures/target';
+import { rolloutRestart } from '../../harness/kubernetes/rollout';
 
 const DECLARATION: ValkeyDeclaration = { ...STORE, namespace: 'gray-valkey' };
 const CONTAINERS = { container: 'server', sidecars: ['sentinel', 'proxy'] };
@@ -26,7 +27,7 @@ export function installation(world: ValkeyWorld): Installation {
       const writer = await world.writer();
       return { goesOn: (seconds) => writer.goesOn(seconds), judge: () => judgeFailure(world, writer) };
     },
-    beginRollingRestart: () => beginRollingRestart(world),
+    beginRollingRestart: () => rolloutRestart(world.api, world.namespace, SERVERS),
     settled: () => world.settled(),
     remove: () => world.remove(),
   };
@@ -44,6 +45,7 @@ export const VALKEY_TARGET: Target = {
     'crash-without-dns': 'no-dns primary 0-35, crash primary 3',
     'two-crashes-without-dns': 'no-dns primary 0-65, crash primary 3, crash replica 20',
   },
+  events: { 'crash-without-dns': 'the primary crashes during 35 s without DNS' },
   exceptions: [],
   recoverySeconds: PATIENCE_SECONDS,
   declared: () => declare(DECLARATION),

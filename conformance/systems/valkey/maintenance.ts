@@ -3,6 +3,7 @@ import { Connection, Refused } from './connection';
 import { CLIENT, CLUSTER, SERVERS } from './declaration';
 import { planned, writeOldKey } from './judge';
 import { PATIENCE_SECONDS, SENTINEL_PORT, SERVER_PORT, ValkeyWorld } from './world';
+import { rolloutRestart } from '../../harness/kubernetes/rollout';
 import { containerId, isReady } from '../../harness/kubernetes/status';
 import { expected } from '../../harness/promises/broken';
 import { Figures, seconds } from '../../harness/record';
@@ -80,14 +81,8 @@ export async function useGrant(world: ValkeyWorld): Promise<Figures> {
   return { refused: refusals.length };
 }
 
-export async function beginRollingRestart({ api, namespace }: ValkeyWorld): Promise<void> {
-  const set = (await api.get('apps/v1', 'StatefulSet', SERVERS, namespace))!;
-  const annotations = { 'kubectl.kubernetes.io/restartedAt': new Date().toISOString() };
-  await api.patch(set, { spec: { template: { metadata: { annotations } } } });
-}
-
 export function roll(world: ValkeyWorld): Promise<Figures> {
-  return planned(world, () => beginRollingRestart(world));
+  return planned(world, () => rolloutRestart(world.api, world.namespace, SERVERS));
 }
 
 /** Deletes the primary's pod, which is the documented way to move the primary. */
