@@ -112,12 +112,10 @@ export class CassandraCluster extends DataCluster {
    * @throws if the name is declared twice or is not valid
    */
   public addUser(name: string, options: CassandraUserOptions = {}): CassandraUser {
-    if (options.successorOf !== undefined) {
-      this.users.checkIsOwn(`addUser('${name}').successorOf`, options.successorOf);
-    }
     const authentication = passwordOf(this.node.path, name, options);
     return this.users.add(name, {
       authentication,
+      successorOf: options.successorOf,
       create: (credentials) => CassandraUser._of(name, credentials, options),
     });
   }

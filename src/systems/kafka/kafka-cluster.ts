@@ -22,7 +22,6 @@ import { message, refuse, warn, warningOnce } from '../../core/guarantees/messag
 import { ConflictPlan, PromisePlan } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { propertiesFile } from '../../core/props/properties-file';
-import { required } from '../../core/props/values';
 import { IClusterOperator } from '../../render/operator/cluster-operator';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { SECRETS_TASK } from '../../workloads/cluster/clients/connection-secrets';
@@ -153,20 +152,10 @@ export class KafkaCluster extends DataCluster {
       });
     }
     const { successorOf } = options;
-    if (successorOf !== undefined) {
-      required(this.node.path, `addUser('${name}').successorOf`, successorOf, 'userName', "cluster.addUser('orders')");
-    }
-    if (successorOf && !this.users.has(successorOf)) {
-      refuse({
-        path: this.node.path,
-        what: `addUser('${name}').successorOf`,
-        problem: `the user '${successorOf.userName}' belongs to another cluster`,
-        change: `write addUser('${successorOf.userName}') on this cluster, or remove successorOf`,
-      });
-    }
     const authentication = options.authentication ?? KafkaAuthentication.certificate();
     const user = this.users.add(name, {
       authentication,
+      successorOf,
       create: (credentials) => KafkaUser._of(this.node.path, name, authentication, credentials, successorOf),
     });
     if (authentication.password && !this.hasLogins) {

@@ -188,11 +188,9 @@ export class PostgresCluster extends DataCluster {
   public addUser(name: string, options: PostgresUserOptions = {}): PostgresUser {
     const { path } = this.node;
     checkUserRole(path, name);
-    if (options.successorOf !== undefined) {
-      this.users.checkIsOwn(`addUser('${name}').successorOf`, options.successorOf);
-    }
     return this.users.add(name, {
       authentication: passwordOf(path, name, options),
+      successorOf: options.successorOf,
       create: (credentials) => {
         for (const { databaseName, _roles } of this.databases) checkNoGroup(path, name, databaseName, _roles);
         const user = PostgresUser._of(name, credentials, options);

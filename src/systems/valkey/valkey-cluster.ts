@@ -126,14 +126,12 @@ export class ValkeyCluster extends DataCluster {
    * @throws if the name is declared twice or is not valid
    */
   public addUser(name: string, options: ValkeyUserOptions = {}): ValkeyUser {
-    if (options.successorOf !== undefined) {
-      this.users.checkIsOwn(`addUser('${name}').successorOf`, options.successorOf);
-    }
     const authentication = passwordOf(this.node.path, name, options);
     const hasSecret = authentication.secretName !== undefined;
     const home = { path: this.node.path, hasSentinels: this.sentinels.length > 0 };
     const user = this.users.add(name, {
       authentication,
+      successorOf: options.successorOf,
       create: (credentials) => ValkeyUser._of(home, name, credentials, hasSecret, options.successorOf),
     });
     if (hasSecret) this._mountSecret(SERVER, passwordMount(name, user.secretName));

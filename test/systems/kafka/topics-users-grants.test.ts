@@ -378,10 +378,10 @@ describe('a user with successorOf', () => {
     const [one, other] = [declare().cluster, declare().cluster];
     const report = other.addUser('report');
     expect(() => one.addUser('report-2', { successorOf: report })).toThrow(
-      "addUser('report-2').successorOf: the user 'report' belongs to another cluster",
+      "addUser('report-2').successorOf: got the user 'report' of another cluster",
     );
     expect(() => one.addUser('report-2', { successorOf: 'report' as any })).toThrow(
-      "addUser('report-2').successorOf: got 'report', expected a value such as cluster.addUser('orders')",
+      "addUser('report-2').successorOf: got the name 'report', expected a user. Pass the result of addUser()",
     );
   });
 });

@@ -58,13 +58,10 @@ export class ClusterUsers<User extends ClientUser> {
     return [...this.users.values()];
   }
 
-  public has(user: User): boolean {
-    return this.users.get(user.userName) === user;
-  }
-
   /** Declares a user, with its certificate or password. */
-  public add(name: string, { authentication, create }: NewUser<User>): User {
+  public add(name: string, { authentication, successorOf, create }: NewUser<User>): User {
     const { home, protocol } = this;
+    if (successorOf !== undefined) this.checkIsOwn(`addUser('${name}').successorOf`, successorOf);
     checkedUser(this.cluster.node.path, name, protocol.reservedUsers);
     if (this.users.has(name)) {
       this.refuse({
@@ -154,7 +151,7 @@ export class ClusterUsers<User extends ClientUser> {
         change: 'pass the result of addUser()',
       });
     }
-    if (this.has(user)) return;
+    if (this.users.get(user.userName) === user) return;
     this.refuse({
       what,
       got: `the user '${user.userName}' of another cluster`,

@@ -36,5 +36,7 @@ export interface ClientProtocol<User extends ClientUser> {
 /** A user to declare. `create` returns the system's own object for it. */
 export interface NewUser<User> {
   readonly authentication: Authentication;
+  /** The user whose grants it shares. */
+  readonly successorOf?: User;
   create(credentials: UserCredentials): User;
 }
