@@ -1,5 +1,5 @@
 import { IConstruct } from 'constructs';
-import { refuse, warn } from '../../core/guarantees/message';
+import { message, refuse, warn, warningOnce } from '../../core/guarantees/message';
 import { once } from '../../core/manifests/once';
 import { ObjectStoreRequest, WorkloadPlan } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
@@ -54,11 +54,12 @@ export function checkBackupFolders(scope: IConstruct, plan: WorkloadPlan, render
   }
   if (restore) {
     const reader = { path, format, source: locate(restore.store, restore.store.path, restore.source) };
-    let hasWarned = false;
+    const warnOnce = warningOnce();
     // The cluster that writes the backups may be declared later.
     scope.node.addValidation({
       validate: () => {
-        hasWarned ||= warnOfOtherFormat(reader, writersOf(root));
+        const warning = otherFormatWarning(reader, writersOf(root));
+        if (warning) warnOnce(warning);
         return [];
       },
     });
@@ -77,20 +78,19 @@ function reportSharedFolder({ path, target, isStrict }: Writer, writers: Writer[
 }
 
 /**
- * Returns whether it has warned. It is no error, because a cluster with data ignores `restore`, and because the store
- * may have backups from before a change of the other cluster.
+ * Another format is no error, because a cluster with data ignores `restore`, and because the store may have backups
+ * from before a change of the other cluster.
  */
-function warnOfOtherFormat({ path, source, format }: StoreUser, writers: Writer[]): boolean {
+function otherFormatWarning({ path, source, format }: StoreUser, writers: Writer[]): string | undefined {
   const named = writers.filter((writer) => writer.path !== path && isSame(writer.source, source));
-  if (named.length === 0 || named.some((writer) => writer.format === format)) return false;
+  if (named.length === 0 || named.some((writer) => writer.format === format)) return undefined;
   const [other] = named;
-  warn({
+  return message({
     path,
     what: 'restore',
     problem: `${other.path} writes backups of ${other.format}, which ${format} can't restore`,
     change: `unless this cluster already has its data, declare it as ${other.format}, or remove restore and copy the data with a client`,
   });
-  return true;
 }
 
 function isSame(one: Location, other: Location): boolean {
