@@ -14,6 +14,7 @@ import { checkedTopicSettings } from './known-settings';
 import { CLIENTS, EXTERNAL, Listener, SCRAM } from './listeners';
 import { checkedDraining } from './rebalance';
 import { derivedReplication, replicationConflicts } from './replication';
+import { script } from './scripts';
 import { RESERVED_USERS } from './subjects';
 import { loginsTask, TaskHome, topicsTask, usersTask } from './tasks';
 import { overlappingTransactionalIds } from './transactional-ids';
@@ -83,7 +84,9 @@ export class KafkaCluster extends DataCluster {
       task: (users) => usersTask(this.home, users, this.revoked),
       addSecretsTask: () => {
         const { plan } = this;
-        this._addTask(SECRETS_TASK, () => this.users.secrets.asTask(plan, this.home.image, KAFKA_USER));
+        // An operator sets the passwords without this check.
+        const check = props.operator ? undefined : script('password.awk');
+        this._addTask(SECRETS_TASK, () => this.users.secrets.asTask(plan, this.home.image, KAFKA_USER, check));
       },
     });
     this.node.addValidation({ validate: () => this.warnOfUnreachable() });

@@ -53,10 +53,16 @@ export class ConnectionSecrets {
     this.keys.set(`${secretName} ${key}`, added);
   }
 
-  /** Returns a task that only writes the Secrets, for a system without another task that can. The image needs bash, base64 and openssl. */
-  public asTask(plan: WorkloadPlan, image: string, user: number): TaskPlan {
+  /**
+   * Returns a task that only writes the Secrets, for a system without another task that can. The image needs bash, base64 and openssl.
+   * @param passwordCheck the awk program with which another Job skips malformed passwords; see connection-secrets.sh
+   */
+  public asTask(plan: WorkloadPlan, image: string, user: number, passwordCheck?: FilePlan): TaskPlan {
+    const { environment, files, permissions } = replacingJobs(plan, SECRETS_TASK);
     return this.addedTo({
-      ...replacingJobs(plan, SECRETS_TASK),
+      environment: { ...environment, ...(passwordCheck && { PASSWORD_CHECK: passwordCheck.name }) },
+      files: passwordCheck ? [...files, passwordCheck] : files,
+      permissions,
       name: SECRETS_TASK,
       when: TaskWhen.ONCE,
       image,

@@ -7,14 +7,16 @@
 # - A Secret that can't be written delays no other. The Job fails at the end, and names each of them.
 # - A Secret is written with all its keys or not at all.
 # - If the command has skipped a password, the server keeps the former one, and so do these Secrets. The command writes
-#   a line with the name of each such password Secret to the file $SKIPPED_PASSWORDS.
+#   a line with the name of each such password Secret to the file $SKIPPED_PASSWORDS. If another Job sets the passwords,
+#   PASSWORD_CHECK tells which ones it skips.
 # - A superseded Job writes nothing.
 # - Passwords appear in no command line and in no log.
 #
 # The file connection-secrets has a line for each key: `<Secret> <key> <Secret with the password> =<text>;`.
 #
 # Environment: CURRENT_TASK (the name of this Job), CURRENT_MAP (the ConfigMap with the name of the newest Job), PASSWORD_TRIES (60); the variables
-# of openssl-api.sh.
+# of openssl-api.sh. PASSWORD_CHECK (unset) names an awk program in this folder. It reads the bytes of a password as
+# decimal numbers, and prints the reason and fails if the password is malformed.
 set -euo pipefail
 
 files=$(dirname "${BASH_SOURCE[0]}")
@@ -37,16 +39,24 @@ is_superseded() {
   [[ $api_answer != *"\"$CURRENT_TASK\""* ]]
 }
 
-# read_password SECRET: sets `password`. Fails if the Secret or its key does not exist.
+# read_password SECRET: sets `password` and `base64_password`. Fails if the Secret or its key does not exist.
 read_password() {
   local pattern='"data": *\{[^}]*"password": *"([^"]+)"'
   api '200 404' GET "$SECRETS/$1"
   if [[ ! $api_answer =~ $pattern ]]; then
     return 1
   fi
+  base64_password=${BASH_REMATCH[1]}
   # The dot keeps a line break at the end of the password.
-  password=$(printf %s "${BASH_REMATCH[1]}" | base64 -d && printf .)
+  password=$(printf %s "$base64_password" | base64 -d && printf .)
   password=${password%.}
+}
+
+# Fails, and sets `reason`, if the password is malformed.
+check_password() {
+  if [ -n "${PASSWORD_CHECK:-}" ]; then
+    reason=$(printf %s "$base64_password" | base64 -d | od -An -v -tu1 | awk -f "$files/$PASSWORD_CHECK")
+  fi
 }
 
 # Prints each byte as %XX, except the characters that mean the same in all parts of a URL (RFC 3986, unreserved).
@@ -76,7 +86,7 @@ base64_value() {
 # collect_data SECRET: sets `data` to the members of the Secret's JSON field of this name. Adds the Secret to `pending`
 # if its password may still appear.
 collect_data() {
-  local key password_secret text
+  local key password_secret text reason
   data=''
   while read -r _ key password_secret text; do
     if grep -qsxF "$password_secret" "$SKIPPED_PASSWORDS"; then
@@ -86,6 +96,10 @@ collect_data() {
     if ! read_password "$password_secret"; then
       problems[$1]="the Secret $password_secret does not exist, or has no key password"
       pending+=("$1")
+      return 1
+    fi
+    if ! check_password; then
+      problems[$1]="the password in the Secret $password_secret $reason"
       return 1
     fi
     data+="${data:+,}\"$key\":\"$(base64_value "$text")\""

@@ -315,6 +315,16 @@ describe('a chart that reads the login of Kafka from a Secret', () => {
     );
   });
 
+  test('gets no password that the Job for logins skips, but any that Strimzi sets', () => {
+    const secret = { name: 'wiki-kafka', keys };
+    const checkOf = (chart: Chart) =>
+      variables(find(chart, 'Job', 'events-secrets').spec.template.spec.containers[0]).PASSWORD_CHECK;
+    const builtin = granted({ secret });
+    const operator = StrimziOperator.existing({ version: '1.2.0', watches: ['shop'] });
+    expect(files(builtin)[checkOf(builtin)]).toContain('contains a line break');
+    expect(checkOf(granted({ secret }, { operator }))).toBeUndefined();
+  });
+
   test('restarts no broker', () => {
     const brokers = (chart: Chart) => find(chart, 'StatefulSet', 'events-broker');
     expect(brokers(granted({ secret: { name: 'wiki-kafka', keys } }))).toEqual(brokers(granted({})));

@@ -1,3 +1,4 @@
+import { script } from '../../../../src/systems/kafka/scripts';
 import { Sandbox } from '../../../render/builtin/scripts/sandbox';
 
 const JOB = 'db-setup-aaaaaaaaaa';
@@ -20,7 +21,7 @@ afterEach(() => pod.remove());
 /** Runs the script with a stand-in for openssl and the API server. Returns the requests that changed a Secret. */
 function run(
   keys: string[],
-  passwords: Record<string, string>,
+  passwords: Record<string, string | Buffer>,
   { command = 'true', current = JOB, exists = false } = {},
 ) {
   pod.write('files/connection-secrets', keys.map((line) => `${line}\n`).join(''));
@@ -130,6 +131,23 @@ test('a password that the setup has skipped is not written, because the server h
     requests: [{ name: 'wiki' }],
     out: expect.stringContaining('the password in the Secret own-2 was not applied'),
   });
+});
+
+test.each([
+  ['typed\n', 'contains a line break'],
+  ['ty\0ped', 'contains a NUL byte'],
+  [Buffer.from('pässword', 'latin1'), 'is not UTF-8'],
+])('the password %j, which Kafka skips, is not written, and delays no other', (password, reason) => {
+  pod.write('files/password.awk', script('password.awk').content);
+  pod.environment.PASSWORD_CHECK = 'password.awk';
+  const keys = ['blog host broken =db;', 'blog key broken ={password};', 'wiki key own ={password};'];
+  const { code, out, requests } = run(keys, { broken: password, own: 'pä"ss' });
+  expect(requests).toEqual([{ method: 'POST', name: 'wiki', values: { key: 'pä"ss' } }]);
+  expect(code).toBe(1);
+  expect(out.match(/^the Secret .*/gm)).toEqual([
+    'the Secret wiki has the current password',
+    `the Secret blog can't be written: the password in the Secret broken ${reason}`,
+  ]);
 });
 
 test('an immutable Secret fails the Job, and delays no other', () => {
