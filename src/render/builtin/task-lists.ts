@@ -22,10 +22,15 @@ export interface ListPart {
   readonly configMapName: string;
 }
 
+/** Whether a list is moved into ConfigMaps. */
+export function isLongList(text: string): boolean {
+  return Buffer.byteLength(text) > MOST_VARIABLE_BYTES;
+}
+
 /** Returns the parts of all long lists of a task. */
 export function listParts(plan: WorkloadPlan, { name, environment = {}, listVariables = [] }: TaskPlan): ListPart[] {
   return listVariables
-    .filter((variable) => Buffer.byteLength(environment[variable] ?? '') > MOST_VARIABLE_BYTES)
+    .filter((variable) => isLongList(environment[variable] ?? ''))
     .flatMap((variable) =>
       splitBetweenLines(environment[variable]).map((text, index) => {
         const hash = contentHash([variable, index, text], TASK_HASH_LENGTH);

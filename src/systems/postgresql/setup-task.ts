@@ -7,6 +7,9 @@ import { MIB } from '../../core/props/bytes';
 import { majorOf } from '../../core/props/version';
 import { contentHash } from '../../render/builtin/content-hash';
 import { OPENSSL_API, replacingJobs } from '../../render/builtin/replace-jobs';
+import { isLongList } from '../../render/builtin/task-lists';
+
+const WITH_LISTS = 'setup-with-lists.sh';
 
 /** The declarations that the setup task applies. */
 interface Setup extends Declared {
@@ -57,11 +60,14 @@ function primaryTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
         optional: true,
       }));
   const listSecrets = (own: boolean) =>
-    users
-      .filter(({ _hasOwnSecret }) => _hasOwnSecret === own)
-      .map(({ roleName, secretName }) => `${roleName}=${secretName}`);
+    formatList(
+      users
+        .filter(({ _hasOwnSecret }) => _hasOwnSecret === own)
+        .map(({ roleName, secretName }) => `${roleName}=${secretName}`),
+    );
   const generated = listSecrets(false);
-  const ownSecrets = operated ? [] : listSecrets(true);
+  const ownSecrets = operated ? '' : listSecrets(true);
+  const hasLongList = [generated, ownSecrets].some(isLongList);
   const createdSecrets = users.filter(({ _hasOwnSecret }) => !_hasOwnSecret).map(({ secretName }) => secretName);
   if (!operated) createdSecrets.push(initializedSecret(plan.name, initializeAgain));
   return {
@@ -69,7 +75,7 @@ function primaryTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
     when: TaskWhen.ONCE,
     image,
     user,
-    command: ['bash', '/etc/task/files/setup.sh'],
+    command: ['bash', `/etc/task/files/${hasLongList ? WITH_LISTS : 'setup.sh'}`],
     memoryBytes: 64 * MIB,
     cpuMillis: 50,
     temporaryBytes: 16 * MIB,
@@ -77,16 +83,18 @@ function primaryTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
       ...login.environment,
       ...replacing.environment,
       ...(databases.length > 0 && { DATABASES: databases.map(({ databaseName }) => databaseName).join(' ') }),
-      ...(generated.length > 0 && { GENERATED: generated.join(' ') }),
-      ...(ownSecrets.length > 0 && { OWN_SECRETS: ownSecrets.join(' ') }),
+      ...(generated !== '' && { GENERATED: generated }),
+      ...(ownSecrets !== '' && { OWN_SECRETS: ownSecrets }),
       ...(operated
         ? { CLUSTER: plan.name, ...(plan.restore && { RESTORE: contentHash([plan.restore, plan.backup?.store], 10) }) }
         : { INITIALIZED: initializedSecret(plan.name, initializeAgain), NEWEST_BACKUP: newestBackupMap(plan.name) }),
     },
+    listVariables: ['GENERATED', 'OWN_SECRETS'],
     secrets: [...login.secrets, ...passwords],
     secretVariables: login.secretVariables,
     files: [
       script('setup.sh'),
+      ...(hasLongList ? [script(WITH_LISTS)] : []),
       ...(operated ? [script('open-cluster.sh')] : []),
       OPENSSL_API,
       ...setupFiles({ ...setup, hasExporter }, majorOf(plan.version)),
@@ -104,4 +112,10 @@ function primaryTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
     closed: true,
     uses: [PORT.name],
   };
+}
+
+/** A long list has an entry on each line, so that it can be split into ConfigMaps. */
+function formatList(entries: string[]): string {
+  const words = entries.join(' ');
+  return isLongList(words) ? `${entries.join('\n')}\n` : words;
 }

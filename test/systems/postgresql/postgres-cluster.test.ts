@@ -91,6 +91,22 @@ describe.each([
     db.addUser('shop');
     expect(variables(containerOf(find('Job'))).GENERATED).toBe('shop=db-shop-password');
   });
+
+  test('passes the generated passwords of 3,000 users in ConfigMaps, because they exceed a variable', () => {
+    const { chart, db } = declare(props);
+    const numbers = [...Array(3000).keys()];
+    for (const number of numbers) db.addUser(`order-service-${number}`);
+    const objects = Testing.synth(chart);
+    const job = objects.find(({ kind }) => kind === 'Job');
+    const mounted = job.spec.template.spec.volumes
+      .filter(({ configMap }: any) => configMap)
+      .map(({ configMap }: any) => objects.find(({ metadata }) => metadata.name === configMap.name).data);
+    expect(mounted.map(({ GENERATED = '' }: any) => GENERATED).join('')).toBe(
+      numbers.map((number) => `order_service_${number}=db-order-service-${number}-password\n`).join(''),
+    );
+    expect(containerOf(job).command).toEqual(['bash', '/etc/task/files/setup-with-lists.sh']);
+    expect(Object.keys(mounted[0])).toContain('setup-with-lists.sh');
+  });
 });
 
 describe.each([

@@ -29,8 +29,8 @@ function api(answers: ApiAnswers, one = box()): void {
   });
 }
 
-const setup = (environment = {}) =>
-  box().runBeside(SCRIPTS, 'setup.sh', {
+const setup = (environment = {}, script = 'setup.sh') =>
+  box().runBeside(SCRIPTS, script, {
     USERS_DIR: box().path('users'),
     CURRENT_TASK: OWN,
     CURRENT_MAP: 'db-setup-current',
@@ -67,6 +67,19 @@ test('other Jobs are deleted first, the volume is recorded before users exist, a
   expect(deletedJobs()).toEqual([OTHER]);
   expect(box().read('passwords')).toBe('random\nrandom\n');
   expect(callsOf(box(), 'psql').join()).not.toContain('random');
+});
+
+test('all parts of a list are read, also if together they are too long for the variable of a program', () => {
+  box().write('lists/0/GENERATED', `shop=db-shop-password${'\n'.repeat(128 * 1024)}`);
+  box().write('lists/1/GENERATED', 'web=db-web-password\n');
+  box().write('users/report/password', 'own');
+  const environment = { GENERATED: '', OWN_SECRETS: 'report=given', LISTS_DIR: box().path('lists') };
+  expect(setup(environment, 'setup-with-lists.sh').code).toBe(0);
+  expect(callsOf(box(), 'psql').flatMap((call) => /\\password (\w+)/.exec(call)?.[1] ?? [])).toEqual([
+    'shop',
+    'web',
+    'report',
+  ]);
 });
 
 test('an existing password is kept', () => {
