@@ -2,6 +2,8 @@
  * Names, paths and ports that existing clusters depend on. They must never change; docs/reference/identity.md lists them.
  */
 
+import { contentHash } from '../../render/builtin/content-hash';
+
 export const SYSTEM = 'postgresql';
 /** The component with the instances. */
 export const SERVER = 'server';
@@ -52,6 +54,18 @@ export function writerRole(database: string): string {
 /** The role of a user. With a hyphen, its name would need quotes in SQL. */
 export function userRole(userName: string): string {
   return userName.replace(/-/g, '_');
+}
+
+const GRANTS_PREFIX = 'cdk8s_data_grants_';
+
+/** The group that has the grants of one user. PostgreSQL would cut its name after 63 bytes. */
+export function grantsRole(user: string): string {
+  const name = `${GRANTS_PREFIX}${user}`;
+  return name.length <= 63 ? name : `${name.slice(0, 52)}_${contentHash(user, 10)}`;
+}
+
+export function isGrantsRole(name: string): boolean {
+  return name.startsWith(GRANTS_PREFIX);
 }
 
 /** The Secret that records that the volume has data. */

@@ -4,13 +4,24 @@ import { warnOfSuperuserAccess } from './admin-login';
 import { Captures } from './capture/captures';
 import { checkDatabase } from './database-check';
 import { inDatabase } from './drill-tasks';
-import { CREATORS, DECLARED_USERS, hostName, POOLER, PORT, PRIMARY, SERVER, SETUP, SETUP_ROLE } from './identity';
+import {
+  CREATORS,
+  DECLARED_USERS,
+  grantsRole,
+  hostName,
+  POOLER,
+  PORT,
+  PRIMARY,
+  SERVER,
+  SETUP,
+  SETUP_ROLE,
+} from './identity';
 import { checkDatabaseName, checkNoGroup, checkUserRole } from './names';
 import { PostgresDatabase, PostgresDatabaseOptions } from './postgres-database';
 import { PostgresEngine } from './postgres-engine';
 import { PostgresOptions } from './postgres-options';
 import { PostgresUser, PostgresUserOptions } from './postgres-user';
-import { groupsOf } from './setup-sql';
+import { grantedGroups, groupsOf } from './setup-sql';
 import { setupTask } from './setup-task';
 import { atSite } from './sites/pair-plan';
 import { PostgresSite } from './sites/postgres-sites';
@@ -84,7 +95,10 @@ export class PostgresCluster extends DataCluster {
       principal: (user) => ({
         name: user.roleName,
         passwordSecret: user.secretName,
-        memberOf: groupsOf(user, this.databases),
+        memberOf: groupsOf(
+          user,
+          this.hasGrantsRole(user) ? [grantsRole(user.roleName)] : grantedGroups(user, this.databases),
+        ),
         ...(this.captures.all.some(({ role }) => role === user.roleName) && { replicates: true }),
       }),
     });
@@ -197,6 +211,9 @@ export class PostgresCluster extends DataCluster {
         if (user._createsDatabases && !this.users.all.some(({ _createsDatabases }) => _createsDatabases)) {
           this.addGroup(CREATORS);
         }
+        if (this.hasGrantsRole(user)) {
+          this.addGroup(grantsRole(user.roleName), () => grantedGroups(user, this.databases));
+        }
         return user;
       },
     });
@@ -241,7 +258,20 @@ export class PostgresCluster extends DataCluster {
     this._changePods(SERVER, (server) => ({ ...server, command: [...server.command!, '--wal_level=logical'] }));
   }
 
-  private addGroup(name: string): void {
-    this._addPrincipal(() => ({ name, credentials: Credentials.NONE, rights: [] }));
+  /**
+   * The operator changes no role whose Secret is broken, and the setup Job may not revoke groups. So such a user gets
+   * its grants through a group, which has no Secret. A missing generated Secret is created again instead.
+   */
+  private hasGrantsRole(user: PostgresUser): boolean {
+    return this.props.operator !== undefined && user._hasOwnSecret;
+  }
+
+  private addGroup(name: string, memberOf?: () => string[]): void {
+    this._addPrincipal(() => ({
+      name,
+      credentials: Credentials.NONE,
+      rights: [],
+      ...(memberOf && { memberOf: memberOf() }),
+    }));
   }
 }

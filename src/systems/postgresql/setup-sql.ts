@@ -27,13 +27,14 @@ const INITIALIZED = 'cdk8s-data has run initSql';
 /** The comment on groups that only exist when a grant needs them. It tells them from groups of the same name that people have created. */
 const MANAGED = 'cdk8s-data manages the declared users in this group';
 
-/** Returns the groups of a user. */
-export function groupsOf(user: PostgresUser, databases: readonly PostgresDatabase[]): string[] {
-  return [
-    DECLARED_USERS,
-    ...(user._createsDatabases ? [CREATORS] : []),
-    ...databases.flatMap(({ _groups }) => _groups.get(user) ?? []),
-  ];
+/** Returns the groups of the databases for which a user has a grant. */
+export function grantedGroups(user: PostgresUser, databases: readonly PostgresDatabase[]): string[] {
+  return databases.flatMap(({ _groups }) => _groups.get(user) ?? []);
+}
+
+/** Returns all groups of a user. `granted`: those that give it its grants. */
+export function groupsOf(user: PostgresUser, granted: string[]): string[] {
+  return [DECLARED_USERS, ...(user._createsDatabases ? [CREATORS] : []), ...granted];
 }
 
 /** Returns the files that setup.sh runs, and those that they include. */
@@ -119,7 +120,7 @@ CREATE TEMPORARY TABLE earlier_memberships AS
     "SELECT format('REVOKE %s FROM %s', roleid::regrole, member::regrole) FROM earlier_memberships \\gexec",
     ...users.flatMap((user) => [
       `ALTER ROLE ${user.roleName} LOGIN;`,
-      `GRANT ${groupsOf(user, databases).join(', ')} TO ${user.roleName};`,
+      `GRANT ${groupsOf(user, grantedGroups(user, databases)).join(', ')} TO ${user.roleName};`,
     ]),
     ...creators.map(({ roleName }) => `ALTER ROLE ${roleName} CREATEDB;`),
     ...(hasExporter ? EXPORTER_LOGIN : []),
@@ -172,7 +173,7 @@ function inDatabase(database: PostgresDatabase, { operated, users, captures }: D
     ...(hasInitSql(database) ? once(database, operated) : []),
     ...(captures ? setUpCaptures(name, captures, operated) : []),
     ...(hasReadGrant(database) ? ['\\ir definer-functions.sql'] : []),
-    ...(operated ? ['\\ir late-roles.sql'] : []),
+    ...(operated ? [`\\set readers '${membersOf(readerRole)}'`, '\\ir late-roles.sql'] : []),
   ];
 }
 
@@ -223,8 +224,15 @@ SELECT format('SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE uses
   FROM ${usersAmong(ACTING_AS_OWNER)}
     AND name <> ALL (string_to_array(:'owners', ',')) \\gexec`;
 
-/** The Job fails and tries again until the operator has done its part. */
+/** The direct members of this database's groups for readers and writers that are not declared in them. */
+const FORMER_MEMBERS = `SELECT member FROM pg_auth_members
+      WHERE roleid = :'reader'::regrole AND member::regrole::text <> ALL (string_to_array(:'readers', ','))
+        OR roleid = to_regrole(:'DBNAME' || '_writer') AND member::regrole::text <> ALL (string_to_array(:'writers', ','))`;
+
+/** The Job fails and tries again until the operator has done its part. Only a superuser could revoke a group. */
 const FAIL_IF_LATE = `
+SELECT concat_ws(', ', nullif(:'late', ''), string_agg(name, ', ')) AS late
+  FROM ${usersAmong(FORMER_MEMBERS)} \\gset
 SELECT ${raise('EXCEPTION', 'the operator has not applied the roles %s yet: see status.managedRolesStatus of the Cluster', ":'late'")}
   WHERE :'late' <> '' \\gexec`;
 

@@ -187,6 +187,33 @@ test('a removed role is reported once, although another role was its member, and
   expect(found.map(({ todo }) => todo).join()).toMatch(/REASSIGN OWNED BY web .* then DROP OWNED BY web/);
 });
 
+describe('a user with a group for its grants', () => {
+  const group = 'cdk8s_data_grants_web';
+  const direct = (...inRoles: string[]) => roles({ name: 'web', inRoles });
+  const indirect = (...inRoles: string[]) => roles({ name: group, inRoles }, { name: 'web', inRoles: [group] });
+  const stopsOf = (was: object, is: object) =>
+    compare([cluster(was)], [cluster(is)])
+      .filter(({ rule }) => rule !== 'change/contents')
+      .map(({ todo }) => todo);
+
+  test('loses nothing when its grants move into the group or out of it', () => {
+    expect(stopsOf(direct('a', 'b'), indirect('a', 'b'))).toEqual([]);
+    expect(stopsOf(indirect('a', 'b'), direct('a', 'b'))).toEqual([]);
+  });
+
+  test.each([
+    [indirect, indirect],
+    [direct, indirect],
+    [indirect, direct],
+  ])('is named when it loses a grant (%p to %p)', (was, is) => {
+    expect(stopsOf(was('a', 'b'), is('a'))).toEqual([expect.stringMatching(/web loses the rights of b:/)]);
+  });
+
+  test('is reported once when it is removed', () => {
+    expect(stopsOf(indirect('a'), roles())).toEqual([expect.stringMatching(/^the role web stays/)]);
+  });
+});
+
 test('a new image together with new settings is refused by the operator', () => {
   const found = compare([cluster(image('17.2'))], [cluster(image('17.4', { work_mem: '8MB' }))]);
   expect(found).toContainEqual(

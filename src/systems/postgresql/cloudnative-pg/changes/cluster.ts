@@ -6,6 +6,7 @@ import { isReplacedBy } from '../../../../operators/custom-resources/replaced-cl
 import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 import { parseQuantity } from '../../../../render/builtin/quantity';
 import { lostGroups } from '../../changes/groups';
+import { isGrantsRole } from '../../identity';
 import { CLOSED_SCHEMA } from '../render/closed-start';
 
 /**
@@ -223,10 +224,16 @@ function archive(change: SpecChange): Consequence[] {
   );
 }
 
+/** Returns the roles by name. The groups of a user include those that it has through the group for its grants. */
+function rolesByName(list: Fields[]): Record<string, Fields> {
+  const byName = new Map(list.map((role) => [String(role.name), role]));
+  const groupsOf = (role?: Fields) => [role?.inRoles ?? []].flat().map(String);
+  const withGranted = (group: string) => (isGrantsRole(group) ? [group, ...groupsOf(byName.get(group))] : [group]);
+  return Object.fromEntries(list.map((role) => [role.name, { ...role, inRoles: groupsOf(role).flatMap(withGranted) }]));
+}
+
 function roles(change: SpecChange): Consequence[] {
-  const [was, is] = change
-    .values('managed.roles')
-    .map((list) => Object.fromEntries(mapsOf(list).map((role) => [role.name, role])));
+  const [was, is] = change.values('managed.roles').map((list) => rolesByName(mapsOf(list)));
   const exists = (role: Fields | undefined) => role !== undefined && role.ensure !== 'absent';
   return keysOf(was, is)
     .filter((name) => !same(was[name], is[name]))
@@ -241,6 +248,9 @@ function roles(change: SpecChange): Consequence[] {
           Effect.CONTENTS,
           `the operator ${exists(is[name]) ? 'creates' : 'does not create'} the role ${name}`,
         );
+      }
+      if (is[name] === undefined && isGrantsRole(name)) {
+        return told(Effect.CONTENTS, `the role ${name}, which has no login, stays in PostgreSQL`);
       }
       if (is[name] === undefined) {
         return told(

@@ -25,8 +25,8 @@ export function managedRoles(principals: PrincipalPlan[]): { readonly name: stri
 }
 
 function creationOrder(principal: PrincipalPlan): number {
-  if (!logsIn(principal)) return 0;
-  return principal.passwordSecret === undefined ? 2 : 1;
+  if (!logsIn(principal)) return principal.memberOf === undefined ? 0 : 1;
+  return principal.passwordSecret === undefined ? 3 : 2;
 }
 
 /**

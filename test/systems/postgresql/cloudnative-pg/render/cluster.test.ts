@@ -1,4 +1,5 @@
 import { Duration } from 'cdk8s';
+import { Secret } from 'cdk8s-plus-27';
 import {
   Failure,
   Metrics,
@@ -81,6 +82,33 @@ describe('users', () => {
     expect(roles).toContainEqual(
       expect.objectContaining({ name: 'web_shop', login: true, passwordSecret: { name: 'db-web-shop-password' } }),
     );
+  });
+
+  test('with their own Secret get their grants through a group, which the operator can change without the Secret', () => {
+    const { chart, db, find } = operated();
+    const passwordSecret = Secret.fromSecretName(chart, 'given', 'given');
+    db.addDatabase('orders').allowRead(db.addUser('report', { passwordSecret, createsDatabases: true }));
+    const roles: { name: string }[] = find('Cluster').spec.managed.roles;
+    const position = (role: string) => roles.findIndex(({ name }) => name === role);
+    const group = 'cdk8s_data_grants_report';
+    expect(roles[position('report')]).toMatchObject({ inRoles: ['cdk8s_data_users', 'cdk8s_data_creators', group] });
+    expect(roles[position(group)]).toEqual({
+      name: group,
+      inRoles: ['orders_reader'],
+      connectionLimit: -1,
+      ensure: 'present',
+      inherit: true,
+    });
+    expect(position('orders_reader')).toBeLessThan(position(group));
+    expect(position(group)).toBeLessThan(position('report'));
+  });
+
+  test('whose long names differ only at the end get different groups, which PostgreSQL does not cut', () => {
+    const { chart, db, find } = operated();
+    const passwordSecret = Secret.fromSecretName(chart, 'given', 'given');
+    for (const end of ['a', 'b']) db.addUser(`${'x'.repeat(62)}${end}`, { passwordSecret });
+    const names: string[] = find('Cluster').spec.managed.roles.map(({ name }: { name: string }) => name);
+    expect(new Set(names.filter((name) => /^cdk8s_data_grants_\w{1,45}$/.test(name))).size).toBe(2);
   });
 
   test('that were removed are rejected by the server and by the pooler', () => {
