@@ -10,7 +10,15 @@ export const GRANT_HISTORY_CLAIMS: readonly Claim[] = [
   grants('warnings', 'the Job names a `SECURITY DEFINER` function, an open database and a reused name'),
   grants('idle-users', 'a user without a grant causes no statement in any database'),
   grants('last-user', 'with a stand-in for CloudNativePG, the last user is removed, and rejected'),
-  grants('skipped-roles', "that stand-in skips two roles: another former owner's session ends, and the Job names them"),
+  grants(
+    'skipped-roles',
+    "that stand-in skips three roles: another former owner's session ends, and the Job names them",
+  ),
+  grants(
+    'broken-secret',
+    'it skips a user with its own Secret, whose grant changes: exactly the declared access works',
+  ),
+  grants('many-users', 'the Job reads a long list of generated passwords from a ConfigMap, and each user logs in'),
   grants('valkey', `Valkey loads the ACL files of ${HISTORIES}`),
   grants('valkey-channels', `in Valkey, ${CHANNELS}`),
   grants('redis', `Redis loads the ACL files of ${HISTORIES}`),

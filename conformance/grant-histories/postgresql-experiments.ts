@@ -122,10 +122,30 @@ export async function lastUser(server: Postgres): Promise<Figures> {
   return { rejected: 1 };
 }
 
-/** Two owners with open sessions become readers, while the operator skips one of them and a new owner. */
+/** While the operator skips a user, its grant is reduced step by step, and then restored. */
+export async function reducedWithBrokenSecret(server: Postgres): Promise<Figures> {
+  succeeded(await applyOperated(server, { users: [granted('audit', 'allowReadWrite')] }));
+  await server.probe([login('audit')]);
+  const levels = ['allowReadWriteData', 'allowRead', undefined, 'allowReadWrite'] as const;
+  for (const level of levels) {
+    const outcome = await applyOperated(server, { users: [granted('audit', level)] }, ['audit']);
+    const [access] = await server.probe([login('audit')]);
+    const declared = ['login', ...(level ? server.actions[level] : []).map((action) => `${action} orders`)];
+    expected(access.join() === declared.join(), `with ${level}: got ${access}, expected ${declared}`);
+    succeeded(outcome);
+  }
+  return { passes: levels.length };
+}
+
+/**
+ * Two owners with open sessions become readers, and a reader loses its grant. The operator skips that reader, one of
+ * the owners and a new owner. Their Secrets were generated, so they are direct members of their groups.
+ */
 export async function skippedRoles(server: Postgres): Promise<Figures> {
+  const generated = (name: string, orders?: Level): User => ({ name, grants: { orders } });
   const names = ['audit', 'shop'];
-  succeeded(await applyOperated(server, { users: names.map((name) => granted(name, 'allowReadWrite')) }));
+  const owners = names.map((name) => generated(name, 'allowReadWrite'));
+  succeeded(await applyOperated(server, { users: [...owners, generated('report', 'allowRead')] }));
   const sessions = names.map((name) => server.attempt(login(name), 'orders', 'SELECT pg_sleep(600)'));
   const open = () =>
     server.asSuperuser(
@@ -133,11 +153,30 @@ export async function skippedRoles(server: Postgres): Promise<Figures> {
     );
   await poll('both sessions are open', async () => (await open()) === 'audit,shop', { seconds: 120 });
 
-  const reduced = { users: [...names.map((name) => granted(name, 'allowRead')), granted('web', 'allowReadWrite')] };
-  const { code, err } = await applyOperated(server, reduced, ['audit', 'web']);
+  const readers = names.map((name) => generated(name, 'allowRead'));
+  const reduced = { users: [...readers, generated('report'), generated('web', 'allowReadWrite')] };
+  const skipped = ['audit', 'report', 'web'];
+  const { code, err } = await applyOperated(server, reduced, skipped);
   expected((await open()) === 'audit', `a former owner keeps its session: ${err}`);
-  expected(code === 1 && /roles (audit, web|web, audit) yet/.test(err), `the Job does not name the roles: ${err}`);
+  const named = /the roles (.*) yet/.exec(err)?.[1].split(', ').sort();
+  expected(code === 1 && `${named}` === `${skipped}`, `the Job does not name the roles: ${err}`);
   succeeded(await applyOperated(server, reduced));
   expected((await open()) === '', 'the user with the corrected Secret keeps its session');
   return { rejected: (await Promise.all(sessions)).length };
+}
+
+/** The list of generated passwords is too long for the Job's variable. */
+export async function manyUsers(server: Postgres): Promise<Figures> {
+  const names = Array.from({ length: 150 }, (_, number) => `${'service'.repeat(8)}${number}`);
+  const objects = declarePostgres({ users: names.map((name) => ({ name, grants: { orders: 'allowRead' } })) });
+  expected(
+    objects.some(({ data }) => data?.GENERATED),
+    'the list is in no ConfigMap',
+  );
+  succeeded(await server.setUp(objects));
+  for (const user of names) {
+    const { password } = server.stage.secrets.get(generatedSecret(user))!;
+    succeeded(await server.attempt({ user, password }, 'orders', 'SELECT FROM items'));
+  }
+  return { clients: names.length };
 }

@@ -5,7 +5,14 @@ import { Cassandra } from '../cassandra';
 import { follow, Subject } from '../follow';
 import { Fault, FAULTS, history, Level, ROTATION } from '../history';
 import { Postgres } from '../postgresql';
-import { idleUsers, lastUser, skippedRoles, warnings } from '../postgresql-experiments';
+import {
+  idleUsers,
+  lastUser,
+  manyUsers,
+  reducedWithBrokenSecret,
+  skippedRoles,
+  warnings,
+} from '../postgresql-experiments';
 import { Stage } from '../stage';
 import { installRedis, sentinelChannel, Valkey } from '../valkey';
 
@@ -34,6 +41,9 @@ describe('PostgreSQL', () => {
   test('runs no statement for users without a grant', () => record('idle-users', () => idleUsers(server)));
   test("rejects the last removed user with the operator's rules", () => record('last-user', () => lastUser(server)));
   test('ends sessions while the operator skips roles', () => record('skipped-roles', () => skippedRoles(server)));
+  test('changes the grants of a user that the operator skips', () =>
+    record('broken-secret', () => reducedWithBrokenSecret(server)));
+  test('reads a long list of users from ConfigMaps', () => record('many-users', () => manyUsers(server)));
 });
 
 describe.each([

@@ -48,6 +48,12 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
     'a user that owns the tables and creates databases keeps only a grant for data: its session ends, and it can only change rows',
   ),
   main(
+    'reduce-without-secret',
+    DERIVED,
+    [],
+    'the Secret of a user that owns the tables is deleted, and its grant is reduced: it keeps its password, and can only read',
+  ),
+  main(
     'revoke',
     DERIVED,
     [Rule.SECURITY_AUTHENTICATED],

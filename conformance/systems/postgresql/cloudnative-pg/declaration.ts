@@ -1,6 +1,6 @@
 // The declarations for the experiments. They use only the public API of the library.
 import { App, Chart, Duration, Size, Testing } from 'cdk8s';
-import { Cpu } from 'cdk8s-plus-27';
+import { Cpu, Secret } from 'cdk8s-plus-27';
 import { CLOUDNATIVE_PG_VERSION } from '../../../harness/artifacts';
 import { ZONES } from '../../../harness/cluster/zones';
 import { KubeObject } from '../../../harness/kubernetes/api';
@@ -27,6 +27,8 @@ export const READER = 'report',
   STRANGER = 'stranger',
   INSPECTOR = 'inspector';
 export const INTERN = 'intern';
+/** A user, and its own Secret. */
+export const AUDITOR = 'auditor';
 export const RECOVERY_POINT_SECONDS = 90;
 const ITEMS = ['CREATE TABLE items (name text, place vector(2))', "INSERT INTO items VALUES ('cup', '[3,4]')"];
 const NOTES = { extensions: ['pg_stat_statements'], locale: 'C' };
@@ -43,6 +45,8 @@ export interface Declaration {
   readonly revoked?: boolean;
   /** The access of a further user without a workload. */
   readonly intern?: 'owner and creator' | 'data';
+  /** The grant of a user with its own Secret. */
+  readonly auditor?: 'allowReadWrite' | 'allowRead';
   /** Whether the cluster has one instance, and a client without a script in place of the witness. */
   readonly single?: boolean;
   /** The paths in the store of the backups, and of those from which the cluster starts. Default: the root, and no restore. */
@@ -118,6 +122,9 @@ export function declare(d: Declaration): KubeObject[] {
   }
   if (d.intern === 'owner and creator') {
     orders.allowReadWrite(db.addUser(INTERN, { createsDatabases: true }));
+  }
+  if (d.auditor) {
+    orders[d.auditor](db.addUser(AUDITOR, { passwordSecret: Secret.fromSecretName(chart, AUDITOR, AUDITOR) }));
   }
   return Testing.synth(chart);
 }

@@ -3,7 +3,7 @@ import { recorder, seconds } from '../../../harness/record';
 import { COMPLETE, ENLARGED, REDUCED, REVOKED } from '../cloudnative-pg/declaration';
 import { alerts } from '../cloudnative-pg/experiments/alerts';
 import { firstBackup, recoveryPoint, restore } from '../cloudnative-pg/experiments/backups';
-import { databases, pooled, reduce, revoke, rights } from '../cloudnative-pg/experiments/clients';
+import { databases, pooled, reduce, reduceWithoutSecret, revoke, rights } from '../cloudnative-pg/experiments/clients';
 import { inThreeZones, kill, loseDisk, loseNode } from '../cloudnative-pg/experiments/failures';
 import { drain, promoteOn, roll, switchOver } from '../cloudnative-pg/experiments/maintenance';
 import { OperatorFixture } from '../cloudnative-pg/fixture';
@@ -36,6 +36,9 @@ test('clients can do what they were granted, and nothing else', () => record('ri
 test('databases have their locale and their statistics', () => record('databases', () => databases(world)));
 
 test('a user whose grant is reduced loses its sessions', () => record('reduce', () => reduce(world, REDUCED)));
+
+test('a grant is also reduced while the Secret of its user is missing', () =>
+  record('reduce-without-secret', () => reduceWithoutSecret(world, world.writer.client)));
 
 test('a user that is removed from the program is rejected', () => record('revoke', () => revoke(world, REVOKED)));
 

@@ -2,7 +2,7 @@
 import { expected } from '../../../../harness/promises/broken';
 import { Figures, seconds } from '../../../../harness/record';
 import { Client } from '../../client';
-import { CLUSTER, DATABASE, Declaration, INTERN, READER, STRANGER } from '../declaration';
+import { AUDITOR, CLUSTER, DATABASE, Declaration, INTERN, READER, STRANGER } from '../declaration';
 import { CloudNativePgWorld, HEALING_SECONDS } from '../world';
 
 type Variables = Readonly<Record<string, string>>;
@@ -96,6 +96,36 @@ export async function reduce(world: CloudNativePgWorld, declaration: Declaration
   await client.query('UPDATE items SET name = name', login);
   await refused(client, 'DROP TABLE items', login, /must be owner/);
   await refused(client, 'CREATE DATABASE test_orders', login, /permission denied/);
+  return { done };
+}
+
+/** A user that owns the tables becomes a reader after its Secret was deleted, so the operator can't change its role. */
+export async function reduceWithoutSecret(world: CloudNativePgWorld, client: Client): Promise<Figures> {
+  const { api, namespace, declaration } = world;
+  const login = { ...direct(world), PGUSER: AUDITOR, PGPASSWORD: 'chosen' };
+  const secret = {
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: AUDITOR, namespace, labels: { 'cnpg.io/reload': 'true' } },
+    type: 'kubernetes.io/basic-auth',
+    stringData: { username: AUDITOR, password: login.PGPASSWORD },
+  };
+  await api.apply(secret);
+  await world.apply({ ...declaration, auditor: 'allowReadWrite' });
+  await world.setUp();
+  await client.query('CREATE TABLE findings (id int)', login);
+
+  await api.delete(secret);
+  const done = await seconds(async () => {
+    await world.apply({ ...declaration, auditor: 'allowRead' });
+    await world.setUp();
+  });
+  await world.until('the operator skips the user', ({ status }) =>
+    Boolean(status.managedRolesStatus?.cannotReconcile?.[AUDITOR]),
+  );
+  await client.query('SELECT FROM findings', login);
+  await refused(client, 'INSERT INTO findings VALUES (1)', login, /permission denied/);
+  await refused(client, 'DROP TABLE findings', login, /must be owner/);
   return { done };
 }
 
