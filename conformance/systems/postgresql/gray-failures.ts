@@ -14,7 +14,7 @@ export const POSTGRESQL_TARGET: Target = {
   system: 'PostgreSQL, one instance',
   namespace: DECLARATION.namespace,
   roles: [{ name: 'server', count: 1, container: SERVER, without: PEER_FAULTS }],
-  kept: {},
+  kept: { 'stale-socket-lock': 'no-dns server 0-30, crash server 0' },
   exceptions: [],
   recoverySeconds: PATIENCE_SECONDS,
   declared: () => declare(DECLARATION),

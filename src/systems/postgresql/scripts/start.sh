@@ -16,7 +16,8 @@
 set -euo pipefail
 
 etc=$(dirname "$(dirname "${BASH_SOURCE[0]}")")
-started=${RUN_DIR:-/run/postgresql}/started
+socket_folder=${RUN_DIR:-/run/postgresql}
+started=$socket_folder/started
 : "${WATCH_SECONDS:=10}"
 
 settings=(
@@ -167,6 +168,8 @@ run_server() {
 
 trap 'exit 143' TERM INT
 lock_volume
+# These outlive a killed container, and the server refuses to start if another process has got the id in them.
+rm -f "$socket_folder"/.s.PGSQL.*.lock
 major=$(postgres --version | sed -E 's/^[^0-9]*([0-9]+).*/\1/')
 if [ ! -e "$PGDATA" ]; then
   initialize_volume

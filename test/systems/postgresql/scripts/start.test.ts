@@ -53,6 +53,13 @@ test.each([
   expect(starts()).toEqual([expect.stringMatching(`^postgres --shared_preload_libraries=${all} .* --work_mem=4MB$`)]);
 });
 
+test('the lock files of the sockets of a killed server and of its restore are removed', () => {
+  const locks = ['run/.s.PGSQL.5432.lock', 'run/.s.PGSQL.5433.lock'];
+  locks.forEach((lock) => box().write(lock, '21\n'));
+  expect(start().code).toBe(0);
+  expect(locks.filter((lock) => box().has(lock))).toEqual([]);
+});
+
 describe('with backups', () => {
   test('an empty volume is refused if the store has one, because the record is lost with the Kubernetes cluster', () => {
     newestBackupIs('20261224T030000Z-1');
