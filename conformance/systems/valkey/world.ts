@@ -1,4 +1,5 @@
 // A Valkey cluster in its own namespace, with the means to observe it. Clients run in the test's process, which reaches pods and Services.
+import { randomUUID } from 'crypto';
 import { Connection, Login, Reply } from './connection';
 import { CLIENT, CLUSTER, declare, SERVERS, ValkeyDeclaration } from './declaration';
 import { UntimedClients } from './untimed-clients';
@@ -134,7 +135,7 @@ export class ValkeyWorld {
 
   /** Starts a writer with the user of the grant, and waits for its first writes. */
   public async writer(at?: { pod: KubeObject; port: number }): Promise<Writer> {
-    const writer = new Writer(await this.login(CLIENT, at), `session:written-${this.writers.length}`);
+    const writer = new Writer(await this.login(CLIENT, at), `session:written-${randomUUID()}`);
     this.writers.push(writer);
     await writer.goesOn(PATIENCE_SECONDS);
     return writer;
