@@ -141,7 +141,7 @@ export const VALKEY_CLAIMS: readonly Claim[] = [
   probes('frozen-sentinel', RESTARTED, [], 'a Sentinel gets SIGSTOP'),
   probes('frozen-server', RESTARTED, [], 'the primary gets SIGSTOP, with a `failoverAfter` of 50 s'),
   probes('slow', LEFT_ALONE, [], 'the primary and its proxy run for a tenth of each second'),
-  probes('long-scripts', LEFT_ALONE, [], 'the primary runs scripts of half of `failoverAfter`, without a pause'),
+  probes('long-scripts', LEFT_ALONE, [], 'the primary runs scripts of about half of a `failoverAfter` of 50 s'),
   probes('long-sync', LEFT_ALONE, [], 'a replica receives a slow full synchronization'),
   probes('long-load', LEFT_ALONE, [], 'a replica loads its snapshot slowly'),
   probes('full-proxies', LEFT_ALONE, [], 'clients open more connections to the Service than `maxclients`'),

@@ -146,13 +146,14 @@ export async function slowServer(world: ValkeyWorld): Promise<Figures> {
   });
 }
 
-/** The primary runs scripts of about half of `failoverAfter`, one after the other. */
+/** The primary runs scripts of about half of `failoverAfter`. The pauses let the proxies and Sentinels see that each has ended. */
 export async function longScripts(world: ValkeyWorld): Promise<Figures> {
   const connection = await Connection.open(await world.login(CLIENT), PATIENCE_SECONDS);
   const run = (cpuSeconds: number) => connection.send('EVAL', BUSY_LOOP, '0', String(cpuSeconds));
   const slowdown = (await seconds(() => run(2))) / 2;
   const cpuSeconds = world.declaration.failoverSeconds! / 2 / slowdown;
-  return leftAlone(world, await world.pods(), () => run(cpuSeconds)).finally(() => connection.close());
+  const runAndPause = () => run(cpuSeconds).then(() => sleep(8000));
+  return leftAlone(world, await world.pods(), runAndPause).finally(() => connection.close());
 }
 
 /** A replica copies all data. The hidden setting delays each key, so that `line` stays in its INFO for the whole observation. */
