@@ -76,6 +76,12 @@ export const VALKEY_CLAIMS: readonly Claim[] = [
     'all pods crash at once, and the primary comes back with an empty volume',
   ),
   proves(
+    'missing-server',
+    LIMITED,
+    [],
+    'without DNS, the primary is lost and a replica restarts; nothing is promoted until the documented commands run',
+  ),
+  proves(
     'install-tuned',
     DERIVED,
     [],

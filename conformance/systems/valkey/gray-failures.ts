@@ -3,26 +3,42 @@ import { declare, SERVERS, STORE, ValkeyDeclaration } from './declaration';
 import { judgeFailure } from './judge';
 import { install } from './maintenance';
 import { PATIENCE_SECONDS, ValkeyWorld } from './world';
+import { EndFault, FaultName, FAULTS } from '../../gray-failures/faults';
 import { Installation, Member, Target } from '../../gray-failures/target';
+import { KubeObject } from '../../harness/kubernetes/api';
 import { rolloutRestart } from '../../harness/kubernetes/rollout';
 
 const DECLARATION: ValkeyDeclaration = { ...STORE, namespace: 'gray-valkey' };
 const CONTAINERS = { container: 'server', sidecars: ['sentinel', 'proxy'] };
 
-export async function members(world: ValkeyWorld): Promise<Member[]> {
+export async function roles(world: ValkeyWorld): Promise<{ primary: KubeObject; replicas: KubeObject[] }> {
   const primary = await world.primary();
-  return (await world.pods()).map(({ metadata: { name } }) => ({
-    pod: name,
-    role: name === primary.metadata.name ? 'primary' : 'replica',
-    group: 'servers',
-    claim: `data-${name}`,
-  }));
+  return { primary, replicas: (await world.pods()).filter(({ metadata }) => metadata.name !== primary.metadata.name) };
+}
+
+function member({ metadata: { name } }: KubeObject, role = 'server'): Member {
+  return { pod: name, role, group: 'servers', claim: `data-${name}` };
+}
+
+/** Begins a fault outside of a schedule. */
+export async function inject(
+  world: ValkeyWorld,
+  fault: FaultName,
+  pod: KubeObject,
+  container = 'server',
+): Promise<EndFault> {
+  const { cluster, namespace } = world;
+  const members = (await world.pods()).map((each) => member(each));
+  return FAULTS[fault]({ cluster, namespace, member: member(pod), members, container });
 }
 
 export function installation(world: ValkeyWorld): Installation {
   return {
     install: async () => void (await install(world)),
-    members: () => members(world),
+    members: async () => {
+      const { primary, replicas } = await roles(world);
+      return [member(primary, 'primary'), ...replicas.map((pod) => member(pod, 'replica'))];
+    },
     write: async () => {
       const writer = await world.writer();
       return { goesOn: (seconds) => writer.goesOn(seconds), judge: () => judgeFailure(world, writer) };

@@ -4,11 +4,10 @@ import { setMaxListeners } from 'events';
 import { setTimeout as sleep } from 'timers/promises';
 import { Connection, Login } from './connection';
 import { CLIENT } from './declaration';
-import { members } from './gray-failures';
+import { inject, roles } from './gray-failures';
 import { unplanned } from './judge';
 import { BUSY_LOOP } from './limits';
 import { PATIENCE_SECONDS, SERVER_PORT, ValkeyWorld } from './world';
-import { EndFault, FaultName, FAULTS } from '../../gray-failures/faults';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { poll } from '../../harness/poll';
 import { Broken, expected } from '../../harness/promises/broken';
@@ -18,17 +17,6 @@ import { Figures, seconds, secondsSince } from '../../harness/record';
 const OBSERVED_SECONDS = 90;
 
 type ContainerStatus = { name: string; restartCount: number };
-
-async function inject(world: ValkeyWorld, fault: FaultName, pod: KubeObject, container = 'server'): Promise<EndFault> {
-  const all = await members(world);
-  const member = all.find((each) => each.pod === pod.metadata.name)!;
-  return FAULTS[fault]({ cluster: world.cluster, namespace: world.namespace, member, members: all, container });
-}
-
-async function roles(world: ValkeyWorld): Promise<{ primary: KubeObject; replicas: KubeObject[] }> {
-  const primary = await world.primary();
-  return { primary, replicas: (await world.pods()).filter(({ metadata }) => metadata.name !== primary.metadata.name) };
-}
 
 async function current(world: ValkeyWorld, { metadata }: KubeObject): Promise<KubeObject> {
   return (await world.api.get('v1', 'Pod', metadata.name, world.namespace))!;

@@ -3,7 +3,7 @@ import { LocalCluster } from '../../../harness/cluster/cluster';
 import { Figures, recorder } from '../../../harness/record';
 import { moveFromBitnami } from '../bitnami';
 import { CACHE, REDIS, SINGLE, SINGLE_STORE, STORE, TUNED, ValkeyDeclaration } from '../declaration';
-import { restore } from '../documented';
+import { continueWithoutMissing, restore } from '../documented';
 import { emptyPrimary, killPrimary, loseZone, partition, stopAll } from '../failures';
 import { longScript, overwrite } from '../limits';
 import { changeUsers, drain, handOver, install, overfill, renew, roll, scale, useGrant } from '../maintenance';
@@ -55,6 +55,7 @@ experiments('three with volumes', 'install-volumes', STORE, [
     'the data survives a crash of all pods in which the primary loses its volume',
     (world) => stopAll(world, true),
   ],
+  ['missing-server', 'the documented commands continue without a missing server', continueWithoutMissing],
 ]);
 
 experiments('three with small volumes and further options', 'install-tuned', TUNED, [
