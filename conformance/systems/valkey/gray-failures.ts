@@ -60,6 +60,7 @@ export const VALKEY_TARGET: Target = {
   kept: {
     'crash-without-dns': 'no-dns primary 0-35, crash primary 3',
     'two-crashes-without-dns': 'no-dns primary 0-65, crash primary 3, crash replica 20',
+    'crash-after-full-disk': 'no-dns replica 0-30, full-disk primary 0-30, crash primary 45',
   },
   events: { 'crash-without-dns': 'the primary crashes during 35 s without DNS' },
   exceptions: [],

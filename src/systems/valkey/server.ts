@@ -43,6 +43,7 @@ const PROBE_SECONDS = 3;
 
 const run = (name: string) => ['bash', `${FILES_PATH}/${name}`];
 
+const REPAIR_SCRIPT = 'repair-aof.sh';
 const ALIVE_SCRIPT = 'alive.sh';
 
 /** Fails for a frozen process. A rollback to a release without the script removes it from running pods, which must not fail them all at once. */
@@ -115,14 +116,18 @@ export function serverComponent(
     life: ComponentLife.MEMBER,
     replicas,
     image: images.server,
-    command: run('server.sh'),
+    command: run(storage.durable ? REPAIR_SCRIPT : 'server.sh'),
     ...(replicas > 1 && { companions: companions(images) }),
     user: VALKEY_USER,
     resources: { cpuMillis: requestedCpuMillis(resources, 250), cpuLimitMillis: resources.cpuLimitMillis, memoryBytes },
     ports: ports(replicas),
     environment: { HEADLESS: headlessName(request, SERVER), REPLICAS: String(replicas) },
     secretVariables: [{ name: 'REDISCLI_AUTH', secretName: passwordSecret(request.name, ADMIN), key: 'password' }],
-    files: survivesRestart ? [...files, script(ALIVE_SCRIPT)] : files,
+    files: [
+      ...files,
+      ...(survivesRestart ? [script(ALIVE_SCRIPT)] : []),
+      ...(storage.durable ? [script(REPAIR_SCRIPT)] : []),
+    ],
     filesPath: FILES_PATH,
     volumes: [
       dataVolume(DATA_PATH, storage),

@@ -27,6 +27,12 @@ test('the probe passes after a rollback has removed its script', () => {
   expect(spawnSync(program, args).status).toBe(0);
 });
 
+test('a server with a volume repairs its append-only file before it starts', () => {
+  const props = { storage: DataStorage.persistent(Size.gibibytes(4)) };
+  expect(containers(props)[0].command).toEqual(['bash', '/etc/valkey/repair-aof.sh']);
+  expect(sessions(props).file('repair-aof.sh')).toContain('server.sh');
+});
+
 test('a single cache has the files of the release 2f5c2a9e, because an upgrade that changes them empties it', () => {
   expect(template({ replicas: 1 }).metadata!.annotations).toEqual({ 'cdk8s-data/files': '01537ff3a14f2074' });
 });
