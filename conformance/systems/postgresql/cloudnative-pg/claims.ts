@@ -73,6 +73,7 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
   ),
   main('switch-over', `${KEEPS}, ${SERVES}`, COPIES, 'a standby is promoted on request', 'planned handover'),
   main('kill', KEEPS, COPIES, 'the container of the primary is killed', 'the primary crashes'),
+  main('frozen-pooler', DERIVED, [], 'the failovers have restarted no pooler. A frozen PgBouncer is restarted'),
   main('roll', SERVES, [Rule.UPDATE_SERIAL], 'all instances get more memory', 'rolling restart'),
   main(
     'drain',
@@ -98,7 +99,7 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
     'zone',
     `${SURVIVES_ZONE}, ${KEEPS}`,
     [...COPIES, Rule.PLACEMENT_DOMAINS],
-    'the same, and the lost zone also has the leader of the operator and the only pod of the backup plugin',
+    'the same, and the lost zone also has the leader of the operator and one of the two pods of the backup plugin',
     'the zone of the primary is lost',
   ),
   main(

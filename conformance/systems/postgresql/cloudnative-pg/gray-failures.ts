@@ -1,7 +1,8 @@
 // PostgreSQL on CloudNativePG as a target of the suite `gray-failures`. The witness writes through the pooler.
 import { CLUSTER, Declaration, declare } from './declaration';
 import { InstalledCloudNativePg } from './operator';
-import { API_VERSION, CloudNativePgWorld, CONTAINER } from './world';
+import { API_VERSION, CloudNativePgWorld, CONTAINER, POOLER_CONTAINER } from './world';
+import { DISK_FAULTS, PEER_FAULTS } from '../../../gray-failures/faults';
 import { Installation, Member, Target, Writes } from '../../../gray-failures/target';
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { RESTARTED_AT } from '../../../harness/kubernetes/rollout';
@@ -12,7 +13,6 @@ const DECLARATION: Declaration = { namespace: 'gray-cloudnative-pg', pooled: tru
 class OperatedCluster implements Installation {
   private readonly operator: InstalledCloudNativePg;
   private readonly world: CloudNativePgWorld;
-  private restartedAt?: string;
 
   public constructor(cluster: LocalCluster) {
     this.operator = new InstalledCloudNativePg(cluster.api);
@@ -26,12 +26,14 @@ class OperatedCluster implements Installation {
 
   public async members(): Promise<Member[]> {
     const primary = await this.world.primary();
-    return (await this.world.instances()).map(({ metadata: { name } }) => ({
+    const instances = (await this.world.instances()).map(({ metadata: { name } }) => ({
       pod: name,
       role: name === primary.metadata.name ? 'primary' : 'standby',
       group: 'instances',
       claim: name,
     }));
+    const poolers = await this.world.poolers();
+    return [...instances, ...poolers.map(({ metadata }) => ({ pod: metadata.name, role: 'pooler', group: 'poolers' }))];
   }
 
   public write(): Promise<Writes> {
@@ -41,15 +43,16 @@ class OperatedCluster implements Installation {
   /** Sets the annotation of `kubectl cnpg restart`. The operator copies it to the pods that it has restarted. */
   public async beginRollingRestart(): Promise<void> {
     const { api, namespace } = this.world;
-    this.restartedAt = new Date().toISOString();
     await api.patch(
       { apiVersion: API_VERSION, kind: 'Cluster', metadata: { name: CLUSTER, namespace } },
-      { metadata: { annotations: { [RESTARTED_AT]: this.restartedAt } } },
+      { metadata: { annotations: { [RESTARTED_AT]: new Date().toISOString() } } },
     );
   }
 
   public async settled(seconds: number): Promise<void> {
-    const { world, restartedAt } = this;
+    const { world } = this;
+    const { metadata } = await world.until('it exists', () => true);
+    const restartedAt = metadata.annotations?.[RESTARTED_AT];
     await world.api.until(
       'all instances are restarted and Ready',
       world.instancesOf(),
@@ -58,6 +61,7 @@ class OperatedCluster implements Installation {
       seconds,
     );
     await world.healthy();
+    await world.poolers();
   }
 
   public async remove(): Promise<void> {
@@ -73,6 +77,7 @@ export const CLOUDNATIVE_PG_TARGET: Target = {
   roles: [
     { name: 'primary', count: 1, container: CONTAINER },
     { name: 'standby', count: 2, container: CONTAINER },
+    { name: 'pooler', count: 2, container: POOLER_CONTAINER, without: [...DISK_FAULTS, ...PEER_FAULTS] },
   ],
   kept: {},
   exceptions: [],

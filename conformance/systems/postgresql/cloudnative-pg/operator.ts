@@ -77,28 +77,25 @@ export class InstalledCloudNativePg {
     await this.ready();
   }
 
-  /** Waits for two pods of the operator and one of the plugin. */
+  /** Waits for two pods of the operator and two of the plugin. */
   public ready(): Promise<KubeObject[]> {
     return this.api.until(
       'the operator and its plugin are Ready',
       PODS,
-      (pods) => pods.length === 3 && pods.every(isReady),
+      (pods) => pods.length === 4 && pods.every(isReady),
       PATIENCE_SECONDS,
     );
   }
 
-  /** Moves the plugin to the node of the operator's leader, and returns that node. The other pod of the operator runs on another node afterwards. */
+  /** Moves a pod of the plugin to the node of the operator's leader, and returns that node. The other two pods run on other nodes afterwards. */
   public async gather(): Promise<string> {
     const pods = await this.ready();
     const { holderIdentity } = (await this.api.get('coordination.k8s.io/v1', 'Lease', LEASE, OPERATOR_NAMESPACE))!.spec;
     const leader = pods.find(({ metadata }) => holderIdentity.startsWith(`${metadata.name}_`))!,
       node: string = leader.spec.nodeName;
+    const plugin = pods.find(({ metadata }) => metadata.name.startsWith(PLUGIN));
     for (const pod of pods.filter((each) => each !== leader)) {
-      await moveAway(
-        this.api,
-        pod,
-        pod.metadata.name.startsWith(PLUGIN) ? NODES.filter((name) => name !== node) : [node],
-      );
+      await moveAway(this.api, pod, pod === plugin ? NODES.filter((name) => name !== node) : [node]);
     }
     return node;
   }

@@ -10,7 +10,8 @@ import { Client } from '../client';
 import { Writer } from '../writer';
 
 export const API_VERSION = 'postgresql.cnpg.io/v1',
-  CONTAINER = 'postgres';
+  CONTAINER = 'postgres',
+  POOLER_CONTAINER = 'pgbouncer';
 /** The time in which a cluster is created or healed, also on a busy machine. */
 export const HEALING_SECONDS = 600;
 
@@ -135,6 +136,16 @@ export class CloudNativePgWorld {
 
   public async instances(name = CLUSTER): Promise<KubeObject[]> {
     return (await this.api.list(this.instancesOf(name))).map((pod) => ({ ...pod, apiVersion: 'v1', kind: 'Pod' }));
+  }
+
+  /** Waits until both pods of the pooler are Ready, and satisfy a condition. */
+  public poolers(holds: (pod: KubeObject) => boolean = () => true, seconds = HEALING_SECONDS): Promise<KubeObject[]> {
+    return this.api.until(
+      'the poolers are Ready',
+      this.of('Pod', 'v1', 'cnpg.io/poolerName'),
+      (pods) => pods.length === 2 && pods.every((pod) => isReady(pod) && holds(pod)),
+      seconds,
+    );
   }
 
   public async primary(name = CLUSTER): Promise<KubeObject> {

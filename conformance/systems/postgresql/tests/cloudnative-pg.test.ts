@@ -4,7 +4,7 @@ import { COMPLETE, ENLARGED, REDUCED, REVOKED } from '../cloudnative-pg/declarat
 import { alerts } from '../cloudnative-pg/experiments/alerts';
 import { firstBackup, recoveryPoint, restore } from '../cloudnative-pg/experiments/backups';
 import { databases, pooled, reduce, reduceWithoutSecret, revoke, rights } from '../cloudnative-pg/experiments/clients';
-import { inThreeZones, kill, loseDisk, loseNode } from '../cloudnative-pg/experiments/failures';
+import { freezePooler, inThreeZones, kill, loseDisk, loseNode } from '../cloudnative-pg/experiments/failures';
 import { drain, promoteOn, roll, switchOver } from '../cloudnative-pg/experiments/maintenance';
 import { OperatorFixture } from '../cloudnative-pg/fixture';
 import { NODES } from '../cloudnative-pg/scheduling';
@@ -51,6 +51,8 @@ test('the instances have all metrics that the alerts need, and no alert fires', 
 test('no commit is lost in a switch-over', () => record('switch-over', () => switchOver(world)));
 
 test('no commit is lost when the primary is killed', () => record('kill', () => kill(world)));
+
+test('a frozen pooler is restarted', () => record('frozen-pooler', () => freezePooler(world)));
 
 test('no commit is lost when all instances get more memory', () => record('roll', () => roll(world, ENLARGED)));
 

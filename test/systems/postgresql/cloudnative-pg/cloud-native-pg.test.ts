@@ -84,11 +84,8 @@ describe('a vendored release', () => {
     expect(objects.map(({ kind }) => kind)).not.toContain('Secret');
   });
 
-  test("has one pod of the plugin beside two of the operator, which only the operator's namespace may reach", () => {
+  test("has a plugin that only the operator's namespace may reach", () => {
     const { operator, object } = installed({ ...PLUGIN, replicas: 2 });
-    expect(['cnpg-controller-manager', 'barman-cloud'].map((name) => object('Deployment', name).spec.replicas)).toEqual(
-      [2, 1],
-    );
     expect(object('NetworkPolicy', 'barman-cloud').spec.ingress).toEqual([
       {
         from: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'databases' } } }],
@@ -105,6 +102,19 @@ describe('a vendored release', () => {
       ...SOON,
       { key: 'system', operator: 'Exists' },
     ]);
+  });
+
+  test('gives the plugin as many pods as the operator, which all listen', () => {
+    const { object } = installed({ ...PLUGIN, replicas: 2 });
+    const { replicas, template } = object('Deployment', 'barman-cloud').spec;
+    expect(replicas).toBe(2);
+    expect(template.spec.containers[0].args).toEqual(['operator', '--leader-elect', '--leader-elect=false']);
+    expect(template.spec.topologySpreadConstraints).toHaveLength(2);
+    expect(object('PodDisruptionBudget', 'barman-cloud')).toBeDefined();
+  });
+
+  test('leaves the election of a single pod of the plugin', () => {
+    expect(JSON.stringify(installed(PLUGIN).objects)).not.toContain('--leader-elect=false');
   });
 
   test('of the plugin is refused if its Secret names a test image', async () => {
@@ -147,7 +157,14 @@ describe('with Helm', () => {
     expect([plugin.chart, plugin.targetRevision, plugin.helm.valuesObject]).toEqual([
       'plugin-barman-cloud',
       '0.7.0',
-      { image, sidecarImage: image, tolerations: SOON },
+      {
+        image,
+        sidecarImage: image,
+        tolerations: SOON,
+        replicaCount: 2,
+        additionalArgs: ['--leader-elect=false'],
+        topologySpreadConstraints: [expect.anything(), expect.anything()],
+      },
     ]);
   });
 

@@ -57,6 +57,7 @@ export function pluginRelease(sidecar = 'ghcr.io/cloudnative-pg/plugin-barman-cl
         { app: 'barman-cloud' },
         {
           image: 'ghcr.io/cloudnative-pg/plugin-barman-cloud:v0.15.0',
+          args: ['operator', '--leader-elect'],
           env: [{ name: 'SIDECAR_IMAGE', valueFrom: { secretKeyRef: { name: secret, key: 'SIDECAR_IMAGE' } } }],
         },
       ),

@@ -1,8 +1,10 @@
 // Failures of the primary while the witness writes.
+import { readFileSync } from 'fs';
 import { KubeObject } from '../../../../harness/kubernetes/api';
 import { containerId } from '../../../../harness/kubernetes/status';
 import { expected } from '../../../../harness/promises/broken';
 import { Figures, seconds } from '../../../../harness/record';
+import { PATIENCE_SECONDS } from '../../client';
 import { DATABASE } from '../declaration';
 import { moveAway } from '../scheduling';
 import { CloudNativePgWorld, CONTAINER, HEALING_SECONDS } from '../world';
@@ -95,6 +97,21 @@ export async function kill(world: CloudNativePgWorld): Promise<Figures> {
   await world.writer.goesOn();
   await world.healthy();
   return world.writer.judge(since);
+}
+
+/** Stops only PgBouncer, and not the operator's process beside it. Earlier failovers must have restarted no pooler. */
+export async function freezePooler(world: CloudNativePgWorld): Promise<Figures> {
+  const poolers = await world.poolers();
+  const restarts = poolers.map(({ status }) => status.containerStatuses[0].restartCount);
+  expected(
+    restarts.every((count) => count === 0),
+    `the poolers have restarted ${restarts.join(' and ')} times`,
+  );
+  const [frozen] = poolers;
+  const isPgBouncer = (pid: number) => readFileSync(`/proc/${pid}/comm`, 'utf8').trim() === 'pgbouncer';
+  process.kill(world.local.processesOf(frozen).find(isPgBouncer)!, 'SIGSTOP');
+  const restarted = (pod: KubeObject) => containerId(pod) !== containerId(frozen);
+  return { restartedAfter: await seconds(() => world.poolers(restarted, PATIENCE_SECONDS)) };
 }
 
 /** Empties the primary's disk. After the fail-over its claim and its pod are deleted, as the documentation says, and the operator copies the data. */

@@ -4,12 +4,13 @@ import type * as k8s from '../../../../core/manifests/k8s';
 import { withoutUndefined } from '../../../../core/plan/absent';
 import { notInChart } from '../../../../operators/install/helm';
 import { Installation } from '../../../../operators/install/installation';
+import { apart } from '../../../../operators/vendor/controller';
 import { CloudNativePgProps } from '../props';
 import { chartVersionOf, podsValues } from '../values';
 
 /**
  * The operator promotes no standby of a cluster with backups while the plugin does not answer (Reconcile in internal/controller/cluster_controller.go).
- * So the plugin's only pod is replaced 5 s after its node is marked as lost, instead of Kubernetes' default of 300 s.
+ * So a pod of the plugin is replaced 5 s after its node is marked as lost, instead of Kubernetes' default of 300 s.
  */
 const TOLERATIONS = ['not-ready', 'unreachable'].map((taint): k8s.Toleration => ({
   effect: 'NoExecute',
@@ -18,7 +19,16 @@ const TOLERATIONS = ['not-ready', 'unreachable'].map((taint): k8s.Toleration => 
   tolerationSeconds: 5,
 }));
 
-/** Installs the plugin in the same way as its operator: with the same namespace, registry and placement. */
+/**
+ * With an election only the leader listens, and another pod needs half a minute to take over. The plugin has no state, and
+ * all its pods write the same Roles (internal/controller/objectstore_controller.go).
+ */
+const ALL_PODS_LISTEN = ['--leader-elect=false'];
+
+/** A label of the plugin's pods in its chart. */
+const CHART_LABELS = { 'app.kubernetes.io/name': 'plugin-barman-cloud' };
+
+/** Installs the plugin in the same way as its operator: with the same namespace, registry, placement and number of pods. */
 export function installBackupPlugin(
   operator: Construct,
   version: string,
@@ -28,6 +38,8 @@ export function installBackupPlugin(
     asOperator;
   const { environment: _, secretVariables: __, mounts: ___, sidecars: ____, ...pods } = asOperator.pods ?? {};
   const props = { version, install, namespaceName, platform, imageRegistry, networkPolicies, pods };
+  const { replicas = 1 } = asOperator;
+  const several = replicas > 1;
   return new Installation(
     new Construct(operator, `${operator.node.id}-backup-plugin`),
     BACKUP_PLUGIN,
@@ -35,7 +47,12 @@ export function installBackupPlugin(
     (asked) => ({
       watched: 'all',
       environment: {},
-      controllers: { [BACKUP_PLUGIN.controllers[0].name]: { tolerations: TOLERATIONS } },
+      controllers: {
+        [BACKUP_PLUGIN.controllers[0].name]: {
+          tolerations: TOLERATIONS,
+          ...(several && { replicas, args: ALL_PODS_LISTEN }),
+        },
+      },
       chartVersion: chartVersionOf(
         { ...asked, path: operator.node.path },
         'backupPluginChartVersion',
@@ -55,6 +72,11 @@ export function installBackupPlugin(
           image,
           sidecarImage: { ...image },
           ...values,
+          ...(several && {
+            replicaCount: replicas,
+            additionalArgs: ALL_PODS_LISTEN,
+            topologySpreadConstraints: apart(CHART_LABELS, asked.site),
+          }),
           tolerations: [...TOLERATIONS, ...(values.tolerations ?? [])],
         };
       },

@@ -30,8 +30,7 @@ export const BACKUP_PLUGIN: CatalogueEntry = {
   versionedImages: ['ghcr.io/cloudnative-pg/plugin-barman-cloud', 'ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar'],
   tagPrefix: 'v',
   imageVariables: /^SIDECAR_IMAGE$/,
-  // only the elected pod listens, so a second one would never be ready
-  controllers: [{ name: 'barman-cloud', mayHaveReplicas: false }],
+  controllers: [{ name: 'barman-cloud', mayHaveReplicas: true }],
   ports: [{ number: 9090, from: 'operator', to: 'plugin', deployments: ['barman-cloud'] }],
   choosesImages: { 'barmancloud.cnpg.io/ObjectStore': 'the sidecars that write backups' },
   deleting: [

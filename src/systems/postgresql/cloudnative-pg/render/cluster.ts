@@ -89,8 +89,7 @@ export function cluster(
         ),
         synchronous: synchronous(plan),
       },
-      // A standby is promoted when it finds the lease of the primary released. By default it looks every 2 s.
-      primaryLease: several ? { retryPeriodSeconds: 1 } : undefined,
+      primaryLease: several ? primaryLease(plan) : undefined,
       primaryUpdateMethod: several ? 'switchover' : 'restart',
       priorityClassName,
       projectedVolumeTemplate: projectedVolume(server.pod),
@@ -117,6 +116,17 @@ const QUICK_RECONNECTION = { wal_retrieve_retry_interval: '500ms' };
 /** With these, standbys keep a copy of each failover slot. The operator's `wal_level` is `logical`. https://cloudnative-pg.io/docs/1.30/replication */
 const FAILOVER_SLOTS = { highAvailability: { enabled: true, synchronizeLogicalDecoding: true } };
 const SLOT_COPIES = { hot_standby_feedback: 'on', sync_replication_slots: 'on' };
+
+/**
+ * A standby is promoted when it finds the lease of the primary released, or unchanged for its duration. By default it looks every 2 s, and waits 15 s.
+ * That time lets a primary finish its archive. It is shortened only if a standby has each commit, and no other site depends on the archive.
+ */
+function primaryLease(plan: WorkloadPlan): object {
+  if (synchronous(plan) === undefined || plan.pair) {
+    return { retryPeriodSeconds: 1 };
+  }
+  return { leaseDurationSeconds: 6, renewDeadlineSeconds: 5, retryPeriodSeconds: 1 };
+}
 
 function initdb(plan: WorkloadPlan): object {
   return {

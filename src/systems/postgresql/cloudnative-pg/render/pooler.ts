@@ -26,6 +26,19 @@ const PARAMETERS = {
   tcp_user_timeout: '30000',
 };
 
+/**
+ * A frozen PgBouncer passes the operator's readiness probe, which only connects. The page of its metrics asks the admin console,
+ * which does not depend on PostgreSQL.
+ */
+const ANSWERS: k8s.Probe = {
+  failureThreshold: 4,
+  httpGet: { path: '/metrics', port: 9127 },
+  initialDelaySeconds: 30,
+  periodSeconds: 5,
+  terminationGracePeriodSeconds: 2,
+  timeoutSeconds: 5,
+};
+
 /** Renders the Pooler, and the budget that the operator does not create for it. https://cloudnative-pg.io/docs/1.30/connection_pooling */
 export function poolerObjects(path: string, plan: WorkloadPlan, principals: () => PrincipalPlan[]): Manifest[] {
   const pooler = plan.components.find(({ name }) => name === POOLER);
@@ -74,6 +87,7 @@ export function poolerObjects(path: string, plan: WorkloadPlan, principals: () =
               {
                 name: 'pgbouncer',
                 env: orNone(addedVariables(added)),
+                livenessProbe: ANSWERS,
                 resources: sized(),
                 volumeMounts: orNone(addedMounts(added)),
               },

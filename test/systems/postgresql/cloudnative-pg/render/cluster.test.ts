@@ -36,6 +36,12 @@ describe('replication', () => {
       specOf({ replicas: 2, guarantees: { keepsAcknowledgedWrites: false } }).postgresql.synchronous,
     ).toBeUndefined();
   });
+
+  test('shortens the lease of the primary only if a standby has each commit', () => {
+    const asynchronous = specOf({ replicas: 2, guarantees: { keepsAcknowledgedWrites: false } });
+    expect(specOf().primaryLease.leaseDurationSeconds).toBe(6);
+    expect(asynchronous.primaryLease).toEqual({ retryPeriodSeconds: 1 });
+  });
 });
 
 test('instances must run on different nodes, and the limit for zones also counts the Jobs that fill their volumes', () => {
@@ -200,6 +206,11 @@ test("the pooler has a budget for its pods, and the user's settings replace the 
     server_login_retry: '9',
     client_tls_sslmode: 'require',
   });
+});
+
+test('a pooler whose admin console does not answer is restarted', () => {
+  const [container] = operated({ pooler: { replicas: 2 } }).find('Pooler').spec.template.spec.containers;
+  expect(container.livenessProbe.httpGet).toEqual({ path: '/metrics', port: 9127 });
 });
 
 test('the pods of the pooler share the connections of the server if each session holds one', () => {
