@@ -47,6 +47,7 @@ export const WATCHED_CLAIMS: readonly Claim[] = [
       `each alert of ${system} but that on certificates has fired in one of these experiments`,
     ),
   ]),
+  proves('postgresql-stalled-disk', ALERTS, [], 'the disk hangs during a commit, and returns'),
   proves('postgresql-slots', DERIVED, [], 'the exporter reports the state of a replication slot'),
   proves(
     'postgresql-off',

@@ -2,6 +2,7 @@
 import { turnOn } from './common';
 import { MAX_CONNECTIONS, USER } from './declaration';
 import { WatchedWorld } from './world';
+import { Disk } from '../harness/cluster/disks';
 import { containerId } from '../harness/kubernetes/status';
 import { expected } from '../harness/promises/broken';
 import { Figures } from '../harness/record';
@@ -107,6 +108,27 @@ export async function postgresConnections(world: WatchedWorld): Promise<Figures>
   await clients;
   await world.ends('ConnectionsNearLimit');
   return { connections };
+}
+
+/** The disk hangs while a client commits. The position of the runbook stands still, and the commit completes when the disk returns. */
+export async function stalledDisk(world: WatchedWorld): Promise<Figures> {
+  const position = () => asSuperuser(world, 'SELECT pg_current_wal_flush_lsn()');
+  await world.isSilent('DiskStalled');
+  const disk = await Disk.at(world.disk);
+  await disk.freeze();
+  const commit = as(world, CLIENT, 'orders', 'INSERT INTO orders VALUES (0)');
+  try {
+    await world.fires('DiskStalled', /db-server-0/, 300);
+    const positions = [await position(), await position()];
+    expected(/^\w+\/\w+$/.test(positions[0]) && positions[0] === positions[1], `the positions are ${positions}`);
+  } finally {
+    await disk.thaw();
+  }
+  await commit;
+  await world.ends('DiskStalled');
+  const rows = await as(world, CLIENT, 'orders', 'SELECT count(*) FROM orders WHERE id = 0');
+  expected(rows === '1', `the client reads: ${rows}`);
+  return {};
 }
 
 /** A database has an error in its `initSql`. Reverting the commit ends the alert. */

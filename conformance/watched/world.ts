@@ -1,8 +1,7 @@
 // One system in its own namespace, with a store and a Prometheus server.
-import { execFileSync } from 'child_process';
-import { mkdirSync } from 'fs';
 import { Variant, WatchedSystem } from './declaration';
 import { LocalCluster } from '../harness/cluster/cluster';
+import { useDisks } from '../harness/cluster/disks';
 import { volumeFolder } from '../harness/cluster/volumes';
 import { Api, KubeObject, Selection } from '../harness/kubernetes/api';
 import { namespaceOf } from '../harness/kubernetes/namespace';
@@ -15,7 +14,6 @@ import { forPrometheusOperator } from '../harness/watching/scraped';
 
 /** Longer than the kubelet needs to measure a volume again, and than a rolling restart. */
 export const PATIENCE_SECONDS = 180;
-const DISK = '256m';
 
 export class WatchedWorld {
   public readonly api: Api;
@@ -40,14 +38,13 @@ export class WatchedWorld {
   /** Installs the system without metrics. Each server gets a small file system, because other volumes share that of the machine, which may be nearly full. */
   public async install(): Promise<void> {
     const { api, cluster, namespace, system } = this;
-    const { replicas } = system.declare({}).find(({ kind }) => kind === 'StatefulSet')!.spec;
-    const claims = Array.from({ length: replicas }, (_, ordinal) => `data-${system.name}-server-${ordinal}`);
     await api.apply(namespaceOf(namespace));
     await installObjectStore(cluster, namespace);
-    claims.forEach((claim) => cluster.holdVolume(namespace, claim));
+    useDisks(cluster.parts.folder, namespace);
     await this.apply({});
-    [this.disk] = await Promise.all(claims.map((claim) => this.provideDisk(claim)));
     await this.settled();
+    const claim = await api.get('v1', 'PersistentVolumeClaim', `data-${system.name}-server-0`, namespace);
+    this.disk = volumeFolder(cluster.parts.folder, claim!);
   }
 
   /** The cluster has no Prometheus operator, so its objects are omitted. */
@@ -167,20 +164,6 @@ export class WatchedWorld {
         return new Error([message, ...alerts, ...(await this.logs())].join('\n'));
       },
     });
-  }
-
-  private async provideDisk(claim: string): Promise<string> {
-    const claims = await this.api.until(
-      `${claim} exists`,
-      this.of('PersistentVolumeClaim'),
-      (all) => all.some(named(claim)),
-      PATIENCE_SECONDS,
-    );
-    const folder = volumeFolder(this.cluster.parts.folder, claims.find(named(claim))!);
-    mkdirSync(folder, { recursive: true });
-    execFileSync('mount', ['-t', 'tmpfs', '-o', `size=${DISK},mode=755`, 'disk', folder]);
-    await this.cluster.releaseVolume(this.namespace, claim);
-    return folder;
   }
 
   private async logs(): Promise<string[]> {

@@ -13,7 +13,15 @@ import {
   volumeAlert,
 } from '../common';
 import { POSTGRES, VALKEY, WatchedSystem } from '../declaration';
-import { failedSetup, postgresConnections, postgresRights, slots, turnOff, turnOnPostgres } from '../postgresql';
+import {
+  failedSetup,
+  postgresConnections,
+  postgresRights,
+  slots,
+  stalledDisk,
+  turnOff,
+  turnOnPostgres,
+} from '../postgresql';
 import {
   endlessScript,
   failedUsersJob,
@@ -59,6 +67,7 @@ test.concurrent('PostgreSQL gets metrics without a restart, and each alert fires
     await step('setup', failedSetup);
     await step('no-primary', noPrimary);
     await step('backups', () => backupAlerts(world, store));
+    await step('stalled-disk', stalledDisk);
     await step('all', allFired);
     await step('off', turnOff);
   }),

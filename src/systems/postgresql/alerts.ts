@@ -11,6 +11,9 @@ import { AlertSeverity, WorkloadPlan } from '../../core/plan';
 
 const { CRITICAL, WARNING } = AlertSeverity;
 
+/** The wait events of writes to the WAL and to tables. Version 17 spells them `Wal`, and earlier ones `WAL`. */
+const DISK_WRITES = '(Wal|WAL)(Init)?(Write|Sync)|DataFile(Extend|Write)';
+
 /** Selects the claim of the instance. */
 export function claimsOf({ name, namespaceName }: WorkloadPlan): string {
   return `{namespace="${namespaceName}", persistentvolumeclaim=~"data-${name}-${SERVER}-[0-9]+"}`;
@@ -42,6 +45,14 @@ export function serverAlerts(plan: WorkloadPlan): Alert[] {
       expression: `${usedConnections(plan)} > 0.9`,
       forSeconds: 5 * MINUTE,
       summary: 'Clients use {{ $value | humanizePercentage }} of the connections that the server allows.',
+    },
+    {
+      name: 'PostgresDiskStalled',
+      rule: Rule.STORAGE_DURABLE.id,
+      severity: CRITICAL,
+      expression: `max(${exported(plan, 'pg_stat_activity_max_tx_duration', `wait_event=~"${DISK_WRITES}"`)}) > ${MINUTE}`,
+      forSeconds: 2 * MINUTE,
+      summary: `The disk of ${plan.name}-${SERVER}-0 hangs or is saturated: transactions wait for its writes.`,
     },
     volumeFilling('Postgres', claimsOf(plan), 'The server stops when it is full.'),
   ];
