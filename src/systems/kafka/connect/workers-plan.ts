@@ -118,6 +118,7 @@ function worker(request: WorkersRequest): ComponentPlan {
     files: [
       script('start.sh'),
       script('renew.sh'),
+      script('alive.sh'),
       kafkaScript('log4j2.yaml'),
       {
         name: 'worker.properties',
@@ -128,8 +129,9 @@ function worker(request: WorkersRequest): ComponentPlan {
     temporaryBytes: MEMBER_TEMPORARY,
     secrets: kafka.secrets,
     configs: kafka.configs,
-    // The worker answers within 10 s. There is no liveness probe, because this address also fails while Kafka is down.
+    // The worker answers within 10 s. The liveness probe does not use this path, because it also fails while Kafka is down.
     gate: { command: [], http: { port: REST_PORT.name, path: '/health' }, everySeconds: 5, timeoutSeconds: 15 },
+    alive: { command: ['bash', `${FILES_PATH}/alive.sh`], everySeconds: 30, timeoutSeconds: 30, failures: 4 },
     farewell: { waitSeconds: 0, stopSeconds: STOP_SECONDS, graceSeconds: STOP_SECONDS },
     placement: memberPlacement(promise, site, replicas),
     // With one worker on each node, an additional pod might find no node.
