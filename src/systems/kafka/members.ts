@@ -58,8 +58,8 @@ const RUN_PATH = '/run/member';
 /**
  * The limits for a shutdown in seconds. The preStop hook waits at most 240 s. Then a broker waits up to 300 s for the
  * controller's consent to its controlled shutdown (`Duration.ofMinutes(5)` in BrokerServer) and flushes its
- * logs. The total of 600 s is the default limit of cluster autoscalers. A longer wait would also delay the deletion
- * of a whole cluster. With `guards.rollout` the API server makes rolling restarts wait without a limit.
+ * logs. The total of 600 s is the default limit of cluster autoscalers. With
+ * `guards.rollout` the API server makes rolling restarts wait without a limit.
  */
 const BROKER_STOP = { waitSeconds: 240, stopSeconds: 330, graceSeconds: 600 };
 /** A single broker can't move its leaderships. Without this shorter limit, its shutdown would wait 300 s for a controller that may have been deleted at the same time. */
@@ -76,6 +76,12 @@ const CHECK_SECONDS = 60;
 
 /** How long the readiness probe waits for the socket of a starting process, in seconds. Otherwise each start would also wait for the next probe. */
 const LISTEN_SECONDS = 20;
+
+/**
+ * A probe of a frozen server takes up to 24 s, so the server is restarted after it has accepted no connection for at least 80 s.
+ * The controllers have fenced a broker long before. A frozen process ignores SIGTERM, so it does not get the pod's grace period.
+ */
+const LIVENESS = { everySeconds: 15, timeoutSeconds: 30, failures: 4, graceSeconds: 30 };
 
 /** The segments of the metadata log. They stay empty until a controller has joined a quorum. */
 const METADATA_LOG = `${DATA_PATH}/log/__cluster_metadata-0/*.log`;
@@ -134,7 +140,7 @@ export function component(cluster: Cluster, member: Member): ComponentPlan {
       timeoutSeconds: LISTEN_SECONDS + member.roles.length * CHECK_SECONDS + 5,
       failures: 3,
     },
-    alive: { command: ['bash', `${RUN_PATH}/files/alive.sh`], everySeconds: 15, timeoutSeconds: 5, failures: 4 },
+    alive: { command: ['bash', `${RUN_PATH}/files/alive.sh`], ...LIVENESS },
     farewell: { command: ['bash', `${RUN_PATH}/files/stop.sh`], ...stop },
     placement: memberPlacement(request.promise, request.site, member.replicas),
     update: { order: UpdateOrder.SERIAL, settleSeconds: 10 },

@@ -14,6 +14,47 @@ PORTS="${BROKER_PORT:-} ${CONTROLLER_PORT:-}"
 # shellcheck source=../../scripts/member.sh
 . "$(dirname "${BASH_SOURCE[0]}")/member.sh"
 
+# Prints the number of connections that wait for the server to accept them, which the kernel lists as rx_queue of the listening socket.
+waiting_connections() {
+  local hex socket queues
+  printf -v hex %04X "$1"
+  # A process substitution would leave a zombie at each probe, because Java is process 1 and reaps no orphans.
+  socket=$(grep -hs -m 1 -E "^ *[0-9]+: [0-9A-F]+:$hex [0-9A-F]+:0000 0A " "$PROC/net/tcp6" "$PROC/net/tcp") || true
+  read -r _ _ _ _ queues _ <<<"$socket"
+  queues=${queues:-0}
+  echo $((16#${queues#*:}))
+}
+
+# accepts_connections SECONDS: connects to each port, and fails unless the server accepts the connection in time.
+# The kernel completes a connection also for a frozen process, but it stays in the queue. The check sends nothing, so it depends on
+# no certificate, quorum or free request handler, and the server logs nothing.
+accepts_connections() {
+  local port deadline=$((SECONDS + $1))
+  for port in $PORTS; do
+    timeout 2 bash -c ": <>/dev/tcp/127.0.0.1/$port" 2>/dev/null || true # it hangs if the queue is full
+    until (($(waiting_connections "$port") == 0)); do
+      ((SECONDS < deadline)) || return 1
+      sleep 0.2
+    done
+  done
+}
+
+# volume_responds SECONDS CALLER: fails unless a write to the volume returns in time. An error counts as a response, because Kafka
+# stops by itself after one. A write that hangs can't be killed, so it holds a lock, and the caller's next check waits for the same write.
+volume_responds() {
+  local lock=$MEMBER_DIR/volume-$2.lock deadline=$((SECONDS + $1))
+  {
+    if flock -n 8; then
+      (touch -c "$DATA_DIR" && sync "$DATA_DIR") &>/dev/null &
+    fi
+  } 8>"$lock"
+  until flock -n "$lock" true; do
+    ((SECONDS < deadline)) || return 1
+    sleep 0.2
+  done
+  wait
+}
+
 # Prints the option for the image's archive of parsed classes. It saves half of the CPU time of a tool's call, and a third of a server's start.
 # The official image has the archive for its own launcher. Without it, or if it does not match, Java starts normally.
 class_archive() {
@@ -95,7 +136,7 @@ FIELDS='
   }'
 
 # describe_partitions SECONDS FILTER: stores the partitions that `kafka-topics --describe FILTER` lists in $partitions, one per line:
-#   topic-partition replicas isr adding      (comma-separated node IDs, each list between commas: ",1,2,")
+#   topic-partition replicas isr adding elr      (comma-separated node IDs, each list between commas: ",1,2,")
 # If it fails, $reason contains the reason.
 describe_partitions() {
   ask "$1" kafka-topics.sh --bootstrap-server "$(own_name):$BROKER_PORT" \
@@ -104,7 +145,7 @@ describe_partitions() {
     {
       read_fields()
       if (("Partition" in field) && ("Replicas" in field) && ("Isr" in field))
-        print field["Topic"] "-" field["Partition"], "," field["Replicas"] ",", "," field["Isr"] ",", "," field["Adding Replicas"] ","
+        print field["Topic"] "-" field["Partition"], "," field["Replicas"] ",", "," field["Isr"] ",", "," field["Adding Replicas"] ",", "," field["Elr"] ","
     }' <<<"$answer")
 }
 

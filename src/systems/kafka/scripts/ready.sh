@@ -6,8 +6,8 @@
 #   therefore never makes two replicas of a partition unavailable at the same time.
 #   A broker has caught up when it is in the ISR of every partition that it hosts. Other brokers may be missing.
 #   A controller has caught up when it is a voter (leader or follower, not observer) with its current disk and close behind the leader.
-# - From then on the probe only checks that the server listens. So a slow or failed member does not make others unready, and the check starts
-#   no JVM.
+# - From then on the probe only checks that the server accepts connections and that its volume responds. So the PDB counts a frozen member
+#   as unavailable, a slow or failed member does not make others unready, and the check starts no JVM.
 # - If a tool fails or hangs, or if the quorum shows no leader, the member is not ready.
 #
 # Sources: kafka-topics (TopicCommand), kafka-metadata-quorum (MetadataQuorumCommand); the rule for controllers is that of Strimzi's
@@ -16,7 +16,8 @@
 # Environment: as in kafka-member.sh, and
 #   READY_LISTEN_SECONDS  how long to wait for the socket of a server that starts (20)
 #   READY_CHECK_SECONDS   the time limit of each tool call (60)
-# The timeoutSeconds of the probe must exceed their sum; for a member with both roles, the sum with READY_CHECK_SECONDS twice.
+#   READY_ANSWER_SECONDS  how long the server and its volume may each take to respond (10)
+# The timeoutSeconds of the probe must exceed the sum of the first two; for a member with both roles, the sum with READY_CHECK_SECONDS twice.
 set -euo pipefail
 
 # shellcheck source=kafka-member.sh
@@ -24,10 +25,16 @@ set -euo pipefail
 
 : "${READY_CHECK_SECONDS:=60}"
 : "${READY_LISTEN_SECONDS:=20}"
+: "${READY_ANSWER_SECONDS:=10}"
 
 not_ready() {
   echo "not ready: $*"
   exit 1
+}
+
+check_responds() {
+  accepts_connections "$READY_ANSWER_SECONDS" || not_ready "the server accepted no connection within $READY_ANSWER_SECONDS s"
+  volume_responds "$READY_ANSWER_SECONDS" ready || not_ready "a write to the volume has not returned within $READY_ANSWER_SECONDS s"
 }
 
 check_broker() {
@@ -59,7 +66,10 @@ until listening; do
   [ "$caught_up" = no ] && ((SECONDS < READY_LISTEN_SECONDS)) || not_ready 'the server does not listen yet'
   sleep 1
 done
-[ "$caught_up" = no ] || exit 0
+if [ "$caught_up" = yes ]; then
+  check_responds
+  exit 0
+fi
 
 # Only one check runs at a time. When a probe times out, the kubelet ends the script but maybe not its tool, which then holds the lock
 # until its own time limit.

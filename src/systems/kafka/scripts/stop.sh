@@ -10,13 +10,18 @@
 #   (the rule of Strimzi's KafkaAvailability).
 # - Controller: a majority of all voters must remain that are caught up (Strimzi's KafkaQuorumCheck).
 #
-# The wait is limited because the hook also runs when the whole cluster is deleted, where the last members never become safe
-# to stop, and because drains limit the grace period. guards.rollout has no such limit: it prevents the deletion of the pod.
+# It does not wait if waiting protects nothing:
+# - The member is frozen, or its volume hangs. It stores no writes, and its stop gives its partitions to other brokers.
+# - A partition's only in-sync replica is cut off from the others, and one of them can take over (see find_held).
+# - The cluster is being uninstalled.
+#
+# The wait is limited because drains limit the grace period. guards.rollout has no such limit: it prevents the deletion of the pod.
 #
 # Afterwards SIGTERM starts Kafka's controlled shutdown, which has the rest of the grace period. It waits up to 300 s for the
 # controller's consent (BrokerServer), and then flushes the logs.
 #
-# Environment: STOP_WAIT_SECONDS (240); STOP_CHECK_SECONDS (60), the time limit of each tool call; the other variables as in kafka-member.sh.
+# Environment: STOP_WAIT_SECONDS (240); STOP_CHECK_SECONDS (60), the time limit of each tool call;
+# STOP_ANSWER_SECONDS (30), after which a member counts as frozen, as in replica.lag.time.max.ms; STOP_LINGER_SECONDS (30); the other variables as in kafka-member.sh.
 # STOP_ELSE=stay: exit with 1 if stopping is still unsafe after STOP_WAIT_SECONDS (for renew.sh, which can restart the member later).
 set -euo pipefail
 
@@ -26,6 +31,8 @@ set -euo pipefail
 : "${STOP_WAIT_SECONDS:=240}"
 : "${STOP_CHECK_SECONDS:=60}"
 : "${STOP_PAUSE_SECONDS:=3}"
+: "${STOP_ANSWER_SECONDS:=30}"
+: "${STOP_LINGER_SECONDS:=30}"
 
 # Writes to the container's log, because Kubernetes does not show the output of a hook.
 say() {
@@ -39,20 +46,32 @@ call_seconds() {
 }
 
 # find_held FILTER: stores the partitions in $held that match the filter, are in sync on this broker, and have fewer in-sync replicas than replicas.
+#
+# It omits a partition that another broker can take over: this broker is its only in-sync replica, and one of its eligible leader replicas
+# (ELR, KIP-966) is running, which shows in the ISR of a partition that this broker fails to follow. Such a partition refuses writes until
+# this broker stops, and that replica has all committed messages.
 find_held() {
   describe_partitions "$(call_seconds)" "$1" || return 1
   held=$(awk -v id=",$(node_id)," '
     function size(list) { return gsub(/[0-9]+/, "&", list) }
-    index($3, id) && size($3) < size($2) { print $1 }' <<<"$partitions")
+    function can_be_taken_over(eligible,    ids, i) {
+      for (i = split(eligible, ids, ","); i > 0; i--) if (ids[i] != "" && index(running, "," ids[i] ",")) return 1
+      return 0
+    }
+    index($2, id) && !index($3, id) { running = running $3 }
+    index($3, id) && size($3) < size($2) { name[++count] = $1; eligible_of[count] = ($3 == id ? $5 : "") }
+    END { for (i = 1; i <= count; i++) if (!can_be_taken_over(eligible_of[i])) print name[i] }' <<<"$partitions")
 }
 
 broker_may_leave() {
-  local filter held
+  local filter held needed=$MEMBER_DIR/needed-partitions
   # Usually no partition is under-replicated, and a single call is enough. Only otherwise min.insync.replicas matters.
   find_held --under-replicated-partitions || return 1
   [ -n "$held" ] || return 0
+  echo "$held" >"$needed"
   for filter in --under-min-isr-partitions --at-min-isr-partitions; do
     find_held "$filter" || return 1
+    held=$(grep -Fx -f "$needed" <<<"$held") || true # only the first list shows which brokers can take over
     if [ -n "$held" ]; then
       reason="$(wc -l <<<"$held") partitions would have fewer than min.insync.replicas in-sync replicas, such as $(head -n 3 <<<"$held" | tr '\n' ' ')"
       return 1
@@ -73,9 +92,44 @@ controller_may_leave() {
   fi
 }
 
+is_stuck() {
+  if ! accepts_connections "$STOP_ANSWER_SECONDS"; then
+    say "the server accepted no connection within $STOP_ANSWER_SECONDS s"
+  elif ! volume_responds "$STOP_ANSWER_SECONDS" stop; then
+    say "a write to the volume has not returned within $STOP_ANSWER_SECONDS s"
+  else
+    return 1
+  fi
+}
+
+resolves() { timeout 5 getent hosts "$1" >/dev/null; }
+
+# The headless Service has an address as long as this pod exists, unless it was deleted. getent can't tell a missing name from a
+# failure of DNS, so the name of the API server must resolve, and the lookups are repeated.
+is_uninstalled() {
+  for _ in 1 2 3; do
+    if resolves "$HEADLESS" || ! resolves "kubernetes.default.${HEADLESS#*.*.}"; then
+      return 1
+    fi
+  done
+}
+
+leave_if_uninstalled() {
+  is_uninstalled || return 0
+  say "the Service $HEADLESS is deleted, so the cluster is being uninstalled"
+  if [ -z "${BROKER_PORT:-}" ]; then
+    # Without a quorum, the controlled shutdown of each broker would wait for 300 s.
+    say "waiting $STOP_LINGER_SECONDS s for the brokers to shut down"
+    sleep "$STOP_LINGER_SECONDS"
+  fi
+  exit 0
+}
+
 may_leave() {
   # A member that does not listen (because it still recovers its logs, or has never started) can stop at any time.
   listening || return 0
+  leave_if_uninstalled
+  if is_stuck; then return 0; fi
   [ -z "${CONTROLLER_PORT:-}" ] || controller_may_leave || return 1
   [ -z "${BROKER_PORT:-}" ] || broker_may_leave || return 1
 }

@@ -32,26 +32,13 @@ process_start() {
 mark() { process_start >"$MEMBER_DIR/$1"; }
 marked() { [ "$(cat "$MEMBER_DIR/$1" 2>/dev/null)" = "$(process_start)" ]; }
 
-# Succeeds if a socket listens on each of $PORTS. The function reads the kernel's table (state 0A = LISTEN), because a connection to
-# a TLS port would add a failed handshake to the server's log at every probe.
+# Succeeds if a socket listens on each of $PORTS. The function reads the kernel's table (state 0A = LISTEN).
 listening() {
   local port hex
   for port in $PORTS; do
     printf -v hex %04X "$port"
     grep -qsE "^ *[0-9]+: [0-9A-F]+:$hex [0-9A-F]+:0000 0A " "$PROC/net/tcp6" "$PROC/net/tcp" || return 1
   done
-}
-
-# Liveness: fails only if this process has listened before and no longer does. Recovery before the ports open may take hours
-# and must not be cut short, because a kill makes the next recovery longer. A lost quorum or a lagging replica is no reason
-# for a restart either. The check starts no program of the system and costs a few milliseconds.
-alive() {
-  if listening; then
-    marked listened || mark listened
-  elif marked listened; then
-    echo "the process no longer listens on $PORTS"
-    return 1
-  fi
 }
 
 # pem_store FOLDER FILE: writes key and certificate chain into one PEM file, which Java programs can use as a key store.

@@ -1,5 +1,5 @@
-import { spawn } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { execFileSync, spawn } from 'node:child_process';
+import { chmodSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Sandbox } from '../../../render/builtin/scripts/sandbox';
 
@@ -7,6 +7,8 @@ import { Sandbox } from '../../../render/builtin/scripts/sandbox';
 export function recorded(name: string): string {
   return readFileSync(join(__dirname, 'recorded', `${name}.txt`), 'utf8');
 }
+
+const TIMEOUT = execFileSync('sh', ['-c', 'command -v timeout'], { encoding: 'utf8' }).trim();
 
 /** The pod of one member, with stand-ins for Kafka's tools. */
 export class Member extends Sandbox {
@@ -31,6 +33,29 @@ export class Member extends Sandbox {
     this.listen();
     this.write('proc/1/fd/1', '');
     this.write('member/reached', ''); // an earlier attempt of the task has reached a broker
+    // The simulated ports don't exist, so the probes' connections are only recorded. The member's names resolve.
+    this.unrecorded(
+      'timeout',
+      `case "$*" in */dev/tcp/*) echo "\${*: -1}" >>'${this.path('connections')}'; exit ;; esac
+exec ${TIMEOUT} "$@"`,
+    );
+    this.unrecorded('getent', '');
+    this.unrecorded('sync', '');
+  }
+
+  /** Creates a stand-in that `calls()` does not list. */
+  public unrecorded(name: string, script: string): void {
+    this.write(`bin/${name}`, `#!/usr/bin/env bash\n${script}\n`);
+    chmodSync(this.path(`bin/${name}`), 0o755);
+  }
+
+  /** Simulates connections that wait in the queue of each listening socket. */
+  public freeze(): void {
+    this.write('proc/net/tcp6', this.read('proc/net/tcp6').replaceAll('0A 00000000:00000000', '0A 00000000:0000001F'));
+  }
+
+  public hangVolume(): void {
+    this.unrecorded('sync', `echo >>'${this.path('syncs')}'; exec sleep 60`);
   }
 
   /** Runs an action while another process holds a lock. */

@@ -46,6 +46,41 @@ describe('broker', () => {
     });
   });
 
+  describe('after it has caught up', () => {
+    beforeEach(() => {
+      broker(0);
+      partitions('');
+      ready();
+    });
+
+    test('a frozen broker is not ready', () => {
+      member.freeze();
+      expect(ready({ READY_ANSWER_SECONDS: '1' })).toMatchObject({
+        code: 1,
+        out: 'not ready: the server accepted no connection within 1 s\n',
+      });
+    });
+
+    test('a broker whose volume hangs is not ready', () => {
+      member.hangVolume();
+      expect(ready({ READY_ANSWER_SECONDS: '1' })).toMatchObject({
+        code: 1,
+        out: 'not ready: a write to the volume has not returned within 1 s\n',
+      });
+    });
+
+    test('while a write hangs, the probe starts no other', () => {
+      member.hangVolume();
+      expect(member.locked('volume-ready.lock', () => ready({ READY_ANSWER_SECONDS: '1' })).code).toBe(1);
+      expect(member.has('syncs')).toBe(false);
+    });
+
+    test('a write that fails is left to Kafka', () => {
+      member.unrecorded('sync', 'exit 1');
+      expect(ready().code).toBe(0);
+    });
+  });
+
   test('a broker is ready if no partition is under-replicated', () => {
     broker(0);
     partitions('');

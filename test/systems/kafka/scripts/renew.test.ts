@@ -27,8 +27,9 @@ function life(ordinal: number, turns: string[], more: Record<string, string> = {
   member.command('bin/getent', { out: '10.0.0.1 x\n' });
   member.command('bin/openssl', { code: 1 }); // the certificate in use expires soon
   member.command('bin/date', { out: `${NOON + 60}\n` });
-  const turn = `"$(grep -c ^sleep '${member.path('calls')}')"`;
-  member.command('bin/sleep', {
+  const turn = `"$(grep -c '^sleep [0-9]*$' '${member.path('calls')}')"`;
+  const pauseOfPolling = { when: '0.2' };
+  member.command('bin/sleep', pauseOfPolling, {
     run: [
       `case ${turn} in`,
       ...turns.map((what, i) => `${i + 1}) ${what.replace(/@/g, member.path('tls/member'))} ;;`),

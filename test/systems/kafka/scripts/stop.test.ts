@@ -2,6 +2,7 @@ import { Member, recorded } from './member';
 
 const UNDER_REPLICATED = recorded('4.3.1-under-replicated-broker-2-dead');
 const AT_MIN_ISR = recorded('4.3.1-at-min-isr-broker-2-dead');
+const CUT_OFF = recorded('4.3.1-under-replicated-broker-0-cut-off');
 const QUORUM = recorded('4.3.1-quorum');
 
 let member: Member;
@@ -99,6 +100,74 @@ describe('broker', () => {
     expect(log()).toContain('did not answer within 1 s');
   });
 
+  describe('while partitions need a broker', () => {
+    beforeEach(() =>
+      broker(0, { '--under-replicated-partitions': UNDER_REPLICATED, '--at-min-isr-partitions': AT_MIN_ISR }),
+    );
+
+    test('it stops if it is frozen', () => {
+      member.freeze();
+      stop({ STOP_ANSWER_SECONDS: '1' });
+      expect(log()).toBe('stop: the server accepted no connection within 1 s\nstop: safe to stop\n');
+    });
+
+    test('it stops if its volume hangs', () => {
+      member.hangVolume();
+      stop({ STOP_ANSWER_SECONDS: '1' });
+      expect(log()).toBe('stop: a write to the volume has not returned within 1 s\nstop: safe to stop\n');
+    });
+
+    test.each(['svc', 'svc.cluster.local'])('it stops if its Service in %s was deleted', (domain) => {
+      member.unrecorded('getent', `[ "$2" = kubernetes.default.${domain} ]`);
+      stop({ HEADLESS: `events-broker.orders.${domain}` });
+      expect(log()).toMatch(/^stop: the Service .* is deleted, so the cluster is being uninstalled\n$/);
+    });
+
+    test('it waits if DNS is down', () => {
+      member.unrecorded('getent', 'exit 2');
+      stop();
+      expect(log()).toContain('although still unsafe');
+    });
+
+    test('it waits if a single lookup is lost', () => {
+      member.unrecorded('getent', `! mkdir '${member.path('lost')}' 2>/dev/null`);
+      stop();
+      expect(log()).toContain('although still unsafe');
+    });
+  });
+
+  describe('while broker 0 is cut off from the other brokers', () => {
+    const cutOff = (ordinal: number, all = CUT_OFF) => {
+      const lines = (pattern: RegExp) => all.match(pattern)?.join('\n') ?? '';
+      broker(ordinal, {
+        '--under-replicated-partitions': all,
+        '--under-min-isr-partitions': lines(/^.*\tIsr: \d\t.*$/gm),
+        '--at-min-isr-partitions': lines(/^.*\tIsr: \d,\d\t.*$/gm),
+      });
+      stop();
+    };
+
+    test('it stops at once, because an eligible replica takes over', () => {
+      cutOff(0);
+      expect(log()).toBe('stop: safe to stop\n');
+    });
+
+    test('a healthy broker delays its stop', () => {
+      cutOff(1);
+      expect(log()).toContain('although still unsafe');
+    });
+
+    test('it delays its stop if a partition has no eligible replica', () => {
+      cutOff(0, `${CUT_OFF}\tTopic: a\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0\tElr: \n`);
+      expect(log()).toContain('1 partitions would have fewer than min.insync.replicas in-sync replicas, such as a-0');
+    });
+
+    test('it delays its stop if the eligible replica of a partition is not seen running', () => {
+      cutOff(0, `${CUT_OFF}\tTopic: a\tPartition: 0\tLeader: 0\tReplicas: 0,1,12\tIsr: 0\tElr: 12\n`);
+      expect(log()).toContain('1 partitions would have fewer than min.insync.replicas in-sync replicas, such as a-0');
+    });
+  });
+
   test('a broker that does not serve yet stops at once', () => {
     broker(0, { '--under-replicated-partitions': UNDER_REPLICATED, '--at-min-isr-partitions': AT_MIN_ISR });
     member.listen();
@@ -148,6 +217,14 @@ describe('controller', () => {
     member.write('data/log/meta.properties', 'directory.id=CCCCCCCCCCCCCCCCCCCCCC\n');
     stop();
     expect(log()).toBe('stop: safe to stop\n');
+  });
+
+  test('during an uninstall a controller keeps the quorum for the shutdown of the brokers', () => {
+    controller(0, lags(1002));
+    member.unrecorded('getent', '[ "$2" = kubernetes.default.svc ]');
+    member.command('bin/sleep');
+    stop();
+    expect(member.calls()).toEqual(['sleep 30']);
   });
 
   test('a single controller stops at once', () => {
