@@ -117,6 +117,18 @@ export const OPERATIONS: readonly Operation[] = [
     watched: [...WAY_BACK, 'KafkaActiveController', 'KafkaOfflinePartitions'],
   },
   {
+    operation: 'a frozen member',
+    library: 'other members take over; it becomes not Ready, and is restarted if it stays frozen',
+    person: 'nothing',
+    watched: WAY_BACK,
+  },
+  {
+    operation: 'a broker that is cut off from the other brokers, or whose volume hangs',
+    library: 'its partitions are blocked until the fault ends',
+    person: 'delete the pod that the alert names',
+    watched: ['KafkaBrokerIsolated', 'KafkaBrokerStalled', 'KafkaUnderMinIsr'],
+  },
+  {
     operation: 'loss of a disk',
     library:
       'a broker copies its data from the others, and a controller joins as a new voter; an outdated copy never becomes the leader',

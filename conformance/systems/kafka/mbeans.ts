@@ -57,6 +57,7 @@ export const MBEANS: readonly MBean[] = [
     METADATA,
   ),
 
+  bean('kafka.server:type=KafkaServer,name=BrokerState', gauge(3), 'kafka.server.KafkaBroker'),
   bean('kafka.server:type=ReplicaManager,name=UnderReplicatedPartitions', gauge(2), REPLICAS),
   bean('kafka.server:type=ReplicaManager,name=UnderMinIsrPartitionCount', gauge(1), REPLICAS),
   bean('kafka.server:type=ReplicaManager,name=AtMinIsrPartitionCount', gauge(1), REPLICAS),
@@ -76,7 +77,7 @@ export const MBEANS: readonly MBean[] = [
 
   bean('kafka.network:type=RequestMetrics,name=TotalTimeMs,request=Produce', histogram(100), REQUESTS),
   bean('kafka.network:type=RequestMetrics,name=TotalTimeMs,request=FetchConsumer', histogram(100), REQUESTS),
-  bean('kafka.network:type=RequestMetrics,name=TotalTimeMs,request=FetchFollower', histogram(100), REQUESTS),
+  bean('kafka.network:type=RequestMetrics,name=TotalTimeMs,request=FetchFollower', histogram(700), REQUESTS),
   bean('kafka.network:type=RequestMetrics,name=TotalTimeMs,request=Metadata', histogram(100), REQUESTS),
   bean('kafka.network:type=RequestMetrics,name=LocalTimeMs,request=Produce', histogram(100), REQUESTS),
   bean(
@@ -145,6 +146,8 @@ export const SERIES: readonly string[] = [
         `kafka_network_requestmetrics_totaltimems{quantile="${quantile}",request="${request}"} ${quantile === '0.5' ? 3 : 20}`,
     ),
   ),
+  'kafka_network_requestmetrics_followerfetches_total 700',
+  'kafka_server_kafkaserver_brokerstate 3',
   'kafka_network_socketserver_networkprocessoravgidle_percent 0.98',
   'kafka_server_brokermetadatametrics_last_applied_record_lag_ms 120',
   'kafka_server_brokermetadatametrics_metadata_apply_error_count 0',

@@ -35,6 +35,8 @@ export const LEADER = 'kafka_server_raftmetrics_current_leader';
 const BROKER_LAG = 'kafka_server_brokermetadatametrics_last_applied_record_lag_ms';
 const LOAD_ERRORS = 'kafka_server_brokermetadatametrics_metadata_load_error_count';
 const APPLY_ERRORS = 'kafka_server_brokermetadatametrics_metadata_apply_error_count';
+const FETCHES = 'kafka_network_requestmetrics_followerfetches_total';
+const STATE = 'kafka_server_kafkaserver_brokerstate';
 const FREE = 'kubelet_volume_stats_available_bytes';
 const SIZE = 'kubelet_volume_stats_capacity_bytes';
 
@@ -70,6 +72,8 @@ function well(but: Series = {}): Series {
     ...each(UNCLEAN, CONTROLLERS, [all(0)]),
     ...each(UNDER_REPLICATED, BROKERS, [all(0)]),
     ...each(UNDER_MIN_ISR, BROKERS, [all(0)]),
+    ...each(FETCHES, BROKERS, ['0+900x480']),
+    ...each(STATE, BROKERS, [all(3)]),
     ...each(DIRECTORIES, BROKERS, [all(0)]),
     ...each(LEADER, [...CONTROLLERS, ...BROKERS], [all(1000)]),
     ...each(BROKER_LAG, BROKERS, [all(300)]),
@@ -105,6 +109,15 @@ const lagging = (pod: string, ms: number): Firing => ({
   alert: 'KafkaMetadataLag',
   labels: labelsOf(pod),
   summary: `${pod} is ${ms} ms behind in metadata: it is cut off from the quorum or too slow, and acts on an old view`,
+});
+const underMinIsr = (n: number): Firing => ({
+  alert: 'KafkaUnderMinIsr',
+  summary: `${n} partitions have fewer copies in sync than min.insync.replicas: writes with acks=all are refused`,
+});
+const stalled = (pod: string): Firing => ({
+  alert: 'KafkaBrokerStalled',
+  labels: labelsOf(pod),
+  summary: `${pod} runs, but applies no metadata: its volume hangs, or it is cut off from the controllers`,
 });
 const silent = (n: number): Firing => ({
   alert: 'KafkaMembersSilent',
@@ -195,10 +208,54 @@ export const MOMENTS: readonly Moment[] = [
     'some partitions have lost two copies',
     '7m',
     each(UNDER_MIN_ISR, BROKERS, ['0x9 7x200', '0x9 5x200', all(0)]),
+    underMinIsr(12),
+  ),
+
+  moment(
+    'a broker has been cut off from the other brokers for four minutes',
+    '6m',
     {
-      alert: 'KafkaUnderMinIsr',
-      summary: '12 partitions have fewer copies in sync than min.insync.replicas: writes with acks=all are refused',
+      ...each(UNDER_MIN_ISR, [BROKERS[0]], ['0x5 3x200']),
+      ...each(UNDER_REPLICATED, BROKERS, ['0x5 3x200', '0x5 2x200', '0x5 3x200']),
+      ...each(FETCHES, [BROKERS[0]], ['0+900x4 3600x200']),
     },
+    underMinIsr(3),
+    {
+      alert: 'KafkaBrokerIsolated',
+      labels: labelsOf(BROKERS[0]),
+      summary: `no follower reaches ${BROKERS[0]}: the partitions that it leads refuse writes until it is stopped`,
+    },
+  ),
+  moment(
+    'the last broker has no followers, because the other two are down',
+    '10m',
+    {
+      ...each(UNDER_MIN_ISR, BROKERS, ['0x5 8x200', '0x4 stale', '0x4 stale']),
+      ...each(FETCHES, BROKERS, ['0+900x4 3600x200', '0x4 stale', '0x4 stale']),
+      ...each(FENCED, CONTROLLERS, ['0x4 2x200']),
+    },
+    underMinIsr(8),
+  ),
+  moment('a broker leads no partition, so no follower fetches from it', '10m', each(FETCHES, [BROKERS[0]], [all(0)])),
+  moment(
+    'the volume of a broker has been hanging for three minutes',
+    '5m',
+    each(BROKER_LAG, [BROKERS[1]], ['300x4 30300+30000x200']),
+    stalled(BROKERS[1]),
+  ),
+  moment('a broker applies no metadata while it recovers its logs', '4m30s', {
+    ...each(BROKER_LAG, [BROKERS[1]], ['30300+30000x200']),
+    ...each(STATE, [BROKERS[1]], [all(2)]),
+  }),
+  moment(
+    'no broker applies metadata, because the quorum is lost',
+    '6m',
+    {
+      ...each(ACTIVE, CONTROLLERS, ['1x4 0x200', all(0), all(0)]),
+      ...each(CONTROLLER_LAG, CONTROLLERS, ['300x4 30300+30000x200']),
+      ...each(BROKER_LAG, BROKERS, ['300x4 30300+30000x200']),
+    },
+    active(0),
   ),
 
   moment('a broker restarts, and is down for twelve minutes', '16m', {
@@ -266,11 +323,10 @@ export const MOMENTS: readonly Moment[] = [
     },
   ),
 
-  moment(
-    'a starting broker reads the metadata for four minutes',
-    '6m30s',
-    each(BROKER_LAG, [BROKERS[0]], ['600000x8 300x200']),
-  ),
+  moment('a starting broker reads the metadata for four minutes', '6m30s', {
+    ...each(BROKER_LAG, [BROKERS[0]], ['600000x8 300x200']),
+    ...each(STATE, [BROKERS[0]], ['1x8 3x200']),
+  }),
   moment(
     'a standby controller is 15 s behind',
     '10m',
@@ -282,6 +338,7 @@ export const MOMENTS: readonly Moment[] = [
     '10m',
     each(BROKER_LAG, [BROKERS[2]], ['300x4 30000+30000x200']),
     lagging(BROKERS[2], 480000),
+    stalled(BROKERS[2]),
   ),
 
   ...[

@@ -3,12 +3,14 @@ import {
   BROKER_APPLY_ERRORS,
   BROKER_LAG,
   BROKER_LOAD_ERRORS,
+  BROKER_STATE,
   CERTIFICATE_END,
   CERTIFICATE_START,
   CLUSTER_LABEL,
   CONTROLLER_ERRORS,
   CONTROLLER_LAG,
   FENCED_BROKERS,
+  FOLLOWER_FETCHES,
   OFFLINE_LOG_DIRECTORIES,
   OFFLINE_PARTITIONS,
   QUORUM_LEADER,
@@ -57,6 +59,10 @@ const SEEN_TWICE = 2 * MINUTE;
 const LONGER_THAN_MAINTENANCE = 15 * MINUTE;
 /** Metadata records are written twice a second even without changes (metadata.max.idle.interval.ms, 500). */
 const MOST_LAG_MS = 10_000;
+/** A follower that is behind for so long leaves the ISR (replica.lag.time.max.ms). */
+const STALLED_MS = 30_000;
+/** The value of BrokerState between the log recovery and the shutdown. */
+const RUNNING = 3;
 
 /** Selects the series of the cluster. */
 export function of({ name }: Pick<ExportedMetric, 'name'>, watched: Watched): string {
@@ -121,6 +127,38 @@ export const ALERTS: readonly AlertDefinition[] = [
       'Kafka, Monitoring: normally 0. Maintenance does not cause it, because the preStop hook delays the stop of a member that is needed. One minute lets a broker that was only slow ' +
       'for 30 s (replica.lag.time.max.ms) catch up',
     expression: (watched) => `sum(${of(UNDER_MIN_ISR, watched)}) > 0`,
+  },
+  {
+    name: 'KafkaBrokerIsolated',
+    rule: Rule.REPLICATION_COPIES,
+    severity: CRITICAL,
+    forSeconds: MINUTE,
+    summary: 'no follower reaches {{ $labels.pod }}: the partitions that it leads refuse writes until it is stopped',
+    why:
+      'A follower fetches at least twice a second (replica.fetch.wait.max.ms, 500), so 150 s without a fetch are not a slow follower. They contain two scrapes. ' +
+      'No broker is fenced, so the followers are running',
+    expression: (watched) =>
+      [
+        `${of(UNDER_MIN_ISR, watched)} > 0`,
+        `increase(${of(FOLLOWER_FETCHES, watched)}[150s]) == 0`,
+        `on () max(${of(FENCED_BROKERS, watched)}) == 0`,
+      ].join(' and '),
+  },
+  {
+    name: 'KafkaBrokerStalled',
+    rule: Rule.REPLICATION_COPIES,
+    severity: CRITICAL,
+    forSeconds: SEEN_TWICE,
+    summary: '{{ $labels.pod }} runs, but applies no metadata: its volume hangs, or it is cut off from the controllers',
+    why:
+      'A broker writes each metadata record to its volume before it applies it, normally twice a second. After 30 s a follower would leave the ISR (replica.lag.time.max.ms). ' +
+      'The alert ignores brokers that recover their logs or shut down, and a quorum that commits nothing',
+    expression: (watched) =>
+      [
+        `${of(BROKER_LAG, watched)} > ${STALLED_MS}`,
+        `${of(BROKER_STATE, watched)} == ${RUNNING}`,
+        `on () min(${of(CONTROLLER_LAG, watched)}) < ${MOST_LAG_MS}`,
+      ].join(' and '),
   },
   {
     name: 'KafkaUnderReplicated',

@@ -100,6 +100,16 @@ export const REQUEST_TIME = quantiles({
   bean: 'kafka.network:type=RequestMetrics,name=TotalTimeMs,request=*',
   help: 'Milliseconds from the arrival of a request to its answer.',
 });
+export const FOLLOWER_FETCHES = counter(
+  'kafka_network_requestmetrics_followerfetches_total',
+  'kafka.network:type=RequestMetrics,name=TotalTimeMs,request=FetchFollower',
+  'Fetch requests of followers that this broker has answered.',
+);
+export const BROKER_STATE = gauge(
+  'kafka_server_kafkaserver_brokerstate',
+  'kafka.server:type=KafkaServer,name=BrokerState',
+  'State of this broker: 1 starting, 2 recovering, 3 running, 6 and 7 shutting down.',
+);
 export const HANDLERS_IDLE = gauge(
   'kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent',
   'kafka.server:type=KafkaRequestHandlerPool,name=RequestHandlerAvgIdlePercent',
@@ -146,6 +156,8 @@ export const BROKER_APPLY_ERRORS = gauge(
 export const EXPORTED: readonly ExportedMetric[] = [
   LOG_SIZE,
   ...REQUEST_TIME,
+  FOLLOWER_FETCHES,
+  BROKER_STATE,
   ACTIVE_CONTROLLERS,
   OFFLINE_PARTITIONS,
   FENCED_BROKERS,
