@@ -37,6 +37,7 @@ const WRITES = {
 };
 
 const DURATIONS = {
+  alertAfter: 'the alert fired after # s',
   again: 'running again after # s',
   ageSeconds: 'a backup that was # s old',
   answered: 'answered after # s',
@@ -59,6 +60,7 @@ const DURATIONS = {
   limit: 'a timeout of # s',
   mended: 'fixed after # s',
   more: 'more pods after # s',
+  notReadyAfter: 'not Ready after # s',
   observed: 'observed for # s',
   promoted: 'promoted after # s',
   prunedAfter: 'pruned after # s',

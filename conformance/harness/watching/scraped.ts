@@ -25,6 +25,17 @@ export function lasting(seen: readonly Sample[]): Record<string, string> {
   return Object.fromEntries(seen.map(({ metric, labels, value }) => [`${metric}{${labels}}`, `${value}x240`]));
 }
 
+/** Returns the series of scrapes that were 30 s apart. */
+export function recordedSeries(scrapes: readonly (readonly Sample[])[]): Record<string, string> {
+  const series: Record<string, (number | '_')[]> = {};
+  scrapes.forEach((seen, i) => {
+    for (const { metric, labels, value } of seen) {
+      (series[`${metric}{${labels}}`] ??= scrapes.map(() => '_'))[i] = value;
+    }
+  });
+  return Object.fromEntries(Object.entries(series).map(([name, values]) => [name, values.join(' ')]));
+}
+
 /** Returns all values of a metric. */
 export function valuesOf(seen: readonly Sample[], metric: string): number[] {
   return seen.filter((sample) => sample.metric === metric).map(({ value }) => value);

@@ -12,6 +12,7 @@ const upkeep = claim('kafka-upkeep', 'Kafka');
 const names = claim('kafka-names');
 const grants = claim('kafka-grants');
 const watched = claim('kafka-watched');
+const hangs = claim('kafka-hangs', 'Kafka');
 
 export const KAFKA_CLAIMS: readonly Claim[] = [
   rules(
@@ -287,6 +288,50 @@ export const KAFKA_CLAIMS: readonly Claim[] = [
     'two of three brokers are stopped: from the metrics of the others, exactly the four alerts for this case fire',
   ),
   watched('back', DERIVED, [], 'both brokers have returned: no alert fires'),
+
+  hangs(
+    'frozen-broker',
+    `${SURVIVES_NODE}, ${SERVES}`,
+    [Rule.DISRUPTION_BUDGET],
+    'a broker is stopped with SIGSTOP: it becomes not Ready, the eviction of another is refused, and it is restarted',
+    'a broker stays frozen',
+  ),
+  hangs(
+    'frozen-controller',
+    `${SURVIVES_NODE}, ${SERVES}`,
+    [Rule.DISRUPTION_BUDGET],
+    'the same for the active controller',
+    'the active controller stays frozen',
+  ),
+  hangs('slow', DERIVED, [], 'control: a broker runs for one second in every seven, and all members stay Ready'),
+  hangs(
+    'lost-quorum',
+    DERIVED,
+    [],
+    'control: no controller reaches another; all members stay Ready, and no alert names a broker',
+  ),
+  hangs('long-recovery', DERIVED, [], 'control: the start after a crash makes no progress, and is not interrupted'),
+  hangs(
+    'isolated',
+    KEEPS,
+    [Rule.REPLICATION_COPIES, Rule.ELECTION_CLEAN],
+    'a broker is cut off from the other brokers: `KafkaBrokerIsolated` names it, and writes continue when its pod is deleted',
+    'a broker stays cut off from the other brokers',
+  ),
+  hangs(
+    'healthy-deleted',
+    SERVES,
+    [],
+    'control: during that fault the preStop hook delays the stop of a healthy broker',
+  ),
+  hangs(
+    'hung-disk',
+    KEEPS,
+    [Rule.REPLICATION_COPIES, Rule.DISRUPTION_BUDGET],
+    "a broker's volume is frozen: it becomes not Ready, `KafkaBrokerStalled` names it, and writes continue when its pod is deleted",
+    'the disk of a broker keeps hanging',
+  ),
+  hangs('uninstall', DERIVED, [], 'all objects are deleted, and the preStop hooks do not wait for each other'),
 
   control(
     'soft-placement',

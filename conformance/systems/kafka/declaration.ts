@@ -27,6 +27,7 @@ export const IMAGE = `docker.io/apache/kafka:${VERSION.version}`;
 export const CLUSTER = 'events';
 /** The topic to which the witness writes. */
 export const TOPIC = 'facts';
+export const PARTITIONS = 6;
 /** A topic for experiments with topics. */
 export const OTHER_TOPIC = 'notes';
 /** A topic with a single copy, which no guarantee covers, for negative controls. */
@@ -69,6 +70,8 @@ export interface KafkaDeclaration {
   readonly acceptedRisks?: Risk[];
   /** Whether the witness writes to the topic with a single copy. */
   readonly single?: boolean;
+  /** Whether the witness writes to all partitions in turn. Otherwise it fills a batch for one partition before the next. */
+  readonly allPartitions?: boolean;
   /** Whether members export metrics. */
   readonly metrics?: boolean;
   /** The platform's options for the network. */
@@ -106,7 +109,7 @@ export function declare(d: KafkaDeclaration): KubeObject[] {
     ...(d.metrics && { metrics: Metrics.jmxExporter({ image: EXPORTER_IMAGE, dashboard: true }) }),
   });
   const facts = events.addTopic(d.single ? SINGLE_TOPIC : TOPIC, {
-    partitions: 6,
+    partitions: PARTITIONS,
     config: d.topicConfig,
     ...(d.single && { replicationFactor: 1 }),
   });
@@ -118,7 +121,7 @@ export function declare(d: KafkaDeclaration): KubeObject[] {
     image: IMAGE,
     writesTo: facts,
     reads: facts,
-    options: d.single ? ' --repeating-keys 60' : '',
+    options: d.single || d.allPartitions ? ' --repeating-keys 60' : '',
     patches: [
       JsonPatch.add('/spec/template/spec/nodeSelector', { [ZONE_LABEL]: d.zones[0] }),
       // Like DNS for external clients: the host name resolves to the address of a node.

@@ -5,6 +5,7 @@ import {
   AGED,
   GROWING,
   GUARDED,
+  HANGING,
   RENEWED,
   RESTRICTED_NETWORK,
   SINGLE,
@@ -89,6 +90,18 @@ export const KAFKA_SUITES: readonly Suite[] = [
       'no alert fires with the metrics of a healthy Kafka cluster, and the right alerts fire when brokers are missing',
     worlds: [WATCHED],
     powerOverNodes: true, // no registry has the exporter's image
+    nodes: true,
+    metrics: true,
+    long: true,
+  },
+  {
+    name: 'kafka-hangs',
+    file: 'systems/kafka/tests/kafka-hangs.test.ts',
+    about:
+      'frozen members of Kafka are restarted and slow ones are not, and an alert names a leader that blocks its partitions',
+    worlds: [HANGING],
+    sources: ['gray-failures/faults.ts'],
+    powerOverNodes: true,
     nodes: true,
     metrics: true,
     long: true,

@@ -5,6 +5,7 @@ import { Writer } from './writer';
 import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../harness/kubernetes/namespace';
 import { condition, containerId, isReady } from '../../harness/kubernetes/status';
+import { poll } from '../../harness/poll';
 
 export type Component = 'broker' | 'controller';
 
@@ -13,6 +14,9 @@ export const PATIENCE_SECONDS = 900;
 
 /** Options for `admin`. They connect a tool to the broker in the same pod, with administrator permissions. */
 export const CONNECTED = '--bootstrap-server "$(own_name):$BROKER_PORT" --command-config "$(admin_configuration 60)"';
+
+/** The active controller writes two records a second. */
+const MOST_RECORDS_BEHIND = 10;
 
 export class KafkaWorld {
   public readonly writer: Writer;
@@ -153,6 +157,22 @@ export class KafkaWorld {
         ),
       seconds,
     );
+  }
+
+  /** Waits until Kafka reports all replicas in sync, and all controllers as voters that have caught up. */
+  public async allInSync(seconds = PATIENCE_SECONDS): Promise<void> {
+    const attempt = async () => {
+      const { code, out, err } = await this.admin(
+        `kafka_tool 60 kafka-topics.sh ${CONNECTED} --describe --under-replicated-partitions &&
+        kafka_tool 60 kafka-metadata-quorum.sh ${CONNECTED} describe --replication`,
+      );
+      const voters = [...out.matchAll(/^\d+\s+\S+\s+\d+\s+(\d+)\s.*(Leader|Follower)/gm)];
+      const caughtUp = voters.filter(([, lag]) => Number(lag) <= MOST_RECORDS_BEHIND);
+      if (code !== 0 || out.includes('Partition: ') || caughtUp.length < this.count('controller')) {
+        throw new Error(`${out.slice(-1500)}${err.slice(-300)}`);
+      }
+    };
+    await poll(`${this.namespace}: all members are in sync`, attempt, { seconds, pauseMs: 3000 });
   }
 
   /** Returns the Job that creates topics and users, applies settings, upgrades the metadata version and moves partitions. The first release had a Job for each `task`. */

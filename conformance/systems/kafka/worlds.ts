@@ -53,6 +53,9 @@ export const GROWING: KafkaDeclaration = {
 /** With metrics. */
 export const WATCHED: KafkaDeclaration = { ...THREE, namespace: 'watched', metrics: true };
 
+/** The same for faults that block only some partitions. */
+export const HANGING: KafkaDeclaration = { ...WATCHED, namespace: 'kafka-hangs', allPartitions: true };
+
 /** Three brokers of an older Kafka, for upgrades, changed settings and replaced disks. They also have external clients. */
 export const AGED: KafkaDeclaration = {
   ...THREE,

@@ -1,7 +1,9 @@
 // The writer's log: each acknowledged message with its offset and time, and each rejected message with the error name. It is read from the output of the
 // witness (kafka-verifiable-producer, the tool of Kafka's system tests, which does not retry, so that no error is hidden).
+import { PARTITIONS } from './declaration';
 import { Api } from '../../harness/kubernetes/api';
 import { PodLogs } from '../../harness/kubernetes/pod-logs';
+import { poll } from '../../harness/poll';
 
 export interface Acknowledged {
   readonly partition: number;
@@ -47,10 +49,27 @@ export class Writer {
     }
   }
 
+  /** Waits until each partition has acknowledged another message. It needs `allPartitions`. */
+  public async allPartitionsGoOn(seconds: number): Promise<void> {
+    const since = Date.now();
+    const written = () => new Set(this.acknowledged.filter((a) => a.at >= since).map((a) => a.partition));
+    await poll('writes continue on all partitions', async () => written().size === PARTITIONS, {
+      seconds,
+      explain: async (message) =>
+        new Error(`${message}, only on [${[...written()]}]; rejected: ${this.reasons(since)}`),
+    });
+  }
+
   /** Returns the longest time without an acknowledged message since then, in seconds, including the current one. */
-  public longestGap(since: number): number {
-    const times = [since, ...this.acknowledged.filter((a) => a.at >= since).map((a) => a.at), Date.now()];
+  public longestGap(since: number, messages = this.acknowledged): number {
+    const times = [since, ...messages.filter((a) => a.at >= since).map((a) => a.at), Date.now()];
     return Math.max(...times.slice(1).map((t, i) => t - times[i])) / 1000;
+  }
+
+  /** Returns the same for the partition with the longest gap. It needs `allPartitions`. */
+  public longestGapOfPartition(since: number): number {
+    const messagesOf = (partition: number) => this.acknowledged.filter((a) => a.partition === partition);
+    return Math.max(...Array.from({ length: PARTITIONS }, (_, i) => this.longestGap(since, messagesOf(i))));
   }
 
   /** Returns the number of rejected messages since then, by error name. */

@@ -1,6 +1,7 @@
 // The common part of all experiments with writes: the measurements, and the conditions that must always hold.
 import { Broken } from '../../../harness/promises/broken';
 import { Figures as Measured } from '../../../harness/record';
+import { Reading } from '../reader';
 import { KafkaWorld } from '../world';
 
 /** Measurements, in seconds unless the name says otherwise. */
@@ -34,18 +35,7 @@ export async function underLoad(world: KafkaWorld, expected: Expectation, deed: 
   const longestGap = world.writer.longestGap(since),
     refusals = world.writer.refusals(since);
   const refusedForCopies = FOR_COPIES.reduce((n, reason) => n + (refusals[reason] ?? 0), 0);
-  const reading = await world.read();
-  if (reading.lost.length > 0) {
-    const [first] = reading.lost;
-    throw new Broken(
-      `lost: ${reading.lost.length} of ${reading.acknowledged} acknowledged messages, such as ${first.value}, acknowledged for ${first.partition}:${first.offset}`,
-    );
-  }
-  if (reading.twice.length > 0) {
-    throw new Broken(
-      `twice: ${reading.twice.length} messages are in the log more than once, such as ${reading.twice[0]}`,
-    );
-  }
+  const reading = await readEachOnce(world);
   if (reading.disordered.length > 0) {
     throw new Broken(
       `order: ${reading.disordered.length} messages are behind later ones, such as ${reading.disordered[0]}`,
@@ -58,4 +48,21 @@ export async function underLoad(world: KafkaWorld, expected: Expectation, deed: 
     throw new Broken(`gap: no message was acknowledged for ${longestGap} s, longer than ${expected.gapBelow} s`);
   }
   return { acknowledged: reading.acknowledged, lost: 0, longestGap, heal, refusedForCopies };
+}
+
+/** Reads the topic, and throws if an acknowledged message is missing or any message is duplicated. */
+export async function readEachOnce(world: KafkaWorld): Promise<Reading> {
+  const reading = await world.read();
+  if (reading.lost.length > 0) {
+    const [first] = reading.lost;
+    throw new Broken(
+      `lost: ${reading.lost.length} of ${reading.acknowledged} acknowledged messages, such as ${first.value}, acknowledged for ${first.partition}:${first.offset}`,
+    );
+  }
+  if (reading.twice.length > 0) {
+    throw new Broken(
+      `twice: ${reading.twice.length} messages are in the log more than once, such as ${reading.twice[0]}`,
+    );
+  }
+  return reading;
 }

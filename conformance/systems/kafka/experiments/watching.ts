@@ -60,11 +60,11 @@ export async function twoGone(world: KafkaWorld, folder: string): Promise<{ unde
   return { underMinIsr: sum(seen, UNDER_MIN_ISR), alerts: firing.length };
 }
 
-function rulesOf(world: KafkaWorld): Rules {
+export function rulesOf(world: KafkaWorld): Rules {
   return declare(world.declaration).find((o) => o.kind === 'PrometheusRule')!.spec as Rules;
 }
 
-function summaryOf(rules: Rules, alert: string): string {
+export function summaryOf(rules: Rules, alert: string): string {
   return rules.groups.flatMap((group) => group.rules).find((rule) => rule.alert === alert)!.annotations.summary;
 }
 
@@ -72,9 +72,9 @@ function sum(seen: readonly Sample[], metric: string): number {
   return valuesOf(seen, metric).reduce((total, value) => total + value, 0);
 }
 
-/** Returns the metrics of all members that are Ready. */
-async function scraped(world: KafkaWorld): Promise<Sample[]> {
-  const members = (await world.members()).filter(isReady);
+/** Returns the metrics of members, by default of those that are Ready. */
+export async function scraped(world: KafkaWorld, select: (pod: KubeObject) => boolean = isReady): Promise<Sample[]> {
+  const members = (await world.members()).filter(select);
   return scrape(
     world.api,
     world.namespace,

@@ -1,0 +1,52 @@
+// Tests the probes, the preStop hook and the runbooks of Kafka with faults that don't end by themselves.
+import { LocalCluster } from '../../../harness/cluster/cluster';
+import { removeDisks, useDisks } from '../../../harness/cluster/disks';
+import { clusterOfThisRun } from '../../../harness/ground';
+import { recorder } from '../../../harness/record';
+import { Hangs } from '../experiments/hangs';
+import { withoutOperator } from '../experiments/watching';
+import { KafkaInstallation } from '../gray-failures';
+import { KafkaWorld } from '../world';
+import { HANGING } from '../worlds';
+
+const record = recorder('kafka-hangs', true);
+let cluster: LocalCluster;
+let world: KafkaWorld;
+let hangs: Hangs;
+
+beforeAll(async () => {
+  cluster = (await clusterOfThisRun()).local!;
+  world = new KafkaWorld(cluster.api, HANGING, withoutOperator);
+  hangs = new Hangs(cluster, world);
+  useDisks(cluster.parts.folder, world.namespace);
+  await new KafkaInstallation(world).install();
+});
+
+afterAll(async () => {
+  await world.remove();
+  removeDisks(cluster.parts.folder, world.namespace);
+  cluster.api.close();
+});
+
+test('a frozen broker becomes not Ready, and is restarted', () =>
+  record('frozen-broker', () => hangs.frozen('broker')));
+
+test('a frozen controller becomes not Ready, and is restarted', () =>
+  record('frozen-controller', () => hangs.frozen('active-controller')));
+
+test('a slow broker stays Ready', () => record('slow', () => hangs.slowBroker()));
+
+test('all members stay Ready without a quorum', () => record('lost-quorum', () => hangs.lostQuorum()));
+
+test('a long recovery is not interrupted', () => record('long-recovery', () => hangs.longRecovery()));
+
+test('an alert names a broker that is cut off from its peers, and its runbook unblocks the partitions', () =>
+  record('isolated', () => hangs.blockedLeader('partition-from-peers', 'KafkaBrokerIsolated')));
+
+test('a healthy broker delays its stop while another is cut off', () =>
+  record('healthy-deleted', () => hangs.healthyBrokerIsDeleted()));
+
+test('an alert names a broker whose volume hangs, and its runbook unblocks the partitions', () =>
+  record('hung-disk', () => hangs.blockedLeader('hung-disk', 'KafkaBrokerStalled')));
+
+test('the preStop hooks do not delay an uninstall', () => record('uninstall', () => hangs.uninstall()));
