@@ -32,8 +32,8 @@ function restarts({ status }: KubeObject, container?: string): number {
     .reduce((sum, { restartCount }) => sum + restartCount, 0);
 }
 
-function waitFor(what: string, holds: () => Promise<boolean>, seconds = PATIENCE_SECONDS): Promise<boolean> {
-  return poll(what, holds, { seconds, explain: async (message) => new Broken(message) });
+function waitFor(what: string, holds: () => Promise<boolean>): Promise<boolean> {
+  return poll(what, holds, { seconds: PATIENCE_SECONDS, explain: async (message) => new Broken(message) });
 }
 
 /** Freezes a container, and keeps it frozen until the kubelet restarts it. `meanwhile` runs before that. */
