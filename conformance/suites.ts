@@ -1,6 +1,7 @@
 // The list of all suites, and their selection by name.
 import { API_SUITES } from './api/suites';
 import { BACKUP_SUITES } from './backups/suites';
+import { CERTIFICATE_SUITES } from './certificates/suites';
 import { CLUSTER_LOST_SUITES } from './cluster-lost/suites';
 import { FIRST_INSTALL_SUITES } from './first-install/suites';
 import { GITOPS_SUITES } from './gitops/suites';
@@ -51,6 +52,7 @@ export const SUITES: readonly Suite[] = [
   ...CLUSTER_LOST_SUITES,
   ...GRAY_FAILURE_SUITES,
   ...BACKUP_SUITES,
+  ...CERTIFICATE_SUITES,
   ...PERFORMANCE_SUITES,
 ];
 

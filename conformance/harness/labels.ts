@@ -58,6 +58,7 @@ const DURATIONS = {
   heal: 'healthy again after # s',
   healthy: 'healthy after # s',
   limit: 'a timeout of # s',
+  lockedOut: 'the old key locked out after # s',
   mended: 'fixed after # s',
   more: 'more pods after # s',
   notReadyAfter: 'not Ready after # s',

@@ -1,6 +1,7 @@
 // The claims of all experiments: the guarantee that each one tests, and the rules that derive the settings for it.
 import { API_CLAIMS } from '../api/claims';
 import { BACKUP_CLAIMS } from '../backups/claims';
+import { CERTIFICATE_CLAIMS } from '../certificates/claims';
 import { CLUSTER_LOST_CLAIMS } from '../cluster-lost/claims';
 import { FIRST_INSTALL_CLAIMS } from '../first-install/claims';
 import { GITOPS_CLAIMS } from '../gitops/claims';
@@ -49,5 +50,6 @@ export const CLAIMS: readonly Claim[] = [
   ...CLUSTER_LOST_CLAIMS,
   ...GRAY_FAILURE_CLAIMS,
   ...BACKUP_CLAIMS,
+  ...CERTIFICATE_CLAIMS,
   ...PERFORMANCE_CLAIMS,
 ];

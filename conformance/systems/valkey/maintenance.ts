@@ -131,11 +131,12 @@ export function drain(world: ValkeyWorld): Promise<Figures> {
 }
 
 /** Runs a change, after which no container may have restarted. */
-export async function withoutRestart(world: ValkeyWorld, change: () => Promise<void>): Promise<void> {
+export async function withoutRestart<T>(world: ValkeyWorld, change: () => Promise<T>): Promise<T> {
   const containers = async () => (await world.pods()).map(containerId).join();
   const before = await containers();
-  await change();
+  const result = await change();
   expected((await containers()) === before, 'a container has restarted');
+  return result;
 }
 
 /** Adds a user and removes it again. Its open connection must be closed. */

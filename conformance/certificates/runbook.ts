@@ -1,0 +1,54 @@
+// Runs the commands of docs/certificates.md.
+import { mkdtempSync, readFileSync } from 'fs';
+import { dirname, join } from 'path';
+import { command } from '../harness/artifacts/command';
+import { LocalCluster } from '../harness/cluster/cluster';
+
+/** Three members that restart one after the other, on a busy machine. */
+const STEP_SECONDS = 1200;
+
+/** Returns the shell commands of the page, by their purpose. */
+export function commandsOfPage() {
+  const page = readFileSync(join(__dirname, '../../docs/certificates.md'), 'utf8');
+  const [definitions, restart, reload, trustBoth, issue, distrust, endSessions, operatorCa, endOperatorSessions] = [
+    ...page.matchAll(/^ *```sh\n([^]*?)^ *```/gm),
+  ].map(([, block]) => block);
+  return { definitions, restart, reload, trustBoth, issue, distrust, endSessions, operatorCa, endOperatorSessions };
+}
+
+export type Step = keyof ReturnType<typeof commandsOfPage>;
+
+/** The values that a reader of the page fills in. */
+export interface RunbookValues {
+  readonly namespace: string;
+  readonly clusterName: string;
+  /** Workloads such as `deployment/web`. */
+  readonly clients: readonly string[];
+  /** How the members load their files. */
+  readonly load: 'restart' | 'reload';
+}
+
+export class Runbook {
+  private readonly folder: string;
+
+  public constructor(
+    private readonly cluster: LocalCluster,
+    private readonly values: RunbookValues,
+  ) {
+    this.folder = mkdtempSync(join(cluster.parts.folder, 'new-ca-'));
+  }
+
+  public async run(step: Step): Promise<void> {
+    const { namespace, clusterName, clients, load } = this.values;
+    const commands = commandsOfPage();
+    const definitions = commands.definitions.replace(
+      /namespace=.*/,
+      `namespace=${namespace} cluster=${clusterName} clients='${clients.join(' ')}'`,
+    );
+    await command('bash', ['-e', '-c', definitions + commands[load] + commands[step]], {
+      seconds: STEP_SECONDS,
+      cwd: this.folder,
+      env: { PATH: `${dirname(this.cluster.kubectl)}:${process.env.PATH}`, KUBECONFIG: this.cluster.admin },
+    });
+  }
+}

@@ -1,0 +1,47 @@
+// The suites of certificates.
+import { MONITORED } from './monitored';
+import { commandsOfPage } from './runbook';
+import { Suite } from '../harness/suite';
+import { BASH } from '../images/bash/recipe';
+import { CASSANDRA } from '../images/cassandra/recipe';
+import { BACKUP_PLUGIN, CLOUDNATIVE_PG, PGBOUNCER } from '../images/cloudnative-pg/recipe';
+import { POSTGRESQL } from '../images/postgresql/recipe';
+import { HAPROXY, VALKEY } from '../images/valkey/recipe';
+import { declare as declareCassandra } from '../systems/cassandra/declaration';
+import { NEW_CA as RING } from '../systems/cassandra/experiments/new-ca';
+import { NEW_CA as BROKERS } from '../systems/kafka/experiments/new-ca';
+import { declare as declareOperated } from '../systems/postgresql/cloudnative-pg/declaration';
+import { NEW_CA as OPERATED } from '../systems/postgresql/cloudnative-pg/experiments/new-ca';
+import { declare as declarePostgres } from '../systems/postgresql/declaration';
+import { NEW_CA as INSTANCE } from '../systems/postgresql/experiments/new-ca';
+import { declare as declareValkey } from '../systems/valkey/declaration';
+import { NEW_CA as CACHE } from '../systems/valkey/new-ca';
+
+export const CERTIFICATE_SUITES: readonly Suite[] = [
+  {
+    name: 'new-ca',
+    file: 'certificates/tests/new-ca.test.ts',
+    about: 'the documented commands replace the CA of each system while a client writes, and lock out the old keys',
+    worlds: [BROKERS],
+    declared: () => [
+      ...declarePostgres(INSTANCE),
+      ...declareOperated(OPERATED),
+      ...declareValkey(CACHE),
+      ...declareCassandra(RING),
+      { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'commands' }, data: commandsOfPage() },
+    ],
+    images: [POSTGRESQL, ...CLOUDNATIVE_PG, PGBOUNCER, ...BACKUP_PLUGIN, VALKEY, HAPROXY, CASSANDRA, BASH],
+    powerOverNodes: true,
+    nodes: true,
+    long: true,
+  },
+  {
+    name: 'certificate-alerts',
+    file: 'certificates/tests/certificate-alerts.test.ts',
+    about: 'a certificate of PostgreSQL, Valkey or Cassandra that is not renewed raises an alert',
+    worlds: [],
+    declared: () => MONITORED.flatMap(({ declare }) => declare()),
+    alone: true,
+    long: true, // because of its builds
+  },
+];

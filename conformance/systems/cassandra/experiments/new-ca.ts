@@ -1,0 +1,53 @@
+// Replaces the CA after the key of the members has leaked.
+import { once } from 'events';
+import { connect } from 'tls';
+import { install } from './installation';
+import { copyKey, LeakedKey } from '../../../certificates/leaked-key';
+import { replaceCa } from '../../../certificates/replace-ca';
+import { Runbook } from '../../../certificates/runbook';
+import { LocalCluster } from '../../../harness/cluster/cluster';
+import { expected } from '../../../harness/promises/broken';
+import { Figures } from '../../../harness/record';
+import { WITNESS } from '../client';
+import { CassandraDeclaration, CLUSTER, DISKS, MEMBERS } from '../declaration';
+import { survived } from '../judge';
+import { CassandraWorld } from '../world';
+
+export const NEW_CA: CassandraDeclaration = { ...DISKS, namespace: 'new-ca-cassandra', withoutReader: true };
+
+const INTERNODE_PORT = 7000;
+
+export async function newCa(cluster: LocalCluster): Promise<Figures> {
+  const world = new CassandraWorld(cluster, NEW_CA);
+  const { api, namespace } = world;
+  try {
+    await install(world);
+    const leaked = await copyKey(api, namespace, `${MEMBERS}-tls`);
+    const clients = [`deployment/${WITNESS}`];
+    const runbook = new Runbook(cluster, { namespace, clusterName: CLUSTER, clients, load: 'restart' });
+    return await survived(world, () => replaceCa(runbook, () => ringAccepts(world, leaked)));
+  } finally {
+    await world.remove();
+  }
+}
+
+async function ringAccepts(world: CassandraWorld, leaked: LeakedKey): Promise<boolean> {
+  const members = await world.settled();
+  const answers = await Promise.all(members.map(({ status }) => memberAccepts(status.podIP, leaked)));
+  expected(new Set(answers).size === 1, `only some members accept the old key: ${answers}`);
+  return answers[0];
+}
+
+/** The handshake is the only login at this port. In TLS 1.2 it ends after the server has checked the client's certificate. */
+async function memberAccepts(host: string, leaked: LeakedKey): Promise<boolean> {
+  const socket = connect({ ...leaked, host, port: INTERNODE_PORT, maxVersion: 'TLSv1.2', rejectUnauthorized: false });
+  try {
+    await once(socket, 'secureConnect');
+    return true;
+  } catch (error) {
+    if (!/alert (certificate unknown|bad certificate|unknown ca)/.test(String(error))) throw error;
+    return false;
+  } finally {
+    socket.destroy();
+  }
+}
