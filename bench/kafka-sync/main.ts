@@ -1,5 +1,5 @@
 // Measures the tasks `topics` and `users` of Kafka's Job against a real broker, beside one admin client.
-//   npx tsx bench/kafka-sync/main.ts [--topics 500] [--users 300] [--sample 1] [--library <another checkout>]
+//   npx tsx bench/kafka-sync/main.ts [--topics 500] [--users 300] [--sample 1] [--library <another checkout>] [--kafkactl <program>]
 // --sample 0.1 shortens the Job's first sync to a tenth of the topics and users.
 // Needs Maven, openssl and a JDK on the path. Kafka's image has Java 21.
 import { execFile, execFileSync } from 'child_process';
@@ -15,6 +15,7 @@ const { values: options } = parseArgs({
     topics: { type: 'string', default: '500' },
     users: { type: 'string', default: '300' },
     sample: { type: 'string', default: '1' },
+    kafkactl: { type: 'string' },
     library: { type: 'string', default: join(__dirname, '../..') },
   },
 });
@@ -31,6 +32,7 @@ function declare({ sample = 1, oneMoreGrant = false } = {}) {
     replicas: 1,
     storage: DataStorage.persistent(Size.gibibytes(1)),
     guarantees: { survives: Failure.NONE, servesDuringMaintenance: false, keepsAcknowledgedWrites: false },
+    ...(options.kafkactl && { kafkactl: {} }),
   });
   const topics = Array.from({ length: sample * Number(options.topics) }, (_, i) => `commerce.orders.event-${i}.v1`);
   for (const name of topics) events.addTopic(name, { partitions: 1, config: { 'retention.ms': '604800000' } });
@@ -84,6 +86,7 @@ async function runJob(title: string, broker: Broker, chart: InstanceType<typeof 
     ...variables,
     BOOTSTRAP: broker.address,
     CURRENT_MAP: '', // there is no API server
+    KAFKACTL: options.kafkactl ? resolve(options.kafkactl) : '',
     KAFKA_HOME: join(folder, 'kafka'),
     LISTS_DIR: join(pod, 'etc/task/lists'),
     MEMBER_DIR: join(pod, 'run/task'),

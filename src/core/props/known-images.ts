@@ -101,6 +101,19 @@ export const IMAGES = {
       read: '2026-12-26',
     },
   },
+  kafkactl: {
+    registry: 'docker.io',
+    repository: 'deviceinsight/kafkactl',
+    tag: 'v5.20.0',
+    use: "a static program that Kafka's Job copies, only with `kafkactl`",
+    build: {
+      base: 'Ubuntu',
+      libc: 'glibc',
+      architectures: COMMON,
+      project: 'deviceinsight/kafkactl',
+      read: '2026-12-28',
+    },
+  },
   rclone: {
     registry: 'docker.io',
     repository: 'rclone/rclone',

@@ -48,6 +48,10 @@ export function sharedTask(path: string, plan: WorkloadPlan, job: string, tasks:
       tasks.flatMap(({ secrets = [] }) => secrets),
       ({ name }) => name,
     ),
+    borrowed: unique(
+      tasks.flatMap(({ borrowed = [] }) => borrowed),
+      ({ name }) => name,
+    ),
     permissions: [...tasks.flatMap(({ permissions = [] }) => permissions), ...(replacing?.permissions ?? [])],
     fatalExitCodes: unique(
       tasks.flatMap(({ fatalExitCodes = [] }) => fatalExitCodes),

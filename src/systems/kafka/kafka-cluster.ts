@@ -10,6 +10,7 @@ import { KafkaFlowClient } from './kafka-flow-client';
 import { KafkaOptions } from './kafka-options';
 import { checkedTopic, KafkaGrantOptions, KafkaTopic, KafkaTopicOptions, TopicHome } from './kafka-topic';
 import { KafkaUser, KafkaUserOptions } from './kafka-user';
+import { kafkactlImage } from './kafkactl';
 import { checkedTopicSettings } from './known-settings';
 import { CLIENTS, EXTERNAL, Listener, SCRAM } from './listeners';
 import { checkedDraining } from './rebalance';
@@ -36,7 +37,25 @@ import { DataCluster } from '../../workloads/cluster/data-cluster';
 /**
  * Properties of a `KafkaCluster`.
  */
-export interface KafkaClusterProps extends ClusterProps, KafkaOptions {}
+export interface KafkaClusterProps extends ClusterProps, KafkaOptions {
+  /**
+   * Create topics and ACLs with kafkactl: `kafkactl: {}`. Use it for hundreds of them, because Kafka's own tools start a JVM for each.
+   * The Job then needs the image of kafkactl. It can't be combined with `operator`.
+   * @default - the Job uses only Kafka's image
+   */
+  readonly kafkactl?: KafkactlOptions;
+}
+
+/**
+ * The source of kafkactl, a command-line client for Kafka.
+ */
+export interface KafkactlOptions {
+  /**
+   * The image from which the Job copies `/usr/local/bin/kafkactl`. It needs `cp`, which the tags that end in `-scratch` lack.
+   * @default - docker.io/deviceinsight/kafkactl:v5.20.0
+   */
+  readonly image?: string;
+}
 
 /**
  * A Kafka cluster: a `DataCluster` with the Kafka engine, and with topics, users and grants.
@@ -98,6 +117,7 @@ export class KafkaCluster extends DataCluster {
       secretNames: props.certificates?._secrets,
       image: engine.image(this._imageRegistry),
       plaintext: this.plaintext,
+      kafkactlImage: kafkactlImage(this.node.path, props, this._imageRegistry),
     };
   }
 

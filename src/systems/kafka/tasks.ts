@@ -1,6 +1,7 @@
 import { BROKER, KAFKA_USER } from './identity';
 import { KafkaTopic } from './kafka-topic';
 import { KafkaUser } from './kafka-user';
+import { withKafkactl } from './kafkactl';
 import { INTERNAL } from './listeners';
 import { commonScript, script } from './scripts';
 import { ADMIN_TLS_PATH } from './settings';
@@ -21,6 +22,8 @@ export interface TaskHome extends Owner {
   readonly site: SitePlan;
   readonly image: string;
   readonly plaintext: boolean;
+  /** Undefined if the Job uses only Kafka's tools. */
+  readonly kafkactlImage?: string;
 }
 
 /** The Job that runs all tasks. */
@@ -105,7 +108,8 @@ function bulkTask(
   secrets: SecretMountPlan[] = [],
 ): TaskPlan {
   const files = [script('bulk-task.sh'), script(planner)];
-  return { ...task(home, name, duty, lists, secrets, files), listVariables: Object.keys(lists) };
+  const withLists = { ...task(home, name, duty, lists, secrets, files), listVariables: Object.keys(lists) };
+  return withKafkactl(withLists, home.kafkactlImage);
 }
 
 /** Creates and updates the declared topics. */

@@ -17,18 +17,18 @@ const filesIn = (folder: string, ending: string) =>
 
 collectWarnings();
 
-/** Returns the manifests of the systems that need an exporter. */
-function withMetrics(): any[] {
+/** Returns the manifests of the systems whose options need further images. */
+function withOptions(): any[] {
   const chart = chartOn(),
     metrics = Metrics.ofSystem();
   postgres(chart, {}, { metrics });
   new ValkeyCluster(chart, 'cache', { version: ValkeyVersion.V8, replicas: 3, metrics });
-  DECLARATIONS.kafka(chart, {}, { metrics: Metrics.jmxExporter() });
+  DECLARATIONS.kafka(chart, {}, { metrics: Metrics.jmxExporter(), kafkactl: {} });
   return chart.toJson();
 }
 
 test('the images that the constructs choose are exactly the defaults of the table', () => {
-  const chosen = [...KINDS.map((kind) => manifestsOf(kind)), withMetrics()]
+  const chosen = [...KINDS.map((kind) => manifestsOf(kind)), withOptions()]
     .flatMap((manifests) => foundImages(manifests).map(({ image }) => image))
     .filter((image) => !image.startsWith('registry.example.com/'));
   const defaults = TABLE.filter(({ onlyRecommended }) => !onlyRecommended).map(namesOf);

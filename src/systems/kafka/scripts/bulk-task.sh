@@ -1,10 +1,14 @@
 # shellcheck shell=bash
 # The common part of the tasks for topics, users and logins, which read long lists and may call hundreds of tools.
 #
-# Environment: LISTS_DIR (/etc/task/lists); the other variables as in task.sh and kafka-member.sh.
+# Environment: LISTS_DIR (/etc/task/lists), KAFKACTL (unset); the other variables as in task.sh and kafka-member.sh.
 here=$(dirname "${BASH_SOURCE[0]}")
 # shellcheck source=kafka-task.sh
 . "$here/kafka-task.sh"
+if [ -n "${KAFKACTL:-}" ]; then
+  # shellcheck source=kafkactl.sh
+  . "$here/kafkactl.sh"
+fi
 
 # Three JVMs fit into the memory of the container.
 parallel_calls=$(nproc)

@@ -36,10 +36,23 @@ list_settings() {
     /^  [^ =]+=.* sensitive=(true|false) synonyms=/ { print topic, $1 }'
 }
 
-sync_topics() {
+# Writes the calls that make the topics as declared to $work/calls. Exits if a change is refused.
+compare_topics() {
   list_topics > "$work/topics" || return 1
   list_settings > "$work/settings" || return 1
   awk -f "$here/topic-calls.awk" "$work/topics" "$work/settings" "$work/declared" > "$work/calls" || exit
+}
+
+missing_topics() {
+  awk 'FILENAME == ARGV[1] { exists[$1] = 1; next } !($1 in exists)' "$work/topics" "$work/declared"
+}
+
+sync_topics() {
+  compare_topics || return 1
+  if [ -n "${KAFKACTL:-}" ] && [ -n "$(missing_topics)" ]; then
+    create_topics_with_kafkactl < <(missing_topics)
+    compare_topics || return 1
+  fi
   if run_calls "$work/calls"; then
     return 0
   fi

@@ -61,6 +61,14 @@ revoke_logins() {
   }' > "$work/calls" && run_calls "$work/calls"
 }
 
+add_missing_acls() {
+  if [ -n "${KAFKACTL:-}" ]; then
+    add_acls_with_kafkactl < "$work/missing"
+    compare_acls || return 1
+  fi
+  change_acls --add "$work/missing"
+}
+
 sync_users() {
   local failed=0
   compare_acls || return 1
@@ -68,7 +76,7 @@ sync_users() {
   change_acls --remove "$work/unreplaced" || failed=1
   revoke_logins || failed=1
   if [ -s "$work/missing" ]; then
-    change_acls --add "$work/missing" || failed=1
+    add_missing_acls || failed=1
     # A new listing also shows if --consumer of another version of the tool has added more than the declared ACLs.
     compare_acls || return 1
     change_acls --remove "$work/surplus" || failed=1
