@@ -25,12 +25,12 @@ export function lasting(seen: readonly Sample[]): Record<string, string> {
   return Object.fromEntries(seen.map(({ metric, labels, value }) => [`${metric}{${labels}}`, `${value}x240`]));
 }
 
-/** Returns the series of scrapes that were 30 s apart. */
+/** Returns the series of scrapes that were 30 s apart. A missing sample makes a series stale, as after a failed scrape. */
 export function recordedSeries(scrapes: readonly (readonly Sample[])[]): Record<string, string> {
-  const series: Record<string, (number | '_')[]> = {};
+  const series: Record<string, (number | 'stale')[]> = {};
   scrapes.forEach((seen, i) => {
     for (const { metric, labels, value } of seen) {
-      (series[`${metric}{${labels}}`] ??= scrapes.map(() => '_'))[i] = value;
+      (series[`${metric}{${labels}}`] ??= scrapes.map(() => 'stale'))[i] = value;
     }
   });
   return Object.fromEntries(Object.entries(series).map(([name, values]) => [name, values.join(' ')]));

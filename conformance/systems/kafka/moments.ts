@@ -117,7 +117,7 @@ const underMinIsr = (n: number): Firing => ({
 const stalled = (pod: string): Firing => ({
   alert: 'KafkaBrokerStalled',
   labels: labelsOf(pod),
-  summary: `${pod} runs, but applies no metadata: its volume hangs, or it is cut off from the controllers`,
+  summary: `${pod} runs, but applies no metadata or gives no metrics: its volume hangs, or it is cut off from the controllers`,
 });
 const silent = (n: number): Firing => ({
   alert: 'KafkaMembersSilent',
@@ -243,6 +243,17 @@ export const MOMENTS: readonly Moment[] = [
     each(BROKER_LAG, [BROKERS[1]], ['300x4 30300+30000x200']),
     stalled(BROKERS[1]),
   ),
+  moment(
+    'a broker whose volume hangs responds to no scrape, and is not fenced',
+    '5m',
+    { ...each(STATE, [BROKERS[1]], ['3x4 stale']), ...each(BROKER_LAG, [BROKERS[1]], ['300x4 stale']) },
+    stalled(BROKERS[1]),
+  ),
+  moment('a broker that is down gives no metrics, and is fenced', '5m', {
+    ...each(STATE, [BROKERS[1]], ['3x4 stale']),
+    ...each(FENCED, CONTROLLERS, ['0x4 1x200']),
+  }),
+  moment('a fourth broker was removed', '5m', each(STATE, [`${CLUSTER}-broker-3`], ['3x4 stale'])),
   moment('a broker applies no metadata while it recovers its logs', '4m30s', {
     ...each(BROKER_LAG, [BROKERS[1]], ['30300+30000x200']),
     ...each(STATE, [BROKERS[1]], [all(2)]),

@@ -1,3 +1,4 @@
+import { BROKER } from './identity';
 import {
   ACTIVE_CONTROLLERS,
   BROKER_APPLY_ERRORS,
@@ -83,6 +84,17 @@ export function freeSpace(watched: Watched): string {
   return `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims}`;
 }
 
+/** The brokers that still send heartbeats, but no longer respond to scrapes. The count excludes brokers that were removed. */
+function silentBrokers(watched: Watched): string {
+  const state = of(BROKER_STATE, watched);
+  const declared = watched.members.find(({ component }) => component === BROKER)?.replicas ?? 0;
+  return [
+    `(max by (${CLUSTER_LABEL}, pod) (last_over_time(${state}[1h])) unless on (pod) ${state})`,
+    `on () max(${of(FENCED_BROKERS, watched)}) == 0`,
+    `on () count(${state}) < ${declared}`,
+  ].join(' and ');
+}
+
 export const ALERTS: readonly AlertDefinition[] = [
   {
     name: 'KafkaActiveController',
@@ -149,16 +161,17 @@ export const ALERTS: readonly AlertDefinition[] = [
     rule: Rule.REPLICATION_COPIES,
     severity: CRITICAL,
     forSeconds: SEEN_TWICE,
-    summary: '{{ $labels.pod }} runs, but applies no metadata: its volume hangs, or it is cut off from the controllers',
+    summary:
+      '{{ $labels.pod }} runs, but applies no metadata or gives no metrics: its volume hangs, or it is cut off from the controllers',
     why:
       'A broker writes each metadata record to its volume before it applies it, normally twice a second. After 30 s a follower would leave the ISR (replica.lag.time.max.ms). ' +
-      'The alert ignores brokers that recover their logs or shut down, and a quorum that commits nothing',
-    expression: (watched) =>
-      [
-        `${of(BROKER_LAG, watched)} > ${STALLED_MS}`,
-        `${of(BROKER_STATE, watched)} == ${RUNNING}`,
-        `on () min(${of(CONTROLLER_LAG, watched)}) < ${MOST_LAG_MS}`,
-      ].join(' and '),
+      'The alert ignores brokers that recover their logs or shut down, and a quorum that commits nothing. ' +
+      'A hung volume can also block the exporter, so for an hour the alert names a broker without metrics if none is fenced',
+    expression: (watched) => {
+      const behind = `${of(BROKER_LAG, watched)} > ${STALLED_MS} and ${of(BROKER_STATE, watched)} == ${RUNNING}`;
+      const quorumWorks = `min(${of(CONTROLLER_LAG, watched)}) < ${MOST_LAG_MS}`;
+      return `((${behind}) or (${silentBrokers(watched)})) and on () ${quorumWorks}`;
+    },
   },
   {
     name: 'KafkaUnderReplicated',

@@ -100,9 +100,11 @@ export class Hangs {
   public blockedLeader(fault: FaultName, alert: string): Promise<Figures> {
     return this.whileWriting(async () => {
       const victim = this.withRole('broker');
+      const scrapes: Sample[][] = [];
+      await this.addScrape(scrapes);
       const began = Date.now();
       return this.during(fault, victim, async () => {
-        await this.untilBlamed(victim, alert);
+        await this.untilBlamed(victim, alert, scrapes);
         const alertAfter = secondsSince(began);
         if (fault === 'hung-disk') {
           await this.peersAreProtected(victim);
@@ -190,10 +192,9 @@ export class Hangs {
     expected(status === 429, `the eviction of ${peer.pod} returns ${status}`);
   }
 
-  private async untilBlamed({ pod }: Member, alert: string): Promise<void> {
+  private async untilBlamed({ pod }: Member, alert: string, scrapes: Sample[][]): Promise<void> {
     const labels = { kafka_cluster: `${this.world.namespace}/${CLUSTER}`, pod };
     const summary = summaryOf(rulesOf(this.world), alert).replace('{{ $labels.pod }}', pod);
-    const scrapes: Sample[][] = [];
     for (;;) {
       await this.addScrape(scrapes);
       try {
@@ -206,9 +207,14 @@ export class Hangs {
     }
   }
 
+  /** A member that does not respond within the interval has no samples. */
   private async addScrape(scrapes: Sample[][]): Promise<void> {
-    const [samples] = await Promise.all([scraped(this.world, () => true), sleep(SCRAPE_SECONDS * 1000)]);
-    scrapes.push(samples);
+    const interval = sleep<Sample[]>(SCRAPE_SECONDS * 1000, []);
+    const responses = this.members.map(({ pod }) =>
+      Promise.race([scraped(this.world, ({ metadata }) => metadata.name === pod).catch(() => interval), interval]),
+    );
+    await interval;
+    scrapes.push((await Promise.all(responses)).flat());
   }
 
   /** Evaluates the alerts at the time of the last scrape. */
