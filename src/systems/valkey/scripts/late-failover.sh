@@ -101,6 +101,8 @@ restart_running_replicas() {
     if has_complete_volume "$host"; then
       echo "late failover: restarting $host, so that its volume can be compared with the others"
       ask_server "$host" shutdown > /dev/null
+    else
+      echo "late failover: the volume of $host lacks writes, because it is full or its append-only file is being rewritten"
     fi
   done
 }
@@ -115,7 +117,7 @@ resume_failover() {
     offer_best_replica
   elif own_server_waits && includes_last_writes $((${#running[@]} + volumes)); then
     restart_running_replicas
-  else
+  elif ((${#missing[@]} > 0)); then
     echo "late failover: waiting for ${missing[*]}, which may have newer data than $best"
   fi
 }

@@ -62,6 +62,11 @@ describe("the primary's pod is gone", () => {
     expect(pod.start('watch.sh', [names(2), ...replica(0, 100)]).out).toContain(`waiting for ${host(1)} ${host(2)}`);
   });
 
+  test('the log names no server as the newest if all answer, and a restarted one may have newer data', () => {
+    const { out } = pod.start('watch.sh', [names(2), ...replica(0, 100), ...peer(1, MOMENT), ...peer(2, MOMENT)]);
+    expect(out).not.toContain('newer data than');
+  });
+
   test('two of five servers are not enough', () => {
     expect(actions([names(4), ...replica(0, 9), ...replica(1, 9)], { REPLICAS: '5' })).toEqual([]);
   });
@@ -94,7 +99,9 @@ describe('the primary has restarted in this pod, and only one replica has kept r
 
   test.each(['aof_rewrite_in_progress:1', 'aof_last_write_status:err'])('it is not restarted with %s', (line) => {
     pod.withData();
-    expect(actions([names(0), ...live(1, orphaned(9), ['aof_enabled:1', line])])).toEqual([]);
+    const answers = [names(0), ...live(1, orphaned(9), ['aof_enabled:1', line])];
+    expect(actions(answers)).toEqual([]);
+    expect(pod.start('watch.sh', answers).out).toContain(`the volume of ${host(1)} lacks writes`);
   });
 
   test('a frozen primary does not count as empty', () => {
