@@ -4,6 +4,7 @@ import { CREATORS, DATA_PATH, DECLARED_USERS, initializedSecret, newestBackupMap
 import { script } from './scripts';
 import { ComponentPlan, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
+import { runAddedScript } from '../../core/script/added-script';
 import { checkInitializeAgain } from '../../workloads/cluster/backups';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
@@ -11,6 +12,8 @@ const FILES = '/etc/postgresql/files';
 
 /** The longest time that alive.sh waits for the server, with a margin. */
 const ANSWER_SECONDS = 30;
+/** The same for stop.sh. */
+const STOP_WAIT_SECONDS = 60;
 
 const HOST_RULES = [
   'local all postgres peer',
@@ -50,11 +53,11 @@ export function singleServer(request: PlanRequest, plan: WorkloadPlan, again?: s
       ...Object.entries(server.settings!).map(([name, value]) => `--${name}=${value}`),
     ],
     environment: { CLUSTER: request.name, PGDATA: DATA_PATH },
-    alive: { command: ['bash', `${FILES}/alive.sh`], everySeconds: 15, timeoutSeconds: ANSWER_SECONDS },
+    alive: { command: runAddedScript(`${FILES}/alive.sh`), everySeconds: 15, timeoutSeconds: ANSWER_SECONDS },
     farewell: {
-      command: ['bash', `${FILES}/stop.sh`],
-      waitSeconds: ANSWER_SECONDS,
-      stopSeconds: graceSeconds - ANSWER_SECONDS,
+      command: runAddedScript(`${FILES}/stop.sh`),
+      waitSeconds: STOP_WAIT_SECONDS,
+      stopSeconds: graceSeconds - STOP_WAIT_SECONDS,
       graceSeconds,
     },
     // initdb and peer authentication look it up

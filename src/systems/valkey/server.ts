@@ -29,6 +29,7 @@ import {
 } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { requestedCpuMillis } from '../../core/props/resources';
+import { runAddedScript } from '../../core/script/added-script';
 import { contentHash } from '../../render/builtin/content-hash';
 import { tlsSecret } from '../../workloads/cluster/clients/credentials';
 import { PlanRequest } from '../../workloads/cluster/engine';
@@ -46,10 +47,9 @@ const run = (name: string) => ['bash', `${FILES_PATH}/${name}`];
 const REPAIR_SCRIPT = 'repair-aof.sh';
 const ALIVE_SCRIPT = 'alive.sh';
 
-/** Fails for a frozen process. A rollback to a release without the script removes it from running pods, which must not fail them all at once. */
+/** Fails for a frozen process. */
 function notFrozen(everySeconds: number, failures: number): CheckPlan {
-  const path = `${FILES_PATH}/${ALIVE_SCRIPT}`;
-  return { command: ['bash', '-c', `[ ! -e ${path} ] || . ${path}`], everySeconds, timeoutSeconds: 10, failures };
+  return { command: runAddedScript(`${FILES_PATH}/${ALIVE_SCRIPT}`), everySeconds, timeoutSeconds: 10, failures };
 }
 
 /** A minute is longer than the longest `failoverAfter`, so a frozen primary is replaced before it is restarted. */
@@ -116,7 +116,9 @@ export function serverComponent(
     life: ComponentLife.MEMBER,
     replicas,
     image: images.server,
-    command: run(storage.durable ? REPAIR_SCRIPT : 'server.sh'),
+    command: storage.durable
+      ? runAddedScript(`${FILES_PATH}/${REPAIR_SCRIPT}`, `${FILES_PATH}/server.sh`)
+      : run('server.sh'),
     ...(replicas > 1 && { companions: companions(images) }),
     user: VALKEY_USER,
     resources: { cpuMillis: requestedCpuMillis(resources, 250), cpuLimitMillis: resources.cpuLimitMillis, memoryBytes },

@@ -29,7 +29,7 @@ test('the probe passes after a rollback has removed its script', () => {
 
 test('a server with a volume repairs its append-only file before it starts', () => {
   const props = { storage: DataStorage.persistent(Size.gibibytes(4)) };
-  expect(containers(props)[0].command).toEqual(['bash', '/etc/valkey/repair-aof.sh']);
+  expect(containers(props)[0].command!.at(-1)).toMatch(/exec bash \S+repair-aof.sh; else exec bash \S+server.sh/);
   expect(sessions(props).file('repair-aof.sh')).toContain('server.sh');
 });
 

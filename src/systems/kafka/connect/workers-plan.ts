@@ -34,6 +34,7 @@ import { checkedImage } from '../../../core/props/image';
 import { imageName, IMAGES } from '../../../core/props/known-images';
 import { propertiesFile } from '../../../core/props/properties-file';
 import { requestedCpuMillis, ResourceRequest } from '../../../core/props/resources';
+import { runAddedScript } from '../../../core/script/added-script';
 import { halfOf, heapOptions } from '../../../workloads/cluster/members/java-heap';
 import { memberPlacement } from '../../../workloads/cluster/members/placement';
 import { KAFKA_USER } from '../identity';
@@ -131,7 +132,7 @@ function worker(request: WorkersRequest): ComponentPlan {
     configs: kafka.configs,
     // The worker answers within 10 s. The liveness probe does not use this path, because it also fails while Kafka is down.
     gate: { command: [], http: { port: REST_PORT.name, path: '/health' }, everySeconds: 5, timeoutSeconds: 15 },
-    alive: { command: ['bash', `${FILES_PATH}/alive.sh`], everySeconds: 30, timeoutSeconds: 30, failures: 4 },
+    alive: { command: runAddedScript(`${FILES_PATH}/alive.sh`), everySeconds: 30, timeoutSeconds: 30, failures: 4 },
     farewell: { waitSeconds: 0, stopSeconds: STOP_SECONDS, graceSeconds: STOP_SECONDS },
     placement: memberPlacement(promise, site, replicas),
     // With one worker on each node, an additional pod might find no node.

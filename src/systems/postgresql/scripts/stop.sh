@@ -2,8 +2,11 @@
 # preStop hook of the single instance of PostgreSQL. The kubelet also runs it after the liveness probe has failed.
 # It kills a frozen server, which would ignore the stop signal for the whole grace period. Any other server is left to shut down cleanly.
 #
-# Environment: PGDATA.
+# Environment: PGDATA, ANSWER_SECONDS (45).
 set -euo pipefail
+
+# A kill empties unlogged tables, so the server gets as long as in three liveness probes.
+export ANSWER_SECONDS=${ANSWER_SECONDS:-45}
 
 if bash "$(dirname "${BASH_SOURCE[0]}")/alive.sh"; then
   exit 0
