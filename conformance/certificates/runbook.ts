@@ -7,16 +7,32 @@ import { LocalCluster } from '../harness/cluster/cluster';
 /** Three members that restart one after the other, on a busy machine. */
 const STEP_SECONDS = 1200;
 
-/** Returns the shell commands of the page, by their purpose. */
-export function commandsOfPage() {
-  const page = readFileSync(join(__dirname, '../../docs/certificates.md'), 'utf8');
-  const [definitions, restart, reload, trustBoth, issue, distrust, endSessions, operatorCa, endOperatorSessions] = [
-    ...page.matchAll(/^ *```sh\n([^]*?)^ *```/gm),
-  ].map(([, block]) => block);
-  return { definitions, restart, reload, trustBoth, issue, distrust, endSessions, operatorCa, endOperatorSessions };
-}
+/** The blocks of commands, in the order of the page. */
+const STEPS = [
+  'definitions',
+  'restart',
+  'reload',
+  'reconcile',
+  'trustBoth',
+  'issue',
+  'distrust',
+  'endSessions',
+  'operatorCa',
+  'endOperatorSessions',
+] as const;
 
-export type Step = keyof ReturnType<typeof commandsOfPage>;
+export type Step = (typeof STEPS)[number];
+
+export function commandsOfPage(): Record<Step, string> {
+  const page = readFileSync(join(__dirname, '../../docs/certificates.md'), 'utf8');
+  const blocks = [...page.matchAll(/^ *```sh\n([^]*?)^ *```/gm)].map(([, block]) => block);
+  if (blocks.length !== STEPS.length) {
+    throw new Error(
+      `docs/certificates.md has ${blocks.length} blocks of commands, but STEPS has ${STEPS.length} names`,
+    );
+  }
+  return Object.fromEntries(STEPS.map((step, index) => [step, blocks[index]])) as Record<Step, string>;
+}
 
 /** The values that a reader of the page fills in. */
 export interface RunbookValues {
@@ -25,7 +41,7 @@ export interface RunbookValues {
   /** Workloads such as `deployment/web`. */
   readonly clients: readonly string[];
   /** How the members load their files. */
-  readonly load: 'restart' | 'reload';
+  readonly load: 'restart' | 'reload' | 'reconcile';
 }
 
 export class Runbook {

@@ -15,7 +15,7 @@ export const NEW_CA: Declaration = { namespace: 'new-ca-cnpg', complete: true };
 
 function runbookOf({ local, namespace }: CloudNativePgWorld): Runbook {
   const clients = [WITNESS, READER].map((name) => `deployment/${name}`);
-  return new Runbook(local, { namespace, clusterName: CLUSTER, clients, load: 'reload' });
+  return new Runbook(local, { namespace, clusterName: CLUSTER, clients, load: 'reconcile' });
 }
 
 export async function newServerCa(world: CloudNativePgWorld): Promise<Figures> {
