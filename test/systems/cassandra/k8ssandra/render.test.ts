@@ -213,7 +213,7 @@ describe('with metrics', () => {
     const { rules } = find('PrometheusRule').spec.groups[0];
     expect(rules).toHaveLength(8);
     expect(JSON.stringify(rules)).toMatch(
-      new RegExp(`users-\\(node\\|management\\).*cronjob=..${find('CronJob').metadata.name}`),
+      new RegExp(`users-\\(ca\\|node\\|management\\|public\\).*cronjob=..${find('CronJob').metadata.name}`),
     );
     for (const { alert, expr, annotations } of rules) {
       expect(expr).not.toMatch(/\bcassandra_\w+\{/);
