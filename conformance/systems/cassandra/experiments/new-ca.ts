@@ -31,9 +31,13 @@ export async function newCa(cluster: LocalCluster): Promise<Figures> {
   }
 }
 
+/** The alert of a refusal doesn't name its reason, so the current key is the control. */
 async function ringAccepts(world: CassandraWorld, leaked: LeakedKey): Promise<boolean> {
   const members = await world.settled();
-  const answers = await Promise.all(members.map(({ status }) => memberAccepts(status.podIP, leaked)));
+  const ask = (key: LeakedKey) => Promise.all(members.map(({ status }) => memberAccepts(status.podIP, key)));
+  const current = await copyKey(world.api, world.namespace, `${MEMBERS}-tls`);
+  expected((await ask(current)).every(Boolean), 'a member refuses the current key');
+  const answers = await ask(leaked);
   expected(new Set(answers).size === 1, `only some members accept the old key: ${answers}`);
   return answers[0];
 }
@@ -45,7 +49,7 @@ async function memberAccepts(host: string, leaked: LeakedKey): Promise<boolean> 
     await once(socket, 'secureConnect');
     return true;
   } catch (error) {
-    if (!/alert (certificate unknown|bad certificate|unknown ca)/.test(String(error))) throw error;
+    if (!String(error).includes('SSL alert number')) throw error;
     return false;
   } finally {
     socket.destroy();
