@@ -99,8 +99,12 @@ describe('the primary has restarted in this pod, and only one replica has kept r
 
   test.each(['aof_rewrite_in_progress:1', 'aof_last_write_status:err'])('it is not restarted with %s', (line) => {
     pod.withData();
-    const answers = [names(0), ...live(1, orphaned(9), ['aof_enabled:1', line])];
-    expect(actions(answers)).toEqual([]);
+    expect(actions([names(0), ...live(1, orphaned(9), ['aof_enabled:1', line])])).toEqual([]);
+  });
+
+  test('the log names it if its volume is full', () => {
+    pod.withData();
+    const answers = [names(0), ...live(1, orphaned(9), ['aof_enabled:1', 'aof_last_write_status:err'])];
     expect(pod.start('watch.sh', answers).out).toContain(`the volume of ${host(1)} lacks writes`);
   });
 
