@@ -36,7 +36,7 @@ export class Member extends Sandbox {
     // The simulated ports don't exist, so the probes' connections are only recorded. The member's names resolve.
     this.unrecorded(
       'timeout',
-      `case "$*" in */dev/tcp/*) echo "\${*: -1}" >>'${this.path('connections')}'; exit ;; esac
+      `case "$*" in *'<>/dev/tcp/'*) echo "\${*: -1}" >>'${this.path('connections')}'; exit ;; esac
 exec ${TIMEOUT} "$@"`,
     );
     this.unrecorded('getent', '');
