@@ -23,7 +23,7 @@ export function rulesMarkdown(): string {
     '## Limit a risk',
     '',
     '`guarantees/contradiction` checks all settings, and all patches that the other rules cannot read. Limit its risk to the names that the errors print:',
-    "`Risk.accept(Rule.GUARANTEES_CONTRADICTION, 'only a description').limitedTo('Cluster db: spec.description')`.",
+    "`Risk.accept(Rule.GUARANTEES_CONTRADICTION, 'our nodes restart slowly').limitedTo('Cluster db: spec.failoverDelay')`. [Patches](../patches.md) lists the fields that need no risk.",
     '',
     '- A name accepts any value of that setting or field, and includes the fields below it. Several risks can each have their own reason.',
     '- A risk without a limit also accepts every later setting, such as `synchronous_commit: off`. Synthesis warns, and lists what it covers.',

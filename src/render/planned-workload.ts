@@ -4,11 +4,13 @@ import { admissionWarnings, withLeastCpu } from './admission';
 import { BUILTIN } from './builtin/builtin-renderer';
 import { ownerWarnings } from './builtin/volume-check';
 import { addNeighbour, threatToNeighbours } from './neighbours';
+import { withPodOptions } from './pod-options';
 import { Renderer, Rendering } from './renderer';
 import { SecretEntry, secretRegister } from './secret-register';
 import { checkSizes } from './size-limits';
 import { onSteadyNodes } from './steady-nodes';
 import { Naming, watchNames } from './unique-names';
+import { unmountedVolumes } from './volume-references';
 import { message, warningOnce } from '../core/guarantees/message';
 import { unlimitedRiskWarnings } from '../core/guarantees/risk-limits';
 import { verify } from '../core/guarantees/verify';
@@ -52,7 +54,7 @@ export class PlannedWorkload {
     private readonly pods?: PodPlan,
   ) {
     const base = (this.base = withLeastCpu(
-      onSteadyNodes(scope.node.path, withResolvedTokens(scope, declared)),
+      onSteadyNodes(scope.node.path, withPodOptions(scope.node.path, withResolvedTokens(scope, declared))),
       operatedBy !== BUILTIN,
     ));
     this.rendering = operatedBy.render(scope, base);
@@ -190,7 +192,10 @@ export class PlannedWorkload {
     );
     const unlimited = unlimitedRiskWarnings(patchedPlan, path);
     const sizes = checkSizes(this.scope);
-    const warnings = [...needless, ...unlimited, ...unproven, ...ofPlatform, ...sizes.warnings];
+    // a patch may mount a volume
+    const unpatchedPods = this.rendering.patches === 0 ? plan.components.flatMap(({ pod }) => pod ?? []) : [];
+    const unmounted = unmountedVolumes(path, unpatchedPods);
+    const warnings = [...unmounted, ...needless, ...unlimited, ...unproven, ...ofPlatform, ...sizes.warnings];
     for (const warning of warnings) this.warnOnce(warning);
     const patched = this.rendering.patchedObjects.map(({ kind, name }) => `${kind} ${name}`).join(', ');
     const broken = rendered.errors

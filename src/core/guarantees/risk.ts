@@ -49,7 +49,7 @@ export class Risk {
    * Returns a risk of `Rule.GUARANTEES_CONTRADICTION` that accepts only some settings or patched fields.
    *
    * @param settings the names that the errors print, such as `config['synchronous_commit']` or
-   * `Cluster db: spec.description`. A name includes the fields below it.
+   * `Cluster db: spec.failoverDelay`. A name includes the fields below it.
    * @throws without a name, or for another rule
    */
   public limitedTo(...settings: string[]): Risk {

@@ -1,3 +1,4 @@
+import { IdentityPlan } from './identity';
 import { SecretVariablePlan } from './volume';
 
 /**
@@ -94,8 +95,42 @@ export interface PodPlan {
    */
   readonly mounts?: PodMountPlan[];
   /**
-   * Extra containers, each as in a Kubernetes pod spec.
+   * Extra containers, each as in `containers` of a Kubernetes pod spec. For a sidecar that ends with its Job, use `addedInitContainers`.
    * @default - none
    */
   readonly sidecars?: any[];
+  /**
+   * Extra init containers, each as in `initContainers` of a Kubernetes pod spec. They start after those of the library.
+   * With `restartPolicy: 'Always'` one is a native sidecar, such as a database proxy, which needs Kubernetes 1.29 or later.
+   * One without a `securityContext` gets that of the Pod Security Standard `restricted`.
+   * @default - none
+   */
+  readonly addedInitContainers?: any[];
+  /**
+   * Extra volumes of any type, such as `csi` or `emptyDir`, each as in `volumes` of a Kubernetes pod spec.
+   * @default - none
+   */
+  readonly addedVolumes?: any[];
+  /**
+   * The mounts of `addedVolumes` in the main container, each as in `volumeMounts` of a Kubernetes container.
+   * @default - none
+   */
+  readonly addedVolumeMounts?: any[];
+  /**
+   * The `imagePullPolicy` of all containers that declare none: `Always`, `IfNotPresent` or `Never`.
+   * @default - that of Kubernetes or of the operator
+   */
+  readonly pullImages?: string;
+  /**
+   * The name of a ServiceAccount in the namespace of the pods. The library creates none, and binds the RBAC permissions that the pods need to this one.
+   * Only for batch jobs, training jobs, stream processors, Kafka Connect and `Operator`.
+   * @default - the library creates a ServiceAccount for each component
+   */
+  readonly existingServiceAccount?: string;
+  /**
+   * The cloud identity of the ServiceAccounts that the library creates: `{ annotations: { 'eks.amazonaws.com/role-arn': '...' } }`.
+   * Only for batch jobs, training jobs, stream processors, Kafka Connect and `Operator`.
+   * @default - the identity of the object stores, if they have one
+   */
+  readonly cloudIdentity?: IdentityPlan;
 }

@@ -194,7 +194,7 @@ export interface TaskPlan {
    */
   readonly uses?: string[];
   /**
-   * The user's additions to all pods, such as node selectors and pull secrets. Sidecars are ignored.
+   * The user's additions to all pods, such as node selectors and pull secrets. Sidecars, init containers, added volumes and the identity are ignored.
    * @default - none
    */
   readonly pod?: PodPlan;

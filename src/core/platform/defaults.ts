@@ -2,7 +2,14 @@ import { PlatformOptions } from './options';
 import { refuse } from '../guarantees/message';
 import { PodPlan, SitePlan } from '../plan';
 import { checkedReplacements, registryOf } from '../props/image';
-import { checkedPods, checkReferences, mergedPods, variableNames } from '../props/pod';
+import {
+  checkedPods,
+  checkReferences,
+  IDENTITY_FIELDS,
+  mergedPods,
+  refusePodFields,
+  variableNames,
+} from '../props/pod';
 
 /* The values that a platform gives to all constructs below it. */
 
@@ -25,6 +32,10 @@ export function checkedDefaults(
       change: 'move it to the pods of each construct that needs it',
     });
   }
+  refusePodFields(path, pods, ['addedInitContainers', 'addedVolumes', 'addedVolumeMounts', ...IDENTITY_FIELDS], {
+    problem: 'it would also apply to pods that do not support it, such as those of operators',
+    change: 'move it to the pods of each construct that needs it',
+  });
   return {
     ...(pods !== undefined && { pods: checkedPods(path, pods) }),
     ...(imageRegistry !== undefined && { imageRegistry: registryOf(path, imageRegistry) }),

@@ -121,7 +121,7 @@ export interface PlatformOptions {
   readonly checkSharedVolumes?: boolean;
 
   /**
-   * Labels, node selectors, tolerations, variables, files and other additions to all pods of the library's constructs, except `sidecars`.
+   * Labels, node selectors, tolerations, variables, files and other additions to all pods of the library's constructs, except containers, `addedVolumes` and the identity.
    * Maps and lists are merged with the `pods` of a construct, whose values win.
    *
    * @default - none

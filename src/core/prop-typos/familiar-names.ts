@@ -23,7 +23,14 @@ export const FAMILIAR_NAMES: Readonly<Record<string, Readonly<Record<string, Fam
   PodPlan: {
     env: { prop: 'environment', example: "{ TZ: 'UTC' }" },
     secretEnvironment: { prop: 'secretVariables', example: "[{ name: 'TOKEN', secretName: 'login', key: 'token' }]" },
-    volumeMounts: { prop: 'mounts', example: "[{ path: '/mnt/settings', configMapName: 'settings' }]" },
+    volumes: { prop: 'addedVolumes', example: '[...]' },
+    volumeMounts: { prop: 'addedVolumeMounts', example: '[...]' },
+    initContainers: { prop: 'addedInitContainers', example: '[...]' },
+    imagePullPolicy: { prop: 'pullImages', example: "'Always'" },
+    pullPolicy: { prop: 'pullImages', example: "'Always'" },
+    serviceAccount: { prop: 'existingServiceAccount', example: "'...'" },
+    serviceAccountName: { prop: 'existingServiceAccount', example: "'...'" },
+    serviceAccountAnnotations: { prop: 'cloudIdentity', example: '{ annotations: { ... } }' },
     priorityClassName: { prop: 'priorityClass', example: "'high'" },
   },
   KafkaTopicOptions: {

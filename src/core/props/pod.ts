@@ -1,8 +1,11 @@
 import { isObjectName } from './object-name';
+import { checkPodSpecFields } from './pod-spec';
 import { hasToken } from './tokens';
 import { shown } from './values';
-import { refuse } from '../guarantees/message';
+import { Problem, refuse } from '../guarantees/message';
+import { Fields } from '../manifests/value';
 import { PodMountPlan, PodPlan } from '../plan';
+import { orNone, withoutUndefined } from '../plan/absent';
 
 /** https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set */
 const KEY =
@@ -80,8 +83,9 @@ const MOUNT = "pods: { mounts: [{ path: '/mnt/settings', configMapName: 'setting
 const isName = (name: unknown) => typeof name === 'string' && (isObjectName(name) || hasToken(name));
 const isKey = (key: unknown) => typeof key === 'string' && /^(?!\.\.|\.$)[-._a-zA-Z0-9]{1,253}$/.test(key);
 
-/** Checks the variables and files that come from Secrets and ConfigMaps. */
+/** Checks the variables, files, volumes and containers, and the identity. */
 export function checkReferences(path: string, pods: PodPlan | undefined): void {
+  checkPodSpecFields(path, pods ?? {});
   const { secretVariables = [], mounts = [] } = pods ?? {};
   for (const variable of Array.isArray(secretVariables) ? secretVariables : [undefined]) {
     if (
@@ -137,7 +141,7 @@ export function variableNames(pods: PodPlan | undefined): string[] {
   return [...Object.keys(pods?.environment ?? {}), ...(pods?.secretVariables ?? []).map(({ name }) => name)];
 }
 
-/** Merges additions to pods. The specific ones win for each key of a map, each variable and each mounted folder. */
+/** Merges additions to pods. The specific ones win for each key of a map, each variable, each mounted folder and each named item. */
 export function mergedPods(general: PodPlan, specific: PodPlan = {}): PodPlan {
   const names = variableNames(specific);
   const paths = (specific.mounts ?? []).map(({ path }) => path);
@@ -156,5 +160,38 @@ export function mergedPods(general: PodPlan, specific: PodPlan = {}): PodPlan {
     imagePullSecrets: [...new Set([...(general.imagePullSecrets ?? []), ...(specific.imagePullSecrets ?? [])])],
     sidecars: [...(general.sidecars ?? []), ...(specific.sidecars ?? [])],
     priorityClass: specific.priorityClass ?? general.priorityClass,
+    ...withoutUndefined({
+      addedInitContainers: mergedBy('name', general.addedInitContainers, specific.addedInitContainers),
+      addedVolumes: mergedBy('name', general.addedVolumes, specific.addedVolumes),
+      addedVolumeMounts: mergedBy('mountPath', general.addedVolumeMounts, specific.addedVolumeMounts),
+      pullImages: specific.pullImages ?? general.pullImages,
+      existingServiceAccount: specific.existingServiceAccount ?? general.existingServiceAccount,
+      cloudIdentity: specific.cloudIdentity ?? general.cloudIdentity,
+    }),
   };
+}
+
+function mergedBy(key: string, general: Fields[] = [], specific: Fields[] = []): Fields[] | undefined {
+  const inherited = general.filter((item) => !specific.some((other) => other[key] === item[key]));
+  return orNone([...inherited, ...specific]);
+}
+
+/** Returns the additions without the containers and volumes that are meant for the main pods of a workload. */
+export function withoutAddedContainers(pods: PodPlan = {}): PodPlan {
+  const { sidecars: _, addedInitContainers: __, addedVolumes: ___, addedVolumeMounts: ____, ...rest } = pods;
+  return rest;
+}
+
+/** The fields that choose the identity of the pods. */
+export const IDENTITY_FIELDS = ['existingServiceAccount', 'cloudIdentity'] as const;
+
+/** @throws if one of these fields is set, and is not an empty list */
+export function refusePodFields(
+  path: string,
+  pods: PodPlan | undefined,
+  fields: readonly (keyof PodPlan)[],
+  reason: Pick<Problem, 'problem' | 'change'>,
+): void {
+  const field = fields.find((name) => Object.keys(pods?.[name] ?? {}).length > 0);
+  if (field !== undefined) refuse({ path, what: `pods.${field}`, ...reason });
 }

@@ -1,6 +1,6 @@
 import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
-import { patchedFields } from './patched-fields';
+import { FreeFields, patchedFields } from './patched-fields';
 import { refuse } from '../../core/guarantees/message';
 import { withImages } from '../../core/manifests/image-fields';
 import type * as k8s from '../../core/manifests/k8s';
@@ -11,6 +11,8 @@ import { Manifest } from '../../render/builtin/manifest';
 import { RenderedObjects } from '../../render/builtin/rendered-objects';
 import { TaskJobs } from '../../render/builtin/task-jobs';
 import { Rendering } from '../../render/renderer';
+import { addedContainers, checkVolumeReferences, MountingPods, mountsOf } from '../../render/volume-references';
+import { isMap } from '../../core/manifests/value';
 
 /** An operator: its name for messages, the tasks that it does itself, and how it represents later declarations. */
 export interface Operating {
@@ -28,6 +30,10 @@ export interface Operating {
   readonly pods?: Connecting[];
   /** Adapts the egress policies of these pods. Undefined if they need no change. */
   readonly egress?: (policy: k8s.NetworkPolicy) => k8s.NetworkPolicy;
+  /** The names of the volumes that the operator adds to its pods. */
+  readonly volumes?: string[];
+  /** The fields of its resources that a patch may add. */
+  readonly freeFields?: FreeFields;
   /** Renders the objects again from a changed plan. Only jobs and processors need it, for their grants. */
   readonly objects?: (plan: WorkloadPlan) => Manifest[];
 }
@@ -62,6 +68,7 @@ export class CustomWorkload implements Rendering {
     );
     this.objects = manifests.map((manifest) => this.rendered.add(withImages(plan.site.images, manifest)));
     for (const task of plan.tasks) this.addTask(task.name, () => task);
+    checkVolumeReferences(scope, () => this.podsWithAddedContainers());
   }
 
   public get patchedObjects(): PlannedObject[] {
@@ -82,7 +89,7 @@ export class CustomWorkload implements Rendering {
   }
 
   public readBack(): WorkloadPlan {
-    return withPatches(this.plan, this.patchedObjects);
+    return withPatches(this.plan, this.patchedObjects, this.operating.freeFields);
   }
 
   public replacePods(plan: WorkloadPlan): void {
@@ -117,6 +124,17 @@ export class CustomWorkload implements Rendering {
     if (principal) this.addLate(() => principal(this.plan, produce()));
   }
 
+  private podsWithAddedContainers(): MountingPods[] {
+    if (this.plan.components.every(({ pod }) => addedContainers(pod).length === 0)) return [];
+    return this.objects.flatMap((object) =>
+      podSpecsIn(object.toJson().spec).map((spec) => {
+        const { containers, volumes } = mountsOf(spec);
+        const owner = `${object.kind} ${object.plainName}`;
+        return { owner, containers, volumes: [...volumes, ...(this.operating.volumes ?? [])], isComplete: false };
+      }),
+    );
+  }
+
   /** The object's name is known immediately, but its content only at synthesis. */
   private addLate(produce: () => Manifest): void {
     this.rendered.add({ ...produce(), spec: Lazy.any({ produce: () => produce().spec }) });
@@ -129,15 +147,23 @@ export function customJob(
   plan: WorkloadPlan,
   operatorName: string,
   objects: (plan: WorkloadPlan) => Manifest[],
-  pods?: Connecting[],
+  operating: Pick<Operating, 'pods' | 'volumes' | 'freeFields'> = {},
 ): CustomWorkload {
-  return new CustomWorkload(scope, plan, { name: operatorName, duties: [], objects, pods }, objects(plan));
+  return new CustomWorkload(scope, plan, { name: operatorName, duties: [], objects, ...operating }, objects(plan));
 }
 
-/** The rules don't read custom resources, so a patch below `spec` that adds more than labels and annotations counts as a contradiction of the guarantees. */
-function withPatches(plan: WorkloadPlan, patched: PlannedObject[]): WorkloadPlan {
+/** Finds the parts of a custom resource that list containers. Their volumes are beside them, or in `extraVolumes`. */
+function podSpecsIn(value: unknown): Partial<k8s.PodSpec>[] {
+  if (Array.isArray(value)) return value.flatMap(podSpecsIn);
+  if (!isMap(value)) return [];
+  if (Array.isArray(value.containers)) return [{ ...value, volumes: value.volumes ?? value.extraVolumes?.volumes }];
+  return Object.values(value).flatMap(podSpecsIn);
+}
+
+/** The rules don't read custom resources, so a patch below `spec` contradicts the guarantees unless it is known to be harmless. */
+function withPatches(plan: WorkloadPlan, patched: PlannedObject[], free: FreeFields = {}): WorkloadPlan {
   const settings = patched.flatMap((object) => {
-    const fields = patchedFields(object.apiGroup, object.rendered().spec, object.toJson().spec);
+    const fields = patchedFields(object.apiGroup, object.rendered().spec, object.toJson().spec, free[object.kind]);
     return fields.map((field) => `${object.kind} ${object.plainName}: ${field}`);
   });
   const conflicts = settings.map((setting) => ({

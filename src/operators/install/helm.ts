@@ -7,6 +7,7 @@ import { orNone, withoutUndefined } from '../../core/plan/absent';
 import { addedSecretVariables } from '../../render/builtin/environment';
 import { specAdditions } from '../../render/builtin/pod-additions';
 import { ChartSource } from '../vendor/entry';
+import { refusePodFields } from '../../core/props/pod';
 
 /** A Helm chart that a GitOps tool installs. */
 interface HelmInstallation {
@@ -42,6 +43,10 @@ export function podValues(path: string, pods: PodPlan | undefined): Record<strin
       change: 'remove them, or use OperatorInstall.vendored()',
     });
   }
+  refusePodFields(path, pods, ['addedInitContainers', 'addedVolumes', 'addedVolumeMounts', 'pullImages'], {
+    problem: 'the library has no value of the chart for it',
+    change: 'remove it, or use OperatorInstall.vendored()',
+  });
   const { imagePullSecrets: _, ...values } = specAdditions(pods);
   return withoutUndefined(values);
 }

@@ -17,7 +17,7 @@ import { Platform } from '../../core/platform/platform';
 import { chartNamespace } from '../../core/props/construct';
 import { registryOf } from '../../core/props/image';
 import { isNamespaceName } from '../../core/props/namespace';
-import { checkedPods, variableNames } from '../../core/props/pod';
+import { checkedPods, IDENTITY_FIELDS, refusePodFields, variableNames } from '../../core/props/pod';
 import { withResolvedTokens } from '../../core/props/tokens';
 import { wholeNumber } from '../../core/props/values';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
@@ -28,6 +28,7 @@ import { Part, PARTS } from '../vendor/parts';
 import { readRelease } from '../vendor/release';
 import { keptDefinitions, renderRelease } from '../vendor/render';
 import { Watched } from '../vendor/watched';
+import { checkPodOnSite } from '../../render/pod-options';
 
 /** The settings that an operator's folder derives from the props. */
 export interface Choices {
@@ -87,6 +88,10 @@ export class Installation {
     checkKubernetes(path, site.kubernetesMinor, { entry, version });
     registryOf(path, props.imageRegistry);
     checkedPods(path, props.pods);
+    refusePodFields(path, props.pods, IDENTITY_FIELDS, {
+      problem: "the operator's release binds its permissions to its own ServiceAccounts",
+      change: 'remove it',
+    });
     const replicas = replicasOf(path, entry, props.replicas);
     const { vendored, argoCd } = (props.install ?? OperatorInstall.vendored())._way;
     if (vendored && sourceOf(entry, version)!.manifests === undefined) notVendored(path, entry);
@@ -104,6 +109,7 @@ export class Installation {
 
     if (vendored) {
       const { pods, imageRegistry } = withDefaults(path, site, props);
+      checkPodOnSite(path, site, pods ?? {});
       checkEnvironment(path, entry, pods);
       const rendered = renderRelease(
         entry,

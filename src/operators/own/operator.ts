@@ -27,6 +27,7 @@ import { BuiltinWorkload } from '../../render/builtin/builtin-workload';
 import { workloadLabels } from '../../render/builtin/names';
 import { checkSizes } from '../../render/size-limits';
 import { watchNames } from '../../render/unique-names';
+import { withPodOptions } from '../../render/pod-options';
 
 /** k8s.io/api, apiextensions/v1, KubeAPIApprovedAnnotation. */
 const APPROVED = 'api-approved.kubernetes.io';
@@ -99,7 +100,7 @@ export class Operator extends Construct {
         '_lifetime',
         'Certificates.selfSigned()',
       );
-    this.base = withResolvedTokens(
+    const planned = withResolvedTokens(
       this,
       controllerPlan({
         path,
@@ -111,6 +112,7 @@ export class Operator extends Construct {
         webhookSecret: certificates && secretNameOf(certificates, this.operatorName, 'webhook'),
       }),
     );
+    this.base = withPodOptions(path, planned);
     const labels = workloadLabels(this.base);
     const annotations = withoutUndefined({
       [APPROVED]: props.apiApproval,

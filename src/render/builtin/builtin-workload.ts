@@ -1,13 +1,13 @@
 import { Construct } from 'constructs';
 import { sharedClaims } from './claim';
 import { configMap, hasConfigMap } from './config-map';
-import { scheduledJob } from './cron-job';
+import { jobOf, scheduledJob } from './cron-job';
 import { deployment } from './deployment';
 import { checkBudgets, disruptionBudget } from './disruption-budget';
 import { drainGuard } from './drain-guard';
 import { exposedServices } from './exposed-service';
 import { workJob } from './job';
-import { withLaunchedPods } from './launched';
+import { launchedTemplate, withLaunchedPods } from './launched';
 import { Manifest } from './manifest';
 import { monitoringObjects } from './monitoring';
 import { checkNames, partName, zoneReaderName } from './names';
@@ -20,16 +20,19 @@ import { componentRoles, foundingRole, zoneReader } from './role';
 import { rolloutGuard } from './rollout-guard';
 import { scaleInGuard } from './scale-in-guard';
 import { clientServices, headlessService, memberServices, needsHeadlessService } from './service';
-import { serviceAccount } from './service-account';
+import { componentAccounts } from './service-account';
 import { waitingJob } from './starter';
 import { statefulSet } from './stateful-set';
 import { TaskJobs } from './task-jobs';
 import { withUniqueSelectors } from './unique-selectors';
 import { unreadPatches } from './unread';
 import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
+import { itemsOf } from '../../core/manifests/value';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { ComponentLife, ComponentPlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 import { Rendering } from '../renderer';
+import { addedContainers, checkVolumeReferences, MountingPods, mountsOf } from '../volume-references';
 import { componentConnections, egressPolicy } from './egress/policy';
 
 /**
@@ -42,11 +45,14 @@ export class BuiltinWorkload implements Rendering {
   private readonly jobs: TaskJobs;
   /** The objects of `podOwners()`. */
   private readonly owners: PlannedObject[] = [];
+  /** The plan from which the pods were rendered last. */
+  private podsPlan: WorkloadPlan;
   private lastRead?: { patches: number; plan: WorkloadPlan };
 
   constructor(scope: Construct, plan: WorkloadPlan) {
     this.rendered = new RenderedObjects(scope, plan.namespaceName);
     this.plan = plan;
+    this.podsPlan = plan;
     this.path = scope.node.path;
     this.jobs = new TaskJobs(this.path, plan, this.rendered);
     checkNames(this.path, plan);
@@ -66,6 +72,7 @@ export class BuiltinWorkload implements Rendering {
     );
     this.addAll(monitoringObjects(plan));
     for (const task of plan.tasks) this.addTask(task.name, () => task);
+    checkVolumeReferences(scope, () => [...this.ownedPods(), ...this.launchedPods()]);
   }
 
   /** All objects in the order in which they were created. */
@@ -94,6 +101,7 @@ export class BuiltinWorkload implements Rendering {
       this.owners,
       plan.components.flatMap((component) => podOwners(path, plan, withLaunchedPods(path, plan, component))),
     );
+    this.podsPlan = plan;
     this.lastRead = undefined;
   }
 
@@ -127,6 +135,32 @@ export class BuiltinWorkload implements Rendering {
     return this.lastRead!.plan;
   }
 
+  /** Older API servers don't check the template of a StatefulSet. */
+  private ownedPods(): MountingPods[] {
+    return this.owners.flatMap((owner) => {
+      const { spec } = jobOf(owner.content());
+      if (spec?.template === undefined) return [];
+      const { containers, volumes } = mountsOf(spec.template.spec);
+      const claims = itemsOf<k8s.PersistentVolumeClaim>(spec.volumeClaimTemplates);
+      return {
+        owner: `${owner.kind} ${owner.plainName}`,
+        containers,
+        volumes: [...claims.flatMap(({ metadata }) => metadata?.name ?? []), ...volumes],
+        isComplete: owner.kind !== 'StatefulSet',
+      };
+    });
+  }
+
+  private launchedPods(): MountingPods[] {
+    return this.podsPlan.components
+      .filter(({ launchedBy, pod }) => launchedBy && addedContainers(pod).length > 0)
+      .map((component) => ({
+        owner: `the ${component.name} pods`,
+        ...mountsOf(launchedTemplate(this.path, this.podsPlan, component).spec),
+        isComplete: false,
+      }));
+  }
+
   private addComponent(component: ComponentPlan): void {
     const { path, plan } = this;
     if (!Number.isInteger(component.replicas) || component.replicas < 1) {
@@ -138,7 +172,7 @@ export class BuiltinWorkload implements Rendering {
         change: 'set replicas',
       });
     }
-    this.add(serviceAccount(plan, component.name, component.identity));
+    this.addAll(componentAccounts(plan, component));
     if (hasPermissions(component)) this.addAll(componentRoles(plan, component));
     if (founds(component)) this.addAll(foundingRole(plan, component));
     const readers = plan.components.filter((one) => readsNode(plan, one));

@@ -51,7 +51,8 @@ export function partName(plan: Pick<WorkloadPlan, 'name'>, part: string): string
 
 /** Returns the name of a component's or task's ServiceAccount. All runs of a work share it, because platforms and registries grant permissions to its name. */
 export function serviceAccountName(plan: WorkloadPlan, part: string): string {
-  return `${workName(plan)}-${part}`;
+  const existing = plan.components.find(({ name }) => name === part)?.pod?.existingServiceAccount;
+  return existing ?? `${workName(plan)}-${part}`;
 }
 
 /** Returns the name of the work of which the workload may be a run. */

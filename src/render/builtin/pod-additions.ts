@@ -1,7 +1,8 @@
 import { OWN_LABELS } from './names';
-import { refuse } from '../../core/guarantees/message';
+import { restrictedSecurity } from './pod-security';
+import { Problem, refuse, warn } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
-import { PodPlan, TolerationPlan } from '../../core/plan';
+import { PodPlan, SitePlan, TolerationPlan } from '../../core/plan';
 
 function toleration({ key, value, effect }: TolerationPlan): k8s.Toleration {
   return {
@@ -23,6 +24,39 @@ export function specAdditions(
     priorityClassName: pod?.priorityClass,
     tolerations: list(pod?.tolerations?.map(toleration)),
   };
+}
+
+/** Returns the user's init containers and native sidecars. */
+export function addedInitContainers(pod: PodPlan | undefined): k8s.Container[] {
+  return (pod?.addedInitContainers ?? []).map((container) => ({
+    ...container,
+    securityContext: container.securityContext ?? restrictedSecurity(),
+  }));
+}
+
+/** Returns the spec of a pod with the user's pull policy in all containers that have none. */
+export function withPullPolicy(pod: PodPlan | undefined, spec: k8s.PodSpec): k8s.PodSpec {
+  const policy = pullPolicy(pod);
+  if (policy === undefined) return spec;
+  const pulled = (container: k8s.Container) => ({ ...container, imagePullPolicy: container.imagePullPolicy ?? policy });
+  return { ...spec, containers: spec.containers.map(pulled), initContainers: spec.initContainers?.map(pulled) };
+}
+
+/** Returns the user's pull policy, which `checkedPods()` has checked. */
+export function pullPolicy(pod: PodPlan | undefined): k8s.Container['imagePullPolicy'] {
+  return pod?.pullImages as k8s.Container['imagePullPolicy'];
+}
+
+/** Reports a pull policy that an operator can't apply. One of the platform only causes a warning, because it is meant for other pods too. */
+export function checkNoPullPolicy(
+  path: string,
+  site: SitePlan,
+  pod: PodPlan | undefined,
+  reason: Pick<Problem, 'problem' | 'change'>,
+): void {
+  if (pod?.pullImages === undefined) return;
+  const report = pod.pullImages === site.pods?.pullImages ? warn : refuse;
+  report({ path, what: 'pods.pullImages', ...reason });
 }
 
 /** Merges the user's labels with the library's labels, which selectors use. */

@@ -3,13 +3,13 @@ import type * as k8s from '../../core/manifests/k8s';
 import { PodMountPlan, PodPlan, SitePlan } from '../../core/plan';
 import { includes } from '../../core/platform/defaults';
 
-/* The files from Secrets and ConfigMaps that the user adds to pods. */
+/* The volumes, and the files from Secrets and ConfigMaps, that the user adds to pods. */
 
 const volumeName = (at: number) => `pods-mount-${at}`;
 
-/** Renders the volumes of the user's files. They keep the default mode, because the pods of operators may have no group for volumes. */
+/** Renders the user's volumes. Those of files keep the default mode, because the pods of operators may have no group for volumes. */
 export function addedVolumes(pod: PodPlan | undefined): k8s.Volume[] {
-  return (pod?.mounts ?? []).map(({ secretName, configMapName, keys }, at) => {
+  const files = (pod?.mounts ?? []).map(({ secretName, configMapName, keys }, at) => {
     const items = keys && { items: keys.map((key) => ({ key, path: key })) };
     const source: Omit<k8s.Volume, 'name'> =
       secretName === undefined
@@ -17,15 +17,17 @@ export function addedVolumes(pod: PodPlan | undefined): k8s.Volume[] {
         : { secret: { secretName, ...items } };
     return { name: volumeName(at), ...source };
   });
+  return [...files, ...(pod?.addedVolumes ?? [])];
 }
 
 /** Renders the mounts of these volumes. */
 export function addedMounts(pod: PodPlan | undefined): k8s.VolumeMount[] {
-  return (pod?.mounts ?? []).map(({ path }, at): k8s.VolumeMount => ({
+  const files = (pod?.mounts ?? []).map(({ path }, at): k8s.VolumeMount => ({
     name: volumeName(at),
     mountPath: path,
     readOnly: true,
   }));
+  return [...files, ...(pod?.addedVolumeMounts ?? [])];
 }
 
 /** The mounts that an operator supports. */

@@ -37,11 +37,12 @@ export function withoutIds({ admission }: SitePlan, context: k8s.PodSecurityCont
     : context;
 }
 
-/** The security context of each container. */
+/** The security context that the profile needs of a container, beside that of its pod. */
+export function restrictedSecurity(): k8s.SecurityContext {
+  return { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } };
+}
+
+/** The security context of each container of the library. */
 export function containerSecurity(): k8s.SecurityContext {
-  return {
-    allowPrivilegeEscalation: false,
-    capabilities: { drop: ['ALL'] },
-    readOnlyRootFilesystem: true,
-  };
+  return { ...restrictedSecurity(), readOnlyRootFilesystem: true };
 }

@@ -11,7 +11,7 @@ import { javaTrust, javaTrustVariables } from './java-trust';
 import { labels, serviceAccountName } from './names';
 import { withOwnName } from './own-name';
 import { affinity, topologySpread } from './placement';
-import { podAnnotations, podLabels, specAdditions } from './pod-additions';
+import { addedInitContainers, podAnnotations, podLabels, specAdditions } from './pod-additions';
 import { scrapeAnnotations } from './pod-monitor';
 import { addedMounts, addedVolumes } from './pod-mounts';
 import { containerSecurity, podSecurity } from './pod-security';
@@ -133,7 +133,11 @@ function companions(path: string, component: ComponentPlan, { env, volumeMounts 
 
 function checkSidecars(path: string, component: ComponentPlan, initContainers: k8s.Container[]): void {
   const names = [...new Set([component.name, 'prepare', ...initContainers.map(({ name }) => name)])];
-  for (const sidecar of [...(component.companions ?? []), ...(component.pod?.sidecars ?? [])]) {
+  for (const sidecar of [
+    ...(component.companions ?? []),
+    ...(component.pod?.sidecars ?? []),
+    ...addedInitContainers(component.pod),
+  ]) {
     if (typeof sidecar?.name !== 'string' || names.includes(sidecar.name)) {
       refuse({
         path,
@@ -229,14 +233,16 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
     },
     spec: onSite(
       plan.site,
+      component.pod,
       withCaBundle(component.caBundle, {
         ...specAdditions(component.pod),
         affinity: affinity(plan, component),
-        automountServiceAccountToken: false,
+        // the user's ServiceAccount decides about its token
+        automountServiceAccountToken: component.pod?.existingServiceAccount === undefined ? false : undefined,
         containers: [main, ...companions(path, component, main), ...(component.pod?.sidecars ?? [])],
         // otherwise Kubernetes sets variables for each Service of the namespace, which many images read as settings
         enableServiceLinks: false,
-        initContainers: before.length > 0 ? before : undefined,
+        initContainers: orNone([...before, ...addedInitContainers(component.pod)]),
         schedulerName: plan.queue?.scheduler,
         securityContext: podSecurity(path, plan.site, component.name, component.user),
         serviceAccountName: serviceAccountName(plan, component.name),

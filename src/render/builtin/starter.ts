@@ -66,6 +66,7 @@ function starterPod({ site }: WorkloadPlan, { pod, resources }: ComponentPlan): 
     ),
     imagePullSecrets: pod?.imagePullSecrets,
     labels: pod?.labels,
+    pullImages: pod?.pullImages,
     tolerations: resources.devices ? site.pods?.tolerations : pod?.tolerations,
   };
 }
@@ -119,7 +120,7 @@ function starter(
             annotations: podAnnotations(path, PART, {}, pod),
             labels: podLabels(path, PART, labels(plan, PART), pod),
           },
-          spec: onSite(plan.site, {
+          spec: onSite(plan.site, pod, {
             ...specAdditions(pod),
             automountServiceAccountToken: false,
             containers: [

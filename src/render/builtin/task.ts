@@ -29,6 +29,7 @@ import { TaskPlan, WorkloadPlan } from '../../core/plan';
 import { orNone } from '../../core/plan/absent';
 import { withoutShadowed } from '../../core/platform/defaults';
 import { staying } from '../../core/props/nodes';
+import { withoutAddedContainers } from '../../core/props/pod';
 
 const CONTAINER = 'task';
 /** The label with a Job's name, since Kubernetes 1.27: https://kubernetes.io/docs/reference/labels-annotations-taints/#batch-kubernetes-io-job-name */
@@ -67,7 +68,7 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
   const lists = listParts(plan, task);
   for (const { variable } of lists) environment[variable] = '';
   const own = [...Object.keys(environment), ...secretVariables.map(({ name }) => name)];
-  const pod = withoutShadowed(plan.site, task.pod, own);
+  const pod = withoutShadowed(plan.site, withoutAddedContainers(task.pod), own);
   const taken = pod?.secretVariables?.find(({ name }) => own.includes(name));
   if (taken) {
     refuse({
@@ -139,7 +140,7 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
         ),
         labels: podLabels(path, part, { ...task.identity?.podLabels, ...labels(plan, task.name) }, task.pod),
       },
-      spec: onSite(plan.site, {
+      spec: onSite(plan.site, pod, {
         ...specAdditions(task.pod),
         automountServiceAccountToken: false,
         containers: [

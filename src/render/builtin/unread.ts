@@ -27,6 +27,7 @@ export function unreadPatches(objects: PlannedObject[], scheduled: string[] = []
       const before = parts(rendered.kind, rendered, ours);
       const after = parts(rendered.kind, read(object.toJson()), ours);
       return Object.keys({ ...before, ...after })
+        .filter((part) => !isNewVariable(part, before))
         .filter((part) => text(before[part]) !== text(after[part]))
         .map((part) => ({
           setting: `${object.kind} ${object.plainName}: ${part}`,
@@ -35,6 +36,11 @@ export function unreadPatches(objects: PlannedObject[], scheduled: string[] = []
           guarantee: 'the guarantees',
         }));
     });
+}
+
+/** The engine's scripts don't depend on variables that it does not set, which `pods.environment` can add too. */
+function isNewVariable(part: string, before: Parts): boolean {
+  return part.startsWith('env ') && !(part in before);
 }
 
 /** Alerts and dashboards belong to no component, and guarantees don't depend on them. */
@@ -96,7 +102,7 @@ function podParts(pod: Partial<k8s.PodSpec>, ours: string[]): Parts {
     ),
     'command': main.command,
     'args': main.args,
-    'security context': [pod.securityContext, main.securityContext],
+    'security context': [{ ...pod.securityContext, supplementalGroups: undefined }, main.securityContext],
   };
 }
 

@@ -11,6 +11,7 @@ import {
 import { MIB } from '../../core/props/bytes';
 import { checkedImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
+import { withoutAddedContainers } from '../../core/props/pod';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
 /*
@@ -50,7 +51,7 @@ export function withExporter(
 
 function exporter({ path, imageRegistry, pods }: PlanRequest, plan: WorkloadPlan, image?: string): ComponentPlan {
   // These additions are meant for the server's container.
-  const { sidecars: _, mounts: __, environment: ___, secretVariables: ____, ...pod } = pods ?? {};
+  const { mounts: _, environment: __, secretVariables: ___, ...pod } = withoutAddedContainers(pods);
   return {
     name: METRICS,
     life: ComponentLife.STATELESS,

@@ -17,6 +17,7 @@ import {
 } from '../../core/plan';
 import { STAYING } from '../../core/props/nodes';
 import { BatchRequest } from '../../workloads/batch';
+import { withNativeSidecars } from '../../core/props/pod-spec';
 
 /** An eviction costs the whole attempt, so neither Karpenter nor the cluster autoscaler removes the driver's node. */
 const KEPT = { ...STAYING, 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };
@@ -24,19 +25,22 @@ const TO_CHANGE = 'write a new name in run, which runs the changed job from its 
 
 /** Returns the plan of a batch job. Its driver runs to completion. */
 export function batchPlan(request: BatchRequest, application: Application): WorkloadPlan {
-  const { path, workName, schedule, after, attempts, deadlineSeconds, suspended, queue, pods } = request;
+  const { path, workName, schedule, after, attempts, deadlineSeconds, suspended, queue } = request;
+  const pods = request.pods && withNativeSidecars(request.pods);
   checkAbilities(request);
   if (pods?.sidecars?.length) {
     refuse({
       path,
       what: 'pods.sidecars',
       problem: "a sidecar would keep the driver's pod running after the program has ended",
-      change: 'remove it, or move it to executorPods of the application',
+      change:
+        "give it restartPolicy: 'Always', so that it ends with the driver, or move it to executorPods of the application",
     });
   }
   const plan = sparkPlan(
     {
       ...request,
+      pods,
       monitoring: batchMonitoring(request),
       driver: {
         life: ComponentLife.RUN_TO_COMPLETION,

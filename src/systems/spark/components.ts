@@ -30,6 +30,8 @@ import { caMounts } from '../../core/store/encryption';
 import { storeExample } from '../../core/store/example';
 import { claimsOf, dataPath, mountsOf, Place, placeOf } from '../../core/store/places';
 import { BatchRequest } from '../../workloads/batch';
+import { IDENTITY_FIELDS } from '../../core/props/pod';
+import { withoutUndefined } from '../../core/plan/absent';
 
 /*
  * The parts of the plan that batch jobs and stream processors have in common: a driver, and the executors that it creates.
@@ -93,7 +95,8 @@ export function sparkPlan(work: Work, application: Application): Omit<WorkloadPl
   const places = [...data, ...logs];
   const objects = places.flatMap(({ store }) => store.objects ?? []);
   const { secretVariables, identity } = accessTo(path, site, objects);
-  warnOfPodIdentity(path, site, version, objects, options.config);
+  const hasOwnIdentity = IDENTITY_FIELDS.some((field) => work.pods?.[field] !== undefined);
+  if (!hasOwnIdentity) warnOfPodIdentity(path, site, version, objects, options.config);
   const javaAuthorities = caMounts(objects);
   const cores = coresOf(path, options);
   const [driver, executor] = [sized(path, DRIVER, 1, application), sized(path, EXECUTOR, cores, application)];
@@ -105,6 +108,8 @@ export function sparkPlan(work: Work, application: Application): Omit<WorkloadPl
     ...defaultSettings(version, graceSeconds),
     ...storeSettings(path, version, objects, config),
     ...kmsSettings(path, places),
+    // Spark replaces the policy in the pod templates
+    ...withoutUndefined({ 'spark.kubernetes.container.image.pullPolicy': work.pods?.pullImages }),
     ...config,
     ...FIXED_SETTINGS,
     ...(monitoring && METRICS_SETTINGS),

@@ -2,7 +2,7 @@ import { SparkOptions } from './spark-options';
 import { refuse } from '../../core/guarantees/message';
 import { PodPlan, SitePlan, VolumePlan } from '../../core/plan';
 import { spotNodes } from '../../core/props/nodes';
-import { checkedPods, mergedPods } from '../../core/props/pod';
+import { checkedPods, IDENTITY_FIELDS, mergedPods, refusePodFields } from '../../core/props/pod';
 import { diskBytesOf } from '../../core/props/resources';
 import { required } from '../../core/props/values';
 
@@ -53,5 +53,9 @@ export function executorPods(
   { spot, executorPods: own }: SparkOptions,
   all: PodPlan = {},
 ): PodPlan {
+  refusePodFields(path, own, ['pullImages', ...IDENTITY_FIELDS], {
+    problem: 'the driver and the executors share it, but it is in executorPods',
+    change: 'move it to pods',
+  });
   return mergedPods(mergedPods(all, spot ? spotNodes(path, site) : {}), checkedPods(path, own));
 }

@@ -39,7 +39,7 @@ import { acceptedRisks, namespaceOf } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
 import { registryOf } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
-import { checkedPods } from '../../core/props/pod';
+import { checkedPods, IDENTITY_FIELDS, refusePodFields } from '../../core/props/pod';
 import { resourcesOf } from '../../core/props/resources';
 import { withResolvedTokens } from '../../core/props/tokens';
 import { required, wholeNumber } from '../../core/props/values';
@@ -91,6 +91,10 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     const site = resolveSite(this, props.platform);
     props.platform?.applyTo(this);
     props = withDefaults(path, site, props);
+    refusePodFields(path, props.pods, IDENTITY_FIELDS, {
+      problem: 'a cluster has separate ServiceAccounts for its members and its Jobs, with different permissions',
+      change: 'remove it, and write the identity for backups in their ObjectStore',
+    });
     this._imageRegistry = props.imageRegistry;
     const mechanism = mechanismOf(path, props, this.namespaceName, site);
     required(path, 'engine', props.engine, 'plan', "DataEngine.kafka({ version: KafkaVersion.of('4.3.1') })");

@@ -2,16 +2,16 @@ import { JsonPatch } from 'cdk8s';
 import { Risk, Rule } from '../../../src';
 import { Shop, validated } from '../../fixtures/shop';
 
-const RISK = Risk.accept(Rule.GUARANTEES_CONTRADICTION, 'we only add a description');
-const DESCRIPTION = 'Cluster db: spec.description';
+const RISK = Risk.accept(Rule.GUARANTEES_CONTRADICTION, 'we only delay a failover');
+const DELAY = 'Cluster db: spec.failoverDelay';
 const COMMIT = "config['synchronous_commit']";
 
-function described(acceptedRisks: Risk[], config = {}, ...patches: JsonPatch[]) {
+function delayed(acceptedRisks: Risk[], config = {}, ...patches: JsonPatch[]) {
   return validated((shop) =>
     shop
       .cloudNativePg('db', { acceptedRisks, config })
       .object('Cluster', 'db')
-      .addJsonPatch(JsonPatch.add('/spec/description', 'orders'), ...patches),
+      .addJsonPatch(JsonPatch.add('/spec/failoverDelay', 30), ...patches),
   );
 }
 
@@ -21,40 +21,38 @@ function proposed(messages: string[]): string[] {
 }
 
 test('a risk that is limited to a patch does not accept a setting', () => {
-  expect(proposed(described([RISK.limitedTo(DESCRIPTION)], { synchronous_commit: 'off' }).errors)).toEqual([COMMIT]);
+  expect(proposed(delayed([RISK.limitedTo(DELAY)], { synchronous_commit: 'off' }).errors)).toEqual([COMMIT]);
 });
 
 test.each([
-  [DESCRIPTION, ['Cluster db: spec.postgresql.parameters.fsync']],
-  ['Cluster db: spec.postgresql', [DESCRIPTION]],
+  [DELAY, ['Cluster db: spec.postgresql.parameters.fsync']],
+  ['Cluster db: spec.postgresql', [DELAY]],
   ['Cluster db', []],
-  ['Cluster d', [DESCRIPTION, 'Cluster db: spec.postgresql.parameters.fsync']],
+  ['Cluster d', [DELAY, 'Cluster db: spec.postgresql.parameters.fsync']],
 ])('the limit %s leaves the patches %j', (limit, left) => {
-  const { errors } = described([RISK.limitedTo(limit)], {}, JsonPatch.add('/spec/postgresql/parameters/fsync', 'off'));
+  const { errors } = delayed([RISK.limitedTo(limit)], {}, JsonPatch.add('/spec/postgresql/parameters/fsync', 'off'));
   expect(proposed(errors)).toEqual(left);
 });
 
 test('a risk without a limit prints once what it covers', () => {
-  const { errors, warnings } = described([RISK], { synchronous_commit: 'off' });
+  const { errors, warnings } = delayed([RISK], { synchronous_commit: 'off' });
   expect(errors).toEqual([]);
   expect(warnings).toEqual([expect.stringContaining(`${COMMIT} is off`)]);
-  expect(proposed(warnings)).toEqual([COMMIT, DESCRIPTION]);
+  expect(proposed(warnings)).toEqual([COMMIT, DELAY]);
 });
 
 test('a risk without a limit is reported beside limited ones that cover everything', () => {
-  expect(described([RISK, RISK.limitedTo(DESCRIPTION)]).warnings).toEqual([
-    expect.stringContaining('Keep only the limited'),
-  ]);
+  expect(delayed([RISK, RISK.limitedTo(DELAY)]).warnings).toEqual([expect.stringContaining('Keep only the limited')]);
 });
 
 test('a limit that covers nothing causes a warning', () => {
-  expect(described([RISK.limitedTo(DESCRIPTION), RISK.limitedTo(COMMIT)])).toEqual({
+  expect(delayed([RISK.limitedTo(DELAY), RISK.limitedTo(COMMIT)])).toEqual({
     errors: [],
     warnings: [expect.stringContaining(`is not violated by ${COMMIT}`)],
   });
 });
 
-const VARIABLE = JsonPatch.add('/spec/template/spec/containers/0/env/-', { name: 'TZ', value: 'UTC' });
+const ARGUMENTS = JsonPatch.add('/spec/template/spec/containers/0/args', ['--verbose']);
 
 test.each<[string, (shop: Shop, acceptedRisks: Risk[]) => unknown]>([
   [
@@ -67,13 +65,13 @@ test.each<[string, (shop: Shop, acceptedRisks: Risk[]) => unknown]>([
   [
     'a patch of a StatefulSet',
     (shop, acceptedRisks) =>
-      shop.valkey('cache', { acceptedRisks }).object('StatefulSet', 'cache-server').addJsonPatch(VARIABLE),
+      shop.valkey('cache', { acceptedRisks }).object('StatefulSet', 'cache-server').addJsonPatch(ARGUMENTS),
   ],
   ...(['postgres', 'cloudNativePg'] as const).map((system): [string, (shop: Shop, risks: Risk[]) => void] => [
     `a patch of a Job whose hash changes (${system})`,
     (shop, acceptedRisks) => {
       const db = shop[system]('db', { acceptedRisks });
-      db.object('Job', 'db-setup').addJsonPatch(VARIABLE);
+      db.object('Job', 'db-setup').addJsonPatch(ARGUMENTS);
       if (acceptedRisks.length > 0) db.addUser('later');
     },
   ]),

@@ -130,6 +130,11 @@ describe.each([
     expect(text).toMatch(/write a new name in run|declare another run/);
   });
 
+  test("a reverted release is also stopped with the user's ServiceAccount", () => {
+    const own = { ...way, pods: { existingServiceAccount: 'spark-driver' } };
+    expect(judged(report({ ...own, run: 'r10' }), report({ ...own, run: 'r9' })).worst).toBe('needs two steps');
+  });
+
   test('a reverted release is stopped, because its run would start again', () => {
     expect(judged(report({ ...way, run: 'r10' }), report({ ...way, run: 'r9' }))).toEqual({
       worst: 'needs two steps',

@@ -1,5 +1,5 @@
 import { OPERATIONS } from './operations';
-import { cluster, serviceAccounts } from './render/cluster';
+import { cluster, serviceAccounts, VOLUMES } from './render/cluster';
 import { kept } from './render/kept';
 import { folderOf, medusaObjects } from './render/medusa';
 import { monitoringObjects } from './render/monitoring';
@@ -13,6 +13,7 @@ import { CustomWorkload, Operating } from '../../../operators/custom-resources/c
 import { isRunBy } from '../../../operators/install/one-operator';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
+import { checkNoPullPolicy } from '../../../render/builtin/pod-additions';
 
 /** Returns the renderer for a cluster on a version of k8ssandra-operator. `path`: the cluster's path, for messages. */
 export function k8ssandraRenderer(
@@ -36,12 +37,17 @@ export function k8ssandraRenderer(
       checkPlan(path, plan);
       isRunBy(scope, operator, plan.namespaceName);
       // The operator has no kinds for keyspaces and permissions, so the setup task remains a Job.
+      checkNoPullPolicy(path, plan.site, plan.components[0].pod, {
+        problem: "the operator's image configuration has the pull policy of its containers",
+        change: 'remove it, and set the policy in that configuration',
+      });
       const operating: Operating = {
         name,
         duties: [],
         allowsJobs: true,
         task: (task) => operatedTask(plan, task),
         pods: connections(plan),
+        volumes: VOLUMES,
         egress: (policy) => kept(plan, policy),
       };
       return new CustomWorkload(scope, plan, operating, [

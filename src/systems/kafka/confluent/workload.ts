@@ -11,6 +11,10 @@ import { Credentials, Duty, PrincipalPlan, TaskPlan, WorkloadPlan } from '../../
 import { dnsName } from '../../../core/platform/network';
 import { CustomWorkload } from '../../../operators/custom-resources/custom-workload';
 import { headlessName } from '../../../workloads/cluster/members/addresses';
+import { FreeFields } from '../../../operators/custom-resources/patched-fields';
+
+const FREE = ['configOverrides.log4j', 'configOverrides.log4j2', 'mountedSecrets'];
+const FREE_FIELDS: FreeFields = { Kafka: FREE, KRaftController: FREE };
 
 /**
  * The duties without a Job. The operator creates topics, and Self-Balancing moves partitions. A person raises the metadata version: the library's
@@ -40,6 +44,7 @@ export class ConfluentWorkload extends CustomWorkload {
       content: topic,
       task,
       pods: connections(plan),
+      freeFields: FREE_FIELDS,
     };
     super(scope, plan, operating, confluentCluster(path, plan, operator));
     this.clusterPath = path;

@@ -8,6 +8,17 @@ import { CustomWorkload } from '../../../operators/custom-resources/custom-workl
 import { isRunBy } from '../../../operators/install/one-operator';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
+import { FreeFields } from '../../../operators/custom-resources/patched-fields';
+
+const FREE_FIELDS: FreeFields = {
+  Kafka: [
+    'entityOperator.topicOperator.logging',
+    'entityOperator.userOperator.logging',
+    'kafka.logging',
+    'kafkaExporter',
+  ],
+  KafkaNodePool: ['jvmOptions.gcLoggingEnabled'],
+};
 
 /** The duties that Strimzi fulfills itself, so that the library renders no Jobs for them. */
 const DUTIES: readonly Duty[] = [
@@ -38,7 +49,15 @@ export function strimziRenderer(path: string, operator: IInstalledOperator, drai
         topicCopies = Math.max(topicCopies, declared.copies ?? 0);
         return topic(cluster, declared);
       };
-      const operating = { name, duties: DUTIES, allowsJobs: true, content, principal: user, pods: connections(plan) };
+      const operating = {
+        name,
+        duties: DUTIES,
+        allowsJobs: true,
+        content,
+        principal: user,
+        pods: connections(plan),
+        freeFields: FREE_FIELDS,
+      };
       return new CustomWorkload(
         scope,
         plan,

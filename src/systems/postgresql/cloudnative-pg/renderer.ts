@@ -14,6 +14,21 @@ import { isRunBy } from '../../../operators/install/one-operator';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
 import { archiveFolder } from '../backups';
+import { FreeFields } from '../../../operators/custom-resources/patched-fields';
+
+const FREE_FIELDS: FreeFields = {
+  Cluster: [
+    'bootstrap.initdb.postInitTemplateSQL',
+    'bootstrap.initdb.postInitTemplateSQLRefs',
+    'description',
+    'ephemeralVolumesSizeLimit',
+    'logLevel',
+    'managed.services.additional',
+    'monitoring.customQueriesConfigMap',
+    'monitoring.customQueriesSecret',
+    'monitoring.metricsQueriesTTL',
+  ],
+};
 
 /** Returns the renderer for clusters on a version of CloudNativePG. `path`: the cluster's path, for messages. */
 export function cloudNativePgRenderer(path: string, operator: IInstalledOperator, lacksPlugin: boolean): Renderer {
@@ -37,7 +52,14 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
         return plan.pair?.isPrimary === false ? undefined : database(of, declared);
       };
       // The operator neither creates passwords nor grants permissions on tables, so the setup task remains a Job.
-      const operating = { name, duties: [], allowsJobs: true, content, pods: connections(plan) };
+      const operating = {
+        name,
+        duties: [],
+        allowsJobs: true,
+        content,
+        pods: connections(plan),
+        freeFields: FREE_FIELDS,
+      };
       const workload: CustomWorkload = new CustomWorkload(scope, plan, operating, [
         networkPolicy(plan, operator.namespaceName, () => workload.principals),
         cluster(

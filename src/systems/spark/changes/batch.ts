@@ -131,11 +131,13 @@ function runOf({
 }: DeclaredSystem): { series: string; run: string; number: number } | undefined {
   const [, job, letter, number] = /^(.+)-([a-z])(\d+)$/.exec(name) ?? [];
   const driver = workloads.find(({ component }) => component === DRIVER);
-  // the ServiceAccount is named after the job without its run
+  // the library's ServiceAccount is named after the job without its run
   const account = driver
     ? at(JSON.parse(driver.template), 'spec', 'serviceAccountName')
     : at(resources.SparkApplication, DRIVER, 'serviceAccount');
-  return account === `${job}-${DRIVER}`
+  const [, named] = new RegExp(`^(.+)-${DRIVER}$`).exec(account) ?? [];
+  const isUsersAccount = named === undefined || !`${name}-`.startsWith(`${named}-`);
+  return job !== undefined && (named === job || isUsersAccount)
     ? { series: `${namespace}/${job}-${letter}`, run: `${letter}${number}`, number: Number(number) }
     : undefined;
 }

@@ -2,6 +2,13 @@ import { BATCH_OPERATIONS, STREAM_OPERATIONS } from './operations';
 import { sparkObjects } from './render/objects';
 import { customJob } from '../../../operators/custom-resources/custom-workload';
 import { Renderer } from '../../../render/renderer';
+import { FreeFields } from '../../../operators/custom-resources/patched-fields';
+
+const FREE = ['batchScheduler', 'batchSchedulerOptions', 'deps'];
+const FREE_FIELDS: FreeFields = {
+  SparkApplication: FREE,
+  ScheduledSparkApplication: FREE.map((field) => `template.${field}`),
+};
 
 /** Returns the renderer for a version of the Spark operator. `volcano`: whether the operator creates PodGroups. */
 export function sparkRenderer(version: string, volcano: boolean): Renderer {
@@ -10,6 +17,9 @@ export function sparkRenderer(version: string, volcano: boolean): Renderer {
     name,
     issuesCertificates: false,
     operationsOf: ({ components }) => (components.some(({ finish }) => finish) ? BATCH_OPERATIONS : STREAM_OPERATIONS),
-    render: (scope, plan) => customJob(scope, plan, name, (current) => sparkObjects(scope.node.path, current, volcano)),
+    render: (scope, plan) =>
+      customJob(scope, plan, name, (current) => sparkObjects(scope.node.path, current, volcano), {
+        freeFields: FREE_FIELDS,
+      }),
   };
 }

@@ -11,7 +11,7 @@ import { shorten } from '../../../render/builtin/names';
 import { networkPolicy } from '../../../render/builtin/network-policy';
 import { podTemplate } from '../../../render/builtin/pod';
 import { startVariables, supervisedCommand, waitsForPods } from '../../../render/builtin/run-script';
-import { serviceAccount } from '../../../render/builtin/service-account';
+import { componentAccounts } from '../../../render/builtin/service-account';
 
 /** The requirements of a controller for its pods. */
 interface Wanted {
@@ -111,7 +111,7 @@ export function toldTo(
 export function around(path: string, plan: WorkloadPlan, { component }: Training): Manifest[] {
   return [
     ...sharedClaims(plan),
-    serviceAccount(plan, component.name, component.identity),
+    ...componentAccounts(plan, component),
     ...(component.ports.length > 0 ? [networkPolicy(path, plan, component, () => [])] : []),
     ...monitoringObjects(plan),
   ];

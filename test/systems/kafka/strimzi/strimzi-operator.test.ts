@@ -335,6 +335,12 @@ describe('the operator is refused', () => {
       "pods.environment.STRIMZI_NAMESPACE: got '*', expected no value, because permissions depend on it. Write watches",
     ],
     [
+      'with a pull policy and Helm',
+      { install: OperatorInstall.argoCd(), pods: { pullImages: 'Never' } },
+      'pods.pullImages',
+    ],
+    ['with another ServiceAccount', { pods: { existingServiceAccount: 'own' } }, 'pods.existingServiceAccount'],
+    [
       'with sidecars and Helm',
       { install: OperatorInstall.argoCd(), pods: { sidecars: [{ name: 'x' }] } },
       'pods.sidecars: got 1, expected none, because the chart does not support additional containers',

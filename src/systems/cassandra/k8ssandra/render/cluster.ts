@@ -14,7 +14,7 @@ import { limited } from '../../../../render/builtin/limits';
 import { Manifest, metadata } from '../../../../render/builtin/manifest';
 import { serviceAccountName } from '../../../../render/builtin/names';
 import { resources } from '../../../../render/builtin/pod';
-import { podAnnotations, specAdditions } from '../../../../render/builtin/pod-additions';
+import { addedInitContainers, podAnnotations, specAdditions } from '../../../../render/builtin/pod-additions';
 import { scrapeAnnotationsOf } from '../../../../render/builtin/pod-monitor';
 import { addedMounts, addedVolumes } from '../../../../render/builtin/pod-mounts';
 import { containerSecurity, podSecurity } from '../../../../render/builtin/pod-security';
@@ -30,6 +30,17 @@ export const CONTAINERS = [
   'server-config-init',
   'server-config-init-base',
   'server-system-logger',
+];
+
+/** The volumes that the operator adds, from the same sources. It would take a user's volume with such a name instead. */
+export const VOLUMES = [
+  'etc-cassandra',
+  'server-config',
+  'server-config-base',
+  'server-data',
+  'server-logs',
+  'tmp',
+  'vector-lib',
 ];
 
 /** Renders the K8ssandraCluster. Source: apis/k8ssandra/v1alpha1/k8ssandracluster_types.go. */
@@ -114,6 +125,7 @@ function containers(
     initContainers: [
       own('server-config-init-base', sized('50m', '64Mi')),
       own('server-config-init', replaced('100m', '384Mi')),
+      ...addedInitContainers(pod),
     ],
   };
 }

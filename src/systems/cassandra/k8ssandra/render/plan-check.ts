@@ -1,4 +1,4 @@
-import { CONTAINERS } from './cluster';
+import { CONTAINERS, VOLUMES } from './cluster';
 import { storeOf } from './medusa';
 import { statefulSetName } from './names';
 import { racks } from './racks';
@@ -101,12 +101,22 @@ function checkPods(
   if (variable !== undefined) {
     reject({ what: `pods.environment.${variable}`, problem: 'the operator sets this variable', change: 'remove it' });
   }
-  const sidecar = pod?.sidecars?.find(({ name }) => CONTAINERS.includes(name));
-  if (sidecar) {
+  for (const field of ['sidecars', 'addedInitContainers'] as const) {
+    const container = pod?.[field]?.find(({ name }) => CONTAINERS.includes(name));
+    if (container) {
+      reject({
+        what: `pods.${field}`,
+        problem: `the operator has its own container ${container.name}`,
+        change: 'rename the container',
+      });
+    }
+  }
+  const volume = pod?.addedVolumes?.find(({ name }) => [...VOLUMES, 'tls'].includes(name));
+  if (volume) {
     reject({
-      what: 'pods.sidecars',
-      problem: `the operator has its own container ${sidecar.name}`,
-      change: 'rename the sidecar',
+      what: 'pods.addedVolumes',
+      problem: `the pods already have a volume ${volume.name}`,
+      change: 'rename it',
     });
   }
   if (pod?.nodeSelector?.[site.zoneLabel] !== undefined && site.zones.length > 1) {

@@ -16,7 +16,7 @@ import { serviceAccountName } from '../../../../render/builtin/names';
 import { networkPolicy } from '../../../../render/builtin/network-policy';
 import { podMonitor } from '../../../../render/builtin/pod-monitor';
 import { componentRoles } from '../../../../render/builtin/role';
-import { serviceAccount } from '../../../../render/builtin/service-account';
+import { componentAccounts } from '../../../../render/builtin/service-account';
 
 /** The version and settings of the operator that runs a stream processor. */
 export interface FlinkWay {
@@ -65,6 +65,8 @@ export function flinkDeployment(path: string, plan: WorkloadPlan, way: FlinkWay)
         flinkConfiguration: settings,
         flinkVersion: flinkVersion(path, way.version, plan.version),
         image: leader.image,
+        // Flink replaces the policy in the pod templates
+        imagePullPolicy: leader.pod?.pullImages,
         job: {
           ...programOf(path, plan, leader),
           state: worker.suspended ? 'suspended' : 'running',
@@ -102,7 +104,7 @@ function cpuLimits({ site }: WorkloadPlan, role: string, { resources }: Componen
 
 function around(path: string, plan: WorkloadPlan, component: ComponentPlan): Manifest[] {
   return [
-    serviceAccount(plan, component.name, component.identity),
+    ...componentAccounts(plan, component),
     ...((component.permissions ?? []).length > 0 ? componentRoles(plan, component) : []),
     ...(component.ports.length > 0 ? [networkPolicy(path, plan, component, () => [])] : []),
   ];

@@ -16,7 +16,11 @@ import { plainScript } from '../../scripts';
 const SCRIPTS = ['flink-member.sh', 'guard-leader.sh', 'record.sh', 'runs.sh', 'store.sh'];
 const SCRIPTS_PATH = '/etc/flink/guard';
 /** The volume with the job's configuration, which Flink adds to the pod (FlinkConfMountDecorator). */
-const FLINK_CONFIG: k8s.VolumeMount = { name: 'flink-config-volume', mountPath: '/etc/flink/config', readOnly: true };
+export const FLINK_CONFIG: k8s.VolumeMount = {
+  name: 'flink-config-volume',
+  mountPath: '/etc/flink/config',
+  readOnly: true,
+};
 /** For Hadoop's shell, a Java process with a heap of 96 MiB. */
 const MEMORY_BYTES = 512 * MIB;
 
@@ -58,6 +62,7 @@ export function withGuard(
   const guard: k8s.Container = {
     name: GUARD,
     image: leader.image,
+    imagePullPolicy: main.imagePullPolicy,
     command: ['bash', `${SCRIPTS_PATH}/guard-leader.sh`, state, plan.name, ...declared].map(literal),
     env: [...(main.env ?? []), { name: 'MEMBER_DIR', value: `/tmp/${GUARD}` }],
     resources: limited(

@@ -2,7 +2,7 @@ import { checkVersion, releaseOf } from './images';
 import { refuse } from '../../../../core/guarantees/message';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { isNamespaceName } from '../../../../core/props/namespace';
-import { variableNames } from '../../../../core/props/pod';
+import { refusePodFields, variableNames } from '../../../../core/props/pod';
 import { checkNames, shorten } from '../../../../render/builtin/names';
 import { tlsSecret } from '../../../../workloads/cluster/clients/credentials';
 import { BROKER, CONTROLLER } from '../../identity';
@@ -120,14 +120,10 @@ function checkSecretNames(path: string, plan: WorkloadPlan): void {
 }
 
 function checkPods(path: string, { pod }: ComponentPlan): void {
-  if (pod?.sidecars?.length) {
-    refuse({
-      path,
-      what: 'pods.sidecars',
-      problem: "the pod templates of Confluent's resources have no additional containers",
-      change: 'remove them, or use built-in objects',
-    });
-  }
+  refusePodFields(path, pod, ['sidecars', 'addedInitContainers'], {
+    problem: "the pod templates of Confluent's resources have no additional containers",
+    change: 'remove them, or use built-in objects',
+  });
   if (variableNames(pod).includes('KAFKA_HEAP_OPTS')) {
     refuse({
       path,

@@ -5,7 +5,6 @@ import { checkSees } from '../../../../operators/custom-resources/custom-rendere
 import { CustomWorkload } from '../../../../operators/custom-resources/custom-workload';
 import { isRunBy } from '../../../../operators/install/one-operator';
 import { checkWorkloadName } from '../../../../render/builtin/names';
-import { checkMountLimit } from '../../../../render/builtin/pod-mounts';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
 import { Renderer } from '../../../../render/renderer';
 import { WORKER } from '../../connect/identity';
@@ -13,7 +12,20 @@ import { WorkersRequest } from '../../connect/workers-plan';
 import { KafkaUser } from '../../kafka-user';
 import { metricsObjects } from '../render/metrics';
 import { CLUSTER_LABEL } from '../render/names';
-import { MOUNT_LIMIT } from '../render/pods';
+import { checkPodOptions } from '../render/pods';
+import { FreeFields } from '../../../../operators/custom-resources/patched-fields';
+
+const FREE_FIELDS: FreeFields = {
+  KafkaConnect: [
+    'build',
+    'jvmOptions.gcLoggingEnabled',
+    'logging',
+    'plugins',
+    'template.buildContainer',
+    'template.buildPod',
+    'tracing',
+  ],
+};
 
 /** The longest name for which Strimzi's Service `<name>-connect-api` is valid. */
 const LONGEST_NAME = 63 - '-connect-api'.length;
@@ -34,7 +46,7 @@ export function strimziConnectRenderer(
 ): Renderer {
   const { path, namespaceName, site, plugins, pods } = request;
   checkSees(operator, path, namespaceName, site);
-  checkMountLimit(path, site, pods, MOUNT_LIMIT);
+  checkPodOptions(path, site, pods);
   if (plugins.length > 0) {
     refuse({
       path,
@@ -81,7 +93,7 @@ export function strimziConnectRenderer(
       return new CustomWorkload(
         scope,
         plan,
-        { name, duties: [Duty.CONTENTS], content, objects, pods: [workers] },
+        { name, duties: [Duty.CONTENTS], content, objects, pods: [workers], freeFields: FREE_FIELDS },
         objects(plan),
       );
     },

@@ -75,6 +75,7 @@ export function kafkaConnect(
           tmpDirSizeLimit: bytes(worker.temporaryBytes!),
           topologySpreadConstraints: topologySpread(plan, worker, podLabels),
         },
+        serviceAccount: worker.identity && { metadata: { annotations: worker.identity.annotations } },
       },
       version: plan.version,
     },
@@ -123,7 +124,8 @@ function withRenewal(plan: WorkloadPlan, pod: PodPlan): PodPlan {
 /** Lets the workers start without a Secret that only connectors need. */
 function markOptional({ secrets = [], pod }: ComponentPlan, volume: k8s.Volume): k8s.Volume {
   const isSame = ({ secretName }: { secretName?: string }) => secretName === volume.secret?.secretName;
-  if (!volume.secret || pod?.mounts?.some(isSame)) return volume;
+  const isAdded = pod?.addedVolumes?.some(({ name }) => name === volume.name);
+  if (!volume.secret || isAdded || pod?.mounts?.some(isSame)) return volume;
   const isOptional = secrets.filter(isSame).every(({ optional }) => optional);
   return isOptional ? { ...volume, secret: { ...volume.secret, optional: true } } : volume;
 }
@@ -149,6 +151,7 @@ function withGrants(worker: ComponentPlan): PodPlan {
   const granted = Object.fromEntries(Object.entries(environment).filter(([name]) => !OF_SCRIPT.includes(name)));
   return {
     ...pod,
+    labels: { ...pod?.labels, ...worker.identity?.podLabels },
     environment: { ...pod?.environment, ...withMovedFolders(worker, granted) },
     secretVariables: [...(pod?.secretVariables ?? []), ...secretVariables],
     mounts: [

@@ -7,6 +7,7 @@ import { Asked, Installation } from '../../../../operators/install/installation'
 import { InstalledOperatorProps } from '../../../../operators/install/operator-props';
 import { apart } from '../../../../operators/vendor/controller';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
+import { withoutAddedContainers } from '../../../../core/props/pod';
 
 /** Installs the Drain Cleaner in the same way as its operator: with the same namespace, registry and number of pods. */
 export function installDrainCleaner(
@@ -16,7 +17,9 @@ export function installDrainCleaner(
   certManager: IInstalledOperator | undefined,
 ): Installation {
   const { install, namespaceName, platform, replicas, imageRegistry, pods } = asOperator;
-  const { environment: _, secretVariables: __, mounts: ___, ...placement } = pods ?? {};
+  const { environment: _, secretVariables: __, mounts: ___, ...rest } = withoutAddedContainers(pods);
+  // its sidecars may mount the volumes
+  const placement = { ...rest, sidecars: pods?.sidecars, addedVolumes: pods?.sidecars && pods.addedVolumes };
   const props = { version, install, namespaceName, platform, replicas, imageRegistry, pods: placement };
   return new Installation(
     new Construct(operator, `${operator.node.id}-drain-cleaner`),

@@ -12,6 +12,7 @@ import { contentHash } from '../../../../render/builtin/content-hash';
 import { limited } from '../../../../render/builtin/limits';
 import { Manifest, metadata } from '../../../../render/builtin/manifest';
 import { resources } from '../../../../render/builtin/pod';
+import { withoutAddedContainers } from '../../../../core/props/pod';
 
 const goals = (...names: string[]) =>
   names.map((name) => `com.linkedin.kafka.cruisecontrol.analyzer.goals.${name}Goal`).join(',');
@@ -154,6 +155,6 @@ function helperContainer({ site }: WorkloadPlan, { pod }: ComponentPlan): object
 
 /** The user's settings for node selection and pull secrets, or undefined if there are none. */
 function helperPod({ site }: WorkloadPlan, { pod }: ComponentPlan): any {
-  const additions = userAdditions({ ...pod, ...forHelpers(site, pod) });
+  const additions = userAdditions({ ...withoutAddedContainers(pod), ...forHelpers(site, pod) });
   return Object.values(additions).some((value) => value !== undefined) ? additions : undefined;
 }

@@ -1,7 +1,6 @@
-import { MOUNT_LIMIT } from './pods';
+import { checkPodOptions } from './pods';
 import { refuse } from '../../../../core/guarantees/message';
 import { WorkloadPlan } from '../../../../core/plan';
-import { checkMountLimit } from '../../../../render/builtin/pod-mounts';
 
 /**
  * The supported Kafka versions, from kafka-versions.yaml of each release:
@@ -30,7 +29,7 @@ export function checkPlan(path: string, version: string, plan: WorkloadPlan): vo
       change: `write version: KafkaVersion.of('${known[known.length - 1]}'), or use another version of Strimzi`,
     });
   }
-  checkMountLimit(path, plan.site, plan.components[0].pod, MOUNT_LIMIT);
+  checkPodOptions(path, plan.site, plan.components[0].pod);
   const [option] = plan.builtinOptions ?? [];
   if (option !== undefined) {
     refuse({

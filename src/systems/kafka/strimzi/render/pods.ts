@@ -2,14 +2,22 @@ import { scrapeAnnotations } from './metrics';
 import { poolSelector } from './names';
 import { refuse } from '../../../../core/guarantees/message';
 import type * as k8s from '../../../../core/manifests/k8s';
-import { ComponentPlan, PodPlan, WorkloadPlan } from '../../../../core/plan';
+import { ComponentPlan, PodPlan, SitePlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { addedSecretVariables } from '../../../../render/builtin/environment';
 import { OWN_LABELS } from '../../../../render/builtin/names';
 import { affinity, topologySpread } from '../../../../render/builtin/placement';
-import { specAdditions } from '../../../../render/builtin/pod-additions';
-import { addedMounts, addedVolumes, MountLimit, withinLimit } from '../../../../render/builtin/pod-mounts';
+import { checkNoPullPolicy, specAdditions } from '../../../../render/builtin/pod-additions';
+import {
+  addedMounts,
+  addedVolumes,
+  checkMountLimit,
+  MountLimit,
+  withinLimit,
+} from '../../../../render/builtin/pod-mounts';
 import { withNodeSelector } from '../../custom-resources';
+import { refusePodFields } from '../../../../core/props/pod';
+import { volumeTypes } from '../../../../core/props/pod-spec';
 
 /** Strimzi's templates have some of the fields of a pod and of a container. */
 type PodTemplate = { metadata?: k8s.ObjectMeta } & Pick<
@@ -33,11 +41,46 @@ const RESTRICTED: k8s.SecurityContext = {
 };
 
 /** The operator rejects other paths: ALLOWED_MOUNT_PATH in its TemplateUtils.java.. */
-export const MOUNT_LIMIT: MountLimit = {
+const MOUNT_LIMIT: MountLimit = {
   allows: ({ path }) => path.startsWith('/mnt/'),
   problem: 'Strimzi mounts files only below /mnt',
   instead: ({ path }) => `path: '/mnt${path}'`,
 };
+
+/** The sources in AdditionalVolume.java. The API server would drop others. */
+const VOLUME_TYPES = ['configMap', 'csi', 'emptyDir', 'image', 'persistentVolumeClaim', 'secret'];
+
+/** Checks the user's volumes, init containers, pull policy and ServiceAccount. It may warn, so it is called once for a construct. */
+export function checkPodOptions(path: string, site: SitePlan, pod: PodPlan | undefined): void {
+  checkMountLimit(path, site, pod, MOUNT_LIMIT);
+  refusePodFields(path, pod, ['addedInitContainers'], {
+    problem: 'Strimzi does not support additional containers',
+    change: 'remove them, or use built-in objects',
+  });
+  refusePodFields(path, pod, ['existingServiceAccount'], {
+    problem: 'Strimzi creates the ServiceAccount of its pods',
+    change: 'write cloudIdentity instead, or use built-in objects',
+  });
+  checkNoPullPolicy(path, site, pod, {
+    problem: 'Strimzi has one pull policy for the pods of all its clusters',
+    change: "remove it, and set the operator's variable STRIMZI_IMAGE_PULL_POLICY",
+  });
+  const type = pod?.addedVolumes?.flatMap(volumeTypes).find((one) => !VOLUME_TYPES.includes(one));
+  if (type !== undefined) {
+    refuse({
+      path,
+      what: 'pods.addedVolumes',
+      got: type,
+      expected: `a source that Strimzi supports: ${VOLUME_TYPES.join(', ')}`,
+      change: 'use one of these, or built-in objects',
+    });
+  }
+  const outside = pod?.addedVolumeMounts?.find(({ mountPath }) => !MOUNT_LIMIT.allows({ path: mountPath }));
+  if (outside) {
+    const change = `write mountPath: '/mnt${outside.mountPath}'`;
+    refuse({ path, what: 'pods.addedVolumeMounts', problem: MOUNT_LIMIT.problem, change });
+  }
+}
 
 /** Returns the template of a container with the user's variables and files. */
 export function containerTemplate(pod: PodPlan | undefined): ContainerTemplate {

@@ -7,6 +7,7 @@ import { Installation } from '../../../../operators/install/installation';
 import { apart } from '../../../../operators/vendor/controller';
 import { CloudNativePgProps } from '../props';
 import { chartVersionOf, podsValues } from '../values';
+import { withoutAddedContainers } from '../../../../core/props/pod';
 
 /**
  * The operator promotes no standby of a cluster with backups while the plugin does not answer (Reconcile in internal/controller/cluster_controller.go).
@@ -36,7 +37,7 @@ export function installBackupPlugin(
 ): Installation {
   const { install, namespaceName, platform, imageRegistry, networkPolicies, certManager, backupPluginChartVersion } =
     asOperator;
-  const { environment: _, secretVariables: __, mounts: ___, sidecars: ____, ...pods } = asOperator.pods ?? {};
+  const { environment: _, secretVariables: __, mounts: ___, ...pods } = withoutAddedContainers(asOperator.pods);
   const props = { version, install, namespaceName, platform, imageRegistry, networkPolicies, pods };
   const { replicas = 1 } = asOperator;
   const several = replicas > 1;

@@ -60,6 +60,7 @@ export function cluster(
       enablePDB: several,
       env: orNone(addedVariables(server.pod)),
       imageName: server.image,
+      imagePullPolicy: server.pod?.pullImages,
       imagePullSecrets,
       inheritedMetadata: inherited(
         { ...server.pod?.labels, ...identity.podLabels },

@@ -1,7 +1,7 @@
 import { MOUNT_LIMIT } from './mounts';
 import { Complaint, Problem, refuse } from '../../../../core/guarantees/message';
 import { WorkloadPlan } from '../../../../core/plan';
-import { variableNames } from '../../../../core/props/pod';
+import { refusePodFields, variableNames } from '../../../../core/props/pod';
 import { isPending } from '../../../../core/props/tokens';
 import { majorOf } from '../../../../core/props/version';
 import { checkWorkloadName, shorten } from '../../../../render/builtin/names';
@@ -72,13 +72,14 @@ export function checkPlan(path: string, plan: WorkloadPlan, lacksPlugin: boolean
       change: 'remove it',
     });
   }
-  if (pod?.sidecars?.length) {
-    reject({
-      what: 'pods.sidecars',
-      problem: 'CloudNativePG does not support additional containers',
-      change: 'remove them',
-    });
-  }
+  refusePodFields(path, pod, ['sidecars', 'addedInitContainers'], {
+    problem: 'CloudNativePG does not support additional containers',
+    change: 'remove them',
+  });
+  refusePodFields(path, pod, ['addedVolumes'], {
+    problem: 'CloudNativePG does not support additional volumes',
+    change: "remove them, or write mounts: [{ path: '/projected', secretName: '...' }] for files",
+  });
   const label = Object.keys(pod?.labels ?? {}).find((key) => /^(cnpg\.io|app\.kubernetes\.io)\//.test(key));
   if (label !== undefined) {
     reject({

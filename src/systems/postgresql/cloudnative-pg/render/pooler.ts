@@ -12,7 +12,7 @@ import { Manifest, metadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
 import { affinity, topologySpread } from '../../../../render/builtin/placement';
 import { resources } from '../../../../render/builtin/pod';
-import { specAdditions } from '../../../../render/builtin/pod-additions';
+import { pullPolicy, specAdditions } from '../../../../render/builtin/pod-additions';
 import { addedMounts, addedVolumes } from '../../../../render/builtin/pod-mounts';
 import { POOLER } from '../../identity';
 
@@ -87,6 +87,7 @@ export function poolerObjects(path: string, plan: WorkloadPlan, principals: () =
               {
                 name: 'pgbouncer',
                 env: orNone(addedVariables(added)),
+                imagePullPolicy: pullPolicy(pod),
                 livenessProbe: ANSWERS,
                 resources: sized(),
                 volumeMounts: orNone(addedMounts(added)),

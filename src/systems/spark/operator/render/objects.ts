@@ -10,7 +10,7 @@ import { monitoringObjects } from '../../../../render/builtin/monitoring';
 import { checkNames, shorten } from '../../../../render/builtin/names';
 import { networkPolicy } from '../../../../render/builtin/network-policy';
 import { componentRoles } from '../../../../render/builtin/role';
-import { serviceAccount } from '../../../../render/builtin/service-account';
+import { componentAccounts } from '../../../../render/builtin/service-account';
 
 const API_VERSION = 'sparkoperator.k8s.io/v1beta2';
 /** The name of a scheduled run has at most 63 characters, and ends with a hyphen and the time in nanoseconds. */
@@ -33,7 +33,7 @@ export function sparkObjects(path: string, plan: WorkloadPlan, volcano: boolean)
   return [
     ...sharedClaims(plan),
     ...plan.components.flatMap((component) => [
-      serviceAccount(plan, component.name, component.identity),
+      ...componentAccounts(plan, component),
       ...componentRoles(plan, component),
       networkPolicy(path, plan, component, () => []),
     ]),

@@ -1,0 +1,142 @@
+import { isObjectName } from './object-name';
+import { hasToken } from './tokens';
+import { shown } from './values';
+import { refuse } from '../guarantees/message';
+import { Fields, isMap } from '../manifests/value';
+import { PodPlan } from '../plan';
+
+/*
+ * The fields of `pods` that users write as in a Kubernetes pod spec. Their names differ from those of Kubernetes on purpose:
+ * released programs may pass `volumes` or `serviceAccountName` without an effect, and the templates of their Jobs can't change.
+ */
+
+/** A list of maps in the format of Kubernetes. */
+interface ListFormat {
+  readonly field: 'addedInitContainers' | 'addedVolumes' | 'addedVolumeMounts';
+  /** The field that must be unique in the list. */
+  readonly key: string;
+  readonly isValid: (item: Fields) => boolean;
+  readonly expected: string;
+  readonly example: string;
+}
+
+const NAME = 'a name of up to 63 lower case letters, digits and hyphens';
+const PULL_POLICIES = ['Always', 'IfNotPresent', 'Never'];
+
+const isName = (name: unknown) => typeof name === 'string' && /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(name);
+const isText = (text: unknown) => typeof text === 'string' && text !== '';
+
+const LISTS: ListFormat[] = [
+  {
+    field: 'addedInitContainers',
+    key: 'name',
+    isValid: ({ name, image }) => isName(name) && isText(image),
+    expected: `a list of containers, each with ${NAME}, and an image`,
+    example: "{ name: 'proxy', image: 'registry.example.com/proxy:2', restartPolicy: 'Always' }",
+  },
+  {
+    field: 'addedVolumes',
+    key: 'name',
+    isValid: (volume) =>
+      isName(volume.name) && volumeTypes(volume).length === 1 && isMap(volume[volumeTypes(volume)[0]]),
+    expected: `a list of volumes, each with ${NAME}, and one source`,
+    example: "{ name: 'scratch', emptyDir: {} }",
+  },
+  {
+    field: 'addedVolumeMounts',
+    key: 'mountPath',
+    isValid: ({ name, mountPath }) => isName(name) && isText(mountPath) && mountPath.startsWith('/'),
+    expected: 'a list of mounts, each with the name of a volume and an absolute mountPath',
+    example: "{ name: 'scratch', mountPath: '/mnt/scratch' }",
+  },
+];
+
+/** Returns the sources of a volume, such as `csi`. A valid volume has one. */
+export function volumeTypes(volume: object): string[] {
+  return Object.entries(volume)
+    .filter(([field, value]) => field !== 'name' && value !== undefined)
+    .map(([field]) => field);
+}
+
+/** Checks the added containers and volumes, the pull policy and the identity. */
+export function checkPodSpecFields(path: string, pods: PodPlan): void {
+  for (const format of LISTS) checkList(path, pods[format.field] ?? [], format);
+  checkPullPolicy(path, pods);
+  checkIdentity(path, pods);
+}
+
+function checkList(path: string, list: Fields[], { field, key, isValid, expected, example }: ListFormat): void {
+  const what = `pods.${field}`;
+  const change = `write ${field}: [${example}]`;
+  if (!Array.isArray(list)) refuse({ path, what, got: shown(list), expected, change });
+  const keys = new Set<string>();
+  for (const item of list) {
+    if (!isMap(item) || !isValid(item)) refuse({ path, what, got: shown(item), expected, change });
+    if (keys.has(item[key])) {
+      refuse({ path, what, problem: `pods declares ${item[key]} twice`, change: 'remove one of them' });
+    }
+    keys.add(item[key]);
+  }
+}
+
+function checkPullPolicy(path: string, { pullImages }: PodPlan): void {
+  if (pullImages === undefined || PULL_POLICIES.includes(pullImages)) return;
+  const letters = (text: string) => text.replace(/[-_ ]/g, '').toLowerCase();
+  const meant = PULL_POLICIES.find((policy) => letters(policy) === letters(String(pullImages))) ?? PULL_POLICIES[0];
+  refuse({
+    path,
+    what: 'pods.pullImages',
+    got: shown(pullImages),
+    expected: `one of ${PULL_POLICIES.join(', ')}`,
+    change: `write pullImages: '${meant}'`,
+  });
+}
+
+function checkIdentity(path: string, { existingServiceAccount: account, cloudIdentity }: PodPlan): void {
+  if (account !== undefined && !(typeof account === 'string' && (isObjectName(account) || hasToken(account)))) {
+    refuse({
+      path,
+      what: 'pods.existingServiceAccount',
+      got: shown(account),
+      expected: 'the name of a ServiceAccount: lower case letters, digits, hyphens and dots',
+      change: 'write the name, or the property name of its construct',
+    });
+  }
+  if (cloudIdentity === undefined) return;
+  const annotations = isMap(cloudIdentity?.annotations) ? Object.values(cloudIdentity.annotations) : [];
+  if (annotations.length === 0 || !annotations.every(isText)) {
+    refuse({
+      path,
+      what: 'pods.cloudIdentity',
+      got: shown(cloudIdentity),
+      expected: 'the annotations of a ServiceAccount',
+      change:
+        "write cloudIdentity: { annotations: { 'eks.amazonaws.com/role-arn': '...' } }, with the key of your cloud",
+    });
+  }
+  if (account !== undefined) {
+    refuse({
+      path,
+      what: 'pods.cloudIdentity',
+      problem: `the library does not write the ServiceAccount ${account}, so it can't annotate it`,
+      change: 'remove cloudIdentity and annotate the ServiceAccount yourself, or remove existingServiceAccount',
+    });
+  }
+}
+
+/** Whether a container of the user is declared as a native sidecar. */
+export function isNativeSidecar(container: Fields | undefined): boolean {
+  return container?.restartPolicy === 'Always';
+}
+
+/** Returns the additions with the native sidecars among the init containers, where Kubernetes expects them. */
+export function withNativeSidecars(pods: PodPlan): PodPlan {
+  const { sidecars = [], addedInitContainers = [] } = pods;
+  if (!sidecars.some(isNativeSidecar)) return pods;
+  return {
+    ...pods,
+    sidecars: sidecars.filter((sidecar) => !isNativeSidecar(sidecar)),
+    // init containers may need a proxy
+    addedInitContainers: [...sidecars.filter(isNativeSidecar), ...addedInitContainers],
+  };
+}

@@ -1,0 +1,124 @@
+import { message, refuse, warningOnce } from '../core/guarantees/message';
+import type * as k8s from '../core/manifests/k8s';
+import { ComponentPlan, IdentityPlan, PodPlan, SitePlan, WorkloadPlan } from '../core/plan';
+import { declareVersion } from '../core/platform/kubernetes-version';
+import { isNativeSidecar } from '../core/props/pod-spec';
+
+/* The options of `pods` that depend on the platform or on the rest of a component. They apply to built-in objects and to operators. */
+
+/** Since this version, native sidecars are enabled by default (KEP-753). */
+const MINOR_WITH_NATIVE_SIDECARS = 29;
+
+/** The webhook of AKS only changes pods with this label. */
+const AZURE = { annotation: 'azure.workload.identity/client-id', podLabels: { 'azure.workload.identity/use': 'true' } };
+
+type Warn = (warning: string) => void;
+
+/** Returns the plan with the user's cloud identity. @throws if the pods would be invalid */
+export function withPodOptions(path: string, plan: WorkloadPlan): WorkloadPlan {
+  const warn = warningOnce();
+  const components = plan.components.map((component) => {
+    const { pod } = component;
+    if (pod === undefined) return component;
+    checkPodOnSite(path, plan.site, pod, warn);
+    warnOfHiddenData(path, component, warn);
+    warnOfStoreIdentity(path, component, warn);
+    if (pod.cloudIdentity === undefined) return component;
+    warnOfOtherCloud(path, plan.site, pod.cloudIdentity, warn);
+    return { ...component, identity: mergedIdentity(path, pod.cloudIdentity, component.identity) };
+  });
+  return { ...plan, components };
+}
+
+/** Checks the additions to one kind of pods, after those of all sources were merged. @throws if the pods would be invalid */
+export function checkPodOnSite(path: string, site: SitePlan, pod: PodPlan, warn: Warn = warningOnce()): void {
+  warnOfRegularSidecar(path, pod, warn);
+  const native = pod.addedInitContainers?.find(isNativeSidecar);
+  if (native && site.kubernetesMinor < MINOR_WITH_NATIVE_SIDECARS) {
+    refuse({
+      path,
+      what: `native sidecar ${native.name}`,
+      got: `Kubernetes 1.${site.kubernetesMinor}`,
+      expected: `1.${MINOR_WITH_NATIVE_SIDECARS} or later`,
+      change: declareVersion(site.kubernetesMinor),
+    });
+  }
+  const volumes = (pod.addedVolumes ?? []).map(({ name }) => name);
+  const mount = pod.addedVolumeMounts?.find(({ name }) => !volumes.includes(name));
+  if (mount) {
+    refuse({
+      path,
+      what: 'pods.addedVolumeMounts',
+      got: `the volume ${mount.name}`,
+      expected: `one of addedVolumes: ${volumes.join(', ') || 'there are none'}`,
+      change: `correct the name, or write addedVolumes: [{ name: '${mount.name}', emptyDir: {} }] with the source that you need`,
+    });
+  }
+}
+
+/** Such a sidecar is not moved to the init containers, because it may have run, and the template of a Job can't change. */
+function warnOfRegularSidecar(path: string, pod: PodPlan, warn: Warn): void {
+  const sidecar = pod.sidecars?.find(isNativeSidecar);
+  if (!sidecar) return;
+  const problem = `${sidecar.name} has restartPolicy: 'Always', but here it is a regular container, which keeps a Job from ending`;
+  warn(message({ path, what: 'pods.sidecars', problem, change: 'move it to pods.addedInitContainers' }));
+}
+
+function warnOfHiddenData(path: string, { volumes = [], pod }: ComponentPlan, warn: Warn): void {
+  const mounts: k8s.VolumeMount[] = pod?.addedVolumeMounts ?? [];
+  for (const volume of volumes.filter(({ durable }) => durable)) {
+    const inside = mounts.find(({ mountPath }) => mountPath.startsWith(`${volume.path}/`));
+    if (!inside) continue;
+    warn(
+      message({
+        path,
+        what: 'pods.addedVolumeMounts',
+        problem: `${inside.mountPath} hides that folder of the persistent volume, so data in it may be lost`,
+        change: `mount ${inside.name} outside of ${volume.path}`,
+      }),
+    );
+  }
+}
+
+function warnOfStoreIdentity(path: string, { identity, pod }: ComponentPlan, warn: Warn): void {
+  if (pod?.existingServiceAccount === undefined || identity?.annotations === undefined) return;
+  const annotations = Object.entries(identity.annotations).map((annotation) => annotation.join('='));
+  warn(
+    message({
+      path,
+      what: 'pods.existingServiceAccount',
+      problem: `the library can't give the identity of the stores to the ServiceAccount ${pod.existingServiceAccount}`,
+      change: `annotate it with ${annotations.join(' ')}, or remove existingServiceAccount`,
+    }),
+  );
+}
+
+function warnOfOtherCloud(path: string, site: SitePlan, { annotations = {} }: IdentityPlan, warn: Warn): void {
+  const known = site.identityAnnotations ?? [];
+  if (known.length === 0 || known.some((key) => key in annotations)) return;
+  warn(
+    message({
+      path,
+      what: 'pods.cloudIdentity',
+      problem: `${site.platform} gives no identity for ${Object.keys(annotations).join(', ')}`,
+      change: `write the annotation ${known.join(' or ')}`,
+    }),
+  );
+}
+
+function mergedIdentity(path: string, own: IdentityPlan, ofStores: IdentityPlan = {}): IdentityPlan {
+  const annotations = { ...ofStores.annotations, ...own.annotations };
+  for (const [key, value] of Object.entries(ofStores.annotations ?? {})) {
+    if (annotations[key] === value) continue;
+    refuse({
+      path,
+      what: 'pods.cloudIdentity',
+      problem: `it is ${annotations[key]}, but the same pods access a store as ${value}`,
+      change: 'write the same identity in both, and give it access to the stores',
+    });
+  }
+  return {
+    annotations,
+    podLabels: { ...(AZURE.annotation in annotations && AZURE.podLabels), ...ofStores.podLabels, ...own.podLabels },
+  };
+}
