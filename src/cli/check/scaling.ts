@@ -12,7 +12,7 @@ import {
 } from '../../render/builtin/remembered';
 
 /** How the members of a StatefulSet change. */
-interface Scaling {
+export interface Scaling {
   /** The changed fields with the number of pods or the first ordinal. */
   readonly fields: Difference[];
   readonly added: number[];

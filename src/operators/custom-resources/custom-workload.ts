@@ -4,6 +4,7 @@ import { FreeFields, patchedFields } from './patched-fields';
 import { refuse } from '../../core/guarantees/message';
 import { withImages } from '../../core/manifests/image-fields';
 import type * as k8s from '../../core/manifests/k8s';
+import { isMap } from '../../core/manifests/value';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { ContentPlan, Duty, PrincipalPlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 import { componentConnections, Connecting, egressPolicy } from '../../render/builtin/egress/policy';
@@ -12,7 +13,6 @@ import { RenderedObjects } from '../../render/builtin/rendered-objects';
 import { TaskJobs } from '../../render/builtin/task-jobs';
 import { Rendering } from '../../render/renderer';
 import { addedContainers, checkVolumeReferences, MountingPods, mountsOf } from '../../render/volume-references';
-import { isMap } from '../../core/manifests/value';
 
 /** An operator: its name for messages, the tasks that it does itself, and how it represents later declarations. */
 export interface Operating {

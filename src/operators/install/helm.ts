@@ -4,10 +4,10 @@ import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { PodPlan, SitePlan } from '../../core/plan';
 import { orNone, withoutUndefined } from '../../core/plan/absent';
+import { refusePodFields } from '../../core/props/pod';
 import { addedSecretVariables } from '../../render/builtin/environment';
 import { specAdditions } from '../../render/builtin/pod-additions';
 import { ChartSource } from '../vendor/entry';
-import { refusePodFields } from '../../core/props/pod';
 
 /** A Helm chart that a GitOps tool installs. */
 interface HelmInstallation {

@@ -21,6 +21,7 @@ import { checkedPods, IDENTITY_FIELDS, refusePodFields, variableNames } from '..
 import { withResolvedTokens } from '../../core/props/tokens';
 import { wholeNumber } from '../../core/props/values';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
+import { checkPodOnSite } from '../../render/pod-options';
 import { watchNames } from '../../render/unique-names';
 import { ControllerChoice } from '../vendor/controller-choice';
 import { CatalogueEntry, sourceOf } from '../vendor/entry';
@@ -28,7 +29,6 @@ import { Part, PARTS } from '../vendor/parts';
 import { readRelease } from '../vendor/release';
 import { keptDefinitions, renderRelease } from '../vendor/render';
 import { Watched } from '../vendor/watched';
-import { checkPodOnSite } from '../../render/pod-options';
 
 /** The settings that an operator's folder derives from the props. */
 export interface Choices {

@@ -25,9 +25,9 @@ import { withResolvedTokens } from '../../core/props/tokens';
 import { required } from '../../core/props/values';
 import { BuiltinWorkload } from '../../render/builtin/builtin-workload';
 import { workloadLabels } from '../../render/builtin/names';
+import { withPodOptions } from '../../render/pod-options';
 import { checkSizes } from '../../render/size-limits';
 import { watchNames } from '../../render/unique-names';
-import { withPodOptions } from '../../render/pod-options';
 
 /** k8s.io/api, apiextensions/v1, KubeAPIApprovedAnnotation. */
 const APPROVED = 'api-approved.kubernetes.io';

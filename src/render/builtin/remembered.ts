@@ -28,6 +28,9 @@ export const STATE_VERSION_ANNOTATION = 'cdk8s-data/state-version';
 /** The beginning of the annotations with values that the volumes were created with. The value's name follows. */
 export const FIXED_ANNOTATION_PREFIX = 'cdk8s-data/fixed.';
 
+/** The groups of a component as JSON, if its engine is the user's. The commands know the library's own systems without it. */
+export const GROUPS_ANNOTATION = 'cdk8s-data/groups';
+
 export function remembered(path: string, plan: WorkloadPlan, component: ComponentPlan): Record<string, string> {
   const draining = [...new Set(component.draining ?? [])].sort((a, b) => a - b);
   const wrong = draining.find((ordinal) => !Number.isInteger(ordinal) || ordinal < 0 || ordinal >= component.replicas);

@@ -18,11 +18,14 @@ import { required } from '../../core/props/values';
 import { fullNames } from '../../render/builtin/names';
 import { passwordsTask } from '../../render/builtin/passwords';
 import { ownCertificate } from '../../workloads/cluster/clients/credentials';
-import { IDataEngine, PlanRequest } from '../../workloads/cluster/engine';
+import { PlanRequest } from '../../workloads/cluster/engine';
 import { memberNames } from '../../workloads/cluster/members/addresses';
+import { LibraryEngine } from '../../workloads/cluster/own-engine';
 
 /** Apache Cassandra: one ring in one datacenter. */
-export class CassandraEngine implements IDataEngine {
+export class CassandraEngine implements LibraryEngine {
+  public readonly isOfLibrary = true;
+
   /** @param hasUsers whether the construct adds the task `passwords` itself */
   constructor(
     private readonly options: CassandraOptions,

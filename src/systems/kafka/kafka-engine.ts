@@ -44,8 +44,9 @@ import { majorOf } from '../../core/props/version';
 import { fullNames } from '../../render/builtin/names';
 import { ownCertificate } from '../../workloads/cluster/clients/credentials';
 import { storageOf } from '../../workloads/cluster/data-storage';
-import { IDataEngine, PlanRequest, StorageRequest } from '../../workloads/cluster/engine';
+import { PlanRequest, StorageRequest } from '../../workloads/cluster/engine';
 import { memberAddresses, memberNames } from '../../workloads/cluster/members/addresses';
+import { LibraryEngine } from '../../workloads/cluster/own-engine';
 
 /** Options that only affect the files of the members and the Jobs of this library. */
 const BUILTIN_OPTIONS = ['image', 'clusterId', 'memberSubjects'] as const;
@@ -55,7 +56,9 @@ const MOST_MEMBERS = CONTROLLER_ID_OFFSET - BROKER_ID_OFFSET;
 /**
  * Apache Kafka in KRaft mode: brokers that store partitions, and a quorum of controllers that stores the metadata.
  */
-export class KafkaEngine implements IDataEngine {
+export class KafkaEngine implements LibraryEngine {
+  public readonly isOfLibrary = true;
+
   constructor(public readonly options: KafkaOptions) {}
 
   public plan(request: PlanRequest): WorkloadPlan {

@@ -22,11 +22,14 @@ import { fullNames } from '../../render/builtin/names';
 import { restorePlan } from '../../workloads/cluster/backups';
 import { ownCertificate } from '../../workloads/cluster/clients/credentials';
 import { DRILL } from '../../workloads/cluster/drill';
-import { IDataEngine, PlanRequest } from '../../workloads/cluster/engine';
+import { PlanRequest } from '../../workloads/cluster/engine';
+import { LibraryEngine } from '../../workloads/cluster/own-engine';
 import { BackupRequest } from '../../workloads/cluster/rclone';
 
 /** The engine for PostgreSQL. `setup`: whether the plan contains the setup task. `PostgresCluster` adds its own, with databases and users. */
-export class PostgresEngine implements IDataEngine {
+export class PostgresEngine implements LibraryEngine {
+  public readonly isOfLibrary = true;
+
   /** The drill, if the plan omits it together with the setup task, because its database is declared later. */
   public drill?: TaskPlan;
 

@@ -16,8 +16,8 @@ import {
   WorkloadPlan,
 } from '../../core/plan';
 import { STAYING } from '../../core/props/nodes';
-import { BatchRequest } from '../../workloads/batch';
 import { withNativeSidecars } from '../../core/props/pod-spec';
+import { BatchRequest } from '../../workloads/batch';
 
 /** An eviction costs the whole attempt, so neither Karpenter nor the cluster autoscaler removes the driver's node. */
 const KEPT = { ...STAYING, 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };

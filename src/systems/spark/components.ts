@@ -20,9 +20,11 @@ import {
   UpdateOrder,
   WorkloadPlan,
 } from '../../core/plan';
+import { withoutUndefined } from '../../core/plan/absent';
 import { cpuLimitOf, warnOfDiskLimit } from '../../core/platform/limits';
 import { MIB } from '../../core/props/bytes';
 import { selectsSpotNodes } from '../../core/props/nodes';
+import { IDENTITY_FIELDS } from '../../core/props/pod';
 import { requestedCpuMillis, resourcesOf } from '../../core/props/resources';
 import { required, wholeNumber } from '../../core/props/values';
 import { accessTo } from '../../core/store/access';
@@ -30,8 +32,6 @@ import { caMounts } from '../../core/store/encryption';
 import { storeExample } from '../../core/store/example';
 import { claimsOf, dataPath, mountsOf, Place, placeOf } from '../../core/store/places';
 import { BatchRequest } from '../../workloads/batch';
-import { IDENTITY_FIELDS } from '../../core/props/pod';
-import { withoutUndefined } from '../../core/plan/absent';
 
 /*
  * The parts of the plan that batch jobs and stream processors have in common: a driver, and the executors that it creates.

@@ -19,13 +19,16 @@ import { MIB } from '../../core/props/bytes';
 import { required, shown } from '../../core/props/values';
 import { fullNames } from '../../render/builtin/names';
 import { ownCertificate } from '../../workloads/cluster/clients/credentials';
-import { IDataEngine, PlanRequest } from '../../workloads/cluster/engine';
+import { PlanRequest } from '../../workloads/cluster/engine';
 import { memberNames } from '../../workloads/cluster/members/addresses';
+import { LibraryEngine } from '../../workloads/cluster/own-engine';
 
 export const DEFAULT_MEMORY_BYTES = 1024 * MIB;
 
 /** Valkey: one server, or a primary with replicas and Sentinel. */
-export class ValkeyEngine implements IDataEngine {
+export class ValkeyEngine implements LibraryEngine {
+  public readonly isOfLibrary = true;
+
   /** @param hasUsers whether the construct adds the task `users` itself */
   constructor(
     private readonly options: ValkeyOptions,

@@ -6,14 +6,18 @@ import {
   NetworkPolicyPeerConfig,
   PodSelectorConfig,
 } from 'cdk8s-plus-27';
-import { Construct } from 'constructs';
+import { Construct, IConstruct } from 'constructs';
 import { checkBackupFolders } from './backup-folders';
 import { warnOfPlaintextStores } from './backups';
 import { ClusterUsers, UsersHome } from './clients/cluster-users';
 import { ownCertificate, PUBLIC } from './clients/credentials';
+import { AdmitClientOptions, AdmitPodsOptions } from './clients/grant-options';
+import { OwnEngineClients } from './clients/own-engine-clients';
 import { ClientProtocol, ClientUser } from './clients/protocol';
 import { DataClusterProps } from './cluster-props';
 import { storageOf } from './data-storage';
+import { PlanRequest } from './engine';
+import { annotateGroups, isOwnEngine, planOfOwnEngine } from './own-engine';
 import { Certificates, secretNameOf } from '../../core/certificates/certificates';
 import { warnOfSharedIssuer } from '../../core/certificates/shared-issuer';
 import { WorkloadCertificates } from '../../core/certificates/workload-certificates';
@@ -71,7 +75,9 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
   private readonly passwords: string[] = [];
   private readonly lateCertificates: CertificatePlan[] = [];
   private readonly findCaSecret: () => string;
+  private readonly hasOwnEngine: boolean;
   private caSecret?: string;
+  private ownEngineClients?: OwnEngineClients;
 
   /**
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
@@ -106,7 +112,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
       required(path, 'secretSync', props.secretSync, '_refreshMinutes', 'SecretSync.externalSecrets()');
     const scriptImage = replaced(site.images ?? {}, imageName(IMAGES.bash, props.imageRegistry));
     this.credentialSources = { secretNames: certificates._secrets, secretSync, scriptImage };
-    const derived = props.engine.plan({
+    const request: PlanRequest = {
       path,
       name: this.clusterName,
       namespaceName: this.namespaceName,
@@ -123,7 +129,9 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
       ...(props.operator && { operatorName: props.operator.operatorName }),
       drainsFirst: props.guards?.scaleIn ?? false,
       acceptedRisks: acceptedRisks(path, props.acceptedRisks),
-    });
+    };
+    this.hasOwnEngine = isOwnEngine(props.engine);
+    const derived = this.hasOwnEngine ? planOfOwnEngine(props.engine, request) : props.engine.plan(request);
     this.base = props.guards?.rollout ? withGuardedRollouts(derived) : derived;
     if (metrics && !this.base.monitoring) {
       refuse({
@@ -158,6 +166,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
       },
       props.pods,
     );
+    if (this.hasOwnEngine && mechanism === BUILTIN) annotateGroups(this.workload);
     checkBackupFolders(this, this.base, mechanism);
     warnOfPlaintextStores(path, this.base);
     this._access = mechanism.access?.(this.base);
@@ -211,6 +220,25 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     return (certificate as ApiObject) ?? this.workload.object(kind, name);
   }
 
+  /**
+   * Connects a workload to a cluster with your own engine. It gets network access to the first endpoint, and the variables `<SYSTEM>_HOST` and `<SYSTEM>_PORT`.
+   * If the plan has certificates, it also gets a client certificate, with its paths in `<SYSTEM>_CERT_FILE`, `<SYSTEM>_KEY_FILE` and `<SYSTEM>_CA_FILE`.
+   * @param workload any workload that takes grants
+   * @throws for the library's engines, whose constructs have grants
+   */
+  public admitClient(workload: IConstruct, options: AdmitClientOptions = {}): void {
+    this.clientsOfOwnEngine('admitClient').admitClient(workload, options);
+  }
+
+  /**
+   * Gives pods that are no workloads of this program network access to a cluster with your own engine.
+   * @param pods pods or namespaces of cdk8s-plus, such as `Pods.select()`
+   * @throws for the library's engines, whose constructs have `admit()`
+   */
+  public admitPods(pods: IConstruct, options: AdmitPodsOptions = {}): void {
+    this.clientsOfOwnEngine('admitPods').admitPods(pods, options);
+  }
+
   /** The selector of the pods that clients connect to. */
   public toPodSelectorConfig(): PodSelectorConfig {
     const { component } = this.base.endpoints[0];
@@ -255,7 +283,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
         site: this.base.site,
         access: this._access,
         addTask: (name, produce) => this._addTask(name, produce),
-        addCertificate: (plan) => this.addLateCertificate(plan),
+        addCertificate: (plan) => this.addLateCertificate(plan, protocol.logsInByCertificate),
         addPassword: (secretName) => this._addPassword(secretName),
         addPrincipal: (produce) => this._addPrincipal(produce),
       },
@@ -284,6 +312,19 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     this.passwords.push(secretName);
   }
 
+  private clientsOfOwnEngine(method: string): OwnEngineClients {
+    if (!this.hasOwnEngine) {
+      refuse({
+        path: this.node.path,
+        what: `${method}()`,
+        problem: `it is for your own engines, and would create no user in ${this.base.system}`,
+        change: "use a grant or admit() of the system's construct, such as KafkaCluster or PostgresCluster",
+      });
+    }
+    this.ownEngineClients ??= new OwnEngineClients(this, this.base, (protocol) => this._manageUsers(protocol));
+    return this.ownEngineClients;
+  }
+
   /** cert-manager writes an authority only into the Secret of a certificate, so this one has a subject without rights. */
   private addPublicCertificate(certificates: Certificates): string {
     const secretName = secretNameOf(certificates, this.clusterName, PUBLIC);
@@ -294,9 +335,9 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     return secretName;
   }
 
-  private addLateCertificate(plan: CertificatePlan): void {
+  private addLateCertificate(plan: CertificatePlan, isLogin = false): void {
     const wouldLogIn = this.base.certificates.some(({ acceptsAnySubject }) => acceptsAnySubject);
-    this.certificates!.add(plan, { forTls: !wouldLogIn });
+    this.certificates!.add(plan, { forTls: isLogin || !wouldLogIn });
     this.lateCertificates.push(plan);
   }
 }

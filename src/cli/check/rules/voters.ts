@@ -1,10 +1,12 @@
 import { recordOf } from './founded-again';
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
+import { declaredGroupsOf } from '../../survives/read/declared-groups';
 import { ChangeClass } from '../change-class';
 import { having } from '../known-kinds';
-import { membersText, scalingOf } from '../scaling';
+import { drainingOf, membersText, Scaling, scalingOf } from '../scaling';
 import { isOfSystem } from '../systems';
+import { Change } from '../world';
 
 export const VOTERS: RuleDefinition = {
   id: 'change/voters',
@@ -17,16 +19,17 @@ export const VOTERS: RuleDefinition = {
     'https://issues.apache.org/jira/browse/KAFKA-16538',
   judge: (change, open, world) => {
     const scaling = scalingOf(change, open);
-    // The members that bootstrap a system of this library are its voters.
-    if (
-      !scaling ||
-      scaling.undrained.length === 0 ||
-      !isOfSystem(change.before) ||
-      recordOf(change.before) === undefined
-    ) {
-      return having(Effect.VOTERS, change, open, world);
-    }
-    const todo = `the quorum would still count ${membersText(scaling.undrained)}, so it may lose its majority, and voters can't be drained: keep their number, or create a new cluster`;
+    const voters = scaling ? removedVoters(change, scaling) : [];
+    if (!scaling || voters.length === 0) return having(Effect.VOTERS, change, open, world);
+    const todo = `the quorum would still count ${membersText(voters)}, so it may lose its majority, and voters can't be drained: keep their number, or create a new cluster`;
     return scaling.fields.map((field) => ({ ...field, todo }));
   },
 };
+
+function removedVoters({ before, after }: Change, { removed, undrained }: Scaling): number[] {
+  // The members that bootstrap a system of this library are its voters.
+  if (isOfSystem(before)) return recordOf(before) === undefined ? [] : undrained;
+  // Manifests of an earlier release lack the groups. A full copy on each member does not make a smaller quorum safe.
+  const votes = [before, after].flatMap(declaredGroupsOf).some((group) => group.votes);
+  return votes ? removed.filter((ordinal) => !drainingOf(before).includes(ordinal)) : [];
+}

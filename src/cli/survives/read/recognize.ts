@@ -10,6 +10,7 @@ import { at, Fields, mapOf, mapsOf } from '../../../core/manifests/value';
 import { Server, Servers, SystemDefinition } from '../definition';
 import { Template } from '../model';
 import { SYSTEMS } from '../systems';
+import { ownEngineOf } from '../systems/own-engine';
 
 /** A workload that runs a system, or a proxy that may belong to one. */
 export interface Recognized {
@@ -35,7 +36,20 @@ const FOR_ENTRYPOINT = /^($|-|(server|agent|start|start-single-node)(\s|$))/;
 /** Returns the system that a workload runs. A proxy may fit several systems. */
 export function recognize(template: Template, inventory: Inventory): Recognized[] {
   const found = serversIn(template, inventory);
+  if (found.length === 0 || found[0].isProxy) {
+    const own = ofOwnEngine(template, inventory);
+    if (own) return [own];
+  }
   return found[0]?.isProxy ? found : [...found.filter(({ data }) => data), ...found].slice(0, 1);
+}
+
+/** The library renders the main container first. */
+function ofOwnEngine(template: Template, inventory: Inventory): Recognized | undefined {
+  const system = ownEngineOf(template.source);
+  const [container] = mapsOf(podSpecOf(template.source).containers);
+  if (!system || !container) return undefined;
+  const server = serverOf(template, container, inventory);
+  return recognized(system, template, container, server, system.roleOf(server), inventory);
 }
 
 /** Returns the server in each container of a workload that has one. */

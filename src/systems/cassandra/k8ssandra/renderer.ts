@@ -11,9 +11,9 @@ import { SitePlan } from '../../../core/plan';
 import { checkSees } from '../../../operators/custom-resources/custom-renderer';
 import { CustomWorkload, Operating } from '../../../operators/custom-resources/custom-workload';
 import { isRunBy } from '../../../operators/install/one-operator';
+import { checkNoPullPolicy } from '../../../render/builtin/pod-additions';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
-import { checkNoPullPolicy } from '../../../render/builtin/pod-additions';
 
 /** Returns the renderer for a cluster on a version of k8ssandra-operator. `path`: the cluster's path, for messages. */
 export function k8ssandraRenderer(

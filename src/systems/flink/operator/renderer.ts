@@ -1,10 +1,10 @@
 import { operations } from './operations';
 import { connections } from './render/access';
 import { flinkDeployment, FlinkWay } from './render/flink-deployment';
-import { customJob } from '../../../operators/custom-resources/custom-workload';
-import { Renderer } from '../../../render/renderer';
 import { FLINK_CONFIG } from './render/state-guard';
+import { customJob } from '../../../operators/custom-resources/custom-workload';
 import { FreeFields } from '../../../operators/custom-resources/patched-fields';
+import { Renderer } from '../../../render/renderer';
 
 const FREE_FIELDS: FreeFields = {
   FlinkDeployment: [

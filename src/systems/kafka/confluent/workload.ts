@@ -10,8 +10,8 @@ import { refuse } from '../../../core/guarantees/message';
 import { Credentials, Duty, PrincipalPlan, TaskPlan, WorkloadPlan } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
 import { CustomWorkload } from '../../../operators/custom-resources/custom-workload';
-import { headlessName } from '../../../workloads/cluster/members/addresses';
 import { FreeFields } from '../../../operators/custom-resources/patched-fields';
+import { headlessName } from '../../../workloads/cluster/members/addresses';
 
 const FREE = ['configOverrides.log4j', 'configOverrides.log4j2', 'mountedSecrets'];
 const FREE_FIELDS: FreeFields = { Kafka: FREE, KRaftController: FREE };

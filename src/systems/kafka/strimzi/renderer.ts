@@ -5,10 +5,10 @@ import { topic, user } from './render/contents';
 import { createdSecrets } from './render/names';
 import { Duty } from '../../../core/plan';
 import { CustomWorkload } from '../../../operators/custom-resources/custom-workload';
+import { FreeFields } from '../../../operators/custom-resources/patched-fields';
 import { isRunBy } from '../../../operators/install/one-operator';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
-import { FreeFields } from '../../../operators/custom-resources/patched-fields';
 
 const FREE_FIELDS: FreeFields = {
   Kafka: [

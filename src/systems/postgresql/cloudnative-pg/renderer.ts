@@ -10,11 +10,11 @@ import { poolerObjects } from './render/pooler';
 import { delayObjects } from './render/site-delay';
 import { majorOf } from '../../../core/props/version';
 import { CustomWorkload, Operating } from '../../../operators/custom-resources/custom-workload';
+import { FreeFields } from '../../../operators/custom-resources/patched-fields';
 import { isRunBy } from '../../../operators/install/one-operator';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
 import { archiveFolder } from '../backups';
-import { FreeFields } from '../../../operators/custom-resources/patched-fields';
 
 const FREE_FIELDS: FreeFields = {
   Cluster: [

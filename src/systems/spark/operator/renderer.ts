@@ -1,8 +1,8 @@
 import { BATCH_OPERATIONS, STREAM_OPERATIONS } from './operations';
 import { sparkObjects } from './render/objects';
 import { customJob } from '../../../operators/custom-resources/custom-workload';
-import { Renderer } from '../../../render/renderer';
 import { FreeFields } from '../../../operators/custom-resources/patched-fields';
+import { Renderer } from '../../../render/renderer';
 
 const FREE = ['batchScheduler', 'batchSchedulerOptions', 'deps'];
 const FREE_FIELDS: FreeFields = {

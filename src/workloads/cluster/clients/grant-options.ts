@@ -96,3 +96,30 @@ export interface UrlGrantOptions extends PasswordGrantOptions {
    */
   readonly plaintext?: boolean;
 }
+
+/**
+ * Options of `DataCluster.admitPods()`.
+ */
+export interface AdmitPodsOptions {
+  /**
+   * The common name of a client certificate, which is issued into the Secret `<cluster>-<userName>-tls` in the cluster's namespace.
+   * @default - no certificate
+   */
+  readonly userName?: string;
+}
+
+/**
+ * Options of `DataCluster.admitClient()`.
+ */
+export interface AdmitClientOptions extends GrantOptions {
+  /**
+   * The common name of the client certificate. Workloads with the same name share the certificate.
+   * @default - the ID of the workload
+   */
+  readonly userName?: string;
+  /**
+   * A text in front of the names of the variables, for a workload that is a client of several clusters: `ORDERS_`.
+   * @default - none
+   */
+  readonly variablePrefix?: string;
+}

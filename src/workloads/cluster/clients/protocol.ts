@@ -17,6 +17,8 @@ export interface ClientProtocol<User extends ClientUser> {
   readonly morePorts?: number[];
   /** Whether the engine creates the Secrets with random passwords itself. Otherwise the task `passwords` does. */
   readonly createsPasswords?: boolean;
+  /** Whether users log in with their certificates, even if the system accepts any subject. */
+  readonly logsInByCertificate?: boolean;
   /** Declares a user for a workload, if its grant names no user. */
   addUser(name: string): User;
   /** The port that accepts the credentials of a user. */

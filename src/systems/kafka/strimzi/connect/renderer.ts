@@ -3,6 +3,7 @@ import { refuse } from '../../../../core/guarantees/message';
 import { Duty, WorkloadPlan } from '../../../../core/plan';
 import { checkSees } from '../../../../operators/custom-resources/custom-renderer';
 import { CustomWorkload } from '../../../../operators/custom-resources/custom-workload';
+import { FreeFields } from '../../../../operators/custom-resources/patched-fields';
 import { isRunBy } from '../../../../operators/install/one-operator';
 import { checkWorkloadName } from '../../../../render/builtin/names';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
@@ -13,7 +14,6 @@ import { KafkaUser } from '../../kafka-user';
 import { metricsObjects } from '../render/metrics';
 import { CLUSTER_LABEL } from '../render/names';
 import { checkPodOptions } from '../render/pods';
-import { FreeFields } from '../../../../operators/custom-resources/patched-fields';
 
 const FREE_FIELDS: FreeFields = {
   KafkaConnect: [

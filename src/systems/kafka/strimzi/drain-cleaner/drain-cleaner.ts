@@ -2,12 +2,12 @@ import { Construct } from 'constructs';
 import { DRAIN_CLEANER } from './release';
 import { refuse } from '../../../../core/guarantees/message';
 import { orNone, withoutUndefined } from '../../../../core/plan/absent';
+import { withoutAddedContainers } from '../../../../core/props/pod';
 import { notInChart, podValues, pullSecrets } from '../../../../operators/install/helm';
 import { Asked, Installation } from '../../../../operators/install/installation';
 import { InstalledOperatorProps } from '../../../../operators/install/operator-props';
 import { apart } from '../../../../operators/vendor/controller';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
-import { withoutAddedContainers } from '../../../../core/props/pod';
 
 /** Installs the Drain Cleaner in the same way as its operator: with the same namespace, registry and number of pods. */
 export function installDrainCleaner(

@@ -8,11 +8,11 @@ import { checkedSettings } from './settings';
 import { ComponentPlan, Credentials, Domain, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { forHelpers } from '../../../../core/platform/defaults';
+import { withoutAddedContainers } from '../../../../core/props/pod';
 import { contentHash } from '../../../../render/builtin/content-hash';
 import { limited } from '../../../../render/builtin/limits';
 import { Manifest, metadata } from '../../../../render/builtin/manifest';
 import { resources } from '../../../../render/builtin/pod';
-import { withoutAddedContainers } from '../../../../core/props/pod';
 
 const goals = (...names: string[]) =>
   names.map((name) => `com.linkedin.kafka.cruisecontrol.analyzer.goals.${name}Goal`).join(',');

@@ -4,6 +4,8 @@ import { refuse } from '../../../../core/guarantees/message';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, PodPlan, SitePlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
+import { refusePodFields } from '../../../../core/props/pod';
+import { volumeTypes } from '../../../../core/props/pod-spec';
 import { addedSecretVariables } from '../../../../render/builtin/environment';
 import { OWN_LABELS } from '../../../../render/builtin/names';
 import { affinity, topologySpread } from '../../../../render/builtin/placement';
@@ -16,8 +18,6 @@ import {
   withinLimit,
 } from '../../../../render/builtin/pod-mounts';
 import { withNodeSelector } from '../../custom-resources';
-import { refusePodFields } from '../../../../core/props/pod';
-import { volumeTypes } from '../../../../core/props/pod-spec';
 
 /** Strimzi's templates have some of the fields of a pod and of a container. */
 type PodTemplate = { metadata?: k8s.ObjectMeta } & Pick<

@@ -2,12 +2,12 @@ import { Construct } from 'constructs';
 import { BACKUP_PLUGIN } from './release';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { withoutUndefined } from '../../../../core/plan/absent';
+import { withoutAddedContainers } from '../../../../core/props/pod';
 import { notInChart } from '../../../../operators/install/helm';
 import { Installation } from '../../../../operators/install/installation';
 import { apart } from '../../../../operators/vendor/controller';
 import { CloudNativePgProps } from '../props';
 import { chartVersionOf, podsValues } from '../values';
-import { withoutAddedContainers } from '../../../../core/props/pod';
 
 /**
  * The operator promotes no standby of a cluster with backups while the plugin does not answer (Reconcile in internal/controller/cluster_controller.go).

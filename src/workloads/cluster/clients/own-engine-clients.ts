@@ -1,0 +1,128 @@
+import { IConstruct } from 'constructs';
+import { ClientTarget } from './client-access';
+import { prefixed, setVariables } from './client-variables';
+import { ClusterUsers } from './cluster-users';
+import { PUBLIC } from './credentials';
+import { AdmitClientOptions, AdmitPodsOptions } from './grant-options';
+import { ClientProtocol, ClientUser } from './protocol';
+import { refuse } from '../../../core/guarantees/message';
+import { Credentials, EndpointPlan, EndpointRole, WorkloadPlan } from '../../../core/plan';
+import { dnsName } from '../../../core/platform/network';
+import { endpointName } from '../../../render/builtin/names';
+import { granteesOf } from '../../grantees/grantees';
+
+type ManageUsers = (protocol: ClientProtocol<ClientUser>) => ClusterUsers<ClientUser>;
+
+/** The clients of an engine that a user has written. They get network access, the address and a certificate. Users inside the system are the engine's task. */
+export class OwnEngineClients {
+  private readonly users: ClusterUsers<ClientUser>;
+  private readonly address: { readonly host: string; readonly port: string };
+
+  constructor(
+    private readonly cluster: ClientTarget,
+    private readonly plan: WorkloadPlan,
+    manageUsers: ManageUsers,
+  ) {
+    const [first] = plan.endpoints;
+    if (first === undefined || first.role === EndpointRole.EACH) {
+      refuse({
+        path: cluster.node.path,
+        what: 'endpoints',
+        problem: "clients connect to the first endpoint of the engine's plan, which must have one address",
+        change: 'begin endpoints with one that has role: EndpointRole.ANY or PRIMARY',
+      });
+    }
+    const reachable = plan.endpoints.filter(({ component, exposure }) => component === first.component && !exposure);
+    const port = this.portOf(first);
+    this.address = {
+      host: dnsName(plan.site, `${endpointName(plan, first)}.${plan.namespaceName}.svc`),
+      port: String(first.servicePort ?? port),
+    };
+    this.users = manageUsers({
+      serverCertificate: plan.certificates[0]?.name,
+      reservedUsers: [...plan.certificates.map(({ name }) => name), 'ca', PUBLIC],
+      morePorts: [...new Set(reachable.map((endpoint) => this.portOf(endpoint)))].filter((other) => other !== port),
+      logsInByCertificate: first.credentials === Credentials.CERTIFICATE,
+      addUser: (name) => this.user(name),
+      port: () => port,
+      files: () => this.address,
+      rights: () => [],
+    });
+  }
+
+  public admitClient(workload: IConstruct, { userName, ...options }: AdmitClientOptions): void {
+    if (!this.hasTls) {
+      this.admitWithoutTls(workload, { userName, ...options });
+      return;
+    }
+    const folder = `${this.users.clients.mountPath}/user`;
+    const files = { CA_FILE: `${folder}/ca.crt`, CERT_FILE: `${folder}/tls.crt`, KEY_FILE: `${folder}/tls.key` };
+    this.users.grant(workload, {
+      ...options,
+      user: userName === undefined ? undefined : this.user(userName),
+      connection: () => ({ variables: this.variables(files), values: {} }),
+    });
+  }
+
+  public admitPods(pods: IConstruct, { userName }: AdmitPodsOptions): void {
+    if (!this.hasTls) this.refuseTlsOptions({ userName });
+    this.users.clients.admit(pods, userName === undefined ? undefined : this.user(userName));
+  }
+
+  private get hasTls(): boolean {
+    return this.plan.certificates.length > 0;
+  }
+
+  /** Without a certificate there is nothing to mount, so the workload needs no user. */
+  private admitWithoutTls(workload: IConstruct, options: AdmitClientOptions): void {
+    this.refuseTlsOptions(options);
+    const { cluster } = this;
+    const { clients } = this.users;
+    const call = { path: cluster.node.path, what: 'admitClient(workload)' };
+    const variables = prefixed(call, this.variables({}), '', options.variablePrefix);
+    const prefixFix = (prefix: string) => `write { variablePrefix: '${prefix}' }`;
+    const grantees = granteesOf(call, workload, options.workloads);
+    for (const [grantee, containers] of clients.mounts.containersOf(grantees, options.containers)) {
+      const { namespaceName } = clients.placeOfWorkload(grantee);
+      clients.admitClient(
+        { peer: grantee.peer(), namespaceName, name: grantee.userName.toLowerCase() },
+        undefined,
+        false,
+      );
+      for (const container of containers) setVariables({ ...call, cluster, prefixFix }, container, variables);
+    }
+  }
+
+  private refuseTlsOptions(options: AdmitClientOptions): void {
+    const what = (['userName', 'caBundle'] as const).find((name) => options[name] !== undefined);
+    if (what === undefined) return;
+    refuse({
+      path: this.cluster.node.path,
+      what,
+      problem: "the engine's plan has no certificates, so clients get none",
+      change: 'remove it',
+    });
+  }
+
+  /** Returns the variables of a client, whose names begin with that of the system: `ETCD_HOST`. */
+  private variables(files: Record<string, string>): Record<string, string> {
+    const prefix = this.plan.system.toUpperCase().replace(/\W/g, '_');
+    const values = { HOST: this.address.host, PORT: this.address.port, ...files };
+    return Object.fromEntries(Object.entries(values).map(([name, value]) => [`${prefix}_${name}`, value]));
+  }
+
+  private user(userName: string): ClientUser {
+    return (
+      this.users.all.find((user) => user.userName === userName) ??
+      this.users.add(userName, {
+        authentication: { password: false },
+        create: (_credentials) => ({ userName, _credentials }),
+      })
+    );
+  }
+
+  private portOf({ component, port }: EndpointPlan): number {
+    const { ports } = this.plan.components.find(({ name }) => name === component)!;
+    return ports.find(({ name }) => name === port)!.number;
+  }
+}

@@ -1,0 +1,115 @@
+import { IDataEngine, PlanRequest } from './engine';
+import { warn } from '../../core/guarantees/message';
+import { mapImages } from '../../core/manifests/image-fields';
+import { ComponentLife, TaskPlan, WorkloadPlan } from '../../core/plan';
+import { sortedJson } from '../../render/builtin/content-hash';
+import { ownerName } from '../../render/builtin/names';
+import { GROUPS_ANNOTATION } from '../../render/builtin/remembered';
+import { PlannedWorkload } from '../../render/planned-workload';
+
+/* What `DataCluster` does for an engine that a user has written. */
+
+/** An engine of this library. It applies all props itself, and the commands know its system. */
+export interface LibraryEngine extends IDataEngine {
+  readonly isOfLibrary: true;
+}
+
+export function isOwnEngine(engine: IDataEngine): boolean {
+  return !('isOfLibrary' in engine);
+}
+
+/** Returns the plan of a user's engine, with the user's pod options if the engine asks for that. Warns of props that it ignores. */
+export function planOfOwnEngine(engine: IDataEngine, request: PlanRequest): WorkloadPlan {
+  const planned = engine.plan(request);
+  const plan = planned.takesPodOptions ? withPodsAndRegistry(planned, request) : planned;
+  warnOfIgnoredPods(plan, request);
+  warnOfIgnoredRegistry(plan, request);
+  warnOfIgnoredSizes(plan, request);
+  return plan;
+}
+
+function withPodsAndRegistry(plan: WorkloadPlan, { pods, imageRegistry }: PlanRequest): WorkloadPlan {
+  const moved = (image: string) => (imageRegistry === undefined ? image : inRegistry(imageRegistry, image));
+  // the maps of variables and settings may have keys such as `image`
+  const withOptions = <Part extends Pick<TaskPlan, 'image' | 'borrowed' | 'pod'>>(part: Part): Part => ({
+    ...part,
+    image: moved(part.image),
+    borrowed: mapImages(part.borrowed, moved),
+    pod: part.pod ?? pods,
+  });
+  return {
+    ...plan,
+    components: plan.components.map((one) => ({ ...withOptions(one), companions: mapImages(one.companions, moved) })),
+    tasks: plan.tasks.map(withOptions),
+    scriptImage: plan.scriptImage && moved(plan.scriptImage),
+  };
+}
+
+/** Replaces the registry of an image. As in Docker, the first part of a name is a registry if it has a dot or a port, or is `localhost`. */
+function inRegistry(registry: string, image: string): string {
+  if (image.startsWith(`${registry}/`)) return image;
+  const [first, ...rest] = image.split('/');
+  if (rest.length === 0) return `${registry}/library/${image}`;
+  const hasRegistry = /[.:]|^localhost$/.test(first);
+  return `${registry}/${hasRegistry ? rest.join('/') : image}`;
+}
+
+function warnOfIgnoredPods({ components, tasks }: WorkloadPlan, { path, pods = {} }: PlanRequest): void {
+  const declared = Object.entries(pods).filter(([, value]) => Object.keys(value ?? {}).length > 0);
+  const ignoring = [...components, ...tasks].filter(({ pod }) => pod === undefined);
+  if (declared.length === 0 || ignoring.length === 0) return;
+  warn({
+    path,
+    what: 'pods',
+    problem: `the engine ignores ${declared.map(([name]) => name).join(', ')} for ${ignoring.map(({ name }) => name).join(', ')}`,
+    change:
+      'write takesPodOptions: true in its plan. If the cluster is installed, first check that its volumes can reach the selected nodes',
+  });
+}
+
+function warnOfIgnoredRegistry({ components }: WorkloadPlan, { path, imageRegistry }: PlanRequest): void {
+  if (imageRegistry === undefined || components.some(({ image }) => image.startsWith(imageRegistry))) return;
+  warn({
+    path,
+    what: 'imageRegistry',
+    problem: `the engine ignores it, so the pods pull ${[...new Set(components.map(({ image }) => image))].join(', ')}`,
+    change: 'write takesPodOptions: true in its plan',
+  });
+}
+
+function warnOfIgnoredSizes({ components }: WorkloadPlan, { path, storage, resources }: PlanRequest): void {
+  const volumes = components.flatMap((component) => component.volumes ?? []);
+  if (storage.storageClass !== undefined && volumes.every(({ storageClass }) => storageClass === undefined)) {
+    warn({
+      path,
+      what: 'storage',
+      problem: `the engine ignores the StorageClass ${storage.storageClass}`,
+      change:
+        "copy request.storage.storageClass into its volume, or remove the class if the cluster is installed, because claims can't change theirs",
+    });
+  }
+  const ignored = (['memoryBytes', 'cpuMillis', 'cpuLimitMillis'] as const).filter(
+    (field) => resources[field] !== undefined && components.every((one) => one.resources[field] !== resources[field]),
+  );
+  if (ignored.length === 0) return;
+  warn({
+    path,
+    what: 'resources',
+    problem: `no component of the engine has the declared ${ignored.join(', ')}`,
+    change: 'copy request.resources into the resources of a component',
+  });
+}
+
+/** Writes how the members replicate into their workloads, for `survives` and `check`. The pod templates stay the same. */
+export function annotateGroups(workload: PlannedWorkload): void {
+  const { plan } = workload;
+  for (const component of plan.components) {
+    const { name, life, launchedBy } = component;
+    const groups = plan.groups.filter(({ components }) => components.includes(name));
+    if (groups.length === 0 || launchedBy || life === ComponentLife.RUN_TO_COMPLETION) continue;
+    const facts = groups.map(({ components: _, moreBy: __, progress: ___, ...group }) => group);
+    workload
+      .object(life === ComponentLife.MEMBER ? 'StatefulSet' : 'Deployment', ownerName(plan, component))
+      .metadata.addAnnotation(GROUPS_ANNOTATION, sortedJson(facts));
+  }
+}
