@@ -10,6 +10,7 @@ import { GRAY_FAILURE_SUITES } from './gray-failures/suites';
 import { Suite } from './harness/suite';
 import { READER_SUITES } from './manifests/suites';
 import { OPERATOR_SUITES } from './operators/suites';
+import { OWN_ENGINE_SUITES } from './own-engine/suites';
 import { PERFORMANCE_SUITES } from './performance/suites';
 import { SHOP_SUITES } from './shop/suites';
 import { STREAM_ALERT_SUITES } from './stream-alerts/suites';
@@ -38,6 +39,7 @@ export const SUITES: readonly Suite[] = [
   ...VALKEY_SUITES,
   ...WATCHED_SUITES,
   ...CASSANDRA_SUITES,
+  ...OWN_ENGINE_SUITES,
   ...GRANT_HISTORY_SUITES,
   ...FLINK_SUITES,
   ...KAFKA_STREAMS_SUITES,

@@ -9,6 +9,7 @@ import { GRANT_HISTORY_CLAIMS } from '../grant-histories/claims';
 import { GRAY_FAILURE_CLAIMS } from '../gray-failures/claims';
 import { Claim } from '../harness/claim';
 import { OPERATOR_CLAIMS } from '../operators/claims';
+import { OWN_ENGINE_CLAIMS } from '../own-engine/claims';
 import { PERFORMANCE_CLAIMS } from '../performance/claims';
 import { SHOP_CLAIMS } from '../shop/claims';
 import { STREAM_ALERT_CLAIMS } from '../stream-alerts/claims';
@@ -36,6 +37,7 @@ export const CLAIMS: readonly Claim[] = [
   ...VALKEY_CLAIMS,
   ...WATCHED_CLAIMS,
   ...CASSANDRA_CLAIMS,
+  ...OWN_ENGINE_CLAIMS,
   ...GRANT_HISTORY_CLAIMS,
   ...FLINK_CLAIMS,
   ...KAFKA_STREAMS_CLAIMS,
