@@ -56,6 +56,7 @@ export const CASSANDRA_CLAIMS: readonly Claim[] = [
     'a member is evicted from a closed zone; a second eviction is refused, and the metrics fire `CassandraMemberDown`',
   ),
   proves('kill', SURVIVES_NODE, [Rule.REPLICATION_COPIES], 'a member is killed', 'a member crashes'),
+  proves('frozen', SERVES, [Rule.DISRUPTION_BUDGET], 'a member is frozen: no other may be evicted, and it restarts'),
   proves(
     'zone',
     SURVIVES_ZONE,

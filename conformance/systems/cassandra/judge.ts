@@ -76,10 +76,10 @@ export async function seenAsDown(world: CassandraWorld, reporters: readonly Kube
 }
 
 /** Waits until further rows are acknowledged. */
-export async function writesContinue({ ledger }: CassandraWorld): Promise<void> {
+export async function writesContinue({ ledger }: CassandraWorld, seconds = PATIENCE_SECONDS): Promise<void> {
   const since = Date.now();
   while (ledger.acknowledged.filter(({ at }) => at > since).length < ROWS) {
-    if (Date.now() > since + PATIENCE_SECONDS * 1000) {
+    if (Date.now() > since + seconds * 1000) {
       throw new Broken(`writes did not continue; last error: ${ledger.errors.at(-1)?.message ?? 'none'}`);
     }
     await sleep(200);

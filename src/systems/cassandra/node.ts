@@ -123,6 +123,29 @@ function zoneReading(
       };
 }
 
+/** member.py writes the file when nodetool has reported the mode NORMAL. Until then nothing restarts a member, because a bootstrap can take days. */
+const READY_FILE = `${RUN_PATH}/ready`;
+
+/** Begins the handshake of Java RMI on the port of nodetool, because the kernel still accepts the connections of a frozen JVM. */
+const JVM_ANSWERS = "exec 3<>/dev/tcp/127.0.0.1/7199 && printf 'JRMI\\0\\2K' >&3 && read -t 10 -n 1 <&3";
+
+/** The probes use no file of the ConfigMap, because a rollback would remove it from all running members at once. */
+const PROBES: Pick<ComponentPlan, 'gate' | 'alive'> = {
+  gate: {
+    command: ['bash', '-c', `test -e ${READY_FILE} && : </dev/tcp/127.0.0.1/${CQL_PORT.number} && ${JVM_ANSWERS}`],
+    everySeconds: 5,
+    timeoutSeconds: 15,
+  },
+  // Two minutes outlast a pause of the garbage collector. A frozen member can't drain, so it is killed at once.
+  alive: {
+    command: ['bash', '-c', `test ! -e ${READY_FILE} || { ${JVM_ANSWERS}; }`],
+    everySeconds: 15,
+    timeoutSeconds: 15,
+    failures: 8,
+    graceSeconds: 5,
+  },
+};
+
 /** The members of the ring. */
 export function nodeComponent(request: PlanRequest, node: Node): ComponentPlan {
   const { image, ring, resources, settings, decommissioned } = node;
@@ -174,12 +197,7 @@ export function nodeComponent(request: PlanRequest, node: Node): ComponentPlan {
       { apiGroup: '', resource: 'configmaps', verbs: ['get', 'update'], resourceNames: [record] },
       ...zone.permissions,
     ],
-    // member.py writes the file when nodetool has reported the mode NORMAL. There is no liveness probe, because a bootstrap can take days.
-    gate: {
-      command: ['bash', '-c', `test -e ${RUN_PATH}/ready && : </dev/tcp/127.0.0.1/${CQL_PORT.number}`],
-      everySeconds: 5,
-      timeoutSeconds: 5,
-    },
+    ...PROBES,
     farewell: {
       command: ['timeout', '150', 'nodetool', 'drain'],
       waitSeconds: 150,

@@ -128,9 +128,9 @@ test.each([
   });
 });
 
-test('no probe restarts a member, and a member drains before it stops', () => {
+test('a member drains before it stops, unless it is frozen', () => {
   const [container] = users().template.spec.containers;
-  expect(Object.keys(container).filter((key) => key.endsWith('Probe'))).toEqual(['readinessProbe']);
+  expect(container.livenessProbe).toMatchObject({ terminationGracePeriodSeconds: 5 });
   expect(container.lifecycle.preStop.exec.command.slice(-2)).toEqual(['nodetool', 'drain']);
 });
 

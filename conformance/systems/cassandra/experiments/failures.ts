@@ -1,6 +1,6 @@
 // Experiments with failures of processes and zones.
 import { KubeObject } from '../../../harness/kubernetes/api';
-import { Figures, seconds } from '../../../harness/record';
+import { Figures, seconds, secondsSince } from '../../../harness/record';
 import { MEMBER } from '../declaration';
 import { alwaysAvailable, nothingLost, oneRing, seenAsDown, survived, writesContinue } from '../judge';
 import { CassandraWorld } from '../world';
@@ -9,6 +9,18 @@ export function kill(world: CassandraWorld): Promise<Figures> {
   return survived(world, async ([pod]) => {
     world.cluster.killContainer(pod, MEMBER);
     return { restartedAfter: await seconds(() => world.settled([pod])) };
+  });
+}
+
+/** While a member is frozen, no other may be evicted. Then it must restart. */
+export function freeze(world: CassandraWorld): Promise<Figures> {
+  return survived(world, async ([pod, other]) => {
+    const began = Date.now();
+    world.cluster.signalContainer(pod, MEMBER, 'SIGSTOP');
+    await world.eventually('an eviction is refused', async () => (await world.api.evict(other, true)).status === 429);
+    const rejectedAfter = secondsSince(began);
+    await world.settled([pod]);
+    return { rejectedAfter, restartedAfter: secondsSince(began) };
   });
 }
 

@@ -5,7 +5,7 @@ import { Figures, recorder } from '../../../harness/record';
 import { THREE } from '../declaration';
 import { noDefaultLogin, noPlaintext, replicatedAndEncrypted, useGrants } from '../experiments/access';
 import { silent } from '../experiments/alerts';
-import { kill, loseZone, stopAll } from '../experiments/failures';
+import { freeze, kill, loseZone, stopAll } from '../experiments/failures';
 import { installWithoutZone } from '../experiments/installation';
 import { drain, roll } from '../experiments/maintenance';
 import { repair } from '../experiments/repair';
@@ -31,6 +31,7 @@ const EXPERIMENTS: [title: string, name: string, experiment: (on: CassandraWorld
   ['the scheduled repair restores rows that a member has missed', 'repair', repair],
   ['a rolling restart keeps a quorum', 'roll', roll],
   ['a killed member comes back', 'kill', kill],
+  ['a frozen member blocks evictions, and is restarted', 'frozen', freeze],
   ['the ring comes back after a crash of all members', 'all-stopped', stopAll],
 ];
 
