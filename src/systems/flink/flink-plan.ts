@@ -74,6 +74,7 @@ import {
   VolumePlan,
   WorkloadPlan,
 } from '../../core/plan';
+import { runAddedScript } from '../../core/script/added-script';
 import { withoutUndefined } from '../../core/plan/absent';
 import { warnOfDiskLimit } from '../../core/platform/limits';
 import { GIB, MIB } from '../../core/props/bytes';
@@ -301,7 +302,7 @@ function leader(processor: Processor): ComponentPlan {
     configs: [...request.configs, ...savepointMount(request)],
     volumes: [{ name: 'work', path: WORK_PATH, durable: false }],
     gate: { command: [], http: { port: REST_PORT, path: '/config' }, everySeconds: 5, timeoutSeconds: 5, failures: 3 },
-    alive: alive(),
+    alive: check('alive'),
     environment: { ...environment(processor, LEADER_RPC), ...declaredPath(request) },
     placement: standby ? placement(request, 2) : [],
   };
@@ -394,7 +395,11 @@ function worker(processor: Processor, division: Division): ComponentPlan {
   );
   return {
     ...rest,
-    files: [...files, ...(state ? [...RUN_SCRIPTS.map(plainScript), factsFile(request, options)] : [])],
+    files: [
+      ...files,
+      plainScript(WORKER_ALIVE),
+      ...(state ? [...RUN_SCRIPTS.map(plainScript), factsFile(request, options)] : []),
+    ],
     name: WORKER,
     life: volume ? ComponentLife.MEMBER : ComponentLife.STATELESS,
     replicas: work.workers,
@@ -419,7 +424,7 @@ function worker(processor: Processor, division: Division): ComponentPlan {
       },
     ],
     gate: check('ready'),
-    alive: alive(),
+    alive: workerAlive(),
     environment: {
       ...environment(processor, WORKER_RPC),
       ...declaredPath(request),
@@ -529,7 +534,17 @@ function check(what: 'ready' | 'alive'): CheckPlan {
   };
 }
 
-const alive = () => check('alive');
+const WORKER_ALIVE = 'worker-alive.sh';
+
+/** Four failures take as long as Flink's `heartbeat.timeout`. A worker keeps nothing that a kill would lose, and a frozen one ignores SIGTERM. */
+function workerAlive(): CheckPlan {
+  return {
+    ...check('alive'),
+    command: runAddedScript(`${RUN_PATH}/files/${WORKER_ALIVE}`),
+    timeoutSeconds: 15,
+    graceSeconds: 5,
+  };
+}
 
 function cpuOf(
   request: { cpuMillis?: number; cpuLimitMillis?: number },

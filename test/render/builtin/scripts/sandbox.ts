@@ -86,6 +86,11 @@ export class Sandbox {
     this.write('proc/net/tcp6', socketTable(ports.map((port) => `${any}:${hex(port)} ${any}:0000 0A`)));
   }
 
+  /** Simulates connections that wait in the queue of each listening socket. */
+  public freeze(): void {
+    this.write('proc/net/tcp6', this.read('proc/net/tcp6').replaceAll('0A 00000000:00000000', '0A 00000000:0000001F'));
+  }
+
   /** Simulates established connections from and to the ports. They must not count as listening sockets. */
   public connected(...ports: number[]): void {
     this.write(

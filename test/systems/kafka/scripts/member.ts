@@ -49,11 +49,6 @@ exec ${TIMEOUT} "$@"`,
     chmodSync(this.path(`bin/${name}`), 0o755);
   }
 
-  /** Simulates connections that wait in the queue of each listening socket. */
-  public freeze(): void {
-    this.write('proc/net/tcp6', this.read('proc/net/tcp6').replaceAll('0A 00000000:00000000', '0A 00000000:0000001F'));
-  }
-
   public hangVolume(): void {
     this.unrecorded('sync', `echo >>'${this.path('syncs')}'; exec sleep 60`);
   }
