@@ -2,6 +2,7 @@
 import * as fs from 'fs';
 import * as path from 'path';
 import { LocalCluster } from './cluster/cluster';
+import { whileFrozen } from './cluster/frozen';
 import { volumeFolder } from './cluster/volumes';
 import { OBJECT_STORE_IMAGE } from '../images/object-store';
 import { KubeObject } from './kubernetes/api';
@@ -137,4 +138,14 @@ export async function installObjectStore(
   fs.mkdirSync(bucket, { recursive: true });
   fs.chmodSync(bucket, 0o777); // the store runs as another user
   return bucket;
+}
+
+/** Freezes the store while an action runs. Its connections are accepted, and get no answer. */
+export async function whileStoreHangs<T>(
+  cluster: LocalCluster,
+  namespace: string,
+  action: () => Promise<T>,
+): Promise<T> {
+  const [pod] = await cluster.api.list({ apiVersion: 'v1', kind: 'Pod', namespace, labels: `app=${NAME}` });
+  return whileFrozen(cluster, pod, NAME, action);
 }

@@ -4,6 +4,7 @@ import { Rule } from 'cdk8s-data';
 
 const flink = claim('flink', 'Flink');
 const flinkRuns = claim('flink-runs');
+const hangs = claim('flink-hangs', 'Flink');
 const flinkControl = claim('flink-controls');
 const everyday = claim('flink-everyday');
 const pipeline = claim('pipeline');
@@ -131,6 +132,28 @@ export const FLINK_CLAIMS: readonly Claim[] = [
     'the only leader is killed: it restarts in its pod, and the job continues from a checkpoint',
   ),
   flink('single-kill-worker', POINT, [Rule.CHECKPOINT_DURABLE], 'a worker with a persistent volume is killed'),
+  hangs(
+    'frozen-worker',
+    ONCE,
+    [Rule.CHECKPOINT_DURABLE],
+    'a worker stays frozen: its liveness probe restarts it, and the job continues from a checkpoint',
+    'a worker is frozen',
+  ),
+  hangs(
+    'hung-store',
+    ONCE,
+    [Rule.CHECKPOINT_DURABLE],
+    'the store of the state and the output answers no request for 120 s: no process is restarted, and checkpoints continue afterwards',
+    'the store hangs for 120 s',
+  ),
+  hangs('slow-worker', ONCE, [], 'control: a worker runs for one second in every six, and is not restarted'),
+  hangs(
+    'frozen-leader',
+    ONCE,
+    [Rule.AVAILABILITY_SINGLE_POINT],
+    'the leader is frozen until the standby runs the job, and then wakes up',
+    'the leader is frozen',
+  ),
   flinkRuns(
     'fix-first-run',
     ONCE,

@@ -48,6 +48,18 @@ export const FLINK_SUITES: readonly Suite[] = [
     long: true,
   },
   {
+    name: 'flink-hangs',
+    file: 'systems/flink/tests/flink-hangs.test.ts',
+    about: 'a Flink job counts each record exactly once while a worker, the leader or the store hangs',
+    worlds: [],
+    declared: () => declareStream(flink.HANGING),
+    jobs: ['counting:1'],
+    objectStore: true,
+    powerOverNodes: true,
+    nodes: true,
+    long: true,
+  },
+  {
     name: 'flink-controls',
     file: 'systems/flink/tests/flink-controls.test.ts',
     about: 'Flink manifests with intentional defects fail the same experiments, each with the expected error',

@@ -18,6 +18,9 @@ export const DAILY: FlinkDeclaration = { ...PAIR, namespace: 'daily', needs: 'go
 /** The same job with its state in an object store. */
 export const IN_BUCKET: FlinkDeclaration = { ...DAILY, namespace: 'bucket', inBucket: true };
 
+/** The processor whose processes and store hang. */
+export const HANGING: FlinkDeclaration = { ...PAIR, namespace: 'flink-hangs', inBucket: true };
+
 /** Changes for the release of another program in one commit. */
 export const RELEASE = { code: 2, graph: 'b', parallelism: 3, restoreFrom: 'r2' };
 /** Changes for the rollback to the program and the state before that release. */

@@ -6,6 +6,7 @@ import { Rule } from 'cdk8s-data';
 const GOES_ON = 'continues from the last checkpoint';
 
 const training = claim('training');
+const hangs = claim('training-hangs');
 const operated = claim('training-operators');
 
 export const TRAINING_CLAIMS: readonly Claim[] = [
@@ -184,6 +185,18 @@ export const TRAINING_CLAIMS: readonly Claim[] = [
     DERIVED,
     [],
     'a JobSet with a parameter server ends when its chief ends; the final loss is as expected',
+  ),
+  hangs(
+    'frozen-worker',
+    GOES_ON,
+    [Rule.CHECKPOINT_DURABLE],
+    'one of three PyTorch nodes stays frozen, and `stalledAfter` is 60 s: all restart; the same final loss',
+  ),
+  hangs(
+    'hung-store',
+    GOES_ON,
+    [Rule.CHECKPOINT_DURABLE],
+    'the store of the checkpoints answers no request until all pods were stopped for that: all restart; the same final loss',
   ),
   ...EVERYDAY_TRAINING_CLAIMS,
 ];

@@ -104,6 +104,12 @@ export const ENDS_WITH_ZERO: TrainingDeclaration = {
 };
 /** Its checkpoints are in an object store. */
 export const IN_BUCKET: TrainingDeclaration = { ...DISTRIBUTED, namespace: 'bucket', inBucket: true };
+/** Its pods are restarted if they make no step. */
+export const WATCHED: TrainingDeclaration = {
+  ...IN_BUCKET,
+  namespace: 'training-hangs',
+  props: { stalledAfter: Duration.seconds(60) },
+};
 export const ELASTIC: TrainingDeclaration = {
   namespace: 'elastic',
   framework: PyTorch.distributed({ nodes: 3, elastic: { minNodes: 2 } }),

@@ -1,8 +1,10 @@
 // The experiments with a training job. Each returns its measurements, or throws an error.
 import { Duration } from 'cdk8s';
 import { PATIENCE_SECONDS, TrainingWorld } from './world';
+import { whileFrozen } from '../../harness/cluster/frozen';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { condition } from '../../harness/kubernetes/status';
+import { whileStoreHangs } from '../../harness/object-store';
 import { Broken, expected } from '../../harness/promises/broken';
 import { Figures, seconds } from '../../harness/record';
 import { PyTorch, TrainingJobProps } from 'cdk8s-data';
@@ -53,6 +55,25 @@ export async function interrupt(world: TrainingWorld, run: string, happens: () =
     `the result is from a start at step ${begun}, although the job had continued from step ${resumed}`,
   );
   return { resumed: after, begun, ...failedPods(await world.jobNow()) };
+}
+
+/** Freezes a worker until the job trains again. */
+export function freezeWorker(world: TrainingWorld, run: string, name: string): Promise<Figures> {
+  return interrupt(world, run, async () => {
+    const pod = await world.running(name);
+    await whileFrozen(world.local, pod, pod.spec.containers[0].name, () => world.trains(Date.now()));
+  });
+}
+
+/** Freezes the store until the pods that wait for it have been stopped. */
+export function hangStore(world: TrainingWorld, run: string): Promise<Figures> {
+  const { api, local, namespace } = world;
+  const allHaveFailed = (pods: KubeObject[]) => pods.filter(({ status }) => status.phase === 'Failed').length >= 3;
+  return interrupt(world, run, () =>
+    whileStoreHangs(local, namespace, () =>
+      api.until('all pods fail', world.selection, allHaveFailed, PATIENCE_SECONDS),
+    ),
+  );
 }
 
 /**

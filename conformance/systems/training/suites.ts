@@ -1,5 +1,5 @@
 // The suites of training jobs.
-import { BUILT_IN, BY_OPERATORS, declare as declareTraining } from './declared';
+import { BUILT_IN, BY_OPERATORS, declare as declareTraining, WATCHED } from './declared';
 import { EVERYDAY_TRAINING } from './everyday/suite';
 import { Suite } from '../../harness/suite';
 
@@ -26,6 +26,18 @@ export const TRAINING_SUITES: readonly Suite[] = [
     powerOverNodes: true,
     nodes: true,
     training: ['pytorch', 'tensorflow', 'training-operator', 'jobset'],
+    long: true,
+  },
+  {
+    name: 'training-hangs',
+    file: 'systems/training/tests/training-hangs.test.ts',
+    about: 'a training with `stalledAfter` continues from its last checkpoint after a worker or its store hangs',
+    worlds: [],
+    declared: () => declareTraining(WATCHED),
+    powerOverNodes: true,
+    nodes: true,
+    training: ['pytorch'],
+    objectStore: true,
     long: true,
   },
   EVERYDAY_TRAINING,

@@ -5,6 +5,7 @@ with STOPPED.
 """
 import datetime
 import os
+import pathlib
 import signal
 import sys
 import time
@@ -61,6 +62,8 @@ def main():
         loss.backward()
         optimizer.step()
         step += 1
+        if "PROGRESS_FILE" in os.environ:
+            pathlib.Path(os.environ["PROGRESS_FILE"]).touch()
         time.sleep(problem.STEP_SECONDS)
         if rank == 0 and step % 10 == 0:
             say("step", step=step, loss=problem.loss(linear.weight.detach().numpy()))
