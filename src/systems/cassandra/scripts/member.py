@@ -8,7 +8,7 @@
 # - A pod with an empty volume is never a seed, because a seed joins without data.
 # - New members join one at a time, and no rack gets ahead of another by more than one member. Cassandra's token allocation needs that.
 # - A member that lost its volume replaces itself, and is Ready when a repair has made it complete.
-# - A member with data needs neither the API server nor another member to start, unless it was down for ten days.
+# - A member with data needs neither the API server nor another member to start, unless it was down for ten days. It waits while its volume is full.
 #
 # Environment: RING, HEADLESS, RACKS (separated by blanks), ZONE_LABEL and READS_NODE (with several racks), HEAP, DIRECT_MEMORY, SERVER_OPTIONS, and that of common.py.
 import collections, contextlib, itertools, os, pathlib, re, shutil, signal, socket, subprocess, sys, threading, time
@@ -25,6 +25,8 @@ LABELS = {'app.kubernetes.io/managed-by': 'cdk8s-data'}
 # The prefix of the annotations of $RING with which pods report an empty volume.
 EMPTY = 'empty.cdk8s-data/'
 PATIENCE_SECONDS = 300
+# The size of one segment of the commit log.
+START_MIB = 32
 STARTED = time.monotonic()
 Entry = collections.namedtuple('Entry', 'state rack address')
 
@@ -227,6 +229,20 @@ def check_absence():
         raise Waiting(f'this member was down for over ten days, and would bring deleted rows back. If the others ran meanwhile, delete the claim data-{POD} and this pod. Otherwise touch {JOINED}')
 
 
+# A full volume tears the last write of the commit log. Cassandra skips such a write only in its newest segment, and each start adds a segment.
+# So the server must not start before it has the space to finish the replay. A segment of zeros was created on a full volume, and has no writes.
+def prepare_commit_log():
+    volume = JOINED.parent
+    if shutil.disk_usage(volume).free < START_MIB * 2**20:
+        raise Waiting(f'the volume has less than {START_MIB} MiB free. Enlarge it, or delete snapshots in {volume}/data')
+    for segment in volume.glob('commitlog/CommitLog-*.log'):
+        with open(segment, 'rb') as file:
+            is_blank = not any(block.strip(b'\0') for block in iter(lambda: file.read(2**16), b''))
+        if is_blank:
+            print(f'deleting {segment.name}, which contains only zeros', flush=True)
+            segment.unlink()
+
+
 def start():
     if LEFT.exists():
         sys.exit(f'this member was decommissioned. Lower replicas, or delete the claim data-{POD} and this pod to let it join again')
@@ -241,6 +257,7 @@ def start():
             metadata, ring = read_ring()
             write_entry(metadata, ring, ring.get(POD, Entry('member', RACK, service)))
         until(check_absence)
+        until(prepare_commit_log)
     else:
         seeds, replaced, down = until(lambda: take_turn(service))
         seeds, founds = seeds or [service], not seeds

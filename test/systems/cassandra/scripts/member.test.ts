@@ -44,6 +44,7 @@ function start(ordinal: number, situation: Situation) {
       'data/joined',
       'data/unrepaired',
       'data/decommissioned',
+      ...Object.keys(situation.files ?? {}),
     ],
   );
   const settings = parse(result.files['home/conf/cassandra.yaml'] ?? '{}');
@@ -55,6 +56,23 @@ function start(ordinal: number, situation: Situation) {
     replaces: /replace_address_first_boot=(\S+)/.exec(result.server?.JVM_EXTRA_OPTS)?.[1],
   };
 }
+
+describe('a member whose volume was full', () => {
+  test('does not start while it is full, because that would add a segment after the torn one', () => {
+    const { started, log } = start(0, { ring: THREE, files: WITH_DATA, freeMiB: 3 });
+    expect(started).toBe(false);
+    expect(log).toContain('less than 32 MiB free');
+  });
+
+  test('deletes only the segments of the commit log that contain nothing but zeros', () => {
+    const segment = (id: number) => `data/commitlog/CommitLog-8-${id}.log`;
+    const zeros = '\0'.repeat(100_000);
+    const segments = { [segment(1)]: `row${zeros}`, [segment(2)]: `${zeros}row`, [segment(3)]: zeros, [segment(4)]: '' };
+    const { started, files } = start(0, { ring: THREE, files: { ...WITH_DATA, ...segments } });
+    expect(started).toBe(true);
+    expect(Object.keys(segments).filter((name) => name in files)).toEqual([segment(1), segment(2)]);
+  });
+});
 
 describe('a pod with an empty volume', () => {
   test('founds the ring if all volumes are empty, whatever its ordinal is', () => {

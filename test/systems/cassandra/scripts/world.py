@@ -1,5 +1,5 @@
 # Runs a script of a member or of the setup Job against a simulated API server, network and Cassandra. Reads a situation as JSON, and prints what happened.
-import json, os, pathlib, runpy, socket, subprocess, sys, threading, time
+import json, os, pathlib, runpy, shutil, socket, subprocess, sys, threading, time, types
 
 folder, script = pathlib.Path(sys.argv[1]), sys.argv[2]
 world = json.load(sys.stdin)
@@ -71,6 +71,7 @@ def stop(key, value):
 
 common.api, socket.getaddrinfo, socket.create_connection = api, resolve, connect
 subprocess.run, time.sleep, threading.Thread.start = run, sleep, threading.Thread.run
+shutil.disk_usage = lambda _: types.SimpleNamespace(free=world.get('freeMiB', 1000) * 2**20)
 now = time.time
 time.monotonic = lambda: world.get('waited', 0)
 time.time = lambda: now() + 86400 * world.get('daysLater', 0)
