@@ -9,7 +9,8 @@ import { HAPROXY, VALKEY } from '../images/valkey/recipe';
 export const GRAY_FAILURE_SUITES: readonly Suite[] = [
   {
     name: 'gray-failures',
-    file: 'gray-failures/tests/gray-failures.test.ts',
+    file: 'gray-failures/tests/',
+    filesAtOnce: 2, // the faults stay in their namespace, and most of the time is spent waiting
     about:
       'after frozen processes, hung and full disks and partitions, alone and in pairs, the systems keep their writes and recover',
     worlds: [],

@@ -13,6 +13,8 @@ export interface Suite {
   readonly name: string;
   /** The file with its tests, or a folder of such files. */
   readonly file: string;
+  /** How many files of the folder run at the same time. Default: 1. */
+  readonly filesAtOnce?: number;
   readonly about: string;
   /** The Kafka clusters that it uses. Its proof depends on one of their manifests. */
   readonly worlds: readonly KafkaDeclaration[];

@@ -1,0 +1,4 @@
+import { KAFKA_TARGET } from '../../systems/kafka/gray-failures';
+import { testTarget } from '../test-target';
+
+testTarget(KAFKA_TARGET);
