@@ -32,7 +32,7 @@ export interface Guarantees {
    * each after the previous one has caught up, and node drains are never blocked permanently.
    * The guarantee does not cover a failure during maintenance.
    *
-   * @default true
+   * @default - true; false for one replica with `survives: Failure.NONE`, unless a risk accepts its downtime
    */
   readonly servesDuringMaintenance?: boolean;
 

@@ -6,7 +6,7 @@ import { constant } from '../../core/guarantees/words';
 import { Failure, GroupPlan, LossEffect, Takeover } from '../../core/plan';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
-const ONE_INSTANCE = 'guarantees: { survives: Failure.NONE, servesDuringMaintenance: false }';
+const ONE_INSTANCE = 'guarantees: { survives: Failure.NONE }';
 
 /** Hints how to mend a declaration: the line that adds the operator, and a hint for each rule. */
 export function fixes(request: PlanRequest, hasBackup = false): { operator: string; byRule: Record<string, string> } {

@@ -21,8 +21,9 @@ import { annotateGroups, isOwnEngine, planOfOwnEngine } from './own-engine';
 import { Certificates, secretNameOf } from '../../core/certificates/certificates';
 import { warnOfSharedIssuer } from '../../core/certificates/shared-issuer';
 import { WorkloadCertificates } from '../../core/certificates/workload-certificates';
-import { resolveGuarantees } from '../../core/guarantees/guarantees';
+import { Guarantees, resolveGuarantees } from '../../core/guarantees/guarantees';
 import { refuse } from '../../core/guarantees/message';
+import { Rule } from '../../core/guarantees/rule';
 import { replaced } from '../../core/manifests/image-fields';
 import {
   CertificatePlan,
@@ -30,6 +31,7 @@ import {
   ComponentPlan,
   ConflictPlan,
   ContentPlan,
+  Failure,
   MechanismPlan,
   PrincipalPlan,
   SecretMountPlan,
@@ -119,7 +121,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
       replicas: wholeNumber(path, 'replicas', props.replicas, 1, 3),
       storage: storageOf(path, props.storage.toRequest()),
       resources: resourcesOf(path, props.resources),
-      promise: resolveGuarantees(props.guarantees, path),
+      promise: resolveGuarantees(guaranteesOf(path, props), path),
       site: withResolvedTokens(this, site), // engines sort the zones
       pods: checkedPods(path, props.pods),
       imageRegistry: registryOf(path, props.imageRegistry),
@@ -340,6 +342,21 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     this.certificates!.add(plan, { forTls: isLogin || !wouldLogIn });
     this.lateCertificates.push(plan);
   }
+}
+
+/** The rules that report a member without a standby. */
+const DOWNTIME_RULES = [Rule.AVAILABILITY_SINGLE_POINT.id, Rule.AVAILABILITY_PAUSE.id];
+
+/**
+ * One member that survives no failure can't serve during maintenance either. A program that accepts this downtime as a risk keeps the guarantee,
+ * because engines derive members from it: Kafka would go from three controllers to one.
+ */
+function guaranteesOf(path: string, props: DataClusterProps): Guarantees | undefined {
+  const { replicas, guarantees } = props;
+  if (replicas !== 1 || guarantees?.survives !== Failure.NONE) return guarantees;
+  const acceptsDowntime = acceptedRisks(path, props.acceptedRisks).some(({ rule }) => DOWNTIME_RULES.includes(rule));
+  const { servesDuringMaintenance = acceptsDowntime } = guarantees;
+  return { ...guarantees, servesDuringMaintenance };
 }
 
 /** Returns the renderer of the operator, or the one for built-in Kubernetes objects. */

@@ -24,7 +24,11 @@ test.each<[Props, string, Props]>([
   [{ controllers: 4, ...ZONE }, 'Write controllers: 5', { controllers: 5 }],
   [{ combined: true }, 'Remove combined', { combined: undefined }],
   [{ combined: true, ...ZONE }, 'survives: Failure.NONE', { guarantees: { survives: Failure.NONE } }],
-  [{ combined: true, replicas: 1, guarantees: { survives: Failure.NONE } }, 'Write replicas: 3', { replicas: 3 }],
+  [
+    { combined: true, replicas: 1, guarantees: { survives: Failure.NONE, servesDuringMaintenance: true } },
+    'Write replicas: 3',
+    { replicas: 3 },
+  ],
   [{ plaintext: true }, 'Remove plaintext', { plaintext: undefined }],
   [{ config: { 'min.insync.replicas': '1' } }, "config['min.insync.replicas']", { config: {} }],
   [{ config: { 'default.replication.factor': '2' } }, "config['default.replication.factor']", { config: {} }],

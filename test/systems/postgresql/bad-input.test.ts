@@ -36,9 +36,9 @@ test.each<[string, any, ...string[]]>([
   ['a lost zone without an operator', { guarantees: { survives: Failure.ZONE } }, 'Failure.ZONE needs an operator'],
   [
     'maintenance with one instance',
-    { guarantees: { survives: Failure.NONE } },
+    { guarantees: { survives: Failure.NONE, servesDuringMaintenance: true } },
     'availability/single-point',
-    'servesDuringMaintenance: false',
+    'guarantees: { survives: Failure.NONE },',
     OPERATOR,
   ],
   [
