@@ -14,8 +14,12 @@ import { dnsName } from '../../core/platform/network';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { passwordOf } from '../../workloads/cluster/clients/credentials';
 import { ShareOptions } from '../../workloads/cluster/clients/shared-user';
-import { ClusterProps } from '../../workloads/cluster/cluster-props';
+import { ClusterProps, DevelopmentClusterProps } from '../../workloads/cluster/cluster-props';
 import { DataCluster } from '../../workloads/cluster/data-cluster';
+import { MemberSize, withDevelopmentDefaults } from '../../workloads/cluster/development';
+
+/** memory.ts derives a heap of 384 MiB. The suites run with these values. */
+const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 200, memoryMebibytes: 1152 };
 
 /**
  * Properties of a `CassandraCluster`. `replicas` is the number of members: a multiple of the platform's zones.
@@ -23,9 +27,23 @@ import { DataCluster } from '../../workloads/cluster/data-cluster';
 export interface CassandraClusterProps extends ClusterProps, CassandraOptions {}
 
 /**
+ * Properties of `CassandraCluster.development()`. Only `version` is required.
+ */
+export interface CassandraDevelopmentProps extends DevelopmentClusterProps, CassandraOptions {}
+
+/**
  * Apache Cassandra: one ring in which each zone is a rack, on built-in objects or on k8ssandra-operator. Keyspaces, users and grants are the same for both.
  */
 export class CassandraCluster extends DataCluster {
+  /**
+   * Declares Cassandra for development: one member with 200m CPU, 1152 MiB of memory and a volume of 2 GiB, which survives no failure.
+   * It has the same names and grants as a cluster from the constructor, and `props` can override each value.
+   * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
+   */
+  public static development(scope: Construct, id: string, props: CassandraDevelopmentProps): CassandraCluster {
+    return new CassandraCluster(scope, id, withDevelopmentDefaults(props, DEVELOPMENT_SIZE));
+  }
+
   /** The host names with which drivers find the ring. */
   public readonly contactPoints: string[];
   /** The port to which clients connect. It accepts only TLS. */

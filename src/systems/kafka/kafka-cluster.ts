@@ -31,13 +31,22 @@ import { GrantOptions } from '../../workloads/cluster/clients/grant-options';
 import { Connection } from '../../workloads/cluster/clients/grant-values';
 import { copyName } from '../../workloads/cluster/clients/secret-copies';
 import { ShareOptions } from '../../workloads/cluster/clients/shared-user';
-import { ClusterProps } from '../../workloads/cluster/cluster-props';
+import { ClusterProps, DevelopmentClusterProps } from '../../workloads/cluster/cluster-props';
 import { DataCluster } from '../../workloads/cluster/data-cluster';
+import { developmentResources, MemberSize, withDevelopmentDefaults } from '../../workloads/cluster/development';
+
+/** The smallest memory that memory.ts accepts. */
+const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 50, memoryMebibytes: 768 };
 
 /**
  * Properties of a `KafkaCluster`.
  */
-export interface KafkaClusterProps extends ClusterProps, KafkaOptions {
+export interface KafkaClusterProps extends ClusterProps, KafkaClusterOptions {}
+
+/**
+ * Options of Kafka, and those that only a `KafkaCluster` has.
+ */
+export interface KafkaClusterOptions extends KafkaOptions {
   /**
    * Create topics and ACLs with kafkactl: `kafkactl: {}`. Use it for hundreds of them, because Kafka's own tools start a JVM for each.
    * The Job then needs the image of kafkactl. It can't be combined with `operator`.
@@ -58,9 +67,27 @@ export interface KafkactlOptions {
 }
 
 /**
+ * Properties of `KafkaCluster.development()`. Only `version` is required.
+ */
+export interface KafkaDevelopmentProps extends DevelopmentClusterProps, KafkaClusterOptions {}
+
+/**
  * A Kafka cluster: a `DataCluster` with the Kafka engine, and with topics, users and grants.
  */
 export class KafkaCluster extends DataCluster {
+  /**
+   * Declares Kafka for development: one broker and one controller, each with 50m CPU, 768 MiB of memory and a volume of 2 GiB, which survive no failure.
+   * It has the same names and grants as a cluster from the constructor, and `props` can override each value.
+   * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
+   */
+  public static development(scope: Construct, id: string, props: KafkaDevelopmentProps): KafkaCluster {
+    const completed = withDevelopmentDefaults(props, DEVELOPMENT_SIZE);
+    if (completed.combined) return new KafkaCluster(scope, id, completed);
+    // The controller is separate, as in production, because a cluster with data can't change `combined`.
+    const controllerResources = developmentResources(completed.controllerResources, DEVELOPMENT_SIZE);
+    return new KafkaCluster(scope, id, { ...completed, controllerResources });
+  }
+
   /** The operator that runs it. @internal */
   public readonly _operator?: IClusterOperator;
   private readonly home: TaskHome;

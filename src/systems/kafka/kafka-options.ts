@@ -53,7 +53,7 @@ export interface KafkaOptions {
   readonly controllerStorage?: DataStorage;
   /**
    * CPU and memory of each controller.
-   * @default - 500m and 2 GiB
+   * @default - 500m and 2 GiB; in `development()`, 50m and 768 MiB
    */
   readonly controllerResources?: ContainerResources;
   /**

@@ -32,13 +32,21 @@ import { withResolvedTokens } from '../../core/props/tokens';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { passwordOf } from '../../workloads/cluster/clients/credentials';
 import { ShareOptions } from '../../workloads/cluster/clients/shared-user';
-import { ClusterProps } from '../../workloads/cluster/cluster-props';
+import { ClusterProps, DevelopmentClusterProps } from '../../workloads/cluster/cluster-props';
 import { DataCluster } from '../../workloads/cluster/data-cluster';
+import { MemberSize, withDevelopmentDefaults } from '../../workloads/cluster/development';
+
+const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 50, memoryMebibytes: 256 };
 
 /**
  * Properties of a `PostgresCluster`. `replicas` is the number of instances: exactly 1 without an operator.
  */
-export interface PostgresClusterProps extends ClusterProps, PostgresOptions {
+export interface PostgresClusterProps extends ClusterProps, PostgresClusterOptions {}
+
+/**
+ * Options of PostgreSQL, and those that only a `PostgresCluster` has.
+ */
+export interface PostgresClusterOptions extends PostgresOptions {
   /**
    * Makes it one of two clusters with the same data in different Kubernetes clusters: `sites.site('aws')`. It needs CloudNativePG, and has backups in
    * the store of the site. A replica ignores `restore`.
@@ -54,9 +62,23 @@ export interface PostgresClusterProps extends ClusterProps, PostgresOptions {
 }
 
 /**
+ * Properties of `PostgresCluster.development()`. Only `version` is required.
+ */
+export interface PostgresDevelopmentProps extends DevelopmentClusterProps, PostgresClusterOptions {}
+
+/**
  * PostgreSQL: one instance on built-in objects, or a primary with standbys on CloudNativePG. Databases, users and grants are the same for both.
  */
 export class PostgresCluster extends DataCluster {
+  /**
+   * Declares PostgreSQL for development: one instance with 50m CPU, 256 MiB of memory and a volume of 2 GiB, which survives no failure.
+   * It has the same names and grants as a cluster from the constructor, and `props` can override each value.
+   * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
+   */
+  public static development(scope: Construct, id: string, props: PostgresDevelopmentProps): PostgresCluster {
+    return new PostgresCluster(scope, id, withDevelopmentDefaults(props, DEVELOPMENT_SIZE));
+  }
+
   /** The host name to which clients connect: that of the pooler, otherwise that of the primary. */
   public readonly host: string;
   /** The port to which clients connect. */

@@ -34,10 +34,13 @@ import { SECRETS_TASK } from '../../workloads/cluster/clients/connection-secrets
 import { passwordOf } from '../../workloads/cluster/clients/credentials';
 import { ShareOptions } from '../../workloads/cluster/clients/shared-user';
 import { checkPlaintext, dialectOf } from '../../workloads/cluster/clients/url';
-import { CommonClusterProps } from '../../workloads/cluster/cluster-props';
+import { CommonClusterProps, DevelopmentClusterProps } from '../../workloads/cluster/cluster-props';
 import { DataCluster } from '../../workloads/cluster/data-cluster';
 import { DataStorage } from '../../workloads/cluster/data-storage';
+import { MemberSize, withDevelopmentDefaults } from '../../workloads/cluster/development';
 import { memberAddresses } from '../../workloads/cluster/members/addresses';
+
+const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 50, memoryMebibytes: 128 };
 
 /**
  * Properties of a `ValkeyCluster`. `replicas` counts the primary too: 1, or 3, 5 or 7 with Sentinel.
@@ -55,9 +58,23 @@ export interface ValkeyClusterProps extends CommonClusterProps, ValkeyOptions {
 }
 
 /**
+ * Properties of `ValkeyCluster.development()`. Only `version` is required.
+ */
+export interface ValkeyDevelopmentProps extends DevelopmentClusterProps, ValkeyOptions {}
+
+/**
  * Valkey or Redis, as a cache or with volumes: one server, or a primary with replicas that Sentinel promotes. One address leads to the primary.
  */
 export class ValkeyCluster extends DataCluster {
+  /**
+   * Declares Valkey for development: one server with 50m CPU, 128 MiB of memory and a volume of 2 GiB, which survives no failure and evicts no keys.
+   * It has the same names and grants as a cluster from the constructor, and `props` can override each value.
+   * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
+   */
+  public static development(scope: Construct, id: string, props: ValkeyDevelopmentProps): ValkeyCluster {
+    return new ValkeyCluster(scope, id, withDevelopmentDefaults(props, DEVELOPMENT_SIZE));
+  }
+
   /** The host name that leads to the primary: `sessions.shop.svc`. */
   public readonly host: string;
   /** The port of that address. It accepts only TLS. */

@@ -13,16 +13,9 @@ import { DecisionOptions } from '../../core/props/decision';
 import { IClusterOperator } from '../../render/operator/cluster-operator';
 
 /**
- * Properties of all clusters, apart from their storage, which a cache does not need.
+ * Properties of all clusters that have the same default in a constructor and in `development()`.
  */
-export interface CommonClusterProps {
-  /** Number of members that hold data: a whole number of 1 or more. */
-  readonly replicas: number;
-  /**
-   * The guarantees of the cluster. The library derives settings from them and checks them at synthesis.
-   * @default - survives the loss of a node, keeps acknowledged writes, serves during maintenance
-   */
-  readonly guarantees?: Guarantees;
+export interface BaseClusterProps {
   /**
    * Facts about the team, from which `cdk8s-data decide` answers whether the cluster should run on Kubernetes, and with which operator.
    * @default - none: the command ignores the cluster
@@ -46,12 +39,6 @@ export interface CommonClusterProps {
    * @default - none
    */
   readonly acceptedRisks?: Risk[];
-  /**
-   * CPU and memory of each member that holds data. Memory request and limit are equal
-   * (`limit`, otherwise `request`). CPU is only limited if `cpu.limit` is set.
-   * @default - the engine's defaults
-   */
-  readonly resources?: ContainerResources;
   /**
    * The source of the cluster's certificates.
    * @default - Certificates.selfSigned()
@@ -88,6 +75,51 @@ export interface CommonClusterProps {
    * @default - the construct's ID
    */
   readonly clusterName?: string;
+}
+
+/**
+ * Properties of all clusters, apart from their storage, which a cache does not need.
+ */
+export interface CommonClusterProps extends BaseClusterProps {
+  /** Number of members that hold data: a whole number of 1 or more. */
+  readonly replicas: number;
+  /**
+   * The guarantees of the cluster. The library derives settings from them and checks them at synthesis.
+   * @default - survives the loss of a node, keeps acknowledged writes, serves during maintenance
+   */
+  readonly guarantees?: Guarantees;
+  /**
+   * CPU and memory of each member that holds data. Memory request and limit are equal
+   * (`limit`, otherwise `request`). CPU is only limited if `cpu.limit` is set.
+   * @default - the engine's defaults
+   */
+  readonly resources?: ContainerResources;
+}
+
+/**
+ * Properties of `development()` of all clusters: those of a constructor, with defaults for one small member.
+ */
+export interface DevelopmentClusterProps extends BaseClusterProps {
+  /**
+   * Number of members that hold data: a whole number of 1 or more.
+   * @default 1
+   */
+  readonly replicas?: number;
+  /**
+   * The storage of each member that holds data.
+   * @default DataStorage.persistent(Size.gibibytes(2))
+   */
+  readonly storage?: DataStorage;
+  /**
+   * CPU and memory of each member that holds data. If you set only one of them, the other keeps its default.
+   * @default - the small values that `development()` of each cluster lists
+   */
+  readonly resources?: ContainerResources;
+  /**
+   * The guarantees of the cluster. Those that you omit keep their default.
+   * @default - survives no failure, and does not serve during maintenance. With storage that is not retained, `keepsAcknowledgedWrites` is false too
+   */
+  readonly guarantees?: Guarantees;
 }
 
 /**
