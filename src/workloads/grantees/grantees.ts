@@ -69,7 +69,7 @@ function remember(grantee: Grantee): Grantee {
 }
 
 /** The objects of a cluster or a job follow from its plan, which the rules check. Changing them would bypass the rules. */
-function isWorkload(object: ApiObject): boolean {
+export function isWorkload(object: ApiObject): boolean {
   return !object.node.scopes.some((scope) => 'mechanism' in scope) && podTemplatesIn(object.toJson()).length > 0;
 }
 
