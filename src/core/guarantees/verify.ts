@@ -38,7 +38,7 @@ export function verify(plan: WorkloadPlan, path: string, rules: RuleDefinition[]
     const findings = rule.check(planFor(rule, plan, accepted));
     const risks = plan.acceptedRisks.filter((risk) => risk.rule === rule.id);
     for (const finding of findings) {
-      if (risks.some((risk) => covers(risk, finding))) continue;
+      if (finding.tolerated || risks.some((risk) => covers(risk, finding))) continue;
       errors.push(violation(path, rule.id, finding, plan.changes?.[rule.id] ?? finding.change));
     }
     warnings.push(...risks.flatMap((risk) => needlessRisk(path, risk, findings)));

@@ -62,6 +62,11 @@ export interface WorkloadPlan {
    */
   readonly claims?: ClaimPlan[];
   /**
+   * The components whose pods all run on the same node, so that they can share a claim with `ClaimAccess.ONE_NODE`.
+   * @default - none
+   */
+  readonly onOneNode?: string[];
+  /**
    * The systems that it reads from and writes to.
    * @default - none are declared
    */

@@ -1,5 +1,5 @@
 import { exclusiveAffinity } from './exclusive';
-import { selector } from './names';
+import { selector, selectorOf } from './names';
 import type * as k8s from '../../core/manifests/k8s';
 import {
   ComponentLife,
@@ -84,6 +84,20 @@ function podAntiAffinity(
   };
 }
 
+/** The first pod may start on any node, because it matches its own term. */
+function podAffinity(
+  plan: WorkloadPlan,
+  { name, togetherBy }: ComponentPlan,
+  labels: Record<string, string>,
+): k8s.PodAffinity | undefined {
+  const terms: k8s.PodAffinityTerm[] = [];
+  if (togetherBy !== undefined) terms.push({ labelSelector: { matchLabels: labels }, topologyKey: togetherBy });
+  if (plan.onOneNode?.includes(name)) {
+    terms.push({ labelSelector: selectorOf(plan, plan.onOneNode), topologyKey: topologyKey(plan, Domain.HOST) });
+  }
+  return terms.length === 0 ? undefined : { requiredDuringSchedulingIgnoredDuringExecution: terms };
+}
+
 /** Restricts members to the zones of the plan, because the limits only cover those, and keeps steady pods off interruptible nodes. */
 function nodeAffinity({ site }: WorkloadPlan, component: ComponentPlan): k8s.NodeAffinity | undefined {
   const byZone =
@@ -125,14 +139,7 @@ export function affinity(
     return { nodeAffinity: nodes, ...exclusiveAffinity(plan, component.exclusiveBy) };
   }
   const pods = podAntiAffinity(plan, component, labels);
-  const together: k8s.PodAffinity | undefined =
-    component.togetherBy === undefined
-      ? undefined
-      : {
-          requiredDuringSchedulingIgnoredDuringExecution: [
-            { labelSelector: { matchLabels: labels }, topologyKey: component.togetherBy },
-          ],
-        };
+  const together = podAffinity(plan, component, labels);
   return nodes || pods || together ? { nodeAffinity: nodes, podAffinity: together, podAntiAffinity: pods } : undefined;
 }
 

@@ -24,8 +24,9 @@ export interface StreamProcessorProps {
   readonly parallelism: number;
   /**
    * The store for its state: checkpoints, savepoints, and the metadata with which a standby leader takes over. Required for Spark. Not for Kafka Streams,
-   * which keeps its state in topics.
-   * @default - none: after each failure, the processor starts without state. This is a risk that must be accepted
+   * which keeps its state in topics. With `survives: Failure.NONE` it can be a volume with `ClaimAccess.ONE_NODE`; the pods then run on the same node.
+   * @default - none: after each failure, the processor starts without state. This is a risk that must be accepted, except for one worker with
+   * `survives: Failure.NONE`
    */
   readonly state?: IStore;
   /**

@@ -3,6 +3,7 @@ import { INetworkPolicyPeer, IPodSelector, NetworkPolicyPeerConfig, PodSelectorC
 import { Construct } from 'constructs';
 import { connections } from './connections';
 import { checkLagAlert, maxLagOf } from './max-lag';
+import { withPodsOnOneNode } from './one-node';
 import { IStreamApplication, StreamRequest } from './stream-application';
 import { resolveStreamGuarantees } from './stream-guarantees';
 import { StreamProcessorProps } from './stream-processor-props';
@@ -61,7 +62,7 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
       whenPlanned: grantee.whenPlanned,
     });
     const request = withResolvedTokens(this, declared);
-    const plan = withSuspension(request, this.application.plan(request));
+    const plan = withSuspension(request, withPodsOnOneNode(this.application.plan(request)));
     checkLagAlert(request, plan);
     const naming = {
       prop: `processorName '${this.processorName}'`,

@@ -117,8 +117,8 @@ export interface TrainingJobProps {
   readonly cache?: IStore;
   /**
    * The store for checkpoints, and how often they are written.
-   * @default - none: a failure loses all progress. This is a risk that must be accepted (`Rule.CHECKPOINT_DURABLE`), except in a job without
-   * `framework` that has `output` or no accelerators
+   * @default - none: a failure loses all progress. This is a risk that must be accepted (`Rule.CHECKPOINT_DURABLE`), except for one pod without
+   * accelerators, and in a job without `framework` that has `output`
    */
   readonly checkpoints?: Checkpoints;
   /**

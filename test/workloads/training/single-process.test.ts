@@ -42,7 +42,7 @@ describe('a job without checkpoints', () => {
 
   test.each<[string, Partial<TrainingJobProps>]>([
     ['with GPUs but no output', FOUR_GPUS],
-    ['with a framework', { framework: PyTorch.distributed({ nodes: 1 }), output: SharedVolume.existing('results') }],
+    ['with a framework', { framework: PyTorch.distributed({ nodes: 2 }), output: SharedVolume.existing('results') }],
   ])('is refused as a training, %s', (_, props) => {
     expect(() => objectOf(declare({ ...STEP, ...props }), 'Job')).toThrow(
       /checkpoint\/durable.*declare output and no framework/,

@@ -1,11 +1,13 @@
 import { Finding, RuleDefinition } from './rule-definition';
-import { GroupPlan, LossEffect, WorkloadPlan } from '../../plan';
+import { Failure, GroupPlan, LossEffect, WorkloadPlan } from '../../plan';
+import { componentsOf, membersOf } from '../groups';
 import { DECLARE_CHECKPOINTS, podsOf } from '../words';
 
 export const CHECKPOINT_DURABLE: RuleDefinition = {
   id: 'checkpoint/durable',
   proves:
-    'Interrupted work continues from a checkpoint that was saved outside of the pods, and does not start from the beginning.',
+    'Interrupted work continues from a checkpoint that was saved outside of the pods, and does not start from the beginning. ' +
+    'One worker without accelerators needs no checkpoints, unless it must survive a failure.',
   source:
     'Flink, Checkpoint Storage: https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/state/checkpoints/ ' +
     '(highly available storage for production setups); TensorFlow, Fault tolerance: ' +
@@ -22,6 +24,7 @@ function missing(plan: WorkloadPlan, group: GroupPlan): Finding[] {
       {
         problem: `the ${podsOf(plan, group)} make no checkpoints, so the loss of one pod discards all work`,
         change: DECLARE_CHECKPOINTS,
+        tolerated: mayStartOver(plan, group),
       },
     ];
   }
@@ -33,4 +36,12 @@ function missing(plan: WorkloadPlan, group: GroupPlan): Finding[] {
           change: 'store checkpoints in an object store or on a shared volume',
         },
       ];
+}
+
+/** The rules for `delivery`, `recoveryPoint` and interruptible nodes demand checkpoints of such work too. */
+function mayStartOver(plan: WorkloadPlan, group: GroupPlan): boolean {
+  const hasAccelerators = componentsOf(plan, group).some(
+    ({ resources }) => Object.keys(resources.devices ?? {}).length > 0,
+  );
+  return plan.promise.survives === Failure.NONE && membersOf(plan, group) === 1 && !hasAccelerators;
 }

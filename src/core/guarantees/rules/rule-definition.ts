@@ -8,6 +8,8 @@ export interface Finding {
   readonly change: string;
   /** The setting or patched field that causes it, if an accepted risk can be limited to that. */
   readonly setting?: string;
+  /** Whether it is so cheap that it needs no accepted risk. A program may still accept it, without a warning. */
+  readonly tolerated?: boolean;
 }
 
 /** A rule about plans. Rules use guarantees, groups and components, and don't depend on the system. */

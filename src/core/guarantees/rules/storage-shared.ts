@@ -9,7 +9,7 @@ export const STORAGE_SHARED: RuleDefinition = {
     'Kubernetes, Persistent Volumes, Access Modes: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes',
   check: (plan) =>
     (plan.claims ?? []).flatMap((claim) => {
-      const { pods, writers } = users(plan, claim);
+      const { pods, writers, onOneNode } = users(plan, claim);
       if (claim.access === ClaimAccess.MANY_READERS && writers.length > 0) {
         return [
           {
@@ -20,7 +20,7 @@ export const STORAGE_SHARED: RuleDefinition = {
       }
       const found = ofOneNode(plan, claim, pods);
       if (found) return [found];
-      if (claim.access !== ClaimAccess.ONE_NODE || pods < 2) return [];
+      if (claim.access !== ClaimAccess.ONE_NODE || pods < 2 || onOneNode) return [];
       return [
         {
           problem: `only one node can mount the claim ${claim.name} (ClaimAccess.ONE_NODE), but ${pods} pods share it`,
@@ -45,10 +45,11 @@ function ofOneNode(
   };
 }
 
-function users(plan: WorkloadPlan, claim: ClaimPlan): { pods: number; writers: string[] } {
+function users(plan: WorkloadPlan, claim: ClaimPlan): { pods: number; writers: string[]; onOneNode: boolean } {
   const mounting = plan.components.filter(({ shared }) => shared?.some((volume) => volume.claim === claim.name));
   return {
     pods: mounting.reduce((sum, { replicas }) => sum + replicas, 0),
+    onOneNode: mounting.every(({ name }) => plan.onOneNode?.includes(name)),
     writers: mounting
       .filter(({ shared }) => shared!.some((volume) => volume.claim === claim.name && !volume.readOnly))
       .map(({ name }) => name),

@@ -1,0 +1,24 @@
+import { Chart, Testing } from 'cdk8s';
+import { declare, gang, warningsOf } from './declare';
+import { Accelerator, Platform, Risk, Rule, TrainingJobProps } from '../../../src';
+
+const synth = (props: Partial<TrainingJobProps>) =>
+  Testing.synth(Chart.of(declare({ checkpoints: undefined, ...props })));
+
+test('a training with one pod and no accelerators needs no accepted risk, and may keep it', () => {
+  const acceptedRisks = [Risk.accept(Rule.CHECKPOINT_DURABLE, 'the training takes a minute')];
+  expect(warningsOf(() => synth({}))).toBe('');
+  expect(warningsOf(() => synth({ acceptedRisks }))).toBe('');
+});
+
+test.each<[string, Partial<TrainingJobProps>, string]>([
+  ['two pods', gang(2), 'checkpoint/durable'],
+  ['a GPU', { accelerators: Accelerator.nvidia({ perWorker: 1 }) }, 'checkpoint/durable'],
+  [
+    'spot nodes',
+    { spot: true, platform: Platform.aks({ region: 'eastus', kubernetesVersion: '1.34' }) },
+    'checkpoint/interruptible',
+  ],
+])('a training with %s is refused', (_, props, rule) => {
+  expect(() => synth(props)).toThrow(rule);
+});
