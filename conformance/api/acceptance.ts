@@ -18,9 +18,6 @@ export interface Acceptance {
 /** Kinds with a status that a controller may update between the two applies. A PodDisruptionBudget counts pods. */
 const COUNTED = ['PodDisruptionBudget'];
 
-/** examples/shop has no patches, without which its Deployments of cdk8s-plus can't meet the pod security level `restricted`. */
-const EXPECTED_WARNING = /^shop: Deployment (web|worker|mailer): would violate PodSecurity /;
-
 /** The number of tries. A controller may update a status between a read and an apply, but a change that comes from the apply occurs each time. */
 const LOOKS = 5;
 
@@ -64,7 +61,7 @@ export async function accept(api: Api, examples: readonly Example[]): Promise<Ac
           await api.served(object);
         }
         objects++;
-        warnings.push(...said.map((w) => `${name}: ${w}`).filter((warning) => !EXPECTED_WARNING.test(warning)));
+        warnings.push(...said.map((w) => `${name}: ${w}`));
         first.set(name, { version: body.metadata.resourceVersion, generation: body.metadata.generation });
         found.push(...differences(object, body, object.kind, DEFAULTS, met).map((d) => ({ ...d, object: name })));
       }

@@ -11,7 +11,7 @@ const CLIENTS = ['web', 'worker', 'mailer', 'news'];
 const USERS = [...CLIENTS, 'migration'];
 
 export async function install(world: World): Promise<Figures> {
-  await world.apply();
+  await world.apply('restricted');
   return { secondsUntilReady: await seconds(() => world.ready('db-server', 'queue-server', ...CLIENTS)) };
 }
 

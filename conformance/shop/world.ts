@@ -18,9 +18,9 @@ export class World {
     public readonly objects: readonly KubeObject[],
   ) {}
 
-  /** cdk8s-plus can't express the level `restricted` without a patch, so the namespace has the level below it. */
-  public async apply(): Promise<void> {
-    const labels = { 'pod-security.kubernetes.io/enforce': 'baseline' };
+  /** @param level the Pod Security level that the namespace enforces */
+  public async apply(level: 'baseline' | 'restricted' = 'baseline'): Promise<void> {
+    const labels = { 'pod-security.kubernetes.io/enforce': level };
     await this.api.applyAll([
       { apiVersion: 'v1', kind: 'Namespace', metadata: { name: this.namespace, labels } },
       ...this.objects,

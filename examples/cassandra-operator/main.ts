@@ -1,4 +1,4 @@
-import { ApiObject, App, Chart, Duration, JsonPatch, Size } from 'cdk8s';
+import { App, Chart, Duration, Size } from 'cdk8s';
 import { Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
 import {
   CassandraCluster,
@@ -9,6 +9,7 @@ import {
   Metrics,
   ObjectStore,
   Platform,
+  PodSecurity,
 } from 'cdk8s-data';
 
 const app = new App();
@@ -42,10 +43,6 @@ const shop = new Deployment(chart, 'shop', {
 });
 users.addKeyspace('profiles').grantReadWrite(shop);
 
-// Settings of the pod security level `restricted` that cdk8s-plus can't express.
-ApiObject.of(shop).addJsonPatch(
-  JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
-  JsonPatch.add('/spec/template/spec/containers/0/securityContext/capabilities', { drop: ['ALL'] }),
-);
+PodSecurity.restrict(shop);
 
 app.synth();

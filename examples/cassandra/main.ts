@@ -1,6 +1,6 @@
-import { ApiObject, App, Chart, JsonPatch, Size } from 'cdk8s';
+import { App, Chart, Size } from 'cdk8s';
 import { Cpu, Deployment, ImagePullPolicy, Volume } from 'cdk8s-plus-27';
-import { CassandraCluster, CassandraVersion, DataStorage, Failure, Platform } from 'cdk8s-data';
+import { CassandraCluster, CassandraVersion, DataStorage, Failure, Platform, PodSecurity } from 'cdk8s-data';
 
 const app = new App();
 Platform.onPrem({
@@ -43,10 +43,6 @@ done`,
 });
 profiles.grantReadWrite(shop);
 
-// Settings of the pod security level `restricted` that cdk8s-plus can't express.
-ApiObject.of(shop).addJsonPatch(
-  JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
-  JsonPatch.add('/spec/template/spec/containers/0/securityContext/capabilities', { drop: ['ALL'] }),
-);
+PodSecurity.restrict(shop);
 
 app.synth();

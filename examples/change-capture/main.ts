@@ -1,4 +1,4 @@
-import { ApiObject, App, Chart, Duration, JsonPatch, Size } from 'cdk8s';
+import { App, Chart, Duration, Size } from 'cdk8s';
 import { Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
 import {
   CloudNativePg,
@@ -11,6 +11,7 @@ import {
   KafkaVersion,
   Metrics,
   Platform,
+  PodSecurity,
   PostgresCluster,
   PostgresVersion,
   StreamProcessor,
@@ -67,10 +68,6 @@ new StreamProcessor(chart, 'fraud', {
   guarantees: { delivery: Delivery.EXACTLY_ONCE },
 });
 
-// Settings of the pod security level `restricted` that cdk8s-plus can't express.
-ApiObject.of(shop).addJsonPatch(
-  JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
-  JsonPatch.add('/spec/template/spec/containers/0/securityContext/capabilities', { drop: ['ALL'] }),
-);
+PodSecurity.restrict(shop);
 
 app.synth();

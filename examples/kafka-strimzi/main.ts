@@ -1,4 +1,4 @@
-import { ApiObject, App, Chart, JsonPatch, Size } from 'cdk8s';
+import { App, Chart, Size } from 'cdk8s';
 import { Cpu, Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
 import {
   DataStorage,
@@ -7,6 +7,7 @@ import {
   KafkaCluster,
   KafkaVersion,
   Platform,
+  PodSecurity,
   StrimziOperator,
 } from 'cdk8s-data';
 
@@ -49,13 +50,7 @@ billing.addContainer({
 orders.grantConsume(billing, { group: 'billing' });
 invoices.grantProduce(billing, { transactionalIdPrefix: 'billing-' });
 
-// Settings of the pod security level `restricted` that cdk8s-plus can't express.
-for (const workload of [shop, billing]) {
-  ApiObject.of(workload).addJsonPatch(
-    JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
-    JsonPatch.add('/spec/template/spec/containers/0/securityContext/capabilities', { drop: ['ALL'] }),
-  );
-}
+PodSecurity.restrict(shop, billing);
 
 // A user for a program outside of this app. Its password is generated in the cluster.
 const report = events.addUser('report', { authentication: KafkaAuthentication.scram() });

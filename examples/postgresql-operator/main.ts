@@ -1,4 +1,4 @@
-import { ApiObject, App, Chart, Duration, JsonPatch, Size } from 'cdk8s';
+import { App, Chart, Duration, Size } from 'cdk8s';
 import { Cpu, Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
 import {
   CloudNativePg,
@@ -7,6 +7,7 @@ import {
   Metrics,
   ObjectStore,
   Platform,
+  PodSecurity,
   PostgresCluster,
   PostgresVersion,
 } from 'cdk8s-data';
@@ -49,12 +50,6 @@ const [shop, report] = ['shop', 'report'].map(
 orders.grantReadWrite(shop);
 orders.grantRead(report);
 
-// Settings of the pod security level `restricted` that cdk8s-plus can't express.
-for (const workload of [shop, report]) {
-  ApiObject.of(workload).addJsonPatch(
-    JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
-    JsonPatch.add('/spec/template/spec/containers/0/securityContext/capabilities', { drop: ['ALL'] }),
-  );
-}
+PodSecurity.restrict(shop, report);
 
 app.synth();

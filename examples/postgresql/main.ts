@@ -1,6 +1,6 @@
-import { ApiObject, App, Chart, JsonPatch, Size } from 'cdk8s';
+import { App, Chart, Size } from 'cdk8s';
 import { Cpu, Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
-import { DataStorage, Failure, PostgresCluster, PostgresVersion } from 'cdk8s-data';
+import { DataStorage, Failure, PodSecurity, PostgresCluster, PostgresVersion } from 'cdk8s-data';
 
 const app = new App();
 const chart = new Chart(app, 'postgresql', { namespace: 'shop' });
@@ -11,7 +11,7 @@ const db = new PostgresCluster(chart, 'db', {
   replicas: 1,
   storage: DataStorage.persistent(Size.gibibytes(2)),
   resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(512) } },
-  guarantees: { survives: Failure.NONE, servesDuringMaintenance: false },
+  guarantees: { survives: Failure.NONE },
 });
 
 const orders = db.addDatabase('orders');
@@ -28,10 +28,6 @@ shop.addContainer({
 });
 orders.grantReadWrite(shop);
 
-// Settings of the pod security level `restricted` that cdk8s-plus can't express.
-ApiObject.of(shop).addJsonPatch(
-  JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
-  JsonPatch.add('/spec/template/spec/containers/0/securityContext/capabilities', { drop: ['ALL'] }),
-);
+PodSecurity.restrict(shop);
 
 app.synth();

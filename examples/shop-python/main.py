@@ -18,11 +18,10 @@ from cdk8s_data import (
     KafkaVersion,
     ObjectStore,
     Platform,
+    PodSecurity,
     PostgresBackupOptions,
     PostgresCluster,
     PostgresVersion,
-    Risk,
-    Rule,
     SharedVolume,
     Sink,
     SparkApplication,
@@ -50,10 +49,10 @@ def shop(chart: Chart, production: bool) -> None:
     # Production has three of everything, in three zones. Development fits on one node, and needs neither a bucket nor an operator.
     replicas = 3 if production else 1
     survives = Failure.ZONE if production else Failure.NONE
-    cluster = {
+    over_zones = {
         "replicas": replicas,
-        "storage": DataStorage.persistent(Size.gibibytes(100 if production else 2)),
-        "guarantees": Guarantees(survives=survives, serves_during_maintenance=None if production else False),
+        "storage": DataStorage.persistent(Size.gibibytes(100)),
+        "guarantees": Guarantees(survives=survives),
     }
 
     def sized(mebibytes):
@@ -71,17 +70,21 @@ def shop(chart: Chart, production: bool) -> None:
     def deployment(name, **props):
         workload = Deployment(chart, name, metadata={"name": name}, replicas=replicas)
         workload.add_container(**container(name, **props))
+        PodSecurity.restrict(workload)
         return workload
 
-    db = PostgresCluster(
-        chart,
-        "db",
-        **cluster,
-        version=PostgresVersion.V17,
-        resources=sized(512),
-        operator=CloudNativePg.existing(version="1.30.2", watches=["shop"]) if production else None,
-        backup=PostgresBackupOptions(store=bucket("backups")) if production else None,
-    )
+    if production:
+        db = PostgresCluster(
+            chart,
+            "db",
+            **over_zones,
+            version=PostgresVersion.V17,
+            resources=sized(512),
+            operator=CloudNativePg.existing(version="1.30.2", watches=["shop"]),
+            backup=PostgresBackupOptions(store=bucket("backups")),
+        )
+    else:
+        db = PostgresCluster.development(chart, "db", version=PostgresVersion.V17)
     orders = db.add_database("orders")
 
     # Django. Only its migration can alter tables.
@@ -93,7 +96,10 @@ def shop(chart: Chart, production: bool) -> None:
     orders.grant_read_write(web, url="DATABASE_URL", containers=["migrate"], user=db.add_user("migration"))
 
     # Valkey is the queue of a Celery worker, and Django's cache.
-    queue = ValkeyCluster(chart, "queue", **cluster, version=ValkeyVersion.V8, resources=sized(256))
+    if production:
+        queue = ValkeyCluster(chart, "queue", **over_zones, version=ValkeyVersion.V8, resources=sized(256))
+    else:
+        queue = ValkeyCluster.development(chart, "queue", version=ValkeyVersion.V8)
     worker = deployment("worker", image=image, command=["python3", "-m", "celery", "--app=orders.tasks", "worker", "--concurrency=2"])
     orders.grant_read_write_data(worker, url="DATABASE_URL")
     for django in (web, worker):
@@ -110,7 +116,10 @@ def shop(chart: Chart, production: bool) -> None:
     db.add_database("news").grant_read_write(news, secret=GrantSecretOptions(name="miniflux", keys={"DATABASE_URL": "{url}"}))
 
     # Django writes each shipped order to a topic, and Flink from there into the database.
-    events = KafkaCluster(chart, "events", **cluster, version=KafkaVersion.V4_3_1, resources=sized(768), controller_resources=sized(768))
+    if production:
+        events = KafkaCluster(chart, "events", **over_zones, version=KafkaVersion.V4_3_1, resources=sized(768), controller_resources=sized(768))
+    else:
+        events = KafkaCluster.development(chart, "events", version=KafkaVersion.V4_3_1)
     shipped = events.add_topic("shipped", partitions=6)
     shipped.grant_produce(web)
     orders_by_jdbc = orders.with_options(url="ORDERS_URL", url_dialect=UrlDialect.JDBC)
@@ -129,7 +138,6 @@ def shop(chart: Chart, production: bool) -> None:
         reads=[shipped],
         writes=[Sink.idempotent(orders_by_jdbc)],
         guarantees=StreamGuarantees(survives=survives, delivery=Delivery.EXACTLY_ONCE),
-        accepted_risks=[] if production else [Risk.accept(Rule.STORAGE_SHARED, "development has one node")],
     )
 
     # Each night Spark sums the sales, and a training reads the sums.
@@ -160,7 +168,6 @@ def shop(chart: Chart, production: bool) -> None:
         image="registry.example.com/shop-forecast:1.0",
         command=["python3", "/app/train.py"],
         resources=sized(1024),
-        accepted_risks=[Risk.accept(Rule.CHECKPOINT_DURABLE, "the training takes a minute")],
     )
     reports.grant_read(forecast)
 

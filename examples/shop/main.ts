@@ -14,10 +14,9 @@ import {
   KafkaVersion,
   ObjectStore,
   Platform,
+  PodSecurity,
   PostgresCluster,
   PostgresVersion,
-  Risk,
-  Rule,
   SharedVolume,
   Sink,
   SparkApplication,
@@ -35,11 +34,9 @@ function shop(chart: Chart, production: boolean): void {
     cpu: { request: Cpu.millis(production ? 500 : 50) },
     memory: { limit: Size.mebibytes(production ? 4 * mebibytes : mebibytes) },
   });
-  const cluster = {
-    replicas: production ? 3 : 1,
-    storage: DataStorage.persistent(Size.gibibytes(production ? 100 : 2)),
-    guarantees: production ? { survives: Failure.ZONE } : { survives: Failure.NONE, servesDuringMaintenance: false },
-  };
+  const replicas = production ? 3 : 1;
+  const survives = production ? Failure.ZONE : Failure.NONE;
+  const overZones = { replicas, storage: DataStorage.persistent(Size.gibibytes(100)), guarantees: { survives } };
   const bucket = (name: string) =>
     ObjectStore.s3({
       bucket: `shop-${name}`,
@@ -53,20 +50,25 @@ function shop(chart: Chart, production: boolean): void {
     securityContext: { user: 1000 },
     ...props,
   });
-  const deployment = (name: string, props: ContainerProps) =>
-    new Deployment(chart, name, {
+  const deployment = (name: string, props: ContainerProps) => {
+    const workload = new Deployment(chart, name, {
       metadata: { name },
-      replicas: cluster.replicas,
+      replicas,
       containers: [container(name, props)],
     });
+    PodSecurity.restrict(workload);
+    return workload;
+  };
 
-  const db = new PostgresCluster(chart, 'db', {
-    ...cluster,
-    version: PostgresVersion.V17,
-    resources: sized(512),
-    operator: production ? CloudNativePg.existing({ version: '1.30.2', watches: ['shop'] }) : undefined,
-    backup: production ? { store: bucket('backups') } : undefined,
-  });
+  const db = production
+    ? new PostgresCluster(chart, 'db', {
+        ...overZones,
+        version: PostgresVersion.V17,
+        resources: sized(512),
+        operator: CloudNativePg.existing({ version: '1.30.2', watches: ['shop'] }),
+        backup: { store: bucket('backups') },
+      })
+    : PostgresCluster.development(chart, 'db', { version: PostgresVersion.V17 });
   const orders = db.addDatabase('orders');
 
   // Django. Only its migration can alter tables.
@@ -78,7 +80,9 @@ function shop(chart: Chart, production: boolean): void {
   orders.grantReadWrite(web, { url: 'DATABASE_URL', containers: ['migrate'], user: db.addUser('migration') });
 
   // Valkey is the queue of a Celery worker, and Django's cache.
-  const queue = new ValkeyCluster(chart, 'queue', { ...cluster, version: ValkeyVersion.V8, resources: sized(256) });
+  const queue = production
+    ? new ValkeyCluster(chart, 'queue', { ...overZones, version: ValkeyVersion.V8, resources: sized(256) })
+    : ValkeyCluster.development(chart, 'queue', { version: ValkeyVersion.V8 });
   const worker = deployment('worker', {
     image,
     command: ['python3', '-m', 'celery', '--app=orders.tasks', 'worker', '--concurrency=2'],
@@ -103,12 +107,14 @@ function shop(chart: Chart, production: boolean): void {
   db.addDatabase('news').grantReadWrite(news, { secret: { name: 'miniflux', keys: { DATABASE_URL: '{url}' } } });
 
   // Django writes each shipped order to a topic, and Flink from there into the database.
-  const events = new KafkaCluster(chart, 'events', {
-    ...cluster,
-    version: KafkaVersion.V4_3_1,
-    resources: sized(768),
-    controllerResources: sized(768),
-  });
+  const events = production
+    ? new KafkaCluster(chart, 'events', {
+        ...overZones,
+        version: KafkaVersion.V4_3_1,
+        resources: sized(768),
+        controllerResources: sized(768),
+      })
+    : KafkaCluster.development(chart, 'events', { version: KafkaVersion.V4_3_1 });
   const shipped = events.addTopic('shipped', { partitions: 6 });
   shipped.grantProduce(web);
   const ordersByJdbc = orders.withOptions({ url: 'ORDERS_URL', urlDialect: UrlDialect.JDBC });
@@ -120,12 +126,11 @@ function shop(chart: Chart, production: boolean): void {
       leaderResources: sized(1024),
       workerResources: sized(1280),
     }),
-    parallelism: cluster.replicas,
+    parallelism: replicas,
     state: production ? bucket('flink') : SharedVolume.create(Size.gibibytes(1), { access: ClaimAccess.ONE_NODE }),
     reads: [shipped],
     writes: [Sink.idempotent(ordersByJdbc)],
-    guarantees: { survives: cluster.guarantees.survives, delivery: Delivery.EXACTLY_ONCE },
-    acceptedRisks: production ? [] : [Risk.accept(Rule.STORAGE_SHARED, 'development has one node')],
+    guarantees: { survives, delivery: Delivery.EXACTLY_ONCE },
   });
 
   // Each night Spark sums the sales, and a training reads the sums.
@@ -140,7 +145,7 @@ function shop(chart: Chart, production: boolean): void {
       driverResources: sized(1024),
       executorResources: sized(1024),
     }),
-    executors: cluster.replicas,
+    executors: replicas,
     reads: [ordersByJdbc],
     writes: [Sink.idempotent(reports.withOptions({ url: 'REPORTS_URL', urlDialect: UrlDialect.JDBC }))],
   });
@@ -153,7 +158,6 @@ function shop(chart: Chart, production: boolean): void {
       image: 'registry.example.com/shop-forecast:1.0',
       command: ['python3', '/app/train.py'],
       resources: sized(1024),
-      acceptedRisks: [Risk.accept(Rule.CHECKPOINT_DURABLE, 'the training takes a minute')],
     }),
   );
 }

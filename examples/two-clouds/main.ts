@@ -1,5 +1,5 @@
 import { join } from 'path';
-import { ApiObject, App, Chart, Duration, JsonPatch, Size } from 'cdk8s';
+import { App, Chart, Duration, Size } from 'cdk8s';
 import { Cpu, Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
 import {
   CloudNativePg,
@@ -13,6 +13,7 @@ import {
   Metrics,
   ObjectStore,
   Platform,
+  PodSecurity,
   PostgresCluster,
   PostgresPrimary,
   PostgresSite,
@@ -85,11 +86,7 @@ function declareShop(chart: Chart, site: PostgresSite): void {
   });
   db.addDatabase('orders').grantReadWrite(shop);
 
-  // Settings of the pod security level `restricted` that cdk8s-plus can't express.
-  ApiObject.of(shop).addJsonPatch(
-    JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
-    JsonPatch.add('/spec/template/spec/containers/0/securityContext/capabilities', { drop: ['ALL'] }),
-  );
+  PodSecurity.restrict(shop);
 }
 
 const aws = chartOf(

@@ -1,6 +1,6 @@
-import { ApiObject, App, Chart, JsonPatch, Size } from 'cdk8s';
+import { App, Chart, Size } from 'cdk8s';
 import { Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
-import { Failure, Platform, ValkeyCluster, ValkeyVersion } from 'cdk8s-data';
+import { Failure, Platform, PodSecurity, ValkeyCluster, ValkeyVersion } from 'cdk8s-data';
 
 const app = new App();
 Platform.onPrem({
@@ -36,10 +36,6 @@ done`,
 });
 cache.grantReadWrite(shop, { keys: 'session:*' });
 
-// Settings of the pod security level `restricted` that cdk8s-plus can't express.
-ApiObject.of(shop).addJsonPatch(
-  JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
-  JsonPatch.add('/spec/template/spec/containers/0/securityContext/capabilities', { drop: ['ALL'] }),
-);
+PodSecurity.restrict(shop);
 
 app.synth();

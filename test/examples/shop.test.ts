@@ -1,6 +1,7 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { parseAllDocuments } from 'yaml';
+import { podTemplates } from './programs';
 import { EXAMPLES, synth } from './snapshot';
 import { commandsOf, PROGRAMS, Project, STEPS } from '../../conformance/shop/guide';
 
@@ -38,6 +39,19 @@ test.each(['development', 'production'])('the clients of %s have their grants', 
     ({ kind, metadata }) => /^(Deployment|Job|CronJob)$/.test(kind) && !/^(db|queue|events)-/.test(metadata.name),
   );
   expect(Object.fromEntries(clients.map((object) => [object.metadata.name, wiring(object)]))).toMatchSnapshot();
+});
+
+test.each(['development', 'production'])('all pods of %s have the settings of the level restricted', (stage) => {
+  for (const { template } of podTemplates(objectsIn(files[`${stage}.k8s.yaml`]))) {
+    const { securityContext, initContainers = [], containers } = template.spec;
+    expect(securityContext).toMatchObject({ runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } });
+    for (const container of [...initContainers, ...containers]) {
+      expect(container.securityContext).toMatchObject({
+        allowPrivilegeEscalation: false,
+        capabilities: { drop: ['ALL'] },
+      });
+    }
+  }
 });
 
 test('the program has no patch, and names no Secret of the library', () => {
