@@ -54,11 +54,11 @@ const ONE = { replicas: 1, storage: volume(2), guarantees: { survives: Failure.N
 
 interface System {
   readonly name: string;
+  /** The resources that docs/development.md lists. */
+  readonly size: object;
   development(chart: Chart, props?: DevelopmentClusterProps): DataCluster;
   /** The same with the constructor. */
   construct(chart: Chart, props: ClusterProps): DataCluster;
-  /** The resources that docs/development.md lists. */
-  readonly size: object;
   grant(cluster: DataCluster, web: Deployment): unknown;
 }
 
