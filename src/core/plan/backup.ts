@@ -7,7 +7,7 @@ import { VolumePlan } from './volume';
 export interface BackupPlan {
   /** The store. The backups are in a folder with the workload's name. */
   readonly store: ObjectStoreRequest;
-  /** When full backups start: a cron schedule with five fields. */
+  /** When full backups start: a schedule in the syntax of CronJobs. */
   readonly schedule: string;
   /** The number of days for which backups are kept. */
   readonly keepDays: number;
@@ -36,7 +36,7 @@ export interface BackupPlan {
  * A regular trial restore of the newest backup into a temporary server. A task runs it, also with an operator.
  */
 export interface DrillPlan {
-  /** When drills start: a cron schedule with five fields. */
+  /** When drills start: a schedule in the syntax of CronJobs. */
   readonly schedule: string;
   /** The store of the backups, with the keys or the identity of the drill. */
   readonly store: ObjectStoreRequest;

@@ -11,7 +11,7 @@ export interface CassandraBackupOptions {
    */
   readonly store: ObjectStore;
   /**
-   * When backups start: a cron schedule with five numeric fields, in UTC.
+   * When backups start: a schedule in the syntax of CronJobs, such as `0 3 * * MON-FRI` or `@daily`, in UTC.
    * @default - at 03:00 on each day, or as often as `guarantees.recoveryPoint` needs
    */
   readonly schedule?: string;

@@ -40,7 +40,7 @@ export interface BatchJobProps {
    */
   readonly run?: string;
   /**
-   * The times at which a run starts, as five cron fields with numbers: `0 3 * * *` is 03:00 on each day. A change of the job applies from the next run on.
+   * The times at which a run starts, in the syntax of CronJobs: `0 3 * * *` is 03:00 on each day. A change of the job applies from the next run on.
    * A changed schedule starts a run immediately if one of its times lies between the last run and now.
    * @default - none: the job runs once, and has a `run`
    */

@@ -2,7 +2,7 @@ import { Duration, Size } from 'cdk8s';
 import { PlanRequest } from './engine';
 import { refuse, warn } from '../../core/guarantees/message';
 import { BackupPlan, ObjectStoreRequest, RestorePlan, WorkloadPlan } from '../../core/plan';
-import { longestInterval } from '../../core/props/schedule';
+import { checkedCron, longestInterval } from '../../core/props/schedule';
 import { required, shown, written } from '../../core/props/values';
 import { ObjectStore } from '../../core/store/object-store';
 
@@ -58,7 +58,7 @@ export function copiesPlan({ path, promise, storage }: PlanRequest, options: Dec
   // A copy has the data of its start, and can only be restored after its end.
   const allowed = (promise.recoveryPointSeconds ?? Infinity) - copySeconds;
   const [, derived] = SCHEDULES.find(([seconds]) => seconds <= allowed) ?? SCHEDULES[SCHEDULES.length - 1];
-  const schedule = options.schedule ?? derived;
+  const schedule = checkedCron(path, 'backup.schedule', options.schedule ?? derived);
   const interval = longestInterval(path, 'backup.schedule', schedule);
   return {
     store,

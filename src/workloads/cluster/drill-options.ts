@@ -7,7 +7,7 @@ import { ObjectStore } from '../../core/store/object-store';
  */
 export interface DrillOptions {
   /**
-   * When drills start: a cron schedule with five numeric fields, in UTC.
+   * When drills start: a schedule in the syntax of CronJobs, such as `0 3 * * MON-FRI` or `@daily`, in UTC.
    * @default '0 5 * * 0' - at 05:00 on Sundays
    */
   readonly schedule?: string;

@@ -7,7 +7,7 @@ import { refuse } from '../../core/guarantees/message';
 import { BackupPlan, FilePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { MIB } from '../../core/props/bytes';
-import { longestInterval } from '../../core/props/schedule';
+import { checkedCron } from '../../core/props/schedule';
 import { required, shown } from '../../core/props/values';
 
 /** The task, and so the last part of the names of its CronJob and its ServiceAccount. */
@@ -34,8 +34,8 @@ export function withDrill(
       change: "write backup: { drill: { schedule: '0 5 * * 0' } }",
     });
   }
-  const { schedule = '0 5 * * 0', check } = options;
-  longestInterval(path, 'backup.drill.schedule', schedule);
+  const { check } = options;
+  const schedule = checkedCron(path, 'backup.drill.schedule', options.schedule ?? '0 5 * * 0');
   if (check !== undefined && (typeof check !== 'string' || check.trim() === '')) {
     refuse({
       path,

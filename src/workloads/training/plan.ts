@@ -12,6 +12,7 @@ import { refuse, warn } from '../../core/guarantees/message';
 import { ComponentPlan, DoneWhen, WorkloadPlan } from '../../core/plan';
 import { checkedSchedule, intervalsOf } from '../../core/props/schedule';
 import { afterPlan, checkWaiting } from '../../render/after';
+import { isInterval } from '../../core/props/cron';
 
 /** Returns the plan of the framework, with the parts that are the same for all frameworks: sweep, slice, network, limits, start and metrics. */
 export function planOf(
@@ -65,7 +66,9 @@ function withStart(
         change: 'write a shorter deadline, or a schedule with fewer starts',
       });
     }
-    return { ...component, finish: { ...finish, schedule: { ...schedule, lateSeconds: startSeconds } } };
+    // A CronJob counts an interval from its starting deadline on, so it would never reach the end of a longer one.
+    const lateSeconds = isInterval(schedule.cron) ? undefined : startSeconds;
+    return { ...component, finish: { ...finish, schedule: { ...schedule, lateSeconds } } };
   }
   checkWaiting(path, schedule !== undefined, props.suspended);
   return { ...component, finish: { ...finish, after: afterPlan(path, namespaceName, earlier, props) } };

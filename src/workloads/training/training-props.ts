@@ -82,7 +82,7 @@ export interface TrainingJobProps {
   readonly imageRegistry?: string;
   /**
    * Repeats the job on a cron schedule: `'0 3 * * *'`. Each start has its own folder for checkpoints, named after the variable `RUN_ID`. A start
-   * waits for the previous one, and is skipped after `startDeadline`. Changes apply to the next start, without another `run`. Needs `deadline`, and no
+   * waits for the previous one, and is skipped after `startDeadline`, except with `@every`. Changes apply to the next start, without another `run`. Needs `deadline`, and no
    * `controller`.
    * @default - the job runs once
    */

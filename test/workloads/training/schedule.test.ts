@@ -16,6 +16,14 @@ test('one start runs at a time, a late one is skipped, and suspension prevents f
   });
 });
 
+test('names of days are written as they were typed', () => {
+  expect(specOf({ schedule: '0 6 * * MON-FRI' }).schedule).toBe('0 6 * * MON-FRI');
+});
+
+test('an interval has no starting deadline, from which the CronJob would count it', () => {
+  expect(specOf({ schedule: '@every 24h' })).not.toHaveProperty('startingDeadlineSeconds');
+});
+
 test('host names and the folder for checkpoints contain the name of the start, which is declared before them', () => {
   const all = variables(gang(2));
   expect(all).toMatchObject({

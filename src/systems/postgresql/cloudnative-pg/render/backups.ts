@@ -10,6 +10,7 @@ import { Manifest, metadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
 import { archiveFolder } from '../../backups';
 import { SETUP_ROLE } from '../../identity';
+import { cronWithSeconds } from '../../../../core/props/cron';
 
 /* Backups with the barman plugin: https://cloudnative-pg.io/plugin-barman-cloud/docs/usage/ */
 
@@ -94,8 +95,7 @@ export function backupObjects(plan: WorkloadPlan): Manifest[] {
               immediate: true,
               method: 'plugin',
               pluginConfiguration: { name: PLUGIN },
-              // the first field has seconds
-              schedule: `0 ${backup.schedule}`,
+              schedule: cronWithSeconds(backup.schedule),
             },
           },
         ]),
