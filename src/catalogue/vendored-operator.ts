@@ -8,6 +8,7 @@ import { PlannedObject } from '../core/manifests/write/planned-object';
 import { Platform } from '../core/platform/platform';
 import { withResolvedTokens } from '../core/props/tokens';
 import { shown } from '../core/props/values';
+import { withoutPrefix } from '../core/props/version';
 import { objectOf } from '../operators/install/installation';
 import { admitted, asAsked } from '../operators/vendor/controller';
 import { CatalogueEntry, isVersion } from '../operators/vendor/entry';
@@ -53,7 +54,8 @@ export class VendoredOperator extends Construct {
   constructor(scope: Construct, id: string, props: VendoredOperatorProps) {
     super(scope, id);
     const { path } = this.node;
-    const { operatorName, version, folder = VENDOR_FOLDER, definitionsIn } = props;
+    const { operatorName, folder = VENDOR_FOLDER, definitionsIn } = props;
+    const version = withoutPrefix(props.version);
     const known = CATALOGUE.find(({ name }) => name === operatorName);
     if (known && !known.alsoUnlisted) {
       refuse({

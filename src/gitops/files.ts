@@ -1,5 +1,8 @@
 import { App, Chart, Names, YamlOutputType } from 'cdk8s';
 import { refuse } from '../core/guarantees/message';
+import { respelled } from '../core/props/typed-values';
+
+const FOLDER = /^(\.|[\w.-]+(\/[\w.-]+)*)$/;
 
 /** The location of a chart's manifests in the repository. */
 export interface Files {
@@ -44,13 +47,14 @@ export function checkOutput(
 
 /** Checks the path of a folder, relative to the root of the repository: `dist`, `clusters/east`, or `.`. */
 export function checkedFolder(path: string, folder: string): string {
-  if (typeof folder !== 'string' || !/^(\.|[\w.-]+(\/[\w.-]+)*)$/.test(folder) || folder.split('/').includes('..')) {
+  const isFolder = (text: string) => FOLDER.test(text) && !text.split('/').includes('..');
+  if (typeof folder !== 'string' || !isFolder(folder)) {
     refuse({
       path,
       what: 'folder',
       got: `'${folder}'`,
       expected: 'the path of a folder, relative to the root of the repository',
-      change: "write folder: 'dist'",
+      change: `write folder: ${respelled(folder, isFolder, 'dist')}`,
     });
   }
   return folder;

@@ -7,6 +7,7 @@ import { checkedName } from './names';
 import { ResourceHealth } from './resource-health';
 import { StatusCheck } from './status-check';
 import { refuse } from '../core/guarantees/message';
+import { exampleWith, nearestDuration } from '../core/props/typed-values';
 
 const GROUP = 'kustomize.toolkit.fluxcd.io';
 const PRUNE = `${GROUP}/prune`;
@@ -110,7 +111,7 @@ function seconds(path: string, what: string, told: Duration, least: number): num
       what,
       got: Number.isNaN(given) ? `'${told}'` : `${given} s`,
       expected: `a whole number of seconds, at least ${least}`,
-      change: `write ${what}: Duration.minutes(10)`,
+      change: `write ${what}: ${nearestDuration(given, exampleWith('Duration.minutes(10)', told), least)}`,
     });
   }
   return given;

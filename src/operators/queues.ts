@@ -1,4 +1,5 @@
 import { refuse } from '../core/guarantees/message';
+import { respelled } from '../core/props/typed-values';
 import { shown } from '../core/props/values';
 
 /** A SparkApplication as a kind of work in a queue. */
@@ -9,12 +10,13 @@ export const VOLCANO_SCHEDULER = 'volcano';
 
 /** @throws if the name is not valid */
 export function checkedQueue(path: string, name: string): string {
-  if (typeof name === 'string' && /^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/.test(name) && name.length <= 63) return name;
+  const valid = /^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$/;
+  if (typeof name === 'string' && valid.test(name)) return name;
   return refuse({
     path,
     what: 'name',
     got: shown(name),
     expected: 'at most 63 lower-case letters, digits, hyphens and dots',
-    change: "write 'research'",
+    change: `write ${respelled(name, valid, 'research')}`,
   });
 }

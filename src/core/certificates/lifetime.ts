@@ -1,5 +1,6 @@
 import { Duration } from 'cdk8s';
 import { refuse } from '../guarantees/message';
+import { nearestDuration } from '../props/typed-values';
 
 /**
  * The lifetime of certificates.
@@ -68,12 +69,13 @@ function renewBeforeMinutes(told: CertificateLifetime, valid: number, path: stri
 function minutes(what: string, duration: Duration, least: number, path: string): number {
   const count = duration.toMinutes({ integral: false });
   if (!Number.isInteger(count) || count < least) {
+    const example = `Duration.days(${what === 'validFor' ? 730 : 425})`;
     refuse({
       path,
       what,
       got: `${count} minutes`,
       expected: `a whole number of minutes, at least ${least}`,
-      change: `write ${what}: Duration.days(${what === 'validFor' ? 730 : 425})`,
+      change: `write ${what}: ${nearestDuration(60 * Math.ceil(count), example, 60 * least)}`,
     });
   }
   return count;

@@ -25,6 +25,8 @@ export interface FlowClient extends FlowOptions {
   readonly path: string;
   /** Its name. It is also the name of its user. */
   readonly name: string;
+  /** The prop that sets its name, for hints. By default it is `processorName`. */
+  readonly nameProp?: string;
   /** Its Kubernetes namespace. */
   readonly namespaceName: string;
   /** Its pods, for network policies. */

@@ -4,6 +4,7 @@ import { externalName } from './external';
 import { FlowClient, FlowConnection, SinkUse } from './flow-client';
 import { refuse } from '../guarantees/message';
 import { FlowDirection, FlowEnd } from '../plan';
+import { nearestDuration } from '../props/typed-values';
 import { required } from '../props/values';
 
 /**
@@ -100,7 +101,7 @@ function seconds(path: string, what: string, duration?: Duration): number | unde
       what,
       got: `${got} s`,
       expected: 'a whole number of seconds, at least 1',
-      change: `write ${what}: Duration.minutes(15)`,
+      change: `write ${what}: ${nearestDuration(got, 'Duration.minutes(15)')}`,
     });
   }
   return got;

@@ -73,7 +73,7 @@ export function resolveGuarantees(guarantees: Guarantees = {}, path = 'guarantee
         what: `guarantees.${what}`,
         got: `'${value}'`,
         expected: 'true or false',
-        change: `write ${what}: true`,
+        change: `write ${what}: ${!/^(false|no|off|0)$/i.test(String(value))}`,
       });
     }
   }

@@ -3,6 +3,11 @@ import { Scrape } from './scrape';
 import { refuse } from '../guarantees/message';
 import { ScrapePlan } from '../plan';
 import { isNamespaceName } from '../props/namespace';
+import { respelled } from '../props/typed-values';
+
+const PAGE = /^https?:\/\/[^\s#]+$/;
+
+const JAR_PATH = /^(\/[\w.+-]+)+$/;
 
 /**
  * Options of all metrics exporters.
@@ -102,13 +107,13 @@ export class Metrics {
         change: "write image: 'registry.example.com/jmx-exporter-agent:1.6.0', or remove jarPath",
       });
     }
-    if (!/^(\/[\w.+-]+)+$/.test(jarPath)) {
+    if (!JAR_PATH.test(jarPath)) {
       refuse({
         path,
         what: 'jarPath',
         got: `'${jarPath}'`,
         expected: 'an absolute path of letters, digits, dots and hyphens',
-        change: "write jarPath: '/jmx_prometheus_javaagent.jar'",
+        change: `write jarPath: ${respelled(jarPath, JAR_PATH, '/jmx_prometheus_javaagent.jar')}`,
       });
     }
     return new Metrics({ image, jarPath, ...common(path, options) });
@@ -143,16 +148,19 @@ function common(path: string, options: MetricsOptions): MetricsRequest {
       what: 'collectorNamespace',
       got: `'${collectorNamespace}'`,
       expected: 'the name of a namespace',
-      change: "write collectorNamespace: 'monitoring'",
+      change: `write collectorNamespace: ${respelled(collectorNamespace, isNamespaceName, 'monitoring')}`,
     });
   }
-  if (runbooks !== undefined && !/^https?:\/\/[^\s#]+$/.test(runbooks)) {
+  if (runbooks !== undefined && !PAGE.test(runbooks)) {
+    const page = String(runbooks)
+      .replace(/^(?!\w+:\/\/)/, 'https://')
+      .replace(/#.*/, '');
     refuse({
       path,
       what: 'runbooks',
       got: `'${runbooks}'`,
       expected: 'a URL without a fragment',
-      change: "write runbooks: 'https://wiki.example.com/kafka'",
+      change: `write runbooks: ${respelled(runbooks, PAGE, 'https://wiki.example.com/kafka', page)}`,
     });
   }
   return { scrape: scrape.toPlan(), collectorNamespace, dashboard, runbooks };

@@ -1,6 +1,7 @@
 import { Duration } from 'cdk8s';
 import { refuse } from '../guarantees/message';
 import { ScrapePlan, ScrapeWay } from '../plan';
+import { nearestDuration } from '../props/typed-values';
 
 /**
  * Options for scraping with the Prometheus operator.
@@ -42,7 +43,7 @@ export class Scrape {
         what: 'every',
         got: `${everySeconds} s`,
         expected: `whole seconds from 1 to ${LONGEST_INTERVAL}, because the alerts need two scrapes in two minutes`,
-        change: 'write every: Duration.seconds(30)',
+        change: `write every: ${nearestDuration(everySeconds, 'Duration.seconds(30)', 1, LONGEST_INTERVAL)}`,
       });
     }
     return new Scrape({

@@ -4,6 +4,9 @@ import { refuse } from '../guarantees/message';
 import { SitePlan } from '../plan';
 import { KARPENTER_SPOT } from '../props/nodes';
 import { acceptsToken } from '../props/tokens';
+import { respelled } from '../props/typed-values';
+
+const REGION = /^[a-z]+[0-9]*[a-z]*$/;
 
 /**
  * Azure Kubernetes Service.
@@ -65,13 +68,13 @@ const AUTOMATIC: Partial<Facts> = {
 export function aks(props: AksProps): SitePlan {
   const path = 'Platform.aks';
   const { region, zones = [] } = props;
-  if (!acceptsToken(region) && !/^[a-z]+[0-9]*[a-z]*$/.test(region)) {
+  if (!acceptsToken(region) && !REGION.test(region)) {
     refuse({
       path,
       what: 'region',
       got: `'${region}'`,
       expected: "the region's name, in lower case and without spaces",
-      change: "write region: 'eastus', the name that `az account list-locations` shows",
+      change: `write region: ${respelled(region, REGION, 'eastus')}, the name that \`az account list-locations\` shows`,
     });
   }
   return site(

@@ -4,6 +4,9 @@ import { refuse } from '../guarantees/message';
 import { SitePlan } from '../plan';
 import { KARPENTER_SPOT } from '../props/nodes';
 import { acceptsToken } from '../props/tokens';
+import { respelled } from '../props/typed-values';
+
+const REGION = /^[a-z]{2,}(-[a-z]+)+-[0-9]+$/;
 
 /**
  * Amazon Elastic Kubernetes Service.
@@ -58,13 +61,13 @@ const AUTO_MODE: Partial<Facts> = {
 export function eks(props: EksProps): SitePlan {
   const path = 'Platform.eks';
   const { region, zones = [] } = props;
-  if (!acceptsToken(region) && !/^[a-z]{2,}(-[a-z]+)+-[0-9]+$/.test(region)) {
+  if (!acceptsToken(region) && !REGION.test(region)) {
     refuse({
       path,
       what: 'region',
       got: `'${region}'`,
       expected: "the region's code",
-      change: "write region: 'us-east-1'",
+      change: `write region: ${respelled(region, REGION, 'us-east-1', String(region).replace(/-?(\d+)[a-z]?$/, '-$1'))}`,
     });
   }
   return site(

@@ -4,6 +4,9 @@ import { refuse } from '../guarantees/message';
 import { SitePlan } from '../plan';
 import { GIB } from '../props/bytes';
 import { acceptsToken } from '../props/tokens';
+import { respelled } from '../props/typed-values';
+
+const REGION = /^[a-z]+-[a-z]+[0-9]+$/;
 
 /**
  * Google Kubernetes Engine.
@@ -59,13 +62,13 @@ export function gke(props: GkeProps): SitePlan {
   const path = 'Platform.gke';
   const { region, zones = [] } = props;
   const autopilot = checkedFlag(path, 'autopilot', props.autopilot);
-  if (!acceptsToken(region) && !/^[a-z]+-[a-z]+[0-9]+$/.test(region)) {
+  if (!acceptsToken(region) && !REGION.test(region)) {
     refuse({
       path,
       what: 'region',
       got: `'${region}'`,
       expected: "the region's name, without a zone",
-      change: "write region: 'us-central1'",
+      change: `write region: ${respelled(region, REGION, 'us-central1', String(region).replace(/-?(\d+)(-[a-z])?$/, '$1'))}`,
     });
   }
   return site(

@@ -1,7 +1,7 @@
 import { PlatformOptions } from './options';
 import { refuse } from '../guarantees/message';
 import { EgressPlan, PodPlan, ServiceMesh, SitePlan } from '../plan';
-import { isAddressRange } from '../props/address-range';
+import { isAddressRange, rangesCode } from '../props/address-range';
 import { mergedPods } from '../props/pod';
 import { acceptsToken } from '../props/tokens';
 import { shown } from '../props/values';
@@ -90,7 +90,7 @@ function checkRanges(path: string, prop: string, ranges: string[] | undefined, l
     what: `egress.${prop}`,
     got: shown(ranges),
     expected: `${least > 0 ? 'one or more ' : ''}address ranges`,
-    change: `write ${prop}: ['10.0.0.1/32'], or remove it to allow all addresses`,
+    change: `write ${prop}: ${rangesCode(ranges, "['10.0.0.1/32']")}, or remove it to allow all addresses`,
   });
 }
 

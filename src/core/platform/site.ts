@@ -16,6 +16,7 @@ import {
 import { withoutUndefined } from '../plan/absent';
 import { isObjectName } from '../props/object-name';
 import { acceptsToken, hasToken } from '../props/tokens';
+import { nearestDuration } from '../props/typed-values';
 import { shown } from '../props/values';
 
 /**
@@ -96,7 +97,7 @@ export function site(facts: Facts, options: PlatformOptions): SitePlan {
       what: 'drainLimit',
       got: `${drainSeconds} seconds`,
       expected: 'a whole number of seconds, at least 1',
-      change: 'write drainLimit: Duration.minutes(10)',
+      change: `write drainLimit: ${nearestDuration(drainSeconds, 'Duration.minutes(10)')}`,
     });
   }
   return {
@@ -159,7 +160,7 @@ function spotNodes(
       what: 'spotNotice',
       got: `${seconds} seconds`,
       expected: 'a whole number of seconds, at least 1',
-      change: 'write spotNotice: Duration.seconds(30)',
+      change: `write spotNotice: ${nearestDuration(seconds, 'Duration.seconds(30)')}`,
     });
   }
   if (seconds !== undefined && !own && !spotLabels) {

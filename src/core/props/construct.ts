@@ -2,9 +2,10 @@ import { basename } from 'path';
 import { App, Chart } from 'cdk8s';
 import { Construct } from 'constructs';
 import { required } from './values';
-import { refuse } from '../guarantees/message';
+import { Complaint, refuse } from '../guarantees/message';
 import { Risk } from '../guarantees/risk';
 import { AcceptedRiskPlan } from '../plan';
+import { isNamespaceName } from './namespace';
 
 /**
  * Returns the namespace of a chart. The chart of `Testing.chart()` can't be given one, and is never applied, so it counts as `default`. It is
@@ -20,16 +21,23 @@ export function chartNamespace(chart: Chart): string | undefined {
 /** Returns the namespace of the construct's chart. @throws if it has none */
 export function namespaceOf(construct: Construct): string {
   const chart = Chart.of(construct);
-  return (
-    chartNamespace(chart) ??
-    refuse({
-      path: construct.node.path,
-      what: 'namespace',
-      got: 'none',
-      expected: "the chart's namespace, because names and certificates contain it",
-      change: `write new Chart(app, '${chart.node.id}', { namespace: 'orders' })`,
-    })
-  );
+  return chartNamespace(chart) ?? refuse(missingNamespace(construct.node.path, chart));
+}
+
+/** Returns the error of a construct whose chart has no namespace. */
+export function missingNamespace(path: string, { node: { id } }: Chart): Complaint {
+  return {
+    path,
+    what: 'namespace',
+    got: 'none',
+    expected: "the chart's namespace, because names and certificates contain it",
+    change: `write new Chart(app, '${id}', { namespace: '${namespaceExample(id)}' })`,
+  };
+}
+
+/** Returns the namespace that hints suggest for a chart. */
+export function namespaceExample(chartId: string): string {
+  return isNamespaceName(chartId) ? chartId : 'orders';
 }
 
 /** Returns the accepted risks as plain data. */

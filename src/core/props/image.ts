@@ -1,4 +1,6 @@
+import { KnownImage } from './known-images';
 import { acceptsToken, hasToken, isPending } from './tokens';
+import { respelled } from './typed-values';
 import { shown, written } from './values';
 import { refuse, warn } from '../guarantees/message';
 
@@ -10,13 +12,20 @@ const REGISTRY = /^[a-z0-9.-]+(:\d+)?(\/[a-z0-9._-]+)*$/;
 export function checkedImage(path: string, what: string, image: string): string {
   if (acceptsToken(image) || (typeof image === 'string' && isPending(image))) return image;
   if (typeof image !== 'string' || !IMAGE.test(image) || image.length > 255) {
+    const withLowerName = String(image).replace(/^[^@]*?(?=(:[^:/]*)?(@|$))/, (name) => name.toLowerCase());
+    const meant = respelled(
+      image,
+      (text) => IMAGE.test(text) && text.length <= 255,
+      'registry.example.com/shop/fraud:1.0',
+      withLowerName,
+    );
     const got = typeof image === 'string' ? `the image '${image}'` : shown(image);
     refuse({
       path,
       what,
       got,
       expected: 'a host with an optional path, all in lower case, then name and tag',
-      change: `write ${written(what, "'registry.example.com/shop/fraud:1.0'")}`,
+      change: `write ${written(what, meant)}`,
     });
   }
   return image;
@@ -24,17 +33,14 @@ export function checkedImage(path: string, what: string, image: string): string 
 
 /** Checks a registry with an optional path, which is added in front of image names. */
 export function registryOf(path: string, registry?: string): string | undefined {
-  if (
-    registry !== undefined &&
-    !acceptsToken(registry) &&
-    !(REGISTRY.test(registry) && IMAGE.test(`${registry}/name`))
-  ) {
+  const isRegistry = (text: string) => REGISTRY.test(text) && IMAGE.test(`${text}/name`);
+  if (registry !== undefined && !acceptsToken(registry) && !isRegistry(registry)) {
     refuse({
       path,
       what: 'imageRegistry',
       got: shown(registry),
       expected: 'a host with an optional port and path, without a scheme or a final slash',
-      change: "write imageRegistry: 'registry.example.com/mirror'",
+      change: `write imageRegistry: ${respelled(registry, isRegistry, 'registry.example.com/mirror')}`,
     });
   }
   return registry;
@@ -60,4 +66,25 @@ export function checkedReplacements(path: string, images: Record<string, string>
     warn({ path, what, problem, change: 'keep the tag, or change the version or the image in the construct' });
   }
   return { ...images };
+}
+
+/** Returns the numbers at the start of the tag, such as `2.2`, if the image is the known one or a mirror with its whole path. */
+export function taggedVersion(image: string, { repository }: KnownImage): string | undefined {
+  const [, name = '', version] = /^([^@]*):v?(\d+(?:\.\d+)*)[^/:@]*(?:@.*)?$/.exec(image) ?? [];
+  const onDockerHub = name.replace(/^docker\.io\//, '');
+  const isKnown = `/${name}`.endsWith(`/${repository}`) || `library/${onDockerHub}` === repository;
+  return isKnown ? version : undefined;
+}
+
+/** Warns if an official image contains another release than `version`, as far as both have numbers. Returns whether it did. */
+export function warnOfOtherVersion(path: string, image: string, known: KnownImage, version: string): boolean {
+  const tagged = taggedVersion(image, known);
+  if (tagged === undefined || `${version}.`.startsWith(`${tagged}.`) || tagged.startsWith(`${version}.`)) return false;
+  warn({
+    path,
+    what: 'image',
+    problem: `'${image}' contains version ${tagged}, but the settings and cdk8s-data check follow version, which is ${version}`,
+    change: 'write the same version in both',
+  });
+  return true;
 }

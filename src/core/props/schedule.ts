@@ -34,8 +34,9 @@ function startsOf(path: string, what: string, schedule: string): CalendarStarts 
   const key = [cron.days, cron.months, cron.weekdays, cron.eitherDay].join(' ');
   const dates = knownDates.get(key) ?? datesOf(cron);
   knownDates.set(key, dates);
-  if (dates.length === 0)
+  if (dates.length === 0) {
     refuse({ ...complaint, expected: 'a date that exists', change: 'correct the day or the month' });
+  }
   return { times, dates };
 }
 
@@ -49,8 +50,9 @@ function correction(what: string, typed: string): string {
     schedule.replace(/^@?every (\d+) ?d(ays?)?$/i, (_, days) => `@every ${days * 24}h`),
     schedule.replace(/^(\d\d?):(\d\d)$/, (_, hour, minute) => `${Number(minute)} ${Number(hour)} * * *`),
   ].find(parseCron);
-  if (meant === undefined)
+  if (meant === undefined) {
     return `correct it; for example, ${written(what, "'0 3 * * *'")} starts at 03:00 on each day`;
+  }
   const change = `write ${written(what, shown(meant))}`;
   if (timeZone === undefined) return change;
   return what === 'schedule' ? `${change}, timeZone: '${timeZone}'` : `${change}, with its hours converted to UTC`;

@@ -1,5 +1,8 @@
 import type { Duration } from 'cdk8s';
+import { exampleWith, nearestDuration, nearestWhole, respelled } from './typed-values';
 import { refuse } from '../guarantees/message';
+
+const WORD = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
 
 /** Formats a value for messages. */
 export function shown(value: unknown): string {
@@ -15,16 +18,23 @@ export function shown(value: unknown): string {
 
 /**
  * Checks the type of a value in programs without type checks. It looks for a member instead of the class, because two
- * copies of a library have different classes.
+ * copies of a library have different classes. `example` is code, or returns it for the user's value.
  */
-export function required<T extends object>(path: string, what: string, value: T, member: keyof T, example: string): T {
+export function required<T extends object>(
+  path: string,
+  what: string,
+  value: T,
+  member: keyof T,
+  example: string | ((typed: unknown) => string),
+): T {
   if (typeof value !== 'object' || value === null || !(member in value)) {
+    const code = typeof example === 'string' ? exampleWith(example, value) : example(value);
     refuse({
       path,
       what,
       got: shown(value),
-      expected: `a value such as ${example}`,
-      change: `write ${written(what, example)}`,
+      expected: `a value such as ${code}`,
+      change: `write ${written(what, code)}`,
     });
   }
   return value;
@@ -55,7 +65,7 @@ export function written(what: string, value: string): string {
 /** Checks a whole number, such as a number of pods. `usual`: the number to suggest if the given one is no number. */
 export function wholeNumber(path: string, what: string, got: number, least: number, usual = least): number {
   if (!Number.isSafeInteger(got) || got < least) {
-    const nearest = Number.isFinite(Number(got)) && Number(got) >= least ? Math.ceil(Number(got)) : usual;
+    const nearest = nearestWhole(got, usual, least);
     refuse({
       path,
       what,
@@ -71,16 +81,17 @@ export function wholeNumber(path: string, what: string, got: number, least: numb
 export function wholeSeconds(path: string, what: string, duration: Duration, example: string): number {
   const got = required(path, what, duration, 'toSeconds', example).toSeconds({ integral: false });
   if (!Number.isInteger(got) || got < 1) {
-    refuse({ path, what, got: `${got} s`, expected: 'whole seconds, 1 or more', change: `write ${what}: ${example}` });
+    const change = `write ${written(what, nearestDuration(got, example))}`;
+    refuse({ path, what, got: `${got} s`, expected: 'whole seconds, 1 or more', change });
   }
   return got;
 }
 
 /** Checks a part of a name. */
 export function word(path: string, what: string, got: string, example: string): string {
-  if (typeof got !== 'string' || !/^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/.test(got)) {
+  if (typeof got !== 'string' || !WORD.test(got)) {
     const expected = 'lower-case letters, digits and hyphens, with a letter or a digit at either end';
-    refuse({ path, what, got: shown(got), expected, change: `write ${what}: '${example}'` });
+    refuse({ path, what, got: shown(got), expected, change: `write ${what}: ${respelled(got, WORD, example)}` });
   }
   return got;
 }

@@ -2,13 +2,15 @@ import { shown } from './values';
 import { refuse } from '../guarantees/message';
 
 /** The versions of a system that the library accepts. */
-interface SupportedVersions {
+export interface SupportedVersions {
   /** The function that users call, such as `KafkaVersion.of`. */
   readonly factory: string;
-  /** The version that errors suggest. */
-  readonly suggested: string;
-  /** The first version of the oldest accepted minor version. */
+  /** Releases with which hints complete a version such as `4.3`. The last one is suggested if the user has typed no number. */
+  readonly suggested: readonly string[];
+  /** The oldest accepted version. Each version must have as many numbers. */
   readonly oldest: string;
+  /** The numbers of a version in words. By default they are `major.minor.patch`. */
+  readonly form?: string;
   /** The reason why older versions are refused, and the fix. */
   readonly older: { readonly because: string; readonly change: string };
 }
@@ -39,27 +41,56 @@ export function compareMinors(a: string, b: string): number {
   return major - otherMajor || minor - otherMinor;
 }
 
+/** Returns a version without the `v` of a Git tag. Values of other types are returned unchanged. */
+export function withoutPrefix(version: string): string {
+  return typeof version === 'string' ? version.replace(/^v(?=\d)/i, '') : version;
+}
+
 /**
- * Reads a version for a class such as `KafkaVersion`.
- * @throws if it is not `major.minor.patch`, or too old
+ * Returns the first numbers in a text as a whole version with `length` numbers: the last of `known` that begins with them, or otherwise the numbers with
+ * zeros. Returns undefined for a text without numbers.
  */
-export function checkedVersion(
-  version: string,
-  { factory: path, suggested, oldest, older }: SupportedVersions,
-): { major: number; minor: number } {
-  const got = shown(version);
-  if (!/^\d+\.\d+\.\d+$/.test(version)) {
-    refuse({ path, what: 'version', got, expected: 'major.minor.patch', change: `write ${path}('${suggested}')` });
+export function completedVersion(typed: unknown, known: readonly string[], length = 3): string | undefined {
+  const text = typeof typed === 'string' || typeof typed === 'number' ? String(typed) : '';
+  const [digits] = /\d+([._]\d+)*/.exec(text) ?? [];
+  if (digits === undefined) return undefined;
+  const numbers = digits.split(/[._]/).map(Number).slice(0, length);
+  const matching = known.filter((version) => `${version}.`.startsWith(`${numbers.join('.')}.`));
+  return matching.at(-1) ?? [...numbers, 0, 0].slice(0, length).join('.');
+}
+
+/**
+ * Returns the call that declares the version that a user has typed: `KafkaVersion.of('4.3.1')` for `4.3`.
+ * @throws if that version is too old
+ */
+export function versionCode(typed: unknown, supported: SupportedVersions): string {
+  const { factory, suggested, oldest } = supported;
+  const version = completedVersion(typed, suggested, versionNumbers(oldest).length) ?? suggested.at(-1)!;
+  checkAge(version, typed, supported);
+  return `${factory}('${version}')`;
+}
+
+/**
+ * Reads a version for a class such as `KafkaVersion`, and returns it without a prefix.
+ * @throws if it lacks a number, or is too old
+ */
+export function checkedVersion(typed: string, supported: SupportedVersions): string {
+  const { factory: path, oldest, form: expected = 'major.minor.patch' } = supported;
+  const version = withoutPrefix(typed);
+  const isWhole =
+    typeof version === 'string' &&
+    /^\d+(\.\d+)+$/.test(version) &&
+    versionNumbers(version).length === versionNumbers(oldest).length;
+  if (!isWhole) {
+    refuse({ path, what: 'version', got: shown(typed), expected, change: `write ${versionCode(typed, supported)}` });
   }
-  if (compareMinors(version, oldest) < 0) {
-    refuse({
-      path,
-      what: 'version',
-      got,
-      expected: `${oldest} or later, because ${older.because}`,
-      change: older.change,
-    });
-  }
-  const [major, minor] = versionNumbers(version);
-  return { major, minor };
+  checkAge(version, typed, supported);
+  return version;
+}
+
+function checkAge(version: string, typed: unknown, { factory: path, oldest, older }: SupportedVersions): void {
+  // the patch is missing in versions with two numbers
+  if (!(compareVersions(version, oldest) < 0)) return;
+  const expected = `${oldest} or later, because ${older.because}`;
+  refuse({ path, what: 'version', got: shown(typed), expected, change: older.change });
 }

@@ -4,7 +4,8 @@ import type { ISink, ISource } from '../flow/ends';
 import type { FlowClient, FlowConnection, SinkUse } from '../flow/flow-client';
 import { refuse, warn } from '../guarantees/message';
 import { ObjectStoreKind, ObjectStoreRequest, StoreCaRequest } from '../plan';
-import { acceptsToken } from '../props/tokens';
+import { acceptsToken, hasToken } from '../props/tokens';
+import { respelled } from '../props/typed-values';
 import { shown } from '../props/values';
 
 /**
@@ -313,7 +314,8 @@ export class ObjectStore implements IStore, ISource, ISink {
 
 function check(path: string, what: string, got: string, pattern: RegExp, expected: string, example: string): void {
   if (typeof got === 'string' && (pattern.test(got) || acceptsToken(got))) return;
-  refuse({ path, what, got: shown(got), expected, change: `write ${what}: ${example}` });
+  const meant = respelled(got, pattern, example.slice(1, -1), `https://${got}`);
+  refuse({ path, what, got: shown(got), expected, change: `write ${what}: ${meant}` });
 }
 
 function caOf(path: string, { endpoint, caSecretName, caKey }: S3CompatibleOptions): StoreCaRequest | undefined {
@@ -344,6 +346,11 @@ function caOf(path: string, { endpoint, caSecretName, caKey }: S3CompatibleOptio
 
 /** https://docs.aws.amazon.com/AmazonS3/latest/userguide/bucketnamingrules.html */
 function checkBucket(path: string, what: string, got: string): void {
+  const [, bucket, folder] = /^(?:\w+:\/\/)?([^/:]+)\/+([^/].*?)\/*$/.exec(got) ?? [];
+  if (folder !== undefined && !hasToken(got)) {
+    const change = `write ${what}: '${bucket}', path: '${folder}'`;
+    refuse({ path, what, got: shown(got), expected: 'a name without a scheme or a path', change });
+  }
   check(
     path,
     what,

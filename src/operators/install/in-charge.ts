@@ -1,7 +1,7 @@
 import { refuse, warn } from '../../core/guarantees/message';
 import { declareVersion } from '../../core/platform/kubernetes-version';
 import { shown } from '../../core/props/values';
-import { compareVersions, minorOf } from '../../core/props/version';
+import { compareVersions, minorOf, withoutPrefix } from '../../core/props/version';
 import { UNPROVEN_ANNOTATION } from '../../render/builtin/accepted-risks';
 import { CatalogueEntry, isVersion, oldestVersion, sourceOf, versionProblem } from '../vendor/entry';
 import { Watched } from '../vendor/watched';
@@ -15,13 +15,14 @@ export interface InCharge {
 }
 
 /** `installed`: whether the operator runs already, so that the fix can't be another version number. @throws if the version is not supported */
-export function checkedVersion(path: string, entry: CatalogueEntry, version: string, installed = false): string {
+export function checkedVersion(path: string, entry: CatalogueEntry, typed: string, installed = false): string {
+  const version = withoutPrefix(typed);
   const problem = versionProblem(entry, String(version));
   if (!problem) return version;
   const change = installed
     ? fixForInstalled(entry, String(version))
     : problem.change.replace('write ', 'write version: ');
-  return refuse({ path, what: 'version', got: shown(version), expected: problem.expected, change });
+  return refuse({ path, what: 'version', got: shown(typed), expected: problem.expected, change });
 }
 
 function fixForInstalled(entry: CatalogueEntry, version: string): string {

@@ -1,6 +1,7 @@
 import { Chart, Duration } from 'cdk8s';
 import { checkedNamespace } from './watches';
 import { refuse } from '../../core/guarantees/message';
+import { nearestDuration } from '../../core/props/typed-values';
 import { VENDOR_FOLDER } from '../vendor/release';
 
 /**
@@ -111,7 +112,7 @@ export class OperatorInstall {
         what: 'every',
         got: `${everySeconds} seconds`,
         expected: 'a whole number of seconds, at least 60',
-        change: 'write every: Duration.minutes(10)',
+        change: `write every: ${nearestDuration(everySeconds, 'Duration.minutes(10)', 60)}`,
       });
     }
     return new OperatorInstall({ flux: { everySeconds } });

@@ -49,7 +49,7 @@ export class Kueue extends InstalledOperator implements IKueue {
       frameworks,
     } = options;
     const inCharge = existing(path, KUEUE, version, namespaceName, watchedOf(path, watches, watchesAll, namespaceName));
-    return new ExistingKueue(inCharge, chosenFrameworks(path, frameworks, onByItself(version)));
+    return new ExistingKueue(inCharge, chosenFrameworks(path, frameworks, onByItself(inCharge.version)));
   }
 
   /** The kinds of work that it suspends. */

@@ -1,10 +1,19 @@
-import { refuse } from '../../core/guarantees/message';
-import { checkedVersion } from '../../core/props/version';
+import { checkedVersion, minorOf, SupportedVersions, versionCode } from '../../core/props/version';
 
 /** The first version that repairs its data by itself. */
 export const OLDEST_CASSANDRA = '5.0.8';
 /** Minor versions that this library's tests run on a real cluster. */
 export const TESTED_CASSANDRA_MINORS = ['5.0'];
+
+const SUPPORTED: SupportedVersions = {
+  factory: 'CassandraVersion.of',
+  suggested: ['5.0.9'],
+  oldest: OLDEST_CASSANDRA,
+  older: {
+    because: 'older versions have no scheduler for repairs',
+    change: 'write CassandraVersion.V5_0_9',
+  },
+};
 
 /**
  * A version of Apache Cassandra.
@@ -22,6 +31,11 @@ export class CassandraVersion {
     return new CassandraVersion(version);
   }
 
+  /** Returns the code for a version that a user has typed, for hints. @internal */
+  public static _code(typed: unknown): string {
+    return versionCode(typed, SUPPORTED);
+  }
+
   /** The full version, such as `5.0.9`. */
   public readonly version: string;
   /** The minor version, such as `5.0`. */
@@ -30,20 +44,8 @@ export class CassandraVersion {
   public readonly proven: boolean;
 
   private constructor(version: string) {
-    const factory = 'CassandraVersion.of';
-    const older = { because: 'older versions have no scheduler for repairs', change: 'write CassandraVersion.V5_0_9' };
-    const { major, minor } = checkedVersion(version, { factory, suggested: '5.0.9', oldest: OLDEST_CASSANDRA, older });
-    if (/^5\.0\.[0-7]$/.test(version)) {
-      refuse({
-        path: factory,
-        what: 'version',
-        got: `'${version}'`,
-        expected: `${OLDEST_CASSANDRA} or later, because ${older.because}`,
-        change: older.change,
-      });
-    }
-    this.version = version;
-    this.minor = `${major}.${minor}`;
+    this.version = checkedVersion(version, SUPPORTED);
+    this.minor = minorOf(this.version);
     this.proven = TESTED_CASSANDRA_MINORS.includes(this.minor);
   }
 }

@@ -20,6 +20,7 @@ import { configurationFile, TOKENS } from './settings';
 import { refuse } from '../../core/guarantees/message';
 import { Audience, ComponentLife, ComponentPlan, ResourcePlan, UpdateOrder } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
+import { typedCode } from '../../core/props/typed-values';
 import { shown } from '../../core/props/values';
 import { podsHaveZone } from '../../render/builtin/prepare-container';
 import { tlsSecret } from '../../workloads/cluster/clients/credentials';
@@ -55,7 +56,7 @@ export function checkedJvmOptions(path: string, options: string[] = []): string[
       refuse({
         ...complaint,
         problem: 'the rules must know the heap, and buffers outside of it get half of its size',
-        change: 'write heap: Size.gibibytes(4)',
+        change: `write heap: ${typedCode('Size', /^-Xm[sx](.*)/.exec(option)?.[1]) ?? 'Size.gibibytes(4)'}`,
       });
     }
     if (

@@ -1,4 +1,4 @@
-import { checkedVersion } from '../../core/props/version';
+import { checkedVersion, minorOf, SupportedVersions, versionCode, versionNumbers } from '../../core/props/version';
 
 /** The oldest version that the library accepts. */
 export const OLDEST_FLINK = '1.20.0';
@@ -6,6 +6,16 @@ export const OLDEST_FLINK = '1.20.0';
 export const TESTED_FLINK_MINORS = ['2.3'];
 /** The last minor version of Flink 2 for which the names of its ConfigMaps are known. */
 const LAST_READ_MINOR = 3;
+
+const SUPPORTED: SupportedVersions = {
+  factory: 'FlinkVersion.of',
+  suggested: ['2.3.0'],
+  oldest: OLDEST_FLINK,
+  older: {
+    because: 'older versions have other names for the checkpoint settings',
+    change: "take a savepoint with a version in between, then write FlinkVersion.of('2.3.0')",
+  },
+};
 
 /**
  * A Flink version. The constants are versions that this library's tests run on real clusters.
@@ -24,6 +34,11 @@ export class FlinkVersion {
     return new FlinkVersion(version);
   }
 
+  /** Returns the code for a version that a user has typed, for hints. @internal */
+  public static _code(typed: unknown): string {
+    return versionCode(typed, SUPPORTED);
+  }
+
   /** The full version, such as `2.3.0`. */
   public readonly version: string;
   /** The minor version, such as `2.3`. */
@@ -37,17 +52,9 @@ export class FlinkVersion {
   public readonly _knownNames: boolean;
 
   private constructor(version: string) {
-    const { major, minor } = checkedVersion(version, {
-      factory: 'FlinkVersion.of',
-      suggested: '2.3.0',
-      oldest: OLDEST_FLINK,
-      older: {
-        because: 'older versions have other names for the checkpoint settings',
-        change: "take a savepoint with a version in between, then write FlinkVersion.of('2.3.0')",
-      },
-    });
-    this.version = version;
-    this.minor = `${major}.${minor}`;
+    this.version = checkedVersion(version, SUPPORTED);
+    this.minor = minorOf(this.version);
+    const [major, minor] = versionNumbers(this.version);
     this.proven = TESTED_FLINK_MINORS.includes(this.minor);
     this.standardYaml = major > 1;
     this._knownNames = major === 1 || (major === 2 && minor <= LAST_READ_MINOR);

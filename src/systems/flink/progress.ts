@@ -1,5 +1,6 @@
 import { refuse } from '../../core/guarantees/message';
 import { ProgressPlan } from '../../core/plan';
+import { millisIn } from '../../core/props/typed-values';
 
 /**
  * How long a checkpoint and the recovery from a failure may take: CheckpointingOptions, HeartbeatManagerOptions and RestartStrategyOptions of
@@ -76,11 +77,12 @@ export function flinkSeconds(path: string, key: string, text: string): number {
   if (factor !== undefined) return Math.ceil(Number(amount) * factor);
   const iso = /^P(?=.)(?:(\d+)D)?(?:T(?=.)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?$/i.exec(text.trim());
   if (iso) return Math.ceil([86400, 3600, 60, 1].reduce((sum, each, at) => sum + each * Number(iso[at + 1] ?? 0), 0));
+  const millis = millisIn(text);
   return refuse({
     path,
     what: `config['${key}']`,
     got: `'${text}'`,
     expected: 'a duration, which is a whole number with a unit',
-    change: `write '${key}': '${DEFAULTS[key]}'`,
+    change: `write '${key}': '${millis === undefined ? DEFAULTS[key] : `${Math.ceil(millis / 1000)} s`}'`,
   });
 }

@@ -1,4 +1,5 @@
 import { refuse } from '../../core/guarantees/message';
+import { respelled } from '../../core/props/typed-values';
 import { shown } from '../../core/props/values';
 
 /** These names must never change: docs/reference/identity.md. */
@@ -22,12 +23,13 @@ const LONGEST_ID = 150;
 
 /** Checks an application id. It is the beginning of topic names, and the name of a folder. */
 export function checkedApplicationId(path: string, id: string): string {
-  if (typeof id === 'string' && /^[a-zA-Z0-9][a-zA-Z0-9._-]*$/.test(id) && id.length <= LONGEST_ID) return id;
+  const isValid = (text: string) => /^[a-zA-Z0-9][a-zA-Z0-9._-]*$/.test(text) && text.length <= LONGEST_ID;
+  if (typeof id === 'string' && isValid(id)) return id;
   return refuse({
     path,
     what: 'applicationId',
     got: shown(id),
     expected: `at most ${LONGEST_ID} letters, digits, dots, underscores and hyphens that begin with a letter or digit, because topics are named after it`,
-    change: "write applicationId: 'shop.totals'",
+    change: `write applicationId: ${respelled(id, isValid, 'shop.totals')}`,
   });
 }

@@ -1,6 +1,7 @@
 import { checkedApplicationId, SYSTEM } from './identity';
 import { KafkaStreamsOptions } from './kafka-streams-options';
 import { kafkaStreamsPlan } from './kafka-streams-plan';
+import { KafkaStreamsVersion } from './kafka-streams-version';
 import { transactionSeconds } from './timeouts';
 import { FlowOptions } from '../../core/flow/flow-client';
 import { refuse } from '../../core/guarantees/message';
@@ -57,7 +58,7 @@ export class KafkaStreamsApplication implements IStreamApplication {
 
   /** Returns the plan for a declaration. @throws if Kafka Streams does not support the declaration */
   public plan(request: StreamRequest): WorkloadPlan {
-    required(request.path, 'version', this.options.version, 'minor', "KafkaStreamsVersion.of('4.3.1')");
+    required(request.path, 'version', this.options.version, 'minor', KafkaStreamsVersion._code);
     return kafkaStreamsPlan(request, this.options);
   }
 }

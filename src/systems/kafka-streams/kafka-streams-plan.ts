@@ -41,6 +41,7 @@ import { GIB, MIB } from '../../core/props/bytes';
 import { checkedImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
 import { propertiesFile } from '../../core/props/properties-file';
+import { commandCode, textsCode } from '../../core/props/typed-values';
 import { required, shown, wholeNumber } from '../../core/props/values';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
@@ -149,7 +150,7 @@ function commandOf(path: string, { command }: KafkaStreamsOptions): Pick<Compone
     what: 'command',
     got: shown(command),
     expected: 'a list of strings',
-    change: "write command: ['java', '-jar', '/app/totals.jar']",
+    change: `write command: ${commandCode(command, "['java', '-jar', '/app/totals.jar']")}`,
   });
 }
 
@@ -212,7 +213,7 @@ function secretFiles(path: string, { secretFiles: names = [] }: KafkaStreamsOpti
       what: 'secretFiles',
       got: shown(names),
       expected: 'a list with names of Secrets',
-      change: "write secretFiles: ['kafka-client']",
+      change: `write secretFiles: ${textsCode(names, "['kafka-client']")}`,
     });
   }
   return names.map((secretName, at) => ({ name: `secret-${at}`, secretName, path: `/etc/secrets/${secretName}` }));

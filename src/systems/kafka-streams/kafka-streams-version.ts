@@ -1,9 +1,19 @@
-import { checkedVersion } from '../../core/props/version';
+import { checkedVersion, minorOf, SupportedVersions, versionCode } from '../../core/props/version';
 
 /** The oldest version that the library accepts. */
 export const OLDEST_KAFKA_STREAMS = '3.5.0';
 /** Minor versions that this library's tests run on a real cluster: the suite `kafka-streams`. */
 export const TESTED_KAFKA_STREAMS_MINORS = ['4.3'];
+
+const SUPPORTED: SupportedVersions = {
+  factory: 'KafkaStreamsVersion.of',
+  suggested: ['4.3.1'],
+  oldest: OLDEST_KAFKA_STREAMS,
+  older: {
+    because: "older versions can't read settings from environment variables",
+    change: "update kafka-streams in the program, and write KafkaStreamsVersion.of('4.3.1')",
+  },
+};
 
 /**
  * The version of the library kafka-streams in a program. It may differ from the version of the brokers. The constants are versions that this library's
@@ -22,6 +32,11 @@ export class KafkaStreamsVersion {
     return new KafkaStreamsVersion(version);
   }
 
+  /** Returns the code for a version that a user has typed, for hints. @internal */
+  public static _code(typed: unknown): string {
+    return versionCode(typed, SUPPORTED);
+  }
+
   /** The full version, such as `4.3.1`. */
   public readonly version: string;
   /** The minor version, such as `4.3`. */
@@ -30,17 +45,8 @@ export class KafkaStreamsVersion {
   public readonly proven: boolean;
 
   private constructor(version: string) {
-    const { major, minor } = checkedVersion(version, {
-      factory: 'KafkaStreamsVersion.of',
-      suggested: '4.3.1',
-      oldest: OLDEST_KAFKA_STREAMS,
-      older: {
-        because: "older versions can't read settings from environment variables",
-        change: "update kafka-streams in the program, and write KafkaStreamsVersion.of('4.3.1')",
-      },
-    });
-    this.version = version;
-    this.minor = `${major}.${minor}`;
+    this.version = checkedVersion(version, SUPPORTED);
+    this.minor = minorOf(this.version);
     this.proven = TESTED_KAFKA_STREAMS_MINORS.includes(this.minor);
   }
 }

@@ -5,6 +5,7 @@ import { refuse, warn } from '../../core/guarantees/message';
 import { ResourcePlan } from '../../core/plan';
 import { GIB, MIB } from '../../core/props/bytes';
 import { requestedCpuMillis, resourcesOf } from '../../core/props/resources';
+import { textsCode } from '../../core/props/typed-values';
 import { renamed, required, shown } from '../../core/props/values';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
@@ -50,7 +51,7 @@ export function javaOptions(path: string, options: KafkaStreamsOptions, { heapBy
       what,
       got: shown(given),
       expected: 'a list of options without spaces',
-      change: "write jvmOptions: ['-Dlog4j2.level=warn']",
+      change: `write jvmOptions: ${textsCode(given, "['-Dlog4j2.level=warn']", /\s+/)}`,
     });
   }
   const ofHeap = given.find((option) => /^-(Xmx|XX:Max(HeapSize|RAM))/.test(option));

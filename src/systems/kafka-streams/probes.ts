@@ -2,7 +2,10 @@ import { WORKER } from './identity';
 import { KafkaStreamsHttpOptions } from './kafka-streams-options';
 import { refuse } from '../../core/guarantees/message';
 import { Audience, CheckPlan, ComponentPlan, UpdateOrder } from '../../core/plan';
+import { nearestWhole, respelled } from '../../core/props/typed-values';
 import { shown } from '../../core/props/values';
+
+const URL_PATH = /^\/\S*$/;
 
 const PORT = 'http';
 /** Without a readiness probe, a rolling update waits this long, so that it stops at a program that exits soon after its start. */
@@ -21,7 +24,7 @@ export function probesOf(
       what: 'http.port',
       got: shown(http?.port),
       expected: 'a whole number from 1 to 65535',
-      change: 'write http: { port: 8080 }',
+      change: `write http: { port: ${nearestWhole(http?.port ?? http, 8080, 1, 65535)} }`,
     });
   }
   const gate = probe(path, http, 'readinessPath', 2, 3);
@@ -43,13 +46,13 @@ function probe(
 ): CheckPlan | undefined {
   const given = http[what];
   if (given === undefined) return undefined;
-  if (typeof given !== 'string' || !/^\/\S*$/.test(given)) {
+  if (typeof given !== 'string' || !URL_PATH.test(given)) {
     refuse({
       path,
       what: `http.${what}`,
       got: shown(given),
       expected: 'a path that begins with a slash',
-      change: `write ${what}: '/health'`,
+      change: `write ${what}: ${respelled(given, URL_PATH, '/health')}`,
     });
   }
   if (what === 'livenessPath' && given === http.readinessPath) {

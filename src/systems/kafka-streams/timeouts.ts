@@ -3,6 +3,7 @@ import { KafkaStreamsOptions } from './kafka-streams-options';
 import { FlowServer } from '../../core/flow';
 import { refuse } from '../../core/guarantees/message';
 import { Delivery, FlowEnd } from '../../core/plan';
+import { millisIn, nearestWhole } from '../../core/props/typed-values';
 import { required, shown } from '../../core/props/values';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
@@ -118,6 +119,6 @@ function milliseconds(path: string, config: Record<string, string>, key: string)
     what: `config['${key}']`,
     got: shown(value),
     expected: 'a text with a number of milliseconds',
-    change: `write '${key}': '10000'`,
+    change: `write '${key}': '${millisIn(String(value)) ?? nearestWhole(value, 10000, 0, 999_999_999)}'`,
   });
 }

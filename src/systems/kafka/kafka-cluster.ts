@@ -24,6 +24,7 @@ import { message, refuse, warn, warningOnce } from '../../core/guarantees/messag
 import { ConflictPlan, PromisePlan } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { propertiesFile } from '../../core/props/properties-file';
+import { respelled } from '../../core/props/typed-values';
 import { IClusterOperator } from '../../render/operator/cluster-operator';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { SECRETS_TASK } from '../../workloads/cluster/clients/connection-secrets';
@@ -235,7 +236,7 @@ export class KafkaCluster extends DataCluster {
         what: 'revoke',
         got: `'${principal}'`,
         expected: 'a principal',
-        change: "write revoke('User:shop')",
+        change: `write revoke(${respelled(principal, /^User:\S+$/, 'User:shop', String(principal).replace(/^(user:)?/i, 'User:'))})`,
       });
     }
     if (this.users.all.some((user) => user.principal === principal)) {

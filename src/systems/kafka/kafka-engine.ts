@@ -3,7 +3,7 @@ import { BROKER, BROKER_ID_OFFSET, checkedClusterId, clusterIdOf, CONTROLLER, CO
 import { checkImage } from './image';
 import { checkExternalAccess, externalNames } from './kafka-external-access';
 import { KafkaOptions } from './kafka-options';
-import { OLDEST_METADATA } from './kafka-version';
+import { KafkaVersion, OLDEST_METADATA } from './kafka-version';
 import { endpoints, QUORUM } from './listeners';
 import { configTask } from './live-settings';
 import { Cluster, component, Member } from './members';
@@ -63,7 +63,7 @@ export class KafkaEngine implements LibraryEngine {
 
   public plan(request: PlanRequest): WorkloadPlan {
     const { options } = this;
-    required(request.path, 'version', options.version, 'minor', "KafkaVersion.of('4.3.1')");
+    required(request.path, 'version', options.version, 'minor', KafkaVersion._code);
     const combined = options.combined ?? false;
     if (combined && options.controllers !== undefined) {
       refuse({
@@ -281,7 +281,7 @@ export class KafkaEngine implements LibraryEngine {
         what: 'metadataVersion',
         got: `'${metadataVersion}'`,
         expected: 'major.minor',
-        change: `write metadataVersion: '${version.minor}'`,
+        change: `write metadataVersion: '${/[1-9]\d*\.(0|[1-9]\d*)/.exec(metadataVersion)?.[0] ?? version.minor}'`,
       });
     }
     if (!version.speaks(metadataVersion)) {

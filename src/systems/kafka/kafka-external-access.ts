@@ -1,7 +1,7 @@
 import { KafkaAuthentication } from './kafka-authentication';
 import { refuse } from '../../core/guarantees/message';
 import { ExposedBy, ExposurePlan } from '../../core/plan';
-import { isAddressRange } from '../../core/props/address-range';
+import { isAddressRange, rangesCode } from '../../core/props/address-range';
 import { required, shown } from '../../core/props/values';
 
 /**
@@ -272,14 +272,21 @@ const QUALIFIED_NAME = /^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\/)?[A-Za-z0-9]([-
 const DNS_NAME = /^(?=.{1,253}$)([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*(?!\d+$)[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
 function checkedHost(path: string, what: string, host: string, ofBroker: boolean): void {
-  const name = longestHostName(host, ofBroker);
-  if (!DNS_NAME.test(name) || (ofBroker && name === host)) {
+  const isValid = (text: string) =>
+    DNS_NAME.test(longestHostName(text, ofBroker)) && (!ofBroker || text.includes(ORDINAL));
+  if (!isValid(host)) {
+    const name = String(host ?? '')
+      .toLowerCase()
+      .replace(/^\w+:\/\/|:\d+$/g, '');
+    const prefix = ofBroker && !name.includes(ORDINAL) ? `broker-${ORDINAL}.` : '';
+    const example = `${ofBroker ? `broker-${ORDINAL}.` : ''}kafka.example.com`;
+    const meant = isValid(`${prefix}${name}`) ? `${prefix}${name}` : example;
     refuse({
       path,
       what,
       got: shown(host),
       expected: `a DNS name in lower case${ofBroker ? `, with ${ORDINAL} for the broker's number` : ''}, because certificates contain names and addresses can change`,
-      change: `write ${what}: '${ofBroker ? `broker-${ORDINAL}.` : ''}kafka.example.com'`,
+      change: `write ${what}: '${meant}'`,
     });
   }
 }
@@ -297,7 +304,7 @@ function checkedRanges(path: string, ranges?: string[]): void {
       what: 'allowedSourceRanges',
       got: ranges!.length === 0 ? 'no range' : shown(wrong),
       expected: 'address ranges',
-      change: "write allowedSourceRanges: ['203.0.113.0/24'], or remove it to allow all",
+      change: `write allowedSourceRanges: ${rangesCode(ranges, "['203.0.113.0/24']")}, or remove it to allow all`,
     });
   }
 }

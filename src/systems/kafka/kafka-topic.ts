@@ -6,8 +6,11 @@ import { FlowClient, FlowConnection, SinkUse } from '../../core/flow/flow-client
 import { refuse } from '../../core/guarantees/message';
 import { ContentPlan, Delivery, FlowDirection, FlowEnd, UpstreamPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
+import { nearestWhole, respelled } from '../../core/props/typed-values';
 import { required } from '../../core/props/values';
 import { PasswordGrantOptions } from '../../workloads/cluster/clients/grant-options';
+
+const TOPIC_NAME = /^[a-zA-Z0-9._-]{1,249}$/;
 
 /**
  * Options of a topic.
@@ -178,13 +181,13 @@ function byDefault({ delivery }: FlowClient): SinkUse {
 export function checkedTopic(path: string, name: string, options: KafkaTopicOptions, replicas: number): void {
   const what = `addTopic('${name}')`;
   // org.apache.kafka.common.internals.Topic: at most 249 of these characters, and neither '.' nor '..'
-  if (!/^[a-zA-Z0-9._-]{1,249}$/.test(name) || name === '.' || name === '..') {
+  if (!TOPIC_NAME.test(name) || name === '.' || name === '..') {
     refuse({
       path,
       what,
       got: `the name '${name}'`,
       expected: '1 to 249 letters, digits, dots, underscores or hyphens',
-      change: "write addTopic('orders', ...)",
+      change: `write addTopic(${respelled(name, TOPIC_NAME, 'orders')}, ...)`,
     });
   }
   if (name.startsWith('__')) {
@@ -202,7 +205,7 @@ export function checkedTopic(path: string, name: string, options: KafkaTopicOpti
       what: `${what}.partitions`,
       got: String(options.partitions),
       expected: 'a whole number of 1 or more',
-      change: 'write partitions: 12',
+      change: `write partitions: ${nearestWhole(options.partitions, 12, 1)}`,
     });
   }
   const factor = options.replicationFactor;

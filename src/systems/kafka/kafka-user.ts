@@ -2,6 +2,7 @@ import { KafkaAuthentication } from './kafka-authentication';
 import { principalOf } from './subjects';
 import { refuse } from '../../core/guarantees/message';
 import { RightPlan } from '../../core/plan';
+import { respelled } from '../../core/props/typed-values';
 import { UserCredentials } from '../../workloads/cluster/clients/credentials';
 
 /**
@@ -121,7 +122,7 @@ export class KafkaUser {
         what: `grantConsume('${topicName}').group`,
         got: JSON.stringify(group) ?? 'nothing',
         expected: 'the name of a consumer group',
-        change: "write { group: 'billing' }",
+        change: `write { group: ${respelled(group, /^\S+$/, 'billing')} }`,
       });
     }
     this.allow('TOPIC', topicName, false, 'DESCRIBE', 'READ');

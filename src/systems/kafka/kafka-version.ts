@@ -1,4 +1,11 @@
-import { checkedVersion, compareMinors, majorOf } from '../../core/props/version';
+import {
+  checkedVersion,
+  compareMinors,
+  majorOf,
+  minorOf,
+  SupportedVersions,
+  versionCode,
+} from '../../core/props/version';
 
 /**
  * The oldest metadata version with which controllers can join and leave the quorum (`kraft.version` 1). The next version was 4.0.
@@ -10,6 +17,16 @@ export const OLDEST_METADATA = '3.9';
 export const OLDEST_KAFKA = '4.2.0';
 /** Minor versions that this library's tests run on a real cluster. */
 export const TESTED_KAFKA_MINORS = ['4.2', '4.3'];
+
+const SUPPORTED: SupportedVersions = {
+  factory: 'KafkaVersion.of',
+  suggested: ['4.2.0', '4.3.1'],
+  oldest: OLDEST_KAFKA,
+  older: {
+    because: "controllers of older versions can't rejoin with an empty disk automatically",
+    change: "write KafkaVersion.of('4.3.1'), and upgrade a running cluster first",
+  },
+};
 
 /**
  * A Kafka version. The constants are versions that this library's tests run on real clusters.
@@ -31,6 +48,11 @@ export class KafkaVersion {
     return new KafkaVersion(version);
   }
 
+  /** Returns the code for a version that a user has typed, for hints. @internal */
+  public static _code(typed: unknown): string {
+    return versionCode(typed, SUPPORTED);
+  }
+
   /** The full version, such as `4.3.1`. */
   public readonly version: string;
   /** The minor version, such as `4.3`. */
@@ -39,17 +61,8 @@ export class KafkaVersion {
   public readonly proven: boolean;
 
   private constructor(version: string) {
-    const { major, minor } = checkedVersion(version, {
-      factory: 'KafkaVersion.of',
-      suggested: '4.3.1',
-      oldest: OLDEST_KAFKA,
-      older: {
-        because: "controllers of older versions can't rejoin with an empty disk automatically",
-        change: "write KafkaVersion.of('4.3.1'), or use an operator",
-      },
-    });
-    this.version = version;
-    this.minor = `${major}.${minor}`;
+    this.version = checkedVersion(version, SUPPORTED);
+    this.minor = minorOf(this.version);
     this.proven = TESTED_KAFKA_MINORS.includes(this.minor);
   }
 

@@ -1,6 +1,7 @@
 import { BROKER_SETTINGS, TOPIC_SETTINGS } from './setting-definitions';
 import { refuse } from '../../core/guarantees/message';
 import { nearest } from '../../core/guarantees/nearest';
+import { bytesIn, millisIn } from '../../core/props/typed-values';
 
 /**
  * The settings of Kafka 4.2 and 4.3 and their valid values, from Kafka's own definitions (setting-definitions.ts).
@@ -90,7 +91,7 @@ export function checkedSetting(path: string, key: string, value: string): void {
       path,
       what: 'config',
       problem: `brokers ignore '${key}', because Kafka has no such setting`,
-      change: `write '${meant.word}': '${value}'`,
+      change: `write ${inOtherUnit(key, value, KNOWN) ?? `'${meant.word}': '${value}'`}`,
     });
   }
   const { expected, fits } = kind;
@@ -99,7 +100,7 @@ export function checkedSetting(path: string, key: string, value: string): void {
       path,
       what: `config['${key}']`,
       problem: `brokers don't start with '${value}', because the value must be ${expected}`,
-      change: `use such a value, or remove '${key}' to use Kafka's default`,
+      change: `${valueHint(key, value)}, or remove '${key}' to use Kafka's default`,
     });
   }
 }
@@ -114,7 +115,9 @@ export function ignoredSettings(config: Record<string, string>, operatorName?: s
     .filter((key) => !KNOWN.has(key) && key.split('.')[0] !== operatorName)
     .map((key) => {
       const { word, distance } = nearest(key, KNOWN_SETTINGS);
-      const instead = distance > key.length / 3 ? '' : `, or write the nearest name: '${word}'`;
+      const converted = inOtherUnit(key, config[key], KNOWN);
+      const meant = converted ?? (distance > key.length / 3 ? undefined : `the nearest name: '${word}'`);
+      const instead = meant === undefined ? '' : `, or write ${meant}`;
       return `config: brokers ignore '${key}', because Kafka has no such setting. Remove it${instead}`;
     });
 }
@@ -123,15 +126,44 @@ export function ignoredSettings(config: Record<string, string>, operatorName?: s
 export function checkedTopicSettings(path: string, what: string, config: Record<string, string> = {}): void {
   for (const [key, value] of Object.entries(config)) {
     const kind = OF_TOPICS.get(key)?.();
-    const change = `write '${nearest(key, [...OF_TOPICS.keys()]).word}', or remove it`;
-    if (!kind) refuse({ path, what: `${what}.config`, problem: `Kafka has no topic setting '${key}'`, change });
-    if (!kind!.fits(value)) {
+    if (!kind) {
+      const problem = `Kafka has no topic setting '${key}'`;
+      refuse({ path, what: `${what}.config`, problem, change: topicSettingHint(key, value) });
+    }
+    if (!kind.fits(value)) {
       refuse({
         path,
         what: `${what}.config['${key}']`,
-        problem: `Kafka rejects '${value}', because the value must be ${kind!.expected}`,
-        change: "use such a value, or remove it to use the cluster's value",
+        problem: `Kafka rejects '${value}', because the value must be ${kind.expected}`,
+        change: `${valueHint(key, value)}, or remove it to use the cluster's value`,
       });
     }
   }
+}
+
+/** Brokers have the defaults of topics under names that begin with `log.`. */
+function topicSettingHint(key: string, value: string): string {
+  const name = key.replace(/^log\./, '');
+  const converted = inOtherUnit(name, value, OF_TOPICS);
+  if (converted !== undefined) return `write ${converted}, or remove it`;
+  const { word, distance } = nearest(name, [...OF_TOPICS.keys()]);
+  return distance > name.length / 3 ? 'remove it' : `write '${word}', or remove it`;
+}
+
+/** Returns a known setting with the same time or size, for a name that ends in another unit: `'retention.ms': '86400000'` for `retention.hours`. */
+function inOtherUnit(key: string, value: string, known: ReadonlyMap<string, unknown>): string | undefined {
+  const [, stem, unit] = /^(.+)\.(\w+)$/.exec(key) ?? [];
+  const amounts = { ms: millisIn(`${value}${unit}`), bytes: bytesIn(`${value}${unit}`) };
+  for (const [ending, amount] of Object.entries(amounts)) {
+    const name = [`${stem}.${ending}`, `log.${stem}.${ending}`].find((candidate) => known.has(candidate));
+    if (name !== undefined && amount !== undefined) return `'${name}': '${amount}'`;
+  }
+  return undefined;
+}
+
+/** Kafka reads no units, so the hint for `7d` or `1Gi` has the number. */
+function valueHint(key: string, value: string): string {
+  const millis = key.endsWith('.ms') ? millisIn(String(value)) : undefined;
+  const amount = key.endsWith('.bytes') ? bytesIn(String(value)) : millis;
+  return amount === undefined ? 'use such a value' : `write '${key}': '${amount}'`;
 }

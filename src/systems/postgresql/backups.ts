@@ -1,6 +1,7 @@
 import { PostgresBackupOptions } from './postgres-options';
 import { refuse } from '../../core/guarantees/message';
 import { BackupPlan, PromisePlan, WorkloadPlan } from '../../core/plan';
+import { nearestWhole } from '../../core/props/typed-values';
 import { shown } from '../../core/props/values';
 import { majorOf } from '../../core/props/version';
 import { backupSpeed, copiesPlan } from '../../workloads/cluster/backups';
@@ -62,7 +63,7 @@ function checkParallelWalUploads({ path, operatorName }: PlanRequest, options: P
       what,
       got: shown(count),
       expected: `a whole number from 1 to ${MAX_PARALLEL_WAL_UPLOADS}`,
-      change: 'write backup: { parallelWalUploads: 4 }',
+      change: `write backup: { parallelWalUploads: ${nearestWhole(count, 4, 1, MAX_PARALLEL_WAL_UPLOADS)} }`,
     });
   }
 }

@@ -6,6 +6,7 @@ import { hostName, POOLER, PORT, PRIMARY, SERVER, SUPERUSER, SYSTEM } from './id
 import { OPERATIONS } from './operations';
 import { pooler, poolerGroup } from './pooler';
 import { PostgresOptions } from './postgres-options';
+import { PostgresVersion } from './postgres-version';
 import { checkReplication, fixes, replication } from './replication';
 import { server } from './server';
 import { settingConflicts } from './settings-check';
@@ -41,7 +42,7 @@ export class PostgresEngine implements LibraryEngine {
 
   public plan(request: PlanRequest): WorkloadPlan {
     const { version, rcloneImage } = this.options;
-    required(request.path, 'version', version, 'major', 'PostgresVersion.V17');
+    required(request.path, 'version', version, 'major', PostgresVersion._code);
     checkReplication(request);
     const options = this.site
       ? { ...this.options, config: { ...siteSettings(request), ...this.options.config } }

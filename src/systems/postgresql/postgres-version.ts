@@ -1,11 +1,20 @@
-import { refuse } from '../../core/guarantees/message';
-import { shown } from '../../core/props/values';
-import { majorOf } from '../../core/props/version';
+import { checkedVersion, majorOf, SupportedVersions, versionCode } from '../../core/props/version';
 
 /** The oldest major version that the library accepts. */
 export const OLDEST_POSTGRES = 15;
 /** Major versions that this library's tests run on a real cluster. */
 export const TESTED_POSTGRES_MAJORS = [17];
+
+const SUPPORTED: SupportedVersions = {
+  factory: 'PostgresVersion.of',
+  suggested: ['15.19', '16.15', '18.6', '17.12'],
+  oldest: `${OLDEST_POSTGRES}.0`,
+  form: 'major.minor, so that all nodes run the same image',
+  older: {
+    because: 'older versions let users with read access create tables',
+    change: 'write version: PostgresVersion.V17, and move the data with pg_dump',
+  },
+};
 
 /**
  * A PostgreSQL version. A new minor version only needs a restart; a new major version needs a migration of the data.
@@ -23,6 +32,11 @@ export class PostgresVersion {
     return new PostgresVersion(version);
   }
 
+  /** Returns the code for a version that a user has typed, for hints. @internal */
+  public static _code(typed: unknown): string {
+    return versionCode(typed, SUPPORTED);
+  }
+
   /** The full version, such as `17.12`. */
   public readonly version: string;
   /** The major version, which defines the format of the data. */
@@ -31,23 +45,8 @@ export class PostgresVersion {
   public readonly proven: boolean;
 
   private constructor(version: string) {
-    const complaint = { path: 'PostgresVersion.of', what: 'version', got: shown(version) };
-    if (typeof version !== 'string' || !/^\d+\.\d+$/.test(version)) {
-      refuse({
-        ...complaint,
-        expected: 'major.minor, so that all nodes run the same image',
-        change: "write PostgresVersion.of('17.12')",
-      });
-    }
-    this.version = version;
-    this.major = majorOf(version);
-    if (this.major < OLDEST_POSTGRES) {
-      refuse({
-        ...complaint,
-        expected: `${OLDEST_POSTGRES}.0 or later, because older versions let users with read access create tables`,
-        change: 'write version: PostgresVersion.V17, and move the data with pg_dump',
-      });
-    }
+    this.version = checkedVersion(version, SUPPORTED);
+    this.major = majorOf(this.version);
     this.proven = TESTED_POSTGRES_MAJORS.includes(this.major);
   }
 }

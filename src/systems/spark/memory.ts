@@ -32,12 +32,13 @@ export function podMemory(
 ): PodMemory {
   const { overheadFactor: factor = python ? PYTHON_FACTOR : JVM_FACTOR } = options;
   if (typeof factor !== 'number' || !(factor > 0 && factor < Infinity)) {
+    const typed = Number(factor);
     refuse({
       path,
       what: 'memory.overheadFactor',
       got: shown(factor),
       expected: 'a number above 0',
-      change: 'write memory: { overheadFactor: 0.25 }',
+      change: `write memory: { overheadFactor: ${typed > 0 && typed < Infinity ? typed : 0.25} }`,
     });
   }
   const declared = role === 'executor' && options.offHeap;

@@ -1,9 +1,19 @@
-import { checkedVersion, compareMinors } from '../../core/props/version';
+import { checkedVersion, compareMinors, minorOf, SupportedVersions, versionCode } from '../../core/props/version';
 
 /** The oldest version that the library accepts. */
 export const OLDEST_SPARK = '3.5.0';
 /** Minor versions that this library's tests run on a real cluster. */
 export const TESTED_SPARK_MINORS = ['4.3'];
+
+const SUPPORTED: SupportedVersions = {
+  factory: 'SparkVersion.of',
+  suggested: ['4.3.0'],
+  oldest: OLDEST_SPARK,
+  older: {
+    because: 'older drivers replace failing executors without a limit',
+    change: 'build the image with a newer Spark, and write its version',
+  },
+};
 
 /**
  * A Spark version. The constants are versions that this library's tests run on real clusters.
@@ -22,6 +32,11 @@ export class SparkVersion {
     return new SparkVersion(version);
   }
 
+  /** Returns the code for a version that a user has typed, for hints. @internal */
+  public static _code(typed: unknown): string {
+    return versionCode(typed, SUPPORTED);
+  }
+
   /** The full version, such as `4.3.0`. */
   public readonly version: string;
   /** The minor version, such as `4.3`. */
@@ -30,17 +45,8 @@ export class SparkVersion {
   public readonly proven: boolean;
 
   private constructor(version: string) {
-    const { major, minor } = checkedVersion(version, {
-      factory: 'SparkVersion.of',
-      suggested: '4.3.0',
-      oldest: OLDEST_SPARK,
-      older: {
-        because: 'older drivers replace failing executors without a limit',
-        change: 'build the image with a newer Spark, and write its version',
-      },
-    });
-    this.version = version;
-    this.minor = `${major}.${minor}`;
+    this.version = checkedVersion(version, SUPPORTED);
+    this.minor = minorOf(this.version);
     this.proven = TESTED_SPARK_MINORS.includes(this.minor);
   }
 

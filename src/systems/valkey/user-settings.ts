@@ -48,12 +48,12 @@ const NOT_IN_REDIS = /^(active-defrag-cycle-us|commandlog-|extended-redis-|hide-
 
 const oneOf = (...words: string[]) => ({
   expected: `one of ${words.join(', ')}`,
-  usual: words[0],
+  meant: (value: string) => nearest(value.toLowerCase(), words).word,
   accepts: (value: string) => words.includes(value),
 });
-const atLeast = (least: number, usual: number, because: string) => ({
+const atLeast = (least: number, because: string) => ({
   expected: `${least} or more, because ${because}`,
-  usual: String(usual),
+  meant: (value: string) => String(Math.max(least, parseInt(value, 10) || least)),
   accepts: (value: string) => /^[1-9]\d*$/.test(value) && Number(value) >= least,
 });
 
@@ -61,8 +61,8 @@ const atLeast = (least: number, usual: number, because: string) => ({
 const VALUES = new Map([
   ['appendfsync', oneOf('everysec', 'always', 'no')],
   ['loglevel', oneOf('notice', 'debug', 'verbose', 'warning', 'nothing')],
-  ['maxclients', atLeast(200, 10000, 'probes, replicas and Sentinels need 100 connections')],
-  ['repl-timeout', atLeast(11, 60, 'an idle primary pings its replicas every 10 s')],
+  ['maxclients', atLeast(200, 'probes, replicas and Sentinels need 100 connections')],
+  ['repl-timeout', atLeast(11, 'an idle primary pings its replicas every 10 s')],
 ]);
 
 /** The server that reads the settings. */
@@ -101,7 +101,7 @@ export function checkedSettings(
         ...complaint,
         got: shown(value),
         expected: values.expected,
-        change: `write '${name}': '${values.usual}'`,
+        change: `write '${name}': '${values.meant(value)}'`,
       });
     }
     if (isRedis && NOT_IN_REDIS.test(name)) {

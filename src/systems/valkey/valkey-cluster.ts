@@ -28,6 +28,7 @@ import { Failure } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { resourcesOf } from '../../core/props/resources';
 import { withResolvedTokens } from '../../core/props/tokens';
+import { nearestWhole } from '../../core/props/typed-values';
 import { shown } from '../../core/props/values';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { SECRETS_TASK } from '../../workloads/cluster/clients/connection-secrets';
@@ -246,7 +247,7 @@ function checkLogin(
       what: 'database',
       got: shown(database),
       expected: `a whole number from 0 to ${databases - 1}`,
-      change: 'write database: 0',
+      change: `write database: ${nearestWhole(database, 0, 0, databases - 1)}`,
     });
   }
   if (passwordOnly && !acceptsPasswordOnly) {

@@ -1,10 +1,20 @@
 import { imageName, IMAGES } from '../../core/props/known-images';
-import { checkedVersion } from '../../core/props/version';
+import { checkedVersion, minorOf, SupportedVersions, versionCode } from '../../core/props/version';
 
 /** The oldest version that the library accepts. */
 export const OLDEST_VALKEY = '8.1.0';
 /** Minor versions that this library's tests run on a real cluster. */
 export const TESTED_VALKEY_MINORS = ['8.1'];
+
+const SUPPORTED: SupportedVersions = {
+  factory: 'ValkeyVersion.of',
+  suggested: ['8.1.9'],
+  oldest: OLDEST_VALKEY,
+  older: {
+    because: 'older versions are not tested',
+    change: `write ValkeyVersion.V8; for Redis 7.2, add image: '${imageName(IMAGES.redis)}'`,
+  },
+};
 
 /**
  * A Valkey version.
@@ -22,6 +32,11 @@ export class ValkeyVersion {
     return new ValkeyVersion(version);
   }
 
+  /** Returns the code for a version that a user has typed, for hints. @internal */
+  public static _code(typed: unknown): string {
+    return versionCode(typed, SUPPORTED);
+  }
+
   /** The full version, such as `8.1.9`. */
   public readonly version: string;
   /** The minor version, such as `8.1`. */
@@ -30,17 +45,8 @@ export class ValkeyVersion {
   public readonly proven: boolean;
 
   private constructor(version: string) {
-    const { major, minor } = checkedVersion(version, {
-      factory: 'ValkeyVersion.of',
-      suggested: '8.1.9',
-      oldest: OLDEST_VALKEY,
-      older: {
-        because: 'older versions are not tested',
-        change: `write ValkeyVersion.V8; for Redis 7.2, add image: '${imageName(IMAGES.redis)}'`,
-      },
-    });
-    this.version = version;
-    this.minor = `${major}.${minor}`;
+    this.version = checkedVersion(version, SUPPORTED);
+    this.minor = minorOf(this.version);
     this.proven = TESTED_VALKEY_MINORS.includes(this.minor);
   }
 }

@@ -79,6 +79,7 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
       peer: this,
       delivery: Delivery.AT_LEAST_ONCE,
       stores: true,
+      nameProp: 'jobName',
       whenPlanned: grantee.whenPlanned,
     };
     const flows = joined(connect(client, props.reads, props.writes));

@@ -3,8 +3,13 @@ import { PlanRequest } from './engine';
 import { refuse, warn } from '../../core/guarantees/message';
 import { BackupPlan, ObjectStoreRequest, RestorePlan, WorkloadPlan } from '../../core/plan';
 import { checkedCron, longestInterval } from '../../core/props/schedule';
+import { respelled } from '../../core/props/typed-values';
 import { required, shown, written } from '../../core/props/values';
 import { ObjectStore } from '../../core/store/object-store';
+
+const ONE_TIME_TOKEN = /^[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?$/;
+
+const CLUSTER_NAME = /^[a-z]([-a-z0-9]*[a-z0-9])?$/;
 
 /** The prop `backup` of a cluster. */
 interface DeclaredBackup {
@@ -72,13 +77,13 @@ export function copiesPlan({ path, promise, storage }: PlanRequest, options: Dec
 
 /** Returns the backup from which a cluster starts. */
 export function restorePlan({ path }: PlanRequest, { store, clusterName, before }: DeclaredRestore): RestorePlan {
-  if (typeof clusterName !== 'string' || !/^[a-z]([-a-z0-9]*[a-z0-9])?$/.test(clusterName)) {
+  if (typeof clusterName !== 'string' || !CLUSTER_NAME.test(clusterName)) {
     refuse({
       path,
       what: 'restore.clusterName',
       got: shown(clusterName),
       expected: 'the name of the cluster that made the backup',
-      change: "write restore: { store: ..., clusterName: 'shop' }",
+      change: `write restore: { store: ..., clusterName: ${respelled(clusterName, CLUSTER_NAME, 'shop')} }`,
     });
   }
   if (
@@ -90,10 +95,22 @@ export function restorePlan({ path }: PlanRequest, { store, clusterName, before 
       what: 'restore.before',
       got: shown(before),
       expected: 'a time in UTC with whole seconds',
-      change: "write restore: { before: '2026-12-25T10:00:00Z' }",
+      change: timeCorrection(before),
     });
   }
   return { store: storeOf(path, 'restore.store', store), source: clusterName, ...(before && { before }) };
+}
+
+/** Returns a hint with the same time in UTC. A time without a zone counts as UTC, because the machine's zone must not change the hint. */
+function timeCorrection(typed: unknown): string {
+  const text = typed instanceof Date ? typed.toJSON() : String(typed).trim();
+  const [, day, time = '00:00', zone = 'Z'] =
+    /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d)?)(?:\.\d+)? ?(?:Z|UTC|([+-]\d\d:?\d\d))?)?$/.exec(text) ?? [];
+  const exists = day !== undefined && new Date(day).toJSON()?.startsWith(day);
+  const meant = exists && new Date(`${day}T${time}${zone}`).toJSON()?.replace('.000Z', 'Z');
+  return meant
+    ? `write restore: { before: '${meant}' }`
+    : "write the time in this form: restore: { before: '2026-12-25T10:00:00Z' }";
 }
 
 /** Returns a declared store as plain data. @throws if it is no object store */
@@ -147,12 +164,12 @@ function keepDays(path: string, keep = Duration.days(30)): number {
 
 /** Checks the word that permits one more start on empty volumes. It becomes a part of the names of objects and files. */
 export function checkInitializeAgain(path: string, again?: string): void {
-  if (again === undefined || (typeof again === 'string' && /^[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?$/.test(again))) return;
+  if (again === undefined || (typeof again === 'string' && ONE_TIME_TOKEN.test(again))) return;
   refuse({
     path,
     what: 'initializeAgain',
     got: shown(again),
     expected: 'at most 40 lower-case letters, digits and hyphens',
-    change: "write initializeAgain: 'lost-2026-12'",
+    change: `write initializeAgain: ${respelled(again, ONE_TIME_TOKEN, 'lost-2026-12')}`,
   });
 }

@@ -1,7 +1,10 @@
 import { Size } from 'cdk8s';
 import { StorageRequest } from './engine';
 import { refuse } from '../../core/guarantees/message';
+import { respelled } from '../../core/props/typed-values';
 import { required, shown } from '../../core/props/values';
+
+const CLASS_NAME = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/;
 
 /**
  * Options of persistent storage.
@@ -29,13 +32,13 @@ export class DataStorage {
    */
   public static persistent(size: Size, options: PersistentStorageOptions = {}): DataStorage {
     const { storageClass } = options;
-    if (storageClass !== undefined && !/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/.test(storageClass)) {
+    if (storageClass !== undefined && !CLASS_NAME.test(storageClass)) {
       refuse({
         path: 'DataStorage.persistent',
         what: 'storageClass',
         got: shown(storageClass),
         expected: 'the name of a StorageClass',
-        change: "write storageClass: 'fast'",
+        change: `write storageClass: ${respelled(storageClass, CLASS_NAME, 'fast')}`,
       });
     }
     return new DataStorage({

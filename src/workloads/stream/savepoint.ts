@@ -1,5 +1,6 @@
 import { SAVEPOINT_LENGTH } from './savepoint-name';
 import { refuse } from '../../core/guarantees/message';
+import { respelled } from '../../core/props/typed-values';
 import { shown } from '../../core/props/values';
 
 /**
@@ -111,14 +112,13 @@ export class Savepoint {
 
 /** Checks a name. It is the last part of the names of Jobs, ConfigMaps and a folder. */
 function checkedName(path: string, name: string): string {
-  if (typeof name === 'string' && /^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(name) && name.length <= SAVEPOINT_LENGTH) {
-    return name;
-  }
+  const isValid = (text: string) => /^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(text) && text.length <= SAVEPOINT_LENGTH;
+  if (typeof name === 'string' && isValid(name)) return name;
   return refuse({
     path,
     what: 'name',
     got: shown(name),
     expected: `at most ${SAVEPOINT_LENGTH} lower-case letters, digits and hyphens, beginning and ending with a letter or a digit`,
-    change: "write 'r8'",
+    change: `write ${respelled(name, isValid, 'r8')}`,
   });
 }

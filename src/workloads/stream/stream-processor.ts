@@ -17,6 +17,7 @@ import { acceptedRisks, namespaceOf } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
 import { registryOf } from '../../core/props/image';
 import { withResolvedTokens } from '../../core/props/tokens';
+import { nearestDuration } from '../../core/props/typed-values';
 import { required, wholeNumber } from '../../core/props/values';
 import { storeExample } from '../../core/store/example';
 import { BUILTIN } from '../../render/builtin/builtin-renderer';
@@ -237,7 +238,7 @@ function checkpoints(
       what: 'checkpointEvery',
       got: `${seconds} s`,
       expected: 'whole seconds, from 1 second to 1 day',
-      change: 'write checkpointEvery: Duration.minutes(1)',
+      change: `write checkpointEvery: ${nearestDuration(seconds, 'Duration.minutes(1)', 1, LONGEST_SECONDS)}`,
     });
   }
   return { checkpointSeconds: seconds };

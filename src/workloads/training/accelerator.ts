@@ -1,6 +1,7 @@
 import { DeviceSlice } from './framework';
 import { refuse } from '../../core/guarantees/message';
 import { PodPlan, SitePlan } from '../../core/plan';
+import { respelled } from '../../core/props/typed-values';
 import { shown, wholeNumber } from '../../core/props/values';
 
 /**
@@ -161,7 +162,7 @@ function chipsOf({ topology, perWorker }: TpuOptions): void {
       what: 'topology',
       got: shown(topology),
       expected: 'two or three numbers with x between them',
-      change: "write topology: '2x4'",
+      change: `write topology: ${respelled(topology, TOPOLOGY, '2x4', String(topology).replace(/\D+/g, 'x'))}`,
     });
   }
   wholeNumber(path, 'perWorker', perWorker, 1);

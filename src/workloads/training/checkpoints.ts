@@ -1,6 +1,7 @@
 import { Duration, Size } from 'cdk8s';
 import { refuse } from '../../core/guarantees/message';
 import { ClaimAccess } from '../../core/plan';
+import { nearestDuration } from '../../core/props/typed-values';
 import { required } from '../../core/props/values';
 import { IStore, StoreRequest } from '../../core/store';
 import { SharedVolume } from '../../core/store/shared-volume';
@@ -105,7 +106,7 @@ function seconds(path: string, what: string, duration: Duration): number {
       what,
       got: `${got} seconds`,
       expected: '1 second or more',
-      change: `write ${what}: Duration.minutes(1)`,
+      change: `write ${what}: ${nearestDuration(got, 'Duration.minutes(1)')}`,
     });
   }
   return Math.ceil(got);

@@ -1,5 +1,6 @@
 import { TrainingJobProps } from './training-props';
 import { refuse, warn } from '../../core/guarantees/message';
+import { commandCode } from '../../core/props/typed-values';
 import { shown } from '../../core/props/values';
 
 export const SHELL = /(^|\/)(ba|da|a|z)?sh$/;
@@ -19,7 +20,7 @@ export function commandOf(path: string, { command, environment = {} }: TrainingJ
       what: 'command',
       got: shown(command),
       expected: 'a list of strings with the program and its arguments',
-      change: "write command: ['python', 'train.py']",
+      change: `write command: ${commandCode(command, "['python', 'train.py']")}`,
     });
   }
   checkProgram(path, command);

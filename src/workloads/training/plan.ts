@@ -10,9 +10,9 @@ import { withMetrics } from './watching';
 import { acceleratorsOf } from './workers';
 import { refuse, warn } from '../../core/guarantees/message';
 import { ComponentPlan, DoneWhen, WorkloadPlan } from '../../core/plan';
+import { isInterval } from '../../core/props/cron';
 import { checkedSchedule, intervalsOf } from '../../core/props/schedule';
 import { afterPlan, checkWaiting } from '../../render/after';
-import { isInterval } from '../../core/props/cron';
 
 /** Returns the plan of the framework, with the parts that are the same for all frameworks: sweep, slice, network, limits, start and metrics. */
 export function planOf(

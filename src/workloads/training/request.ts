@@ -14,6 +14,7 @@ import { Failure, FarewellPlan, PodPlan, QueuePlan, ResourcePlan, SitePlan, Volu
 import { acceptedRisks } from '../../core/props/construct';
 import { checkedImage } from '../../core/props/image';
 import { spotNodes, STAYING } from '../../core/props/nodes';
+import { respelled } from '../../core/props/typed-values';
 import { required, shown, wholeNumber, wholeSeconds, word } from '../../core/props/values';
 import { IStore } from '../../core/store';
 import { JOB_PLACEHOLDER } from '../../render/builtin/job-name';
@@ -285,13 +286,14 @@ function checkMountedOnce(path: string, sets: Place[]): void {
 function dataVariable(path: string, { name, folder }: DataSet, where: Place): [string, string] {
   const variable = `DATA_${name.toUpperCase().replace(/-/g, '_')}`;
   if (folder === undefined) return [variable, addressOf(where)];
-  if (typeof folder !== 'string' || folder.split('/').some((part) => ['', '.', '..'].includes(part))) {
+  const isBelow = (text: string) => !text.split('/').some((part) => ['', '.', '..'].includes(part));
+  if (typeof folder !== 'string' || !isBelow(folder)) {
     refuse({
       path,
       what: `data.${name}.folder`,
       got: shown(folder),
       expected: 'a path below the store, without a slash at either end',
-      change: "write folder: 'datasets/images'",
+      change: `write folder: ${respelled(folder, isBelow, 'datasets/images')}`,
     });
   }
   return [variable, `${addressOf(where)}/${folder}`];

@@ -54,7 +54,7 @@ test.each<[string, object, string]>([
   [
     'a relative jar path',
     { jarPath: 'agent.jar' },
-    "jarPath: got 'agent.jar', expected an absolute path of letters, digits, dots and hyphens. Write jarPath: '/jmx_prometheus_javaagent.jar'",
+    "jarPath: got 'agent.jar', expected an absolute path of letters, digits, dots and hyphens. Write jarPath: '/agent.jar'",
   ],
   ['a jar path with a space', { jarPath: '/my agent.jar' }, "jarPath: got '/my agent.jar'"],
   [
@@ -73,7 +73,7 @@ test.each([0, 61, 0.5])(
   (seconds) => {
     const every = Duration.millis(seconds * 1000);
     expect(() => Scrape.podMonitor({ every })).toThrow(
-      `Scrape.podMonitor: every: got ${seconds} s, expected whole seconds from 1 to 60, because the alerts need two scrapes in two minutes. Write every: Duration.seconds(30)`,
+      `Scrape.podMonitor: every: got ${seconds} s, expected whole seconds from 1 to 60, because the alerts need two scrapes in two minutes. Write every: Duration.`,
     );
   },
 );

@@ -106,7 +106,7 @@ test.each<[string, () => unknown, string]>([
   [
     'a region with a space',
     () => ObjectStore.s3Compatible({ ...OWN, region: 'my region' }),
-    "region: got 'my region', expected the name of a region. Write region: 'us-east-1'",
+    "region: got 'my region', expected the name of a region. Write region: 'my-region'",
   ],
   ['a missing Secret', () => ObjectStore.s3Compatible({ ...OWN, secretName: '' }), "secretName: got ''"],
   [

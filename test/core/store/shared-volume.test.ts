@@ -31,7 +31,7 @@ test.each<[string, () => unknown, string]>([
   [
     'a size that is a number',
     () => SharedVolume.create(5 as any),
-    'SharedVolume.create: size: got 5, expected a value such as Size.gibibytes(100)',
+    'SharedVolume.create: size: got 5, expected a value such as Size.gibibytes(5)',
   ],
   [
     'a storage class with a space',

@@ -46,10 +46,14 @@ test.each([
   ['5 Seconds', 5],
 ])('%s is %d s', (text, seconds) => expect(flinkSeconds('p', 'k', text)).toBe(seconds));
 
-test.each(['soon', '1.5 min', '10 parsecs', 'P', 'PT', ''])('%p is refused as a duration', (text) => {
+test.each(['soon', '10 parsecs', 'P', 'PT', ''])('%p is refused as a duration', (text) => {
   expect(complaint(() => flinkSeconds('shop/fraud', 'heartbeat.timeout', text))).toBe(
     `shop/fraud: config['heartbeat.timeout']: got '${text}', expected a duration, which is a whole number with a unit. Write 'heartbeat.timeout': '50 s'`,
   );
+});
+
+test('the hint for a fraction of a unit has the same duration', () => {
+  expect(() => flinkSeconds('shop/fraud', 'heartbeat.timeout', '1.5 min')).toThrow("Write 'heartbeat.timeout': '90 s'");
 });
 
 test('a fraction is refused as the number of failed checkpoints', () => {

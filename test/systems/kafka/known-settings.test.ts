@@ -101,7 +101,7 @@ test.each([
     'a misspelled name',
     'log.retention.hour',
     '1',
-    "config: brokers ignore 'log.retention.hour', because Kafka has no such setting. Write 'log.retention.hours': '1'",
+    "config: brokers ignore 'log.retention.hour', because Kafka has no such setting. Write 'log.retention.ms': '3600000'",
   ],
   ['the name of a topic setting', 'retention.ms', '1', "Write 'log.retention.ms': '1'"],
   [
@@ -142,7 +142,7 @@ describe('settings that no broker reads', () => {
   test('cause a warning that suggests the closest name', () => {
     expect(warnings({ 'log.retention.days': '7' })).toEqual([
       expect.stringMatching(
-        /^warning: orders\/events: config: brokers ignore 'log.retention.days', .* 'log.retention.ms'\n$/,
+        /^warning: orders\/events: config: brokers ignore 'log.retention.days', .* 'log.retention.ms': '604800000'\n$/,
       ),
     ]);
   });

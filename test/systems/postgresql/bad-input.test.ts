@@ -71,7 +71,7 @@ test.each<[string, any, ...string[]]>([
   ],
   ['the official image with the operator', { ...OPERATED, image: 'postgres:17' }, 'other users and programs'],
   ['a misspelled choice', { config: { wal_level: 'logicl' } }, "wal_level: 'logical'"],
-  ['a version as a text', { version: '17' }, 'PostgresVersion.V17'],
+  ['a version as a text', { version: '17' }, "PostgresVersion.of('17.12')"],
   ['too little memory', memory(64), 'got 64 MiB', 'Size.mebibytes(128)'],
   ['too little memory for the operator', { ...OPERATED, ...memory(128) }, 'Size.mebibytes(256)'],
   ['a local disk', { storage: DataStorage.ephemeral(Size.gibibytes(1)) }, 'DataStorage.persistent'],

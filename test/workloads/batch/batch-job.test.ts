@@ -164,7 +164,11 @@ test.each<[string, Partial<BatchJobProps>, string]>([
     { reads: ['abfss://lake@shop.dfs.core.windows.net/a/b' as never] },
     "abfs({ account: 'shop', container: 'lake', path: 'a/b',",
   ],
-  ['another address as a sink', { writes: ['https://ledger/api' as never] }, "Write writes: [Sink.external('ledger')]"],
+  [
+    'another address as a sink',
+    { writes: ['https://ledger/api' as never] },
+    "Write writes: [Sink.external('https://ledger/api')]",
+  ],
   [
     'a transactional sink',
     { writes: [Sink.transactional(Sink.external('ledger'))] },

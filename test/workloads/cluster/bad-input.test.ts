@@ -345,7 +345,7 @@ describe('values of the wrong type, from programs without a compiler', () => {
     [
       'a CPU request as a number',
       () => declare({ resources: { cpu: { request: any(2) } } }),
-      'resources.cpu.request: got 2, expected a value such as Cpu.millis(500)',
+      'resources.cpu.request: got 2, expected a value such as Cpu.units(2)',
     ],
     [
       'a platform as a string',

@@ -559,7 +559,7 @@ describe('a training job is refused with', () => {
     [
       'a time without a unit',
       { deadline: 3600 as any },
-      'deadline: got 3600, expected a value such as Duration.hours(24)',
+      'deadline: got 3600, expected a value such as Duration.seconds(3600)',
     ],
     [
       'a command with a number',
@@ -573,7 +573,7 @@ describe('a training job is refused with', () => {
     [
       'a deadline of less than a second',
       { deadline: Duration.millis(500) },
-      'deadline: got 0.5 s, expected whole seconds, 1 or more. Write deadline: Duration.hours(24)',
+      'deadline: got 0.5 s, expected whole seconds, 1 or more. Write deadline: Duration.seconds(1)',
     ],
     ['the user root', { user: 0 }, 'user: got 0, expected a whole number of 1 or more'],
     [

@@ -1,6 +1,7 @@
 import { K8ssandraOperatorProps } from './props';
 import { Fields } from '../../../core/manifests/value';
 import { orNone, withoutUndefined } from '../../../core/plan/absent';
+import { withoutPrefix } from '../../../core/props/version';
 import { notInChart, podValues, pullSecrets } from '../../../operators/install/helm';
 import { Asked } from '../../../operators/install/installation';
 import { quantities } from '../../../operators/install/resources';
@@ -12,7 +13,8 @@ export function k8ssandraValues(
   props: K8ssandraOperatorProps,
   watched: Watched,
 ): Fields {
-  const { version, pods, imageRegistry } = props;
+  const { pods, imageRegistry } = props;
+  const version = withoutPrefix(props.version);
   notInChart(path, pods, 'environment', 'priorityClass');
   const registry = imageRegistry === undefined ? {} : { registry: imageRegistry };
   const ofBoth = () =>

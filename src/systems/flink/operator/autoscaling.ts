@@ -39,12 +39,14 @@ export function autoscalerSettings(path: string, autoscaling: FlinkAutoscaling |
   if (autoscaling === undefined) return {};
   const { targetUtilization: target, minParallelism: least, maxParallelism: most, stabilization, window } = autoscaling;
   if (target !== undefined && !(typeof target === 'number' && target > 0 && target <= 1)) {
+    const typed = parseFloat(String(target));
+    const share = typed > 1 ? typed / 100 : typed;
     refuse({
       path,
       what: 'autoscaling.targetUtilization',
       got: String(target),
       expected: 'a number above 0, up to 1',
-      change: 'write targetUtilization: 0.7',
+      change: `write targetUtilization: ${share > 0 && share <= 1 ? share : 0.7}`,
     });
   }
   if (least !== undefined) wholeNumber(path, 'autoscaling.minParallelism', least, 1);

@@ -4,6 +4,7 @@ import { refuse } from '../../../core/guarantees/message';
 import { Fields } from '../../../core/manifests/value';
 import { orNone, withoutUndefined } from '../../../core/plan/absent';
 import { shown } from '../../../core/props/values';
+import { withoutPrefix } from '../../../core/props/version';
 import { apartByAffinity, podValues, variables } from '../../../operators/install/helm';
 import { Asked } from '../../../operators/install/installation';
 import { quantities } from '../../../operators/install/resources';
@@ -52,10 +53,9 @@ export function confluentValues(
 }
 
 /** Returns the version of the chart. */
-export function chartVersionOf(
-  path: string,
-  { version, chartVersion = CHART_VERSIONS[version] }: ConfluentOperatorProps,
-): string {
+export function chartVersionOf(path: string, props: ConfluentOperatorProps): string {
+  const version = withoutPrefix(props.version);
+  const chartVersion = withoutPrefix(props.chartVersion ?? CHART_VERSIONS[version]);
   // the operator's own version is the likely mistake, and no chart has it
   if (isVersion(String(chartVersion)) && chartVersion !== version) return chartVersion;
   const { repository, name } = CONFLUENT.chart!;

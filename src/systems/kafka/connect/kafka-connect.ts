@@ -27,6 +27,7 @@ import { registryOf } from '../../../core/props/image';
 import { checkedPods } from '../../../core/props/pod';
 import { resourcesOf } from '../../../core/props/resources';
 import { withResolvedTokens } from '../../../core/props/tokens';
+import { respelled } from '../../../core/props/typed-values';
 import { required, shown, wholeNumber, word } from '../../../core/props/values';
 import { BUILTIN } from '../../../render/builtin/builtin-renderer';
 import { COMPONENT_LABEL, INSTANCE_LABEL, NAME_LABEL } from '../../../render/builtin/names';
@@ -37,6 +38,8 @@ import { KafkaCluster } from '../kafka-cluster';
 import { KafkaUser } from '../kafka-user';
 import { connectPods, strimziConnectRenderer } from '../strimzi/connect/renderer';
 import { STRIMZI } from '../strimzi/release';
+
+const CONNECTOR_NAME = /^[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?$/;
 
 /**
  * Workers of Kafka Connect, with the connectors that they run. An apply adds, changes, pauses and removes connectors, and failed tasks are restarted. All
@@ -73,6 +76,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
     const asClient = {
       path,
       name,
+      nameProp: 'connectName',
       namespaceName: this.namespaceName,
       peer: this,
       delivery,
@@ -254,13 +258,13 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
   }
 
   private checkName(method: string, name: string): void {
-    if (typeof name === 'string' && /^[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?$/.test(name)) return;
+    if (typeof name === 'string' && CONNECTOR_NAME.test(name)) return;
     refuse({
       path: this.node.path,
       what: method,
       got: `the name ${shown(name)}`,
       expected: 'at most 40 lower-case letters, digits and hyphens',
-      change: `write ${method}('orders', ...)`,
+      change: `write ${method}(${respelled(name, CONNECTOR_NAME, 'orders')}, ...)`,
     });
   }
 

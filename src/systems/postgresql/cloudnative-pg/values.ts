@@ -5,6 +5,7 @@ import { Fields } from '../../../core/manifests/value';
 import { PodPlan } from '../../../core/plan';
 import { orNone, withoutUndefined } from '../../../core/plan/absent';
 import { shown } from '../../../core/props/values';
+import { withoutPrefix } from '../../../core/props/version';
 import { moved, podValues, pullSecrets } from '../../../operators/install/helm';
 import { Asked } from '../../../operators/install/installation';
 import { apart } from '../../../operators/vendor/controller';
@@ -58,7 +59,7 @@ export function chartVersionOf(
       change: 'remove it, or write install: OperatorInstall.argoCd()',
     });
   }
-  if (byHelm && !isVersion(String(given))) {
+  if (byHelm && !isVersion(withoutPrefix(String(given)))) {
     refuse({
       path,
       what,
@@ -67,5 +68,5 @@ export function chartVersionOf(
       change: `write the chart version that this lists: helm repo add cnpg ${CHARTS}; helm search repo cnpg/${name} --versions`,
     });
   }
-  return given;
+  return given && withoutPrefix(given);
 }

@@ -3,8 +3,11 @@ import { SiteClusters } from './site-clusters';
 import { checkStores } from './stores';
 import { refuse } from '../../../core/guarantees/message';
 import { PairState } from '../../../core/plan';
+import { respelled } from '../../../core/props/typed-values';
 import { required, shown } from '../../../core/props/values';
 import { ObjectStore } from '../../../core/store/object-store';
+
+const SITE_NAME = /^(?!restore$)[a-z]([-a-z0-9]{0,38}[a-z0-9])?$/;
 
 /**
  * A Kubernetes cluster that has a copy of the data.
@@ -106,9 +109,15 @@ function checkNames(sites: PostgresSiteOptions[]): void {
   }
   for (const name of sites.map((site) => site?.name)) {
     // The Cluster lists the sites and the source of `restore` by their names.
-    if (typeof name !== 'string' || !/^(?!restore$)[a-z]([-a-z0-9]{0,38}[a-z0-9])?$/.test(name)) {
+    if (typeof name !== 'string' || !SITE_NAME.test(name)) {
       const expected = "at most 40 lower-case letters, digits and hyphens, other than 'restore'";
-      refuse({ path: PATH, what: 'name of a site', got: shown(name), expected, change: "write name: 'aws'" });
+      refuse({
+        path: PATH,
+        what: 'name of a site',
+        got: shown(name),
+        expected,
+        change: `write name: ${respelled(name, SITE_NAME, 'aws')}`,
+      });
     }
   }
   if (sites[0].name === sites[1].name) {

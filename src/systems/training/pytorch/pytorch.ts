@@ -2,6 +2,7 @@ import { checkOptions, Derived, launcherOf, startOf } from './command';
 import { refuse, warn } from '../../../core/guarantees/message';
 import { DoneWhen, ElasticPlan, FarewellPlan, WorkloadPlan } from '../../../core/plan';
 import { shown, wholeNumber } from '../../../core/props/values';
+import { completedVersion } from '../../../core/props/version';
 import { withoutOverridden } from '../../../workloads/training/defaults';
 import { ITrainingFramework, TrainingRequest } from '../../../workloads/training/framework';
 import { gangPlan } from '../../../workloads/training/gang';
@@ -37,7 +38,7 @@ export interface DistributedOptions {
    */
   readonly elastic?: ElasticOptions;
   /**
-   * The version of PyTorch in the image, `2.12`. Before 2.12, torchrun kills its processes 30 seconds after the stop signal.
+   * The version of PyTorch in the image, such as `2.12` or `2.6.0+cu124`. Before 2.12, torchrun kills its processes 30 seconds after the stop signal.
    * @default - unknown: the library prints a warning if a checkpoint takes longer
    */
   readonly torchVersion?: string;
@@ -99,13 +100,13 @@ export class PyTorch {
 function canWaitLonger(path: string, version?: string): boolean | undefined {
   if (version === undefined) return undefined;
   const [, major, minor] =
-    /^(\d+)\.(\d+)(\.\d+)?$/.exec(version) ??
+    /^v?(\d+)\.(\d+)([.+a-z][\w.+-]*)?$/.exec(version) ??
     refuse({
       path,
       what: 'torchVersion',
       got: shown(version),
       expected: 'a version of PyTorch',
-      change: "write torchVersion: '2.12'",
+      change: `write torchVersion: '${completedVersion(version, [], 2) ?? '2.12'}'`,
     });
   return Number(major) > 2 || (Number(major) === 2 && Number(minor) >= MINOR_WITH_SHUTDOWN_TIMEOUT);
 }

@@ -1,6 +1,7 @@
 import { IConstruct } from 'constructs';
 import { refuse } from '../../../core/guarantees/message';
 import { once } from '../../../core/manifests/once';
+import { respelled } from '../../../core/props/typed-values';
 import { shown } from '../../../core/props/values';
 import { GrantedValue, GranteeContainer } from '../../grantees/grantee';
 import { Call } from '../../grantees/grantees';
@@ -33,7 +34,7 @@ export function prefixed(
       what,
       got: `the variablePrefix ${shown(prefix)}`,
       expected: 'letters, digits and underscores that begin with no digit',
-      change: "write variablePrefix: 'ORDERS_'",
+      change: `write variablePrefix: ${respelled(prefix, NAME, 'ORDERS_', String(prefix).replace(/\W/g, '_'))}`,
     });
   }
   return Object.fromEntries(

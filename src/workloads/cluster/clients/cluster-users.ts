@@ -121,20 +121,20 @@ export class ClusterUsers<User extends ClientUser> {
   }
 
   /** Declares the user of a stream processor. */
-  public addForProcessor({ name, path, peer }: FlowClient): User {
+  public addForProcessor({ name, nameProp = 'processorName', path, peer }: FlowClient): User {
     const what = `connect(${path})`;
     if (this.users.has(name)) {
       this.refuse({
         what,
         got: `the user '${name}' for it, which already exists`,
         expected: 'a separate user for each processor',
-        change: `write processorName: '${name}-2', or rename the other user`,
+        change: `write ${nameProp}: '${name}-2', or rename the other user`,
       });
     }
     checkedUser(this.cluster.node.path, name, this.protocol.reservedUsers, {
       what,
       got: 'a processor whose name is used as the user name ',
-      written: (other) => `processorName: '${other}'`,
+      written: (other) => `${nameProp}: '${other}'`,
     });
     const user = this.protocol.addUser(name);
     this.clients.connectedByFlows(granteesOf({ path, what }, peer)[0], user);

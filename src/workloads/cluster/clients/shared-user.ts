@@ -8,6 +8,7 @@ import { replaced } from '../../../core/manifests/image-fields';
 import { Platform } from '../../../core/platform/platform';
 import { imageName, IMAGES } from '../../../core/props/known-images';
 import { isNamespaceName } from '../../../core/props/namespace';
+import { respelled } from '../../../core/props/typed-values';
 import { shown } from '../../../core/props/values';
 import { granteesOf } from '../../grantees/grantees';
 
@@ -67,7 +68,7 @@ export class SharedUser extends Construct {
         what,
         got: shown(name),
         expected: 'lower-case letters, digits and hyphens, at most 63',
-        change: `write ${what}: '${example}'`,
+        change: `write ${what}: ${respelled(name, isNamespaceName, example)}`,
       });
     }
     this.objectName = copyName(

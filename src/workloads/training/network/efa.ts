@@ -1,8 +1,11 @@
 import { Fabric, FabricRequest } from './fabric';
 import { EfaOptions } from './options';
 import { refuse } from '../../../core/guarantees/message';
+import { respelled } from '../../../core/props/typed-values';
 import { required, shown, wholeNumber } from '../../../core/props/values';
 import { bytes } from '../../../render/builtin/quantity';
+
+const INSTANCE_TYPE = /^(?:ml\.)?([a-z][-a-z0-9]*)\.([-a-z0-9]+)$/;
 
 const PATH = 'Network.efa';
 
@@ -100,12 +103,12 @@ function instanceOf(instanceType: string, given?: number): { accelerators: numbe
   const complaint = { path: PATH, what: 'instanceType' };
   // nodes of SageMaker HyperPod have the prefix ml
   const [, family, size] =
-    /^(?:ml\.)?([a-z][-a-z0-9]*)\.([-a-z0-9]+)$/.exec(String(instanceType)) ??
+    INSTANCE_TYPE.exec(String(instanceType)) ??
     refuse({
       ...complaint,
       got: shown(instanceType),
       expected: 'an instance type of EC2',
-      change: "write instanceType: 'p5.48xlarge'",
+      change: `write instanceType: ${respelled(instanceType, INSTANCE_TYPE, 'p5.48xlarge')}`,
     });
   if (given !== undefined) wholeNumber(PATH, 'interfaces', given, 1);
   if (!Object.hasOwn(FAMILIES, family)) {

@@ -308,7 +308,7 @@ describe('the operator is refused', () => {
       { version: 'latest' },
       "version: got 'latest', expected a version in the form 1.2.0. Write version: '1.2.0'",
     ],
-    ['with a version with a letter', { version: 'v1.2.0' }, "Write version: '1.2.0'"],
+    ['with a version that lacks a number', { version: 'v1.2' }, "Write version: '1.2.0'"],
     [
       'with a version that was not vendored',
       { version: '1.1.0' },

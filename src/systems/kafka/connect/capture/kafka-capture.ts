@@ -3,6 +3,7 @@ import { KafkaCaptureOptions } from './capture-options';
 import { checkCaptureValues, debeziumSettings, heartbeatTopic, OWNED_BY_CAPTURE } from './debezium';
 import { refuse, warn } from '../../../../core/guarantees/message';
 import { GIB } from '../../../../core/props/bytes';
+import { textsCode } from '../../../../core/props/typed-values';
 import { required, shown, wholeSeconds, word } from '../../../../core/props/values';
 import { BROKER_SIZE, TOPIC_SIZE } from '../../changes/record-size';
 import { KafkaTopic, KafkaTopicOptions } from '../../kafka-topic';
@@ -120,7 +121,13 @@ function chooseConverters(
 function checkedTables({ path, what: call }: Call, tables: string[]): string[] {
   const what = `${call}.tables`;
   if (!Array.isArray(tables) || tables.length === 0) {
-    refuse({ path, what, got: shown(tables), expected: 'a list of tables', change: "write tables: ['public.orders']" });
+    refuse({
+      path,
+      what,
+      got: shown(tables),
+      expected: 'a list of tables',
+      change: `write tables: ${textsCode(tables, "['public.orders']")}`,
+    });
   }
   tables.forEach((table, at) => {
     if (typeof table !== 'string' || !TABLE.test(table)) {

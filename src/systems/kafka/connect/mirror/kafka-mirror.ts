@@ -9,6 +9,7 @@ import {
 } from './mirror-maker';
 import { KafkaMirrorSource } from './mirror-source';
 import { refuse } from '../../../../core/guarantees/message';
+import { textsCode } from '../../../../core/props/typed-values';
 import { required, shown, wholeNumber } from '../../../../core/props/values';
 import { KafkaCluster } from '../../kafka-cluster';
 import { KafkaTopic } from '../../kafka-topic';
@@ -119,7 +120,7 @@ function checkedNames({ path, what: call }: Call, prop: string, names: string[],
       what,
       got: Array.isArray(names) ? 'other entries, or none' : shown(names),
       expected: 'a list of names, without patterns',
-      change: `write ${prop}: ['orders']`,
+      change: `write ${prop}: ${textsCode(names, "['orders']")}`,
     });
   }
   const twice = names.find((name, at) => names.indexOf(name) < at);

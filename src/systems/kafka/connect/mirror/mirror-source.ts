@@ -1,10 +1,13 @@
 import { refuse } from '../../../../core/guarantees/message';
 import { Credentials } from '../../../../core/plan';
+import { respelled } from '../../../../core/props/typed-values';
 import { required, shown } from '../../../../core/props/values';
 import { clientProperties } from '../../client-properties';
 import { KafkaCluster } from '../../kafka-cluster';
 import { KafkaUser } from '../../kafka-user';
 import { ConnectorHome } from '../kafka-connector';
+
+const SECRET_NAME = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/;
 
 /**
  * Options of a source in another Kubernetes cluster.
@@ -88,16 +91,17 @@ export class KafkaMirrorSource {
   public static external(options: KafkaExternalSourceOptions): KafkaMirrorSource {
     const path = 'KafkaMirrorSource.external';
     const { bootstrapServers: servers, secretName, userName } = options ?? {};
-    if (
-      typeof servers !== 'string' ||
-      !servers.split(',').every((server) => /^([\w.-]+|\[[\da-f:]+\]):\d+$/i.test(server))
-    ) {
+    const areServers = (text: string) =>
+      text.split(',').every((server) => /^([\w.-]+|\[[\da-f:]+\]):\d+$/i.test(server));
+    if (typeof servers !== 'string' || !areServers(servers)) {
+      const listed = String(servers).replace(/\w+:\/\/|\s/g, '');
+      const withPorts = listed.replace(/(?<!:\d+)(?=,|$)/g, ':9094');
       refuse({
         path,
         what: 'bootstrapServers',
         got: shown(servers),
         expected: 'hosts with ports, separated by commas',
-        change: "write bootstrapServers: 'kafka.example.com:9094'",
+        change: `write bootstrapServers: ${respelled(String(servers ?? ''), areServers, 'kafka.example.com:9094', withPorts)}`,
       });
     }
     if (userName !== undefined && !/^[^\s"\\]+$/.test(userName)) {
@@ -139,13 +143,13 @@ export class KafkaMirrorSource {
 }
 
 function checkedSecretName(path: string, name?: string): string {
-  if (typeof name === 'string' && /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/.test(name)) return name;
+  if (typeof name === 'string' && SECRET_NAME.test(name)) return name;
   return refuse({
     path,
     what: 'secretName',
     got: shown(name),
     expected: 'the name of a Secret with the credentials',
-    change: "write secretName: 'mirror-credentials'",
+    change: `write secretName: ${respelled(name, SECRET_NAME, 'mirror-credentials')}`,
   });
 }
 

@@ -1,6 +1,7 @@
 import { checkPodOptions } from './pods';
 import { refuse } from '../../../../core/guarantees/message';
 import { WorkloadPlan } from '../../../../core/plan';
+import { minorOf } from '../../../../core/props/version';
 
 /**
  * The supported Kafka versions, from kafka-versions.yaml of each release:
@@ -21,12 +22,13 @@ export function checkPlan(path: string, version: string, plan: WorkloadPlan): vo
   }
   const known = KAFKA_VERSIONS[version];
   if (known && !known.includes(plan.version)) {
+    const ofSameMinor = known.filter((supported) => minorOf(supported) === minorOf(plan.version));
     refuse({
       path,
       what: 'version',
       got: `kafka ${plan.version}`,
       expected: `a version that strimzi ${version} supports: ${known.join(', ')}`,
-      change: `write version: KafkaVersion.of('${known[known.length - 1]}'), or use another version of Strimzi`,
+      change: `write version: KafkaVersion.of('${ofSameMinor.at(-1) ?? known.at(-1)}'), or use another version of Strimzi`,
     });
   }
   checkPodOptions(path, plan.site, plan.components[0].pod);

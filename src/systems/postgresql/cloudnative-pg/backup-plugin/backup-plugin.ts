@@ -3,6 +3,7 @@ import { BACKUP_PLUGIN } from './release';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { withoutUndefined } from '../../../../core/plan/absent';
 import { withoutAddedContainers } from '../../../../core/props/pod';
+import { withoutPrefix } from '../../../../core/props/version';
 import { notInChart } from '../../../../operators/install/helm';
 import { Installation } from '../../../../operators/install/installation';
 import { apart } from '../../../../operators/vendor/controller';
@@ -59,14 +60,14 @@ export function installBackupPlugin(
         'backupPluginChartVersion',
         backupPluginChartVersion,
         BACKUP_PLUGIN,
-        `v${version}`,
+        `v${withoutPrefix(version)}`,
       ),
       // charts/plugin-barman-cloud/values.yaml 0.7.0
       values: (inherited) => {
         notInChart(asked.path, inherited.pods, 'environment');
         const image = withoutUndefined({
           registry: inherited.imageRegistry,
-          tag: `v${version}`,
+          tag: `v${withoutPrefix(version)}`,
         });
         const values = podsValues(asked.path, inherited.pods);
         return {

@@ -3,6 +3,7 @@ import { API_VERSION } from './names';
 import { refuse } from '../../../../core/guarantees/message';
 import { IdentityPlan, ObjectStoreKind, ObjectStoreRequest, RestorePlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
+import { cronWithSeconds } from '../../../../core/props/cron';
 import { sortedJson } from '../../../../render/builtin/content-hash';
 import { environment } from '../../../../render/builtin/environment';
 import { limited } from '../../../../render/builtin/limits';
@@ -10,7 +11,6 @@ import { Manifest, metadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
 import { archiveFolder } from '../../backups';
 import { SETUP_ROLE } from '../../identity';
-import { cronWithSeconds } from '../../../../core/props/cron';
 
 /* Backups with the barman plugin: https://cloudnative-pg.io/plugin-barman-cloud/docs/usage/ */
 
