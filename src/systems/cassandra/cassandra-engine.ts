@@ -1,4 +1,5 @@
 import { CassandraOptions } from './cassandra-options';
+import { CassandraVersion } from './cassandra-version';
 import { adminSecret, CQL_PORT, MEMBER_LOGIN, memberHosts, NODE, SYSTEM } from './identity';
 import { KNOWN_VERSIONS } from './known-settings';
 import { memberResources } from './memory';
@@ -12,7 +13,7 @@ import { refuse } from '../../core/guarantees/message';
 import { watchedComponent } from '../../core/metrics/jmx-exporter';
 import { Credentials, EndpointRole, RoleTold, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
-import { checkedImage } from '../../core/props/image';
+import { checkedImage, warnOfOtherVersion } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
 import { required } from '../../core/props/values';
 import { fullNames } from '../../render/builtin/names';
@@ -35,7 +36,7 @@ export class CassandraEngine implements LibraryEngine {
   public plan(request: PlanRequest): WorkloadPlan {
     const { options } = this;
     const { path, name, namespaceName, replicas, site, metrics } = request;
-    const version = required(path, 'version', options.version, 'minor', 'CassandraVersion.V5_0_9');
+    const version = required(path, 'version', options.version, 'minor', CassandraVersion._code);
     if (!request.storage.durable) {
       const problem =
         'a member that restarts without its volume must copy all data again, and the ring is lost if all pods restart';
@@ -51,6 +52,7 @@ export class CassandraEngine implements LibraryEngine {
         change: 'remove image, or correct its tag',
       });
     }
+    warnOfOtherVersion(path, options.image ?? '', IMAGES.cassandra, version.minor);
     const operated = request.operatorName !== undefined;
     if (!operated) checkWithoutOperator(request, options);
     if (options.restore !== undefined && !this.hasUsers) {

@@ -1,14 +1,23 @@
 import { FlinkJarOptions, FlinkOptions, FlinkPythonOptions, FlinkSqlOptions } from './flink-options';
 import { flinkPlan, Program } from './flink-plan';
+import { FlinkVersion } from './flink-version';
 import { SHADED_PACKAGE } from './kafka-connector';
+import { warnOfUnreadSettings } from './settings';
 import { sqlProgram } from './sql/program';
 import { checkedStatements } from './sql/statements';
 import { FlowOptions } from '../../core/flow/flow-client';
 import { refuse } from '../../core/guarantees/message';
 import { FlowEnd, WorkloadPlan } from '../../core/plan';
-import { checkedArguments, checkedClass } from '../../core/props/program';
+import { checkedArguments, checkedClass, fileInImage } from '../../core/props/program';
+import { respelled } from '../../core/props/typed-values';
 import { required, shown } from '../../core/props/values';
 import { IStreamApplication, StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamProcessorProps } from '../../workloads/stream/stream-processor-props';
+
+const SCRIPT = /^(\/[\w.+-]+)+\.(py|zip)$/;
+
+const USER_FOLDER = '/opt/flink/usrlib';
+const JAR = /^local:\/\/(\/[\w.+-]+)+\.jar$/;
 
 /** The main class for Python programs: https://nightlies.apache.org/flink/flink-docs-stable/docs/deployment/resource-providers/standalone/docker/ */
 const PYTHON_DRIVER = 'org.apache.flink.client.python.PythonDriver';
@@ -24,14 +33,14 @@ export class FlinkApplication implements IStreamApplication {
   public static jar(options: FlinkJarOptions): FlinkApplication {
     const path = 'FlinkApplication.jar';
     const { jar, entryClass, arguments: words = [] } = options;
-    if (typeof jar !== 'string' || !/^local:\/\/(\/[\w.+-]+)+\.jar$/.test(jar)) {
+    if (typeof jar !== 'string' || !JAR.test(jar)) {
       refuse({
         path,
         what: 'jar',
         got: shown(jar),
         expected:
           'a file in the image, as local:// and its absolute path, because a jar that each start downloads can change',
-        change: "copy the jar into the image, and write jar: 'local:///opt/flink/usrlib/fraud.jar'",
+        change: `copy the jar into the image, and write jar: ${respelled(jar, JAR, `local://${USER_FOLDER}/fraud.jar`, `local://${fileInImage(jar, USER_FOLDER)}`)}`,
       });
     }
     const entry = entryClass === undefined ? {} : { entry: checkedClass(path, entryClass) };
@@ -46,14 +55,14 @@ export class FlinkApplication implements IStreamApplication {
   public static python(options: FlinkPythonOptions): FlinkApplication {
     const path = 'FlinkApplication.python';
     const { script, python = 'python3', arguments: words = [] } = options;
-    if (typeof script !== 'string' || !/^(\/[\w.+-]+)+\.(py|zip)$/.test(script)) {
+    if (typeof script !== 'string' || !SCRIPT.test(script)) {
       const expected = 'the absolute path of a .py or .zip file in the image';
       refuse({
         path,
         what: 'script',
         got: shown(script),
         expected,
-        change: "write script: '/opt/flink/usrlib/fraud.py'",
+        change: `write script: ${respelled(script, SCRIPT, `${USER_FOLDER}/fraud.py`, fileInImage(script, USER_FOLDER))}`,
       });
     }
     if (!/^[\w./+-]+$/.test(python)) {
@@ -99,12 +108,13 @@ export class FlinkApplication implements IStreamApplication {
 
   /** Returns the plan for a declaration. @throws if Flink does not support the declaration */
   public plan(request: StreamRequest): WorkloadPlan {
-    required(request.path, 'version', this.options.version, 'minor', "FlinkVersion.of('2.3.0')");
+    required(request.path, 'version', this.options.version, 'minor', FlinkVersion._code);
     return flinkPlan(request, this.options, this.program(request), this.python);
   }
 
   /** Flink's file sink commits its files with each checkpoint. @internal */
-  public _accept(): FlowOptions {
+  public _accept(path: string, { operator }: StreamProcessorProps): FlowOptions {
+    if (operator === undefined) warnOfUnreadSettings(path, this.options.config);
     return { stores: true, storeEnd: FlowEnd.TRANSACTIONAL, shadedPackage: SHADED_PACKAGE };
   }
 }

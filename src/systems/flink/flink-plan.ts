@@ -11,6 +11,7 @@ import {
   recordOf,
   WORKER,
 } from './identity';
+import { warnOfImageVersion } from './image';
 import {
   checkedLeaderMemory,
   checkedWorkerMemory,
@@ -127,6 +128,7 @@ export function flinkPlan(
   const { path, name, namespaceName, promise, site } = request;
   const { version } = options;
   const image = checkedImage(path, 'image', options.image);
+  warnOfImageVersion(path, image, version);
   if (request.state) checkName(request);
   const work = workOf(path, request.parallelism, options);
   const backend = backendOf(path, options, request.state !== undefined);

@@ -3,8 +3,9 @@ import { FlinkVersion } from './flink-version';
 import { BLOB, DATA, LEADER_RPC, METRICS, QUERY, REST, WORKER_RPC } from './ports';
 import { FlinkState } from './state';
 import { Work } from './work';
-import { refuse } from '../../core/guarantees/message';
+import { refuse, warn } from '../../core/guarantees/message';
 import { Delivery } from '../../core/plan';
+import { embedsPassword } from '../../core/props/embedded-password';
 import { writtenText } from '../../core/props/values';
 
 /**
@@ -245,6 +246,14 @@ export function checkedConfig(
         'remove the #',
       );
     }
+    if (embedsPassword(value)) {
+      warn({
+        path,
+        what: `config['${key}']`,
+        problem: 'it contains a password, which is readable in the manifests',
+        change: 'declare it in pods.secretVariables, and read the variable in the program',
+      });
+    }
     if (key === CHECKPOINTING_MODE && delivery === Delivery.EXACTLY_ONCE && value !== 'EXACTLY_ONCE') {
       wrong(
         'EXACTLY_ONCE, which guarantees.delivery needs',
@@ -253,6 +262,29 @@ export function checkedConfig(
     }
   }
   return config;
+}
+
+/** Settings that have no effect on built-in objects, with the reason and the fix. */
+const UNREAD: readonly (readonly [keys: RegExp, problem: string, change: string])[] = [
+  [
+    /^job\.autoscaler\./,
+    'it has no effect, because only the Flink operator has an autoscaler',
+    "remove it, or write operator: FlinkOperator.existing({ version: '1.15.0', autoscaling: {} })",
+  ],
+  [
+    /^env\.log\.(level|max|dir)$/,
+    'it has no effect, because the pods log to the console at the level INFO',
+    'remove it',
+  ],
+  [/^yarn\./, 'it has no effect, because only Flink on YARN reads it', 'remove it'],
+];
+
+/** Warns of the user's settings that nothing reads without an operator. */
+export function warnOfUnreadSettings(path: string, config: Record<string, string> = {}): void {
+  for (const [keys, problem, change] of UNREAD) {
+    const key = Object.keys(config).find((name) => keys.test(name));
+    if (key !== undefined) warn({ path, what: `config['${key}']`, problem, change });
+  }
 }
 
 const CHECKPOINTING_MODE = 'execution.checkpointing.mode';

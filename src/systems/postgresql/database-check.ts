@@ -1,5 +1,5 @@
 import { otherImage } from './images';
-import { EXTENSIONS, LOCALES, runsOfficialImage } from './official-image';
+import { contentsOf, LOCALES, runsOfficialImage } from './official-image';
 import { PostgresDatabaseOptions } from './postgres-database';
 import { PostgresOptions } from './postgres-options';
 import { refuse, warn } from '../../core/guarantees/message';
@@ -67,21 +67,25 @@ export function checkDatabase(
       change: 'add it to that setting',
     });
   }
-  if (!runsOfficialImage(cluster, operated)) return;
-  check(
-    'locale',
-    LOCALES.test(locale ?? 'C'),
-    locale,
-    'one of the official image: C.UTF-8, C or en_US.utf8',
-    "'en_US.utf8'",
-  );
-  const missing = extensions.find((extension) => !EXTENSIONS.includes(extension));
-  if (missing !== undefined) {
-    refuse({
+  const contents = contentsOf(cluster, operated);
+  if (contents === undefined) return;
+  const report = runsOfficialImage(cluster, operated) ? refuse : warn;
+  if (!operated && !LOCALES.test(locale ?? 'C')) {
+    const what = `addDatabase('${name}').locale`;
+    report({
+      path,
+      what,
+      got: shown(locale),
+      expected: 'one of the official image: C.UTF-8, C or en_US.utf8',
+      change: `write ${written(what, "'en_US.utf8'")}`,
+    });
+  }
+  for (const missing of extensions.filter((extension) => !contents.extensions.includes(extension))) {
+    report({
       path,
       what: `addDatabase('${name}').extensions`,
-      problem: `the official image does not contain '${missing}'`,
-      change: otherImage(missing, cluster.version),
+      problem: `${contents.name} does not contain '${missing}'`,
+      change: otherImage(missing, cluster.version, operated),
     });
   }
 }

@@ -31,13 +31,17 @@ const EXTENSION_SOURCES: Readonly<Record<string, ExtensionSource>> = {
 export function otherImage(
   name: string,
   { version, major }: { readonly version: string; readonly major: number },
+  operated = false,
 ): string {
   if (!Object.hasOwn(EXTENSION_SOURCES, name)) {
     return 'correct the name, or write the image that contains it on the cluster';
   }
   const { image, debianPackage } = EXTENSION_SOURCES[name];
   if (image) return `write image: '${image(major)}' on the cluster`;
-  return `build an image FROM postgres:${version}-${POSTGRES_DEBIAN} that installs the package ${debianPackage(major)}, and write it as image on the cluster`;
+  const base = operated
+    ? imageName(IMAGES.operatedPostgres, undefined, version)
+    : `postgres:${version}-${POSTGRES_DEBIAN}`;
+  return `build an image FROM ${base} that installs the package ${debianPackage(major)}, and write it as image on the cluster`;
 }
 
 /** The images that share their extensions and their C library. */

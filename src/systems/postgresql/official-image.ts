@@ -1,9 +1,11 @@
 import { PostgresOptions } from './postgres-options';
+import { taggedVersion } from '../../core/props/image';
+import { IMAGES } from '../../core/props/known-images';
 
-/* The contents of the official image of PostgreSQL 17. */
+/* The contents of the official images of PostgreSQL, and of those of CloudNativePG. */
 
 /** The files in /usr/share/postgresql/17/extension. */
-export const EXTENSIONS = `
+const EXTENSIONS = `
   amcheck autoinc bloom btree_gin btree_gist citext cube dblink dict_int dict_xsyn earthdistance file_fdw fuzzystrmatch hstore insert_username
   intagg intarray isn lo ltree moddatetime pageinspect pg_buffercache pg_freespacemap pg_prewarm pg_stat_statements pg_surgery pg_trgm
   pg_visibility pg_walinspect pgcrypto pgrowlocks pgstattuple plpgsql postgres_fdw refint seg sslinfo tablefunc tcn tsm_system_rows
@@ -11,20 +13,44 @@ export const EXTENSIONS = `
   .trim()
   .split(/\s+/);
 
-/** The libraries that can be loaded: those of the extensions, and modules without SQL objects. */
-export const LIBRARIES = [
-  ...EXTENSIONS,
-  'auth_delay',
-  'auto_explain',
-  'basebackup_to_shell',
-  'passwordcheck',
-  'sepgsql',
-];
+/** The extensions that other major versions have in addition. */
+const OF_OTHER_MAJORS: Readonly<Record<number, readonly string[]>> = {
+  15: ['adminpack', 'old_snapshot'],
+  16: ['adminpack', 'old_snapshot'],
+  17: [],
+  18: ['pg_logicalinspect'],
+};
+
+/** The additions of the variant `standard`: docker-bake.hcl of https://github.com/cloudnative-pg/postgres-containers */
+const OF_OPERATOR = ['pgaudit', 'vector'];
+
+/** The libraries without SQL objects. */
+const MODULES = ['auth_delay', 'auto_explain', 'basebackup_to_shell', 'passwordcheck', 'sepgsql'];
+
+/** The contents of an image that the server runs. */
+export interface ImageContents {
+  /** Its name in messages. */
+  readonly name: string;
+  readonly extensions: readonly string[];
+  /** The libraries that can be loaded. */
+  readonly libraries: readonly string[];
+}
+
+/** Returns the contents of the server's image, or undefined for a custom image or a newer version. */
+export function contentsOf({ image, version }: PostgresOptions, operated: boolean): ImageContents | undefined {
+  const isKnown = image === undefined || (!operated && taggedVersion(image, IMAGES.postgres) !== undefined);
+  if (!isKnown || !Object.hasOwn(OF_OTHER_MAJORS, version.major)) return undefined;
+  const extensions = [...EXTENSIONS, ...OF_OTHER_MAJORS[version.major], ...(operated ? OF_OPERATOR : [])];
+  const libraries = [...extensions, ...MODULES];
+  if (version.major >= 18) libraries.push('pg_overexplain');
+  if (operated) libraries.push('pg_failover_slots');
+  return { name: operated ? "CloudNativePG's image" : 'the official image', extensions, libraries };
+}
 
 /** The image generates only this locale, besides those of the C library. */
 export const LOCALES = /^(POSIX|C|(C|en_US)\.(utf8|UTF-8))$/;
 
-/** Whether the server runs the image that this file describes. */
+/** Whether the server runs the default image, in a version whose contents tests have confirmed. */
 export function runsOfficialImage({ image, version }: PostgresOptions, operated: boolean): boolean {
   return !operated && image === undefined && version.proven;
 }

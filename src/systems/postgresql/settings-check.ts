@@ -1,11 +1,12 @@
 import { otherImage } from './images';
 import { CHOICES, KNOWN_SETTINGS, SettingKind } from './known-settings';
-import { LIBRARIES, runsOfficialImage } from './official-image';
+import { contentsOf, runsOfficialImage } from './official-image';
 import { PostgresOptions } from './postgres-options';
 import { refuse, warn } from '../../core/guarantees/message';
 import { nearest } from '../../core/guarantees/nearest';
 import { ConflictPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
+import { bytesIn, millisIn } from '../../core/props/typed-values';
 import { shown, writtenText } from '../../core/props/values';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
@@ -37,6 +38,7 @@ const OWNED: [RegExp, string][] = [
 const OFF = /^(off?|f(a|al|als|alse)?|no?|0)$/i;
 const ON = /^(on|t(r|ru|rue)?|y(e|es)?|1)$/i;
 const UNITS: Record<string, number> = { B: 1, kB: 1024, MB: MIB, GB: 1024 * MIB, TB: 1024 * 1024 * MIB };
+const TIME_UNITS: Record<string, number> = { ms: 1, s: 1000, min: 60_000, h: 3_600_000, d: 86_400_000 };
 
 function isNumber(text: string): boolean {
   return text.trim() !== '' && Number.isFinite(Number(text));
@@ -80,18 +82,7 @@ export function checkSettings(request: PlanRequest, options: PostgresOptions, me
       change: `did you mean '${word}'?`,
     });
   }
-  const library = config.shared_preload_libraries
-    ?.split(',')
-    .map((name) => name.trim())
-    .find((name) => name !== '' && !LIBRARIES.includes(name));
-  if (official && library !== undefined) {
-    refuse({
-      path,
-      what: "config['shared_preload_libraries']",
-      problem: `the official image does not contain '${library}'`,
-      change: otherImage(library, version),
-    });
-  }
+  checkLibraries(path, options, operatorName !== undefined);
   if (config.wal_level === 'minimal' && (config.max_wal_senders !== '0' || request.replicas > 1)) {
     refuse({
       path,
@@ -101,6 +92,43 @@ export function checkSettings(request: PlanRequest, options: PostgresOptions, me
     });
   }
   checkSizes(request, config, memoryBytes);
+}
+
+/** Libraries whose settings begin with their name, and have no effect unless the library is loaded. CloudNativePG loads some of them itself. */
+const PRELOADED = ['auth_delay', 'auto_explain', 'passwordcheck', 'pg_prewarm', 'pg_stat_statements', 'pgaudit'];
+const PRELOADED_BY_OPERATOR = ['auto_explain', 'pg_stat_statements', 'pgaudit'];
+
+function checkLibraries(path: string, options: PostgresOptions, operated: boolean): void {
+  const { config = {}, version } = options;
+  const namesIn = (list = '') => list.split(',').flatMap((name) => name.trim() || []);
+  const preloaded = namesIn(config.shared_preload_libraries);
+  const contents = contentsOf(options, operated);
+  for (const library of preloaded.filter((name) => contents && !contents.libraries.includes(name))) {
+    (runsOfficialImage(options, operated) ? refuse : warn)({
+      path,
+      what: "config['shared_preload_libraries']",
+      problem: `${contents!.name} does not contain '${library}'`,
+      change: otherImage(library, version, operated),
+    });
+  }
+  // Without that setting, the start script loads pg_stat_statements.
+  const implied = !operated && config.shared_preload_libraries === undefined ? ['pg_stat_statements'] : [];
+  const loaded = [
+    ...preloaded,
+    ...namesIn(config.session_preload_libraries),
+    ...implied,
+    ...(operated ? PRELOADED_BY_OPERATOR : []),
+  ];
+  for (const library of PRELOADED.filter((name) => !loaded.includes(name))) {
+    const setting = Object.keys(config).find((name) => name.startsWith(`${library}.`));
+    if (setting === undefined) continue;
+    warn({
+      path,
+      what: `config['${setting}']`,
+      problem: `it has no effect, because the server does not load ${library}`,
+      change: `add shared_preload_libraries: '${[...preloaded, ...implied, library].join(',')}' to config`,
+    });
+  }
 }
 
 function checkSetting(path: string, name: string, value: string): void {
@@ -125,9 +153,12 @@ function checkSetting(path: string, name: string, value: string): void {
   }
   const owned = OWNED.find(([pattern]) => pattern.test(name));
   if (owned) refuse({ path, what, problem: `it can't be set, because ${owned[1]}`, change: 'remove it' });
-  const { valid, expected, example } = KINDS[KNOWN_SETTINGS.get(name) ?? 'text'];
+  const kind = KNOWN_SETTINGS.get(name) ?? 'text';
+  const { valid, expected, example } = KINDS[kind];
   if (!valid(value)) {
-    refuse({ path, what, got: shown(value), expected, change: `write a value such as ${name}: '${example}'` });
+    const meant = inServerSyntax(kind, value);
+    const change = meant === undefined ? `write a value such as ${name}: '${example}'` : `write ${name}: '${meant}'`;
+    refuse({ path, what, got: shown(value), expected, change });
   }
   const choices = Object.hasOwn(CHOICES, name) ? CHOICES[name] : undefined;
   if (choices && !choices.includes(value.toLowerCase())) {
@@ -136,9 +167,24 @@ function checkSetting(path: string, name: string, value: string): void {
       what,
       got: shown(value),
       expected: `one of ${choices.join(', ')}`,
-      change: `write ${name}: '${nearest(value, choices).word}'`,
+      change: `write ${name}: '${nearest(value.toLowerCase(), choices).word}'`,
     });
   }
+}
+
+/** Returns a value as the server reads it: `512MB` for `512Mi`, `5min` for `5m`. */
+function inServerSyntax(kind: SettingKind, value: string): string | undefined {
+  if (kind === 'size') return inLargestUnit(bytesIn(value), UNITS);
+  if (kind === 'time') return inLargestUnit(millisIn(value), TIME_UNITS);
+  return kind === 'text' ? value.slice(1, -1) : undefined;
+}
+
+function inLargestUnit(amount: number | undefined, units: Record<string, number>): string | undefined {
+  if (amount === undefined) return undefined;
+  const [name, size] = Object.entries(units)
+    .reverse()
+    .find(([, each]) => amount % each === 0)!;
+  return `${amount / size}${name}`;
 }
 
 /** Returns the bytes of a size. `plain`: the bytes that a number without a unit counts. */

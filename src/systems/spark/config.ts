@@ -1,4 +1,5 @@
 import { refuse, warn } from '../../core/guarantees/message';
+import { embedsPassword } from '../../core/props/embedded-password';
 import { shown, writtenText } from '../../core/props/values';
 
 /** Settings that users can't write, with the reason and the fix. The first match applies. */
@@ -86,6 +87,9 @@ const REFUSED: [keys: RegExp, problem: string, change: string][] = [
   ],
 ];
 
+/** Settings for the processes of YARN and Mesos. */
+const OF_OTHER_MANAGERS = /^spark\.(mesos\.|yarn\.(am\.|appMasterEnv\.|executor\.|queue$|maxAppAttempts$))/;
+
 /** The OAuth2 client of a REST catalog, as `id:secret`. */
 const CREDENTIAL = /\.credential$/;
 /** Iceberg's REST catalog reads `env:NAME` with any Spark. Only newer versions of Spark replace `${env:NAME}` in the options of catalogs. */
@@ -132,6 +136,22 @@ export function checkedConfig(
     const rules = REFERENCE.test(value) ? REFUSED.slice(0, -1) : REFUSED;
     const [, problem, change] = rules.find(([keys]) => keys.test(key.slice('spark.'.length))) ?? [];
     if (problem && change) refuse({ path, what, problem, change });
+    if (OF_OTHER_MANAGERS.test(key)) {
+      warn({
+        path,
+        what,
+        problem: 'it has no effect, because Spark on Kubernetes does not read it',
+        change: 'remove it',
+      });
+    }
+    if (embedsPassword(value)) {
+      warn({
+        path,
+        what,
+        problem: 'it contains a password, which is readable in the manifests',
+        change: 'declare it in pods.secretVariables, and read the variable in the program',
+      });
+    }
     if (CREDENTIAL.test(key) && !SECRET_OF_CATALOG.test(value)) {
       warn({
         path,

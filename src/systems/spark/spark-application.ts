@@ -1,12 +1,15 @@
 import { batchPlan } from './batch-plan';
 import { Application } from './components';
 import { SparkJarOptions, SparkOptions, SparkPythonOptions } from './spark-options';
+import { SparkVersion } from './spark-version';
 import { checkStreamProps, streamPlan } from './stream-plan';
 import { FlowOptions } from '../../core/flow/flow-client';
 import { refuse } from '../../core/guarantees/message';
 import { WorkloadPlan } from '../../core/plan';
-import { checkedImage } from '../../core/props/image';
-import { checkedArguments, checkedClass } from '../../core/props/program';
+import { checkedImage, warnOfOtherVersion } from '../../core/props/image';
+import { IMAGES } from '../../core/props/known-images';
+import { checkedArguments, checkedClass, fileInImage } from '../../core/props/program';
+import { respelled } from '../../core/props/typed-values';
 import { required, shown } from '../../core/props/values';
 import { BatchRequest, IBatchApplication } from '../../workloads/batch';
 import { IStreamApplication, StreamProcessorProps, StreamRequest } from '../../workloads/stream';
@@ -75,7 +78,7 @@ export class SparkApplication implements IBatchApplication, IStreamApplication {
 }
 
 function applicationOf(path: string, options: SparkOptions, archive: string, entry?: string): Application {
-  required(path, 'version', options.version, 'minor', 'SparkVersion.V4_3_0');
+  required(path, 'version', options.version, 'minor', SparkVersion._code);
   const [, tagged] =
     /^(?:docker\.io\/)?(?:apache\/|library\/)?spark:(\d+\.\d+)\./.exec(checkedImage(path, 'image', options.image)) ??
     [];
@@ -88,6 +91,9 @@ function applicationOf(path: string, options: SparkOptions, archive: string, ent
       change: 'change one of them',
     });
   }
+  for (const repository of [IMAGES.spark.repository, 'library/spark']) {
+    warnOfOtherVersion(path, options.image, { ...IMAGES.spark, repository }, options.version.minor);
+  }
   const program = {
     archive,
     entry,
@@ -97,19 +103,15 @@ function applicationOf(path: string, options: SparkOptions, archive: string, ent
 }
 
 function checkedFile(path: string, what: string, file: string, ending: string): string {
-  if (
-    typeof file === 'string' &&
-    /^local:\/\/(\/[\w.+-]+)+$/.test(file) &&
-    file.endsWith(`.${ending}`) &&
-    !file.startsWith('local:///tmp/')
-  ) {
-    return file;
-  }
+  const isValid = (text: string) =>
+    /^local:\/\/(\/[\w.+-]+)+$/.test(text) && text.endsWith(`.${ending}`) && !text.startsWith('local:///tmp/');
+  if (typeof file === 'string' && isValid(file)) return file;
+  const inImage = `local://${fileInImage(file, '/app').replace(/^\/tmp\//, '/app/')}`;
   return refuse({
     path,
     what,
     got: shown(file),
     expected: `a .${ending} file in the image and outside of /tmp, as local:// and its absolute path, because a file that each start downloads can change`,
-    change: `copy it into the image, and write ${what}: 'local:///app/report.${ending}'`,
+    change: `copy it into the image, and write ${what}: ${respelled(file, isValid, `local:///app/report.${ending}`, inImage)}`,
   });
 }

@@ -11,11 +11,14 @@ import { CLIENT_PORT_NAME, serverComponent, withPlaintextPort } from './server';
 import { checkedSettings } from './user-settings';
 import { usersTask } from './users-task';
 import { ValkeyEviction, ValkeyOptions } from './valkey-options';
+import { ValkeyVersion } from './valkey-version';
 import { monitoring } from './watching';
 import { refuse } from '../../core/guarantees/message';
 import { Credentials, EndpointPlan, EndpointRole, RoleTold, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { MIB } from '../../core/props/bytes';
+import { warnOfOtherVersion } from '../../core/props/image';
+import { IMAGES } from '../../core/props/known-images';
 import { required, shown } from '../../core/props/values';
 import { fullNames } from '../../render/builtin/names';
 import { ownCertificate } from '../../workloads/cluster/clients/credentials';
@@ -46,7 +49,7 @@ export class ValkeyEngine implements LibraryEngine {
       site,
       metrics,
     } = request;
-    const version = required(path, 'version', options.version, 'minor', 'ValkeyVersion.V8');
+    const version = required(path, 'version', options.version, 'minor', ValkeyVersion._code);
     checkReplication(request);
     if (metrics?.image !== undefined) {
       refuse({
@@ -57,6 +60,7 @@ export class ValkeyEngine implements LibraryEngine {
       });
     }
     const images = imagesOf(path, options, request.imageRegistry);
+    warnOfOtherVersion(path, options.image ?? '', IMAGES.valkey, version.minor);
     const memoryBytes = request.resources.memoryBytes ?? DEFAULT_MEMORY_BYTES;
     const memory = memoryOf(path, memoryBytes, durable || replicas > 1, options.maxMemory);
     if (durable || replicas > 1) checkVolume(path, request.storage, memory);

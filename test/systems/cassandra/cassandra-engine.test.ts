@@ -246,7 +246,7 @@ test.each<[string, object, RegExp]>([
   ['decommissioned members in the middle', { replicas: 6, decommissioned: [1] }, /Write decommissioned: \[5\]$/],
   ['too many decommissioned members', { decommissioned: [2] }, /2 members can't hold 3 copies/],
   ['the image of Bitnami', { image: 'docker.io/bitnami/cassandra:5.0.5' }, /another user and other folders/],
-  ['a version as a text', { version: '5.0.9' }, /version: .*CassandraVersion.V5_0_9/],
+  ['a version as a text', { version: '5.0.9' }, /version: .*CassandraVersion.of\('5.0.9'\)/],
 ])('refused: %s', (_, props, message) => {
   expect(() => users(props)).toThrow(message);
 });

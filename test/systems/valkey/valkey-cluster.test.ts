@@ -255,7 +255,7 @@ test.each<[string, Partial<ValkeyClusterProps>, RegExp]>([
   ],
   ['a misspelled value', { config: { appendfsync: 'everysecond' } }, /Write 'appendfsync': 'everysec'/],
   ['a timeout that disconnects idle replicas', { config: { 'repl-timeout': '5' } }, /expected 11 or more/],
-  ['a version as a text', { version: '8' as never }, /Write version: ValkeyVersion.V8/],
+  ['a version as a text', { version: '8' as never }, /Write version: ValkeyVersion.of\('8.1.9'\)/],
   ['an operator', { operator: {} as never }, /^c\/sessions: operator: .*Remove operator/],
 ])('%s is refused', (_, props, error) => {
   expect(() => sessions(props)).toThrow(error);

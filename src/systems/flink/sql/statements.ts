@@ -1,4 +1,5 @@
 import { refuse, warn } from '../../../core/guarantees/message';
+import { embedsPassword } from '../../../core/props/embedded-password';
 import { shown } from '../../../core/props/values';
 
 /** Comments, and the texts and names in quotes that may contain the signs of comments or semicolons. A doubled quote reads as two texts. */
@@ -10,6 +11,8 @@ const MAY_BE_SET = /^(table\.|pipeline\.name$)/;
 /** An option whose name ends like that of a secret, with a value that is no reference to a file. */
 const SECRET_OPTION =
   /'([\w.-]*(?:password|secret|token|credential|(?:secret|account)[.-](?:access[.-])?key))' ?= ?'(?!\$\{)[^']/i;
+/** An option of a table or a catalog, with its name and its value. */
+const OPTION = /'([\w.-]+)' ?= ?'((?:[^']|'')*)'/g;
 
 /** Returns the statements of a script, without comments and with single spaces. */
 export function statementsOf(script: string): string[] {
@@ -80,7 +83,8 @@ function checkSetting(path: string, statement: string): void {
 }
 
 function warnOfSecret(path: string, statement: string): void {
-  const [, option] = SECRET_OPTION.exec(statement) ?? [];
+  const withPassword = [...statement.matchAll(OPTION)].find(([, , value]) => embedsPassword(value));
+  const [, option] = SECRET_OPTION.exec(statement) ?? withPassword ?? [];
   if (option === undefined) return;
   warn({
     path,

@@ -2,6 +2,7 @@ import { JSON_CONVERTERS } from './formats';
 import { INTERNAL_TOPICS, internalTopic } from './identity';
 import { refuse } from '../../../core/guarantees/message';
 import { Delivery } from '../../../core/plan';
+import { PASSWORD_IN_URL } from '../../../core/props/embedded-password';
 import { shown, writtenText } from '../../../core/props/values';
 
 /** Settings that can't be set, each with the reason. */
@@ -69,8 +70,6 @@ export function prefixedConnection(prefix: string, client: Record<string, string
 /** Names of settings that usually hold a secret. */
 const SECRET_NAME =
   /(password|passphrase|secret|token|(secret|private|api|account)[._-]?(access[._-]?)?key|keystore\.key|jaas\.config|user\.info)$/i;
-/** Passwords inside of addresses. */
-const SECRET_VALUE = /:\/\/[^/\s:@]*:[^/\s@]+@|[?&;]password=[^&;\s]/i;
 const REFERENCE = /\$\{[^}]+\}/g;
 
 /** @throws for settings that the library owns, that are no text, or that contain a secret */
@@ -114,5 +113,5 @@ function containsSecret(key: string, value: string): boolean {
   const isSwitch = /^(true|false|)$/.test(value);
   // a login module without options, such as that of a cloud, has no secret
   const isPlainModule = /^\S+ required ?;$/.test(value);
-  return SECRET_VALUE.test(plain) || (SECRET_NAME.test(key) && plain === value && !isSwitch && !isPlainModule);
+  return PASSWORD_IN_URL.test(plain) || (SECRET_NAME.test(key) && plain === value && !isSwitch && !isPlainModule);
 }

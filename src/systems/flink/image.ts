@@ -1,0 +1,23 @@
+import { FlinkVersion } from './flink-version';
+import { warn } from '../../core/guarantees/message';
+import { taggedVersion, warnOfOtherVersion } from '../../core/props/image';
+import { IMAGES } from '../../core/props/known-images';
+import { versionNumbers } from '../../core/props/version';
+
+/** The project publishes the same images under both names. */
+const OFFICIAL = [IMAGES.flink, { ...IMAGES.flink, repository: 'apache/flink' }];
+
+/** Warns if an official image may contain another version. Even its patch number counts, because the names of the plugins' jars have it. */
+export function warnOfImageVersion(path: string, image: string, { version }: FlinkVersion): void {
+  for (const official of OFFICIAL) {
+    const tagged = taggedVersion(image, official);
+    if (tagged === undefined || warnOfOtherVersion(path, image, official, version)) continue;
+    if (versionNumbers(tagged).length === 3 || image.includes('@')) continue;
+    warn({
+      path,
+      what: 'image',
+      problem: `the tag of '${image}' moves to later releases, which lack the plugins of Flink ${version}`,
+      change: `write image: '${image.replace(`:${tagged}`, `:${version}`)}'`,
+    });
+  }
+}
