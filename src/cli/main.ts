@@ -1,3 +1,5 @@
+import { readFileSync } from 'fs';
+import { join } from 'path';
 import * as check from './check/cli';
 import { Answer, failed } from './command/answer';
 import { isHelp } from './command/help';
@@ -11,27 +13,47 @@ import * as types from './types/cli';
 import * as vendor from './vendor/cli';
 import { wrong } from '../core/manifests/read/usage-error';
 
-const COMMANDS: Record<string, { readonly usage: string; run(words: string[]): Answer | Promise<Answer> }> = {
-  survives: { ...survives, run: (words) => survives.run(words, COST_SECTION) },
-  check,
-  cost,
-  decide,
-  images,
-  vendor,
-  types,
+interface Command {
+  /** Its line in the list of commands. */
+  readonly summary: string;
+  run(words: string[]): Answer | Promise<Answer>;
+}
+
+const COMMANDS: Record<string, Command> = {
+  survives: {
+    summary: 'report what the data systems in any manifests withstand',
+    run: (words) => survives.run(words, COST_SECTION),
+  },
+  check: { summary: 'report the effect of a change before it is applied', run: check.run },
+  cost: { summary: 'estimate the monthly cost, beside the nearest managed service', run: cost.run },
+  decide: { summary: 'answer whether a system should run on Kubernetes', run: decide.run },
+  images: { summary: 'list the images that manifests pull', run: images.run },
+  vendor: { summary: "store an operator's release in the repository", run: vendor.run },
+  types: { summary: 'generate Go or TypeScript types for custom resources', run: types.run },
 };
+
+const USAGE = `cdk8s-data <command> [<argument>...]
+
+${Object.entries(COMMANDS)
+  .map(([name, { summary }]) => `  ${name.padEnd(10)} ${summary}`)
+  .join('\n')}
+
+  --version  print the version
+  --help     print this text; after a command, print its options
+`;
+
+function packageVersion(): string {
+  return JSON.parse(readFileSync(join(__dirname, '../../package.json'), 'utf8')).version;
+}
 
 /** Runs a command and returns its output. The first argument is the name of the command, which gets the other arguments. */
 export async function run(words: string[]): Promise<Answer> {
   const [name, ...rest] = words;
-  if (isHelp(name) && rest.length === 0) {
-    return {
-      exitCode: 0,
-      out: Object.values(COMMANDS)
-        .map(({ usage }) => usage)
-        .join('\n'),
-      err: '',
-    };
+  if (isHelp(name) || name === 'help') {
+    return Object.hasOwn(COMMANDS, rest[0]) ? run([rest[0], '--help']) : { exitCode: 0, out: USAGE, err: '' };
+  }
+  if (['--version', '-v', '-V', 'version'].includes(name)) {
+    return { exitCode: 0, out: `${packageVersion()}\n`, err: '' };
   }
   try {
     if (name === undefined || !Object.hasOwn(COMMANDS, name)) {

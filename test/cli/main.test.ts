@@ -30,15 +30,27 @@ test.each([
   expect(err).toContain(error);
 });
 
-test.each(['--help', '-h'])('%s prints the usage of each command', async (word) => {
-  expect(await run([word])).toEqual({
-    exitCode: 0,
-    out: `${survives}\n${USAGE}\n${cost}\n${decide}\n${images}\n${usage}\n${types}`,
-    err: '',
-  });
-  expect((await run(['check', word])).out).toBe(USAGE);
-  expect((await run(['vendor', word])).out).toBe(usage);
-  expect((await run(['types', word])).out).toBe(types);
+const USAGES = { survives, check: USAGE, cost, decide, images, vendor: usage, types };
+
+test.each(['--help', '-h', 'help'])(
+  '%s lists the commands on one screen, and prints the usage of each',
+  async (word) => {
+    const { exitCode, out } = await run([word]);
+    const lines = out.split('\n');
+    expect(exitCode).toBe(0);
+    expect(lines.length).toBeLessThanOrEqual(24);
+    expect(lines.filter((line) => line.length > 80)).toEqual([]);
+    for (const [name, text] of Object.entries(USAGES)) {
+      expect(out).toContain(`\n  ${name} `);
+      expect((await run([word, name])).out).toBe(text);
+      expect((await run([name, '-h'])).out).toBe(text);
+    }
+  },
+);
+
+test('--version prints the version of the package', async () => {
+  const { version } = jest.requireActual('../../package.json');
+  expect(await run(['--version'])).toEqual({ exitCode: 0, out: `${version}\n`, err: '' });
 });
 
 describe('bin/cdk8s-data as a process', () => {

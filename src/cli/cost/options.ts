@@ -44,21 +44,11 @@ export interface CostOptions {
 const USUAL_ZONES = 3;
 export const SECONDS_PER_MONTH = HOURS_PER_MONTH * 3600;
 
-const BYTES = new Map(
-  Object.entries({
-    B: 1,
-    kB: 1e3,
-    KB: 1e3,
-    MB: 1e6,
-    GB: 1e9,
-    TB: 1e12,
-    KiB: 2 ** 10,
-    MiB: 2 ** 20,
-    GiB: GIB,
-    TiB: 2 ** 40,
-  }),
+/** The prefixes of units, each 1000 times the previous one, or 1024 times with an i. */
+const PREFIXES = ['', 'k', 'm', 'g', 't', 'p'];
+const SECONDS = new Map(
+  Object.entries({ s: 1, sec: 1, min: 60, h: 3600, hour: 3600, d: 86400, day: 86400, month: SECONDS_PER_MONTH }),
 );
-const SECONDS = new Map(Object.entries({ s: 1, h: 3600, d: 86400, day: 86400, month: SECONDS_PER_MONTH }));
 
 const RATE = {
   example: '10MB/s',
@@ -105,35 +95,42 @@ function chosen(prices: Prices, names?: readonly string[]): Prices {
   const clouds = names?.map(
     (name) =>
       prices.clouds.find((cloud) => cloud.name === name) ??
+      prices.clouds.find((cloud) => cloud.name.toLowerCase() === name.toLowerCase()) ??
       refuse(
         `--on '${name}'`,
         `one of ${known.join(', ')}`,
         prices.file ? `add it to ${prices.file}` : 'give the rates of other places with --prices <file>',
       ),
   );
-  return { ...prices, clouds: clouds ?? prices.clouds };
+  return { ...prices, clouds: clouds ? [...new Set(clouds)] : prices.clouds };
 }
 
 function factOf(option: keyof Facts, word: string): GivenFact {
   const { example, expected, parse } = FORMATS[option];
+  // the user's value, or the user's number with the example's unit
+  const meant = (typed: string) =>
+    [typed, example.replace(/^\d+/, /^\d+(\.\d+)?/.exec(typed)?.[0] ?? '$&')].find((one) => parse(one) !== undefined);
   const [, name, text] =
     /^(.+)=(.*)$/s.exec(word) ??
-    refuse(`--${option} '${word}'`, 'a name and a value', `write --${option} events=${example}`);
+    refuse(`--${option} '${word}'`, 'a name and a value', `write --${option} events=${meant(word)}`);
   return {
     option,
     name,
-    value: parse(text) ?? refuse(`--${option} ${word}`, expected, `write --${option} ${name}=${example}`),
+    value: parse(text) ?? refuse(`--${option} ${word}`, expected, `write --${option} ${name}=${meant(text)}`),
   };
 }
 
 function bytesIn(text: string): number | undefined {
-  const [, digits, unit] = /^(\d{1,15}(?:\.\d+)?) ?(\w+)$/.exec(text) ?? [];
-  return text === '0' ? 0 : scaled(BYTES.get(unit), Number(digits));
+  if (text === '0') return 0;
+  // Mb would be megabits
+  const [, digits, prefix = '', binary] = /^(\d{1,15}(?:\.\d+)?) ?(?:B|([kmgtp])(i)?B?)$/i.exec(text) ?? [];
+  if (digits === undefined || /[KMGTP]i?b$/.test(text)) return undefined;
+  return Number(digits) * (binary ? 1024 : 1000) ** PREFIXES.indexOf(prefix.toLowerCase());
 }
 
 function gigabytesPerMonth(text: string): number | undefined {
   const [, size, period] = /^(.*)\/(\w+)$/.exec(text) ?? [];
-  const seconds = SECONDS.get(period);
+  const seconds = SECONDS.get(period?.toLowerCase());
   return text === '0' ? 0 : seconds && scaled(bytesIn(size), SECONDS_PER_MONTH / seconds / 1e9);
 }
 

@@ -61,10 +61,11 @@ export function parseAnswer<Name extends QuestionName>(
   name: Name,
   text: string,
 ): Answers[Name] {
-  const { parse, expected, print } = QUESTIONS[name];
+  const { parse, expected, print, nearestTo } = QUESTIONS[name];
   const value = parse(text.trim().toLowerCase());
   if (value === undefined) {
-    wrong(where, name, `'${text}'`, expected, `write ${name}=${print(withDefaults(system, {})[name])}`);
+    const meant = parse(nearestTo?.(text.trim().toLowerCase()) ?? '') ?? withDefaults(system, {})[name];
+    wrong(where, name, `'${text}'`, expected, `write ${name}=${print(meant)}`);
   }
   if (isList(name)) checkItems(where, system, name, value as readonly string[]);
   return value;

@@ -1,8 +1,10 @@
 import { DECISION_RISKS } from '../../core/guarantees/decision-risks';
+import { nearest } from '../../core/guarantees/nearest';
 import { Rule } from '../../core/guarantees/rule';
 import { Failure } from '../../core/plan';
 import { DataRole, OnCall, Skill } from '../../core/props/decision';
 import { WorkloadKind } from '../../core/props/decision-object';
+import { millisIn } from '../../core/props/typed-values';
 
 /** The input of a decision. Durations are seconds, or Infinity without a guarantee. */
 export interface Answers {
@@ -32,6 +34,8 @@ interface Format<T> {
   /** Returns undefined for a text that is no answer. */
   parse(text: string): T | undefined;
   print(value: T): string;
+  /** Returns the valid text that is nearest to another, for hints. */
+  nearestTo?(text: string): string;
 }
 
 interface Question<T> extends Format<T> {
@@ -49,22 +53,25 @@ const BOOLEANS = new Map([
 
 const YES_OR_NO: Format<boolean> = {
   expected: 'yes or no',
+  nearestTo: (text) => nearest(text, [...BOOLEANS.keys()]).word,
   parse: (text) => BOOLEANS.get(text),
   print: (value) => (value ? 'yes' : 'no'),
 };
 
 const COUNT: Format<number> = {
   expected: 'a whole number of 1 or more',
+  nearestTo: (text) => String(Math.ceil(parseFloat(text))),
   parse: (text) => (/^[1-9]\d{0,8}$/.test(text) ? Number(text) : undefined),
   print: String,
 };
 
 const DURATION: Format<number> = {
   expected: 'a duration such as 90s, 15m, 4h or 3d, or unlimited',
+  nearestTo: (text) => `${parseFloat(text)}m`,
   parse: (text) => {
-    const [, amount, unit] = /^(\d{1,12}) ?([dhms])$/.exec(text) ?? [];
     if (text === 'unlimited') return Infinity;
-    return amount === undefined ? undefined : Number(amount) * UNITS[unit];
+    const seconds = (millisIn(text) ?? NaN) / 1000;
+    return Number.isSafeInteger(seconds) ? seconds : undefined;
   },
   print: (seconds) => {
     if (seconds === Infinity) return 'unlimited';
@@ -91,7 +98,12 @@ const LIST: Format<readonly string[]> = {
 };
 
 function oneOf<T extends string>(values: T[]): Format<T> {
-  return { expected: either(values), parse: (text) => values.find((value) => value === text), print: String };
+  return {
+    expected: either(values),
+    nearestTo: (text) => nearest(text, values).word,
+    parse: (text) => values.find((value) => value === text),
+    print: String,
+  };
 }
 
 /** `a, b or c`. */

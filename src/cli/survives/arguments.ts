@@ -1,5 +1,6 @@
 import { ACCEPTED_FILE } from './accepted';
 import { EventName, EVENTS, Incident, SHORT_NAMES, Verdict } from './report';
+import { nearest } from '../../core/guarantees/nearest';
 import { Format, formatOf, Option, parseCommandLine, refuse } from '../command/arguments';
 
 export interface Arguments {
@@ -84,14 +85,19 @@ export function parseArguments(words: string[], costOptions: Record<string, Opti
 }
 
 function requirement(word: string): [EventName, Verdict][] {
-  const [, name, level = 'serves'] = /^([^=]*)(?:=(.*))?$/s.exec(word.trim()) ?? [];
-  const events = EVENTS.filter((event) => [event, SHORT_NAMES[event], 'all'].includes(name));
+  const [, name, level = 'serves'] = /^([^=]*)(?:=(.*))?$/s.exec(word.trim().toLowerCase()) ?? [];
+  const events = EVENTS.filter((event) => [event, SHORT_NAMES[event], 'all'].some((one) => one.toLowerCase() === name));
   if (events.length === 0) {
-    refuse(`--require '${name}'`, `${Object.values(SHORT_NAMES).join(', ')} or all`, 'write --require node,zone');
+    const names = Object.values(SHORT_NAMES);
+    refuse(`--require '${name}'`, `${names.join(', ')} or all`, `write --require ${nearest(name, names).word}`);
   }
   const verdict =
     TOLERABLE.find((one) => one === level) ??
-    refuse(`--require ${word}`, `one of ${TOLERABLE.join(', ')} after =`, `write --require ${name}=pauses`);
+    refuse(
+      `--require ${word}`,
+      `one of ${TOLERABLE.join(', ')} after =`,
+      `write --require ${name}=${nearest(level, TOLERABLE).word}`,
+    );
   return events.map((event) => [event, verdict]);
 }
 
@@ -100,11 +106,15 @@ function incidentOf(without: readonly string[], drainedNode?: string): Incident 
     .flatMap((list) => list.split(','))
     .map(
       (word) =>
-        /^(zone|node)=(.+)$/.exec(word) ??
-        refuse(`--without ${word}`, 'zone=<name or number> or node=<name>', 'write --without zone=2'),
+        /^(zone|node)=(.+)$/i.exec(word) ??
+        refuse(
+          `--without ${word}`,
+          'zone=<name or number> or node=<name>',
+          `write --without zone=${word.replace(/.*[=:]/, '') || 2}`,
+        ),
     );
   const [lostZones, lostNodes] = ['zone', 'node'].map((domain) => [
-    ...new Set(lost.filter((found) => found[1] === domain).map((found) => found[2])),
+    ...new Set(lost.filter((found) => found[1].toLowerCase() === domain).map((found) => found[2])),
   ]);
   return { lostZones, lostNodes, drainedNode };
 }
