@@ -37,9 +37,18 @@ function oneLine(text: string): string {
   return text.replace(/\r?\n|\r/g, '\\n');
 }
 
+const complaints = new WeakMap<object, Complaint | Problem>();
+
 /** Throws an error for invalid input while the construct is created. */
 export function refuse(complaint: Complaint | Problem): never {
-  throw new Error(message(complaint));
+  const error = new Error(message(complaint));
+  complaints.set(error, complaint);
+  throw error;
+}
+
+/** Returns the parts of an error that `refuse` has thrown. */
+export function complaintOf(error: unknown): Complaint | Problem | undefined {
+  return complaints.get(error as object);
 }
 
 /** Reports a declaration that works, but badly. A text must already name the construct, the problem and the fix. */

@@ -1,53 +1,53 @@
 import { brief, codeFrom } from './code';
-import { CallShape, Shapes } from './shapes';
+import { FIRST_GUESSES } from './first-guesses';
+import { Library } from './library';
+import { allMistakes, Call, inMethod } from './mistakes';
+import { privateConstructorMessage } from './private-constructor';
+import { Shapes } from './shapes';
 import { UnknownName, unknownNames } from './unknown-names';
 import { wrongValues } from './wrong-values';
-import { message, Problem, refuse, warn } from '../guarantees/message';
+import { Problem, warn } from '../guarantees/message';
 import { written } from '../props/values';
 
 type Callable = (this: unknown, ...args: any[]) => any;
 
-/** A call with which a program declares something. */
-interface Call {
-  /** The path of the construct. Without a construct it is the name of the call: `DataStorage.persistent`. */
-  readonly path: string;
-  /** How the call is written: `new KafkaCluster`, `addTopic`. */
-  readonly callee: string;
-  /** The class or interface that is called. */
-  readonly type: string;
-  /** The method of a construct that is called. */
-  readonly method?: string;
-  /** Whether a subclass calls the constructor of its base class. It may pass additional props. */
-  readonly bySubclass?: boolean;
-}
-
 /** Checks the names and types of the props that programs pass to the library's constructors, factories and methods. */
 export class CheckedCalls {
+  private readonly library: Library;
   private readonly warned = new Set<string>();
   private readonly checkedMethods = new WeakSet<Callable>();
 
-  public constructor(private readonly shapes: Shapes) {}
+  public constructor(
+    private readonly shapes: Shapes,
+    exported: Library['exported'],
+  ) {
+    this.library = { shapes, exported, origins: new WeakMap() };
+  }
 
   /**
    * The class as programs see it. Objects that the library makes with the original class are instances of it too.
    */
   public ofClass(name: string, original: Function): Function {
     if (!Object.hasOwn(this.shapes.types, name)) return original;
-    const { constructs = {}, statics } = this.shapes.types[name];
+    const { constructs, statics } = this.shapes.types[name];
     const factories = new Map(
-      Object.entries(statics).map(([factory, call]) => {
+      Object.entries(statics).map(([factory, shape]) => {
         const called: Callable = (original as any)[factory];
-        return [
-          called,
-          this.checked(called, call, () => ({ path: `${name}.${factory}`, callee: `${name}.${factory}`, type: name })),
-        ];
+        const callee = `${name}.${factory}`;
+        const callOf = (_: unknown, args: unknown[]): Call => {
+          const isConstruct = Object.keys(shape.takes ?? {})[1] === 'id';
+          return { path: (isConstruct && pathOf(args)) || callee, callee, type: name, shape, args };
+        };
+        return [called, this.checked(called, callOf, true)];
       }),
     );
     const visible: Function = new Proxy(original, {
       construct: (target, args, newTarget) => {
         const bySubclass = newTarget !== visible;
-        const call = { path: pathOf(args) ?? `new ${name}`, callee: `new ${name}`, type: name, bySubclass };
-        return this.run(constructs, args, call, () => Reflect.construct(target, args, bySubclass ? newTarget : target));
+        const callee = `new ${name}`;
+        const call = { path: pathOf(args) ?? callee, callee, type: name, shape: constructs ?? {}, args, bySubclass };
+        const construct = () => Reflect.construct(target, args, bySubclass ? newTarget : target);
+        return constructs === undefined ? this.runPrivate(call, construct) : this.run(call, construct);
       },
       get: (target, key, receiver) => {
         const value = Reflect.get(target, key, receiver);
@@ -61,93 +61,99 @@ export class CheckedCalls {
 
   /** Replaces the methods of a prototype, because methods can also return objects of classes that a program does not import. */
   private checkMethods(type: string, prototype: object): void {
-    for (const [method, call] of Object.entries(this.shapes.types[type].methods)) {
+    for (const [method, shape] of Object.entries(this.shapes.types[type].methods)) {
       let owner: any = prototype;
       while (!Object.hasOwn(owner, method)) owner = Object.getPrototypeOf(owner);
       if (this.checkedMethods.has(owner[method])) continue;
-      owner[method] = this.checked(owner[method], call, (object: any) => {
+      owner[method] = this.checked(owner[method], (object: any, args) => {
         const path = object.node?.path;
-        return path === undefined
-          ? { path: `${type}.${method}`, callee: method, type }
-          : { path, callee: method, type, method };
+        const call = { callee: method, type, shape, args };
+        return path === undefined ? { ...call, path: `${type}.${method}` } : { ...call, path, method };
       });
       this.checkedMethods.add(owner[method]);
     }
   }
 
-  private checked(called: Callable, shape: CallShape, callOf: (object: unknown) => Call): Callable {
-    const run = (object: unknown, args: unknown[]) =>
-      this.run(shape, args, callOf(object), () => called.apply(object, args));
-    const checkResult = (result: unknown) => {
-      if (shape.gives !== undefined && typeof result === 'object' && result !== null) {
-        this.checkMethods(shape.gives, Object.getPrototypeOf(result));
-      }
+  private checked(called: Callable, callOf: (object: unknown, args: unknown[]) => Call, isFactory = false): Callable {
+    const run = (object: unknown, args: unknown[]) => {
+      const call = callOf(object, args);
+      const result = this.run(call, () => called.apply(object, args));
+      if (typeof result !== 'object' || result === null) return result;
+      if (call.shape.gives !== undefined) this.checkMethods(call.shape.gives, Object.getPrototypeOf(result));
+      if (isFactory) this.library.origins.set(result, call);
+      return result;
     };
     const checked: Callable = function (...args) {
-      const result = run(this, args);
-      checkResult(result);
-      return result;
+      return run(this, args);
     };
     return Object.defineProperty(checked, 'name', { value: called.name, configurable: true });
   }
 
-  /** Runs a call. If it throws a TypeError, values with a wrong type are reported instead. If it succeeds, ignored values cause a warning. */
-  private run<T>(shape: CallShape, args: unknown[], call: Call, run: () => T): T {
-    this.checkNames(shape, args, call);
-    const complaints = () =>
-      wrongValues(this.shapes, shape, args, call.callee).map(({ what, ...wrong }) => ({
-        ...wrong,
-        path: call.path,
-        what: call.method === undefined ? what : `${call.method}: ${what}`,
-      }));
+  /** Runs a call. If it fails, the error lists all its mistakes. If it succeeds, ignored values cause a warning. */
+  private run<T>(call: Call, run: () => T): T {
+    const misnamed = this.checkNames(call);
+    if (misnamed.length > 0) throw allMistakes(this.library, call, misnamed);
     let result: T;
     try {
       result = run();
     } catch (error) {
-      const wrong = error instanceof TypeError ? complaints() : [];
-      throw wrong.length === 0 ? error : new Error(wrong.map(message).join('\n'));
+      throw allMistakes(this.library, call, [], error);
     }
-    for (const { got, expected, ignored, ...wrong } of complaints()) {
-      if (ignored) {
-        this.warn(
-          { ...wrong, problem: `${got} has no effect here, because the library reads ${expected}` },
-          `${call.type}: ${wrong.what}: ${got}`,
-        );
-      }
+    for (const { got, expected, change, ignored, ...wrong } of wrongValues(this.library, call)) {
+      // the construct that gets an application refuses its version
+      if (!ignored || (wrong.what === 'version' && FIRST_GUESSES[call.type])) continue;
+      const what = inMethod(call, wrong.what);
+      const problem = `${got} has no effect here, because the library reads ${expected}`;
+      this.warn({ path: call.path, what, problem, change }, `${call.type}: ${what}: ${got}`);
     }
     return result;
   }
 
-  private checkNames({ takes = {} }: CallShape, args: unknown[], call: Call): void {
-    for (const [position, struct] of Object.values(takes).entries()) {
-      if (!Object.hasOwn(this.shapes.structs, struct)) continue;
-      for (const unknown of unknownNames(this.shapes, call.type, struct, args[position])) this.report(unknown, call);
+  /** Runs a private constructor. That is no error, because programs that call one have synthesized before. */
+  private runPrivate<T>(call: Call, run: () => T): T {
+    const text = privateConstructorMessage(this.library, call);
+    let result: T;
+    try {
+      result = run();
+    } catch (cause) {
+      throw new Error(text, { cause });
     }
+    this.warn(text, `${call.path}: ${call.callee}`);
+    return result;
   }
 
-  private report(unknown: UnknownName, { path, method, bySubclass }: Call): void {
+  /** Warns of unknown names, and returns those that are errors. */
+  private checkNames(call: Call): Problem[] {
+    return Object.values(call.shape.takes ?? {}).flatMap((struct, position) => {
+      if (!Object.hasOwn(this.shapes.structs, struct)) return [];
+      const names = unknownNames(this.shapes, call.type, struct, call.args[position]);
+      return names.flatMap((unknown) => this.report(unknown, call) ?? []);
+    });
+  }
+
+  private report(unknown: UnknownName, call: Call): Problem | undefined {
     const { at, meant, struct } = unknown;
-    const what = `${method === undefined ? '' : `${method}: `}${at.join('.')}`;
-    const ofSubclass = bySubclass && at.length === 1; // may be a prop of the subclass
-    if (meant !== undefined && !ofSubclass) refuse({ path, what, ...correction(this.shapes, unknown, meant) });
-    if (ofSubclass && meant?.length !== 1) return;
-    this.warn(
-      { path, what, ...(meant === undefined ? advice(unknown) : correction(this.shapes, unknown, meant)) },
-      `${struct}: ${what}`,
-    );
+    const what = inMethod(call, at.join('.'));
+    const ofSubclass = call.bySubclass && at.length === 1; // may be a prop of the subclass
+    if (ofSubclass && meant?.length !== 1) return undefined;
+    const fix = meant === undefined ? advice(this.library, unknown) : correction(this.library, unknown, meant);
+    const problem = { path: call.path, what, ...fix };
+    if (meant !== undefined && !ofSubclass) return problem;
+    this.warn(problem, `${struct}: ${what}`);
+    return undefined;
   }
 
   /** Prints a warning, unless there was one for the same mistake. */
-  private warn(complaint: Problem, mistake: string): void {
+  private warn(complaint: Problem | string, mistake: string): void {
     if (this.warned.has(mistake)) return;
     this.warned.add(mistake);
     warn(complaint);
   }
 }
 
-function correction(shapes: Shapes, { at, value, type }: UnknownName, meant: readonly string[]) {
+function correction(library: Library, { at, value, type }: UnknownName, meant: readonly string[]) {
   const [name] = meant.slice(-1);
-  const code = typeof value === 'object' ? brief(value) : (codeFrom(shapes, type!, value) ?? brief(value));
+  const code = typeof value === 'object' ? brief(value) : (codeFrom(library, type!, value) ?? brief(value));
   const misspelled = meant.length === at.length && at.slice(0, -1).every((level, i) => level === meant[i]);
   return misspelled
     ? { problem: 'there is no such prop', change: `write ${name}: ${code}` }
@@ -157,8 +163,8 @@ function correction(shapes: Shapes, { at, value, type }: UnknownName, meant: rea
       };
 }
 
-function advice({ struct, perhaps }: UnknownName) {
-  const [first, second] = perhaps();
+function advice(library: Library, { struct, perhaps }: UnknownName) {
+  const [first, second] = perhaps(library);
   const instead = first === undefined ? '' : `, or write ${first}${second === undefined ? '' : ` or ${second}`}`;
   return { problem: `${struct} has no such prop, so it has no effect`, change: `remove it${instead}` };
 }

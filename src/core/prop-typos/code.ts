@@ -1,19 +1,15 @@
+import { Library } from './library';
 import { Shapes } from './shapes';
+import { quoted, typedCode } from '../props/typed-values';
 import { shown } from '../props/values';
 
 /** The maximum depth of an example, because structs may contain themselves. */
 const DEEPEST = 3;
 
-const SIZES: Readonly<Record<string, string>> = { Ki: 'kibibytes', Mi: 'mebibytes', Gi: 'gibibytes', Ti: 'tebibytes' };
-const TIMES: Readonly<Record<string, string>> = { s: 'seconds', m: 'minutes', h: 'hours', d: 'days' };
-
-/** Classes of cdk8s and cdk8s-plus for which users often write text or a number. */
-const FROM_TEXT: Readonly<Record<string, (text: string) => string | undefined>> = {
-  Size: (text) => matching(/^(\d+)([KMGT]i)B?$/, text, (number, unit) => `Size.${SIZES[unit]}(${number})`),
-  Duration: (text) => matching(/^(\d+)([smhd]?)$/, text, (number, unit) => `Duration.${TIMES[unit || 's']}(${number})`),
-  Cpu: (text) => matching(/^(\d+)(m?)$/, text, (number, unit) => `Cpu.${unit === 'm' ? 'millis' : 'units'}(${number})`),
-  ISecret: (text) => `Secret.fromSecretName(chart, ${shown(text)}, ${shown(text)})`,
-};
+/** A value that is already written as code. */
+export class Code {
+  public constructor(public readonly text: string) {}
+}
 
 /** Formats a value for messages. Objects are abbreviated. */
 export function brief(value: unknown): string {
@@ -43,37 +39,45 @@ export function isLiteral(value: unknown): value is object {
 /**
  * Returns the code for a value of a type, made from a value that may have another type: `Size.gibibytes(16)` from `'16Gi'`, `[3]` from `3`.
  * Returns undefined if the given value is not enough.
+ * @throws for a version that is too old
  */
-export function codeFrom(shapes: Shapes, type: string, value: unknown, depth = 0): string | undefined {
+export function codeFrom(library: Library, type: string, value: unknown, depth = 0): string | undefined {
+  const { shapes } = library;
   if (value === undefined || value === null) return undefined;
   if (type.endsWith('[]')) {
     const items = (Array.isArray(value) ? value : [value]).map((item) =>
-      codeFrom(shapes, type.slice(0, -2), item, depth),
+      codeFrom(library, type.slice(0, -2), item, depth),
     );
     return items.includes(undefined) ? undefined : `[${items.join(', ')}]`;
   }
   if (Object.hasOwn(shapes.structs, type)) {
-    return depth < DEEPEST && !isLiteral(value) ? structFrom(shapes, type, value, depth) : undefined;
+    return depth < DEEPEST && !isLiteral(value) ? structFrom(library, type, value, depth) : undefined;
   }
   if (Object.hasOwn(shapes.enums, type)) {
-    const member = Object.keys(shapes.enums[type]).find((name) => shapes.enums[type][name] === value);
+    const member = Object.keys(shapes.enums[type]).find((name) =>
+      [name, shapes.enums[type][name]].some((spelling) => plain(String(spelling)) === plain(String(value))),
+    );
     return member && `${type}.${member}`;
   }
-  const text = ['string', 'number', 'boolean'].includes(typeof value) ? String(value) : quantityOf(value, type);
+  const text = ['string', 'number', 'boolean'].includes(typeof value) ? String(value) : undefined;
   switch (type) {
     case 'string':
-      return text && shown(text);
+      return text === undefined ? undefined : quoted(text);
     case 'number':
       return text?.trim() && Number.isFinite(Number(text)) ? text.trim() : undefined;
     case 'boolean':
       return text === 'true' || text === 'false' ? text : undefined;
   }
-  if (Object.hasOwn(FROM_TEXT, type)) return text === undefined ? ofClass(value, type) : FROM_TEXT[type](text);
-  return factoryFrom(shapes, type, value);
+  // Inside of a struct, the types choose the prop, so a quantity must be one of its own type.
+  const converted = depth === 0 || text !== undefined || ofClass(value, type) ? typedCode(type, value) : undefined;
+  const version = depth === 0 && text !== undefined ? library.exported(type)?._code?.(value) : undefined;
+  return converted ?? version ?? factoryFrom(shapes, type, value);
 }
 
-/** Returns an example of a struct with its required props. */
-export function exampleOf(shapes: Shapes, type: string): string {
+/** Returns an example of a version, or of a struct with its required props. */
+export function exampleOf({ shapes, exported }: Library, type: string): string {
+  const version = exported(type)?._code?.();
+  if (version !== undefined) return version;
   const props = (shapes.required[type] ?? []).map(
     (prop) => `${prop}: ${shapes.structs[type][prop] === 'Duration' ? 'Duration.minutes(10)' : '...'}`,
   );
@@ -81,9 +85,10 @@ export function exampleOf(shapes: Shapes, type: string): string {
 }
 
 /** Returns a struct with the only prop that accepts the value, and its required props. Resources have a request and a limit; of these, it is the request. */
-function structFrom(shapes: Shapes, struct: string, value: unknown, depth: number): string | undefined {
+function structFrom(library: Library, struct: string, value: unknown, depth: number): string | undefined {
+  const { shapes } = library;
   const props = Object.entries(shapes.structs[struct]).flatMap(([prop, type]) => {
-    const code = type.endsWith('[]') ? undefined : codeFrom(shapes, type, value, depth + 1);
+    const code = type.endsWith('[]') ? undefined : codeFrom(library, type, value, depth + 1);
     return code === undefined ? [] : [{ prop, code }];
   });
   const chosen = props.find(({ prop }) => prop === 'request') ?? (props.length === 1 ? props[0] : undefined);
@@ -92,13 +97,6 @@ function structFrom(shapes: Shapes, struct: string, value: unknown, depth: numbe
     .filter((prop) => prop !== chosen.prop)
     .map((prop) => `, ${prop}: ...`);
   return `{ ${chosen.prop}: ${chosen.code}${missing.join('')} }`;
-}
-
-/** Returns a Size or a Cpu as text. */
-function quantityOf(value: any, type: string): string | undefined {
-  if (ofClass(value, type) === undefined) return undefined;
-  if (type === 'Size') return value.asString?.();
-  return type === 'Cpu' ? value.amount : undefined;
 }
 
 /** Returns the call of a factory: `KafkaAuthentication.scram()` from the factory itself or from its name, `Risk.accept(...)` from a Risk. */
@@ -115,7 +113,7 @@ function ofClass(value: unknown, type: string): string | undefined {
   return typeof value === 'object' && value !== null && value.constructor?.name === type ? '...' : undefined;
 }
 
-function matching(pattern: RegExp, text: string, code: (number: string, unit: string) => string): string | undefined {
-  const [, number, unit] = pattern.exec(text) ?? [];
-  return number === undefined ? undefined : code(number, unit);
+/** Removes the differences between the naming styles of languages: `node_selector`, `nodeselector`. */
+export function plain(name: string): string {
+  return name.replace(/[_-]/g, '').toLowerCase();
 }

@@ -7,12 +7,13 @@ import { Shapes } from './shapes';
  */
 export function defineExports(exports: object, load: Record<string, () => unknown>, shapes: () => Shapes): void {
   let calls: CheckedCalls | undefined;
+  const exported = (name: string) => (Object.hasOwn(load, name) ? load[name]() : undefined);
   for (const [name, loaded] of Object.entries(load)) {
     let value: unknown;
     const get = () => {
       if (value === undefined) {
         value = loaded();
-        if (typeof value === 'function') value = (calls ??= new CheckedCalls(shapes())).ofClass(name, value);
+        if (typeof value === 'function') value = (calls ??= new CheckedCalls(shapes(), exported)).ofClass(name, value);
         if (Object.getOwnPropertyDescriptor(exports, name)?.get === get) {
           Object.defineProperty(exports, name, { configurable: true, enumerable: true, value }); // reading a value is faster
         }

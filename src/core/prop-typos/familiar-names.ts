@@ -1,12 +1,33 @@
+import { Code } from './code';
+import { millisIn } from '../props/typed-values';
+
 /** A prop of this library with an example of its value. Its path begins at the struct that contains the other name. */
 interface FamiliarName {
   readonly prop: string;
   readonly example: string;
+  /** Returns the props with the user's value, by their paths. By default `prop` gets the value. */
+  convert?(value: any): Record<string, unknown>;
+}
+
+/** The resources of Kubernetes have the amounts inside of the bounds, and those of cdk8s-plus the other way round. */
+function bound(name: string): FamiliarName {
+  const convert = (amounts: any) => ({ [`memory.${name}`]: amounts?.memory, [`cpu.${name}`]: amounts?.cpu });
+  return { prop: `memory.${name}`, example: 'Size.gibibytes(8)', convert };
+}
+
+function retention(value: any): Record<string, unknown> {
+  const millis = typeof value === 'number' ? value : (value?.toMilliseconds?.() ?? millisIn(String(value)));
+  return { config: millis === undefined ? undefined : new Code(`{ 'retention.ms': '${millis}' }`) };
 }
 
 const BACKUP = { retention: { prop: 'keep', example: 'Duration.days(90)' } };
+const REPLICAS = { prop: 'replicas', example: '3' };
+const CLUSTER = {
+  memory: { prop: 'resources.memory.limit', example: 'Size.gibibytes(8)' },
+  storageSize: { prop: 'storage', example: 'DataStorage.persistent(Size.gibibytes(100))' },
+};
 const JOB = {
-  alerts: { prop: 'metrics', example: 'Metrics.ofSystem()' },
+  alerts: { prop: 'metrics', example: 'Metrics.ofSystem()', convert: () => ({}) },
   timeout: { prop: 'deadline', example: 'Duration.hours(24)' },
 };
 const SPARK = {
@@ -17,8 +38,8 @@ const SPARK = {
 /** Names that users know from Kubernetes, Helm charts and other tools, by the struct in which users write them. */
 export const FAMILIAR_NAMES: Readonly<Record<string, Readonly<Record<string, FamiliarName>>>> = {
   ContainerResources: {
-    limits: { prop: 'memory.limit', example: 'Size.gibibytes(8)' },
-    requests: { prop: 'memory.request', example: 'Size.gibibytes(8)' },
+    limits: bound('limit'),
+    requests: bound('request'),
   },
   PodPlan: {
     env: { prop: 'environment', example: "{ TZ: 'UTC' }" },
@@ -30,18 +51,23 @@ export const FAMILIAR_NAMES: Readonly<Record<string, Readonly<Record<string, Fam
     pullPolicy: { prop: 'pullImages', example: "'Always'" },
     serviceAccount: { prop: 'existingServiceAccount', example: "'...'" },
     serviceAccountName: { prop: 'existingServiceAccount', example: "'...'" },
-    serviceAccountAnnotations: { prop: 'cloudIdentity', example: '{ annotations: { ... } }' },
+    serviceAccountAnnotations: { prop: 'cloudIdentity', example: '{ annotations: { ... } }', convert: () => ({}) },
     priorityClassName: { prop: 'priorityClass', example: "'high'" },
   },
   KafkaTopicOptions: {
     replicas: { prop: 'replicationFactor', example: '3' },
-    retention: { prop: 'config', example: "{ 'retention.ms': '604800000' }" },
+    retention: { prop: 'config', example: "{ 'retention.ms': '604800000' }", convert: retention },
     replication: { prop: 'replicationFactor', example: '3' },
   },
   BatchJobProps: JOB,
+  CassandraClusterProps: CLUSTER,
+  KafkaClusterProps: { ...CLUSTER, brokers: REPLICAS },
+  PostgresClusterProps: { ...CLUSTER, instances: REPLICAS },
+  ValkeyClusterProps: CLUSTER,
   TrainingJobProps: {
     ...JOB,
     env: { prop: 'pods.environment', example: "{ TZ: 'UTC' }" },
+    memory: { prop: 'resources.memory.limit', example: 'Size.gibibytes(8)' },
     gpus: { prop: 'accelerators', example: 'Accelerator.nvidia({ perWorker: 1 })' },
     backoffLimit: { prop: 'attempts', example: '3' },
     secretEnvironment: {
@@ -64,5 +90,6 @@ export function familiarName(struct: string, name: string, value: unknown): Fami
   if (Object.hasOwn(names, name)) return names[name];
   if (struct !== 'KafkaTopicOptions' || !/[a-z][A-Z]/.test(name) || typeof value === 'object') return undefined;
   const setting = name.replace(/[A-Z]/g, (letter) => `.${letter.toLowerCase()}`);
-  return { prop: 'config', example: `{ '${setting}': '${value}' }` };
+  const example = `{ '${setting}': '${value}' }`;
+  return { prop: 'config', example, convert: () => ({ config: new Code(example) }) };
 }

@@ -1,5 +1,6 @@
-import { codeFrom, isLiteral } from './code';
+import { brief, Code, codeFrom, isLiteral, plain } from './code';
 import { familiarName } from './familiar-names';
+import { Library } from './library';
 import { Shapes } from './shapes';
 import { nearest } from '../guarantees/nearest';
 import { written } from '../props/values';
@@ -16,7 +17,7 @@ export interface UnknownName {
   /** The type of that prop. */
   readonly type?: string;
   /** Other possible corrections in the form of code, the likeliest first: `addTopic(..., { partitions })`. */
-  readonly perhaps: () => readonly string[];
+  readonly perhaps: (library: Library) => readonly string[];
 }
 
 /** A struct somewhere in a declaration. */
@@ -44,13 +45,16 @@ export function unknownNames(shapes: Shapes, type: string, struct: string, decla
       value,
       meant: meant?.at,
       type: meant?.type,
-      perhaps: () => {
+      perhaps: (library) => {
         const familiar = familiarName(level.struct, name, value);
         if (familiar) {
-          const at = [...level.at, familiar.prop].join('.');
-          return [
-            written(at, codeFrom(shapes, typeAt(shapes, level.struct, familiar.prop), value) ?? familiar.example),
-          ];
+          const props = familiarProps(level.struct, name, value).map(([path, each]) => [
+            path,
+            familiarCode(library, typeAt(shapes, level.struct, path), each) ?? familiar.example,
+          ]);
+          const codes = props.length > 0 ? props : [[familiar.prop, familiar.example]];
+          const inner = codes.map(([path, code]) => written(path, code)).join(', ');
+          return [level.at.length === 0 ? inner : written(level.at.join('.'), `{ ${inner} }`)];
         }
         const near = closest(
           name,
@@ -67,6 +71,45 @@ export function unknownNames(shapes: Shapes, type: string, struct: string, decla
     });
   });
   return found;
+}
+
+/** Returns the props that replace a name from another tool, with their values. */
+function familiarProps(struct: string, name: string, value: unknown): [string, unknown][] {
+  const familiar = familiarName(struct, name, value);
+  if (familiar === undefined) return [];
+  return Object.entries(familiar.convert?.(value) ?? { [familiar.prop]: value }).filter(
+    ([, each]) => each !== undefined,
+  );
+}
+
+/** A list or a map that fits the prop is abbreviated. */
+function familiarCode(library: Library, type: string, value: unknown): string | undefined {
+  if (value instanceof Code) return value.text;
+  const isCollection = Array.isArray(value) ? type.endsWith('[]') : isLiteral(value) && type.endsWith('{}');
+  return codeFrom(library, type, value) ?? (isCollection ? brief(value) : undefined);
+}
+
+/** Returns a declaration in which the values of misspelled, misplaced and familiar names are also in the props that were meant. */
+export function corrected(shapes: Shapes, type: string, struct: string, declaration: object): Record<string, any> {
+  let result: Record<string, any> = declaration;
+  for (const { struct: inner, at, value, meant } of unknownNames(shapes, type, struct, declaration)) {
+    if (at.some((name) => name.includes('['))) continue;
+    const familiar = familiarProps(inner, at.at(-1)!, value).map(([path, each]) => ({
+      to: [...at.slice(0, -1), ...path.split('.')],
+      each,
+    }));
+    for (const { to, each } of meant === undefined ? familiar : [{ to: meant, each: value }]) {
+      if (!isGiven(result, to)) result = withValue(result, to, each);
+    }
+  }
+  return result;
+}
+
+/** Returns a copy of props with a value at a path. Values on the way that are no plain objects are kept instead. */
+export function withValue(props: object, [name, ...rest]: readonly string[], value: unknown): Record<string, any> {
+  const inner = (props as Record<string, unknown>)[name] ?? {};
+  if (rest.length === 0) return { ...props, [name]: value };
+  return isLiteral(inner) ? { ...props, [name]: withValue(inner, rest, value) } : props;
 }
 
 type Visitor = (level: Level, name: string, value: unknown, siblings: object) => void;
@@ -182,9 +225,4 @@ function fits(shapes: Shapes, value: unknown, type: string): boolean {
   }
   if (type.endsWith('[]')) return Array.isArray(value);
   return PRIMITIVES.includes(type) ? typeof value === type : typeof value === 'object' && !Array.isArray(value);
-}
-
-/** Removes the differences between the naming styles of languages: `node_selector`, `nodeselector`. */
-function plain(name: string): string {
-  return name.replace(/[_-]/g, '').toLowerCase();
 }

@@ -1,9 +1,12 @@
-import { brief, codeFrom, described, exampleOf, isLiteral } from './code';
-import { CallShape, Shapes } from './shapes';
+import { brief, Code, codeFrom, described, exampleOf, isLiteral } from './code';
+import { Invocation, Library } from './library';
+import { Shapes } from './shapes';
+import { Complaint, complaintOf } from '../guarantees/message';
+import { commandCode } from '../props/typed-values';
 import { written } from '../props/values';
 
 /** A value in a call that has a different type than declared, or a required value that is missing. */
-interface WrongValue {
+export interface WrongValue {
   /** The parameter or prop: `resources.memory`. */
   readonly what: string;
   readonly got: string;
@@ -11,6 +14,10 @@ interface WrongValue {
   readonly change: string;
   /** Whether the library reads the members of an object there, so that it ignores the value if nothing fails. */
   readonly ignored: boolean;
+  /** Whether it is a required prop without a value. */
+  readonly isMissing: boolean;
+  /** Whether the fix has the user's value, or says why that is not possible. */
+  readonly keepsValue: boolean;
 }
 
 interface Found {
@@ -22,41 +29,49 @@ interface Found {
 const PRIMITIVES = ['string', 'number', 'boolean'];
 const MOST_PROPS = 8;
 
-/** Compares the arguments of a call with the declared types, at any depth. `callee`: how the call is written, `Risk.accept`. */
-export function wrongValues(
-  shapes: Shapes,
-  { takes = {}, needs = 0 }: CallShape,
-  args: readonly unknown[],
-  callee: string,
-): WrongValue[] {
-  const parameters = Object.entries(takes);
-  return parameters.flatMap(([parameter, type], position) => {
+/** Compares the arguments of a call with the declared types, at any depth. */
+export function wrongValues(library: Library, { shape, args, callee }: Invocation): WrongValue[] {
+  const { shapes } = library;
+  const { takes = {}, needs = 0 } = shape;
+  return Object.entries(takes).flatMap(([parameter, type], position) => {
     const value = args[position];
     if (value === undefined && position >= needs) return [];
     return visit(shapes, { at: [], type, value }).map((found) => {
-      const code = codeFrom(shapes, found.type, found.value) ?? exampleOf(shapes, found.type);
       const before = args.slice(0, position).map((arg) => (typeof arg === 'object' ? '...' : brief(arg)));
       const isArgument = found.at.length === 0;
+      const isGiven = found.value !== undefined && found.value !== null;
+      const write = (code: string) =>
+        isArgument ? `write ${callee}(${[...before, code].join(', ')})` : `write ${written(found.at.join('.'), code)}`;
       return {
         what: isArgument ? parameter : found.at.join('.'),
         got: described(found.value),
-        expected: inWords(shapes, found.type),
-        change: isArgument
-          ? `write ${callee}(${[...before, code].join(', ')})`
-          : `write ${written(found.at.join('.'), code)}`,
-        ignored:
-          found.value !== undefined &&
-          found.value !== null &&
-          !isPrimitive(shapes, found.type) &&
-          !found.type.endsWith('[]'),
+        ...fixOf(library, found, write),
+        ignored: isGiven && !isPrimitive(shapes, found.type) && !found.type.endsWith('[]'),
+        isMissing: found.value === undefined && !isArgument,
       };
     });
   });
 }
 
+function fixOf(
+  library: Library,
+  { at, type, value }: Found,
+  write: (code: string) => string,
+): Pick<WrongValue, 'expected' | 'change' | 'keepsValue'> {
+  const expected = inWords(library.shapes, type);
+  try {
+    const code = (at.at(-1) === 'command' && commandCode(value, '')) || codeFrom(library, type, value);
+    return { expected, change: write(code ?? exampleOf(library, type)), keepsValue: code !== undefined };
+  } catch (error) {
+    const tooOld = complaintOf(error) as Complaint | undefined;
+    if (tooOld === undefined) throw error;
+    return { expected: tooOld.expected, change: tooOld.change, keepsValue: true };
+  }
+}
+
 function visit(shapes: Shapes, found: Found): Found[] {
   const { at, type, value } = found;
-  if (type === 'any') return [];
+  if (type === 'any' || value instanceof Code) return [];
   if (value === undefined || value === null) return [found];
   if (type.endsWith('[]')) {
     const item = type.slice(0, -2);
@@ -92,6 +107,7 @@ function isOfType(shapes: Shapes, type: string, value: unknown): boolean {
     return Object.values(shapes.enums[type]).some((member) => typeof member === typeof value);
   }
   if (PRIMITIVES.includes(type)) return typeof value === type;
+  if (type === 'DataStorage' && 'toKibibytes' in Object(value)) return false;
   return typeof value === 'object' || (typeof value === 'function' && /^I[A-Z]/.test(type));
 }
 

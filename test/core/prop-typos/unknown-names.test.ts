@@ -37,9 +37,11 @@ const shapes: Shapes = {
   },
 };
 
+const library = { shapes, origins: new WeakMap(), exported: () => undefined };
+
 function find(declaration: unknown) {
   return unknownNames(shapes, 'Database', 'DatabaseProps', declaration).map(
-    ({ at, meant, perhaps }) => `${at.join('.')} -> ${meant?.join('.') ?? `? ${perhaps().join(' | ')}`.trim()}`,
+    ({ at, meant, perhaps }) => `${at.join('.')} -> ${meant?.join('.') ?? `? ${perhaps(library).join(' | ')}`.trim()}`,
   );
 }
 

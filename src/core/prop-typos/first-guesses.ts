@@ -1,0 +1,141 @@
+/** The code of props by their paths, such as `resources.memory`. */
+export type PropsCode = Readonly<Record<string, string>>;
+
+type Props = Record<string, any>;
+
+/** The class and the options of the factory that made the value of a prop. */
+export interface Made {
+  readonly type: string;
+  readonly options: Props;
+}
+
+/** The values with which an error completes a declaration, so that it synthesizes. A version class suggests its own value. */
+interface FirstGuess {
+  /** Examples for the required props of the class's constructor and factories. */
+  readonly examples: PropsCode;
+  /** The construct that takes the result of the class's factories, and its prop. */
+  readonly usedBy?: { readonly construct: string; readonly prop: string };
+  /** Returns the optional props without which the rules or the engine would refuse the user's props. */
+  needs?(props: Props, madeBy: (prop: string) => Made | undefined): PropsCode;
+  /** Returns the props whose values the system refuses, with the nearest valid ones. */
+  replaces?(props: Props): PropsCode;
+}
+
+const STORAGE = 'DataStorage.persistent(Size.gibibytes(10))';
+const CLUSTER = { replicas: '3', storage: STORAGE };
+const NO_FAILURE = { 'guarantees.survives': 'Failure.NONE' };
+const NO_STANDBY = { ...NO_FAILURE, 'guarantees.servesDuringMaintenance': 'false' };
+const STORE = "ObjectStore.s3({ bucket: 'my-bucket' })";
+const PLATFORM = "Platform.onPrem({ kubernetesVersion: '1.34' })";
+const IMAGE = "'registry.example.com/my-program:1'";
+const APPLICATION = { construct: 'StreamProcessor', prop: 'application' };
+const FRAMEWORK = { construct: 'TrainingJob', prop: 'framework' };
+const SPARK = `SparkApplication.python({ version: SparkVersion.V4_3_0, image: ${IMAGE}, file: 'local:///app/main.py' })`;
+
+/** Fewer than three members have no majority after a failure. */
+function clusterNeeds({ replicas = 3 }: Props): PropsCode {
+  return [1, 2].includes(Number(replicas)) ? NO_STANDBY : {};
+}
+
+function cassandraNeeds(props: Props): PropsCode {
+  return { ...clusterNeeds(props), ...(Number(props.replicas) === 2 && { replicationFactor: '2' }) };
+}
+
+function valkeyReplaces({ replicas }: Props): PropsCode {
+  return replicas > 0 && replicas % 2 === 0
+    ? { replicas: `${Number(replicas) + 1} /* Sentinel needs an odd number */` }
+    : {};
+}
+
+function streamNeeds(_: Props, madeBy: (prop: string) => Made | undefined): PropsCode {
+  switch (madeBy('application')?.type) {
+    case 'KafkaStreamsApplication':
+      return {}; // its state is in topics
+    case 'SparkApplication':
+      return { state: STORE, ...NO_FAILURE }; // its driver has no standby
+    default:
+      return { state: STORE };
+  }
+}
+
+function postgresNeeds({ replicas = 1 }: Props): PropsCode {
+  if (!(Number(replicas) > 1)) return NO_STANDBY;
+  return {
+    operator: "CloudNativePg.existing({ version: '1.30.2' })",
+    platform: PLATFORM,
+    ...(Number(replicas) === 2 && { 'guarantees.keepsAcknowledgedWrites': 'false' }),
+  };
+}
+
+function trainingNeeds(
+  { accelerators, framework, operator, controller }: Props,
+  madeBy: (prop: string) => Made | undefined,
+): PropsCode {
+  const { nodes, workers, parameterServers = 0 } = madeBy('framework')?.options ?? {};
+  const isGang = Number(nodes ?? workers ?? 1) + Number(parameterServers) > 1;
+  const isSmall = accelerators === undefined && framework === undefined;
+  return {
+    'resources.memory': '{ limit: Size.gibibytes(8) }',
+    ...(isGang &&
+      (operator ?? controller) === undefined && {
+        queue: "Kueue.existing({ version: '0.19.2', watchesAll: true }).queue('research')",
+        platform: PLATFORM,
+      }),
+    ...(!isSmall && {
+      checkpoints: `Checkpoints.store(${STORE}, { every: Duration.minutes(10), takes: Duration.seconds(20) })`,
+    }),
+  };
+}
+
+/** By class. All constructs in it need a chart with a namespace. */
+export const FIRST_GUESSES: Readonly<Record<string, FirstGuess>> = {
+  CassandraCluster: { examples: CLUSTER, needs: cassandraNeeds },
+  KafkaCluster: { examples: CLUSTER, needs: clusterNeeds },
+  PostgresCluster: { examples: { ...CLUSTER, replicas: '1' }, needs: postgresNeeds },
+  ValkeyCluster: {
+    examples: CLUSTER,
+    needs: (props) => (Number(props.replicas) === 1 ? NO_STANDBY : {}),
+    replaces: valkeyReplaces,
+  },
+  DataCluster: {
+    examples: { ...CLUSTER, engine: 'DataEngine.kafka({ version: KafkaVersion.V4_3_1 })' },
+    needs: clusterNeeds,
+  },
+  StreamProcessor: {
+    examples: {
+      application: `FlinkApplication.jar({ version: FlinkVersion.V2_3_0, image: ${IMAGE}, jar: 'local:///opt/flink/usrlib/job.jar' })`,
+      parallelism: '1',
+    },
+    needs: streamNeeds,
+  },
+  BatchJob: {
+    examples: { application: SPARK, executors: '2' },
+    needs: ({ schedule }): PropsCode => (schedule === undefined ? { run: "'r1'" } : {}),
+  },
+  TrainingJob: {
+    examples: { run: "'r1'", image: IMAGE, command: "['python', 'train.py']" },
+    needs: trainingNeeds,
+  },
+  FlinkApplication: {
+    examples: {
+      image: IMAGE,
+      jar: "'local:///opt/flink/usrlib/job.jar'",
+      script: "'/opt/flink/usrlib/job.py'",
+      statements: "'INSERT INTO totals SELECT * FROM orders'",
+    },
+    usedBy: APPLICATION,
+  },
+  KafkaStreamsApplication: { examples: { image: IMAGE }, usedBy: APPLICATION },
+  SparkApplication: {
+    examples: {
+      image: IMAGE,
+      jar: "'local:///app/job.jar'",
+      entryClass: "'com.example.Job'",
+      file: "'local:///app/main.py'",
+    },
+    usedBy: APPLICATION,
+  },
+  Jax: { examples: { nodes: '1' }, usedBy: FRAMEWORK },
+  PyTorch: { examples: { nodes: '1' }, usedBy: FRAMEWORK },
+  TensorFlow: { examples: { workers: '1', parameterServers: '1' }, usedBy: FRAMEWORK },
+};

@@ -1,0 +1,30 @@
+import { CallShape, Shapes } from './shapes';
+
+/** A call of a constructor or of a static method with its arguments. */
+export interface Invocation {
+  /** The class that is called. */
+  readonly type: string;
+  /** How the call is written: `new KafkaCluster`, `DataStorage.persistent`. */
+  readonly callee: string;
+  readonly shape: CallShape;
+  readonly args: readonly unknown[];
+}
+
+/** The package as the checks of calls see it. */
+export interface Library {
+  readonly shapes: Shapes;
+  /** The call of a factory that made an object, with which a message can write the object as code. */
+  readonly origins: WeakMap<object, Invocation>;
+  /** Loads an export. Returns undefined for other names. */
+  exported(name: string): any;
+}
+
+/** Returns the parameter with the props or options of a call, which is its last one. */
+export function propsParameter(
+  shapes: Shapes,
+  { takes = {} }: CallShape,
+): { readonly position: number; readonly struct: string } | undefined {
+  const types = Object.values(takes);
+  const position = types.length - 1;
+  return Object.hasOwn(shapes.structs, types[position]) ? { position, struct: types[position] } : undefined;
+}

@@ -1,0 +1,258 @@
+import { readdirSync, readFileSync } from 'fs';
+import { join } from 'path';
+import { Chart, Duration, Size, Testing } from 'cdk8s';
+import { Cpu } from 'cdk8s-plus-27';
+import { checked as d, shapes } from './checked-source';
+import { FAMILIAR_NAMES } from '../../../src/core/prop-typos/familiar-names';
+import { typeAt } from '../../../src/core/prop-typos/unknown-names';
+import { wrongValues } from '../../../src/core/prop-typos/wrong-values';
+import { warningsOf } from '../../warnings';
+
+const chart = () => new Chart(Testing.app(), 'shop', { namespace: 'shop' });
+const storage = () => d.DataStorage.persistent(Size.gibibytes(50));
+const store = () => d.ObjectStore.s3({ bucket: 'shop' });
+const single = { replicas: 1, guarantees: { survives: d.Failure.NONE, servesDuringMaintenance: false } };
+
+const kafka = (props = {}, scope = chart()) =>
+  new d.KafkaCluster(scope, 'events', { version: d.KafkaVersion.V4_3_1, replicas: 3, storage: storage(), ...props });
+const postgres = (props = {}) =>
+  new d.PostgresCluster(chart(), 'db', { version: d.PostgresVersion.V17, ...single, storage: storage(), ...props });
+const valkey = (props = {}) =>
+  new d.ValkeyCluster(chart(), 'cache', { version: d.ValkeyVersion.V8, ...single, ...props });
+const cassandra = (props = {}) =>
+  new d.CassandraCluster(chart(), 'ring', {
+    version: d.CassandraVersion.V5_0_9,
+    replicas: 3,
+    storage: storage(),
+    ...props,
+  });
+const flink = (props = {}) =>
+  d.FlinkApplication.jar({ version: d.FlinkVersion.V2_3_0, image: 'a.io/job:1', jar: 'local:///job.jar', ...props });
+const stream = (props = {}) =>
+  new d.StreamProcessor(chart(), 'fraud', { application: flink(), parallelism: 2, state: store(), ...props });
+const spark = (props = {}) =>
+  d.SparkApplication.python({ version: d.SparkVersion.V4_3_0, image: 'a.io/job:1', file: 'local:///job.py', ...props });
+const batch = (props = {}) =>
+  new d.BatchJob(chart(), 'report', { application: spark(), executors: 2, run: 'r1', ...props });
+const training = (props = {}) =>
+  new d.TrainingJob(chart(), 'tune', {
+    run: 'r1',
+    image: 'a.io/tune:1',
+    command: ['python', 'tune.py'],
+    resources: { memory: { limit: Size.gibibytes(8) } },
+    ...props,
+  });
+const topic = (config: object) => kafka().addTopic('clicks', { partitions: 1, config });
+
+/** Returns the error of a call, or otherwise its warnings. */
+function messageOf(call: () => unknown): string {
+  try {
+    return warningsOf(call).join('\n');
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+/** For each type, a value as people type it and its code. */
+const TYPED: Record<string, [typed: unknown, code: string]> = {
+  'Cpu': ['370m', 'Cpu.millis(370)'],
+  'DataStorage': ['37Gi', 'DataStorage.persistent(Size.gibibytes(37))'],
+  'Duration': ['37h', 'Duration.hours(37)'],
+  'IStore': ['s3://kiwi/a', "ObjectStore.s3({ bucket: 'kiwi', path: 'a' })"],
+  'ObjectStore': ['gs://kiwi', "ObjectStore.gcs({ bucket: 'kiwi' })"],
+  'Size': ['37Gi', 'Size.gibibytes(37)'],
+  'boolean': ['false', 'false'],
+  'number': ['37', '37'],
+  'string[]': ['kiwi', "['kiwi']"],
+};
+
+describe('a value of a wrong type is in the hint', () => {
+  test('for each prop of the library', () => {
+    const library = { shapes, origins: new WeakMap(), exported: () => undefined };
+    const lost: string[] = [];
+    let count = 0;
+    for (const [struct, props] of Object.entries(shapes.structs)) {
+      for (const [prop, type] of Object.entries(props).filter(([, each]) => each in TYPED)) {
+        const [typed, code] = TYPED[type];
+        const call = { type: 'Any', callee: 'any', shape: { takes: { props: struct } }, args: [{ [prop]: typed }] };
+        const { change } = wrongValues(library, call).find(({ what }) => what === prop)!;
+        if (change !== `write ${prop}: ${code}`) lost.push(`${struct}.${prop}: ${change}`);
+        count++;
+      }
+    }
+    expect(lost).toEqual([]);
+    expect(count).toBeGreaterThan(400);
+  });
+
+  /** Returns the paths of the props that have a type of `TYPED`, also in inner structs. */
+  function pathsOf(struct: string, depth = 0): string[][] {
+    return Object.entries(shapes.structs[struct]).flatMap(([prop, type]) => {
+      if (type in shapes.structs && depth < 2) return pathsOf(type, depth + 1).map((path) => [prop, ...path]);
+      return type in TYPED ? [[prop]] : [];
+    });
+  }
+
+  test.each<[string, (props: object) => unknown]>([
+    ['KafkaClusterProps', kafka],
+    ['PostgresClusterProps', postgres],
+    ['ValkeyClusterProps', valkey],
+    ['CassandraClusterProps', cassandra],
+    ['StreamProcessorProps', stream],
+    ['BatchJobProps', batch],
+    ['TrainingJobProps', training],
+    ['FlinkJarOptions', (props) => stream({ application: flink(props) })],
+    ['SparkPythonOptions', (props) => batch({ application: spark(props) })],
+  ])('whichever check of %s refuses it', (struct, declare) => {
+    const lost = pathsOf(struct).flatMap((path) => {
+      const [typed, code] = TYPED[typeAt(shapes, struct, path.join('.'))];
+      const props = path.reduceRight((value, name) => ({ [name]: value }), typed) as object;
+      const hints = messageOf(() => declare(props))
+        .split('\n')
+        .filter((line) => new RegExp(`Write .*\\b${path.at(-1)}: `).test(line));
+      return hints.length === 0 || hints.some((hint) => hint.includes(code)) ? [] : hints;
+    });
+    expect(lost).toEqual([]);
+  });
+});
+
+test.each<[() => unknown, string]>([
+  // versions
+  [() => d.PostgresVersion.of('16'), "Write PostgresVersion.of('16.15')"],
+  [() => d.PostgresVersion.of('17.4-alpine'), "Write PostgresVersion.of('17.4')"],
+  [() => d.FlinkVersion.of('2.2'), "Write FlinkVersion.of('2.2.0')"],
+  [() => d.FlinkVersion.of('v1_20'), "Write FlinkVersion.of('1.20.0')"],
+  [() => d.SparkVersion.of('3.5'), "Write SparkVersion.of('3.5.0')"],
+  [() => d.KafkaVersion.of('4.2'), "Write KafkaVersion.of('4.2.0')"],
+  [() => d.KafkaStreamsVersion.of('3.9'), "Write KafkaStreamsVersion.of('3.9.0')"],
+  [() => d.ValkeyVersion.of('9'), "Write ValkeyVersion.of('9.0"],
+  [() => d.CassandraVersion.of('5.0'), "Write CassandraVersion.of('5.0.9')"],
+  [() => new d.CloudNativePg(chart(), 'cnpg', { version: '1.31' }), "Write version: '1.31.0'"],
+  // quantities
+  [() => d.DataStorage.persistent('1.5T'), 'Size.gibibytes(1536)'],
+  [() => d.DataStorage.persistent(500), 'Size.gibibytes(500)'],
+  [() => training({ deadline: '1h30m' }), 'deadline: Duration.minutes(90)'],
+  [() => postgres({ backup: { store: store(), keep: '2 weeks' } }), 'keep: Duration.days(14)'],
+  [() => stream({ checkpointEvery: Duration.millis(2500) }), 'checkpointEvery: Duration.seconds(3)'],
+  [() => stream({ checkpointEvery: Duration.days(2) }), 'checkpointEvery: Duration.days(1)'],
+  [() => d.Scrape.podMonitor({ every: Duration.minutes(5) }), 'every: Duration.minutes(1)'],
+  [() => kafka().addTopic('clicks', { partitions: 2.5 }), 'partitions: 3'],
+  [
+    () => d.FlinkOperator.existing({ version: '1.15.0', autoscaling: { targetUtilization: 60 } }),
+    'targetUtilization: 0.6',
+  ],
+  // settings
+  [() => topic({ 'retention.hours': '24' }), "Write 'retention.ms': '86400000'"],
+  [() => topic({ 'log.retention.minutes': '5' }), "Write 'retention.ms': '300000'"],
+  [() => topic({ 'retention.gb': '2' }), "Write 'retention.bytes': '2147483648'"],
+  [() => topic({ 'retention.ms': '3d' }), "Write 'retention.ms': '259200000'"],
+  [() => kafka({ config: { 'log.retention.days': '3' } }), "'log.retention.ms': '259200000'"],
+  [() => postgres({ config: { shared_buffers: '256Mi' } }), "Write shared_buffers: '256MB'"],
+  [() => postgres({ config: { statement_timeout: '5m' } }), "Write statement_timeout: '5min'"],
+  [() => valkey({ config: { appendfsync: 'Always' } }), "Write 'appendfsync': 'always'"],
+  [() => cassandra({ jvmOptions: ['-Xmx6g'] }), 'Write heap: Size.gibibytes(6)'],
+  // names from other tools
+  [() => kafka({ resources: { limits: { memory: '12Gi' } } }), 'memory: { limit: Size.gibibytes(12) }'],
+  [() => kafka().addTopic('clicks', { partitions: 1, retention: '3d' }), "'retention.ms': '259200000'"],
+  [() => training({ gpus: 4 }), 'accelerators: Accelerator.nvidia({ perWorker: 4 })'],
+  [() => training({ timeout: '48h' }), 'deadline: Duration.hours(48)'],
+  // spellings
+  [() => training({ run: 'V1.2' }), "Write run: 'v1-2'"],
+  [() => training({ image: 'https://a.io/tune:V1' }), "Write image: 'a.io/tune:V1'"],
+  [() => training({ image: 'a.io/Tune:V1' }), "Write image: 'a.io/tune:V1'"],
+  [() => training({ command: 'python a.py && ls' }), "Write command: ['sh', '-c', 'python a.py && ls']"],
+  [() => kafka({ imageRegistry: 'https://a.io/mirror/' }), "Write imageRegistry: 'a.io/mirror'"],
+  [() => kafka().addTopic('page views', { partitions: 1 }), "Write addTopic('page-views', ...)"],
+  [() => d.DataStorage.persistent(Size.gibibytes(1), { storageClass: 'Fast_SSD' }), "Write storageClass: 'fast-ssd'"],
+  [() => d.Platform.aks({ region: 'West Europe' }), "Write region: 'westeurope'"],
+  [() => d.Platform.eks({ region: 'eu-west-2a', storageClass: 'gp3' }), "Write region: 'eu-west-2'"],
+  [() => d.Platform.gke({ region: 'europe-west4-a' }), "Write region: 'europe-west4'"],
+  [() => d.ObjectStore.s3({ bucket: 's3://kiwi' }), "Write bucket: 'kiwi'"],
+  [() => d.ObjectStore.s3({ bucket: 's3://kiwi/daily/' }), "Write bucket: 'kiwi', path: 'daily'"],
+  [
+    () => d.ObjectStore.s3Compatible({ bucket: 'kiwi', endpoint: 'minio:9000', secretName: 'a' }),
+    "Write endpoint: 'https://minio:9000'",
+  ],
+  [() => d.KafkaExternalAccess.nodePort({ bootstrapHost: 'Kafka.a.io:9094', firstNodePort: 30100 }), "'kafka.a.io'"],
+  [() => d.Platform.onPrem({ egress: { apiServerAddresses: ['10.1.2.3'] } }), "['10.1.2.3/32']"],
+  [() => d.Savepoint.to('1.2.3'), "Write '1-2-3'"],
+  [() => stream({ restoreFrom: 'r12' }), "Write restoreFrom: Savepoint.named('r12')"],
+  [() => flink({ jar: 'https://a.io/count.jar' }), "jar: 'local:///opt/flink/usrlib/count.jar'"],
+  [() => spark({ file: '/work/count.py' }), "file: 'local:///work/count.py'"],
+  [() => d.KafkaMirrorSource.external({ bootstrapServers: 'SSL://a:9093, b:9093' }), "'a:9093,b:9093'"],
+  [
+    () => postgres({ restore: { store: store(), clusterName: 'db', before: '2027-03-01 10:30+01:00' } }),
+    "before: '2027-03-01T09:30:00Z'",
+  ],
+])("hint %# keeps the user's value", (declare, hint) => {
+  expect(messageOf(declare)).toContain(hint);
+});
+
+test('the hint for a Kafka version that is too old offers no operator, which could not help', () => {
+  expect(messageOf(() => d.KafkaVersion.of('3.9.1'))).toMatch(/4\.2\.0 or later(?!.*operator)/);
+});
+
+test('the hint for a user that exists names the prop of the construct', () => {
+  const scope = chart();
+  const events = kafka({}, scope);
+  const orders = events.addTopic('orders', { partitions: 1 });
+  for (const user of ['connect', 'fraud', 'report-r1']) events.addUser(user);
+  const hints = [
+    () => new d.KafkaConnect(scope, 'connect', { kafka: events, replicas: 2 }),
+    () => new d.StreamProcessor(scope, 'fraud', { application: flink(), parallelism: 1, reads: [orders] }),
+    () => new d.BatchJob(scope, 'report', { application: spark(), executors: 1, run: 'r1', reads: [orders] }),
+  ].map((declare) => /Write (\w+)/.exec(messageOf(declare))?.[1]);
+  expect(hints).toEqual(['connectName', 'processorName', 'jobName']);
+});
+
+describe('the hints in the sources', () => {
+  const SOURCES = join(__dirname, '../../../src');
+  const sources = readdirSync(SOURCES, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.ts') && !file.startsWith('cli'))
+    .map((file) => ({
+      file,
+      code: readFileSync(join(SOURCES, file), 'utf8').replace(/\/\*[^]*?\*\/|^\s*\/\/.*/gm, ''),
+    }));
+  const found = (pattern: RegExp) =>
+    sources.flatMap(({ file, code }) => [...code.matchAll(pattern)].map(([, ...names]) => ({ file, names })));
+
+  test('name props that exist', () => {
+    // The table is that of the last compilation, so the sources add the props of structs that are newer.
+    const props = new Set(Object.values(shapes.structs).flatMap(Object.keys));
+    for (const { names } of found(/^ {2}readonly (\w+)\??:/gm)) props.add(names[0]);
+    // a prop of cdk8s, a key of cassandra.yaml, and a field of FlinkDeployment
+    const OF_OTHERS = ['yamlOutputType', 'enabled', 'upgradeMode'];
+    const named = found(/\b(?:[Ww]rite|[Aa]dd|[Rr]emove) (?:\{ )?(?!it:)([a-z][A-Za-z]+): (?:\{ ([a-z][A-Za-z]+): )?/g);
+    const unknown = named.flatMap(({ file, names: [prop, inner] }) =>
+      [prop, ...(inner && prop !== 'config' ? [inner] : [])]
+        .filter((name) => !props.has(name) && !OF_OTHERS.includes(name))
+        .map((name) => `${file}: ${name}`),
+    );
+    expect(unknown).toEqual([]);
+    expect(named.length).toBeGreaterThan(200);
+  });
+
+  test('name members that exist', () => {
+    const classes: Record<string, any> = {
+      ...Object.fromEntries(Object.keys(d).map((name) => [name, (d as any)[name]])),
+      Cpu,
+      Duration,
+      Size,
+    };
+    const named = found(/(?<![\w./])([A-Z]\w+)\.(\w+)\b(?!\$)/g).filter(({ names: [type] }) =>
+      Object.hasOwn(classes, type),
+    );
+    const unknown = named.filter(
+      ({ names: [type, member] }) => !(member in classes[type] || member in (classes[type].prototype ?? {})),
+    );
+    expect(unknown.map(({ file, names }) => `${file}: ${names.join('.')}`)).toEqual([]);
+    expect(named.length).toBeGreaterThan(500);
+  });
+
+  test('replace names of other tools with props that exist', () => {
+    for (const [struct, names] of Object.entries(FAMILIAR_NAMES)) {
+      for (const { convert } of Object.values(names)) {
+        for (const path of Object.keys(convert?.('1') ?? {})) expect(typeAt(shapes, struct, path)).toBeDefined();
+      }
+    }
+  });
+});
