@@ -24,7 +24,6 @@ interface FirstGuess {
 const STORAGE = 'DataStorage.persistent(Size.gibibytes(10))';
 const CLUSTER = { replicas: '3', storage: STORAGE };
 const NO_FAILURE = { 'guarantees.survives': 'Failure.NONE' };
-const NO_STANDBY = { ...NO_FAILURE, 'guarantees.servesDuringMaintenance': 'false' };
 const STORE = "ObjectStore.s3({ bucket: 'my-bucket' })";
 const PLATFORM = "Platform.onPrem({ kubernetesVersion: '1.34' })";
 const IMAGE = "'registry.example.com/my-program:1'";
@@ -34,7 +33,8 @@ const SPARK = `SparkApplication.python({ version: SparkVersion.V4_3_0, image: ${
 
 /** Fewer than three members have no majority after a failure. */
 function clusterNeeds({ replicas = 3 }: Props): PropsCode {
-  return [1, 2].includes(Number(replicas)) ? NO_STANDBY : {};
+  if (Number(replicas) === 1) return NO_FAILURE;
+  return Number(replicas) === 2 ? { ...NO_FAILURE, 'guarantees.servesDuringMaintenance': 'false' } : {};
 }
 
 function cassandraNeeds(props: Props): PropsCode {
@@ -59,7 +59,7 @@ function streamNeeds(_: Props, madeBy: (prop: string) => Made | undefined): Prop
 }
 
 function postgresNeeds({ replicas = 1 }: Props): PropsCode {
-  if (!(Number(replicas) > 1)) return NO_STANDBY;
+  if (!(Number(replicas) > 1)) return NO_FAILURE;
   return {
     operator: "CloudNativePg.existing({ version: '1.30.2' })",
     platform: PLATFORM,
@@ -94,7 +94,7 @@ export const FIRST_GUESSES: Readonly<Record<string, FirstGuess>> = {
   PostgresCluster: { examples: { ...CLUSTER, replicas: '1' }, needs: postgresNeeds },
   ValkeyCluster: {
     examples: CLUSTER,
-    needs: (props) => (Number(props.replicas) === 1 ? NO_STANDBY : {}),
+    needs: (props) => (Number(props.replicas) === 1 ? NO_FAILURE : {}),
     replaces: valkeyReplaces,
   },
   DataCluster: {

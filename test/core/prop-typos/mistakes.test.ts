@@ -50,7 +50,7 @@ const chart = new Chart(app, 'apps', { namespace: 'apps' });
 new KafkaCluster(chart, 'events', {
   storage: DataStorage.persistent(Size.gibibytes(500)),
   replicas: 1,
-  guarantees: { survives: Failure.NONE, servesDuringMaintenance: false },
+  guarantees: { survives: Failure.NONE },
   version: KafkaVersion.of('4.3.1'),
 });
 `,
