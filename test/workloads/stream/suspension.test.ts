@@ -72,7 +72,7 @@ describe('maxLag', () => {
 
   test.each<[string, () => unknown, string]>([
     ['without metrics', () => sessions({ maxLag: watched.maxLag }), 'maxLag: it is the threshold of an alert'],
-    ['as a number', () => sessions({ maxLag: 1000 as never, metrics: Metrics.ofSystem() }), 'Duration.minutes(10)'],
+    ['as a number', () => sessions({ maxLag: 1000 as never, metrics: Metrics.ofSystem() }), 'Duration.seconds(1000)'],
     [
       'with an application that ignores it',
       () => custom(watched, (request) => ({ ...request, maxLagSeconds: undefined })),
