@@ -66,7 +66,8 @@ export class Stage {
     const neededPerson = await this.recover(schedule, writes);
     const heal = secondsSince(ended);
     const figures = await writes.judge();
-    return { ...figures, faultSeconds, blockedToEnd: Number(blocked), heal, neededPerson: Number(neededPerson) };
+    const blockedToEnd = blocked && figures.longestGap! >= LAST_SECONDS; // otherwise the writes were only slow
+    return { ...figures, faultSeconds, blockedToEnd: Number(blockedToEnd), heal, neededPerson: Number(neededPerson) };
   }
 
   /** Returns when all faults have ended, also if one of them could not begin. */
