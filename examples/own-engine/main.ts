@@ -1,7 +1,7 @@
-import { ApiObject, App, Chart, JsonPatch, Size } from 'cdk8s';
+import { App, Chart, Size } from 'cdk8s';
 import { Cpu, Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
 import { Etcd } from './etcd';
-import { DataCluster, DataStorage, Failure, Platform } from 'cdk8s-data';
+import { DataCluster, DataStorage, Failure, Platform, PodSecurity } from 'cdk8s-data';
 
 const app = new App();
 Platform.onPrem({
@@ -42,10 +42,6 @@ done`,
 // It gets a certificate, the ETCD_* variables and access through the network policy.
 kv.admitClient(writer);
 
-// Settings of the pod security level `restricted` that cdk8s-plus can't express.
-ApiObject.of(writer).addJsonPatch(
-  JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
-  JsonPatch.add('/spec/template/spec/containers/0/securityContext/capabilities', { drop: ['ALL'] }),
-);
+PodSecurity.restrict(writer);
 
 app.synth();
