@@ -15,7 +15,7 @@ export function checkedImage(path: string, what: string, image: string): string 
     const withLowerName = String(image).replace(/^[^@]*?(?=(:[^:/]*)?(@|$))/, (name) => name.toLowerCase());
     const meant = respelled(
       image,
-      (text) => IMAGE.test(text) && text.length <= 255,
+      (text) => IMAGE.test(text) && text.length <= 255 && /[/:]/.test(text),
       'registry.example.com/shop/fraud:1.0',
       withLowerName,
     );

@@ -18,6 +18,8 @@ interface ListFormat {
   readonly isValid: (item: Fields) => boolean;
   readonly expected: string;
   readonly example: string;
+  /** Another field that the example needs. */
+  readonly needs?: string;
 }
 
 const NAME = 'a name of up to 63 lower case letters, digits and hyphens';
@@ -32,7 +34,7 @@ const LISTS: ListFormat[] = [
     key: 'name',
     isValid: ({ name, image }) => isName(name) && isText(image),
     expected: `a list of containers, each with ${NAME}, and an image`,
-    example: "{ name: 'proxy', image: 'registry.example.com/proxy:2', restartPolicy: 'Always' }",
+    example: "{ name: 'sql-proxy', image: 'registry.example.com/sql-proxy:2', restartPolicy: 'Always' }",
   },
   {
     field: 'addedVolumes',
@@ -48,6 +50,7 @@ const LISTS: ListFormat[] = [
     isValid: ({ name, mountPath }) => isName(name) && isText(mountPath) && mountPath.startsWith('/'),
     expected: 'a list of mounts, each with the name of a volume and an absolute mountPath',
     example: "{ name: 'scratch', mountPath: '/mnt/scratch' }",
+    needs: "addedVolumes: [{ name: 'scratch', emptyDir: {} }]",
   },
 ];
 
@@ -65,9 +68,10 @@ export function checkPodSpecFields(path: string, pods: PodPlan): void {
   checkIdentity(path, pods);
 }
 
-function checkList(path: string, list: Fields[], { field, key, isValid, expected, example }: ListFormat): void {
+function checkList(path: string, list: Fields[], format: ListFormat): void {
+  const { field, key, isValid, expected, example, needs } = format;
   const what = `pods.${field}`;
-  const change = `write ${field}: [${example}]`;
+  const change = `write ${field}: [${example}]${needs ? `, ${needs}` : ''}`;
   if (!Array.isArray(list)) refuse({ path, what, got: shown(list), expected, change });
   const keys = new Set<string>();
   for (const item of list) {

@@ -63,7 +63,7 @@ const VALID_PROPS: Record<string, any> = {
 /** Fixes that are valid code, but ask for something that the system can't do, or only with another prop. The next error explains that. */
 const NOT_SUPPORTED: Record<string, string[]> = {
   PostgresCluster: ['replicas: 3'],
-  ValkeyCluster: ['keepsAcknowledgedWrites: true', "initializeAgain: 'lost-2026-12'"],
+  ValkeyCluster: ['keepsAcknowledgedWrites: true', "initializeAgain: 'lost-2026-12'", "initializeAgain: 'two-words'"],
   BatchJob: ["queue: Volcano.existing({ version: '1.15.1' }).queue('reports')"],
 };
 
