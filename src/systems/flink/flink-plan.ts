@@ -75,13 +75,13 @@ import {
   VolumePlan,
   WorkloadPlan,
 } from '../../core/plan';
-import { runAddedScript } from '../../core/script/added-script';
 import { withoutUndefined } from '../../core/plan/absent';
 import { warnOfDiskLimit } from '../../core/platform/limits';
 import { GIB, MIB } from '../../core/props/bytes';
 import { checkedImage } from '../../core/props/image';
 import { diskBytesOf, requestedCpuMillis, resourcesOf } from '../../core/props/resources';
 import { required } from '../../core/props/values';
+import { runAddedScript } from '../../core/script/added-script';
 import { storeExample } from '../../core/store/example';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 

@@ -84,7 +84,11 @@ describe('countEvictions', () => {
 });
 
 test.each<[string, () => Partial<TrainingJobProps>, RegExp]>([
-  ['a number instead of a duration', () => ({ stalledAfter: 1800 as never }), /stalledAfter: .*Duration.seconds\(1800\)/],
+  [
+    'a number instead of a duration',
+    () => ({ stalledAfter: 1800 as never }),
+    /stalledAfter: .*Duration.seconds\(1800\)/,
+  ],
   [
     'a pause that a checkpoint exceeds',
     () => ({ stalledAfter: Duration.seconds(20) }),

@@ -20,7 +20,7 @@ connections_wait() {
 bash "$(dirname "${BASH_SOURCE[0]}")/check.sh" alive
 
 # The connection is refused while the worker starts, and hangs if the queue is full.
-timeout 2 bash -c ": <>/dev/tcp/127.0.0.1/$CHECK_PORT" 2>/dev/null || true
+timeout 2 bash -c ": <>/dev/tcp/127.0.0.1/$CHECK_PORT" 2> /dev/null || true
 while connections_wait; do
   if ((SECONDS >= ALIVE_ANSWER_SECONDS)); then
     echo "the worker accepted no connection within $ALIVE_ANSWER_SECONDS s"

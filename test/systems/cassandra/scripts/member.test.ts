@@ -67,7 +67,12 @@ describe('a member whose volume was full', () => {
   test('deletes only the segments of the commit log that contain nothing but zeros', () => {
     const segment = (id: number) => `data/commitlog/CommitLog-8-${id}.log`;
     const zeros = '\0'.repeat(100_000);
-    const segments = { [segment(1)]: `row${zeros}`, [segment(2)]: `${zeros}row`, [segment(3)]: zeros, [segment(4)]: '' };
+    const segments = {
+      [segment(1)]: `row${zeros}`,
+      [segment(2)]: `${zeros}row`,
+      [segment(3)]: zeros,
+      [segment(4)]: '',
+    };
     const { started, files } = start(0, { ring: THREE, files: { ...WITH_DATA, ...segments } });
     expect(started).toBe(true);
     expect(Object.keys(segments).filter((name) => name in files)).toEqual([segment(1), segment(2)]);
