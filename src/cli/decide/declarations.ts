@@ -1,6 +1,7 @@
 import { parseAnswers } from './answers';
 import { Case } from './decision';
 import { refuseSystem, SYSTEMS } from './systems';
+import { parsedJson } from '../../core/manifests/json-text';
 import { keyOf, KubeObject, nameOf } from '../../core/manifests/kube-object';
 import { readInput } from '../../core/manifests/read/folder';
 import { readManifests } from '../../core/manifests/read/manifests';
@@ -66,7 +67,7 @@ function fits({ period }: Item, { kind }: Declaration): boolean {
 }
 
 function declarationOf(where: string, object: KubeObject): Declaration {
-  const value = parsed(at(object, 'data', DECLARATION_KEY));
+  const value = parsedJson(at(object, 'data', DECLARATION_KEY));
   const format = at(value, 'format');
   if (typeof format === 'number' && format > DECLARATION_FORMAT) {
     wrong(
@@ -81,14 +82,6 @@ function declarationOf(where: string, object: KubeObject): Declaration {
     wrong(where, DECLARATION_KEY, 'a changed text', 'the text that the prop decision writes', 'run cdk8s synth again');
   }
   return value;
-}
-
-function parsed(text: unknown): unknown {
-  try {
-    return JSON.parse(String(text));
-  } catch {
-    return undefined;
-  }
 }
 
 function isDeclaration(value: unknown): value is Declaration {

@@ -16,3 +16,12 @@ export function jsonText(value: unknown, indent?: number): string {
   );
   return long ? text.replace(LONG_NUMBER, '$1') : text;
 }
+
+/** Reads JSON from a field of a manifest. Returns undefined if the field is missing or damaged. */
+export function parsedJson(text: unknown): unknown {
+  try {
+    return JSON.parse(String(text));
+  } catch {
+    return undefined;
+  }
+}

@@ -1,3 +1,4 @@
+import { parsedJson } from '../../../core/manifests/json-text';
 import { annotationOf, KubeObject, labelOf } from '../../../core/manifests/kube-object';
 import { mapsOf } from '../../../core/manifests/value';
 import { GroupPlan } from '../../../core/plan';
@@ -12,18 +13,10 @@ export function declaredGroupsOf(object: KubeObject | undefined): DeclaredGroup[
   const text = labelOf(object, MANAGED_BY_LABEL) === MANAGER ? annotationOf(object, GROUPS_ANNOTATION) : undefined;
   if (text === undefined) return [];
   const isCount = (value: unknown) => Number.isSafeInteger(value) && Number(value) >= 0;
-  const groups = mapsOf(parsed(text));
+  const groups = mapsOf(parsedJson(text));
   const isValid = groups.every(
     ({ name, copies, servesWith, acknowledgedBy = 0 }) =>
       typeof name === 'string' && [copies, servesWith, acknowledgedBy].every(isCount),
   );
   return isValid ? (groups as DeclaredGroup[]) : [];
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
