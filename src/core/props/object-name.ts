@@ -5,3 +5,8 @@ const LENGTH = 253;
 export function isObjectName(name: string): boolean {
   return NAME.test(name) && name.length <= LENGTH;
 }
+
+/** Whether the name is a DNS label (RFC 1123), as those of namespaces, containers and volumes are. */
+export function isDnsLabel(name: string): boolean {
+  return /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(name);
+}

@@ -1,4 +1,4 @@
-import { isObjectName } from './object-name';
+import { isDnsLabel, isObjectName } from './object-name';
 import { hasToken } from './tokens';
 import { shown } from './values';
 import { refuse } from '../guarantees/message';
@@ -25,7 +25,7 @@ interface ListFormat {
 const NAME = 'a name of up to 63 lower case letters, digits and hyphens';
 const PULL_POLICIES = ['Always', 'IfNotPresent', 'Never'];
 
-const isName = (name: unknown) => typeof name === 'string' && /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(name);
+const isName = (name: unknown) => typeof name === 'string' && isDnsLabel(name);
 const isText = (text: unknown) => typeof text === 'string' && text !== '';
 
 const LISTS: ListFormat[] = [
