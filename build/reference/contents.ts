@@ -16,7 +16,7 @@ const COMMON: Page = {
   name: 'common',
   title: 'Platforms, pods, stores and guarantees',
   folders: [],
-  manual: 'platform.md',
+  manual: 'pods-and-images.md',
 };
 
 export const PAGES: Page[] = [

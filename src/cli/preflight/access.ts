@@ -112,7 +112,7 @@ function accessInWords(missing: readonly Access[]): string {
 
 function fixFor({ namespace }: Access): string {
   return namespace === undefined
-    ? 'ask an administrator, or see docs/platforms.md#admin-of-one-namespace'
+    ? 'ask an administrator, or see docs/kubernetes-platforms.md#admin-of-one-namespace'
     : `ask for these RBAC permissions in ${namespace}`;
 }
 

@@ -57,7 +57,7 @@ export function ownerWarnings({ site, claims = [], components }: WorkloadPlan): 
             what: `claim ${name}`,
             problem: `volumes of the class ${storageClass} may ignore fsGroup and belong to root, so that the first write fails`,
             change:
-              'make the root of the volume writable once, as docs/platforms.md describes, and write checkSharedVolumes: true in the platform with the next run',
+              'make the root of the volume writable once, as docs/kubernetes-platforms.md describes, and write checkSharedVolumes: true in the platform with the next run',
           },
         ]
       : [];

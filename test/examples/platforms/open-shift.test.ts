@@ -33,7 +33,7 @@ describeExamplesOn('on OpenShift, with a quota', Platform.openShift({ containerL
     expect(types.filter((type) => !['name', ...VOLUMES].includes(type))).toEqual([]);
   });
 
-  test('has only Roles that the admin of a namespace can create, except the one that docs/platforms.md names', () => {
+  test('has only Roles that the admin of a namespace can create, except the one that docs/kubernetes-platforms.md names', () => {
     const rules = manifests
       .filter(({ kind }) => kind === 'Role')
       .flatMap((role) => role.rules)
