@@ -1,5 +1,6 @@
 import { cdk8s, github, javascript, typescript, YamlFile } from 'projen';
 import { ADD_PYTHON_HINTS, configureRelease, RELEASE_OPTIONS, TOOLCHAINS } from './projenrc/release';
+import { configureSite } from './projenrc/site';
 
 const project = new cdk8s.ConstructLibraryCdk8s({
   name: 'cdk8s-data',
@@ -199,7 +200,7 @@ project.eslint?.addLintPattern(`${pageScripts}/page.mjs`);
 typecheck.exec(`tsc -p ${pageScripts}`);
 project.addTask('test:browser', {
   description: 'Test the page of `survives` in Chromium (after compile)',
-  exec: 'jest --ci --testMatch "**/test/**/*.browser.ts"',
+  exec: 'jest --ci --testMatch "**/test/cli/**/*.browser.ts"',
 });
 
 project.addTask('rosetta', {
@@ -295,6 +296,8 @@ tests.addJob('packages', {
     { run: 'build/fresh-app.sh' },
   ],
 });
+
+configureSite(project, install);
 
 // The suites of .ci/run use stand-ins. This workflow pulls the official images (docs/reference/images.md).
 const images = project.github!.addWorkflow('official-images');

@@ -1,6 +1,7 @@
 import { execFileSync } from 'child_process';
 import { existsSync, readdirSync, readFileSync } from 'fs';
 import { dirname, join, relative } from 'path';
+import { fragments, withoutCode } from './fragments';
 import { forwardingPages } from '../../build/forwarding-md';
 import { releasedManifests, releasedPrograms, RELEASES } from '../released/releases';
 
@@ -13,22 +14,6 @@ const pages = [
   ...['README.md', 'CONTRIBUTING.md', 'SECURITY.md'].map((file) => join(root, file)),
   ...['docs', 'conformance', 'examples'].flatMap(pagesIn),
 ];
-
-const withoutCode = (markdown: string) => markdown.replace(/^ *```[^]*?^ *```/gm, '');
-
-/** Returns the fragments that links to a page can have: those that GitHub derives from headings, and explicit anchors. */
-function fragments(page: string): Set<string> {
-  const text = withoutCode(readFileSync(page, 'utf8'));
-  const headings = [...text.matchAll(/^#+ (.*)$/gm)].map(([, heading]) =>
-    heading
-      .replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N}\s_-]/gu, '')
-      .trim()
-      .replace(/\s/g, '-'),
-  );
-  return new Set([...headings, ...[...text.matchAll(/<a id="([^"]+)"/g)].map(([, id]) => id)]);
-}
 
 function brokenLinks(page: string): string[] {
   return [...withoutCode(readFileSync(page, 'utf8')).matchAll(/\]\((?!\w+:)([^)\s]*)\)/g)]

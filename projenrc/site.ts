@@ -1,0 +1,62 @@
+// The website of the manual. site/ has its own package.json, because an install from git installs the library's devDependencies.
+import { cdk8s, github } from 'projen';
+
+const { JobPermission } = github.workflows;
+
+/** Adds the site's tasks and its workflow. `install` has the steps that install the library's dependencies. */
+export function configureSite(project: cdk8s.ConstructLibraryCdk8s, install: github.workflows.JobStep[]): void {
+  project.gitignore.exclude('/site/dist/');
+  project.npmignore?.exclude('/site/');
+  project.eslint?.allowDevDeps('**/site/.vitepress/**');
+  project.eslint?.addIgnorePattern('!.vitepress'); // ESLint skips folders that begin with a dot
+  defineTasks(project);
+  defineWorkflow(project, install);
+}
+
+function defineTasks(project: cdk8s.ConstructLibraryCdk8s): void {
+  const installGenerator = { exec: 'npm ci --prefix site --no-audit --no-fund' };
+  project.addTask('site', {
+    description: 'Build the website of the manual in site/dist',
+    steps: [installGenerator, { exec: 'site/node_modules/.bin/vitepress build site' }],
+  });
+  project.addTask('site:dev', {
+    description: 'Serve the website of the manual, and reload a page when it changes',
+    steps: [installGenerator, { exec: 'site/node_modules/.bin/vitepress dev site' }],
+  });
+  project.addTask('test:site', {
+    description: 'Check the source of the website, and test its pages and its search in Chromium (after site)',
+    env: { ESLINT_USE_FLAT_CONFIG: 'false', NODE_NO_WARNINGS: '1' },
+    steps: [
+      { exec: 'tsc -p site' },
+      { exec: 'eslint --ext .ts site/.vitepress' },
+      { exec: 'jest --ci --testMatch "**/test/site/*.browser.ts"' },
+    ],
+  });
+}
+
+function defineWorkflow(project: cdk8s.ConstructLibraryCdk8s, install: github.workflows.JobStep[]): void {
+  const onMain = "github.ref == 'refs/heads/main'";
+  const workflow = project.github!.addWorkflow('site');
+  workflow.on({ pullRequest: {}, push: { branches: ['main'] }, workflowDispatch: {} });
+  workflow.addJob('build', {
+    runsOn: ['ubuntu-latest'], // it has Chrome
+    permissions: { contents: JobPermission.READ },
+    timeoutMinutes: 20,
+    steps: [
+      ...install,
+      { run: 'npm run site' },
+      { run: 'npm run test:site' },
+      { if: onMain, uses: 'actions/upload-pages-artifact@v5', with: { path: 'site/dist' } },
+    ],
+  });
+  workflow.addJob('deploy', {
+    if: onMain,
+    needs: ['build'],
+    runsOn: ['ubuntu-latest'],
+    permissions: { pages: JobPermission.WRITE, idToken: JobPermission.WRITE },
+    environment: { name: 'github-pages', url: '${{ steps.deployment.outputs.page_url }}' },
+    concurrency: 'github-pages',
+    timeoutMinutes: 15,
+    steps: [{ id: 'deployment', uses: 'actions/deploy-pages@v5' }],
+  });
+}

@@ -1,0 +1,75 @@
+// Tunes the local search for whole questions. The build indexes with these options, and the browser queries with them.
+import { stemmer } from 'stemmer';
+import type { DefaultTheme } from 'vitepress';
+
+const STOP_WORDS = new Set(
+  `a about after all am an and any are as at be been by can could did do does for from get had has have how i if in into is it its
+   me my of on or our s should so some t than that the their them then there these they this to too us was way we were what when
+   where which who why will with would you your`.split(/\s+/),
+);
+
+/** Each line has words that the search treats as one. */
+const SYNONYMS = [
+  'postgresql postgres pg',
+  'cloudnativepg cnpg',
+  'kubernetes k8s',
+  'database db',
+  'certificate cert',
+  'configuration config',
+  'volume disk',
+  'delete remove',
+  'resize expand enlarge grow',
+  'lost lose loss',
+].map((line) => line.split(' ').map(stemmer));
+
+const CANONICAL_STEMS = new Map(SYNONYMS.flatMap((stems) => stems.map((stem) => [stem, stems[0]])));
+
+/** The pages that rank below the manual, by a part of their address. The pages with the lowest weights repeat most words of the others. */
+const PAGE_WEIGHTS: Readonly<Record<string, number>> = {
+  '/reference/proof.': 0.15,
+  '/reference/api/': 0.25,
+  '/commands/what-charts-survive.': 0.3,
+  '/commands/who-does-what.': 0.5,
+  '/commands/decide-reference.': 0.5,
+  '/architecture.': 0.4,
+  '/design-decisions.': 0.4,
+};
+
+/** The position before each word of an identifier but the first, as in `recoveryPoint`. */
+const INNER_WORD = /(?<=[a-z\d])(?=[A-Z][a-z])/;
+
+/** Splits a text into words. Indexed text has the entities of HTML. */
+function tokenize(text: string): string[] {
+  return text.replace(/&#?\w+;/g, ' ').match(/[\p{L}\p{N}]+/gu) ?? [];
+}
+
+/** Returns the term for a word, or none for a stop word. */
+function toTerms(word: string): string[] {
+  const lowerCase = word.toLowerCase();
+  if (STOP_WORDS.has(lowerCase)) return [];
+  const stem = stemmer(lowerCase);
+  return [CANONICAL_STEMS.get(stem) ?? stem];
+}
+
+/** An identifier is found by its name, and by each of its words. */
+function toIndexedTerms(word: string): string[] {
+  return [...new Set([word, ...word.split(INNER_WORD)])].flatMap(toTerms);
+}
+
+function weighPage(address: string): number {
+  return Object.entries(PAGE_WEIGHTS).find(([part]) => address.includes(part))?.[1] ?? 1;
+}
+
+export const MINI_SEARCH: NonNullable<DefaultTheme.LocalSearchOptions['miniSearch']> = {
+  options: { tokenize, processTerm: toIndexedTerms },
+  searchOptions: {
+    processTerm: toTerms,
+    // `title` is the heading of a section, and `titles` has the headings above it, which name the system.
+    boost: { title: 3, titles: 2, text: 1 },
+    boostDocument: weighPage,
+    // Only the last word may be incomplete, and only a long one misspelled.
+    prefix: (term, position, terms) => position === terms.length - 1 && term.length > 2,
+    fuzzy: (term) => (term.length > 5 ? 1 : false),
+    weights: { prefix: 0.3, fuzzy: 0.2 },
+  },
+};
