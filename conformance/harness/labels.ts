@@ -126,6 +126,7 @@ const SIZES = {
 const COUNTS = {
   accepted: '# accepted',
   alerts: '# alert(s)',
+  appliedAgain: '# unchanged by a second apply',
   backups: '# backup(s)',
   beans: '# MBean(s)',
   begun: 'from step #',

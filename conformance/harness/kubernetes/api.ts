@@ -5,6 +5,8 @@ import * as http from 'http';
 import * as path from 'path';
 import { condition, describeStates } from './status';
 
+const MANAGER = 'conformance';
+
 /** The fields of an object that the suites use. */
 export interface KubeObject {
   readonly apiVersion: string;
@@ -131,7 +133,7 @@ export class Api {
     object: KubeObject,
     options: { readonly manager?: string; readonly dryRun?: boolean } = {},
   ): Promise<Answer> {
-    const query = `fieldManager=${options.manager ?? 'conformance'}&force=true&fieldValidation=Strict${options.dryRun ? '&dryRun=All' : ''}`;
+    const query = `fieldManager=${options.manager ?? MANAGER}&force=true&fieldValidation=Strict${options.dryRun ? '&dryRun=All' : ''}`;
     const answer = await this.request(
       'PATCH',
       `${await this.pathOf(object)}?${query}`,
@@ -144,6 +146,12 @@ export class Api {
       );
     }
     return answer;
+  }
+
+  /** Returns the answer to a server-side apply that is a dry run, and that takes no field from another manager. A conflict has the status 409. */
+  public async tryApply(object: KubeObject): Promise<Answer> {
+    const url = `${await this.pathOf(object)}?fieldManager=${MANAGER}&fieldValidation=Strict&dryRun=All`;
+    return this.request('PATCH', url, object, 'application/apply-patch+yaml');
   }
 
   /** Applies the objects one after the other, namespaces first. */
