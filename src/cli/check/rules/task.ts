@@ -7,7 +7,7 @@ export const TASK: RuleDefinition = {
   class: ChangeClass.IN_PLACE,
   proves:
     'A changed task of this library is a new Job, whose name ends with a hash of its content. It runs once, and can safely run again.',
-  source: 'By definition of a task: one-shot work that is safe to repeat (docs/architecture.md).',
+  source: 'By definition of a task: one-shot work that is safe to repeat (docs/design-decisions.md).',
   judge: ({ kind, before, after }, open) => {
     if (!before || !after || !isReplacedTask(before, after)) return [];
     const finished = deletesEarlierJobs(before)
