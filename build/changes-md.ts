@@ -171,7 +171,7 @@ export function changesMarkdown(): string {
     '`guards: { scaleIn: true }` of a cluster lets the API server refuse what `change/scale-in` finds, `kubectl scale` included.',
     '',
     'A rolling restart that begins while a pod is down is not seen here, because manifests do not show the state of pods: `guards: { rollout: true }` lets the API server prevent it',
-    '([details](../kafka/changes.md#changes-while-a-member-is-down)).',
+    '([details](../tasks/restart.md#apply-changes-while-a-member-is-down)).',
     '',
     'The label `app.kubernetes.io/name` selects the supported upgrade steps of a system (`src/catalogue/transitions.ts`).',
     '',

@@ -50,7 +50,7 @@ export const OPERATIONS: readonly Operation[] = [
     operation: 'restart, or a setting that needs one',
     library: `one member at a time; each delays its stop until it is safe (at most ${waits}), has a grace period of ${grace}, and is Ready when it is in sync again`,
     person:
-      'apply the change while all members are Ready, or declare `guards.rollout` ([why](changes.md#changes-while-a-member-is-down))',
+      'apply the change while all members are Ready, or declare `guards.rollout` ([why](../tasks/restart.md#apply-changes-while-a-member-is-down))',
     watched: [...WAY_BACK, 'KafkaUnderMinIsr', 'KafkaOfflinePartitions'],
   },
   {
@@ -95,7 +95,7 @@ export const OPERATIONS: readonly Operation[] = [
   {
     operation: 'larger volumes',
     library: 'members keep running without a restart',
-    person: 'declare the new size, run `grow-volumes.sh`, and apply ([how](changes.md#enlarge-volumes))',
+    person: 'declare the new size, run `grow-volumes.sh`, and apply ([how](../tasks/resize-volume.md))',
     watched: VOLUMES,
   },
   {

@@ -63,7 +63,7 @@ export function operations(replicas: number): OperationPlan[] {
       name: 'larger volumes',
       automation: MANUAL,
       how: 'with storage, enlarge the claims and create the StatefulSet again',
-      source: 'docs/kafka/changes.md#enlarge-volumes',
+      source: 'docs/tasks/resize-volume.md',
     },
     {
       name: 'backup',

@@ -58,6 +58,6 @@ export function otherIssuer({ issuer: was }: DeclaredSystem, { issuer: is }: Dec
   if (was === is || is === undefined) return [];
   const todo =
     'if the new certificates have another root, the next member that restarts is cut off from the others: ' +
-    'change the root in three rolling restarts with Certificates.secrets(), as docs/kafka/changes.md describes. If the root stays, let this rule through';
+    'change the root in three rolling restarts with Certificates.secrets(), as docs/certificates.md describes. If the root stays, let this rule through';
   return [{ path: ['certificates'], was, is, effect: Effect.ENDPOINT, todo }];
 }
