@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the library in a fresh app in both ways that the README names, from a packed tarball and from git, and runs the
+# Installs the library in a fresh app in two ways, from a packed tarball and from git, and runs the
 # README's program with each. Run `npm run compile` first, and commit, because npm installs the last commit from git.
 # With the absolute path of a tarball as argument, it installs only that one.
 set -euo pipefail

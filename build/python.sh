@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the wheel with the command in the README, installs it, and checks that Python programs write the same bytes as the same
+# Builds the wheel with the command in docs/install.md, installs it, and checks that Python programs write the same bytes as the same
 # programs in TypeScript: the quickstart, the shop, and one that implements a data engine. Then it tries the first programs of a new user.
 set -euo pipefail
 cd "$(dirname "$0")/.."

@@ -1,20 +1,17 @@
 import { readdirSync } from 'fs';
 import { join } from 'path';
-import { compileFunction } from 'vm';
 import * as cdk8s from 'cdk8s';
-import * as plus from 'cdk8s-plus-27';
-import * as ts from 'typescript';
+import { runProgram } from './run-program';
 import { snippetsOf } from './snippets';
-import * as library from '../../src';
 import { warningsOf } from '../workloads/training/declare';
 
 const DOCS = join(__dirname, '../../docs');
-const MODULES: Readonly<Record<string, unknown>> = { 'cdk8s': cdk8s, 'cdk8s-plus-27': plus, 'cdk8s-data': library };
 /** These programs read a vendored release or the output of controller-gen. */
 const READS_FILES = /new StrimziOperator\(|definitions: \[/;
 
 const programs = readdirSync(DOCS, { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.md'))
+  .concat('../README.md')
   .sort()
   .flatMap((page) => snippetsOf(join(DOCS, page)))
   .flatMap(({ at, statements }) =>
@@ -24,10 +21,7 @@ const programs = readdirSync(DOCS, { recursive: true, encoding: 'utf8' })
 function synthesize(statements: string): void {
   const app = new cdk8s.App();
   const chart = new cdk8s.Chart(app, 'shop', { namespace: 'shop' });
-  const { outputText } = ts.transpileModule(statements, {
-    compilerOptions: { module: ts.ModuleKind.CommonJS, target: ts.ScriptTarget.ES2022 },
-  });
-  compileFunction(outputText, ['require', 'exports', 'chart'])((name: string) => MODULES[name], {}, chart);
+  runProgram(statements, chart);
   app.synthYaml();
 }
 
