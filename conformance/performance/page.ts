@@ -10,7 +10,7 @@ const SYSTEMS = {
   'cloudnative-pg': 'PostgreSQL on CloudNativePG, 3 instances',
   'valkey': 'Valkey, 3 pods',
   'cassandra': 'Cassandra, 3 members',
-  'flink': 'Flink, 2 leaders and 2 workers',
+  'flink': 'Flink, 2 JobManagers and 2 TaskManagers',
   'kafka-streams': 'Kafka Streams, 2 pods',
   'spark': 'Spark, a streaming query with 1 executor',
 };
