@@ -63,12 +63,13 @@ describe.each(EXPRESSIONS)('%s', (_, expression) => {
 describe.each(all)('$name', ({ name, rule, runbook, summary, forSeconds }) => {
   test('refers to an existing rule', () => expect(RULES.map(({ id }) => id)).toContain(rule));
 
-  test('has a section in docs/kafka/operations.md with the meaning, the automatic reaction and the steps for the operator', () => {
+  test('has a section in docs/kafka/operations.md with the meaning, the automatic recovery and numbered steps', () => {
     const [address, heading] = runbook.split('#');
     expect(address).toMatch(/\/docs\/kafka-operations\.md$/);
     expect(heading).toBe(name.toLowerCase());
     const section = new RegExp(`^### ${name}\n([^]*?)(?=^### |$(?![^]))`, 'm').exec(OPERATIONS_PAGE)?.[1];
-    expect(['Means', 'By itself', 'You'].filter((part) => !section?.includes(`- **${part}**: `))).toEqual([]);
+    const parts = ['**Meaning.** ', '**Automatic recovery.** ', '1. '];
+    expect(parts.filter((part) => !section?.includes(`\n${part}`))).toEqual([]);
   });
 
   test('has a summary of one line, and a delay in whole minutes', () => {
