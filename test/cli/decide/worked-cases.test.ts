@@ -115,7 +115,7 @@ describe('Kafka', () => {
     });
   });
 
-  // docs/kafka/changes.md#enlarge-volumes
+  // docs/tasks/resize-volume.md
   test('YES: the same where operators are not allowed, because larger volumes can wait for a person', () => {
     expect(ask('kafka', 'grows=yes')).toMatchObject({
       verdict: BUILT_IN,
