@@ -3,9 +3,9 @@ import { stemmer } from 'stemmer';
 import type { DefaultTheme } from 'vitepress';
 
 const STOP_WORDS = new Set(
-  `a about after all am an and any are as at be been by can could did do does for from get had has have how i if in into is it its
-   me my of on or our s should so some t than that the their them then there these they this to too us was way we were what when
-   where which who why will with would you your`.split(/\s+/),
+  `a about after all am an and any are as at be been by can could did do does for from get had has have how i if in into
+   is it its many me much my need needed of on or our s should so some t than that the their them then there these they
+   this to too us use using want was way we were what when where which who why will with would you your`.split(/\s+/),
 );
 
 /** Each line has words that the search treats as one. */
@@ -18,7 +18,9 @@ const SYNONYMS = [
   'configuration config',
   'volume disk',
   'delete remove',
-  'resize expand enlarge grow',
+  'resize expand enlarge grow increase',
+  'expire expiry expiration',
+  'pool pooler',
   'lost lose loss',
 ].map((line) => line.split(' ').map(stemmer));
 
@@ -38,9 +40,16 @@ const PAGE_WEIGHTS: Readonly<Record<string, number>> = {
 /** The position before each word of an identifier but the first, as in `recoveryPoint`. */
 const INNER_WORD = /(?<=[a-z\d])(?=[A-Z][a-z])/;
 
+/** Such as `KafkaOfflinePartitions`. */
+const ALERT_NAME = /^(?:[A-Z][a-z\d]+){2,}$/;
+
+/** Verbs that are one word as a noun. */
+const PHRASAL_VERBS = /\b(back[ -]up|set[ -]up|fail[ -]over|switch[ -]over|roll[ -]back|roll[ -]out)\b/gi;
+
 /** Splits a text into words. Indexed text has the entities of HTML. */
 function tokenize(text: string): string[] {
-  return text.replace(/&#?\w+;/g, ' ').match(/[\p{L}\p{N}]+/gu) ?? [];
+  const plain = text.replace(/&#?\w+;/g, ' ').replace(PHRASAL_VERBS, (verb) => verb.replace(/[ -]/, ''));
+  return plain.match(/[\p{L}\p{N}]+/gu) ?? [];
 }
 
 /** Returns the term for a word, or none for a stop word. */
@@ -56,20 +65,29 @@ function toIndexedTerms(word: string): string[] {
   return [...new Set([word, ...word.split(INNER_WORD)])].flatMap(toTerms);
 }
 
+/** The heading of a section, and the headings above it. */
+type Headings = { readonly title: string; readonly titles: string[] };
+
 function weighPage(address: string): number {
   return Object.entries(PAGE_WEIGHTS).find(([part]) => address.includes(part))?.[1] ?? 1;
+}
+
+/** The top of a page is the best start for its subject. The runbook of an alert and a list of limits name many subjects in passing. */
+function weighSection({ title, titles }: Headings): number {
+  if (titles.length === 0) return 1.2;
+  if (title === 'Limits' || ALERT_NAME.test(title)) return 0.8;
+  return 1;
 }
 
 export const MINI_SEARCH: NonNullable<DefaultTheme.LocalSearchOptions['miniSearch']> = {
   options: { tokenize, processTerm: toIndexedTerms },
   searchOptions: {
     processTerm: toTerms,
-    // `title` is the heading of a section, and `titles` has the headings above it, which name the system.
-    boost: { title: 3, titles: 2, text: 1 },
-    boostDocument: weighPage,
+    boost: { title: 2.5, titles: 1.5, text: 1 },
+ boostDocument: (address, _term, headings) => weighPage(address) * weighSection(headings as Headings),
     // Only the last word may be incomplete, and only a long one misspelled.
     prefix: (term, position, terms) => position === terms.length - 1 && term.length > 2,
     fuzzy: (term) => (term.length > 5 ? 1 : false),
-    weights: { prefix: 0.3, fuzzy: 0.2 },
+    weights: { prefix: 0.1, fuzzy: 0.1 },
   },
 };

@@ -118,6 +118,7 @@ describe('the search', () => {
   const firstThree = async (query: string) => (await addresses(query)).slice(0, 3);
 
   test.each([
+    ['how do I restore postgres to a point in time', /^tasks\/restore\.html#.*pitr/],
     ['Which Kafka versions are supported?', /^reference\/versions\.html/],
     ['can I train on spot nodes', /^training\/.*spot/],
   ])('answers the question "%s" within three hits', async (query, answer) => {
@@ -128,6 +129,10 @@ describe('the search', () => {
     expect(await addresses('how do I restore the backups of my postgres')).toEqual(
       await addresses('restoring backup PostgreSQL'),
     );
+  });
+
+  test('takes a phrasal verb for its noun', async () => {
+    expect(await addresses('back up valkey')).toEqual(await addresses('backup valkey'));
   });
 
   test('reads a long question to its end', async () => {
