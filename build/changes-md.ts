@@ -51,7 +51,7 @@ done
 const ACCEPTED = `
 - object: StatefulSet orders/events-broker
   rule: change/claim-templates
-  reason: the claims were enlarged by hand on 12 May
+  reason: the PVCs were enlarged by hand on 12 May
   field: spec.volumeClaimTemplates[data].spec.resources.requests.storage
   value: 200Gi
 `.trim();

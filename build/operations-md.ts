@@ -133,7 +133,7 @@ export const OPERATIONS: readonly Operation[] = [
     library:
       'a broker copies its data from the others, and a controller joins as a new voter; an outdated copy never becomes the leader',
     person:
-      'delete the claim and the pod if the volume is gone; if a majority of the controllers lost their disks, restore one',
+      'delete the PVC and the pod if the volume is gone; if a majority of the controllers lost their disks, restore one',
     watched: ['KafkaLogDirectoryOffline', 'KafkaUnderReplicated', 'KafkaOfflinePartitions', 'KafkaUncleanElection'],
   },
   {

@@ -101,7 +101,7 @@ export class SharedUser extends Construct {
   public readonly objectName: string;
   /** The folder with `config/`, `user/` and `trust/`: `/etc/<system>/<cluster>`. */
   public readonly mountPath: string;
-  /** The file with the certificate authority in connected containers, for the values of a chart. */
+  /** The file with the CA certificate in connected containers, for the values of a chart. */
   public readonly caFile: string;
   private readonly mounts: ClientMounts;
   private readonly props: SharedUserProps;

@@ -78,7 +78,7 @@ function strayDefinitions(path: string, { chart, stage }: Placement): string[] {
     message({
       path,
       what: stage,
-      got: `the definition${stray.length > 1 ? 's' : ''} ${stray.join(', ')} in ${chart.node.path}`,
+      got: `the CRD${stray.length > 1 ? 's' : ''} ${stray.join(', ')} in ${chart.node.path}`,
       expected: 'CRDs in separate charts, because pruning a CRD deletes all its custom resources',
       change: 'create them in a chart that is listed in definitions',
     }),

@@ -59,7 +59,7 @@ export function afterPlan(
   if (plan.namespaceName !== namespaceName) {
     refuse({
       ...complaint,
-      problem: `${other} is in the namespace ${plan.namespaceName}, but a job in ${namespaceName} can't use its claims and Secrets`,
+      problem: `${other} is in the namespace ${plan.namespaceName}, but a job in ${namespaceName} can't use its PVCs and Secrets`,
       change: 'declare both jobs in the same namespace',
     });
   }

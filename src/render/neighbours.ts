@@ -31,7 +31,7 @@ export function threatToNeighbours(
   return {
     path,
     what: 'namespace',
-    problem: `its ${deleting.name} may delete any pod in ${namespaceName}, including those of ${others.join(', ')}, because Kubernetes can't limit that right to its own pods`,
+    problem: `its ${deleting.name} may delete any pod in ${namespaceName}, including those of ${others.join(', ')}, because Kubernetes can't limit that RBAC permission to its own pods`,
     change: 'move it to a chart with another namespace. A cluster that it uses then needs secretSync',
   };
 }

@@ -13,7 +13,7 @@ export function queueLabels(path: string, { queue }: WorkloadPlan, kind: string)
       expected: `a kind that ${queue.keptBy} can suspend: ${queue.kinds.join(', ') || 'none'}`,
       change:
         told === undefined
-          ? 'remove the queue, or use another mechanism'
+          ? 'remove the queue, or use another controller'
           : `write ${told} where ${queue.keptBy} is declared, or remove the queue`,
     });
   }

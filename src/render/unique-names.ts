@@ -222,9 +222,9 @@ function ofWorkload(owner: IConstruct, twice: Twice): string {
   if (shared === undefined || shared.work !== sharedThere?.work) return line({ ...plain(twice), change });
   if (kind === 'PersistentVolumeClaim') {
     return line({
-      what: `claim ${name}`,
+      what: `PVC ${name}`,
       got: `different properties than in ${other.node.path}`,
-      expected: 'the same size and class, or a claim that is created only once',
+      expected: 'the same size and class, or a PVC that is created only once',
       change: `use the same values here, or ${shared.claim(name)}`,
     });
   }

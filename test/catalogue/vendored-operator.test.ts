@@ -35,7 +35,7 @@ async function vendored(): Promise<string> {
   expect(await run(['vendor', 'kettle@1.4.0', '--from', folderWith(kettle()), '--to', folder])).toMatchObject({
     exitCode: 0,
     err: '',
-    out: expect.stringContaining('1 definitions, 1 images\n'),
+    out: expect.stringContaining('1 CRDs, 1 images\n'),
   });
   return folder;
 }

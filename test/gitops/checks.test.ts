@@ -68,7 +68,7 @@ describe('CustomResourceDefinitions', () => {
     const chart = chartWith(app, 'cache', 'CustomResourceDefinition', 'caches.example.com');
     object(chart, 'CustomResourceDefinition', 'rings.example.com');
     expect(said(app, { [stage]: [chart] })).toContain(
-      `${stage}: got the definitions caches.example.com, rings.example.com in cache, expected CRDs in separate charts`,
+      `${stage}: got the CRDs caches.example.com, rings.example.com in cache, expected CRDs in separate charts`,
     );
   });
 });

@@ -99,7 +99,7 @@ const moment = (what: string, at: string, but: Series, ...firing: Firing[]): Mom
 
 const offline = (n: number): Firing => ({
   alert: 'KafkaOfflinePartitions',
-  summary: `${n} partitions have no leader: nobody can read or write them`,
+  summary: `${n} partitions have no leader: clients cannot read or write them`,
 });
 const active = (n: number): Firing => ({
   alert: 'KafkaActiveController',
@@ -121,7 +121,7 @@ const stalled = (pod: string): Firing => ({
 });
 const silent = (n: number): Firing => ({
   alert: 'KafkaMembersSilent',
-  summary: `only ${n} members give metrics: the others are down, or nobody would know if they were`,
+  summary: `only ${n} members export metrics: the others are down, or are not scraped`,
 });
 
 export const MOMENTS: readonly Moment[] = [
@@ -192,7 +192,7 @@ export const MOMENTS: readonly Moment[] = [
   moment('a starting broker finds no leader of the quorum', '10m', each(LEADER, [BROKERS[1]], ['1000x8 -1x200']), {
     alert: 'KafkaLeaderUnknown',
     labels: labelsOf(BROKERS[1]),
-    summary: `${BROKERS[1]} knows no leader of the metadata quorum`,
+    summary: `${BROKERS[1]} has no leader of the metadata quorum`,
   }),
 
   moment('partitions have no leader for half a minute', '5m30s', each(OFFLINE, CONTROLLERS, ['0x9 4x1 0x200'])),
@@ -284,9 +284,12 @@ export const MOMENTS: readonly Moment[] = [
     },
     {
       alert: 'KafkaUnderReplicated',
-      summary: '17 partitions have a copy that is not in sync: the next failure may refuse writes',
+      summary: '17 partitions are under-replicated: the next failure may refuse writes',
     },
-    { alert: 'KafkaBrokersFenced', summary: '1 brokers are registered and do not serve: the budget lets no other go' },
+    {
+      alert: 'KafkaBrokersFenced',
+      summary: '1 brokers are fenced: they are registered, but do not serve, and the PDB allows no further eviction',
+    },
     silent(5),
   ),
 
@@ -297,14 +300,14 @@ export const MOMENTS: readonly Moment[] = [
   ),
   moment('an unclean election, fifty minutes ago', '60m', each(UNCLEAN, CONTROLLERS, ['0x20 1x200', all(0), all(0)]), {
     alert: 'KafkaUncleanElection',
-    summary: 'a copy that was not in sync became leader: acknowledged messages are lost',
+    summary: 'unclean leader election: a replica that was not in sync became leader: acknowledged messages are lost',
   }),
   moment('an unclean election, long ago', '90m', each(UNCLEAN, CONTROLLERS, ['0x20 1x220', all(0), all(0)])),
 
   moment('a disk failed', '5m', each(DIRECTORIES, [BROKERS[2]], ['0x8 1x200']), {
     alert: 'KafkaLogDirectoryOffline',
     labels: labelsOf(BROKERS[2]),
-    summary: `a log directory of ${BROKERS[2]} failed: its copies are gone until the disk is well again`,
+    summary: `a log directory of ${BROKERS[2]} failed: its replicas are offline until the disk is repaired`,
   }),
   moment(
     'a disk failed, and the broker restarted without an error',

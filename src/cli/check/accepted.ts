@@ -72,7 +72,7 @@ function checked(entry: unknown, place: string): Acceptance {
 const EXAMPLES: Record<string, string> = {
   object: 'StatefulSet shop/store',
   rule: 'change/claim-templates',
-  reason: 'the claims were enlarged by hand',
+  reason: 'the PVCs were enlarged by hand',
   field: 'spec.replicas',
   folder: 'dist/prod',
 };

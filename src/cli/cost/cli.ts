@@ -30,7 +30,7 @@ function estimate(asked: Arguments): string {
       nameOfInput(asked.inputs),
       'manifests',
       'no object with pods or volumes',
-      'workloads, claims or custom resources',
+      'workloads, PVCs or custom resources',
       'name the manifests that have them',
     );
   }
@@ -80,7 +80,7 @@ function keptVolumes(changes: readonly Change[]): Section[] {
     ? [
         {
           title: 'Volumes',
-          lines: [`${names.join(', ')}: a claim that is no longer used costs money until it is deleted`],
+          lines: [`${names.join(', ')}: a PVC that is no longer used costs money until it is deleted`],
         },
       ]
     : [];

@@ -11,10 +11,10 @@ import { parseCommandLine, refuse } from '../command/arguments';
 import { isHelp } from '../command/help';
 
 /** The help text of the command. */
-export const usage = `cdk8s-data types <definitions>... --to <file>
+export const usage = `cdk8s-data types <crds>... --to <file>
 
 Generates the types of custom resources for a controller, from CustomResourceDefinitions: files or folders that
-cdk8s synth or a generator such as controller-gen wrote. All definitions must belong to one API group.
+cdk8s synth or a generator such as controller-gen wrote. All CRDs must belong to one API group.
 
   --to <file>          the file to write: .go for Go, .ts for TypeScript. A Go package has the name of its folder
   --version <version>  the version of the custom resources (the one in which they are stored)
@@ -45,7 +45,7 @@ export function run(words: string[]): Answer {
     return {
       exitCode: 1,
       out: '',
-      err: `${to} differs from its definitions; run cdk8s-data types ${words.filter((word) => word !== '--check').join(' ')}\n`,
+      err: `${to} differs from its CRDs; run cdk8s-data types ${words.filter((word) => word !== '--check').join(' ')}\n`,
     };
   }
   try {
@@ -75,11 +75,7 @@ function parse(words: string[]): Arguments {
   const to = options.to?.[0] ?? refuse('no --to', 'the file to write', 'write --to api/v1/types.go');
   if (!/\.(go|ts)$/.test(to)) refuse(`--to ${to}`, 'a file that ends in .go or .ts', 'rename it');
   if (definitions.length === 0) {
-    refuse(
-      'no definitions',
-      'files or folders with CustomResourceDefinitions',
-      `write cdk8s-data types dist --to ${to}`,
-    );
+    refuse('no CRDs', 'files or folders with CustomResourceDefinitions', `write cdk8s-data types dist --to ${to}`);
   }
   return { definitions, to, version: options.version?.[0], check: options.check !== undefined };
 }
@@ -88,7 +84,7 @@ function parse(words: string[]): Arguments {
 function kindsOf(resources: Resource[], asked: string | undefined): TypedKind[] {
   const groups = [...new Set(resources.map(({ group }) => group))];
   if (groups.length > 1) {
-    refuse(`definitions of the groups ${groups.join(', ')}`, 'one group', 'name the files of one group');
+    refuse(`CRDs of the groups ${groups.join(', ')}`, 'one group', 'name the files of one group');
   }
   const kinds = resources.flatMap((resource) => {
     const version = resource.versions.find(({ name, storage }) => (asked === undefined ? storage : name === asked));

@@ -6,7 +6,7 @@ import { SecretKeyPlan } from '../plan';
 export const CAPTURE_PREFIX = 'cdk8s_data_';
 
 /**
- * A database from which Kafka Connect can capture changes: `PostgresDatabase`.
+ * A database that Kafka Connect can use for change data capture (CDC): `PostgresDatabase`.
  */
 export interface ICaptureSource {
   /** A readable name. */

@@ -37,14 +37,14 @@ export interface Guarantees {
   readonly servesDuringMaintenance?: boolean;
 
   /**
-   * Recovery point objective: the most writes that a disaster (a failure larger than `survives`) may lose, as a duration. Synthesis fails if nothing provides it.
+   * Recovery point objective (RPO): the most writes that a disaster (a failure larger than `survives`) may lose, as a duration. Synthesis fails if nothing provides it.
    *
    * @default - no guarantee
    */
   readonly recoveryPoint?: Duration;
 
   /**
-   * Recovery time objective: the longest downtime after a disaster (a failure larger than `survives`). Synthesis fails if nothing provides it.
+   * Recovery time objective (RTO): the longest downtime after a disaster (a failure larger than `survives`). Synthesis fails if nothing provides it.
    *
    * @default - no guarantee
    */

@@ -93,7 +93,7 @@ function danglingNames(plan: WorkloadPlan, path: string): string[] {
   const names = plan.components.map((component) => component.name);
   const users = [
     ...plan.groups.map((group) => ({ what: `group ${group.name}`, components: group.components })),
-    ...plan.budgets.map((budget, i) => ({ what: `budget ${i + 1}`, components: budget.components })),
+    ...plan.budgets.map((budget, i) => ({ what: `PDB ${i + 1}`, components: budget.components })),
     ...plan.endpoints.map((endpoint) => ({ what: `endpoint ${endpoint.name}`, components: [endpoint.component] })),
   ];
   return users.flatMap(({ what, components }) =>

@@ -9,7 +9,7 @@ export interface LimitsSitePlan {
 }
 
 /**
- * What a platform demands of pods and Services before it admits them.
+ * The requirements that a platform has for pods and Services before it admits them.
  */
 export interface AdmissionSitePlan {
   /**

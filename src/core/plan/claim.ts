@@ -14,17 +14,17 @@ export enum ClaimAccess {
  * A PersistentVolumeClaim that several pods of the workload share. The volumes of StatefulSet members are not listed here.
  */
 export interface ClaimPlan {
-  /** Name of the claim. */
+  /** Name of the PersistentVolumeClaim (PVC). */
   readonly name: string;
   /** Access mode of the volume. */
   readonly access: ClaimAccess;
   /**
-   * Size in bytes, if the library creates the claim.
-   * @default - the claim exists already and is managed elsewhere
+   * Size in bytes, if the library creates the PVC.
+   * @default - the PVC exists already and is managed elsewhere
    */
   readonly bytes?: number;
   /**
-   * The storage class, if the library creates the claim.
+   * The storage class, if the library creates the PVC.
    * @default - the storage class of the site
    */
   readonly storageClass?: string;

@@ -226,7 +226,7 @@ export interface ComponentPlan {
    */
   readonly borrowed?: BorrowedFilePlan[];
   /**
-   * One file with several certificate authorities, `/etc/ca-bundle/ca.crt`.
+   * One file with several CA certificates, `/etc/ca-bundle/ca.crt`.
    * @default - none
    */
   readonly caBundle?: CaBundlePlan;
@@ -274,7 +274,7 @@ export interface ComponentPlan {
    */
   readonly secrets?: SecretMountPlan[];
   /**
-   * Claims of the workload that the pods share.
+   * PVCs of the workload that the pods share.
    * @default - none
    */
   readonly shared?: SharedVolumePlan[];

@@ -71,7 +71,7 @@ export interface PrincipalPlan {
    */
   readonly memberOf?: string[];
   /**
-   * Whether it may read the system's log of changes, and so all data.
+   * Whether it may read the system's log of changes, such as the WAL, and so all data.
    * @default false
    */
   readonly replicates?: boolean;

@@ -32,7 +32,7 @@ export enum RoleTold {
 export enum Credentials {
   /** No authentication. */
   NONE = 'none',
-  /** A client certificate. */
+  /** A client certificate: mutual TLS (mTLS). */
   CERTIFICATE = 'certificate',
   /** A password. */
   PASSWORD = 'password',
@@ -73,7 +73,7 @@ export interface EndpointPlan {
   /** How clients authenticate. */
   readonly credentials: Credentials;
   /**
-   * Whether clients can log in with only a password, and then have the rights of the administrator.
+   * Whether clients can log in with only a password, and then have the permissions of the administrator.
    * @default false
    */
   readonly passwordOnly?: boolean;

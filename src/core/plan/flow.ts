@@ -33,7 +33,7 @@ export enum FlowEnd {
 }
 
 /**
- * A connector that fills a source from another system, such as the capture of a table.
+ * A connector that fills a source from another system, such as change data capture (CDC) of a table.
  */
 export interface UpstreamPlan {
   /** A readable name. */

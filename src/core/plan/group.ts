@@ -1,7 +1,7 @@
 import { Domain } from './placement';
 
 /**
- * How another member takes over when one is lost.
+ * The failover: how another member takes over when one is lost.
  */
 export enum Takeover {
   /** The system elects a leader or uses another copy. */
@@ -88,7 +88,7 @@ export interface GroupPlan {
    * @default - none: any members may hold the copies
    */
   readonly spreadOver?: Domain;
-  /** How another member takes over. */
+  /** The failover: how another member takes over. */
   readonly takeover: Takeover;
   /** The effect on clients when one member is lost. */
   readonly lossOfOne: LossEffect;
@@ -122,7 +122,7 @@ export interface GroupPlan {
  * The number of pods that may be evicted at the same time (a PodDisruptionBudget).
  */
 export interface BudgetPlan {
-  /** Names of the components that are counted together. Each component is in at most one budget. */
+  /** Names of the components that are counted together. Each component is in at most one PodDisruptionBudget (PDB). */
   readonly components: string[];
   /** The number of pods that may be down at the same time, 1 or more. */
   readonly maxUnavailable: number;

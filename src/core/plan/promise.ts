@@ -12,12 +12,12 @@ export interface PromisePlan {
   /** Whether clients notice nothing of restarts, upgrades and node drains. */
   readonly servesDuringMaintenance: boolean;
   /**
-   * Recovery point objective: the most writes that a disaster may lose, in seconds.
+   * Recovery point objective (RPO): the most writes that a disaster may lose, in seconds.
    * @default - no guarantee
    */
   readonly recoveryPointSeconds?: number;
   /**
-   * Recovery time objective: the longest downtime after a disaster, in seconds.
+   * Recovery time objective (RTO): the longest downtime after a disaster, in seconds.
    * @default - no guarantee
    */
   readonly recoveryTimeSeconds?: number;

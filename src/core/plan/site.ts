@@ -180,7 +180,7 @@ export interface SitePlan {
    */
   readonly nodeSizes?: NodeSizePlan[];
   /**
-   * What the platform demands of pods and Services.
+   * The requirements that the platform has for pods and Services.
    * @default - nothing beyond the pod security level `restricted`
    */
   readonly admission?: AdmissionSitePlan;

@@ -83,7 +83,7 @@ export interface TaskPlan {
    */
   readonly temporaryBytes?: number;
   /**
-   * A volume for more data than /tmp should hold. A persistent one is a claim that is deleted with the pod; otherwise the pod requests that much of the
+   * A volume for more data than /tmp should hold. A persistent one is a PVC that is deleted with the pod; otherwise the pod requests that much of the
    * node's disk. Not with `job`.
    * @default - none
    */

@@ -2,7 +2,7 @@
  * A volume that a component writes to.
  */
 export interface VolumePlan {
-  /** Name in the pod. For persistent volumes it is also the name of the claim template: `data` gives the claim `data-<pod>`. */
+  /** Name in the pod. For persistent volumes it is also the name of the volume claim template: `data` gives the PVC `data-<pod>`. */
   readonly name: string;
   /** Absolute mount path. */
   readonly path: string;
@@ -11,10 +11,10 @@ export interface VolumePlan {
    * @default - no limit (emptyDir only)
    */
   readonly bytes?: number;
-  /** Whether the volume is persistent (a claim) or deleted with the pod (an emptyDir). */
+  /** Whether the volume is persistent (a PVC) or deleted with the pod (an emptyDir). */
   readonly durable: boolean;
   /**
-   * Whether the claim is kept when the component is scaled in or deleted. Persistent volumes only.
+   * Whether the PVC is kept when the component is scaled in or deleted. Persistent volumes only.
    * @default true
    */
   readonly retain?: boolean;
@@ -58,12 +58,12 @@ export interface SecretMountPlan {
 }
 
 /**
- * A claim of the workload that the pods of a component share.
+ * A PVC of the workload that the pods of a component share.
  */
 export interface SharedVolumePlan {
   /** Name of the volume in the pod. */
   readonly name: string;
-  /** The name of a claim of the plan. */
+  /** The name of a PVC of the plan. */
   readonly claim: string;
   /** Absolute mount path. */
   readonly path: string;
@@ -177,13 +177,13 @@ export interface SecretKeyPlan {
 }
 
 /**
- * One file with several certificate authorities. An init container joins them in each new pod.
+ * One file with several CA certificates. An init container joins them in each new pod.
  */
 export interface CaBundlePlan {
   /** The Secrets with the key `ca.crt`. */
   readonly secretNames: string[];
   /**
-   * The authorities under other keys.
+   * The CA certificates under other keys.
    * @default - none
    */
   readonly otherKeys?: SecretKeyPlan[];

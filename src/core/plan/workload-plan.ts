@@ -36,7 +36,7 @@ export interface WorkloadPlan {
   /** The workload's name. All names of its objects begin with it. */
   readonly name: string;
   /**
-   * The name that all runs share, if each run is a separate workload. ServiceAccounts and claims have this name, because they outlive a run.
+   * The name that all runs share, if each run is a separate workload. ServiceAccounts and PVCs have this name, because they outlive a run.
    * @default - name: there is only one run
    */
   readonly workName?: string;
@@ -80,7 +80,7 @@ export interface WorkloadPlan {
    */
   readonly claims?: ClaimPlan[];
   /**
-   * The components whose pods all run on the same node, so that they can share a claim with `ClaimAccess.ONE_NODE`.
+   * The components whose pods all run on the same node, so that they can share a PVC with `ClaimAccess.ONE_NODE`.
    * @default - none
    */
   readonly onOneNode?: string[];

@@ -27,7 +27,7 @@ export interface EksProps extends PlatformOptions {
 
   /**
    * The storage class of volumes that don't specify one. It is required, because clusters created with Kubernetes 1.30 or later have
-   * no default class, clusters in Auto Mode have no class at all, and a claim without a class stays pending.
+   * no default class, clusters in Auto Mode have no class at all, and a PVC without a class stays pending.
    *
    * For databases use a class of type `gp3`: unlike with `gp2`, its throughput does not depend on the volume size or on burst
    * credits. Create it with `volumeBindingMode: WaitForFirstConsumer` and `allowVolumeExpansion: true`

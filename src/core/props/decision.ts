@@ -1,5 +1,5 @@
 /**
- * What the loss of a system's data would mean.
+ * The effect of losing a system's data.
  */
 export enum DataRole {
   /** The data is a copy that fills again by itself. */
@@ -61,7 +61,7 @@ export class Skill {
  */
 export interface DecisionOptions {
   /**
-   * What the loss of the data would mean. It only affects clusters.
+   * The effect of losing the data. It only affects clusters.
    * @default - `RECORD` for databases, `REBUILDABLE` for Kafka, `CACHE` for Valkey
    */
   readonly data?: DataRole;
@@ -76,7 +76,7 @@ export interface DecisionOptions {
    */
   readonly knows?: Skill[];
   /**
-   * Whether operators may be installed in the Kubernetes cluster, which needs rights for the whole cluster.
+   * Whether operators may be installed in the Kubernetes cluster, which needs cluster-wide RBAC permissions.
    * @default - true if the declaration has an operator or a queue, otherwise false
    */
   readonly mayInstallOperators?: boolean;

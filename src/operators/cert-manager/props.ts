@@ -11,7 +11,7 @@ export interface CertManagerProps extends InstalledOperatorProps {
    */
   readonly webhookResources?: ContainerResources;
   /**
-   * CPU and memory of the CA injector, which writes certificate authorities into webhooks and CRDs.
+   * CPU and memory of the CA injector, which writes CA certificates into webhooks and CRDs.
    * @default - the resources of the release
    */
   readonly cainjectorResources?: ContainerResources;

@@ -216,7 +216,7 @@ function environment(
     refuse({
       path,
       what: 'environment variable WATCH_NAMESPACE of controller',
-      problem: 'it must not be set, because the variable does not change the rights',
+      problem: 'it must not be set, because the variable does not change the RBAC permissions',
       change: 'set watchedNamespaces',
     });
   }

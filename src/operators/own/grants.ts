@@ -34,8 +34,8 @@ export function grantWarnings(path: string, controller: OperatorController): str
           path,
           what: `controller.owns ${type}`,
           got: `neither grants nor a permission to ${verb}`,
-          expected: 'one of them, because the API server lets a controller grant only rights that it has',
-          change: `list these rights in grants, or let it grant any right with permissions: [{ apiGroup: '${RBAC}', resource: '${on[0]}', verbs: ['${verb}'], ${where} }]`,
+          expected: 'one of them, because the API server lets a controller grant only RBAC permissions that it has',
+          change: `list these permissions in grants, or let it grant any permission with permissions: [{ apiGroup: '${RBAC}', resource: '${on[0]}', verbs: ['${verb}'], ${where} }]`,
         }),
       ];
     });

@@ -48,8 +48,8 @@ export interface OperatorWebhook {
    */
   readonly certificatePath?: string;
   /**
-   * The certificate authority with which the API server verifies the server certificate: PEM, encoded in Base64.
-   * @default - cert-manager writes it into the definitions and webhook configurations. With Certificates.secrets, it reads `ca.crt` of the Secret,
+   * The certificate authority (CA) with which the API server verifies the server certificate: PEM, encoded in Base64.
+   * @default - cert-manager writes it into the CRDs and webhook configurations. With Certificates.secrets, it reads `ca.crt` of the Secret,
    * which must have the annotation `cert-manager.io/allow-direct-injection: "true"`
    */
   readonly caBundle?: string;
@@ -67,7 +67,7 @@ export interface OperatorWebhook {
   /**
    * Kinds for which the controller converts objects between versions, at `/convert`. This is for kinds of `definitions`; those of `resources` have
    * the option `conversionWebhook`.
-   * @default - the kinds that already have a conversion webhook in their definition
+   * @default - the kinds that already have a conversion webhook in their CRD
    */
   readonly converting?: string[];
 }
@@ -105,7 +105,7 @@ export interface OperatorController {
    */
   readonly leaseName?: string;
   /**
-   * The namespaces in which the controller reconciles custom resources. Apart from leader election, `permissions` and `grants`, its rights on
+   * The namespaces in which the controller reconciles custom resources. Apart from leader election, `permissions` and `grants`, its RBAC permissions on
    * namespaced objects are limited to them.
    * @default - all namespaces
    */
@@ -127,13 +127,13 @@ export interface OperatorController {
    */
   readonly finalizes?: string[];
   /**
-   * Additional rights. Without `namespaces` or `clusterWide` they apply to the controller's own namespace.
+   * Additional RBAC permissions. Without `namespaces` or `clusterWide` they apply to the controller's own namespace.
    * @default - none
    */
   readonly permissions?: PermissionPlan[];
   /**
-   * Rights that the controller grants to others with the Roles that it owns. The controller gets these rights too, because the API server lets it
-   * grant only rights that it has. Without `namespaces` or `clusterWide` they apply to the namespaces in which it reconciles custom resources.
+   * RBAC permissions that the controller grants to others with the Roles that it owns. The controller gets them too, because the API server lets it
+   * grant only permissions that it has. Without `namespaces` or `clusterWide` they apply to the namespaces in which it reconciles custom resources.
    * @default - none
    */
   readonly grants?: PermissionPlan[];
@@ -213,12 +213,12 @@ export interface OperatorProps {
   /** The controller. */
   readonly controller: OperatorController;
   /**
-   * The name of the operator, from which the names of all objects except the definitions are derived.
+   * The name of the operator, from which the names of all objects except the CRDs are derived.
    * @default - the construct's id
    */
   readonly operatorName?: string;
   /**
-   * The construct that contains the definitions, such as a separate chart that is applied before all others.
+   * The construct that contains the CRDs, such as a separate chart that is applied before all others.
    * @default - this construct
    */
   readonly definitionsIn?: Construct;

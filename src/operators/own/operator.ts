@@ -45,11 +45,11 @@ function generated(path: string, places: string[]): Resource[] {
 }
 
 /**
- * An optional tool for a custom operator: the definitions of its custom resources, and the Deployment of the controller that reconciles them, with only the rights that it
+ * An optional tool for a custom operator: its CustomResourceDefinitions (CRDs), and the Deployment of the controller that reconciles them, with only the RBAC permissions that it
  * needs. You provide the program of the controller.
  */
 export class Operator extends Construct {
-  /** The name of the operator, from which the names of all objects except the definitions are derived. */
+  /** The name of the operator, from which the names of all objects except the CRDs are derived. */
   public readonly operatorName: string;
   /** The Kubernetes namespace of the controller. */
   public readonly namespaceName: string;
@@ -62,7 +62,7 @@ export class Operator extends Construct {
   private readonly certificates?: WorkloadCertificates;
 
   /**
-   * @throws if the props are invalid. The message contains the construct's path, the problem and a fix. Invalid definitions are reported with a line
+   * @throws if the props are invalid. The message contains the construct's path, the problem and a fix. Invalid CRDs are reported with a line
    * for each mistake
    */
   constructor(scope: Construct, id: string, props: OperatorProps) {
@@ -77,7 +77,7 @@ export class Operator extends Construct {
         path,
         what: 'namespace',
         got: 'none',
-        expected: 'a namespace of the chart, because names and rights contain it',
+        expected: 'a namespace of the chart, because names and RBAC rules contain it',
         change: `write new Chart(app, '${Chart.of(this).node.id}', { namespace: '${id}' })`,
       });
     const site = Platform.of(this).toSite();

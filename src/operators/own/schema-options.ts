@@ -15,7 +15,7 @@ export enum SchemaRuleReason {
 /**
  * A validation rule in the Common Expression Language (CEL). The API server evaluates it for every object; synth does not.
  *
- * The API server estimates the worst-case cost of a rule before it accepts the definition. Set `maxItems`, `maxLength` and `maxProperties` on all
+ * The API server estimates the worst-case cost of a rule before it accepts the CRD. Set `maxItems`, `maxLength` and `maxProperties` on all
  * values over which a rule iterates.
  *
  * @see https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation-rules

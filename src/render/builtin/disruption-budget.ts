@@ -16,7 +16,7 @@ export function disruptionBudget(
   budget: BudgetPlan,
   scaled = isScaled,
 ): k8s.PodDisruptionBudget {
-  const what = `budget of ${budget.components.join(', ') || 'nothing'}`;
+  const what = `PDB of ${budget.components.join(', ') || 'nothing'}`;
   const components = budget.components.map(
     (name) =>
       plan.components.find((component) => component.name === name) ??
@@ -65,7 +65,7 @@ export function checkBudgets(path: string, plan: WorkloadPlan): void {
     refuse({
       path,
       what: 'budgets',
-      got: `component ${twice} in two budgets`,
+      got: `component ${twice} in two PDBs`,
       expected: 'each component in at most one',
       change: 'remove it from one of them',
     });

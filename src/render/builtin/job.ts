@@ -144,7 +144,7 @@ export function workJob(path: string, plan: WorkloadPlan, component: ComponentPl
       path,
       what: `volume ${durable[0].name} of ${component.name}`,
       got: 'a persistent volume',
-      expected: 'none, because a Job creates no claims',
+      expected: 'none, because a Job creates no PVCs',
       change: 'store persistent data elsewhere, or set durable: false for the volume',
     });
   }

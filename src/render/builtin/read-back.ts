@@ -471,7 +471,7 @@ function readBudgets(
         budget,
         'spec.selector',
         budget.spec?.selector,
-        'a selector that matches pods, because the budget protects nothing otherwise',
+        'a selector that matches pods, because the PDB protects nothing otherwise',
         'servesDuringMaintenance',
       );
       return [];

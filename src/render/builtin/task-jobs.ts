@@ -186,7 +186,7 @@ export class TaskJobs {
 
   private checkedTask(name: string, first: TaskPlan, task: TaskPlan): TaskPlan {
     const shape = ({ when, permissions, files, exclusive }: TaskPlan) =>
-      `${when}${exclusive ? ', exclusive' : ''}, ${permissions?.length ? 'with' : 'without'} rights, ${files.length ? 'with' : 'without'} files`;
+      `${when}${exclusive ? ', exclusive' : ''}, ${permissions?.length ? 'with' : 'without'} RBAC permissions, ${files.length ? 'with' : 'without'} files`;
     if (task.name !== name || shape(task) !== shape(first)) {
       refuse({
         path: this.path,

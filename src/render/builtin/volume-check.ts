@@ -54,7 +54,7 @@ export function ownerWarnings({ site, claims = [], components }: WorkloadPlan): 
     return keepsOwner && isWritten(name)
       ? [
           {
-            what: `claim ${name}`,
+            what: `PVC ${name}`,
             problem: `volumes of the class ${storageClass} may ignore fsGroup and belong to root, so that the first write fails`,
             change:
               'make the root of the volume writable once, as docs/kubernetes-platforms.md describes, and write checkSharedVolumes: true in the platform with the next run',

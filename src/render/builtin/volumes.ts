@@ -105,7 +105,7 @@ export function checkShared(path: string, plan: WorkloadPlan, component: Compone
   refuse({
     path,
     what: `shared volume ${stranger.name} of ${component.name}`,
-    got: `claim "${stranger.claim}"`,
+    got: `PVC "${stranger.claim}"`,
     expected: `one of the plan's: ${known.join(', ') || 'it has none'}`,
     change: 'add it to claims',
   });

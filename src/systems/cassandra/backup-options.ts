@@ -12,7 +12,7 @@ export interface CassandraBackupOptions {
   readonly store: ObjectStore;
   /**
    * When backups start: a schedule in the syntax of CronJobs, such as `0 3 * * MON-FRI` or `@daily`, in UTC.
-   * @default - at 03:00 on each day, or as often as `guarantees.recoveryPoint` needs
+   * @default - at 03:00 on each day, or as often as `guarantees.recoveryPoint` (RPO) needs
    */
   readonly schedule?: string;
   /**
@@ -22,7 +22,7 @@ export interface CassandraBackupOptions {
    */
   readonly keep?: Duration;
   /**
-   * The data that one member uploads or downloads in one second. `recoveryPoint` and `recoveryTime` are calculated with it, for a full volume.
+   * The data that one member uploads or downloads in one second. `recoveryPoint` (RPO) and `recoveryTime` (RTO) are calculated with it, for a full volume.
    * @default Size.mebibytes(10) - an assumption; replace it with the result of a trial restore
    */
   readonly speed?: Size;

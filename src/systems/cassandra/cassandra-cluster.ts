@@ -98,7 +98,7 @@ export class CassandraCluster extends DataCluster {
     });
   }
 
-  /** The file with the certificate authority in the containers of a grant, for the values of a chart: `/etc/cassandra/users/trust/ca.crt`. */
+  /** The file with the CA certificate in the containers of a grant, for the values of a chart: `/etc/cassandra/users/trust/ca.crt`. */
   public get caFile(): string {
     return this.users.clients.caFile;
   }
@@ -144,7 +144,7 @@ export class CassandraCluster extends DataCluster {
   }
 
   /**
-   * Provides a user to workloads that another team declares in another namespace. The chart gets a copy of the password and the certificate authority,
+   * Provides a user to workloads that another team declares in another namespace. The chart gets a copy of the password and the CA certificate,
    * and a network policy admits the pods.
    * @param chart a chart with the namespace of the workloads
    * @throws if the cluster has no `secretSync`

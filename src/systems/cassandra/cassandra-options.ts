@@ -54,7 +54,7 @@ export interface CassandraOptions {
    */
   readonly decommissioned?: number[];
   /**
-   * Regular backups. `guarantees.recoveryPoint` and `guarantees.recoveryTime` need them. Only with an operator.
+   * Regular backups. `guarantees.recoveryPoint` (RPO) and `guarantees.recoveryTime` (RTO) need them. Only with an operator.
    * @default - none
    */
   readonly backup?: CassandraBackupOptions;

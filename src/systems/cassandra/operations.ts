@@ -35,13 +35,13 @@ export const OPERATIONS: OperationPlan[] = [
   {
     name: 'larger volumes',
     automation: MANUAL,
-    how: 'enlarge the claims, and create the StatefulSet again',
+    how: 'enlarge the PVCs, and create the StatefulSet again',
     source: PAGE,
   },
   {
     name: 'lost disk',
     automation: MANUAL,
-    how: 'delete the claim and the pod; the empty member replaces itself and repairs its data',
+    how: 'delete the PVC and the pod; the empty member replaces itself and repairs its data',
     source: PROOF,
   },
   {

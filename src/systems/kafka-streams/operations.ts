@@ -21,7 +21,7 @@ export const OPERATIONS: OperationPlan[] = [
   {
     name: 'lost disk',
     automation: MANUAL,
-    how: 'delete the claim and the pod; the new pod restores its state from the changelog topics',
+    how: 'delete the PVC and the pod; the new pod restores its state from the changelog topics',
     source: PAGE,
   },
   {

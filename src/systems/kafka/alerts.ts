@@ -112,7 +112,7 @@ export const ALERTS: readonly AlertDefinition[] = [
     rule: Rule.QUORUM_MAJORITY,
     severity: WARNING,
     forSeconds: SEEN_TWICE,
-    summary: '{{ $labels.pod }} knows no leader of the metadata quorum',
+    summary: '{{ $labels.pod }} has no leader of the metadata quorum',
     why:
       'Kafka, Monitoring: -1 means unknown. A member finds no leader after its start, or it was the leader and lost its majority. A follower that is cut off keeps the last known leader (KIP-996, ' +
       'pre-vote; KafkaRaftClient), and KafkaMetadataLag reports it. ' +
@@ -124,7 +124,7 @@ export const ALERTS: readonly AlertDefinition[] = [
     rule: Rule.REPLICATION_COPIES,
     severity: CRITICAL,
     forSeconds: MINUTE,
-    summary: '{{ $value }} partitions have no leader: nobody can read or write them',
+    summary: '{{ $value }} partitions have no leader: clients cannot read or write them',
     why: 'During maintenance, or after a single failure, every partition has a leader. One minute lets a running election complete',
     expression: (watched) => `max(${of(OFFLINE_PARTITIONS, watched)}) > 0`,
   },
@@ -178,7 +178,7 @@ export const ALERTS: readonly AlertDefinition[] = [
     rule: Rule.REPLICATION_ACKNOWLEDGED_COPIES,
     severity: WARNING,
     forSeconds: LONGER_THAN_MAINTENANCE,
-    summary: '{{ $value }} partitions have a copy that is not in sync: the next failure may refuse writes',
+    summary: '{{ $value }} partitions are under-replicated: the next failure may refuse writes',
     why: 'Kafka, Monitoring: normally 0. A restarting member is out of sync during its shutdown (at most 600 s of grace) and its start. 15 minutes are longer than that',
     expression: (watched) => `sum(${of(UNDER_REPLICATED, watched)}) > 0`,
   },
@@ -187,7 +187,8 @@ export const ALERTS: readonly AlertDefinition[] = [
     rule: Rule.DISRUPTION_BUDGET,
     severity: WARNING,
     forSeconds: LONGER_THAN_MAINTENANCE,
-    summary: '{{ $value }} brokers are registered and do not serve: the budget lets no other go',
+    summary:
+      '{{ $value }} brokers are fenced: they are registered, but do not serve, and the PDB allows no further eviction',
     why: 'A broker is fenced while it restarts, for less than 15 minutes. A broker that was removed from the declaration stays fenced until the Job that moves partitions has unregistered it',
     expression: (watched) => `max(${of(FENCED_BROKERS, watched)}) > 0`,
   },
@@ -196,7 +197,7 @@ export const ALERTS: readonly AlertDefinition[] = [
     rule: Rule.AVAILABILITY_SINGLE_POINT,
     severity: WARNING,
     forSeconds: LONGER_THAN_MAINTENANCE,
-    summary: 'only {{ $value }} members give metrics: the others are down, or nobody would know if they were',
+    summary: 'only {{ $value }} members export metrics: the others are down, or are not scraped',
     why: 'Every broker and controller exports this metric. 15 minutes are longer than a member is down during maintenance',
     expression: (watched) =>
       `(count(${of(QUORUM_LEADER, watched)}) or vector(0)) < ${watched.members.reduce((sum, { replicas }) => sum + replicas, 0)}`,
@@ -206,7 +207,7 @@ export const ALERTS: readonly AlertDefinition[] = [
     rule: Rule.ELECTION_CLEAN,
     severity: CRITICAL,
     forSeconds: 0,
-    summary: 'a copy that was not in sync became leader: acknowledged messages are lost',
+    summary: 'unclean leader election: a replica that was not in sync became leader: acknowledged messages are lost',
     why: 'Kafka, Monitoring: normally 0. Every such election counts, and the alert lasts for an hour so that it is noticed',
     expression: (watched) => `sum(increase(${of(UNCLEAN_ELECTIONS, watched)}[1h])) > 0`,
   },
@@ -215,7 +216,7 @@ export const ALERTS: readonly AlertDefinition[] = [
     rule: Rule.STORAGE_DURABLE,
     severity: CRITICAL,
     forSeconds: 0,
-    summary: 'a log directory of {{ $labels.pod }} failed: its copies are gone until the disk is well again',
+    summary: 'a log directory of {{ $labels.pod }} failed: its replicas are offline until the disk is repaired',
     why: 'Kafka, Monitoring: normally 0, and a failed directory comes back only after a restart',
     expression: (watched) => `${of(OFFLINE_LOG_DIRECTORIES, watched)} > 0`,
   },
@@ -225,7 +226,7 @@ export const ALERTS: readonly AlertDefinition[] = [
     severity: WARNING,
     forSeconds: LONGER_THAN_MAINTENANCE,
     summary: 'only {{ $value | humanizePercentage }} of {{ $labels.persistentvolumeclaim }} are free',
-    why: "15 %, as in kubernetes-mixin (storage_alerts; without its forecast) and in Strimzi's example rules: time to enlarge the claim or shorten retention",
+    why: "15 %, as in kubernetes-mixin (storage_alerts; without its forecast) and in Strimzi's example rules: time to enlarge the PVC or shorten retention",
     expression: (watched) => `${freeSpace(watched)} < 0.15`,
   },
   {

@@ -15,7 +15,7 @@ export interface KafkaScramOptions {
  * How a user authenticates.
  */
 export class KafkaAuthentication {
-  /** With a client certificate from the same issuer as the cluster's certificates. */
+  /** Mutual TLS (mTLS), with a client certificate from the same issuer as the cluster's certificates. */
   public static certificate(): KafkaAuthentication {
     return new KafkaAuthentication(false);
   }

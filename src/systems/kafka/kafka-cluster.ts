@@ -283,7 +283,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     return propertiesWith(declaredConnection(servers, this.users.clients.mountPath, user), options);
   }
 
-  /** Returns the file with the certificate authority in the containers that are connected as a user, for the values of a chart. */
+  /** Returns the file with the CA certificate in the containers that are connected as a user, for the values of a chart. */
   public caFile(user: KafkaUser): string {
     return this._clients.caFile(user);
   }

@@ -31,7 +31,7 @@ export interface IKafkaCluster extends IConstruct {
   /** Returns the properties of a Java client. */
   clientProperties(user?: KafkaUser, options?: KafkaClientOptions): Record<string, string>;
 
-  /** Returns the file with the certificate authority in the containers that are connected as a user, for the values of a chart. */
+  /** Returns the file with the CA certificate in the containers that are connected as a user, for the values of a chart. */
   caFile(user: KafkaUser): string;
 
   /** Connects a workload as a user. */

@@ -37,7 +37,7 @@ export interface KafkaTopicOptions {
 export interface KafkaGrantOptions extends PasswordGrantOptions {
   /**
    * The user as which the workload connects.
-   * @default - a separate user, named after the workload's construct ID, with a client certificate or the `login` of an existing cluster
+   * @default - a separate user, named after the workload's construct ID, with a client certificate (mTLS) or the `login` of an existing cluster
    */
   readonly user?: KafkaUser;
   /**

@@ -77,13 +77,13 @@ export const OPERATIONS: OperationPlan[] = [
   {
     name: 'larger volumes',
     automation: MANUAL,
-    how: 'a script enlarges the claims, and the StatefulSet is created again while its pods run',
+    how: 'a script enlarges the PVCs, and the StatefulSet is created again while its pods run',
     source: PAGE,
   },
   {
     name: 'lost disk',
     automation: MANUAL,
-    how: 'delete the claim and the pod; the empty member formats its disk and joins again by itself',
+    how: 'delete the PVC and the pod; the empty member formats its disk and joins again by itself',
     source: `${PAGE}#restore-a-lost-disk`,
   },
   {

@@ -44,14 +44,26 @@ export function dashboard(watched: Watched): DashboardPlan {
         goodFrom: 1,
         badFrom: 2,
       }),
-      stat('Brokers fenced', 'None, but while one restarts.', `max(${of(FENCED_BROKERS, watched)})`, { badFrom: 1 }),
-      stat('Offline partitions', 'None: nobody can read or write them.', `max(${of(OFFLINE_PARTITIONS, watched)})`, {
+      stat('Brokers fenced', '0, except while a broker restarts.', `max(${of(FENCED_BROKERS, watched)})`, {
         badFrom: 1,
       }),
-      stat('Below min ISR', 'None: writes with acks=all are refused there.', `sum(${of(UNDER_MIN_ISR, watched)})`, {
-        badFrom: 1,
-      }),
-      stat('Under-replicated', 'None, but while a broker restarts.', `sum(${of(UNDER_REPLICATED, watched)})`, {
+      stat(
+        'Offline partitions',
+        'Should be 0: clients cannot read or write them.',
+        `max(${of(OFFLINE_PARTITIONS, watched)})`,
+        {
+          badFrom: 1,
+        },
+      ),
+      stat(
+        'Below min ISR',
+        'Should be 0: these partitions refuse writes with acks=all.',
+        `sum(${of(UNDER_MIN_ISR, watched)})`,
+        {
+          badFrom: 1,
+        },
+      ),
+      stat('Under-replicated', '0, except while a broker restarts.', `sum(${of(UNDER_REPLICATED, watched)})`, {
         badFrom: 1,
       }),
 
@@ -93,13 +105,16 @@ export function dashboard(watched: Watched): DashboardPlan {
       ]),
       lines(
         'Metadata commits',
-        'Records per second that each member knows to be committed: alike for all, and never 0.',
+        'Committed metadata records per second: about the same on all members, and never 0.',
         'cps',
         [each(`rate(${of(HIGH_WATERMARK, watched)}[5m])`)],
       ),
-      lines('Log size', 'Bytes of all copies of each broker: alike, where partitions are.', 'bytes', [
-        each(`sum by (pod, instance) (${of(LOG_SIZE, watched)})`),
-      ]),
+      lines(
+        'Log size',
+        'Bytes of all replicas on each broker: about the same if the partitions are balanced.',
+        'bytes',
+        [each(`sum by (pod, instance) (${of(LOG_SIZE, watched)})`)],
+      ),
       ...(watched.members.some(({ durable }) => durable)
         ? [
             lines('Volume free', "Part of each volume that is free. The kubelet's metric.", 'percentunit', [

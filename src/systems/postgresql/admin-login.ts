@@ -35,7 +35,7 @@ export function warnOfSuperuserAccess(
       path,
       what: 'certificates',
       problem:
-        "the server's certificate also logs in as the superuser, so a client that mounts its whole Secret for the authority can do so too",
+        "the server's certificate also logs in as the superuser, so a client that mounts its whole Secret for the CA certificate can do so too",
       change: `add '${SUPERUSER}' to Certificates.secrets(), with a client certificate for the subject CN=${name}-${SUPERUSER},O=${namespaceName}`,
     });
   }

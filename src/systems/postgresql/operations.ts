@@ -56,7 +56,7 @@ export const OPERATIONS: OperationPlan[] = [
   {
     name: 'larger volumes',
     automation: MANUAL,
-    how: 'enlarge the claim, and create the StatefulSet again',
+    how: 'enlarge the PVC, and create the StatefulSet again',
     source: PAGE,
   },
   { name: 'lost disk', automation: MANUAL, how: 'the server refuses to start; restore the last backup', source: PROOF },
@@ -69,7 +69,7 @@ export const OPERATIONS: OperationPlan[] = [
   {
     name: 'a second site',
     automation: NONE,
-    how: 'no log is archived that another Kubernetes cluster could replay',
+    how: 'no WAL is archived that another Kubernetes cluster could replay',
     source: 'docs/postgresql/two-sites.md',
   },
 ];

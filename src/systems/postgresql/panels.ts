@@ -64,7 +64,7 @@ export function dashboardOf(
       lines('Databases', 'The size of each database.', 'bytes', [
         each(`max by (datname) (${series.databaseBytes})`, 'datname'),
       ]),
-      lines('Replication slots', 'The write-ahead log that each slot keeps on the volume.', 'bytes', [
+      lines('Replication slots', 'The write-ahead log (WAL) that each slot keeps on the volume.', 'bytes', [
         each(`max by (slot_name) (${series.slotBytes})`, 'slot_name'),
       ]),
       freeVolumePanel(series.claims),

@@ -16,7 +16,7 @@ export interface IPostgresCluster extends IConstruct {
   readonly host: string;
   /** The port to which clients connect. */
   readonly port: number;
-  /** The file with the certificate authority in the containers of a grant, for the values of a chart. */
+  /** The file with the CA certificate in the containers of a grant, for the values of a chart. */
   readonly caFile: string;
 
   /**

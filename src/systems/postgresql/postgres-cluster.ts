@@ -66,7 +66,7 @@ export interface PostgresClusterOptions extends PostgresOptions {
    */
   readonly site?: PostgresSite;
   /**
-   * Whether the cluster is prepared for captures of `KafkaConnect` even if it has none. Set it when you remove the last capture, so that the setup Job drops
+   * Whether the cluster is prepared for change data capture (CDC) by `KafkaConnect` even if it has no capture. Set it when you remove the last capture, so that the setup Job drops
    * its slot; a later change may remove it. On built-in objects it also lets you choose the time of the restart that the first capture needs.
    * @default - while it has a capture
    */
@@ -192,7 +192,7 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
     props.site?._clusters.add({ scope: this, site: props.site, plan, declared: () => this.declared() });
   }
 
-  /** The file with the certificate authority in the containers of a grant, for the values of a chart: `/etc/postgresql/db/trust/ca.crt`. */
+  /** The file with the CA certificate in the containers of a grant, for the values of a chart: `/etc/postgresql/db/trust/ca.crt`. */
   public get caFile(): string {
     return this.users.clients.caFile;
   }

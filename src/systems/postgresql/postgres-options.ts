@@ -17,14 +17,14 @@ export interface PostgresDrillOptions extends DrillOptions {
 
 /**
  * Regular backups. Without an operator they are dumps of all databases. With CloudNativePG they are copies of the files together with the
- * write-ahead log, so that any point in time can be restored.
+ * write-ahead log (WAL), which allows point-in-time recovery (PITR).
  */
 export interface PostgresBackupOptions {
   /** The store. The backups are in a folder with the cluster's name, so clusters of the same name need different paths. */
   readonly store: ObjectStore;
   /**
    * When backups start: a schedule in the syntax of CronJobs, such as `0 3 * * MON-FRI` or `@daily`, in UTC.
-   * @default - at 03:00 on each day, or as often as `guarantees.recoveryPoint` needs
+   * @default - at 03:00 on each day, or as often as `guarantees.recoveryPoint` (RPO) needs
    */
   readonly schedule?: string;
   /**
@@ -33,7 +33,7 @@ export interface PostgresBackupOptions {
    */
   readonly keep?: Duration;
   /**
-   * The data that a backup or a restore processes in one second. `recoveryPoint` and `recoveryTime` are calculated with it, for a full volume.
+   * The data that a backup or a restore processes in one second. `recoveryPoint` (RPO) and `recoveryTime` (RTO) are calculated with it, for a full volume.
    * @default Size.mebibytes(10) - an assumption; replace it with the result of a drill
    */
   readonly speed?: Size;
@@ -116,18 +116,18 @@ export interface PostgresOptions {
   readonly image?: string;
   /**
    * Settings by their names in postgresql.conf: `{ max_connections: '200' }`. Without an operator a change restarts the server.
-   * @default - memory settings from the memory limit, and the limits of the log and of temporary files from the volume's size
+   * @default - memory settings from the memory limit, and the limits of the WAL and of temporary files from the volume's size
    */
   readonly config?: Record<string, string>;
   /**
-   * Regular backups. `guarantees.recoveryPoint` and `guarantees.recoveryTime` need them. Without an operator, a server with an empty volume
+   * Regular backups. `guarantees.recoveryPoint` (RPO) and `guarantees.recoveryTime` (RTO) need them. Without an operator, a server with an empty volume
    * waits until the store can be read, and refuses to start without its newest backup.
    * @default - none
    */
   readonly backup?: PostgresBackupOptions;
   /**
    * The backup from which the cluster starts. It has no effect on a cluster that has data. Without an operator, a cluster that has made backups
-   * itself starts only from the newest of them, unless `initializeAgain` has a new word.
+   * itself starts only from the newest of them, unless `initializeAgain` has a new token.
    * @default - the cluster starts empty
    */
   readonly restore?: PostgresRestoreOptions;
@@ -143,7 +143,7 @@ export interface PostgresOptions {
    */
   readonly exporterImage?: string;
   /**
-   * Permits one more initialization after the volume was lost: a word that this cluster has not used before, such as `lost-2026-12`. Without it, a cluster
+   * Permits one more initialization after the volume was lost: a one-time token that this cluster has not used before, such as `lost-2026-12`. Without it, a cluster
    * that once had data refuses to start on an empty volume; in a new Kubernetes cluster, it accepts only its newest backup.
    * It never changes a volume with data. Not with an operator, which copies the data from another instance.
    * @default - the volume is initialized only once

@@ -60,7 +60,7 @@ export function checkReplication(request: PlanRequest): void {
       problem:
         'keepsAcknowledgedWrites makes each commit wait for a standby, so with 2 instances the loss or restart of one stops all writes',
       change:
-        'write replicas: 3, or write guarantees: { keepsAcknowledgedWrites: false } and accept that a fail-over can lose the last commits',
+        'write replicas: 3, or write guarantees: { keepsAcknowledgedWrites: false } and accept that a failover can lose the last commits',
     });
   }
 }

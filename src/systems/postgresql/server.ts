@@ -95,7 +95,7 @@ function checkStorage({ path, storage }: PlanRequest): void {
       path,
       what: 'storage',
       got: `${Math.floor(storage.bytes / MIB)} MiB`,
-      expected: `${LEAST_STORAGE / MIB} MiB or more for the data and the write-ahead log`,
+      expected: `${LEAST_STORAGE / MIB} MiB or more for the data and the write-ahead log (WAL)`,
       change,
     });
   }

@@ -224,7 +224,7 @@ function checkSizes({ path, storage }: PlanRequest, config: Record<string, strin
     warn({
       path,
       what: "config['max_wal_size']",
-      problem: 'the log may use more than half of the volume, and the server stops when that is full',
+      problem: 'the write-ahead log (WAL) may use more than half of the volume, and the server stops when that is full',
       change: 'lower it',
     });
   }

@@ -10,7 +10,7 @@ export interface ValkeyBackupOptions {
   readonly store: ObjectStore;
   /**
    * When backups start: a schedule in the syntax of CronJobs, such as `0 3 * * MON-FRI` or `@daily`, in UTC.
-   * @default - at 03:00 on each day, or as often as `guarantees.recoveryPoint` needs
+   * @default - at 03:00 on each day, or as often as `guarantees.recoveryPoint` (RPO) needs
    */
   readonly schedule?: string;
   /**
@@ -19,7 +19,7 @@ export interface ValkeyBackupOptions {
    */
   readonly keep?: Duration;
   /**
-   * The data that a backup or a restore processes in one second. `recoveryPoint` and `recoveryTime` are calculated with it, for the size of `maxMemory`.
+   * The data that a backup or a restore processes in one second. `recoveryPoint` (RPO) and `recoveryTime` (RTO) are calculated with it, for the size of `maxMemory`.
    * @default Size.mebibytes(10) - an assumption; replace it with the result of a drill
    */
   readonly speed?: Size;

@@ -22,7 +22,7 @@ export interface ValkeyConnectOptions extends UrlGrantOptions {
    */
   readonly database?: number;
   /**
-   * Whether the client sends a password without a user name. It then has all rights of the administrator, so the cluster needs `acceptsPasswordOnly`.
+   * Whether the client sends a password without a user name. It then has all permissions of the administrator, so the cluster needs `acceptsPasswordOnly`.
    * @default false
    */
   readonly passwordOnly?: boolean;

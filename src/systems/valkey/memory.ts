@@ -99,8 +99,8 @@ export function checkVolume(path: string, { bytes, durable }: StorageRequest, { 
     warn({
       path,
       what: 'storage',
-      problem: `${size} MiB is less than ${VOLUME_FACTOR} times maxmemory (${data} MiB), so the servers rewrite their log more often, and they stop if much data and fast writes fill the volume`,
-      change: `write storage: ${enlarged} and enlarge existing claims, or write maxMemory: Size.mebibytes(${Math.max(LEAST_DATA, Math.floor(size / VOLUME_FACTOR))}) if the data fits`,
+      problem: `${size} MiB is less than ${VOLUME_FACTOR} times maxmemory (${data} MiB), so the servers rewrite their append-only file (AOF) more often, and they stop if much data and fast writes fill the volume`,
+      change: `write storage: ${enlarged} and enlarge existing PVCs, or write maxMemory: Size.mebibytes(${Math.max(LEAST_DATA, Math.floor(size / VOLUME_FACTOR))}) if the data fits`,
     });
   }
 }

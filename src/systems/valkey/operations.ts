@@ -8,10 +8,10 @@ const REPLICATED: OperationPlan[] = [
   {
     name: 'safe restart',
     automation: HELPER,
-    how: 'one pod at a time; the primary pauses writes and hands over to a replica that has all of them',
+    how: 'one pod at a time; in a switchover, the primary pauses writes and hands over to a replica that has all of them',
     source: PROOF,
   },
-  { name: 'safe drain', automation: HELPER, how: 'a PodDisruptionBudget, and the same handover', source: PROOF },
+  { name: 'safe drain', automation: HELPER, how: 'a PodDisruptionBudget, and the same switchover', source: PROOF },
   {
     name: 'failover',
     automation: AUTOMATIC,
@@ -33,7 +33,7 @@ const REPLICATED: OperationPlan[] = [
   {
     name: 'lost disk',
     automation: MANUAL,
-    how: 'with storage, delete the claim and the pod; an empty server starts as a replica, also if it was the primary',
+    how: 'with storage, delete the PVC and the pod; an empty server starts as a replica, also if it was the primary',
     source: PROOF,
   },
 ];
@@ -62,7 +62,7 @@ export function operations(replicas: number): OperationPlan[] {
     {
       name: 'larger volumes',
       automation: MANUAL,
-      how: 'with storage, enlarge the claims and create the StatefulSet again',
+      how: 'with storage, enlarge the PVCs and create the StatefulSet again',
       source: 'docs/tasks/resize-volume.md',
     },
     {

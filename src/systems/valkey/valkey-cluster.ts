@@ -54,7 +54,7 @@ const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 50, memoryMebibytes: 128 };
  */
 export interface ValkeyClusterProps extends CommonClusterProps, ValkeyOptions {
   /**
-   * The volume of each server. With `DataStorage.persistent()`, servers log each write and sync the log every second, so the data survives a stop
+   * The volume of each server. With `DataStorage.persistent()`, servers add each write to the append-only file (AOF) and sync it every second, so the data survives a stop
    * of all pods. That needs four times the size of `maxMemory`; less gets a warning, and less than twice the size is refused.
    * @default - none: a cache, whose data is only in memory
    */
@@ -135,7 +135,7 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
     this.users.addTask();
   }
 
-  /** The file with the certificate authority in the containers of a grant, for the values of a chart: `/etc/valkey/sessions/trust/ca.crt`. */
+  /** The file with the CA certificate in the containers of a grant, for the values of a chart: `/etc/valkey/sessions/trust/ca.crt`. */
   public get caFile(): string {
     return this.users.clients.caFile;
   }
@@ -224,7 +224,7 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
   }
 
   /**
-   * Provides the password of a user and the certificate authority in the namespace of a chart, and admits pods of that namespace.
+   * Provides the password of a user and the CA certificate in the namespace of a chart, and admits pods of that namespace.
    * @throws if the cluster has no `secretSync`
    */
   public share(user: ValkeyUser, chart: Chart, options: ShareOptions = {}): void {
@@ -271,7 +271,7 @@ function checkLogin(
     refuse({
       path,
       what: 'grant(workload)',
-      problem: 'the grant has passwordOnly: true, which gives the workload all rights of the administrator',
+      problem: 'the grant has passwordOnly: true, which gives the workload all permissions of the administrator',
       change:
         "write acceptsPasswordOnly: true and acceptedRisks: [Risk.accept(Rule.SECURITY_AUTHENTICATED, 'the chart has no setting for a user')] on the cluster",
     });

@@ -6,7 +6,7 @@ import { ShareOptions } from '../../workloads/cluster/clients/share-options';
 
 /**
  * Valkey or Redis as its clients see it: a `ValkeyCluster`, or the result of `ValkeyCluster.existing()`. **On an existing server a grant limits nothing.**
- * It connects the workload, which then has all rights of its login.
+ * It connects the workload, which then has all permissions of its login.
  */
 export interface IValkeyCluster extends IConstruct {
   /** Its name in this program. */
@@ -17,7 +17,7 @@ export interface IValkeyCluster extends IConstruct {
   readonly host: string;
   /** The port of that address. */
   readonly port: number;
-  /** The file with the certificate authority in the containers of a grant, for the values of a chart. */
+  /** The file with the CA certificate in the containers of a grant, for the values of a chart. */
   readonly caFile: string;
 
   /** Declares a user. On an existing server, it stands for the server's `login`, or for the one in `options`. */
@@ -38,6 +38,6 @@ export interface IValkeyCluster extends IConstruct {
   /** Admits pods that are no workloads of this program in the network policy. An existing server has no such policy, so nothing is written for it. */
   admit(peer: IConstruct): void;
 
-  /** Provides the login of a user and the certificate authority in the namespace of a chart. */
+  /** Provides the login of a user and the CA certificate in the namespace of a chart. */
   share(user: ValkeyUser, chart: Chart, options?: ShareOptions): void;
 }

@@ -66,7 +66,7 @@ export interface ValkeyOptions {
   readonly maxMemory?: Size;
   /**
    * How long the primary may be silent before a replica replaces it: 5 to 50 s. A server answers nothing while it runs a script or a command, so
-   * this also limits their duration. A larger value makes the outage after a crash longer by the same time, but not a planned handover.
+   * this also limits their duration. A larger value makes the outage after a crash longer by the same time, but not a planned switchover.
    * One instance has no failover, and answers `BUSY` to other clients after this time.
    * @default Duration.seconds(5)
    */
@@ -78,14 +78,14 @@ export interface ValkeyOptions {
    */
   readonly config?: Record<string, string>;
   /**
-   * Regular backups. They need persistent `storage`, and `guarantees.recoveryPoint` and `guarantees.recoveryTime` need them. If all volumes are empty,
+   * Regular backups. They need persistent `storage`, and `guarantees.recoveryPoint` (RPO) and `guarantees.recoveryTime` (RTO) need them. If all volumes are empty,
    * the primary waits until the store can be read, and refuses to start without its newest backup. Adding them restarts the pods.
    * @default - none
    */
   readonly backup?: ValkeyBackupOptions;
   /**
    * The backup from which the cluster starts. It needs persistent `storage`, and has no effect while any server has data. A cluster that has made
-   * backups itself starts only from the newest of them, unless `initializeAgain` has a new word.
+   * backups itself starts only from the newest of them, unless `initializeAgain` has a new token.
    * @default - the cluster starts empty
    */
   readonly restore?: ValkeyRestoreOptions;
@@ -95,7 +95,7 @@ export interface ValkeyOptions {
    */
   readonly rcloneImage?: string;
   /**
-   * Permits one more initialization after all volumes were lost: a word that this cluster has not used before, such as `lost-2026-12`. Without it, a
+   * Permits one more initialization after all volumes were lost: a one-time token that this cluster has not used before, such as `lost-2026-12`. Without it, a
    * cluster with `backup` that once had data refuses to start on empty volumes; in a new Kubernetes cluster, it accepts only its newest backup.
    * It never changes a volume with data.
    * @default - the cluster is initialized only once

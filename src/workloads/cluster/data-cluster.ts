@@ -189,8 +189,8 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
   }
 
   /**
-   * The name of a Secret in the cluster's namespace with the certificate authority under the key `ca.crt`, for clients that have no grant. They may mount all
-   * of it, because it has no key with rights. Except with Strimzi, the Secret exists only if the program reads this property.
+   * The name of a Secret in the cluster's namespace with the CA certificate under the key `ca.crt`, for clients that have no grant. They may mount all
+   * of it, because none of its keys gives access. Except with Strimzi, the Secret exists only if the program reads this property.
    * `Certificates.secrets()` then needs a Secret for `public`.
    * @throws if the cluster has no TLS
    */
@@ -199,7 +199,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
       refuse({
         path: this.node.path,
         what: 'caSecretName',
-        problem: 'the cluster has no TLS, and so no certificate authority',
+        problem: 'the cluster has no TLS, and so no certificate authority (CA)',
         change: 'remove plaintext, or do not read this property',
       });
     }
@@ -224,7 +224,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
 
   /**
    * Connects a workload to a cluster with your own engine. It gets network access to the first endpoint, and the variables `<SYSTEM>_HOST` and `<SYSTEM>_PORT`.
-   * If the plan has certificates, it also gets a client certificate, with its paths in `<SYSTEM>_CERT_FILE`, `<SYSTEM>_KEY_FILE` and `<SYSTEM>_CA_FILE`.
+   * If the plan has certificates, it also gets a client certificate for mTLS, with its paths in `<SYSTEM>_CERT_FILE`, `<SYSTEM>_KEY_FILE` and `<SYSTEM>_CA_FILE`.
    * @param workload any workload that takes grants
    * @throws for the library's engines, whose constructs have grants
    */

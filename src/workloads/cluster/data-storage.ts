@@ -16,7 +16,7 @@ export interface PersistentStorageOptions {
    */
   readonly storageClass?: string;
   /**
-   * Whether claims are kept when the cluster is scaled in or deleted.
+   * Whether PersistentVolumeClaims (PVCs) are kept when the cluster is scaled in or deleted.
    * @default true
    */
   readonly retain?: boolean;

@@ -3,7 +3,7 @@ import type { ObjectStore } from '../store/object-store';
 
 /**
  * A regular trial restore. A CronJob restores the newest backup into a temporary server and runs a check. It fails if one of these steps fails, if the
- * data is older than `guarantees.recoveryPoint`, or if the restore is too slow for `guarantees.recoveryTime`. With `metrics`, that raises an alert.
+ * data is older than `guarantees.recoveryPoint` (RPO), or if the restore is too slow for `guarantees.recoveryTime` (RTO). With `metrics`, that raises an alert.
  */
 export interface DrillOptions {
   /**

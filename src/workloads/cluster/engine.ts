@@ -15,7 +15,7 @@ export interface StorageRequest {
    * @default - the storage class of the site
    */
   readonly storageClass?: string;
-  /** Whether claims are kept when the cluster is scaled in or deleted. */
+  /** Whether PVCs are kept when the cluster is scaled in or deleted. */
   readonly retain: boolean;
 }
 
@@ -60,7 +60,7 @@ export interface PlanRequest {
    */
   readonly metrics?: MetricsRequest;
   /**
-   * The prefix of the claims' names, before the component's name, if an operator creates the claims.
+   * The prefix of the PVC names, before the component's name, if an operator creates the PVCs.
    * @default - `<volume>-<name>-`
    */
   readonly claimPrefix?: string;

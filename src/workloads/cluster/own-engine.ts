@@ -85,7 +85,7 @@ function warnOfIgnoredSizes({ components }: WorkloadPlan, { path, storage, resou
       what: 'storage',
       problem: `the engine ignores the StorageClass ${storage.storageClass}`,
       change:
-        "copy request.storage.storageClass into its volume, or remove the class if the cluster is installed, because claims can't change theirs",
+        "copy request.storage.storageClass into its volume, or remove the class if the cluster is installed, because PVCs can't change theirs",
     });
   }
   const ignored = (['memoryBytes', 'cpuMillis', 'cpuLimitMillis'] as const).filter(

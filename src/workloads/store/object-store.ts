@@ -299,7 +299,7 @@ export class ObjectStore implements IStore, ISource, ISink {
 
   /**
    * Connects a workload that reads the store. Its containers get `BUCKET_NAME` and `BUCKET_URL`, and the endpoint, region, CA and keys in the variables
-   * that the SDKs read. Without keys, its ServiceAccount gets the cloud identity. The rights are those of the keys or the identity: a grant writes no policy
+   * that the SDKs read. Without keys, its ServiceAccount gets the cloud identity. The permissions are those of the keys or the identity: a grant writes no policy
    * of the cloud.
    * @param workload anything with pods, as `GrantOptions` lists
    * @throws if a container already uses a store with another endpoint or other keys

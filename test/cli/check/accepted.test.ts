@@ -16,7 +16,7 @@ const sized = (name: string, data: string, log: string) =>
   });
 const FIELD = 'spec.volumeClaimTemplates[data].spec.resources.requests.storage';
 const entry = (more = '') =>
-  `- object: StatefulSet shop/store\n  rule: change/claim-templates\n  reason: the claims were enlarged by hand\n${more}`;
+  `- object: StatefulSet shop/store\n  rule: change/claim-templates\n  reason: the PVCs were enlarged by hand\n${more}`;
 
 let folders: Folders;
 let file: string;
@@ -36,7 +36,7 @@ test('an accepted finding is shown with its reason and does not stop the change'
   const { exitCode, out } = check(entry(), sized('store', '20Gi', '10Gi'), sized('other', '10Gi', '10Gi'));
   expect(exitCode).toBe(0);
   expect(out).toContain('forbidden by Kubernetes, accepted (change/claim-templates)');
-  expect(out).toContain('    accepted: the claims were enlarged by hand\n');
+  expect(out).toContain('    accepted: the PVCs were enlarged by hand\n');
 });
 
 test('an entry does not accept the same finding of another object', () => {

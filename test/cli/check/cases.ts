@@ -238,11 +238,11 @@ export const CASES: Record<string, Case[]> = {
     },
   ],
   'change/removed-state': [
-    gone('a StatefulSet with claims is removed', statefulSet(), 'its claims are kept', 'keep it'),
+    gone('a StatefulSet with claims is removed', statefulSet(), 'its PVCs are kept', 'keep it'),
     gone(
       'a StatefulSet is removed together with its claims',
       statefulSet({ spec: { persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } } }),
-      'claims are deleted with it',
+      'PVCs are deleted with it',
     ),
     {
       when: 'a StatefulSet is renamed',
@@ -281,17 +281,17 @@ export const CASES: Record<string, Case[]> = {
     },
     gone('a claim is removed', claim(), 'its volume is deleted with it'),
     gone('a volume is removed', object('v1', 'PersistentVolume', 'disk')),
-    gone('a namespace is removed', object('v1', 'Namespace', 'shop'), 'claims, Secrets'),
+    gone('a namespace is removed', object('v1', 'Namespace', 'shop'), 'PVCs, Secrets'),
     gone('a CustomResourceDefinition is removed', definition([v1]), 'in every namespace'),
     gone('a snapshot is removed', object('snapshot.storage.k8s.io/v1', 'VolumeSnapshot', 'monday')),
-    gone('a Kafka resource of Strimzi is removed', kafka(), 'claims stay unless', 'authorities are deleted'),
+    gone('a Kafka resource of Strimzi is removed', kafka(), 'PVCs stay unless', 'CAs are deleted'),
     gone('a topic of Strimzi is removed', topic(), 'the topic orders.v1 is deleted in Kafka', 'strimzi.io/managed'),
-    gone('a pool of brokers is removed', pool(), 'does not check whether they hold partitions', 'claims stay'),
+    gone('a pool of brokers is removed', pool(), 'does not check whether they hold partitions', 'PVCs stay'),
     gone('a pool of controllers is removed', voters(), 'whether the others can vote'),
     gone(
       'a pool is removed together with its claims',
       stored(volume({ deleteClaim: true })),
-      'claims are deleted with them',
+      'PVCs are deleted with them',
     ),
     {
       when: 'a pool is renamed',
@@ -462,7 +462,7 @@ export const CASES: Record<string, Case[]> = {
       before: [pool()],
       after: [stored(volume({ deleteClaim: true }))],
       finds: [`${VOLUME}.deleteClaim`],
-      says: ['claims are deleted with their nodes'],
+      says: ['PVCs are deleted with their nodes'],
     },
     { when: 'Strimzi will keep claims', before: [stored(volume({ deleteClaim: true }))], after: [pool()] },
   ],
@@ -513,7 +513,7 @@ export const CASES: Record<string, Case[]> = {
       before: [statefulSet({ spec: { persistentVolumeClaimRetentionPolicy: { whenScaled: 'Delete' } } })],
       after: [statefulSet({ spec: { replicas: 2, persistentVolumeClaimRetentionPolicy: { whenScaled: 'Delete' } } })],
       finds: [REPLICAS],
-      says: ['the claims are deleted too', 'whenScaled: Retain'],
+      says: ['the PVCs are deleted too', 'whenScaled: Retain'],
     },
     {
       when: 'the member was drained in an earlier change',
@@ -546,7 +546,7 @@ export const CASES: Record<string, Case[]> = {
       before: [statefulSet()],
       after: [statefulSet({ spec: { volumeClaimTemplates: [claimTemplate('data', size('20Gi'))] } })],
       finds: [`${CLAIMS}[data].spec.resources.requests.storage`],
-      says: ['enlarge each claim first', '--cascade=orphan'],
+      says: ['enlarge each PVC first', '--cascade=orphan'],
     },
     {
       when: 'volumes become smaller',
@@ -1198,7 +1198,7 @@ export const CASES: Record<string, Case[]> = {
       before: [deployment({ template: mounting('files') })],
       after: [deployment({ template: mounting('new-files') })],
       finds: ['spec.template.spec.volumes[files].persistentVolumeClaim.claimName'],
-      says: ['pods no longer use claim files'],
+      says: ['pods no longer use PVC files'],
     },
     {
       when: 'a Deployment loses its claim',

@@ -57,7 +57,7 @@ describe('PostgreSQL', () => {
       'a reduced grant',
       using(),
       (chart, web) => server(chart).addDatabase('orders').grantRead(web),
-      ['loses the rights of orders_owner'],
+      ['loses the privileges of orders_owner'],
     ],
     ['another programName', using(), using({ programName: 'production' }), ['keep programName']],
     ['an administrator in place of a login', using(CONNECT), using(), ['refuses databases that it did not create']],

@@ -228,7 +228,7 @@ export const INSIDE_CASES: Record<string, Case[]> = {
       { topics: { sales: {} }, shopWrites: ['sales'] },
       ['rights[TOPIC orders]'],
       'before they restart with sales',
-      'Declare the rights on both',
+      'Declare the ACLs on both',
     ),
     ofRelease(
       'a topic is renamed',

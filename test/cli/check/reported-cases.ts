@@ -129,14 +129,14 @@ export const REPORTED_CASES: Record<string, Case[]> = {
       before: mounting({ subPath: 'pgsql' }),
       after: mounting({ subPath: 'data' }),
       finds: [`${MOUNTS}[data].subPath`],
-      says: ['/data shows another folder of claim data'],
+      says: ['/data shows another folder of PVC data'],
     },
     {
-      when: 'https://github.com/helm/charts/pull/4046: another mount replaces that of the claim',
+      when: 'https://github.com/helm/charts/pull/4046: another mount replaces that of the PVC',
       before: mounting({}),
       after: mounting({ name: 'plugins', mountPath: '/plugins' }),
       finds: [`${MOUNTS}[data]`],
-      says: ['no container mounts claim data'],
+      says: ['no container mounts PVC data'],
     },
     {
       when: 'one of two mounts of a claim gets another folder',
@@ -183,7 +183,7 @@ export const REPORTED_CASES: Record<string, Case[]> = {
         }),
       ],
       finds: [''],
-      says: ['run a second pod, or remove the budget'],
+      says: ['run a second pod, or remove the PDB'],
     },
   ],
 };

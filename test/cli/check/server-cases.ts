@@ -155,7 +155,7 @@ export const SERVER_CASES: Record<string, Case[]> = {
       deployment('db', 'mysql:8.4', CLAIM),
       deployment('db', 'mysql:8.4', { ...CLAIM, replicas: 2 }),
       ['spec.replicas'],
-      'its own claim',
+      'its own PVC',
     ),
     changed(
       'a second workload mounts the claim',

@@ -90,7 +90,7 @@ describe('--previous', () => {
     ]) {
       expect(text).toContain(part);
     }
-    expect(text).toContain('db: a claim that is no longer used costs money until it is deleted');
+    expect(text).toContain('db: a PVC that is no longer used costs money until it is deleted');
     expect(text).not.toContain('events');
     const { changes, month, previous } = jsonOf(next, ...PREVIOUS);
     expect(changes.map(({ name, change }: any) => `${name} ${change}`)).toEqual([

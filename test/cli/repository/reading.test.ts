@@ -95,8 +95,8 @@ describe('survives', () => {
     ],
     ['an unknown kind', resource('example.com/v1/Store', 'it', {}), 'the kind is not known'],
     ['Prometheus', resource('monitoring.coreos.com/v1/Prometheus', 'it', {}), 'the kind is not known'],
-    ['a workload with a claim', deployment('it', 'notes:1', CLAIM), 'it has a claim'],
-    ['a claim without a workload', resource('v1/PersistentVolumeClaim', 'it', {}), 'mounts the claim'],
+    ['a workload with a claim', deployment('it', 'notes:1', CLAIM), 'it has a PVC'],
+    ['a claim without a workload', resource('v1/PersistentVolumeClaim', 'it', {}), 'mounts the PVC'],
     [
       'a private image with the port of a database',
       deployment('it', 'example.com/store:1', { container: { ports: [{ containerPort: 5432 }] } }),

@@ -171,7 +171,7 @@ const ACTIONS: [RegExp, (editor: Editor, ...words: string[]) => unknown][] = [
     },
   ],
   [
-    /^set maxUnavailable: 1 in the budget/,
+    /^set maxUnavailable: 1 in the PDB/,
     (editor) =>
       budgetsOf(editor).forEach(({ spec }) => Object.assign(spec, { maxUnavailable: 1, minAvailable: undefined })),
   ],
@@ -192,7 +192,7 @@ const ACTIONS: [RegExp, (editor: Editor, ...words: string[]) => unknown][] = [
     (editor, key) => editor.pools().forEach(({ source, scheduling }) => delete fieldAt(source, scheduling.path)[key]),
   ],
   [
-    /keep the data on a persistent volume claim/,
+    /keep the data on a PVC/,
     (editor) =>
       editor
         .pools()
@@ -204,7 +204,7 @@ const ACTIONS: [RegExp, (editor: Editor, ...words: string[]) => unknown][] = [
     (editor, path) => editor.pools().forEach((pool) => addClaim(editor, pool, path)),
   ],
   [
-    /^give each server its own claim/,
+    /^give each server its own PVC/,
     (editor) =>
       editor.pools().forEach((pool) => {
         addClaim(editor, pool);

@@ -47,7 +47,7 @@ shop (Redis 7.4, 1 primary, 3 replicas)  ${file}:1
       StatefulSet/shop-master spec.replicas: 1
       StatefulSet/shop-replica spec.replicas: 3
 
-not judged: it has a claim, but runs no known system
+not judged: it has a PVC, but runs no known system
   StatefulSet/wiki  ${wiki}:1
   -> check by hand what happens to its data
 `,

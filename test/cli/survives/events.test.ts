@@ -204,7 +204,7 @@ describe('the volume of a single server', () => {
   test.each<[string, WorkloadOptions, KubeObject[], string]>([
     ['a claim', {}, [], SINGLE],
     ['an emptyDir', { volume: { emptyDir: {} } }, [], EPHEMERAL],
-    ['a claim that is not mounted', { container: { volumeMounts: [] } }, [], EPHEMERAL],
+    ['a PVC that is not mounted', { container: { volumeMounts: [] } }, [], EPHEMERAL],
     [
       'a claim for backups only',
       { container: { volumeMounts: [{ name: 'data', mountPath: '/backups' }] } },
@@ -229,7 +229,7 @@ describe('the volume of a single server', () => {
 
   test('is named as the cause', () => {
     expect(systemOf(deployment('db', 'postgres:17')).events.drain).toMatchObject({
-      change: 'keep the data on a persistent volume claim',
+      change: 'keep the data on a PVC',
       fields: expect.arrayContaining([
         { object: 'Deployment/db', path: 'spec.template.spec.volumes[data]', value: 'emptyDir' },
       ]),

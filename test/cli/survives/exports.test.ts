@@ -58,7 +58,7 @@ test('the node of a member that is down may be drained, and those of the others 
   const system = systemOf(...ETCD, ...NODES, ...pods('db', 'Abc'));
   const draining = (drainedNode: string) => system.whatIf({ drainedNode }, system.running);
   expect(draining('a').verdict).toBe('serves');
-  expect(draining('b').reason).toBe('the budget is used up by db-0, which is not Ready');
+  expect(draining('b').reason).toBe('the PDB is used up by db-0, which is not Ready');
 });
 
 test.each([['one'], [null]])('a spread constraint does not help if all nodes have the zone %s', (zone) => {

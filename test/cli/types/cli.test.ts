@@ -59,7 +59,7 @@ test('--check fails if the file differs, and writes nothing', async () => {
   expect(await run(['types', folder, '--to', file, '--check'])).toEqual({
     exitCode: 1,
     out: '',
-    err: `${file} differs from its definitions; run cdk8s-data types ${folder} --to ${file}\n`,
+    err: `${file} differs from its CRDs; run cdk8s-data types ${folder} --to ${file}\n`,
   });
   await run(['types', folder, '--to', file]);
   expect(await run(['types', folder, '--to', file, '--check'])).toMatchObject({ exitCode: 0 });
@@ -152,7 +152,7 @@ test('the TypeScript types are those that typescript() returns', async () => {
 });
 
 test.each([
-  [['--to', 'a.go'], 'got no definitions, expected files or folders with CustomResourceDefinitions'],
+  [['--to', 'a.go'], 'got no CRDs, expected files or folders with CustomResourceDefinitions'],
   [['x'], 'got no --to, expected the file to write'],
   [['x', '--to', 'a.py'], 'got --to a.py, expected a file that ends in .go or .ts'],
   [['x', '--to', 'a.go', '--form'], 'got --form, expected --to, --version, --check or --help'],

@@ -151,7 +151,7 @@ export const CASES: Record<string, Case[]> = {
       when: 'a recovery point is guaranteed',
       plan: plan({ promise: { recoveryPointSeconds: 300 } }),
       says: [
-        'recoveryPoint is 300 s, but that needs a backup or a mirror, which this workload does not have',
+        'recoveryPoint (RPO) is 300 s, but that needs a backup or a mirror, which this workload does not have',
         'Remove recoveryPoint, and back up by other means',
       ],
     },
@@ -163,7 +163,7 @@ export const CASES: Record<string, Case[]> = {
       when: 'checkpoints are made less often',
       plan: plan({ promise: { ...AT_REST, recoveryPointSeconds: 30 }, groups: [resuming()] }),
       says: [
-        'recoveryPoint is 30 s, but checkpoints are made every 60 s',
+        'recoveryPoint (RPO) is 30 s, but checkpoints are made every 60 s',
         'Make a checkpoint every 30 s or less, or raise recoveryPoint',
       ],
     },
@@ -173,12 +173,12 @@ export const CASES: Record<string, Case[]> = {
         promise: { ...AT_REST, recoveryPointSeconds: 60 },
         groups: [resuming({ progress: { keptOutside: false, everySeconds: 60 } })],
       }),
-      says: ['recoveryPoint is 60 s, but no checkpoints are stored outside of the pods', 'every 60 s or less'],
+      says: ['recoveryPoint (RPO) is 60 s, but no checkpoints are stored outside of the pods', 'every 60 s or less'],
     },
     {
       when: 'a recovery time is guaranteed',
       plan: plan({ promise: { recoveryTimeSeconds: 60 } }),
-      says: ['recoveryTime is 60 s'],
+      says: ['recoveryTime (RTO) is 60 s'],
     },
   ],
   'delivery/end-to-end': [
@@ -732,15 +732,15 @@ export const CASES: Record<string, Case[]> = {
       when: 'there is no disruption budget',
       plan: plan({ rest: { budgets: [] } }),
       says: [
-        'the node pods have no disruption budget, so drains may evict all 3 pods at once',
-        'Add a budget for node with maxUnavailable: 1',
+        'the node pods have no PodDisruptionBudget (PDB), so drains may evict all 3 pods at once',
+        'Add a PDB for node with maxUnavailable: 1',
       ],
     },
     {
       when: 'a budget allows no evictions',
       plan: plan({ promise: NOTHING_MUCH, rest: { budgets: [{ components: ['node'], maxUnavailable: 0 }] } }),
       says: [
-        'the disruption budget of the node pods allows 0 evictions, so node drains never complete',
+        'the PodDisruptionBudget (PDB) of the node pods allows 0 evictions, so node drains never complete',
         'Set maxUnavailable: 1',
       ],
     },
@@ -754,7 +754,10 @@ export const CASES: Record<string, Case[]> = {
           ],
         },
       }),
-      says: ["the node pods are in 2 disruption budgets, so they can't be evicted", 'Keep node in only one of them'],
+      says: [
+        "the node pods are in 2 PodDisruptionBudgets (PDBs), so they can't be evicted",
+        'Keep node in only one of them',
+      ],
     },
     {
       when: 'two budgets each allow the eviction of one voter of the same quorum',
@@ -765,7 +768,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'drains may evict 2 pods at once (1 of left + 1 of right), which leaves 1 of 3 copies, but serving needs 2',
-        'Count left and right in one budget with maxUnavailable: 1',
+        'Count left and right in one PDB with maxUnavailable: 1',
       ],
     },
     {
@@ -1010,7 +1013,7 @@ export const CASES: Record<string, Case[]> = {
       when: 'a claim for many nodes has a storage class for one node',
       plan: classed('disks'),
       says: [
-        'the claim store-checkpoints would stay pending, because the storage class disks does not support ReadWriteMany',
+        'the PVC store-checkpoints would stay pending, because the storage class disks does not support ReadWriteMany',
         "Write storageClass: 'files'",
       ],
     },
@@ -1026,24 +1029,24 @@ export const CASES: Record<string, Case[]> = {
       when: 'several pods share a claim for one node',
       plan: sharing(ClaimAccess.ONE_NODE, false),
       says: [
-        'only one node can mount the claim store-checkpoints (ClaimAccess.ONE_NODE), but 3 pods share it',
-        'Use a claim with ClaimAccess.MANY_NODES (NFS, Azure Files, EFS, Filestore), or an object store',
+        'only one node can mount the PVC store-checkpoints (ClaimAccess.ONE_NODE), but 3 pods share it',
+        'Use a PVC with ClaimAccess.MANY_NODES (NFS, Azure Files, EFS, Filestore), or an object store',
       ],
     },
     {
       when: 'several readers share a claim for one node',
       plan: sharing(ClaimAccess.ONE_NODE, true),
       says: [
-        'only one node can mount the claim store-checkpoints (ClaimAccess.ONE_NODE), but 3 pods share it',
-        'Use a claim with ClaimAccess.MANY_READERS or MANY_NODES (NFS, Azure Files, EFS, Filestore), or an object store',
+        'only one node can mount the PVC store-checkpoints (ClaimAccess.ONE_NODE), but 3 pods share it',
+        'Use a PVC with ClaimAccess.MANY_READERS or MANY_NODES (NFS, Azure Files, EFS, Filestore), or an object store',
       ],
     },
     {
       when: 'a pod writes to a claim for readers',
       plan: sharing(ClaimAccess.MANY_READERS, false, 1),
       says: [
-        'the claim store-checkpoints is read-only (ClaimAccess.MANY_READERS), but the node pods write to it',
-        'Use a claim with ClaimAccess.MANY_NODES, or mount it read-only',
+        'the PVC store-checkpoints is read-only (ClaimAccess.MANY_READERS), but the node pods write to it',
+        'Use a PVC with ClaimAccess.MANY_NODES, or mount it read-only',
       ],
     },
   ],

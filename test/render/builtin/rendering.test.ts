@@ -623,7 +623,7 @@ describe('a shared claim', () => {
 
   test('that is not in the plan is refused', () => {
     expect(() => render(alone({ shared: [{ name: 'images', claim: 'images', path: '/data' }] }))).toThrow(
-      'shared volume images of member: got claim "images", expected one of the plan\'s: it has none',
+      'shared volume images of member: got PVC "images", expected one of the plan\'s: it has none',
     );
   });
 });
@@ -657,15 +657,15 @@ describe('budgets', () => {
         { components: ['member'], maxUnavailable: 1 },
         { components: ['member'], maxUnavailable: 2 },
       ],
-      'budgets: got component member in two budgets',
+      'budgets: got component member in two PDBs',
     ],
     [
       'an unknown component',
       [{ components: ['x'], maxUnavailable: 1 }],
-      'budget of x: got component "x", expected one of member',
+      'PDB of x: got component "x", expected one of member',
     ],
-    ['no eviction', [{ components: ['member'], maxUnavailable: 0 }], 'budget of member: got 0 of 3 pods'],
-    ['a budget without components', [{ components: [], maxUnavailable: 1 }], 'budget of nothing: got 1 of 0 pods'],
+    ['no eviction', [{ components: ['member'], maxUnavailable: 0 }], 'PDB of member: got 0 of 3 pods'],
+    ['a budget without components', [{ components: [], maxUnavailable: 1 }], 'PDB of nothing: got 1 of 0 pods'],
   ])('refused: %s', (_, budgets, text) => {
     expect(() => render(alone({}, { budgets }))).toThrow(text);
   });

@@ -219,7 +219,7 @@ describe('a task is refused with', () => {
     workload.addTask('users', () => task({ when }));
     when = TaskWhen.SCHEDULE;
     expect(() => chart.toJson()).toThrow(
-      'task users: got users: schedule, without rights, with files, expected users: once, without rights, with files',
+      'task users: got users: schedule, without RBAC permissions, with files, expected users: once, without RBAC permissions, with files',
     );
   });
 });
@@ -273,6 +273,6 @@ test('a task can not change at synthesis whether it is exclusive', () => {
   workload.addTask('moves', () => task({ name: 'moves', exclusive }));
   exclusive = false;
   expect(() => chart.toJson()).toThrow(
-    'task moves: got moves: once, without rights, with files, expected moves: once, exclusive, without rights, with files',
+    'task moves: got moves: once, without RBAC permissions, with files, expected moves: once, exclusive, without RBAC permissions, with files',
   );
 });

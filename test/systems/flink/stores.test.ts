@@ -133,7 +133,7 @@ describe('a shared volume', () => {
 
   test('for one node is refused, because the pods are on several', () => {
     expect(findings({ writes: [SharedVolume.existing('out', { access: ClaimAccess.ONE_NODE })] }).join()).toMatch(
-      /claim out\b/,
+      /PVC out\b/,
     );
   });
 });

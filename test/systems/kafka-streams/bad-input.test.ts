@@ -183,7 +183,7 @@ test.each<[string, Totals, string]>([
       props: { guarantees: { recoveryPoint: Duration.seconds(5) } },
       options: { config: { 'commit.interval.ms': '9000' } },
     },
-    'recoveryPoint is 5 s',
+    'recoveryPoint (RPO) is 5 s',
   ],
 ])('%s breaks a rule', (_, change, problem) => expect(() => synth(change)).toThrow(problem));
 

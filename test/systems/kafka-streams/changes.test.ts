@@ -92,19 +92,19 @@ test.each<Case>([
     'one pod less',
     pods(4),
     pods(3),
-    'deletes the claim state-totals-worker-3. Other pods continue from their standby replicas',
+    'deletes the PVC state-totals-worker-3. Other pods continue from their standby replicas',
   ],
   [
     'five pods less',
     pods(8),
     pods(3),
-    'deletes the claims state-totals-worker-3 to state-totals-worker-7. Tasks that lose all their copies',
+    'deletes the PVCs state-totals-worker-3 to state-totals-worker-7. Tasks that lose all their copies',
   ],
   [
     'fewer pods after a pause',
     suspended(pods(5)),
     pods(3),
-    'delete the claims state-totals-worker-3 to state-totals-worker-4',
+    'delete the PVCs state-totals-worker-3 to state-totals-worker-4',
   ],
 ])('%s moves state', expectClass('data movement'));
 
@@ -151,7 +151,7 @@ test('the two steps that check names for scaling with other threads can be appli
 });
 
 test.each<Case>([
-  ['a larger volume', {}, { options: { volume: { size: Size.gibibytes(20) } } }, 'enlarge each claim first'],
+  ['a larger volume', {}, { options: { volume: { size: Size.gibibytes(20) } } }, 'enlarge each PVC first'],
   ['a first store', { options: STATELESS }, {}, 'delete the StatefulSet with --cascade=orphan'],
 ])('%s is forbidden by Kubernetes', expectClass('forbidden by Kubernetes'));
 

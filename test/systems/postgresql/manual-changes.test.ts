@@ -63,14 +63,14 @@ describe.each([
       { shop: 'allowReadWrite' },
       { shop: 'allowRead' },
       1,
-      /endpoint .*shop loses the rights of orders_owner/,
+      /endpoint .*shop loses the privileges of orders_owner/,
     ],
     [
       'an owner would keep only its rows',
       { shop: 'allowReadWrite' },
       { shop: 'allowReadWriteData' },
       1,
-      /endpoint .*shop loses the rights of orders_owner/,
+      /endpoint .*shop loses the privileges of orders_owner/,
     ],
     [
       'an edited initSql does not run',
@@ -120,7 +120,7 @@ describe('without an operator', () =>
       {},
       sized(20),
       1,
-      /enlarge each claim first.*its only pod restarts/s,
+      /enlarge each PVC first.*its only pod restarts/s,
     ],
     [
       'restore does not replace data',
@@ -179,7 +179,7 @@ describe('with the operator', () =>
       without('ignored', 'unprepared db: WAL is no longer archived'),
     ],
     ['another store needs a backup by hand', BACKUP, { backup: { store: folder('new') } }, 1, /take a backup at once/],
-    ['volumes are enlarged', {}, sized(20), 0, /the operator enlarges the claims/],
+    ['volumes are enlarged', {}, sized(20), 0, /the operator enlarges the PVCs/],
     [
       'restore is only read by a new cluster',
       BACKUP,
@@ -209,5 +209,5 @@ test('users are found in the manifests of a release', () => {
   const released = (edited: string) => parseAllDocuments(edited).map((document) => document.toJS());
   expect(
     checked(released(text), released(text.replace('orders_owner TO shop;', 'orders_reader TO shop;'))).text,
-  ).toContain('shop loses the rights of orders_owner');
+  ).toContain('shop loses the privileges of orders_owner');
 });

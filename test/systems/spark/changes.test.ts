@@ -121,7 +121,7 @@ describe.each([
 
   test('a stream with another claim at the same path loses its checkpoint', () => {
     const [was, is] = ['old', 'new'].map((claim) => sessions({ ...way, state: SharedVolume.existing(claim) }));
-    expect(judged(was, is)).toEqual({ worst: 'destroys data', text: expect.stringContaining('on the claim new') });
+    expect(judged(was, is)).toEqual({ worst: 'destroys data', text: expect.stringContaining('on the PVC new') });
   });
 
   test('a changed run with the same name is stopped', () => {

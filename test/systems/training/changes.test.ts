@@ -170,7 +170,7 @@ describe('a schedule', () => {
   test('is stopped if it leaves a claim', () => {
     expect(
       check(manifests(NIGHTLY), manifests({ ...NIGHTLY, checkpoints: Checkpoints.claim('other', TIMES) })),
-    ).toEqual(stopped('no longer use claim kept'));
+    ).toEqual(stopped('no longer use PVC kept'));
   });
 });
 

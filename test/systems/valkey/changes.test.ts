@@ -94,7 +94,7 @@ test.each<[string, Declared, Declared, number, RegExp]>([
     { storage },
     { storage: DataStorage.persistent(Size.gibibytes(16)) },
     1,
-    /forbidden by Kubernetes: enlarge each claim first/,
+    /forbidden by Kubernetes: enlarge each PVC first/,
   ],
   [
     'three pods become five',

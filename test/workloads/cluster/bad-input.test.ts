@@ -411,7 +411,7 @@ describe('configurations that break a guarantee', () => {
     ['a quorum of combined members', { combined: true }, 'quorum/dedicated'],
     ['ephemeral storage of brokers', { storage: DataStorage.ephemeral(Size.gibibytes(10)) }, 'storage/durable'],
     [
-      'storage whose claims are deleted with the cluster',
+      'storage whose PVCs are deleted with the cluster',
       { storage: DataStorage.persistent(Size.gibibytes(10), { retain: false }) },
       'storage/durable',
     ],

@@ -167,7 +167,7 @@ describe.each([POSTGRES, KAFKA, VALKEY, CASSANDRA])('$name for development', (sy
   test('is stopped by check if the constructor has a larger volume', () => {
     expect(checked(development(), constructed({ storage: volume(20) }))).toEqual({
       exitCode: 1,
-      text: expect.stringContaining('enlarge each claim first'),
+      text: expect.stringContaining('enlarge each PVC first'),
     });
   });
 });

@@ -414,7 +414,7 @@ describe('the rules report', () => {
       guarantees: { survives: 'none' as any, recoveryPoint: Duration.minutes(1) },
     });
     expect(found.join()).toContain(
-      'recoveryPoint is 60 s, but no checkpoints are stored outside of the pods. Declare a store for checkpoints (in a StreamProcessor, state: ObjectStore.s3({ ... }) or another store), and make one every 60 s or less',
+      'recoveryPoint (RPO) is 60 s, but no checkpoints are stored outside of the pods. Declare a store for checkpoints (in a StreamProcessor, state: ObjectStore.s3({ ... }) or another store), and make one every 60 s or less',
     );
   });
 

@@ -812,7 +812,7 @@ describe('stores', () => {
   test('a volume that only one node can mount is reported', () => {
     const { processor } = declare({ state: SharedVolume.existing('disk', { access: ClaimAccess.ONE_NODE }) });
     expect(processor.node.validate().join()).toContain(
-      'only one node can mount the claim disk (ClaimAccess.ONE_NODE), but 6 pods share it',
+      'only one node can mount the PVC disk (ClaimAccess.ONE_NODE), but 6 pods share it',
     );
   });
 });

@@ -141,7 +141,7 @@ describe('a run', () => {
 
     test('is refused if it creates the claim with other properties', () => {
       expect(problems(together({ checkpoints: created() }, { run: 'r8', checkpoints: created(20) }))).toEqual([
-        "b/mnist: claim mnist-checkpoints: got different properties than in a/mnist, expected the same size and class, or a claim that is created only once. Use the same values here, or Checkpoints.claim('mnist-checkpoints', { ... })",
+        "b/mnist: PVC mnist-checkpoints: got different properties than in a/mnist, expected the same size and class, or a PVC that is created only once. Use the same values here, or Checkpoints.claim('mnist-checkpoints', { ... })",
       ]);
     });
 
@@ -329,7 +329,7 @@ describe('checkpoints', () => {
       TIMES,
     );
     expect(() => synth({ checkpoints })).toThrow(
-      'storage/shared: only one node can mount the claim mnist-checkpoints (ClaimAccess.ONE_NODE), but 3 pods share it. Use a claim with ClaimAccess.MANY_NODES',
+      'storage/shared: only one node can mount the PVC mnist-checkpoints (ClaimAccess.ONE_NODE), but 3 pods share it. Use a PVC with ClaimAccess.MANY_NODES',
     );
   });
 });
@@ -624,7 +624,7 @@ describe('a training job is refused with', () => {
     [
       'a new claim of a class for one node',
       { checkpoints: Checkpoints.create(Size.gibibytes(1), TIMES) },
-      "storage/shared: the claim mnist-checkpoints would stay pending, because the storage class managed-csi-premium (the default on aks) does not support ReadWriteMany. Write storageClass: 'azurefile-csi' or 'azurefile-csi-premium', which every cluster with the Azure Files driver has, or accept the risk: acceptedRisks: [Risk.accept(Rule.STORAGE_SHARED, 'why')]",
+      "storage/shared: the PVC mnist-checkpoints would stay pending, because the storage class managed-csi-premium (the default on aks) does not support ReadWriteMany. Write storageClass: 'azurefile-csi' or 'azurefile-csi-premium', which every cluster with the Azure Files driver has, or accept the risk: acceptedRisks: [Risk.accept(Rule.STORAGE_SHARED, 'why')]",
     ],
     [
       'more shared memory than memory',

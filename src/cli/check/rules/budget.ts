@@ -61,7 +61,7 @@ function problem(budget: KubeObject, is: Disruptions, was: Disruptions | undefin
 }
 
 function suggestLooserBudget(budget: KubeObject, pods: number): string {
-  if (pods === 1) return 'run a second pod, or remove the budget';
+  if (pods === 1) return 'run a second pod, or remove the PDB';
   return at(budget, 'spec', 'maxUnavailable') === undefined
     ? `write minAvailable: ${pods - 1}`
     : 'write maxUnavailable: 1';

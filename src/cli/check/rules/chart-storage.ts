@@ -22,7 +22,7 @@ export const CHART_STORAGE: RuleDefinition = {
         ...field,
         judged: false,
         todo:
-          `if ${pathText(path)} goes into a claim template of a StatefulSet, the upgrade fails, because claim templates are immutable. ` +
-          'A claim can only grow, and keeps its class. Pull the chart, and name its folder with --charts',
+          `if ${pathText(path)} goes into a volume claim template of a StatefulSet, the upgrade fails, because these are immutable. ` +
+          'A PVC can only grow, and keeps its class. Pull the chart, and name its folder with --charts',
       })),
 };

@@ -13,7 +13,7 @@ export const CLAIM_REFERENCE: RuleDefinition = {
   id: 'change/claim-reference',
   class: ChangeClass.TWO_STEPS,
   proves:
-    'Pods keep using the same claims, and the same folders in them. With another claim or `subPath`, or without the mount, they start without their data.',
+    'Pods keep using the same PVCs, and the same folders in them. With another PVC or `subPath`, or without the mount, they start without their data.',
   source:
     'Kubernetes, Persistent Volumes, Claims As Volumes: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#claims-as-volumes; ' +
     'Kubernetes, Volumes, Using subPath: https://kubernetes.io/docs/concepts/storage/volumes/#using-subpath',
@@ -28,7 +28,7 @@ export const CLAIM_REFERENCE: RuleDefinition = {
 function otherClaims(before: KubeObject, after: KubeObject, volumes: Difference[]): Judgement[] {
   const [was, is] = [before, after].map((object) => claims(templateOf(object)));
   const left = was.filter((claim) => !is.includes(claim));
-  const todo = `pods no longer use claim ${left.join(', ')}: copy the data that they need first, in a separate change; the claim itself is kept`;
+  const todo = `pods no longer use PVC ${left.join(', ')}: copy the data that they need first, in a separate change; the PVC itself is kept`;
   return volumes.filter((field) => names(field.was, left)).map((field) => ({ ...field, todo }));
 }
 
@@ -43,8 +43,8 @@ function otherMounts(before: KubeObject, after: KubeObject, open: Difference[], 
       const successor = ofClaim.find((mount) => mount.container === container && mount.mountPath === mountPath);
       if (successor ? successor.subPath === subPath : ofClaim.length > 0) return [];
       const todo = successor
-        ? `${mountPath} shows another folder of claim ${claim}, so the pods start without their data: keep the subPath, or move the data first`
-        : `no container mounts claim ${claim}, so the pods start without their data: keep the mount at ${mountPath}`;
+        ? `${mountPath} shows another folder of PVC ${claim}, so the pods start without their data: keep the subPath, or move the data first`
+        : `no container mounts PVC ${claim}, so the pods start without their data: keep the mount at ${mountPath}`;
       const list = [...template, 'spec', 'containers', `[${container}]`, 'volumeMounts'];
       // mounts are compared by their position if a volume is mounted twice
       const named = under(open, [...list, `[${volume}]`]);

@@ -9,7 +9,7 @@ export const CLAIM_TEMPLATES: RuleDefinition = {
   id: 'change/claim-templates',
   class: ChangeClass.FORBIDDEN,
   proves:
-    "The claim templates of a StatefulSet can't be changed, and with them the size, class and access mode of its volumes.",
+    "The volume claim templates of a StatefulSet can't be changed, and with them the size, class and access mode of its volumes.",
   source:
     'Kubernetes, pkg/apis/apps/validation/validation.go, ValidateStatefulSetUpdate: ' +
     'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/apps/validation/validation.go ("updates to statefulset spec for fields other than [...] are forbidden")',
@@ -36,15 +36,15 @@ function differs(field: Difference): boolean {
   return sizes ? sizes[0] !== sizes[1] : !NOT_COMPARED.includes(field.path[3]);
 }
 
-const ANEW = 'then delete the StatefulSet with --cascade=orphan (its pods and claims stay) and apply';
+const ANEW = 'then delete the StatefulSet with --cascade=orphan (its pods and PVCs stay) and apply';
 
 function todo(field: Difference): string {
   const sizes = size(field);
   if (!sizes) {
-    return `keep it; if it must change, only new claims get the new value: make sure that the existing claims are retained, ${ANEW}`;
+    return `keep it; if it must change, only new PVCs get the new value: make sure that the existing PVCs are retained, ${ANEW}`;
   }
   if (sizes[1] < sizes[0]) {
     return "a volume can't shrink: keep the size, or let the system copy its data to members with smaller volumes";
   }
-  return `enlarge each claim first (kubectl patch pvc; its class must allow expansion), ${ANEW}; let this rule through for that`;
+  return `enlarge each PVC first (kubectl patch pvc; its class must allow expansion), ${ANEW}; let this rule through for that`;
 }

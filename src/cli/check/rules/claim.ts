@@ -12,7 +12,7 @@ const VOLUME = pathOf('spec.volumeName');
 export const CLAIM: RuleDefinition = {
   id: 'change/claim',
   class: ChangeClass.FORBIDDEN,
-  proves: "A claim keeps its volume, which may grow. Its other fields can't be changed.",
+  proves: "A PersistentVolumeClaim (PVC) keeps its volume, which may grow. Its other fields can't be changed.",
   source:
     'Kubernetes, pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimUpdate: ' +
     'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go ("spec is immutable after creation except resources.requests and volumeAttributesClassName")',
@@ -23,8 +23,8 @@ export const CLAIM: RuleDefinition = {
       .map((field) => ({
         ...field,
         todo: isUnder(field.path, SIZE)
-          ? "a volume can't shrink: keep the size, or create a new claim and copy the data there"
-          : 'keep it, or create a new claim, copy the data there, and let the pods use the new claim',
+          ? "a volume can't shrink: keep the size, or create a new PVC and copy the data there"
+          : 'keep it, or create a new PVC, copy the data there, and let the pods use the new PVC',
       }));
   },
 };

@@ -39,7 +39,7 @@ const IMMUTABLE: Record<string, Immutable> = {
       'volumeClaimTemplates',
     ],
     todo:
-      'keep it; if it must change, delete the StatefulSet with --cascade=orphan (its pods and claims stay) and apply. ' +
+      'keep it; if it must change, delete the StatefulSet with --cascade=orphan (its pods and PVCs stay) and apply. ' +
       'With another serviceName its pods get other host names',
   },
   'apps/ControllerRevision': { fields: ['data'] },
@@ -98,7 +98,7 @@ const IMMUTABLE: Record<string, Immutable> = {
   'storage.k8s.io/CSIDriver': { fields: ['spec.attachRequired', 'spec.volumeLifecycleModes'] },
   'storage.k8s.io/StorageClass': {
     fields: ['parameters', 'provisioner', 'reclaimPolicy', 'volumeBindingMode'],
-    todo: 'create a class with another name, and use it in new claims: existing claims keep their class',
+    todo: 'create a class with another name, and use it in new PVCs: existing PVCs keep their class',
   },
   'storage.k8s.io/VolumeAttachment': { fields: ['spec'] },
   'storage.k8s.io/VolumeAttributesClass': { fields: ['driverName', 'parameters'] },

@@ -42,7 +42,7 @@ function isSameTarget(one: Release, other: Release): boolean {
 function removed(release: Release, owner: Owner, field: Difference, world: World): Judgement[] {
   const isDeleted = fateOf(owner.object)?.deleted !== 'never' && fateWithOwner(owner).deleted !== 'never';
   if (isDeleted) {
-    const todo = `${releaseText(release)} is deleted with it, including its claims, unless the chart keeps them: keep it, or ${ADVICE}`;
+    const todo = `${releaseText(release)} is deleted with it, including its PVCs, unless the chart keeps them: keep it, or ${ADVICE}`;
     return [{ ...field, todo }];
   }
   const added = addedObjects(world).flatMap((object) => asOwner(object)?.charts ?? []);

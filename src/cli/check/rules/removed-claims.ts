@@ -13,10 +13,10 @@ export const REMOVED_CLAIMS: RuleDefinition = {
   id: 'change/removed-claims',
   class: ChangeClass.DESTROYS_DATA,
   proves:
-    'A StatefulSet keeps its claim templates and their names, as do the members of an operator with their volumes. Otherwise the pods would start without their data.',
+    'A StatefulSet keeps its volume claim templates and their names, as do the members of an operator with their volumes. Otherwise the pods would start without their data.',
   source:
     'Kubernetes, StatefulSets, Stable Storage: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-storage ' +
-    '(a claim is found by `<template>-<pod>`)',
+    '(a PVC is found by `<template>-<pod>`)',
   judge: (change, open, world) => {
     const { kind, before, after } = change;
     if (kind !== 'apps/StatefulSet') return having(Effect.VOLUME_GONE, change, open, world);

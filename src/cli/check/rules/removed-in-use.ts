@@ -12,7 +12,7 @@ export const REMOVED_IN_USE: RuleDefinition = {
   id: 'change/removed-in-use',
   class: ChangeClass.TWO_STEPS,
   proves:
-    'Objects that pods or claims still use are not removed: ConfigMaps, Secrets and the resources from which operators create Secrets, ServiceAccounts, the Service of a StatefulSet, ' +
+    'Objects that pods or PVCs still use are not removed: ConfigMaps, Secrets and the resources from which operators create Secrets, ServiceAccounts, the Service of a StatefulSet, ' +
     'StorageClasses, PriorityClasses and RuntimeClasses.',
   source:
     'Kubernetes, Configure a Pod to Use a ConfigMap, Restrictions: ' +

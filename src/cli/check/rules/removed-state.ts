@@ -17,10 +17,10 @@ export const REMOVED_STATE: RuleDefinition = {
   id: 'change/removed-state',
   class: ChangeClass.DESTROYS_DATA,
   proves:
-    'Objects that hold data, or whose names are needed to find data, are not deleted: StatefulSets with claims, claims, volumes, snapshots, namespaces, ' +
-    'definitions of custom resources, clusters of known operators with their members and data, and the state of stream processors.',
+    'Objects that hold data, or whose names are needed to find data, are not deleted: StatefulSets with PVCs, PVCs, volumes, snapshots, namespaces, ' +
+    'CRDs, clusters of known operators with their members and data, and the state of stream processors.',
   source:
-    'Kubernetes, StatefulSets: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-storage (claims are found by name); ' +
+    'Kubernetes, StatefulSets: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-storage (PVCs are found by name); ' +
     'Kubernetes, Persistent Volumes, Reclaiming: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#reclaiming; Kubernetes, Custom resource definitions: ' +
     'https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#delete-a-customresourcedefinition (deletes all objects of its kind)',
   judge: (change, open, world) => {
@@ -40,11 +40,11 @@ export function lostWith(object: KubeObject, world: World): string | undefined {
     case 'apps/StatefulSet':
       return withStatefulSet(object, world);
     case 'PersistentVolumeClaim':
-      return `its volume is deleted with it, unless the volume's reclaim policy is Retain: keep the claim; ${ON_PURPOSE}`;
+      return `its volume is deleted with it, unless the volume's reclaim policy is Retain: keep the PVC; ${ON_PURPOSE}`;
     case 'PersistentVolume':
       return `its data can no longer be found: keep it; ${ON_PURPOSE}`;
     case 'Namespace':
-      return `all its objects are deleted with it, including claims, Secrets and objects that are in no manifest: keep it; ${ON_PURPOSE}`;
+      return `all its objects are deleted with it, including PVCs, Secrets and objects that are in no manifest: keep it; ${ON_PURPOSE}`;
     case 'apiextensions.k8s.io/CustomResourceDefinition':
       return `all objects of its kind are deleted with it, in every namespace: keep it, even while its operator is replaced; ${ON_PURPOSE}`;
     case 'snapshot.storage.k8s.io/VolumeSnapshot':
@@ -107,14 +107,14 @@ function withStatefulSet(object: KubeObject, world: World): string | undefined {
       return `only one of its manifests specifies a namespace: if ${nameText(is)} is the same object, write its namespace in both and compare again; if not, it starts with empty disks`;
     }
     return (
-      `${nameText(is)} seems to be its new name: claims are found by the name of their StatefulSet, ` +
+      `${nameText(is)} seems to be its new name: PVCs are found by the name of their StatefulSet, ` +
       'so it would start with empty disks. Keep the old name and namespace, or copy the data first'
     );
   }
   const claims =
     retentionOf(object, 'whenDeleted') === 'Delete'
-      ? 'its claims are deleted with it'
-      : 'its claims are kept, but nothing uses them any more';
+      ? 'its PVCs are deleted with it'
+      : 'its PVCs are kept, but nothing uses them any more';
   return `${claims}: keep it; ${ON_PURPOSE}`;
 }
 

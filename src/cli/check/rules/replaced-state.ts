@@ -10,7 +10,7 @@ export const REPLACED_STATE: RuleDefinition = {
   id: 'change/replaced-state',
   class: ChangeClass.DESTROYS_DATA,
   proves:
-    'Immutable fields of a claim or of the definition of a custom resource stay, if Helm, Argo CD or Flux is configured to delete the object and create it again.',
+    'Immutable fields of a PVC or a CRD stay unchanged, if Helm, Argo CD or Flux is configured to delete the object and create it again.',
   source:
     'Flux, Kustomization, Force: https://fluxcd.io/flux/components/kustomize/kustomizations/#force; Argo CD, Sync Options, Force Sync: ' +
     'https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/#force-sync ("This sync option has a destructive action")',

@@ -4,7 +4,7 @@ import { DEFINITION_KIND, narrowerIn } from '../definitions';
 import { keysAbove, pathKey } from '../path';
 
 const ORDER =
-  'If any object has such values, change all objects first, and the definition in a later commit; or add a version with the new schema and a conversion webhook. ' +
+  'If any object has such values, change all objects first, and the CRD in a later commit; or add a version with the new schema and a conversion webhook. ' +
   'If none has, let this rule through';
 
 export const RESOURCE_SCHEMA: RuleDefinition = {

@@ -8,7 +8,7 @@ export const RESOURCE_VERSIONS: RuleDefinition = {
   id: 'change/resource-versions',
   class: ChangeClass.TWO_STEPS,
   proves:
-    'The definition of a custom resource removes a version, or stops serving it, only when no object is stored in that version and no client uses it.',
+    'A CRD removes a version, or stops serving it, only when no object is stored in that version and no client uses it.',
   source:
     'Kubernetes, Versions in CustomResourceDefinitions, Upgrade existing objects to a new stored version: ' +
     'https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/#upgrade-existing-objects-to-a-new-stored-version',

@@ -25,7 +25,7 @@ export const RETENTION: RuleDefinition = {
   id: 'change/retention',
   class: ChangeClass.DESTROYS_DATA,
   proves:
-    'Retained data stays retained: no changed setting deletes claims, volumes or snapshots together with the objects that use them.',
+    'Retained data stays retained: no changed setting deletes PVCs, volumes or snapshots together with the objects that use them.',
   source:
     'Kubernetes, StatefulSets, PersistentVolumeClaim retention: ' +
     'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention; Kubernetes, Persistent Volumes, Reclaiming: ' +

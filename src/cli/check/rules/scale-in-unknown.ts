@@ -12,11 +12,11 @@ export const SCALE_IN_UNKNOWN: RuleDefinition = {
   id: 'change/scale-in-unknown',
   class: ChangeClass.TWO_STEPS,
   proves:
-    'A StatefulSet with claims, or a cluster of a known operator, that this library did not render gets fewer members only after ' +
+    'A StatefulSet with PVCs, or a cluster of a known operator, that this library did not render gets fewer members only after ' +
     'someone who knows the system has checked their data.',
   source:
     'Kubernetes, StatefulSets, PersistentVolumeClaim retention: ' +
-    'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention (claims are kept by default, and nothing reads them); ' +
+    'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention (PVCs are kept by default, and nothing reads them); ' +
     "each operator's documentation",
   judge: (change, open, world) => {
     const { before, after } = change;

@@ -12,7 +12,7 @@ export const SCALE_IN: RuleDefinition = {
   class: ChangeClass.DESTROYS_DATA,
   proves:
     'A member with volumes is removed only if the previous manifests declared it as draining. This applies to the members of this library, ' +
-    'to all StatefulSets whose claims are deleted on scale-in, and to operators whose own check is disabled.',
+    'to all StatefulSets whose PVCs are deleted on scale-in, and to operators whose own check is disabled.',
   source:
     'Kubernetes, StatefulSets, Deployment and Scaling Guarantees: ' +
     'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#deployment-and-scaling-guarantees (members are not asked before a scale-in); ' +
@@ -35,7 +35,7 @@ export const SCALE_IN: RuleDefinition = {
       ? (manualScalingOf(before)?.beforeRemoval(ordinals) ??
         `keep replicas, declare draining: ${ordinals}, apply, and wait until no data is left there`)
       : 'keep replicas, set persistentVolumeClaimRetentionPolicy.whenScaled: Retain, apply, and move the data away from there';
-    const todo = `${membersText(undrained)} would be removed without being drained${deletes ? ', and the claims are deleted too' : ''}: ${first}; lower replicas in a later change`;
+    const todo = `${membersText(undrained)} would be removed without being drained${deletes ? ', and the PVCs are deleted too' : ''}: ${first}; lower replicas in a later change`;
     return fields.map((field) => ({ ...field, todo }));
   },
 };

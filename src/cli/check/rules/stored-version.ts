@@ -8,7 +8,7 @@ export const STORED_VERSION: RuleDefinition = {
   id: 'change/stored-version',
   class: ChangeClass.FORBIDDEN,
   proves:
-    'The definition of a custom resource keeps each version in which objects are or were stored, until `status.storedVersions` no longer lists it.',
+    'A CRD keeps each version in which objects are or were stored, until `status.storedVersions` no longer lists it.',
   source:
     'Kubernetes, apiextensions-apiserver, pkg/apis/apiextensions/validation/validation.go, ValidateCustomResourceDefinitionStoredVersions: ' +
     'https://github.com/kubernetes/apiextensions-apiserver/blob/v0.37.3/pkg/apis/apiextensions/validation/validation.go',

@@ -15,10 +15,10 @@ export const SUSPENDED: RuleDefinition = {
   id: 'change/suspended',
   class: ChangeClass.ROLLING_RESTART,
   proves:
-    'The StatefulSet of a suspended stream processor has no pods, and keeps its claims. Its pods start together when it is resumed.',
+    'The StatefulSet of a suspended stream processor has no pods, and keeps its PVCs. Its pods start together when it is resumed.',
   source:
     'Kubernetes, StatefulSets, PersistentVolumeClaim retention: ' +
-    'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention (with Retain, a scale-in keeps the claims)',
+    'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention (with Retain, a scale-in keeps the PVCs)',
   judge: ({ kind, before, after }, open) => {
     if (kind !== 'apps/StatefulSet' || !before || !after || !(isSuspended(before) || isSuspended(after))) return [];
     const claims =

@@ -18,7 +18,7 @@ export function flinkPods(spec: Spec): Pods[] {
     managers(leaders, leaders.at('replicas').count(1).value),
     spec.at('job').isSet || workers.at('replicas').isSet
       ? managers(workers, workers.at('replicas').count(needed).value)
-      : uncounted({ what: 'the workers of a session cluster', next: 'add the parallelism of its jobs yourself' }),
+      : uncounted({ what: 'the TaskManagers of a session cluster', next: 'add the parallelism of its jobs yourself' }),
     ...(settings.enabled('job.autoscaler.enabled') ? [uncounted(AUTOSCALED)] : []),
   ];
 }

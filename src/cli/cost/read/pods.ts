@@ -17,12 +17,12 @@ export const GIB = 2 ** 30;
 
 export const AUTOSCALED: Gap = { what: 'pods that an autoscaler adds', next: 'expect more under load' };
 const SIDECARS: Gap = { what: 'sidecars that the operator adds', next: 'look up their requests in a running pod' };
-const MISSING_CLAIM: Gap = { kind: 'volumes', what: 'claims that the input lacks', next: 'add them to the input' };
+const MISSING_CLAIM: Gap = { kind: 'volumes', what: 'PVCs that the input lacks', next: 'add them to the input' };
 
 const BUCKET: Gap = {
   kind: 'volumes',
   what: 'mounted buckets',
-  next: 'look up the size of their content, because that of the claim has no effect',
+  next: 'look up the size of their data, because the size of the PVC has no effect',
 };
 
 const ACCELERATOR = /\/(gpu|tpu|neuron|neuroncore|neurondevice|gaudi|mig-.*)$/;

@@ -167,7 +167,7 @@ function missingClaims(job: KubeObject, inventory: Inventory): Unknown[] {
     .filter((name) => !inventory.named('PersistentVolumeClaim', name, job))
     .map((name) => ({
       name: `PersistentVolumeClaim/${name}`,
-      reason: 'a job mounts this claim, and the input lacks it',
+      reason: 'a job mounts this PVC, and the input lacks it',
     }));
 }
 

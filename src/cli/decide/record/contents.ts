@@ -119,7 +119,7 @@ function withoutMove({ instead }: Decision): Move {
       ? 'This library does not judge managed services. Check that the service closes those gaps.'
       : 'The team must close those gaps without Kubernetes.',
     team: managed
-      ? 'The provider operates the system. The team still owns its settings, its access rights and its cost.'
+      ? 'The provider operates the system. The team still owns its settings, its access control and its cost.'
       : 'The team operates the system and its machines.',
     provider: managed
       ? "The system depends on the provider's versions, limits and way of exporting data."

@@ -142,7 +142,7 @@ function lostStorage({ storage, misplaced }: Pool, overZones: boolean): Cause {
   const fields = [storage.field];
   if (misplaced) return { ...misplaced, fields };
   if (storage.value === 'pod') {
-    return { reason: 'no persistent volume holds it', change: 'keep the data on a persistent volume claim', fields };
+    return { reason: 'no persistent volume holds it', change: 'keep the data on a PVC', fields };
   }
   return {
     reason: 'the volumes are on the node',
@@ -267,8 +267,8 @@ function eviction(subject: Subject, pools: readonly Pool[], tolerated: number): 
 }
 
 function describeBudgetGap(unguarded: boolean, budgets: readonly { readonly allowed: number }[]): string {
-  if (unguarded) return 'no budget covers them';
-  return budgets.length > 1 ? 'they have separate budgets' : `the budget allows ${budgets[0].allowed} evictions`;
+  if (unguarded) return 'no PDB covers them';
+  return budgets.length > 1 ? 'they have separate PDBs' : `the PDB allows ${budgets[0].allowed} evictions`;
 }
 
 function restart(pools: readonly Pool[]): Cause {

@@ -61,13 +61,13 @@ export function refusals({ budgets }: Subject, evicted: readonly Down[], failed:
     const [budget] = own;
     if (own.length > 1) {
       refuse(
-        `${own.length} budgets select the same ${down.pod.pool.role}, and Kubernetes refuses to evict such a pod`,
-        'change the selectors, so that each pod has one budget',
+        `${own.length} PDBs select the same ${down.pod.pool.role}, and Kubernetes refuses to evict such a pod`,
+        'change the selectors, so that each pod has one PDB',
       );
     } else if (budget?.allowed === 0) {
       refuse(
-        `the budget never allows the eviction of ${down.pod.pool.replicas === 1 ? 'the only' : 'a'} ${down.pod.pool.role}`,
-        budget.change ?? 'set maxUnavailable: 1 in the budget',
+        `the PDB never allows the eviction of ${down.pod.pool.replicas === 1 ? 'the only' : 'a'} ${down.pod.pool.role}`,
+        budget.change ?? 'set maxUnavailable: 1 in the PDB',
       );
     } else if (budget && absent.filter(({ pod }) => budgets.get(pod.pool)?.includes(budget)).length >= budget.allowed) {
       refuse(...usedUpBy(absent[0]));
@@ -80,9 +80,9 @@ export function refusals({ budgets }: Subject, evicted: readonly Down[], failed:
 
 function usedUpBy({ pod, already }: Down): [reason: string, change: string] {
   const later = 'drain the node when the lost pods run again';
-  if (already) return [`the budget is used up by ${pod.name}, which is not Ready`, later];
+  if (already) return [`the PDB is used up by ${pod.name}, which is not Ready`, later];
   return [
-    'the budget is used up by a pod that cannot run elsewhere',
+    'the PDB is used up by a pod that cannot run elsewhere',
     pod.pool.bound ? 'require anti-affinity by kubernetes.io/hostname' : later,
   ];
 }

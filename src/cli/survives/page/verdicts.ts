@@ -16,7 +16,8 @@ const MEANINGS: Readonly<Record<Verdict, string>> = {
   'serves': 'Reads and writes continue, at most after an election or a failover. No acknowledged write is lost.',
   'unknown': "The manifests don't decide it. The reason says which information is missing.",
   'pauses': 'Some data or all writes wait until a stopped pod runs again. No person has to act.',
-  'drain-blocked': 'A disruption budget refuses an eviction although all pods are healthy, so the drain never ends.',
+  'drain-blocked':
+    'A PodDisruptionBudget (PDB) refuses an eviction although all pods are healthy, so the drain never ends.',
   'stops-until-repaired': 'Clients wait for a person or for the lost zone. No acknowledged write is lost.',
   'loses-data': 'Acknowledged writes are lost.',
 };

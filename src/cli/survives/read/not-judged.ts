@@ -164,7 +164,7 @@ function ofWorkload(workload: KubeObject, inventory: Inventory): Why | undefined
       next: `if it runs a known system, declare its port and name its container after it; otherwise ${BY_HAND}`,
     };
   }
-  return { reason: 'it has a claim, but runs no known system', next: BY_HAND };
+  return { reason: 'it has a PVC, but runs no known system', next: BY_HAND };
 }
 
 /** The claims that were read from a cluster belong to StatefulSets and operators. */
@@ -176,7 +176,7 @@ function ofClaim(
   if (mounted.has(claim) || at(claim, 'metadata', 'uid') !== undefined) return undefined;
   if (isStore(claim, inventory)) return undefined;
   return {
-    reason: 'no running workload of the input mounts the claim',
+    reason: 'no running workload of the input mounts the PVC',
     next: `add the workload to the input, or ${BY_HAND}`,
   };
 }

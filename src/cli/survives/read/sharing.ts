@@ -19,7 +19,7 @@ export interface Sharing {
   readonly fields: readonly DecidingField[];
 }
 
-export const OWN_CLAIMS = 'give each server its own claim, with a StatefulSet and volumeClaimTemplates';
+export const OWN_CLAIMS = 'give each server its own PVC, with a StatefulSet and volumeClaimTemplates';
 
 /** Returns the durable volume of a server, and the path of its data in that volume. */
 function placeOf({ data, pool }: Recognized): { volume: string; path: string } | undefined {
@@ -61,7 +61,7 @@ function sharingBy(server: Recognized, other: Recognized | undefined): Sharing |
     return {
       inRestart: false,
       reason,
-      change: 'give each server its own claim',
+      change: 'give each server its own PVC',
       fields: [storage.field, other.pool.storage.field],
     };
   }

@@ -67,7 +67,7 @@ export const REDIS: SystemDefinition = {
 
   notInMemory: {
     reason: 'the server writes nothing to the disk',
-    change: 'set appendonly yes; keep the data on a persistent volume claim',
+    change: 'set appendonly yes; keep the data on a PVC',
   },
 
   design(all, inventory) {

@@ -7,12 +7,12 @@ export const DISRUPTION_BUDGET: RuleDefinition = {
   id: 'disruption/budget',
   proves:
     'With `servesDuringMaintenance`, the PodDisruptionBudgets together leave each group enough members to serve. ' +
-    'No budget blocks a node drain permanently.',
+    'No PodDisruptionBudget (PDB) blocks a node drain permanently.',
   source:
     'Kubernetes, Specifying a Disruption Budget: https://kubernetes.io/docs/tasks/run-application/configure-pdb/ ' +
     '(with maxUnavailable 0 "the drain never completes"); ' +
     'Kubernetes, API-initiated Eviction: https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/ ' +
-    "(a pod in two budgets can't be evicted: 500; a pod in none always can)",
+    "(a pod in two PDBs can't be evicted: 500; a pod in none always can)",
   check: (plan) => [
     ...blockedDrains(plan),
     ...(plan.promise.servesDuringMaintenance ? [...unguarded(plan), ...tooGenerous(plan)] : []),
@@ -27,13 +27,13 @@ function blockedDrains(plan: WorkloadPlan): Finding[] {
   const zero = plan.budgets
     .filter((budget) => budget.maxUnavailable < 1)
     .map((budget) => ({
-      problem: `the disruption budget of the ${budget.components.join(' and ')} pods allows ${budget.maxUnavailable} evictions, so node drains never complete`,
+      problem: `the PodDisruptionBudget (PDB) of the ${budget.components.join(' and ')} pods allows ${budget.maxUnavailable} evictions, so node drains never complete`,
       change: 'set maxUnavailable: 1',
     }));
   const twice = plan.components
     .filter((c) => budgetsOver(plan, c.name).length > 1)
     .map((component) => ({
-      problem: `the ${component.name} pods are in ${budgetsOver(plan, component.name).length} disruption budgets, so they can't be evicted`,
+      problem: `the ${component.name} pods are in ${budgetsOver(plan, component.name).length} PodDisruptionBudgets (PDBs), so they can't be evicted`,
       change: `keep ${component.name} in only one of them`,
     }));
   return [...zero, ...twice];
@@ -45,8 +45,8 @@ function unguarded(plan: WorkloadPlan): Finding[] {
   return [...guarded]
     .filter((component) => budgetsOver(plan, component.name).length === 0)
     .map((component) => ({
-      problem: `the ${component.name} pods have no disruption budget, so drains may evict all ${component.replicas} pods at once`,
-      change: `add a budget for ${component.name} with maxUnavailable: 1`,
+      problem: `the ${component.name} pods have no PodDisruptionBudget (PDB), so drains may evict all ${component.replicas} pods at once`,
+      change: `add a PDB for ${component.name} with maxUnavailable: 1`,
     }));
 }
 
@@ -77,7 +77,7 @@ function suggestTighterBudget(plan: WorkloadPlan, group: GroupPlan): string {
   const budgets = budgetsOf(plan, group);
   if (spare < 1) return group.moreBy ?? `keep ${needed(group) + 1} copies`;
   return budgets.length > 1
-    ? `count ${group.components.join(' and ')} in one budget with maxUnavailable: ${spare}`
+    ? `count ${group.components.join(' and ')} in one PDB with maxUnavailable: ${spare}`
     : `set maxUnavailable: ${spare}`;
 }
 

@@ -22,7 +22,7 @@ function findings({ name, credentials, passwordOnly }: EndpointPlan): Finding[] 
       },
     ];
   }
-  const problem = `clients of the endpoint '${name}' that send no user name have all rights of the administrator`;
+  const problem = `clients of the endpoint '${name}' that send no user name have all permissions of the administrator`;
   return passwordOnly ? [{ problem, change: 'remove acceptsPasswordOnly' }] : [];
 }
 

@@ -13,8 +13,8 @@ export const STORAGE_SHARED: RuleDefinition = {
       if (claim.access === ClaimAccess.MANY_READERS && writers.length > 0) {
         return [
           {
-            problem: `the claim ${claim.name} is read-only (ClaimAccess.MANY_READERS), but the ${writers.join(' and ')} pods write to it`,
-            change: 'use a claim with ClaimAccess.MANY_NODES, or mount it read-only',
+            problem: `the PVC ${claim.name} is read-only (ClaimAccess.MANY_READERS), but the ${writers.join(' and ')} pods write to it`,
+            change: 'use a PVC with ClaimAccess.MANY_NODES, or mount it read-only',
           },
         ];
       }
@@ -24,15 +24,15 @@ export const STORAGE_SHARED: RuleDefinition = {
       if (plan.onOneNode !== undefined) {
         return [
           {
-            problem: `only one node can mount the claim ${claim.name} (ClaimAccess.ONE_NODE), but no pod affinity keeps its ${pods} pods on one node`,
-            change: 'keep affinity.podAffinity in your patch, or use a claim with ClaimAccess.MANY_NODES',
+            problem: `only one node can mount the PVC ${claim.name} (ClaimAccess.ONE_NODE), but no pod affinity keeps its ${pods} pods on one node`,
+            change: 'keep affinity.podAffinity in your patch, or use a PVC with ClaimAccess.MANY_NODES',
           },
         ];
       }
       return [
         {
-          problem: `only one node can mount the claim ${claim.name} (ClaimAccess.ONE_NODE), but ${pods} pods share it`,
-          change: `use a claim with ClaimAccess.${writers.length > 0 ? '' : 'MANY_READERS or '}MANY_NODES (NFS, Azure Files, EFS, Filestore), or an object store`,
+          problem: `only one node can mount the PVC ${claim.name} (ClaimAccess.ONE_NODE), but ${pods} pods share it`,
+          change: `use a PVC with ClaimAccess.${writers.length > 0 ? '' : 'MANY_READERS or '}MANY_NODES (NFS, Azure Files, EFS, Filestore), or an object store`,
         },
       ];
     }),
@@ -48,7 +48,7 @@ function ofOneNode(
   if (bytes === undefined || access !== ClaimAccess.MANY_NODES) return undefined;
   if (storageClass === undefined || !site.storage?.oneNode.includes(storageClass)) return undefined;
   return {
-    problem: `the claim ${name} would stay pending, because the storage class ${storageClass}${own === undefined ? ` (the default on ${site.platform})` : ''} does not support ReadWriteMany`,
+    problem: `the PVC ${name} would stay pending, because the storage class ${storageClass}${own === undefined ? ` (the default on ${site.platform})` : ''} does not support ReadWriteMany`,
     change: `write storageClass: ${site.storage.manyNodes}${pods === 1 ? ', or access: ClaimAccess.ONE_NODE, which is enough for one pod' : ''}`,
   };
 }

@@ -75,7 +75,7 @@ function addedRestore({ keyspaces }: Contents, before: DeclaredSystem, after: De
   if (!is || was === is || Object.keys(keyspaces).length === 0) return [];
   const todo =
     'a cluster that has keyspaces is never restored: declare restore for a new cluster. ' +
-    'Let this rule through if the cluster and its claims are gone, or if its setup Job has refused to start';
+    'Let this rule through if the cluster and its PVCs are gone, or if its setup Job has refused to start';
   return [{ kind: 'CassandraCluster', path: ['restore'], was, is, effect: Effect.IGNORED, todo }];
 }
 

@@ -12,7 +12,7 @@ export const CASSANDRA_SCALING: ManualScaling = {
   declared: (members) =>
     `decommissioned moves no data. Let this rule through when nodetool status no longer lists ${members}. Otherwise ${removalSteps()}`,
   undeclared: (members) =>
-    `if nodetool decommission has run on ${members}, each stays out of the ring until you delete its claim and its pod`,
+    `if nodetool decommission has run on ${members}, each stays out of the ring until you delete its PVC and its pod`,
   removed: (members) =>
-    `apply it only if the setup Job has succeeded, which it does when the ring no longer has ${members}; then delete the claims`,
+    `apply it only if the setup Job has succeeded, which it does when the ring no longer has ${members}; then delete the PVCs`,
 };

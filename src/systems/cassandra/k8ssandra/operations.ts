@@ -16,7 +16,7 @@ export const OPERATIONS: OperationPlan[] = [
   {
     name: 'safe drain',
     automation: AUTOMATIC,
-    how: 'a disruption budget allows one eviction at a time',
+    how: 'a PodDisruptionBudget allows one eviction at a time',
     source: `${CASS_OPERATOR_SOURCE}/pkg/reconciliation/constructor.go`,
   },
   {
@@ -40,7 +40,7 @@ export const OPERATIONS: OperationPlan[] = [
   {
     name: 'members emptied before they go',
     automation: AUTOMATIC,
-    how: 'the operator decommissions one at a time, if the others have room, and deletes its claim',
+    how: 'the operator decommissions one at a time, if the others have room, and deletes its PVC',
     source: `${CASS_OPERATOR_SOURCE}/pkg/reconciliation/decommission_node.go`,
   },
   { name: 'upgrade', automation: AUTOMATIC, how: 'a rolling restart with the new image', source: RACKS },
@@ -66,13 +66,13 @@ export const OPERATIONS: OperationPlan[] = [
   {
     name: 'larger volumes',
     automation: AUTOMATIC,
-    how: 'claims are enlarged if their StorageClass allows it',
+    how: 'PVCs are enlarged if their StorageClass allows it',
     source: RACKS,
   },
   {
     name: 'lost disk',
     automation: MANUAL,
-    how: 'create a task `replacenode`; the operator replaces the claim, and the member copies its data from the others',
+    how: 'create a task `replacenode`; the operator replaces the PVC, and the member copies its data from the others',
     source: `${PAGE}#a-lost-disk`,
   },
   {

@@ -61,7 +61,7 @@ export const K8SSANDRA: CatalogueEntry = {
   ],
   choosesImages: { 'k8ssandra.io/K8ssandraCluster': 'Reaper, Medusa, the logger and the init containers' },
   deleting: [
-    'the CRD of K8ssandraClusters or of CassandraDatacenters: every cluster is deleted, and its claims too unless `retain` is set',
+    'the CRD of K8ssandraClusters or of CassandraDatacenters: every cluster is deleted, and its PVCs too unless `retain` is set',
     'the operators: running members continue, but no pod is created and no restarted member starts Cassandra; a cluster that is deleted later waits for its finalizer',
   ],
   proven: ['1.32.5'],

@@ -48,8 +48,8 @@ const sessionOf = ({ system }: Members) =>
 function claimsOf(was: Members, is: Members): string {
   const claim = (ordinal: number) => `${STATE_VOLUME}-${was.system.name}-${WORKER}-${ordinal}`;
   return was.pods - is.pods === 1
-    ? `the claim ${claim(is.pods)}`
-    : `the claims ${claim(is.pods)} to ${claim(was.pods - 1)}`;
+    ? `the PVC ${claim(is.pods)}`
+    : `the PVCs ${claim(is.pods)} to ${claim(was.pods - 1)}`;
 }
 
 function scaledDuringRestart(was: Members, is: Members): OfProcessor[] {

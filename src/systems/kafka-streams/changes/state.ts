@@ -88,6 +88,6 @@ function downgrade(was: DeclaredSystem, is: DeclaredSystem): OfProcessor[] {
   if (!format) return [];
   const todo =
     `versions before ${format.join('.')} can't open the stores on the volumes. Let this rule through, and when a pod has the older version, delete ` +
-    `its claim and then the pod, so that it restores its state: kubectl delete --wait=false pvc/state-${was.name}-${WORKER}-N pod/${was.name}-${WORKER}-N`;
+    `its PVC and then the pod, so that it restores its state: kubectl delete --wait=false pvc/state-${was.name}-${WORKER}-N pod/${was.name}-${WORKER}-N`;
   return [{ effect: Effect.UNPREPARED, path: ['version'], was: from, is: to, todo }];
 }

@@ -124,7 +124,7 @@ function topicChanges(was: Contents, is: Contents, afterRemoval = DELETE_TOPIC):
 
 /** topics.sh refuses before it changes anything, and tasks.sh continues with the other tasks. */
 const HELD =
-  'The Job fails, and creates or changes no topic of this cluster until this change is reverted; it still updates users and rights';
+  'The Job fails, and creates or changes no topic of this cluster until this change is reverted; it still updates users and ACLs';
 
 /** Also used for the topics of an operator. */
 export const MORE_PARTITIONS =
@@ -150,7 +150,7 @@ function userChanges(was: Contents, is: Contents, removesAcls: boolean): InClust
         ...user,
         path: [],
         effect: Effect.IGNORED,
-        todo: `Kafka keeps it: it can still log in, and has all its rights. If its clients have stopped, add revoke('${principal}') to the cluster in this change; if not, let this rule through, and add it in the next change`,
+        todo: `Kafka keeps it: it can still log in, and has all its ACLs. If its clients have stopped, add revoke('${principal}') to the cluster in this change; if not, let this rule through, and add it in the next change`,
       },
     ];
   });

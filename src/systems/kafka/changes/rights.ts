@@ -59,11 +59,11 @@ export function lostText({ type, name, instead }: LostRight): string {
   if (instead !== undefined && type === 'GROUP') {
     return (
       `clients that run now still use ${what}, and are refused at once. A new group has no offsets, so that its consumers skip records or read them again (auto.offset.reset). ` +
-      `Write ${name} again, or declare the rights on both, stop the consumers, and copy the offsets to ${instead} with kafka-consumer-groups.sh --reset-offsets --from-file`
+      `Write ${name} again, or declare the ACLs on both, stop the consumers, and copy the offsets to ${instead} with kafka-consumer-groups.sh --reset-offsets --from-file`
     );
   }
   return instead === undefined
     ? `clients that still use ${what} are refused at once: deploy clients that no longer need it first`
     : `clients that run now still use ${what}, and are refused at once, before they restart with ${instead}. ` +
-        `Declare the rights on both, move the clients to ${instead}, and remove those on ${name} in a later change`;
+        `Declare the ACLs on both, move the clients to ${instead}, and remove those on ${name} in a later change`;
 }

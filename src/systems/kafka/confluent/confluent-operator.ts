@@ -18,7 +18,7 @@ import { Renderer } from '../../../render/renderer';
  * Confluent for Kubernetes, the commercial operator that runs Kafka as Confluent Server. Version 3.4.0 or later, on Kubernetes 1.28 or later:
  * https://docs.confluent.io/operator/3.4/release-notes.html. It needs a licence after 30 days.
  *
- * This library's tests check the custom resources against their definitions, but don't run the operator.
+ * This library's tests check the custom resources against their CRDs, but don't run the operator.
  */
 export class ConfluentOperator extends InstalledOperator implements IClusterOperator {
   /**

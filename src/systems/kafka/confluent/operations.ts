@@ -16,7 +16,7 @@ export const OPERATIONS: OperationPlan[] = [
   {
     name: 'safe drain',
     automation: HELPER,
-    how: 'a disruption budget for each type of member, which allows one eviction at a time, even if copies are not in sync',
+    how: 'a PodDisruptionBudget for each type of member, which allows one eviction at a time, even if copies are not in sync',
     source: `${PAGE}#limits`,
   },
   {
@@ -77,13 +77,13 @@ export const OPERATIONS: OperationPlan[] = [
   {
     name: 'larger volumes',
     automation: AUTOMATIC,
-    how: 'claims are enlarged if their StorageClass allows it',
+    how: 'PVCs are enlarged if their StorageClass allows it',
     source: `${LATEST_DOCS}/co-scale-storage.html`,
   },
   {
     name: 'lost disk',
     automation: MANUAL,
-    how: 'delete the StatefulSet without its pods, then the claim and the pod; a controller with an empty disk has lost its votes, because the quorum is static',
+    how: 'delete the StatefulSet without its pods, then the PVC and the pod; a controller with an empty disk has lost its votes, because the quorum is static',
     source: `${PAGE}#replace-a-lost-disk`,
   },
   {

@@ -161,7 +161,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
   }
 
   /**
-   * Captures the changes of tables into topics. The database gets a login, a publication, a slot and the settings for them, and the workers restart with
+   * Adds change data capture (CDC) from tables into topics. The database gets a login, a publication, a slot and the settings for them, and the workers restart with
    * Debezium and the password. A renamed capture starts again in new topics, and the slot of the old name is dropped.
    * @param name lower-case letters, digits and hyphens; the first part of the topics' names
    * @throws if the database can't keep a slot, a table is named twice, or a setting could lose changes
@@ -173,7 +173,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       refuse({
         path: this.node.path,
         what: `${what}.database`,
-        problem: 'only the changes of a PostgreSQL database of this program can be captured',
+        problem: 'change data capture (CDC) needs a PostgreSQL database of this program',
         change: 'pass the result of PostgresCluster.addDatabase()',
       });
     }

@@ -1,7 +1,7 @@
 import { refuse } from '../../../core/guarantees/message';
 
 /**
- * The keys of a client certificate in the Secret of a login.
+ * The keys of a client certificate (mTLS) in the Secret of a login.
  */
 export interface KafkaCertificateKeys {
   /**

@@ -26,7 +26,7 @@ export function operations(drainCleaner: boolean): OperationPlan[] {
       : {
           name: 'safe drain',
           automation: HELPER,
-          how: 'one disruption budget for all pods, which allows one eviction at a time, even if copies are not in sync',
+          how: 'one PodDisruptionBudget for all pods, which allows one eviction at a time, even if copies are not in sync',
           source: `${DOCS}/assemblies/deploying/assembly-drain-cleaner.adoc`,
         },
     {
@@ -68,7 +68,7 @@ export function operations(drainCleaner: boolean): OperationPlan[] {
     {
       name: 'certificates',
       automation: AUTOMATIC,
-      how: 'the operator has its own certificate authorities, and renews certificates 30 days before they expire, with a rolling restart',
+      how: 'the operator has its own CAs, and renews certificates 30 days before they expire, with a rolling restart',
       source: `${DOCS}/modules/security/con-certificate-renewal.adoc`,
     },
     {
@@ -80,13 +80,13 @@ export function operations(drainCleaner: boolean): OperationPlan[] {
     {
       name: 'users and rights',
       automation: AUTOMATIC,
-      how: 'a KafkaUser for each; when it is deleted, the user loses its credentials and rights',
+      how: 'a KafkaUser for each; when it is deleted, the user loses its credentials and ACLs',
       source: `${DOCS}/assemblies/operators/assembly-using-the-user-operator.adoc`,
     },
     {
       name: 'larger volumes',
       automation: AUTOMATIC,
-      how: 'claims are enlarged if their StorageClass allows it',
+      how: 'PVCs are enlarged if their StorageClass allows it',
       source: `${DOCS}/modules/configuring/con-config-storage-kraft.adoc`,
     },
     {

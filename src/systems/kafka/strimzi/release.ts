@@ -70,7 +70,7 @@ export const STRIMZI: CatalogueEntry = {
   ],
   choosesImages: { 'kafka.strimzi.io/Kafka': 'all its pods' },
   deleting: [
-    'a CRD: every cluster, topic and user of its kind is deleted; claims stay unless their pool has deleteClaim: true',
+    'a CRD: every cluster, topic and user of its kind is deleted; PVCs stay unless their pool has deleteClaim: true',
     'the operator: clusters continue, but nothing is repaired or renewed; a KafkaTopic that is deleted later waits for its finalizer, so delete topics first',
   ],
   proven: ['1.2.0'],

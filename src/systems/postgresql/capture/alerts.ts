@@ -34,7 +34,7 @@ export function captureAlerts(plan: WorkloadPlan, keptBytes: number, operated: b
       severity: AlertSeverity.WARNING,
       expression: `max by (slot_name) (${slots('active')}) == 0`,
       forSeconds: 15 * MINUTE,
-      summary: `No connector reads the slot {{ $labels.slot_name }}. It is lost after ${limit} of log.`,
+      summary: `No connector reads the slot {{ $labels.slot_name }}. It is lost after ${limit} of WAL.`,
     },
     {
       name: 'PostgresCaptureBehind',
@@ -42,7 +42,7 @@ export function captureAlerts(plan: WorkloadPlan, keptBytes: number, operated: b
       severity: AlertSeverity.CRITICAL,
       expression: `max by (slot_name) (${slots('pg_wal_lsn_diff')}) > ${Math.floor(keptBytes / 2)}`,
       forSeconds: MINUTE,
-      summary: `The slot {{ $labels.slot_name }} keeps {{ $value | humanize1024 }}B of log, and is lost at ${limit}.`,
+      summary: `The slot {{ $labels.slot_name }} keeps {{ $value | humanize1024 }}B of WAL, and is lost at ${limit}.`,
     },
     {
       name: 'PostgresCaptureBroken',
@@ -63,7 +63,7 @@ export function captureAlerts(plan: WorkloadPlan, keptBytes: number, operated: b
             // the operator exports no slot that is still temporary
             expression: `count by (slot_name) (${slots('active')}) < ${replicas}`,
             forSeconds: 10 * MINUTE,
-            summary: `Only {{ $value }} of ${replicas} instances have the slot {{ $labels.slot_name }}. Changes wait for a missing standby, and a fail-over may lose the slot.`,
+            summary: `Only {{ $value }} of ${replicas} instances have the slot {{ $labels.slot_name }}. Changes wait for a missing standby, and a failover may lose the slot.`,
           },
         ]),
   ];

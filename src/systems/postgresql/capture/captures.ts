@@ -107,7 +107,7 @@ export class Captures {
       },
     } = this.home;
     if (this.standbys > 0 && major < FAILOVER_SLOTS) {
-      const problem = `the standbys of ${cluster} run PostgreSQL ${major}, which does not copy a slot to them, so a fail-over would lose changes`;
+      const problem = `the standbys of ${cluster} run PostgreSQL ${major}, which does not copy a slot to them, so a failover would lose changes`;
       refuse({ ...call, problem, change: 'move the database to a cluster with version: PostgresVersion.V17' });
     }
     const needed = {
@@ -126,7 +126,7 @@ export class Captures {
       });
     }
     if (!(this.keptBytes > 0 && this.keptBytes <= this.home.plan.components[0].volumes![0].bytes! / 2)) {
-      const problem = `with config['max_slot_wal_keep_size']: '${this.settings.max_slot_wal_keep_size}', a slot of ${cluster} keeps no log, or may fill more than half of the volume`;
+      const problem = `with config['max_slot_wal_keep_size']: '${this.settings.max_slot_wal_keep_size}', a slot of ${cluster} retains no WAL, or may fill more than half of the volume`;
       refuse({ ...call, problem, change: 'remove that setting to get a quarter of the volume' });
     }
   }

@@ -14,7 +14,7 @@ interface DeclaredCapture {
 type OfCapture = Pick<SystemChange, 'path' | 'was' | 'is' | 'effect' | 'todo'>;
 
 const AGAIN =
-  'write a new snapshotAgain in the capture. It copies all rows again, but reports no rows that were deleted in the meantime';
+  'write a new snapshotAgain in the capture. It takes a new initial snapshot, which copies all rows again, but reports no rows that were deleted in the meantime';
 
 function filesOf({ workloads, files }: DeclaredSystem, task: string): [string, string][] {
   const mounted = workloads.filter(({ component }) => component === task).flatMap(({ configMaps }) => configMaps);
@@ -71,7 +71,7 @@ function removedCapture(system: DeclaredSystem): OfCapture {
     return { path: [], effect: Effect.STATE_LOST, todo };
   }
   const todo =
-    'a cluster without captures has no Job that drops the slot, which keeps the log until it is lost: write allowsCaptures: true on the cluster in this change';
+    'a cluster without captures has no Job that drops the slot, which retains WAL until it is lost: write allowsCaptures: true on the cluster in this change';
   return { path: [], effect: Effect.IGNORED, todo };
 }
 
@@ -104,7 +104,7 @@ function changedCapture(was: DeclaredCapture, is: DeclaredCapture): OfCapture[] 
     removed = was.tables.filter((table) => !is.tables.includes(table));
   const tables = { path: ['tables'], was: was.tables.join(', '), is: is.tables.join(', ') };
   if (added.length > 0) {
-    const todo = `the existing rows of ${added.join(', ')} are not copied, only later changes: put the table into a new capture, or write a new snapshotAgain, or let this rule through`;
+    const todo = `the existing rows of ${added.join(', ')} get no initial snapshot, so only later changes are captured: put the table into a new capture, or write a new snapshotAgain, or let this rule through`;
     return [{ ...tables, effect: Effect.IGNORED, todo }];
   }
   return removed.length > 0

@@ -126,7 +126,7 @@ function userChanges(was: Contents, is: Contents): OfContent[] {
       ];
     }
     const lost = lostGroups(former, groups).filter(stillExists);
-    const todo = `${name} loses the rights of ${lost.join(', ')}, and its sessions end: change its clients first, then let this rule through`;
+    const todo = `${name} loses the privileges of ${lost.join(', ')}, and its sessions end: change its clients first, then let this rule through`;
     return lost.length === 0
       ? []
       : [{ ...user, path: ['groups'], was: former.join(', '), is: groups.join(', '), effect: Effect.ENDPOINT, todo }];

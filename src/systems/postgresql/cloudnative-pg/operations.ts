@@ -15,7 +15,7 @@ export const OPERATIONS: OperationPlan[] = [
   {
     name: 'safe drain',
     automation: AUTOMATIC,
-    how: 'the operator moves the primary off a cordoned node, and budgets allow one eviction at a time',
+    how: 'the operator switches over if the node of the primary is cordoned, and PDBs allow one eviction at a time',
     source: PROOF,
   },
   {
@@ -63,25 +63,25 @@ export const OPERATIONS: OperationPlan[] = [
   {
     name: 'larger volumes',
     automation: AUTOMATIC,
-    how: 'claims are enlarged if their StorageClass allows it',
+    how: 'PVCs are enlarged if their StorageClass allows it',
     source: `${DOCS}/storage`,
   },
   {
     name: 'lost disk',
     automation: MANUAL,
-    how: 'delete the claim and the pod; the operator copies the data from the primary',
+    how: 'delete the PVC and the pod; the operator copies the data from the primary',
     source: PROOF,
   },
   {
     name: 'backup',
     automation: AUTOMATIC,
-    how: 'scheduled copies and the write-ahead log in an object store; any point in time can be restored',
+    how: 'scheduled base backups and the WAL in an object store, for point-in-time recovery (PITR)',
     source: PROOF,
   },
   {
     name: 'a second site',
     automation: AUTOMATIC,
-    how: 'a replica in another Kubernetes cluster replays the log from the store; a commit promotes it',
+    how: 'a replica in another Kubernetes cluster replays the WAL from the store; a commit promotes it',
     source: 'docs/postgresql/two-sites.md',
   },
 ];

@@ -54,7 +54,7 @@ export const CLOUD_NATIVE_PG: CatalogueEntry = {
   ],
   choosesImages: { 'postgresql.cnpg.io/Cluster': 'its init containers' },
   deleting: [
-    'the CRD of clusters: every cluster is deleted with its claims; uninstalling the chart keeps the CRDs',
+    'the CRD of clusters: every cluster is deleted with its PVCs; uninstalling the chart keeps the CRDs',
     'the operator: instances continue, but no standby is promoted, no pod is replaced, no backup starts, and no cluster can be created or changed',
   ],
   proven: ['1.30.2'],

@@ -78,7 +78,7 @@ export class ExistingCaptures {
       path,
       what,
       problem:
-        `while the connector is away, its slot ${slot} retains the write-ahead log (WAL) of all databases of ${this.home.cluster.node.path}, ` +
+        `while the connector is down, its slot ${slot} retains the write-ahead log (WAL) of all databases of ${this.home.cluster.node.path}, ` +
         'which can fill the disk and stop the server',
       change: "set the server's max_slot_wal_keep_size, and state it there as retainedWal: Size.gibibytes(20)",
     });

@@ -35,7 +35,7 @@ export function pairPlan(request: PlanRequest, site: PostgresSite): SitePairPlan
     refuse({
       path,
       what: 'site',
-      problem: 'only CloudNativePG archives and replays the log',
+      problem: 'only CloudNativePG archives and replays the write-ahead log (WAL)',
       change: fixes(request).operator,
     });
   }

@@ -8,9 +8,9 @@ import { shown } from '../../../core/props/values';
  */
 export interface PostgresFailoverOptions {
   /**
-   * Whether the store of the lost site does not answer either. The promotion then does not wait for its timeouts, and loses the part of the log
+   * Whether the store of the lost site does not answer either. The promotion then does not wait for its timeouts, and loses the part of the WAL
    * that the replica has not read yet.
-   * @default false - the replica first reads the rest of the log from that store
+   * @default false - the replica first reads the rest of the WAL from that store
    */
   readonly storeLost?: boolean;
 }
@@ -24,7 +24,7 @@ export class PostgresPrimary {
     return new PostgresPrimary(PairState.INITIAL, site);
   }
 
-  /** The first commit of a planned move. The primary stops accepting writes, archives the rest of its log, and publishes a token. */
+  /** The first commit of a planned move (switchover). The primary stops accepting writes, archives the rest of its WAL, and publishes a token. */
   public static demoted(): PostgresPrimary {
     return new PostgresPrimary(PairState.DEMOTED);
   }
@@ -32,7 +32,7 @@ export class PostgresPrimary {
   /**
    * The second commit of a planned move. The site accepts writes when it has replayed all commits of the demoted primary.
    * @param site the new primary, or the demoted one to cancel the move
-   * @param token `status.demotionToken` of the demoted Cluster. It contains a position in the log, and no secret.
+   * @param token `status.demotionToken` of the demoted Cluster. It contains a position in the WAL, and no secret.
    * @throws if it is not such a token
    */
   public static promoted(site: string, token: string): PostgresPrimary {

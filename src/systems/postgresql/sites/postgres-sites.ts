@@ -15,7 +15,7 @@ const SITE_NAME = /^(?!restore$)[a-z]([-a-z0-9]{0,38}[a-z0-9])?$/;
 export interface PostgresSiteOptions {
   /** Its name, such as `aws`: lower-case letters, digits and hyphens. */
   readonly name: string;
-  /** The store for its backups and its log, from which the other site replicates. */
+  /** The store for its backups and its write-ahead log (WAL), from which the other site replicates. */
   readonly store: ObjectStore;
   /**
    * The same bucket and path, with the address and the credentials with which the other site reads them. A site in another cloud needs it.
@@ -37,7 +37,7 @@ export interface PostgresSitesProps {
 const PATH = 'PostgresSites';
 
 /**
- * Two Kubernetes clusters with the same PostgreSQL data, on CloudNativePG. One is the primary, and the other replays its log from the store, so they need
+ * Two Kubernetes clusters with the same PostgreSQL data, on CloudNativePG. One is the primary, and the other replays its write-ahead log (WAL) from the store, so they need
  * no network between them. Declare a `PostgresCluster` with `site` for each, in separate apps. See docs/postgresql/two-sites.md.
  */
 export class PostgresSites {

@@ -80,13 +80,13 @@ function checkSameServers(own: SiteCluster, other: SiteCluster): void {
       change: 'write the same at both sites',
     });
   };
-  compare('version', ({ version }) => `PostgreSQL ${majorOf(version)}`, "another major version can't replay its log");
+  compare('version', ({ version }) => `PostgreSQL ${majorOf(version)}`, "another major version can't replay its WAL");
   compare('clusterName', ({ name }) => `'${name}'`, 'the folders in the stores have this name');
   for (const setting of SHARED_SETTINGS) {
     compare(
       `config['${setting}']`,
       ({ components }) => components[0].settings![setting] ?? 'the default',
-      'a replica with a lower value stops replaying the log',
+      'a replica with a lower value stops replaying the WAL',
     );
   }
   compare(

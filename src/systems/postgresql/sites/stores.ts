@@ -26,7 +26,7 @@ export function checkStores(path: string, sites: PostgresSiteOptions[]): void {
     refuse({
       path,
       what: 'store',
-      problem: `both sites would write their backups into ${folderOf(stores[0])}, and overwrite each other's log`,
+      problem: `both sites would write their backups into ${folderOf(stores[0])}, and overwrite each other's WAL`,
       change: 'give each site a bucket that survives the loss of the other, or at least another path',
     });
   }

@@ -52,7 +52,7 @@ export function streamOf({
   if (location === undefined) return undefined;
   const claim = claimAt(location, driver ? JSON.parse(driver.template) : at(application, DRIVER, 'template'));
   return {
-    checkpoints: claim === undefined ? location : `${location} on the claim ${claim}`,
+    checkpoints: claim === undefined ? location : `${location} on the PVC ${claim}`,
     partitions: setting(PARTITIONS),
     version: driver?.version ?? at(application, 'sparkVersion'),
     byOperator: !driver,

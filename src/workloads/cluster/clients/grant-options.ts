@@ -1,5 +1,5 @@
 /**
- * One file with the certificate authorities of all grants of a workload.
+ * One file with the CA certificates of all grants of a workload.
  */
 export interface CaBundleOptions {
   /** The variable that gets the path of the file, such as `NODE_EXTRA_CA_CERTS`. */
@@ -35,7 +35,7 @@ export interface GrantOptions {
    */
   readonly workloads?: string[];
   /**
-   * One file with the certificate authorities of all grants of the workload, for runtimes that take only one.
+   * One file with the CA certificates of all grants of the workload, for runtimes that take only one.
    * @default - each grant has its own file, `trust/ca.crt`
    */
   readonly caBundle?: CaBundleOptions;
@@ -54,7 +54,7 @@ export interface GrantSecretOptions {
    */
   readonly keys: Record<string, string>;
   /**
-   * The path of the certificate authority in `{url}` and `{caFile}`, for pods that mount it themselves or have it in their image.
+   * The path of the CA certificate in `{url}` and `{caFile}`, for pods that mount it themselves or have it in their image.
    * @default - the `caFile` of the cluster, which a grant mounts
    */
   readonly caFile?: string;
@@ -75,7 +75,7 @@ export interface PasswordGrantOptions extends GrantOptions {
  * The form of a connection URL. Clients disagree about the scheme and about the parameters for TLS.
  */
 export enum UrlDialect {
-  /** `postgresql://` as libpq, psycopg, pgx and node-postgres read it; `rediss://` without parameters, for clients that get the authority in another way. */
+  /** `postgresql://` as libpq, psycopg, pgx and node-postgres read it; `rediss://` without parameters, for clients that get the CA certificate in another way. */
   STANDARD = 'standard',
   /** `jdbc:postgresql://`. */
   JDBC = 'jdbc',
@@ -83,7 +83,7 @@ export enum UrlDialect {
   ASYNCPG = 'asyncpg',
   /** `postgresql://` for Prisma's own engines. Its driver adapter for node-postgres reads `STANDARD`. */
   PRISMA = 'prisma',
-  /** `rediss://` with the authority in the parameters of redis-py, which Celery, RQ and Django's cache use. */
+  /** `rediss://` with the CA certificate in the parameters of redis-py, which Celery, RQ and Django's cache use. */
   REDIS_PY = 'redis-py',
 }
 
@@ -114,7 +114,7 @@ export interface UrlGrantOptions extends PasswordGrantOptions {
  */
 export interface AdmitPodsOptions {
   /**
-   * The common name of a client certificate, which is issued into the Secret `<cluster>-<userName>-tls` in the cluster's namespace.
+   * The common name of a client certificate for mTLS, which is issued into the Secret `<cluster>-<userName>-tls` in the cluster's namespace.
    * @default - no certificate
    */
   readonly userName?: string;

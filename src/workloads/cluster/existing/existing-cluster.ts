@@ -193,7 +193,7 @@ export class ExistingCluster extends Construct {
     refuse({
       path: this.node.path,
       what,
-      problem: 'the server has no TLS, and so no certificate authority',
+      problem: 'the server has no TLS, and so no certificate authority (CA)',
       change: 'write ca instead of plaintext, or do not read this property',
     });
   }

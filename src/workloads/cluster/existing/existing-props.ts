@@ -43,7 +43,7 @@ export interface ExistingServerProps {
    */
   readonly plaintext?: boolean;
   /**
-   * The login of the clients. The library creates no user for it, and **a grant does not limit it**: each client has all rights of this login.
+   * The login of the clients. The library creates no user for it, and **a grant does not limit it**: each client has all permissions of this login.
    * @default - users that the library creates, if it manages them. Otherwise none, which needs the accepted risk `Rule.SECURITY_AUTHENTICATED`
    */
   readonly login?: LoginSecret;

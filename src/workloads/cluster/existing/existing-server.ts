@@ -138,7 +138,7 @@ export class ExistingServer {
       refuse({
         path,
         what,
-        problem: 'clients need the certificate authority of the server to verify it',
+        problem: 'clients need the certificate authority (CA) of the server to verify it',
         change:
           `write ${written(what, 'ServerCa.publicRoots()')}, or use ServerCa.fromSecret() or ServerCa.fromPem() for a private CA. ` +
           'For a server without TLS, write plaintext: true',

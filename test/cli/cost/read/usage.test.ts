@@ -419,7 +419,7 @@ describe('which objects belong together', () => {
       { period: 'month', quantities: { volumes: 7 } },
     ]);
     expect(jsonOf([job]).unknown).toMatchObject([{ name: 'PersistentVolumeClaim/files' }]);
-    expect(itemOf([web(1, mounts)]).notCounted).toMatchObject([{ what: 'claims that the input lacks' }]);
+    expect(itemOf([web(1, mounts)]).notCounted).toMatchObject([{ what: 'PVCs that the input lacks' }]);
   });
 
   test('an export from a cluster counts each pod and claim once', () => {

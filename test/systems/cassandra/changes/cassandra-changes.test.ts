@@ -93,7 +93,7 @@ describe.each<[string, Case[]]>([
         /two steps: decommissioned moves no data.*nodetool status no longer lists members 3, 4, 5/,
       ],
       ['that neither moves data nor restarts a member', six, decommissioned, 1, /^(?!.*(data move|rolling restart))/s],
-      ['the declaration is reverted', decommissioned, six, 0, /stays out of the ring until you delete its claim/],
+      ['the declaration is reverted', decommissioned, six, 0, /stays out of the ring until you delete its PVC/],
       [
         'a setting changes meanwhile',
         decommissioned,
@@ -107,7 +107,7 @@ describe.each<[string, Case[]]>([
         decommissioned,
         setting,
         0,
-        /only if the setup Job has succeeded.*delete the claims/,
+        /only if the setup Job has succeeded.*delete the PVCs/,
       ],
     ],
   ],

@@ -37,7 +37,7 @@ describe('a declared cluster', () => {
     ['a zone with its own members', {}, { zones: [...ZONES, 'zone-d'], replicas: 8 }, 'moved', 'one at a time'],
     ['a node selector', {}, { pods: { nodeSelector: { pool: 'data' } } }, 'restarted', 'rack by rack'],
     ['a setting', {}, { config: { concurrent_reads: 64 } }, 'restarted', 'rack by rack'],
-    ['larger volumes', {}, sized(20), 'contents', 'enlarges the claims'],
+    ['larger volumes', {}, sized(20), 'contents', 'enlarges the PVCs'],
     ['smaller volumes', {}, sized(5), 'ignored', 'write 10Gi again'],
     ['another storage class', {}, sized(10, { storageClass: 'fast' }), 'ignored', 'keep the old value'],
     ['first backups', {}, backup(), 'restarted', 'rack by rack'],
@@ -173,7 +173,7 @@ describe('a cluster that was written by hand', () => {
   });
 
   test('loses its claims when it is removed', () => {
-    expectOnly(compare([one()], []), 'removed-state', 'deletes its claims');
+    expectOnly(compare([one()], []), 'removed-state', 'deletes its PVCs');
   });
 
   test('loses its data to an added restore', () => {

@@ -139,7 +139,7 @@ describe('a capture', () => {
     [
       'something that is no PostgreSQL database',
       { options: { database: { flowName: 'cache' } as any } },
-      /only the changes of a PostgreSQL database/,
+      /change data capture \(CDC\) needs a PostgreSQL database/,
     ],
     [
       'standbys that keep no slot',

@@ -40,7 +40,7 @@ describe.each([
 
   test('lacks the existing rows of an added table', () => {
     expect(checked(capture({ db }), capture({ db, options: { tables: ['public.orders', 'public.items'] } }))).toEqual(
-      stopped('existing rows of public.items are not copied'),
+      stopped('existing rows of public.items get no initial snapshot'),
     );
   });
 

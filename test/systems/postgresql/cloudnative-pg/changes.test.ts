@@ -72,7 +72,7 @@ test.each<[string, typeof cluster, object, object, string, string]>([
     { instances: 5 },
     {},
     'contents',
-    'deletes standbys with their claims',
+    'deletes standbys with their PVCs',
   ],
   ['fewer instances without a standby to spare', cluster, {}, { instances: 2 }, 'scale-in-unknown', 'keep 3 instances'],
   [
@@ -84,8 +84,8 @@ test.each<[string, typeof cluster, object, object, string, string]>([
     'the only copy',
   ],
   ['smaller volumes', cluster, sized('2Gi'), sized('1500Mi'), 'ignored', 'write 2Gi again'],
-  ['larger volumes', cluster, sized('1500Mi'), sized('2Gi'), 'contents', 'enlarges the claims'],
-  ['another storage class', cluster, sized('2Gi'), sized('2Gi', 'slow'), 'ignored', 'existing claims keep their class'],
+  ['larger volumes', cluster, sized('1500Mi'), sized('2Gi'), 'contents', 'enlarges the PVCs'],
+  ['another storage class', cluster, sized('2Gi'), sized('2Gi', 'slow'), 'ignored', 'existing PVCs keep their class'],
   ['asynchronous replication', cluster, {}, { postgresql: {} }, 'endpoint', 'can lose commits'],
   [
     'a failover without a quorum',
@@ -124,7 +124,7 @@ test.each<[string, typeof cluster, object, object, string, string]>([
     roles({ name: 'web', inRoles: ['a', 'b'] }),
     roles({ name: 'web', inRoles: ['a'] }),
     'endpoint',
-    'web loses the rights of b',
+    'web loses the privileges of b',
   ],
   ['a renamed database', database, {}, { name: 'sales' }, 'ignored', 'the API server refuses it'],
   ['a provider for the same locale', database, {}, { localeProvider: 'libc' }, 'contents', 'keeps its provider'],
@@ -222,7 +222,7 @@ describe('a user with a group for its grants', () => {
     [direct, indirect],
     [indirect, direct],
   ])('is named when it loses a grant (%p to %p)', (was, is) => {
-    expect(stopsOf(was('a', 'b'), is('a'))).toEqual([expect.stringMatching(/web loses the rights of b:/)]);
+    expect(stopsOf(was('a', 'b'), is('a'))).toEqual([expect.stringMatching(/web loses the privileges of b:/)]);
   });
 
   test('is reported once when it is removed', () => {
@@ -238,7 +238,7 @@ test('a new image together with new settings is refused by the operator', () => 
 });
 
 test.each([
-  ['a Cluster deletes its claims', cluster(), 'removed-state', 'its claims are deleted with it'],
+  ['a Cluster deletes its claims', cluster(), 'removed-state', 'its PVCs are deleted with it'],
   ['a Database stays', database(), 'removed', 'stays in PostgreSQL'],
   [
     'a Database is dropped if its policy says so',

@@ -265,7 +265,7 @@ describe('a login to Valkey without a user name', () => {
       'Write acceptsPasswordOnly: true and acceptedRisks',
     );
     valkey(unaccepted, { acceptsPasswordOnly: true });
-    expect(() => Testing.synth(unaccepted)).toThrow('that send no user name have all rights of the administrator');
+    expect(() => Testing.synth(unaccepted)).toThrow('that send no user name have all permissions of the administrator');
   });
 
   test('is only possible for the users whose grant asks for it', () => {

@@ -10,7 +10,7 @@ const PATIENCE_SECONDS = 60;
 
 /** Returns the alerts for a missing standby. The capture must not count as a standby. */
 export function standbyMissing(slot: string): Firing[] {
-  const summary = `Only 2 of 3 instances have the slot ${slot}. Changes wait for a missing standby, and a fail-over may lose the slot.`;
+  const summary = `Only 2 of 3 instances have the slot ${slot}. Changes wait for a missing standby, and a failover may lose the slot.`;
   return [
     { alert: 'PostgresStandbyMissing', summary: 'Only 1 of 2 standbys are connected.' },
     { alert: 'PostgresCaptureNotCopied', labels: { slot_name: slot }, summary },

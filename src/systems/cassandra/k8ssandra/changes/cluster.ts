@@ -36,8 +36,8 @@ const PODS = [
 export const CLUSTER: KnownKind = {
   lost: (cluster) =>
     datacentersOf(cluster).every((datacenter) => keepsClaims(cluster, datacenter))
-      ? 'its members are deleted, and their claims stay without a cluster that uses them: keep it'
-      : 'cass-operator deletes its claims, and only backups stay: keep it',
+      ? 'its members are deleted, and their PVCs stay without a cluster that uses them: keep it'
+      : 'cass-operator deletes its PVCs, and only backups stay: keep it',
   identity: (cluster) => nameOf(cluster).namespace ?? '',
   isReplacedBy,
   versionPaths: {
@@ -173,7 +173,7 @@ function ofDatacenter(change: DatacenterChange): Consequence[] {
       ? change.at(
           Effect.KEPT_NO_MORE,
           ['metadata', 'annotations', DELETE_CLAIMS],
-          'from now on the claims are deleted with the cluster: keep it, or let this rule through',
+          'from now on the PVCs are deleted with the cluster: keep it, or let this rule through',
         )
       : []),
     ...(change.values('stopped')[1]
@@ -203,8 +203,8 @@ function size(change: DatacenterChange): Consequence[] {
     ? change.has(
         Effect.MOVED,
         'size',
-        'repair all keyspaces first, because cass-operator 1.30 can delete a claim too early. ' +
-          `The operator decommissions one member at a time if the others have room, and deletes its claim; no keyspace may have more than ${is} copies${backup}`,
+        'repair all keyspaces first, because cass-operator 1.30 can delete a PVC too early. ' +
+          `The operator decommissions one member at a time if the others have room, and deletes its PVC; no keyspace may have more than ${is} copies${backup}`,
       )
     : change.has(
         Effect.MEMBERS_HELD,
@@ -257,11 +257,11 @@ function storage(change: DatacenterChange): Consequence[] {
     return change.has(
       Effect.IGNORED,
       field,
-      `claims can't shrink: write ${sizes[0]} again, or restore a backup into a new cluster. If they never grew, let this rule through`,
+      `PVCs can't shrink: write ${sizes[0]} again, or restore a backup into a new cluster. If they never grew, let this rule through`,
     );
   }
   return annotationOf(change.cluster.after, change.after, RESIZE_CLAIMS) === 'true'
-    ? change.has(Effect.CONTENTS, field, 'the operator enlarges the claims, if their storage class allows it')
+    ? change.has(Effect.CONTENTS, field, 'the operator enlarges the PVCs, if their storage class allows it')
     : change.has(
         Effect.IGNORED,
         field,

@@ -11,8 +11,7 @@ import { refusedByBrokers } from '../../changes/record-size';
 import { GROUP } from '../release';
 import { kafkaIn } from '../render/images';
 
-const CLAIMS =
-  'its claims are deleted with it, and their volumes too unless the StorageClass has reclaimPolicy: Retain';
+const CLAIMS = 'its PVCs are deleted with it, and their volumes too unless the StorageClass has reclaimPolicy: Retain';
 const ROLLED = 'the operator restarts one member at a time, and a broker only while no partition is under-replicated';
 
 /** The fields from which the operator creates the pods and their configuration. */
@@ -147,13 +146,13 @@ function ofMembers(change: SpecChange): Consequence[] {
       ? change.has(
           Effect.RESTARTED,
           'dataVolumeCapacity',
-          'the operator enlarges the claims if their StorageClass has allowVolumeExpansion: true, and may restart the members',
+          'the operator enlarges the PVCs if their StorageClass has allowVolumeExpansion: true, and may restart the members',
         )
       : []),
     ...change.has(
       Effect.IGNORED,
       'storageClass',
-      'existing claims keep their StorageClass: write the former one, or move to a new cluster',
+      'existing PVCs keep their StorageClass: write the former one, or move to a new cluster',
     ),
     ...(lowered
       ? change.has(

@@ -4,14 +4,14 @@ import { KafkaTopicOptions } from '../../kafka-topic';
 import { CommonConnectorOptions } from '../kafka-connector';
 
 /**
- * Options of a capture. `config` takes settings of Debezium, such as `column.exclude.list`; those that could lose changes are refused.
+ * Options of change data capture (CDC). `config` takes settings of Debezium, such as `column.exclude.list`; those that could lose changes are refused.
  */
 export interface KafkaCaptureOptions extends CommonConnectorOptions {
   /** The database, from `PostgresCluster.addDatabase()`. The first capture restarts a server on built-in objects. */
   readonly database: ICaptureSource;
   /**
-   * The tables with their schema, in the case that the catalog has: `public.orders`. The capture starts when all of them exist. Of a table that is added to
-   * the list later, only later changes are captured.
+   * The tables with their schema, in the case that the catalog has: `public.orders`. The capture starts when all of them exist. A table that is added to
+   * the list later gets no initial snapshot: only its later changes are captured.
    */
   readonly tables: string[];
   /**
@@ -22,7 +22,7 @@ export interface KafkaCaptureOptions extends CommonConnectorOptions {
    */
   readonly topicOptions?: KafkaTopicOptions;
   /**
-   * Whether each change contains the whole previous row (`REPLICA IDENTITY FULL`), which makes the log larger. Otherwise large values that an update
+   * Whether each change contains the whole previous row (`REPLICA IDENTITY FULL`), which makes the WAL larger. Otherwise large values that an update
    * does not change arrive as `__debezium_unavailable_value`. Tables keep the setting if you remove this option.
    * Compaction and JDBC sinks cause a warning unless it is set; `false` states that the tables have no large values.
    * @default - only for tables without a key
@@ -35,17 +35,17 @@ export interface KafkaCaptureOptions extends CommonConnectorOptions {
    */
   readonly inheritsConverters?: boolean;
   /**
-   * How much log the whole server writes in a second. `longestAbsence` follows from it.
+   * How much write-ahead log (WAL) the whole server writes in a second. `longestAbsence` follows from it.
    * @default Size.mebibytes(1)
    */
   readonly logPerSecond?: Size;
   /**
-   * How long the connector may be away without losing its slot. Synthesis fails if the server keeps less log.
+   * How long the connector may be down without losing its slot. Synthesis fails if the server retains less WAL.
    * @default - as long as a quarter of the server's volume allows
    */
   readonly longestAbsence?: Duration;
   /**
-   * A new value, such as `lost-2026-12`, replaces the slot and copies all rows into the same topics again. It mends a capture after its slot was lost.
+   * A new value, such as `lost-2026-12`, replaces the slot and takes a new initial snapshot into the same topics. It repairs a capture after its slot was lost.
    * Rows that were deleted in the meantime get no record. Keep the value afterwards.
    * @default - none
    */

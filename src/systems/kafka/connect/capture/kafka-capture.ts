@@ -17,7 +17,8 @@ const HEARTBEATS = { partitions: 1, config: { 'retention.ms': '3600000', 'segmen
 const TABLE = /^[A-Za-z_]\w{0,62}\.[A-Za-z_]\w{0,62}$/;
 
 /**
- * The changes of some tables of a database, each table in a topic. Debezium first copies all rows, and then reads the changes from the log.
+ * Change data capture (CDC) of some tables of a database, each table in a topic. Debezium takes an initial snapshot of all rows, and then reads the
+ * changes from the write-ahead log (WAL).
  */
 export class KafkaCapture {
   /** @internal */

@@ -18,7 +18,7 @@ export interface KafkaOtherSiteOptions {
   /** The user of the source as which the mirror reads. It gets the permissions. Its credentials must be of the kind that `externalAccess` accepts. */
   readonly user: KafkaUser;
   /**
-   * The name of a Secret in the namespace of the workers, into which you copy the keys of the user's Secret, and the source's certificate authority as `ca.crt`.
+   * The name of a Secret in the namespace of the workers, into which you copy the keys of the user's Secret, and the source's CA certificate as `ca.crt`.
    */
   readonly secretName: string;
 }
@@ -31,12 +31,12 @@ export interface KafkaExternalSourceOptions {
   readonly bootstrapServers: string;
   /**
    * The name of a Secret in the namespace of the workers, with `ca.crt`, and with `password` or with `tls.crt` and `tls.key` (PKCS#8).
-   * @default - TLS with the authorities of Java, and no login; the mirror's `config` and `secrets` can set `source.cluster.*`
+   * @default - TLS with the CAs that Java trusts, and no login; the mirror's `config` and `secrets` can set `source.cluster.*`
    */
   readonly secretName?: string;
   /**
    * The login name for SCRAM-SHA-512. Only with `secretName`.
-   * @default - the Secret has a client certificate
+   * @default - the Secret has a client certificate (mTLS)
    */
   readonly userName?: string;
 }

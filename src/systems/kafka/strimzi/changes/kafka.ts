@@ -14,10 +14,10 @@ const LISTENERS = ['spec', 'kafka', 'listeners'];
  */
 export const KAFKA: KnownKind = {
   lost: (kafka) =>
-    'its nodes, the credentials of its users and its certificates are deleted with it; claims stay unless their pool has deleteClaim: true' +
+    'its nodes, the credentials of its users and its certificates are deleted with it; PVCs stay unless their pool has deleteClaim: true' +
     (at(kafka, 'spec', 'clusterCa', 'generateSecretOwnerReference') === false
       ? ''
-      : '; its certificate authorities are deleted, and clients do not trust new ones') +
+      : '; its CAs are deleted, and clients do not trust new ones') +
     ': keep it',
   software: (kafka) => ({
     system: 'kafka',

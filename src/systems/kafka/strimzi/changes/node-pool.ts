@@ -12,7 +12,7 @@ import { parseQuantity } from '../../../../render/builtin/quantity';
 export const NODE_POOL: KnownKind = {
   lost: (pool) =>
     `its nodes are deleted immediately, and Strimzi does not check ${hasRole(pool, 'controller') ? 'whether the others can vote without them' : 'whether they hold partitions'}; ` +
-    `claims ${volumesOf(pool).some(({ fields }) => fields.deleteClaim === true) ? 'are deleted with them' : 'stay, but no node uses them any more'}: keep it. ` +
+    `PVCs ${volumesOf(pool).some(({ fields }) => fields.deleteClaim === true) ? 'are deleted with them' : 'stay, but no node uses them any more'}: keep it. ` +
     'To move brokers to another pool, add that pool, move the partitions (KafkaRebalance, mode remove-brokers), and remove this pool when it is empty',
   identity: (pool) => `${clusterKey(pool)} ${rolesOf(pool)}`,
   consequences: (before, after, beside) =>
@@ -189,7 +189,7 @@ function storage(before: KubeObject, after: KubeObject): Consequence[] {
             {
               effect: Effect.CONTENTS,
               path: [...other.path, 'size'],
-              todo: 'Strimzi enlarges the claims, if their StorageClass allows it',
+              todo: 'Strimzi enlarges the PVCs, if their StorageClass allows it',
             },
           ]
         : []),
@@ -198,7 +198,7 @@ function storage(before: KubeObject, after: KubeObject): Consequence[] {
             {
               effect: Effect.KEPT_NO_MORE,
               path: [...other.path, 'deleteClaim'],
-              todo: 'from now on claims are deleted with their nodes and with the Kafka resource, also when these are deleted by mistake: keep false, and delete claims by hand when they are no longer needed',
+              todo: 'from now on PVCs are deleted with their nodes and with the Kafka resource, also when these are deleted by mistake: keep false, and delete PVCs by hand when they are no longer needed',
             },
           ]
         : []),

@@ -5,7 +5,7 @@ import { lostRights, lostText, Right } from '../../changes/rights';
 
 /** The effects of changes to a KafkaUser. Sources: KafkaUserOperator and KafkaUserModel in user-operator. */
 export const USER: KnownKind = {
-  gone: 'its Secret is deleted, and its credentials, rights and quotas in Kafka: clients that still use it lose access',
+  gone: 'its Secret is deleted, and its credentials, ACLs and quotas in Kafka: clients that still use it lose access',
   secretName: (user) => (typeOf(user) === undefined || typeOf(user) === 'tls-external' ? undefined : nameOf(user).name),
   consequences: (before, after) =>
     before

@@ -44,6 +44,6 @@ export const DRAIN_CLEANER: CatalogueEntry = {
   // each pod works independently and has no state
   controllers: [{ name: 'strimzi-drain-cleaner', mayHaveReplicas: true }],
   ports: [{ number: 8443, from: 'API server', to: 'strimzi-drain-cleaner' }],
-  deleting: ['the Drain Cleaner: evictions are allowed again, as far as the disruption budget allows them'],
+  deleting: ['the Drain Cleaner: evictions are allowed again, as far as the PDB allows them'],
   proven: ['1.6.0', '1.6.1'],
 };

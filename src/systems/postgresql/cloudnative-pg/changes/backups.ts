@@ -74,7 +74,7 @@ function place(change: SpecChange, objects: KubeObject[]): Consequence[] {
     ? change.has(
         Effect.UNPREPARED,
         PLACE,
-        'the replica stops if it lacks a part of the log that is only in the old place: let this rule through, and clone it again if it falls behind',
+        'the replica stops if it lacks a part of the WAL that is only in the old place: let this rule through, and clone it again if it falls behind',
       )
     : change.has(
         Effect.CONTENTS,

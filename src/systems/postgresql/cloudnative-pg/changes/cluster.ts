@@ -14,7 +14,7 @@ import { CLOSED_SCHEMA } from '../render/closed-start';
  * docs/src; validateClusterChanges in internal/webhook/v1; findDeletableInstance in internal/controller.
  */
 export const CLUSTER: KnownKind = {
-  lost: () => 'its claims are deleted with it, because it owns them, and only backups stay: keep it',
+  lost: () => 'its PVCs are deleted with it, because it owns them, and only backups stay: keep it',
   identity: (cluster) => nameOf(cluster).namespace ?? '',
   isReplacedBy,
   consequences: SpecChange.consequences((change) => [
@@ -137,7 +137,7 @@ function instances(change: SpecChange): Consequence[] {
   const [was = 1, is = 1] = change.values<number>('instances');
   if (is >= was) return change.has(Effect.MOVED, 'instances', 'each new standby copies all data from the primary');
   const waitsFor = Number(at(change.after, 'spec', 'postgresql', 'synchronous', 'number') ?? 0);
-  const removed = 'the operator deletes standbys with their claims, and keeps the primary';
+  const removed = 'the operator deletes standbys with their PVCs, and keeps the primary';
   if (is === 1) {
     return change.has(
       Effect.MEMBERS_HELD,
@@ -167,11 +167,11 @@ function storage(change: SpecChange, volume: string): Consequence[] {
           size,
           `the operator refuses smaller volumes: write ${was.size} again, or restore a backup into a new cluster`,
         )
-      : change.has(Effect.CONTENTS, size, 'the operator enlarges the claims, if their storage class allows it')),
+      : change.has(Effect.CONTENTS, size, 'the operator enlarges the PVCs, if their storage class allows it')),
     ...change.has(
       Effect.IGNORED,
       `${volume}.storageClass`,
-      'existing claims keep their class: let this rule through, then replace one instance after the other with kubectl cnpg destroy',
+      'existing PVCs keep their class: let this rule through, then replace one instance after the other with kubectl cnpg destroy',
     ),
   ];
 }
@@ -255,7 +255,7 @@ function roles(change: SpecChange): Consequence[] {
       if (is[name] === undefined) {
         return told(
           Effect.IGNORED,
-          `the role ${name} stays in PostgreSQL with its open sessions and its rights, and can log in unless pg_hba rejects it: let this rule through. ` +
+          `the role ${name} stays in PostgreSQL with its open sessions and its privileges, and can log in unless pg_hba rejects it: let this rule through. ` +
             `To remove it, run REASSIGN OWNED BY ${name} TO <new owner> and then DROP OWNED BY ${name} in each database, and DROP ROLE ${name}` +
             (was[name].passwordSecret
               ? '. Delete its Secret, or a later user of this name gets the same password'
@@ -269,7 +269,7 @@ function roles(change: SpecChange): Consequence[] {
         ? told(Effect.CONTENTS, `the operator changes the role ${name}`)
         : told(
             Effect.ENDPOINT,
-            `${name} loses ${exists(is[name]) ? `the rights of ${left.join(', ')}` : 'its login'}: change its clients first, then let this rule through`,
+            `${name} loses ${exists(is[name]) ? `the privileges of ${left.join(', ')}` : 'its login'}: change its clients first, then let this rule through`,
           );
     });
 }

@@ -73,7 +73,7 @@ function otherOwner(change: SpecChange): Consequence[] {
   const todo =
     is === SETUP_ROLE
       ? 'importFrom copies nothing into a database with tables, and refuses its new sessions until the setup Job has run: import into a database with another name, or let this rule through if it is empty'
-      : 'the previous owner loses its rights on the database, and keeps its tables: change its clients first, then let this rule through';
+      : 'the previous owner loses its privileges on the database, and keeps its tables: change its clients first, then let this rule through';
   return change.has(Effect.ENDPOINT, 'owner', todo);
 }
 

@@ -69,7 +69,7 @@ function promotion(change: SpecChange): Consequence[] {
   return before === undefined || before === PairState.DEMOTED
     ? effect(
         Effect.RESTARTED,
-        'this site accepts writes when it has replayed the log up to the token; its instances restart. ' +
+        'this site accepts writes when it has replayed the WAL up to the token; its instances restart. ' +
           `${originOf(change.values(TOKEN)[1])}: with that of an earlier move, as after a revert, no site accepts writes`,
       )
     : effect(

@@ -30,14 +30,14 @@ export function dashboard(plan: WorkloadPlan): DashboardPlan {
         ? [
             stat(
               'Newest backup',
-              'The age of the last full backup. The archived log continues it.',
+              'The age of the last full backup. The archived WAL continues it.',
               `time() - ${lastBackup}`,
               {},
               's',
             ),
           ]
         : []),
-      lines('Replication lag', 'How late each standby replays the log.', 's', [each(of('pg_replication_lag'))]),
+      lines('Replication lag', 'How late each standby replays the WAL.', 's', [each(of('pg_replication_lag'))]),
     ],
     {
       statistic: (column) => of(`pg_stat_database_${column}`),
