@@ -43,7 +43,7 @@ export const OPERATIONS: readonly Operation[] = [
   {
     operation: 'install',
     library: 'one controller bootstraps the quorum, and the others join; Jobs create topics, users and passwords',
-    person: 'provide cert-manager or certificates, and a storage class',
+    person: 'provide cert-manager or certificates, and a StorageClass',
     watched: ['KafkaActiveController', 'KafkaLeaderUnknown', 'KafkaMembersSilent'],
   },
   {
@@ -61,7 +61,7 @@ export const OPERATIONS: readonly Operation[] = [
   },
   {
     operation: 'node drain',
-    library: `the disruption budgets allow ${atMost} broker and ${atMost} controller to stop at a time, as above`,
+    library: `the PodDisruptionBudgets allow ${atMost} broker and ${atMost} controller to stop at a time, as above`,
     person: 'run `kubectl drain`, unless the platform does it',
     watched: [...WAY_BACK, 'KafkaUnderMinIsr'],
   },
@@ -74,8 +74,8 @@ export const OPERATIONS: readonly Operation[] = [
     watched: [...WAY_BACK, 'KafkaMetadataErrors', 'KafkaMetadataLag'],
   },
   {
-    operation: 'topics and permissions',
-    library: 'a Job applies the declaration; it rejects fewer partitions and another number of copies',
+    operation: 'topics and ACLs',
+    library: 'a Job applies the declaration; it rejects fewer partitions and another replication factor',
     person: 'read the log of the Job if it fails; revoke users that are no longer declared',
     watched: ['KafkaJobFailed'],
   },
@@ -106,7 +106,7 @@ export const OPERATIONS: readonly Operation[] = [
   },
   {
     operation: 'change of a password',
-    library: 'a second user has the permissions of the first, and both work in the meantime',
+    library: 'a second user has the ACLs of the first, and both work in the meantime',
     person: 'declare the second user with `successorOf`, change the clients, and revoke the first user',
     watched: [],
   },
