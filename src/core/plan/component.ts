@@ -125,6 +125,11 @@ export interface ComponentPlan {
    */
   readonly command?: string[];
   /**
+   * The arguments for the entry point of the image, if there is no `command`. Kubernetes replaces `$(NAME)` in them with the value of that variable.
+   * @default - the arguments of the image
+   */
+  readonly entryPointArgs?: string[];
+  /**
    * A text, such as `{member}`, that stands for the pod's name in `command`, `environment` and the commands of companions. It needs no shell in the
    * image. Built-in objects only.
    * @default - none

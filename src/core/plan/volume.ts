@@ -68,6 +68,11 @@ export interface SharedVolumePlan {
   /** Absolute mount path. */
   readonly path: string;
   /**
+   * Whether the user has chosen the path. No other mount may then lie above or below it.
+   * @default false
+   */
+  readonly pathIsChosen?: boolean;
+  /**
    * Whether the mount is read-only.
    * @default false
    */

@@ -30,6 +30,7 @@ const JOB = {
   alerts: { prop: 'metrics', example: 'Metrics.ofSystem()', convert: () => ({}) },
   timeout: { prop: 'deadline', example: 'Duration.hours(24)' },
 };
+const MOUNTED = { mountPath: { prop: 'mountAt', example: "'/fsx'" } };
 const SPARK = {
   args: { prop: 'arguments', example: "['--day', '2026-03-01']" },
   sparkConf: { prop: 'config', example: "{ 'spark.sql.shuffle.partitions': '64' }" },
@@ -68,6 +69,7 @@ export const FAMILIAR_NAMES: Readonly<Record<string, Readonly<Record<string, Fam
     ...JOB,
     env: { prop: 'pods.environment', example: "{ TZ: 'UTC' }" },
     memory: { prop: 'resources.memory.limit', example: 'Size.gibibytes(8)' },
+    arguments: { prop: 'args', example: "['--epochs', '3']" },
     gpus: { prop: 'accelerators', example: 'Accelerator.nvidia({ perWorker: 1 })' },
     backoffLimit: { prop: 'attempts', example: '3' },
     secretEnvironment: {
@@ -76,6 +78,10 @@ export const FAMILIAR_NAMES: Readonly<Record<string, Readonly<Record<string, Fam
     },
   },
   CassandraBackupOptions: BACKUP,
+  CheckpointOptions: MOUNTED,
+  CreatedCheckpointOptions: MOUNTED,
+  CreatedVolumeOptions: MOUNTED,
+  ExistingVolumeOptions: MOUNTED,
   PostgresBackupOptions: BACKUP,
   SparkJarOptions: SPARK,
   SparkPythonOptions: SPARK,

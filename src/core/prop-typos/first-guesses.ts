@@ -28,6 +28,7 @@ const NO_FAILURE = { 'guarantees.survives': 'Failure.NONE' };
 const STORE = "ObjectStore.s3({ bucket: 'my-bucket' })";
 const PLATFORM = "Platform.onPrem({ kubernetesVersion: '1.34' })";
 const IMAGE = "'registry.example.com/my-program:1'";
+const TRAINER = "['python', 'train.py']";
 const APPLICATION = { construct: 'StreamProcessor', prop: 'application' };
 const FRAMEWORK = { construct: 'TrainingJob', prop: 'framework' };
 const SPARK = `SparkApplication.python({ version: SparkVersion.V4_3_0, image: ${IMAGE}, file: 'local:///app/main.py' })`;
@@ -77,13 +78,14 @@ function postgresNeeds({ replicas = 1 }: Props): PropsCode {
 }
 
 function trainingNeeds(
-  { accelerators, framework, operator, controller }: Props,
+  { accelerators, args, framework, operator, controller }: Props,
   madeBy: (prop: string) => Made | undefined,
 ): PropsCode {
   const { nodes, workers, parameterServers = 0 } = madeBy('framework')?.options ?? {};
   const isGang = Number(nodes ?? workers ?? 1) + Number(parameterServers) > 1;
   const isSmall = accelerators === undefined && framework === undefined;
   return {
+    ...(args === undefined && { command: TRAINER }),
     'resources.memory': '{ limit: Size.gibibytes(8) }',
     ...(isGang &&
       (operator ?? controller) === undefined && {
@@ -122,7 +124,7 @@ export const FIRST_GUESSES: Readonly<Record<string, FirstGuess>> = {
     needs: ({ schedule }): PropsCode => (schedule === undefined ? { run: "'r1'" } : {}),
   },
   TrainingJob: {
-    examples: { run: "'r1'", image: IMAGE, command: "['python', 'train.py']" },
+    examples: { run: "'r1'", image: IMAGE, command: TRAINER },
     needs: trainingNeeds,
   },
   FlinkApplication: {

@@ -1,3 +1,4 @@
+import { isMountPath } from './mount-path';
 import { isObjectName } from './object-name';
 import { checkPodSpecFields } from './pod-spec';
 import { hasToken } from './tokens';
@@ -124,7 +125,7 @@ export function checkReferences(path: string, pods: PodPlan | undefined): void {
 
 /** Returns the requirement that a mount violates, if any. */
 function expectedOf(mount: PodMountPlan | undefined): string | undefined {
-  if (typeof mount?.path !== 'string' || !/^(\/(?!\.\.?(\/|$))[^/:]+)+$/.test(mount.path)) {
+  if (mount === undefined || !isMountPath(mount?.path)) {
     return 'a list of mounts, each with an absolute path without a final slash';
   }
   const sources = [mount.secretName, mount.configMapName].filter((name) => name !== undefined);

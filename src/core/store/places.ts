@@ -17,7 +17,7 @@ export function dataPath(claim: string): string {
   return `/data/${claim}`;
 }
 
-/** Returns a place. `madeClaim`: the name of the claim if the library creates it. */
+/** Returns a place. `madeClaim`: the name of the claim if the library creates it. `mount`: returns the default path. */
 export function placeOf(
   store: StoreRequest,
   madeClaim: string,
@@ -25,21 +25,27 @@ export function placeOf(
   readOnly = false,
 ): Place {
   const claim = store.volume?.claimName ?? madeClaim;
-  return { store, claim, mount: mount(claim), readOnly };
+  return { store, claim, mount: store.volume?.mountAt ?? mount(claim), readOnly };
 }
 
-/** Returns the mounts of shared volumes. A volume that is both read and written is mounted once. */
-export function mountsOf(places: Place[]): SharedVolumePlan[] {
+/**
+ * Returns the mounts of shared volumes. Places with the same claim and path share one, which is writable if one of them writes.
+ * @param volumeName returns the name of a mount's volume from its first place and its position
+ */
+export function mountsOf<P extends Place>(
+  places: P[],
+  volumeName = (_: P, at: number) => `shared-${at}`,
+): SharedVolumePlan[] {
   const mounted = places.filter(({ store }) => store.volume);
-  return [...new Set(mounted.map(({ mount }) => mount))].map((path, at) => {
-    const uses = mounted.filter(({ mount }) => mount === path);
-    return {
-      name: `shared-${at}`,
-      claim: uses[0].claim,
-      path,
-      ...(uses.every(({ readOnly }) => readOnly) && { readOnly: true }),
-    };
-  });
+  const usesOf = ({ claim, mount }: Place) => mounted.filter((use) => use.claim === claim && use.mount === mount);
+  const firstUses = mounted.filter((place) => usesOf(place)[0] === place);
+  return firstUses.map((place, at) => ({
+    name: volumeName(place, at),
+    claim: place.claim,
+    path: place.mount,
+    ...(usesOf(place).some(({ store }) => store.volume!.mountAt !== undefined) && { pathIsChosen: true }),
+    ...(usesOf(place).every(({ readOnly }) => readOnly) && { readOnly: true }),
+  }));
 }
 
 /** Returns the claims. @throws if two different volumes would get the same claim */
@@ -51,7 +57,7 @@ export function claimsOf(path: string, places: Place[]): ClaimPlan[] {
     claim: name,
   } of places) {
     if (!volume) continue;
-    const { claimName, ...claim } = volume;
+    const { claimName, mountAt: _, ...claim } = volume;
     if (claimName === undefined && (created.get(name) ?? volume) !== volume) {
       refuse({
         path,

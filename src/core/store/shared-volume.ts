@@ -5,6 +5,7 @@ import type { ISink, ISource } from '../flow/ends';
 import type { FlowClient, FlowConnection, SinkUse } from '../flow/flow-client';
 import { refuse } from '../guarantees/message';
 import { ClaimAccess } from '../plan';
+import { checkedMountAt } from '../props/mount-path';
 import { required, shown } from '../props/values';
 
 /**
@@ -16,6 +17,13 @@ export interface ExistingVolumeOptions {
    * @default ClaimAccess.MANY_NODES
    */
   readonly access?: ClaimAccess;
+  /**
+   * The absolute path at which jobs and stream processors mount the volume: `/fsx`. All uses of the volume in a job share this mount, which is
+   * writable if one of them writes. It hides the image's files there, and no other mount may lie above or below it. The `state` of a stream
+   * processor keeps its own path. Don't change it for a running stream, whose state has the absolute paths of the files that it has read.
+   * @default - a path for each use: `/checkpoints`, `/output`, `/cache`, `/data/<name>`; in `reads` and `writes`, `/data/<claim>`
+   */
+  readonly mountAt?: string;
 }
 
 /**
@@ -36,17 +44,22 @@ export interface CreatedVolumeOptions extends ExistingVolumeOptions {
 export class SharedVolume implements IStore, ISource, ISink {
   /**
    * Uses an existing claim in the namespace of the workload.
-   * @throws if the name is not valid
+   * @throws if the name or the mount path is not valid
    */
   public static existing(claimName: string, options: ExistingVolumeOptions = {}): SharedVolume {
-    checkName('SharedVolume.existing', 'claimName', claimName, "'datasets'");
-    return new SharedVolume({ claimName, access: accessOf('SharedVolume.existing', options.access) });
+    const path = 'SharedVolume.existing';
+    checkName(path, 'claimName', claimName, "'datasets'");
+    return new SharedVolume({
+      claimName,
+      access: accessOf(path, options.access),
+      mountAt: checkedMountAt(path, options.mountAt),
+    });
   }
 
   /**
    * Creates a claim, which is kept when the workload is deleted. The workload defines its name.
    * @param size 1 MiB or more. It can only grow later, if the class supports that.
-   * @throws if the size is less than 1 MiB
+   * @throws if the size is less than 1 MiB, or the mount path is not valid
    */
   public static create(size: Size, options: CreatedVolumeOptions = {}): SharedVolume {
     const path = 'SharedVolume.create';
@@ -66,6 +79,7 @@ export class SharedVolume implements IStore, ISource, ISink {
       access: accessOf(path, options.access),
       bytes,
       storageClass,
+      mountAt: checkedMountAt(path, options.mountAt),
     });
   }
 

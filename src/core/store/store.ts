@@ -21,6 +21,11 @@ export interface SharedVolumeRequest {
    * @default - the class of the platform
    */
   readonly storageClass?: string;
+  /**
+   * The absolute mount path.
+   * @default - the workload chooses it
+   */
+  readonly mountAt?: string;
 }
 
 /**

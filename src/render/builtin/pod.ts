@@ -22,6 +22,7 @@ import { onSite } from './site-pod';
 import { stallCheck } from './stall';
 import { volumeCheck } from './volume-check';
 import {
+  checkChosenPaths,
   checkMounts,
   checkShared,
   configMapMount,
@@ -89,6 +90,7 @@ function mainContainer(
     name: component.name,
     image: component.image,
     command: rankedCommand(path, component)?.map((word) => withOwnName(component, word)),
+    args: orNone(component.entryPointArgs ?? []),
     env: env.length > 0 ? env : undefined,
     lifecycle: farewell?.command && { preStop: { exec: { command: farewell.command } } },
     livenessProbe: probe(component.alive ?? stallCheck(component)),
@@ -195,6 +197,7 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
     ...named.mounts,
     ...addedMounts(component.pod),
   ];
+  checkChosenPaths(path, component, mounts);
   checkMounts(
     path,
     component.name,

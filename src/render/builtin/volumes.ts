@@ -12,6 +12,7 @@ import {
   VolumePlan,
   WorkloadPlan,
 } from '../../core/plan';
+import { overlap } from '../../core/props/mount-path';
 
 /** An older kubelet never starts a pod with two volumes of the same claim: https://github.com/kubernetes/kubernetes/pull/122140 */
 const MINOR_WITH_REPEATED_CLAIMS = 35;
@@ -109,6 +110,26 @@ export function checkShared(path: string, plan: WorkloadPlan, component: Compone
     expected: `one of the plan's: ${known.join(', ') || 'it has none'}`,
     change: 'add it to claims',
   });
+}
+
+/**
+ * Checks the paths that the user has chosen for shared claims. An inner mount hides a folder of the outer one, and the container does not start if
+ * that one is read-only and lacks the folder.
+ */
+export function checkChosenPaths(path: string, { shared = [] }: ComponentPlan, mounts: k8s.VolumeMount[]): void {
+  for (const { claim, path: chosen } of shared.filter(({ pathIsChosen }) => pathIsChosen)) {
+    const others = mounts.map(({ mountPath }) => mountPath);
+    others.splice(others.indexOf(chosen), 1);
+    const other = others.find((mountPath) => overlap(mountPath, chosen));
+    if (other === undefined) continue;
+    const otherClaim = shared.find((mount) => mount.path === other && mount.claim !== claim)?.claim;
+    refuse({
+      path,
+      what: 'mountAt',
+      problem: `the claim ${claim} at ${chosen} overlaps with ${otherClaim ? `the claim ${otherClaim}` : 'another mount'} at ${other}`,
+      change: `write another path for one of them, such as mountAt: '/mnt/${claim}' for ${claim}`,
+    });
+  }
 }
 
 /** An emptyDir, which is deleted with the pod. */

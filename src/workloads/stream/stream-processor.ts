@@ -4,6 +4,7 @@ import { Construct } from 'constructs';
 import { connections } from './connections';
 import { checkLagAlert, maxLagOf } from './max-lag';
 import { withPodsOnOneNode } from './one-node';
+import { stateStore } from './state-store';
 import { IStreamApplication, StreamRequest } from './stream-application';
 import { resolveStreamGuarantees } from './stream-guarantees';
 import { StreamProcessorProps } from './stream-processor-props';
@@ -125,8 +126,7 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
     flowOptions: FlowOptions & Pick<FlowClient, 'whenPlanned'>,
   ): StreamRequest {
     const { upgrade, restoreFrom, metrics } = props;
-    const state =
-      props.state && required(path, 'state', props.state, 'toRequest', storeExample(site.platform)).toRequest();
+    const state = props.state && stateStore(path, site, props.state);
     const stop = upgrade && required(path, 'upgrade', upgrade, 'toRequest', "Savepoint.to('r8')").toRequest();
     const begin =
       restoreFrom && required(path, 'restoreFrom', restoreFrom, 'toRequest', "Savepoint.named('r8')").toRequest();

@@ -1,6 +1,7 @@
 import { Duration, Size } from 'cdk8s';
 import { refuse } from '../../core/guarantees/message';
 import { ClaimAccess } from '../../core/plan';
+import { checkedMountAt } from '../../core/props/mount-path';
 import { nearestDuration } from '../../core/props/typed-values';
 import { required } from '../../core/props/values';
 import { IStore, StoreRequest } from '../../core/store';
@@ -17,6 +18,12 @@ export interface CheckpointOptions {
   readonly every: Duration;
   /** The longest time that a checkpoint takes, from the stop signal to the last byte. The grace period of the pods is 30 seconds longer. */
   readonly takes: Duration;
+  /**
+   * The absolute path at which the pods mount the claim: `/fsx`. It is the first part of `CHECKPOINT_DIR`. The mount hides the image's files there,
+   * and no other mount may lie above or below it. Not with an object store.
+   * @default - the `mountAt` of the `SharedVolume`, otherwise `/checkpoints`
+   */
+  readonly mountAt?: string;
 }
 
 /**
@@ -76,8 +83,9 @@ export class Checkpoints {
   private readonly request: CheckpointRequest;
 
   private constructor(path: string, store: IStore, options: CheckpointOptions) {
+    const declared = required(path, 'store', store, 'toRequest', "ObjectStore.s3({ bucket: 'models' })").toRequest();
     this.request = {
-      store: required(path, 'store', store, 'toRequest', "ObjectStore.s3({ bucket: 'models' })").toRequest(),
+      store: mountedAt(path, declared, checkedMountAt(path, options.mountAt)),
       everySeconds: seconds(path, 'every', options.every),
       takesSeconds: seconds(path, 'takes', options.takes),
     };
@@ -96,6 +104,19 @@ export class Checkpoints {
   public _toRequest(): any {
     return this.request;
   }
+}
+
+function mountedAt(path: string, store: StoreRequest, mountAt?: string): StoreRequest {
+  if (mountAt === undefined) return store;
+  if (!store.volume) {
+    refuse({
+      path,
+      what: 'mountAt',
+      problem: 'an object store is not mounted',
+      change: 'remove mountAt, and let the trainer write to the address in CHECKPOINT_DIR',
+    });
+  }
+  return { volume: { ...store.volume, mountAt } };
 }
 
 function seconds(path: string, what: string, duration: Duration): number {

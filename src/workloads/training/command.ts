@@ -1,6 +1,7 @@
+import { TrainingRequest } from './framework';
 import { TrainingJobProps } from './training-props';
 import { refuse, warn } from '../../core/guarantees/message';
-import { commandCode } from '../../core/props/typed-values';
+import { commandCode, textsCode } from '../../core/props/typed-values';
 import { shown } from '../../core/props/values';
 
 export const SHELL = /(^|\/)(ba|da|a|z)?sh$/;
@@ -12,9 +13,74 @@ const REFERENCE = new RegExp(`\\$[({]?${VARIABLE}[)}]?`);
 /** Only the form of Kubernetes, which a shell takes for a command. */
 const IN_PARENTHESES = new RegExp(`\\$\\(${VARIABLE}\\)`);
 
-/** Returns the command of a job. @throws if it is not a list of a program and its arguments */
-export function commandOf(path: string, { command, environment = {} }: TrainingJobProps): string[] {
-  if (!Array.isArray(command) || command.length === 0 || command.some((each) => typeof each !== 'string')) {
+/** The form of a shell, which Kubernetes does not replace. */
+const WITHOUT_PARENTHESES = new RegExp(`\\$\\{?${VARIABLE}\\}?`);
+/** The option before the script of a shell, alone or with others: `-c`, `-ec`. */
+const SCRIPT_OPTION = /^-[a-z]*c[a-z]*$/;
+/** A word of a script with its quoted parts, or a character that ends a command. */
+const TOKEN = /(?:[^\s;&|'"]|'[^']*'|"[^"]*")+|[;&|\n]/g;
+
+/** Returns the command of a job, or the arguments for the entry point of its image. @throws if they are not valid */
+export function programOf(path: string, props: TrainingJobProps): Pick<TrainingRequest, 'command' | 'args'> {
+  const { command, args, environment } = props;
+  const program =
+    command === undefined && args !== undefined
+      ? { command: [], args: checkedArgs(path, args) }
+      : { command: checkedCommand(path, props) };
+  warnAboutReference(path, 'environment', Object.values(environment ?? {}), REFERENCE);
+  return program;
+}
+
+/** Returns the commands in the script of `sh -c`, each as its words without quotes. Variables and conditions are not evaluated. */
+export function scriptCommands(shellArguments: string[]): string[][] {
+  const option = shellArguments.findIndex((word) => SCRIPT_OPTION.test(word));
+  if (option < 0) return [];
+  const script = (shellArguments[option + 1] ?? '').replace(/(^|\s)#.*/g, '$1').replace(/\\\n/g, ' ');
+  const commands: string[][] = [[]];
+  for (const token of script.match(TOKEN) ?? []) {
+    if (';&|\n'.includes(token)) commands.push([]);
+    else commands[commands.length - 1].push(token.replace(/['"]/g, ''));
+  }
+  return commands.filter((words) => words.length > 0);
+}
+
+function isTexts(value: unknown): value is string[] {
+  return Array.isArray(value) && value.every((each) => typeof each === 'string');
+}
+
+function checkedArgs(path: string, args: unknown): string[] {
+  if (!isTexts(args)) {
+    return refuse({
+      path,
+      what: 'args',
+      got: shown(args),
+      expected: 'a list of strings',
+      change: `write args: ${textsCode(args, "['--epochs', '3']", /\s+/)}`,
+    });
+  }
+  // An argument with spaces may be the script of a shell.
+  const [reference, name] = WITHOUT_PARENTHESES.exec(args.filter((word) => !/\s/.test(word)).join('\n')) ?? [];
+  if (reference !== undefined) {
+    warn({
+      path,
+      what: 'args',
+      problem: `nothing replaces ${reference} with the value of that variable`,
+      change: `write $(${name}), which Kubernetes replaces`,
+    });
+  }
+  return args;
+}
+
+function checkedCommand(path: string, { command, args }: TrainingJobProps): string[] {
+  if (command === undefined) {
+    return refuse({
+      path,
+      what: 'command',
+      problem: 'the job has neither a command nor args',
+      change: "write args: [] to start the entry point of the image, or write command: ['python', 'train.py']",
+    });
+  }
+  if (!isTexts(command) || command.length === 0) {
     refuse({
       path,
       what: 'command',
@@ -25,7 +91,15 @@ export function commandOf(path: string, { command, environment = {} }: TrainingJ
   }
   checkProgram(path, command);
   warnAboutReference(path, 'command', command, command.some((word) => SHELL.test(word)) ? IN_PARENTHESES : REFERENCE);
-  warnAboutReference(path, 'environment', Object.values(environment ?? {}), REFERENCE);
+  // Released programs may pass both without an effect, and the templates of their Jobs can't change.
+  if (args !== undefined) {
+    warn({
+      path,
+      what: 'args',
+      problem: 'they are for the entry point of the image, and have no effect with command',
+      change: 'append them to command, and remove args',
+    });
+  }
   return command;
 }
 

@@ -12,6 +12,7 @@ interface UserVariables {
 const DEFAULTS = [
   'AWS_DEFAULT_REGION',
   'HOME',
+  'NODE_RANK',
   'PET_RDZV_CONF',
   'PYTHONUNBUFFERED',
   'TORCH_ELASTIC_SHUTDOWN_TIMEOUT',

@@ -40,8 +40,13 @@ export interface TrainingRequest {
   readonly namespaceName: string;
   /** The image. */
   readonly image: string;
-  /** The command and its arguments. */
+  /** The command and its arguments. It is empty if the entry point of the image starts the trainer, and must then be empty in the plan too. */
   readonly command: string[];
+  /**
+   * The arguments for the entry point of the image. The job adds them to the plan.
+   * @default - the job has a command
+   */
+  readonly args?: string[];
   /**
    * Whether the image contains a shell.
    * @default true

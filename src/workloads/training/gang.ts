@@ -55,6 +55,7 @@ export function gangPlan(request: TrainingRequest, gang: Gang): WorkloadPlan {
     podsWithoutDevices: _,
     slice,
     oneTemplate: __,
+    args: ___,
     startSeconds,
     temporaryBytes,
     secrets,

@@ -15,9 +15,9 @@ class OutputStore implements IStore {
 
   public toRequest(): StoreRequest {
     const { store, madeClaim } = this.output.place;
-    return store.volume
-      ? { volume: { claimName: store.volume.claimName ?? madeClaim, access: store.volume.access } }
-      : store;
+    if (!store.volume) return store;
+    const { claimName = madeClaim, access, mountAt } = store.volume;
+    return { volume: { claimName, access, mountAt } };
   }
 }
 

@@ -10,6 +10,7 @@ import {
 import { StoreRequest } from '../../core/store';
 import { accessTo, agree } from '../../core/store/access';
 import { caFile, caMounts, commonKmsKey } from '../../core/store/encryption';
+import { mountsOf } from '../../core/store/places';
 import { kmsVariables, sdkVariables, storeUrl } from '../../core/store/variables';
 
 /** The fields that give the pods of a job access to its stores. */
@@ -60,13 +61,11 @@ export function placesOf(path: string, site: SitePlan, places: Place[]): Places 
     environment[name] = value;
   }
   const mounted = places.flatMap((place) => (place.store.volume ? [{ ...place, volume: place.store.volume }] : []));
-  const shared = mounted.map(({ name, volume, mount, readOnly, madeClaim }) => ({
-    name,
-    claim: volume.claimName ?? madeClaim,
-    path: mount,
-    ...(readOnly && { readOnly }),
-  }));
-  const claims = mounted.map(({ volume: { claimName, ...volume }, madeClaim }): ClaimPlan => ({
+  const shared = mountsOf(
+    mounted.map((place) => ({ ...place, claim: place.volume.claimName ?? place.madeClaim })),
+    ({ name }) => name,
+  );
+  const claims = mounted.map(({ volume: { claimName, mountAt: _, ...volume }, madeClaim }): ClaimPlan => ({
     name: claimName ?? madeClaim,
     ...volume,
   }));

@@ -1,5 +1,6 @@
 import { Earlier } from './after';
 import { lostNodeCost } from './cost';
+import { withEntryPoint } from './entry-point';
 import { ITrainingFramework, TrainingRequest } from './framework';
 import { withNetwork } from './network/with-network';
 import { withSlice } from './slice';
@@ -27,7 +28,8 @@ export function planOf(
   const trials = props.sweep === undefined ? first : withSweep(request, first, props.sweep);
   const placed = withNetwork(path, site, withSlice(path, trials, props), props.network);
   const limited = withWasteLimits(request, placed, props);
-  const whole = { ...planned, components: [withStart(request, limited, props, earlier), ...others] };
+  const components = [withStart(request, limited, props, earlier), ...others];
+  const whole = { ...planned, components: components.map((component) => withEntryPoint(request, component, props)) };
   const plan = acceleratorsOf(first) > 0 ? { ...whole, summary: lostNodeCost(whole) } : whole;
   return props.metrics === undefined ? plan : withMetrics(path, plan, props.metrics);
 }

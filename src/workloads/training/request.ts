@@ -1,7 +1,7 @@
 import { Duration } from 'cdk8s';
 import { earlierPlace, RunFolder } from './after';
 import { CheckpointRequest } from './checkpoints';
-import { commandOf } from './command';
+import { programOf } from './command';
 import { DataSet } from './data-set';
 import { withoutOverridden } from './defaults';
 import { TrainingRequest } from './framework';
@@ -122,7 +122,7 @@ export function requestOf(
     name,
     namespaceName,
     image: checkedImage(path, 'image', props.image),
-    command: commandOf(path, props),
+    ...programOf(path, props),
     user: wholeNumber(path, 'user', user, 1),
     resources,
     slice: props.accelerators?._slice,
@@ -224,8 +224,8 @@ function sharedMemory(
   return { name: 'shm', path: '/dev/shm', durable: false, inMemory: true, bytes };
 }
 
-function place(name: string, store: Place['store'], mount: string, readOnly: boolean, madeClaim: string): Place {
-  return { name, store, mount, readOnly, madeClaim };
+function place(name: string, store: Place['store'], defaultMount: string, readOnly: boolean, madeClaim: string): Place {
+  return { name, store, mount: store.volume?.mountAt ?? defaultMount, readOnly, madeClaim };
 }
 
 function dataSets(path: string, data: DataSet[] = []): DataSet[] {
@@ -270,16 +270,18 @@ function dataPlace(path: string, { name, store }: DataSet): Place {
 }
 
 function checkMountedOnce(path: string, sets: Place[]): void {
-  const mounts = sets.filter(({ store }) => store.volume).map(({ mount }) => mount);
-  const twice = mounts.find((mount, at) => mounts.indexOf(mount) !== at);
-  if (twice !== undefined) {
-    refuse({
-      path,
-      what: 'data',
-      problem: `two entries would be mounted at ${twice}`,
-      change: 'give one of them another name',
-    });
-  }
+  const mounted = sets.filter(({ store }) => store.volume);
+  const twice = mounted.find(({ name }, at) => mounted.findIndex((other) => other.name === name) !== at);
+  if (twice === undefined) return;
+  const isMoved = mounted.some(({ name, store }) => name === twice.name && store.volume!.mountAt !== undefined);
+  refuse({
+    path,
+    what: 'data',
+    problem: isMoved
+      ? `two entries have the name ${twice.madeClaim}`
+      : `two entries would be mounted at ${twice.mount}`,
+    change: 'give one of them another name',
+  });
 }
 
 /** Returns the name and the value of the variable with the location of the data. */

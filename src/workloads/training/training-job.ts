@@ -6,6 +6,7 @@ import { lostNodeCost } from './cost';
 import { DataSet } from './data-set';
 import { Ability, featureOf, neededAbilities } from './needs';
 import { checkOutputsRead, outputAsData } from './output';
+import { watchOutputPaths } from './output-paths';
 import { planOf } from './plan';
 import { outputFolder, requestOf, runFolder } from './request';
 import { SingleProcess } from './single-process';
@@ -94,8 +95,9 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
       earlier: earlier?.checkpoints,
     };
     const changes = props.checkpoints ? CHANGES : CHANGES_WITHOUT_CHECKPOINTS;
+    const request = requestOf(declared, props);
     const plan: WorkloadPlan = {
-      ...planOf(framework, requestOf(declared, props), props, earlier),
+      ...planOf(framework, request, props, earlier),
       workName: name,
       changes,
     };
@@ -106,6 +108,7 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
     this.workload = new PlannedWorkload(this, plan, mechanism, namingOf(name, props.run), props.pods);
     jobGrantee(this, this.namespaceName, name).planned(this.workload);
     props.queue?._attach(this, plan);
+    watchOutputPaths(this, request, props);
     if (props.decision !== undefined) {
       const [component] = plan.components;
       // The default exit codes don't apply with a controller.

@@ -32,11 +32,23 @@ export interface TrainingJobProps {
   readonly framework?: ITrainingFramework;
   /**
    * The image with the trainer, its framework and a shell (`sh`). The file system is read-only, except for `/tmp`, `/dev/shm`, the cache, the
-   * output and the checkpoints. Caches must be in one of these folders, so `HOME` is `/tmp` and `USER` is `trainer`, unless `environment` sets them.
+   * output, the checkpoints and the volumes of `pods`. Caches must be in one of these folders, so `HOME` is `/tmp` and `USER` is `trainer`, unless `environment` sets them.
    */
   readonly image: string;
-  /** The command and its arguments. All pods have the same: `['python', 'train.py']`, for PyTorch `['torchrun', 'train.py']`. */
-  readonly command: string[];
+  /**
+   * The command and its arguments, which replace the entry point of the image. All pods have the same: `['python', 'train.py']`, for PyTorch
+   * `['torchrun', 'train.py']`. Write either `command` or `args`.
+   * @default - the entry point of the image, with `args`
+   */
+  readonly command?: string[];
+  /**
+   * The arguments for the entry point of the image: `['--output_dir=$(CHECKPOINT_DIR)']`. Kubernetes replaces `$(NAME)` with the value of that
+   * variable. An empty list keeps the arguments of the image. No script of the library runs before the entry point, so a trainer that exits with 0
+   * after SIGTERM counts as complete, and `stalledAfter`, `startDeadline`, parameters of a sweep, and several roles without an operator need
+   * `command`. With `command`, it has no effect.
+   * @default - none: the job has a `command`
+   */
+  readonly args?: string[];
   /**
    * Whether the image contains `sh`. Without it, the command starts directly: `startDeadline` has no effect, `NODE_RANK` is not set, and a trainer
    * that exits with 0 after SIGTERM counts as complete.
@@ -110,8 +122,8 @@ export interface TrainingJobProps {
    */
   readonly temporaryStorage?: Size;
   /**
-   * A shared volume for caches, such as downloaded models. It outlives the pods and the runs. The variable `XDG_CACHE_HOME` contains its path,
-   * `/cache`.
+   * A shared volume for caches, such as downloaded models. It outlives the pods and the runs. The variable `XDG_CACHE_HOME` contains its path:
+   * `/cache`, or the `mountAt` of the volume.
    * @default - none: caches are in `/tmp` and are lost with each pod
    */
   readonly cache?: IStore;

@@ -1,6 +1,7 @@
 import { Size } from 'cdk8s';
 import { ClaimAccess } from '../../../src/core/plan';
 import { SharedVolume } from '../../../src/core/store';
+import { warningsOf } from '../../workloads/training/declare';
 
 test('an existing volume is for many nodes by default', () => {
   expect(SharedVolume.existing('datasets').toRequest()).toEqual({
@@ -40,4 +41,22 @@ test.each<[string, () => unknown, string]>([
   ],
 ])('%s is refused', (_, act, text) => {
   expect(act).toThrow(text);
+});
+
+test.each<[unknown, string]>([
+  ['fsx/', "got 'fsx/', expected the absolute path of a folder, without a final slash. Write mountAt: '/fsx'"],
+  ['/mnt//a/../b', "Write mountAt: '/mnt/b'"],
+  ['/', "Write mountAt: '/mnt/shared'"],
+  [5, 'got 5'],
+  ['/usr', "a volume at /usr would hide files that the container needs. Write mountAt: '/mnt/usr'"],
+  ['/proc/a', 'would hide files'],
+])('the mount path %j is refused', (mountAt, text) => {
+  expect(() => SharedVolume.existing('team', { mountAt: mountAt as string })).toThrow(text);
+  expect(() => SharedVolume.create(Size.gibibytes(1), { mountAt: mountAt as string })).toThrow(text);
+});
+
+test("a mount path below root's home gets a warning, because the user of the pods may not reach it", () => {
+  const warnings = (mountAt: string) => warningsOf(() => SharedVolume.existing('team', { mountAt }));
+  expect(warnings('/root/.cache')).toContain('only root may enter /root');
+  expect(warnings('/opt/ml')).toBe('');
 });

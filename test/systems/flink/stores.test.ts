@@ -298,3 +298,9 @@ describe('a KMS key', () => {
     );
   });
 });
+
+test('JobManagers and TaskManagers mount a volume at its chosen path', () => {
+  for (const pod of pods({ reads: [SharedVolume.existing('lake', { mountAt: '/lake' })] })) {
+    expect(pod.containers[0].volumeMounts).toContainEqual({ name: 'shared-0', mountPath: '/lake', readOnly: true });
+  }
+});

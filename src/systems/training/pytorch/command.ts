@@ -1,11 +1,13 @@
+import { Wrapper, wrapperOf } from './wrappers';
 import { refuse } from '../../../core/guarantees/message';
-import { SHELL } from '../../../workloads/training/command';
+import { shown } from '../../../core/props/values';
+import { scriptCommands, SHELL } from '../../../workloads/training/command';
 
 /** Valid values for arguments of torchrun that are already set by variables, each with a hint how to change the value. */
 export type Derived = Record<string, { readonly right: string[]; readonly change: string }>;
 
 /** How the processes of a node are started. */
-type Start =
+export type Start =
   /** By torchrun, with its own arguments: https://docs.pytorch.org/docs/stable/elastic/run.html */
   | { readonly by: 'torchrun'; readonly options: Map<string, string> }
   /** By Python, which starts one process. */
@@ -13,7 +15,9 @@ type Start =
   /** By DeepSpeed's launcher, which reads the other nodes from a host file and connects to them with ssh. */
   | { readonly by: 'deepspeed'; readonly program: string[] }
   /** By `accelerate launch`, which reads the number of the node from an argument or a file. */
-  | { readonly by: 'accelerate' }
+  | { readonly by: 'accelerate'; readonly wrapper?: Wrapper }
+  /** By the command of a library that starts torchrun with its own number of nodes. */
+  | { readonly by: 'own-torchrun'; readonly wrapper: Wrapper }
   /** By a launcher of MPI, which connects to the other nodes with ssh. */
   | { readonly by: 'mpi' }
   /** By an unknown program. */
@@ -24,12 +28,8 @@ const TORCHRUN = /(^|\/)torchrun$/;
 const DEEPSPEED = /(^|\/)deepspeed$/;
 const ACCELERATE = /(^|\/)accelerate(-launch)?$/;
 const MPI = /(^|\/)(mpirun|mpiexec)$/;
-/** The option before the script of a shell, alone or with others: `-c`, `-ec`. */
-const SCRIPT_OPTION = /^-[a-z]*c[a-z]*$/;
 /** Words before the program of a command: assignments, keywords of the shell, and programs that start another one, as in `uv run`. */
 const PREFIX = /^(\w+=.*|exec|env|time|if|then|else|do|uv|poetry|run)$/;
-/** A word of a script with its quoted parts, or a character that ends a command. */
-const TOKEN = /(?:[^\s;&|'"]|'[^']*'|"[^"]*")+|[;&|\n]/g;
 /** The module names of torchrun. The second one is older and has the same arguments. */
 const MODULES = ['torch.distributed.run', 'torch.distributed.launch'];
 /** Options of Python that are followed by a value: https://docs.python.org/3/using/cmdline.html */
@@ -53,7 +53,7 @@ const DEEPSPEED_FLAGS = [
 ];
 
 /** Returns how a command starts the processes. */
-export function startOf([program, ...args]: string[]): Start {
+export function startOf([program = '', ...args]: string[]): Start {
   if (TORCHRUN.test(program)) return { by: 'torchrun', options: optionsOf(args) };
   if (DEEPSPEED.test(program)) return { by: 'deepspeed', program: programOfDeepSpeed(args) };
   if (ACCELERATE.test(program)) return { by: 'accelerate' };
@@ -82,30 +82,23 @@ export function launcherOf(command: string[]): Start | undefined {
       command.findIndex((word) => !PREFIX.test(word)),
     ),
   );
+  if (words.length === 0) return undefined;
   if (SHELL.test(words[0])) {
-    const option = words.findIndex((word) => SCRIPT_OPTION.test(word));
-    return option < 0
-      ? undefined
-      : commandsOf(words[option + 1] ?? '')
-          .map(launcherOf)
-          .filter((found) => found !== undefined)
-          .pop();
+    return scriptCommands(words)
+      .map(launcherOf)
+      .filter((found) => found !== undefined)
+      .pop();
   }
+  const wrapper = wrapperOf(words);
+  if (wrapper?.starts === 'torchrun') return { by: 'torchrun', options: new Map() };
+  if (wrapper) return { by: wrapper.starts, wrapper };
   const start = startOf(words);
   return start.by === 'python' || start.by === 'other' ? undefined : start;
 }
 
-/** Splits a script into commands, and these into words without quotes. */
-function commandsOf(script: string): string[][] {
-  const commands: string[][] = [[]];
-  for (const token of script
-    .replace(/(^|\s)#.*/g, '$1')
-    .replace(/\\\n/g, ' ')
-    .match(TOKEN) ?? []) {
-    if (';&|\n'.includes(token)) commands.push([]);
-    else commands[commands.length - 1].push(token.replace(/['"]/g, ''));
-  }
-  return commands.filter((words) => words.length > 0);
+/** Formats a command as it is written in a program. */
+export function written(command: string[]): string {
+  return `[${command.map(shown).join(', ')}]`;
 }
 
 /** Returns the trainer and its arguments in the form that torchrun accepts. */

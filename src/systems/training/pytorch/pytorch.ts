@@ -1,4 +1,5 @@
-import { checkOptions, Derived, launcherOf, startOf } from './command';
+import { checkOptions, Derived, launcherOf, startOf, written } from './command';
+import { warnOfLauncher } from './launchers';
 import { refuse, warn } from '../../../core/guarantees/message';
 import { DoneWhen, ElasticPlan, FarewellPlan, WorkloadPlan } from '../../../core/plan';
 import { shown, wholeNumber } from '../../../core/props/values';
@@ -67,8 +68,6 @@ const MAX_RESTARTS = 100;
  * https://github.com/aws-neuron/aws-neuron-eks-samples
  */
 const NEURON = 'aws.amazon.com/neuron';
-/** The variables from which a script can read the number of its node. */
-const NODE_NUMBER = /RANK|JOB_COMPLETION_INDEX|HOSTNAME/;
 
 /**
  * Distributed training with PyTorch. `torchrun` starts the processes of each node, and reads its options from environment variables (`PET_*`). The
@@ -143,6 +142,8 @@ class PyTorchFramework implements ITrainingFramework {
       PET_NPROC_PER_NODE: String(processes),
       ...(elastic ? elasticEnvironment(request.name, elastic) : staticEnvironment(nodes)),
       ...(!elastic && processes === 1 && processEnvironment(nodes)),
+      // No script copies the variable before the entry point of an image.
+      ...(!elastic && processes === 1 && request.args && { NODE_RANK: '{index}' }),
       ...this.shutdownEnvironment(request),
     });
     return gangPlan(
@@ -172,13 +173,13 @@ class PyTorchFramework implements ITrainingFramework {
     return { TORCH_ELASTIC_SHUTDOWN_TIMEOUT: String(stopSeconds + SHUTDOWN_SLACK) };
   }
 
-  private farewell({ path, command, farewell }: TrainingRequest): FarewellPlan {
-    const by = launcherOf(command)?.by;
+  private farewell({ path, command, args, farewell }: TrainingRequest): FarewellPlan {
+    const by = launcherOf(args ?? command)?.by;
     // It has no handler for the signal: deepspeed/launcher/runner.py of DeepSpeed 0.20.
     if (by === 'deepspeed' && farewell.stopSeconds > 0) {
       warn({
         path,
-        what: 'command',
+        what: args ? 'args' : 'command',
         problem:
           'the deepspeed launcher exits on SIGTERM without passing it to the trainer, so no last checkpoint is written',
         change: 'start the trainer with torchrun, which DeepSpeed supports too',
@@ -205,42 +206,8 @@ class PyTorchFramework implements ITrainingFramework {
     return farewell;
   }
 
-  /** Warns about launchers that don't read the variables of torchrun, unless a script passes the number of the node to them. */
-  private checkLauncher(path: string, command: string[], processes: number): void {
-    const launcher = launcherOf(command);
-    const mentions = (text: RegExp) => command.some((word) => text.test(word));
-    if (this.nodes === 1 || (startOf(command).by === 'other' && mentions(NODE_NUMBER))) return;
-    if (launcher?.by === 'deepspeed') {
-      warn({
-        path,
-        what: 'command',
-        problem: `the deepspeed launcher starts a separate training on each of the ${this.nodes} nodes, because it needs ssh to connect them`,
-        change: `write command: ${written(['torchrun', ...launcher.program])}, which DeepSpeed supports too`,
-      });
-    }
-    if (launcher?.by === 'mpi') {
-      warn({
-        path,
-        what: 'command',
-        problem: `the MPI launcher runs on each of the ${this.nodes} nodes, and the library creates no ssh keys or host file with which it could connect them`,
-        change: 'start the trainer with torchrun',
-      });
-    }
-    if (launcher?.by === 'accelerate' && (processes > 1 || mentions(/--num[-_]machines/))) {
-      warn({
-        path,
-        what: 'command',
-        problem: `accelerate launch gets the same --machine_rank on all ${this.nodes} nodes, so they don't train together`,
-        change: 'start the trainer with torchrun, or pass $PET_NODE_RANK through a shell as in docs/training/README.md',
-      });
-    }
-  }
-
-  private check(
-    { path, command, fatalExitCodes, resources }: TrainingRequest,
-    processes: number,
-    devices: number,
-  ): void {
+  private check(request: TrainingRequest, processes: number, devices: number): void {
+    const { path, command, fatalExitCodes, resources } = request;
     if (devices > 0 && processes > devices && resources.devices?.[NEURON] === undefined) {
       refuse({
         path,
@@ -266,7 +233,7 @@ class PyTorchFramework implements ITrainingFramework {
         change: 'remove framework with the next run',
       });
     }
-    this.checkLauncher(path, command, processes);
+    warnOfLauncher(request, { nodes: this.nodes, processes, isElastic: this.elastic !== undefined });
     if (start.by !== 'torchrun') return;
     checkOptions(path, start.options, this.derived(processes, devices));
     const hidden = fatalExitCodes.find((code) => !ITS_OWN(code));
@@ -331,11 +298,6 @@ class PyTorchFramework implements ITrainingFramework {
  * Exit codes that don't come from the trainer: wrong arguments of torchrun, errors of the shell, and signals. Torchrun exits with 1 for all errors.
  */
 const ITS_OWN = (code: number) => [2, 126, 127].includes(code) || code > 128;
-
-/** Formats a command as it is written in a program. */
-function written(command: string[]): string {
-  return `[${command.map(shown).join(', ')}]`;
-}
 
 /**
  * Lightning reads the number of the node from NODE_RANK if torchrun does not start it: src/lightning/fabric/plugins/environments/lightning.py of

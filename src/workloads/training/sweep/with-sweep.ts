@@ -10,7 +10,7 @@ const placeholderOf = (parameter: string) => new RegExp(`(?<!\\$)\\{${parameter}
 
 /** Returns a component of one pod as a sweep, in which each trial is such a pod. */
 export function withSweep(
-  { path, shell, queue }: TrainingRequest,
+  { path, shell, queue, args }: TrainingRequest,
   component: ComponentPlan,
   sweep: Sweep,
 ): ComponentPlan {
@@ -37,7 +37,7 @@ export function withSweep(
       change: `declare the framework with one node${ranks?.elastic ? ' and without elastic' : ''}, or a TrainingJob for each trial`,
     });
   }
-  if (shell === false) {
+  if (shell === false && args === undefined) {
     refuse({
       path,
       what: 'shell',

@@ -27,7 +27,8 @@ export function pyTorchJob(path: string, plan: WorkloadPlan, name: string, gangs
     training,
     role,
     (_, index) => `${plan.name}-${elastic ? 'worker' : 'master'}-${index}`,
-    (variable) => ITSELF.test(variable),
+    // The Master and the first Worker both have the index 0, so the index is no NODE_RANK.
+    (variable) => ITSELF.test(variable) || variable === 'NODE_RANK',
   );
   const template = withDeadline(
     training,

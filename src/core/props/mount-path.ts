@@ -1,0 +1,45 @@
+import { posix } from 'path';
+import { shown } from './values';
+import { refuse, warn } from '../guarantees/message';
+
+/** Folders with the programs of an image, and those that the container runtime fills. */
+const SYSTEM_FOLDER = /^\/((bin|etc|lib|lib64|opt|sbin|usr|var)$|(dev|proc|sys)(\/|$))/;
+
+/** Whether a text is an absolute path in its shortest form, and not the root. */
+export function isMountPath(text: unknown): text is string {
+  return typeof text === 'string' && /^(\/(?!\.\.?(\/|$))[^/:]+)+$/.test(text);
+}
+
+/** Whether a path is a folder or lies below it. */
+export function isWithin(path: string, folder: string): boolean {
+  return `${path}/`.startsWith(folder.replace(/\/*$/, '/'));
+}
+
+/** Whether two mounts have the same path, or one lies in the other. */
+export function overlap(one: string, other: string): boolean {
+  return isWithin(one, other) || isWithin(other, one);
+}
+
+/** Returns the option `mountAt` of a shared volume. @throws if no pod could use a volume there */
+export function checkedMountAt(path: string, mountAt: unknown): string | undefined {
+  if (mountAt === undefined) return undefined;
+  const what = 'mountAt';
+  if (!isMountPath(mountAt)) {
+    const shortest = typeof mountAt === 'string' ? posix.resolve('/', mountAt) : undefined;
+    return refuse({
+      path,
+      what,
+      got: shown(mountAt),
+      expected: 'the absolute path of a folder, without a final slash',
+      change: `write mountAt: '${isMountPath(shortest) ? shortest : '/mnt/shared'}'`,
+    });
+  }
+  const change = `write mountAt: '/mnt/${posix.basename(mountAt)}'`;
+  if (SYSTEM_FOLDER.test(mountAt)) {
+    refuse({ path, what, problem: `a volume at ${mountAt} would hide files that the container needs`, change });
+  }
+  if (mountAt.startsWith('/root/')) {
+    warn({ path, what, problem: "the pods don't run as root, and in most images only root may enter /root", change });
+  }
+  return mountAt;
+}

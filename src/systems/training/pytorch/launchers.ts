@@ -1,0 +1,101 @@
+import { launcherOf, Start, startOf, written } from './command';
+import { Wrapper } from './wrappers';
+import { Problem, warn } from '../../../core/guarantees/message';
+import { TrainingRequest } from '../../../workloads/training/framework';
+
+/** The processes that a job declares. */
+interface Topology {
+  readonly nodes: number;
+  /** The number of processes in each node. */
+  readonly processes: number;
+  readonly isElastic: boolean;
+}
+
+type Finding = Pick<Problem, 'problem' | 'change'>;
+
+/** The variables from which a script can read the number of its node. */
+const NODE_NUMBER = /RANK|JOB_COMPLETION_INDEX|HOSTNAME/;
+/** The options with which `accelerate launch` may start torchrun with other numbers than those of the job. */
+const ACCELERATE_OPTION = /--(num[-_]machines|num[-_]processes|machine[-_]rank|config[-_]file|accelerate[-_]config)\b/;
+const THROUGH_SHELL = 'pass $PET_NODE_RANK through a shell as in docs/training/launchers.md';
+
+/** Warns about launchers that don't read the variables of torchrun, unless they get the number of the node in another way. */
+export function warnOfLauncher({ path, command, args }: TrainingRequest, topology: Topology): void {
+  const what = args ? 'args' : 'command';
+  const words = args ?? command;
+  const launcher = launcherOf(words);
+  const wrapper = launcher?.by === 'accelerate' ? launcher.wrapper : undefined;
+  if (wrapper?.takesRank && keepsRank(topology)) {
+    const problem = `${wrapper.name} reads the RANK of the pod and opens the port of the first node itself, so the trainer that it starts fails with EADDRINUSE`;
+    warn({ path, what, problem, change: replace(wrapper, hasAccelerateOptions(words)) });
+    return;
+  }
+  // A shell or Kubernetes inserts the value.
+  const insertsVariables = args !== undefined || startOf(command).by === 'other';
+  if (insertsVariables && words.some((word) => NODE_NUMBER.test(word))) return;
+  const finding = launcher ? findSeparateNodes(what, launcher, words, topology) : findSingleProcess(args, topology);
+  if (finding) warn({ path, what, ...finding });
+}
+
+function hasAccelerateOptions(words: string[]): boolean {
+  return words.some((word) => ACCELERATE_OPTION.test(word));
+}
+
+function findSeparateNodes(what: string, launcher: Start, words: string[], topology: Topology): Finding | undefined {
+  const { nodes } = topology;
+  if (nodes === 1) return undefined;
+  switch (launcher.by) {
+    case 'deepspeed':
+      return {
+        problem: `the deepspeed launcher starts a separate training on each of the ${nodes} nodes, because it needs ssh to connect them`,
+        change: `write ${what}: ${written(['torchrun', ...launcher.program])}, which DeepSpeed supports too`,
+      };
+    case 'mpi':
+      return {
+        problem: `the MPI launcher runs on each of the ${nodes} nodes, and the library creates no ssh keys or host file with which it could connect them`,
+        change: 'start the trainer with torchrun',
+      };
+    case 'accelerate': {
+      const hasOptions = hasAccelerateOptions(words);
+      if (!hasOptions && keepsRank(topology, launcher.wrapper)) return undefined;
+      return accelerateFinding(nodes, hasOptions, launcher.wrapper);
+    }
+    case 'own-torchrun':
+      if (keepsRank(topology, launcher.wrapper)) return undefined;
+      return {
+        problem: `${launcher.wrapper.name} starts torchrun for a single node, so each of the ${nodes} nodes trains separately`,
+        change: replace(launcher.wrapper),
+      };
+    default:
+      return undefined;
+  }
+}
+
+/** A single process in each node inherits RANK and WORLD_SIZE from its pod, which an elastic job does not set. */
+function keepsRank({ processes, isElastic }: Topology, wrapper?: Wrapper): boolean {
+  return processes === 1 && !isElastic && !wrapper?.alwaysLaunches;
+}
+
+function accelerateFinding(nodes: number, hasOptions: boolean, wrapper?: Wrapper): Finding {
+  const launch = wrapper ? `${wrapper.name} can start accelerate launch, which` : 'accelerate launch';
+  const problem = `${launch} gets the same --machine_rank on all ${nodes} nodes, so they may not train together`;
+  if (wrapper === undefined) return { problem, change: `start the trainer with torchrun, or ${THROUGH_SHELL}` };
+  if (wrapper.replacement === undefined) {
+    return { problem, change: 'write nodes: 1, or start the trainer with torchrun' };
+  }
+  return { problem, change: hasOptions ? `${replace(wrapper, true)}, or ${THROUGH_SHELL}` : replace(wrapper) };
+}
+
+function replace({ name, replacement }: Wrapper, hasOptions = false): string {
+  return `replace "${name}" with "${replacement}"${hasOptions ? ' and remove the options of Accelerate' : ''}`;
+}
+
+/** Many entry points only run their arguments. That is not certain, so it is no error as for a command. */
+function findSingleProcess(args: string[] | undefined, { processes, isElastic }: Topology): Finding | undefined {
+  const start = startOf(args ?? []);
+  if (start.by !== 'python' || (processes === 1 && !isElastic)) return undefined;
+  return {
+    problem: `${written(args!)} starts a single process on each node, unless the entry point of the image starts torchrun`,
+    change: `write args: ${written(['torchrun', ...start.program])}`,
+  };
+}

@@ -1,0 +1,19 @@
+import { warn } from '../../core/guarantees/message';
+import { SitePlan } from '../../core/plan';
+import { required } from '../../core/props/values';
+import { IStore, StoreRequest } from '../../core/store';
+import { storeExample } from '../../core/store/example';
+
+/** Returns the store of a processor's state. Its mount path can't be chosen, because checkpoints refer to their files by absolute paths. */
+export function stateStore(path: string, site: SitePlan, state: IStore): StoreRequest {
+  const store = required(path, 'state', state, 'toRequest', storeExample(site.platform)).toRequest();
+  if (store.volume?.mountAt === undefined) return store;
+  const { mountAt, ...volume } = store.volume;
+  warn({
+    path,
+    what: 'state',
+    problem: `mountAt: '${mountAt}' has no effect here, because the state has a fixed path`,
+    change: 'declare the volume of state without mountAt',
+  });
+  return { volume };
+}
