@@ -216,19 +216,19 @@ export class TrainingWorld {
       kind,
       metadata: { name },
     } = this.job;
-    await this.api.until(
+    const hasEnded = (job: KubeObject) =>
+      job.metadata.name === name && (condition(job, DONE[kind]) || condition(job, FAILED));
+    const jobs = await this.api.until(
       `${kind} ${name} is done`,
       { apiVersion, kind, namespace: this.namespace },
-      (all) => {
-        const job = all.find((each) => each.metadata.name === name);
-        if (job && condition(job, FAILED)) {
-          throw new Broken(`failed: ${JSON.stringify(job.status.conditions)}`);
-        }
-        return job !== undefined && condition(job, DONE[kind]);
-      },
+      (all) => all.some(hasEnded),
       PATIENCE_SECONDS,
       (all) => JSON.stringify(all.map((job) => job.status)),
     );
+    const ended = jobs.find(hasEnded)!;
+    if (condition(ended, FAILED)) {
+      throw new Broken(`failed: ${JSON.stringify(ended.status.conditions)}`);
+    }
     await this.found();
     const file = path.join(this.place!, 'result.json');
     if (!fs.existsSync(file)) {
