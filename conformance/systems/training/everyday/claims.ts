@@ -68,6 +68,12 @@ export const EVERYDAY_TRAINING_CLAIMS: readonly Claim[] = [
     'a preparation, a training and an evaluation without a framework follow each other on one claim: the last one reads both others',
   ),
   proves(
+    'entry-point',
+    DERIVED,
+    [],
+    "two PyTorch nodes start their image's entry point with args, and write to a claim at /fsx: they train together, with the expected loss",
+  ),
+  proves(
     'scratch',
     DERIVED,
     [],
@@ -117,6 +123,7 @@ export const EVERYDAY_TRAINING_CLAIMS: readonly Claim[] = [
     [],
     'control: with a volume for each mount of the claim, the pod is still pending after two minutes',
   ),
+  proves('read-only-output', DERIVED, [], 'control: without mountAt, the job fails, because /fsx is read-only'),
   proves('only-limit', DERIVED, [], 'control: with temporaryStorage, all four pods get a node'),
   proves('shared-pools', DERIVED, [], 'control: without exclusivePool, the jobs share the pools'),
   proves('no-affinity', DERIVED, [], 'control: without the affinity, the pods run in different fabrics'),

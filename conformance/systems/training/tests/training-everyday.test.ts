@@ -28,6 +28,7 @@ import {
   swept,
   WATCHED,
 } from '../everyday/declared';
+import { AT_DEFAULT_PATH, AT_FSX, trainFromEntryPoint } from '../everyday/entry-point';
 import { follow, followFailure, placeTogether, progress, reclaim, repeat, sweep } from '../everyday/experiments';
 import { Jobs } from '../everyday/jobs';
 import { onlyLimiting, onSlice, reserveScratch, reserving, takePools } from '../everyday/placement';
@@ -103,6 +104,13 @@ test('one claim holds checkpoints, data, cache and output; with a volume for eac
     record('steps', () => passOutputOn(jobs('steps', steps))),
   ]);
   await repeated.kubeletLogs(/unmounted volumes=\[\w/);
+});
+
+test("an image's entry point trains on two nodes, and writes to a claim at a chosen path; at the default path, it fails", async () => {
+  await record('entry-point', () => trainFromEntryPoint(world(AT_FSX)));
+  const readOnly = world(AT_DEFAULT_PATH);
+  await mustFail('read-only-output', /^failed: /, () => trainFromEntryPoint(readOnly));
+  await readOnly.shows(/Read-only file system: '\/fsx'/);
 });
 
 test('scratch space is reserved, but not by a limit alone', async () => {
