@@ -77,6 +77,10 @@ export function rulesIn(objects: readonly KubeObject[]): Rules {
   return objects.find(({ kind }) => kind === 'PrometheusRule')!.spec;
 }
 
+export function summaryOf(rules: Rules, alert: string): string {
+  return rules.groups.flatMap((group) => group.rules).find((rule) => rule.alert === alert)!.annotations.summary;
+}
+
 /** Checks each set of rules, and evaluates it with its moments. A set without moments is only checked. */
 export async function tryAlerts(
   ...trials: readonly (readonly [Rules, readonly Moment[]])[]

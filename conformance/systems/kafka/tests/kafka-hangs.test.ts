@@ -3,7 +3,7 @@ import { LocalCluster } from '../../../harness/cluster/cluster';
 import { removeDisks, useDisks } from '../../../harness/cluster/disks';
 import { clusterOfThisRun } from '../../../harness/ground';
 import { recorder } from '../../../harness/record';
-import { Hangs } from '../experiments/hangs';
+import { KafkaHangs, OBSERVED_SECONDS } from '../experiments/hangs';
 import { withoutOperator } from '../experiments/watching';
 import { KafkaInstallation } from '../gray-failures';
 import { KafkaWorld } from '../world';
@@ -12,12 +12,12 @@ import { HANGING } from '../worlds';
 const record = recorder('kafka-hangs', true);
 let cluster: LocalCluster;
 let world: KafkaWorld;
-let hangs: Hangs;
+let hangs: KafkaHangs;
 
 beforeAll(async () => {
   cluster = (await clusterOfThisRun()).local!;
   world = new KafkaWorld(cluster.api, HANGING, withoutOperator);
-  hangs = new Hangs(cluster, world);
+  hangs = new KafkaHangs(cluster, world);
   useDisks(cluster.parts.folder, world.namespace);
   await new KafkaInstallation(world).install();
 });
@@ -34,11 +34,13 @@ test('a frozen broker becomes not Ready, and is restarted', () =>
 test('a frozen controller becomes not Ready, and is restarted', () =>
   record('frozen-controller', () => hangs.frozen('active-controller')));
 
-test('a slow broker stays Ready', () => record('slow', () => hangs.slowBroker()));
+test('a slow broker stays Ready', () => record('slow', () => hangs.slow('broker', OBSERVED_SECONDS)));
 
-test('all members stay Ready without a quorum', () => record('lost-quorum', () => hangs.lostQuorum()));
+test('all members stay Ready without a quorum', () =>
+  record('lost-quorum', () => hangs.lostQuorum((members) => members.filter(({ group }) => group === 'controller'))));
 
-test('a long recovery is not interrupted', () => record('long-recovery', () => hangs.longRecovery()));
+test('a long recovery is not interrupted', () =>
+  record('long-recovery', () => hangs.longRecovery('broker', OBSERVED_SECONDS)));
 
 test('an alert names a broker that is cut off from its peers, and its runbook unblocks the partitions', () =>
   record('isolated', () => hangs.blockedLeader('partition-from-peers', 'KafkaBrokerIsolated')));
