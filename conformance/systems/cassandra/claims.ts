@@ -7,6 +7,7 @@ const ONE_RING = 'all members form one ring',
 const proves = claim('cassandra', 'Cassandra'),
   disks = claim('cassandra-disks', 'Cassandra'),
   changes = claim('cassandra-changes'),
+  hangs = claim('cassandra-hangs', 'Cassandra'),
   control = claim('cassandra-controls');
 
 export const CASSANDRA_CLAIMS: readonly Claim[] = [
@@ -139,6 +140,16 @@ export const CASSANDRA_CLAIMS: readonly Claim[] = [
     DERIVED,
     [Rule.SECURITY_ENCRYPTED],
     'a client verifies the members with `caSecretName`; the port between members refuses the key in that Secret',
+  ),
+  hangs('slow', DERIVED, [], 'control: a member runs for one second in every seven, and all members stay Ready'),
+  hangs('lost-quorum', DERIVED, [], 'control: no member reaches another; all stay Ready, and no alert names one'),
+  hangs('long-recovery', DERIVED, [], 'control: the start after a crash makes no progress, and is not interrupted'),
+  hangs(
+    'hung-disk',
+    KEEPS,
+    [Rule.REPLICATION_COPIES, Rule.STORAGE_DURABLE],
+    "a member's volume is frozen: `CassandraDiskStalled` names it, and writes continue before and after its pod is deleted",
+    'the disk of a member keeps hanging',
   ),
   control(
     'own-seeds',

@@ -57,6 +57,12 @@ export const UPGRADING: CassandraDeclaration = {
   readerWrites: true,
   outsider: true,
 };
+export const HANGING: CassandraDeclaration = {
+  ...DISKS,
+  namespace: 'cassandra-hangs',
+  metrics: true,
+  withoutReader: true,
+};
 export const FAULTY: CassandraDeclaration = { ...DISKS, namespace: 'cassandra-faulty', promptRepairs: true };
 
 /** The scheduler of repairs checks every ten seconds instead of every five minutes whether one is due, and does not pause between keyspaces. */

@@ -1,5 +1,5 @@
 // The suites of Cassandra without an operator.
-import { declare, DISKS, FAULTY, GROWING, SHRINKING, THREE, UPGRADING } from './declaration';
+import { declare, DISKS, FAULTY, GROWING, HANGING, SHRINKING, THREE, UPGRADING } from './declaration';
 import { Suite } from '../../harness/suite';
 import { BASH } from '../../images/bash/recipe';
 import { CASSANDRA, FORMER_CASSANDRA } from '../../images/cassandra/recipe';
@@ -37,6 +37,15 @@ export const CASSANDRA_SUITES: readonly Suite[] = [
         { ...UPGRADING, version: undefined },
       ].flatMap(declare),
     images: [...COMMON.images, FORMER_CASSANDRA],
+  },
+  {
+    ...COMMON,
+    name: 'cassandra-hangs',
+    file: 'systems/cassandra/tests/cassandra-hangs.test.ts',
+    about: 'slow members of Cassandra are not restarted, and an alert names a member whose disk hangs',
+    declared: () => declare(HANGING),
+    sources: ['gray-failures/faults.ts'],
+    metrics: true,
   },
   {
     ...COMMON,

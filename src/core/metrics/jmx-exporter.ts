@@ -33,11 +33,11 @@ export const gauge = (name: string, bean: string, help: string, attribute = 'Val
   help,
 });
 /** The attribute Count of a meter only grows. Prometheus calculates rates from it. */
-export const counter = (name: string, bean: string, help: string): ExportedMetric => ({
+export const counter = (name: string, bean: string, help: string, attribute = 'Count'): ExportedMetric => ({
   name,
   type: 'COUNTER',
   bean,
-  attribute: 'Count',
+  attribute,
   help,
 });
 

@@ -37,6 +37,18 @@ export const DROPPED = counter(
   bean('DroppedMessage,scope=MUTATION_REQ,name=Dropped'),
   'Writes that this copy dropped.',
 );
+const mutationStage = (name: string) => bean(`ThreadPools,path=request,scope=MutationStage,name=${name}`);
+export const ACTIVE_WRITES = gauge(
+  'cassandra_active_writes',
+  mutationStage('ActiveTasks'),
+  'Writes that this copy is applying.',
+);
+export const APPLIED_WRITES = counter(
+  'cassandra_applied_writes_total',
+  mutationStage('CompletedTasks'),
+  'Writes that this copy has applied.',
+  'Value',
+);
 export const HINTS = counter(
   'cassandra_hints_total',
   bean('Storage,name=TotalHints'),
@@ -66,6 +78,8 @@ export const EXPORTED: readonly ExportedMetric[] = [
   REQUESTS,
   LATENCY,
   DROPPED,
+  ACTIVE_WRITES,
+  APPLIED_WRITES,
   HINTS,
   LOAD,
   COMPACTIONS,

@@ -1,5 +1,7 @@
 import { FILES_PATH, MANAGEMENT, NODE, SETUP } from './identity';
 import {
+  ACTIVE_WRITES,
+  APPLIED_WRITES,
   CLUSTER_LABEL,
   COMPACTIONS,
   DROPPED,
@@ -127,6 +129,14 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
       15,
       `sum(rate(${of(TIMEOUTS)}[5m])) > 0 or sum(rate(${of(DROPPED)}[5m])) > 0`,
       'requests time out or copies drop writes: the members are overloaded',
+    ),
+    alert(
+      'DiskStalled',
+      Rule.STORAGE_DURABLE,
+      WARNING,
+      1,
+      `min by (pod) (min_over_time(${of(ACTIVE_WRITES)}[2m])) > 0 and sum by (pod) (increase(${of(APPLIED_WRITES)}[2m])) == 0`,
+      '{{ $labels.pod }} has writes in progress and completes none: its disk hangs, and the next failure stops the ring',
     ),
     alert(
       'RepairOverdue',

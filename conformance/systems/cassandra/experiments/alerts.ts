@@ -5,7 +5,7 @@ import { join } from 'path';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { expected } from '../../../harness/promises/broken';
 import { Figures } from '../../../harness/record';
-import { Firing, Rules, tryMoments } from '../../../harness/watching/promtool';
+import { Firing, Rules, summaryOf, tryMoments } from '../../../harness/watching/promtool';
 import { lasting, Sample, scrape, valuesOf } from '../../../harness/watching/scraped';
 import { declare, MEMBER } from '../declaration';
 import { CassandraWorld } from '../world';
@@ -13,18 +13,25 @@ import { CassandraWorld } from '../world';
 const PORT = 9404,
   UP = 'cassandra_up_members';
 
-const rulesOf = (world: CassandraWorld) =>
+export const rulesOf = (world: CassandraWorld) =>
   declare(world.declaration).find(({ kind }) => kind === 'PrometheusRule')!.spec as Rules;
+
+export function scrapeMembers({ api, namespace }: CassandraWorld, pods: readonly string[]): Promise<Sample[]> {
+  return scrape(
+    api,
+    namespace,
+    'cassandra',
+    PORT,
+    pods.map((pod) => ({ pod, container: MEMBER })),
+  );
+}
 
 /** Waits until each of these members counts exactly these as up, and returns their metrics. */
 function scraped(world: CassandraWorld, pods: readonly KubeObject[]): Promise<Sample[]> {
   return world.eventually(`the metrics show ${pods.length} members up`, async () => {
-    const seen = await scrape(
-      world.api,
-      world.namespace,
-      'cassandra',
-      PORT,
-      pods.map(({ metadata }) => ({ pod: metadata.name, container: MEMBER })),
+    const seen = await scrapeMembers(
+      world,
+      pods.map(({ metadata }) => metadata.name),
     );
     return valuesOf(seen, UP).every((value) => value === pods.length) && seen;
   });
@@ -55,8 +62,7 @@ export async function silent(world: CassandraWorld): Promise<Figures> {
 export async function warnsOfOne(world: CassandraWorld, others: readonly KubeObject[]): Promise<void> {
   const rules = rulesOf(world),
     alert = 'CassandraMemberDown';
-  const { summary } = rules.groups.flatMap((group) => group.rules).find((rule) => rule.alert === alert)!.annotations;
   await onlyFiring(rules, 'one member is down', await scraped(world, others), [
-    { alert, summary: summary.replace('{{ $value }}', `${others.length}`) },
+    { alert, summary: summaryOf(rules, alert).replace('{{ $value }}', `${others.length}`) },
   ]);
 }
