@@ -12,7 +12,7 @@ import { AlertSeverity, WorkloadPlan } from '../../core/plan';
 const { CRITICAL, WARNING } = AlertSeverity;
 
 /** The wait events of writes to the WAL and to tables. Version 17 spells them `Wal`, and earlier ones `WAL`. */
-const DISK_WRITES = '(Wal|WAL)(Init)?(Write|Sync)|DataFile(Extend|Write)';
+export const DISK_WRITES = '(Wal|WAL)(Init)?(Write|Sync)|DataFile(Extend|Write)';
 
 /** Selects the claim of the instance. */
 export function claimsOf({ name, namespaceName }: WorkloadPlan): string {
@@ -25,6 +25,18 @@ export function usedConnections(plan: WorkloadPlan): string {
   // The exporter omits its own connection, so a server without clients has no such series.
   const used = `(sum(${exported(plan, 'pg_stat_activity_count', 'backend_type="client backend"')}) or vector(0))`;
   return `${used} / (${setting('max_connections')} - ${setting('superuser_reserved_connections')})`;
+}
+
+/** `waited`: the expression for the age in seconds of the oldest transaction that waits for a write. */
+export function diskStalled(waited: string, pod: string): Alert {
+  return {
+    name: 'PostgresDiskStalled',
+    rule: Rule.STORAGE_DURABLE.id,
+    severity: CRITICAL,
+    expression: `${waited} > ${MINUTE}`,
+    forSeconds: 2 * MINUTE,
+    summary: `The disk of ${pod} hangs or is saturated: transactions wait for its writes.`,
+  };
 }
 
 export function serverAlerts(plan: WorkloadPlan): Alert[] {
@@ -46,14 +58,10 @@ export function serverAlerts(plan: WorkloadPlan): Alert[] {
       forSeconds: 5 * MINUTE,
       summary: 'Clients use {{ $value | humanizePercentage }} of the connections that the server allows.',
     },
-    {
-      name: 'PostgresDiskStalled',
-      rule: Rule.STORAGE_DURABLE.id,
-      severity: CRITICAL,
-      expression: `max(${exported(plan, 'pg_stat_activity_max_tx_duration', `wait_event=~"${DISK_WRITES}"`)}) > ${MINUTE}`,
-      forSeconds: 2 * MINUTE,
-      summary: `The disk of ${plan.name}-${SERVER}-0 hangs or is saturated: transactions wait for its writes.`,
-    },
+    diskStalled(
+      `max(${exported(plan, 'pg_stat_activity_max_tx_duration', `wait_event=~"${DISK_WRITES}"`)})`,
+      `${plan.name}-${SERVER}-0`,
+    ),
     volumeFilling('Postgres', claimsOf(plan), 'The server stops when it is full.'),
   ];
 }

@@ -6,6 +6,7 @@ const main = claim('cloudnative-pg', 'PostgreSQL on CloudNativePG'),
   control = claim('cloudnative-pg-controls'),
   lost = claim('cloudnative-pg-lost');
 const denied = claim('cloudnative-pg-denied');
+const hangs = claim('cloudnative-pg-hangs', 'PostgreSQL on CloudNativePG');
 const sites = claim('cloudnative-pg-sites', 'PostgreSQL at two sites');
 const cost = claim('cloudnative-pg-cost');
 const COPIES = [Rule.REPLICATION_ACKNOWLEDGED_COPIES, Rule.ELECTION_CLEAN];
@@ -109,6 +110,26 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
     'after these fail-overs, a new cluster is restored to a point in time: it has all rows up to then, and not the one written afterwards',
   ),
 
+  hangs(
+    'hung-disk',
+    KEEPS,
+    [...COPIES, Rule.STORAGE_DURABLE],
+    "the primary's volume is frozen: `PostgresDiskStalled` names it, and writes continue after its runbook",
+    'the disk of the primary keeps hanging',
+  ),
+  hangs(
+    'isolated',
+    KEEPS,
+    COPIES,
+    'the primary is cut off from all pods, and is not scraped: `PostgresPrimaryIsolated` names it, and writes continue after its runbook',
+    'the primary stays cut off from all pods',
+  ),
+  hangs(
+    'isolated-standby',
+    DERIVED,
+    [],
+    'control: a standby is cut off from its peers, and no alert names the primary',
+  ),
   control(
     'soft-placement',
     SURVIVES_ZONE,

@@ -41,8 +41,10 @@ export interface Declaration {
   readonly store?: StoreOptions;
   /** Whether the cluster has a pooler, metrics, a second database and more clients. */
   readonly complete?: boolean;
-  /** Whether it has only the pooler of these. */
+  /** Whether it has the pooler of these. */
   readonly pooled?: boolean;
+  /** Whether it has the metrics of these. */
+  readonly watched?: boolean;
   /** Whether the reader was removed from the program. */
   readonly revoked?: boolean;
   /** The access of a further user without a workload. */
@@ -70,6 +72,7 @@ export const REVOKED: Declaration = { ...REDUCED, revoked: true };
 export const ENLARGED: Declaration = { ...REVOKED, mebibytes: 640 };
 export const DENIED: Declaration = { namespace: 'cnpg-denied', backup: true, complete: true, egress: {} };
 export const PRICED: Declaration = { namespace: 'cnpg-priced', backup: true, complete: true };
+export const HANGING: Declaration = { namespace: 'cnpg-hangs', pooled: true, watched: true };
 export const CROWDED: Declaration = { namespace: 'cnpg-crowded' };
 export const ASYNCHRONOUS: Declaration = { namespace: 'cnpg-asynchronous', backup: true };
 /** The declaration of 622ad5b.k8s.yaml.gz, which that release has synthesized. */
@@ -111,7 +114,7 @@ export function declare(d: Declaration): KubeObject[] {
     ...(d.backup && { backup: { store: storeIn(d.namespace, d.paths?.backup, d.store) } }),
     ...(d.paths && { restore: { store: storeIn(d.namespace, d.paths.restore), clusterName: CLUSTER } }),
     pooler: d.complete || d.pooled ? { replicas: 2 } : undefined,
-    metrics: d.complete ? Metrics.ofSystem() : undefined,
+    metrics: d.complete || d.watched ? Metrics.ofSystem() : undefined,
   });
   const orders = db.addDatabase(DATABASE, d.complete ? { extensions: ['vector'], initSql: ITEMS } : {});
   if (d.single) {

@@ -10,13 +10,13 @@ import { isReady } from '../../../harness/kubernetes/status';
 
 const DECLARATION: Declaration = { namespace: 'gray-cloudnative-pg', pooled: true };
 
-class OperatedCluster implements Installation {
+export class OperatedCluster implements Installation {
   private readonly operator: InstalledCloudNativePg;
-  private readonly world: CloudNativePgWorld;
+  public readonly world: CloudNativePgWorld;
 
-  public constructor(cluster: LocalCluster) {
+  public constructor(cluster: LocalCluster, declaration: Declaration) {
     this.operator = new InstalledCloudNativePg(cluster.api);
-    this.world = new CloudNativePgWorld(cluster, DECLARATION);
+    this.world = new CloudNativePgWorld(cluster, declaration);
   }
 
   public async install(): Promise<void> {
@@ -83,5 +83,5 @@ export const CLOUDNATIVE_PG_TARGET: Target = {
   exceptions: [],
   recoverySeconds: 360,
   declared: () => declare(DECLARATION),
-  open: (cluster) => new OperatedCluster(cluster),
+  open: (cluster) => new OperatedCluster(cluster, DECLARATION),
 };

@@ -7,6 +7,7 @@ import {
   declareRestored,
   DENIED,
   ENLARGED,
+  HANGING,
   LOST,
   PRICED,
   RECOVERED,
@@ -44,6 +45,16 @@ export const CLOUDNATIVE_PG_SUITES: readonly Suite[] = [
     file: 'systems/postgresql/tests/cloudnative-pg-controls.test.ts',
     about: 'clusters with the defaults of CloudNativePG fail the same experiments, each with the expected error',
     declared: () => [CROWDED, ASYNCHRONOUS].flatMap(declare),
+  },
+  {
+    ...COMMON,
+    name: 'cloudnative-pg-hangs',
+    file: 'systems/postgresql/tests/cloudnative-pg-hangs.test.ts',
+    about:
+      'an alert names a primary on CloudNativePG that is Ready but blocks all commits, and its runbook replaces it',
+    declared: () => declare(HANGING),
+    sources: ['gray-failures/faults.ts'],
+    alerts: true,
   },
   {
     ...COMMON,

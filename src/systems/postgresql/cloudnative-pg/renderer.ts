@@ -2,12 +2,12 @@ import { OPERATIONS } from './operations';
 import { backupObjects } from './render/backups';
 import { cluster } from './render/cluster';
 import { database } from './render/database';
+import { queryObjects } from './render/custom-queries';
 import { monitoringObjects } from './render/monitoring';
 import { clusterLabels, createdSecrets } from './render/names';
 import { connections, networkPolicy } from './render/network-policy';
 import { checkPlan } from './render/plan-check';
 import { poolerObjects } from './render/pooler';
-import { delayObjects } from './render/site-delay';
 import { majorOf } from '../../../core/props/version';
 import { CustomWorkload, Operating } from '../../../operators/custom-resources/custom-workload';
 import { FreeFields } from '../../../operators/custom-resources/patched-fields';
@@ -71,7 +71,7 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
         ...backupObjects(plan),
         ...poolerObjects(path, plan, () => workload.principals),
         ...monitoringObjects(plan),
-        ...delayObjects(plan),
+        ...queryObjects(plan),
       ]);
       return workload;
     },

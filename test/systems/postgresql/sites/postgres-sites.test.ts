@@ -102,8 +102,10 @@ test('a replica alerts when it is behind, and not because it has no primary', ()
   );
   expect(Object.keys(primary).filter((name) => !standby[name])).toEqual([
     'PostgresNoPrimary',
+    'PostgresPrimaryIsolated',
     'PostgresCommitsWait',
     'PostgresStandbyBehind',
+    'PostgresDiskStalled',
   ]);
   expect(Object.keys(standby).filter((name) => !primary[name])).toEqual(['PostgresSiteBehind']);
   expect(standby.PostgresSiteBehind).toMatch(/> 120 or absent/);

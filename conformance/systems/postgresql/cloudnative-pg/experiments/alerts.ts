@@ -1,4 +1,5 @@
 // Evaluates the alerts with the metrics of the real instances.
+import { KubeObject } from '../../../../harness/kubernetes/api';
 import { expected } from '../../../../harness/promises/broken';
 import { Figures } from '../../../../harness/record';
 import { Moment, Rules, tryAlerts } from '../../../../harness/watching/promtool';
@@ -11,12 +12,12 @@ const LAST_BACKUP = 'barman_cloud_cloudnative_pg_io_last_available_backup_timest
 /** Long enough for the slowest alert, and within the two hours of `lasting`. */
 const AT = '90m';
 
-function rulesOf(world: CloudNativePgWorld): Rules {
+export function rulesOf(world: CloudNativePgWorld): Rules {
   return declare(world.declaration).find(({ kind }) => kind === 'PrometheusRule')!.spec;
 }
 
 /** The metrics in the alerts, except those of the kubelet, which has none for the folders that are the volumes here. */
-function needed(rules: Rules): string[] {
+export function needed(rules: Rules): string[] {
   return [
     ...new Set(
       rules.groups.flatMap((group) => group.rules).flatMap(({ expr }) => expr.match(/\b(cnpg|barman)_\w+/g) ?? []),
@@ -24,7 +25,24 @@ function needed(rules: Rules): string[] {
   ];
 }
 
-/** Reads the needed metrics of the pods that the PodMonitor selects. Times are relative to now, because the clock of promtool starts at 0. */
+/** Times are relative to now, because the clock of promtool starts at 0. */
+export async function scrapeInstance(
+  { metadata, status }: Pick<KubeObject, 'metadata' | 'status'>,
+  metrics: readonly string[],
+): Promise<Sample[]> {
+  const text = await (
+    await fetch(`http://${status.podIP}:${PORT}/metrics`, { signal: AbortSignal.timeout(30_000) })
+  ).text();
+  return [...text.matchAll(/^(\w+)(?:\{(.*)\})? (\S+)$/gm)]
+    .filter(([, metric]) => metrics.includes(metric))
+    .map(([, metric, labels, value]) => ({
+      metric,
+      labels: [labels, `namespace="${metadata.namespace}",pod="${metadata.name}"`].filter(Boolean).join(),
+      value: /_time(stamp)?$/.test(metric) ? Math.round(Number(value) - Date.now() / 1000) : Number(value),
+    }));
+}
+
+/** Reads the needed metrics of the pods that the PodMonitor selects. */
 async function scraped(world: CloudNativePgWorld): Promise<Sample[]> {
   const {
     selector,
@@ -49,16 +67,7 @@ async function scraped(world: CloudNativePgWorld): Promise<Sample[]> {
           ),
           `${metadata.name} has no port ${port}`,
         );
-        const text = await (
-          await fetch(`http://${status.podIP}:${PORT}/metrics`, { signal: AbortSignal.timeout(30_000) })
-        ).text();
-        return [...text.matchAll(/^(\w+)(?:\{(.*)\})? (\S+)$/gm)]
-          .filter(([, metric]) => metrics.includes(metric))
-          .map(([, metric, labels, value]) => ({
-            metric,
-            labels: [labels, `namespace="${metadata.namespace}",pod="${metadata.name}"`].filter(Boolean).join(),
-            value: /_time(stamp)?$/.test(metric) ? Math.round(Number(value) - Date.now() / 1000) : Number(value),
-          }));
+        return scrapeInstance({ metadata, status }, metrics);
       }),
     )
   ).flat();

@@ -58,6 +58,7 @@ const LIVE = [
   'enablePDB',
   'failoverDelay',
   'inheritedMetadata',
+  'monitoring',
   'postgresql.pg_hba',
   'primaryLease',
   'primaryUpdateMethod',

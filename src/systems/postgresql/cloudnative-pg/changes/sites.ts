@@ -32,9 +32,7 @@ export function sites(change: SpecChange): Consequence[] {
   const isPaired = stateOf(change.before) !== undefined || stateOf(change.after) !== undefined;
   return [
     ...ofRole,
-    ...(isPaired
-      ? change.has(Effect.CONTENTS, ['externalClusters', 'monitoring'], 'the operator applies it without a restart')
-      : []),
+    ...(isPaired ? change.has(Effect.CONTENTS, 'externalClusters', 'the operator applies it without a restart') : []),
   ];
 }
 

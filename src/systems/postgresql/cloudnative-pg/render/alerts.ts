@@ -2,12 +2,19 @@ import { siteBehind } from './site-delay';
 import { AlertPlan, AlertSeverity, WorkloadPlan } from '../../../../core/plan';
 import { longestInterval } from '../../../../core/props/schedule';
 import { allowedBackupAge } from '../../../../workloads/cluster/task-alerts';
+import { diskStalled } from '../../alerts';
 
 const { CRITICAL, WARNING } = AlertSeverity;
 const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/postgresql-operator.md';
 
 /** A replica site has no primary and no commits, and all its instances are behind by design. */
-const ONLY_AT_PRIMARY = ['PostgresNoPrimary', 'PostgresCommitsWait', 'PostgresStandbyBehind'];
+const ONLY_AT_PRIMARY = [
+  'PostgresNoPrimary',
+  'PostgresPrimaryIsolated',
+  'PostgresDiskStalled',
+  'PostgresCommitsWait',
+  'PostgresStandbyBehind',
+];
 
 /** Has two samples of a counter at any usual scrape interval, although the instances cache their queries for 30 s. */
 const MIN_RANGE_SECONDS = 150;
@@ -49,6 +56,8 @@ function ofInstances(
       forSeconds: 120,
       summary: 'No instance accepts writes, or none is scraped.',
     },
+    // With a single standby, the fault could as well be there.
+    ...(replicas < 3 ? [] : [primaryIsolated(pods, replicas)]),
     ...(acknowledgedBy === 1
       ? []
       : [
@@ -81,6 +90,7 @@ function ofInstances(
             summary: '{{ $labels.pod }} is {{ $value }} s behind the primary, so a fail-over to it would be slow.',
           },
         ]),
+    diskStalled(`max by (pod) (cnpg_disk_wait_seconds${pods})`, '{{ $labels.pod }}'),
     {
       name: 'PostgresConnectionsNearLimit',
       rule: 'availability/single-point',
@@ -99,6 +109,24 @@ function ofInstances(
       summary: 'Vacuum does not keep up in the database {{ $labels.datname }}.',
     },
   ];
+}
+
+/**
+ * All standbys run and none receives WAL, so the fault is at the primary. Prometheus may not reach that either, so the
+ * expression takes its last role, for as long as the pod is a target.
+ */
+function primaryIsolated(pods: string, replicas: number): Alert {
+  const inRecovery = `cnpg_pg_replication_in_recovery${pods}`;
+  const primary = `last_over_time(${inRecovery}[1h]) == 0 and on (pod, instance) up${pods}`;
+  const disconnected = `${inRecovery} == 1 and on (pod) cnpg_pg_replication_is_wal_receiver_up${pods} == 0`;
+  return {
+    name: 'PostgresPrimaryIsolated',
+    rule: 'replication/copies',
+    severity: CRITICAL,
+    expression: `max by (pod) (${primary}) and on () count(${disconnected}) >= ${replicas - 1}`,
+    forSeconds: 120,
+    summary: 'All standbys run, but none reaches the primary {{ $labels.pod }}, and the operator has not replaced it.',
+  };
 }
 
 function ofVolumes(claims: string): Alert {

@@ -1,11 +1,11 @@
 import { Lazy } from 'cdk8s';
 import { archiving, identityOf, recovery } from './backups';
 import { closingStatements } from './closed-start';
+import { queryReferences } from './custom-queries';
 import { METRICS_PORT } from './monitoring';
 import { projectedVolume } from './mounts';
 import { API_VERSION, clusterLabels, POOLER_LABEL } from './names';
 import { hostRules, managedRoles } from './roles';
-import { delayQueries } from './site-delay';
 import { siteAnnotations, withSetupPassword, withSites } from './sites';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, Domain, PrincipalPlan, WorkloadPlan } from '../../../../core/plan';
@@ -73,7 +73,7 @@ export function cluster(
         produce: () =>
           principals().length > 0 ? { roles: withSetupPassword(plan, managedRoles(principals())) } : undefined,
       }),
-      monitoring: delayQueries(plan),
+      monitoring: queryReferences(plan),
       postgresql: {
         parameters: Lazy.any({
           produce: () => ({

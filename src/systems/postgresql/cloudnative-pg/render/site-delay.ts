@@ -1,18 +1,12 @@
-import type * as k8s from '../../../../core/manifests/k8s';
 import { AlertPlan, AlertSeverity, WorkloadPlan } from '../../../../core/plan';
-import { metadata } from '../../../../render/builtin/manifest';
-import { partName } from '../../../../render/builtin/names';
 
-/* How far a site is behind its primary. https://cloudnative-pg.io/docs/1.30/monitoring#user-defined-metrics */
-
-const PART = 'site-metrics';
-const KEY = 'queries';
+/* How far a site is behind its primary. */
 
 /**
  * A replica can't tell an idle primary from one that it no longer follows, so each scrape of the primary commits an empty transaction. The operator's own
  * metric is 0 for a replica that has replayed no commit since its start.
  */
-const QUERIES = `site:
+export const SITE_QUERY = `site:
   query: |
     SELECT CASE
       WHEN pg_is_in_recovery() THEN extract(epoch FROM now() - coalesce(pg_last_xact_replay_timestamp(), pg_postmaster_start_time()))
@@ -23,30 +17,6 @@ const QUERIES = `site:
         usage: GAUGE
         description: The age of the last commit of the primary that this instance has replayed
 `;
-
-/** The field `monitoring` of the Cluster. The operator would add its default queries, which GitOps tools report as a difference. */
-export function delayQueries(plan: WorkloadPlan): object | undefined {
-  return (
-    plan.pair &&
-    plan.monitoring && {
-      customQueriesConfigMap: ['cnpg-default-monitoring', partName(plan, PART)].map((name) => ({ key: KEY, name })),
-    }
-  );
-}
-
-/** Renders the ConfigMap with the query. */
-export function delayObjects(plan: WorkloadPlan): k8s.ConfigMap[] {
-  if (!plan.pair || !plan.monitoring) return [];
-  const named = metadata(plan, partName(plan, PART));
-  return [
-    {
-      apiVersion: 'v1',
-      kind: 'ConfigMap',
-      metadata: { ...named, labels: { ...named?.labels, 'cnpg.io/reload': 'true' } },
-      data: { [KEY]: QUERIES },
-    },
-  ];
-}
 
 /** Returns the alert of a replica site. `pods`: the selector of its instances. */
 export function siteBehind({ pair, promise, backup }: WorkloadPlan, pods: string): Omit<AlertPlan, 'runbook'> {

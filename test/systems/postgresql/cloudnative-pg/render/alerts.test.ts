@@ -1,5 +1,6 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
+import { parse } from 'yaml';
 import { Failure, Metrics, PostgresClusterProps } from '../../../../../src';
 import { declare, OPERATED, STORE } from '../../declare';
 import { pair } from '../../sites/declare';
@@ -34,12 +35,30 @@ test('a single instance without backups has no alerts for standbys or for the ar
     ),
   ).toEqual([
     'PostgresNoPrimary',
+    'PostgresDiskStalled',
     'PostgresConnectionsNearLimit',
     'PostgresTransactionIdsOld',
     'PostgresVolumeFilling',
     'PostgresCertificateNotRenewed',
     'PostgresJobFailed',
   ]);
+});
+
+test('the primary is blamed only if at least two standbys agree', () => {
+  const guarantees = { survives: Failure.NONE, servesDuringMaintenance: false };
+  const isolated = (replicas: number) =>
+    rulesOf({ replicas, guarantees }).find(({ alert }) => alert === 'PostgresPrimaryIsolated')?.expr;
+  expect(isolated(2)).toBeUndefined();
+  expect(isolated(3)).toMatch(/ >= 2$/);
+  expect(isolated(5)).toMatch(/ >= 4$/);
+});
+
+test("the instances load the query for a stalled disk, and the operator's default queries", () => {
+  const { find } = declare({ ...OPERATED, metrics: Metrics.ofSystem() });
+  const [defaults, own] = find('Cluster').spec.monitoring.customQueriesConfigMap;
+  expect(defaults.name).toBe('cnpg-default-monitoring');
+  expect(parse(find('ConfigMap', own.name).data[own.key]).disk.metrics).toEqual([{ wait_seconds: expect.anything() }]);
+  expect(declare(OPERATED).find('Cluster').spec.monitoring).toBeUndefined();
 });
 
 test('the thresholds follow from the number of instances and from the schedule', () => {

@@ -1,0 +1,36 @@
+// Tests the alerts and runbooks of PostgreSQL on CloudNativePG with faults that don't end by themselves.
+import { LocalCluster } from '../../../harness/cluster/cluster';
+import { removeDisks, useDisks } from '../../../harness/cluster/disks';
+import { clusterOfThisRun } from '../../../harness/ground';
+import { recorder } from '../../../harness/record';
+import { HANGING } from '../cloudnative-pg/declaration';
+import { CloudNativePgHangs } from '../cloudnative-pg/experiments/hangs';
+import { OperatedCluster } from '../cloudnative-pg/gray-failures';
+
+const record = recorder('cloudnative-pg-hangs', true);
+let cluster: LocalCluster;
+let installation: OperatedCluster;
+let hangs: CloudNativePgHangs;
+
+beforeAll(async () => {
+  cluster = (await clusterOfThisRun()).local!;
+  installation = new OperatedCluster(cluster, HANGING);
+  hangs = new CloudNativePgHangs(cluster, installation);
+  useDisks(cluster.parts.folder, HANGING.namespace);
+  await installation.install();
+});
+
+afterAll(async () => {
+  await installation.remove();
+  removeDisks(cluster.parts.folder, HANGING.namespace);
+  cluster.api.close();
+});
+
+test('an alert names a primary whose volume hangs, and its runbook unblocks the commits', () =>
+  record('hung-disk', () => hangs.blockedPrimary('hung-disk', 'PostgresDiskStalled')));
+
+test('an alert names a primary that is cut off from all pods, and its runbook unblocks the commits', () =>
+  record('isolated', () => hangs.blockedPrimary('partition', 'PostgresPrimaryIsolated')));
+
+test('no alert names the primary while a standby is cut off', () =>
+  record('isolated-standby', () => hangs.isolatedStandby()));
