@@ -45,7 +45,7 @@ test('a single instance without backups has no alerts for standbys or for the ar
 });
 
 test('the primary is blamed only if at least two standbys agree', () => {
-  const guarantees = { survives: Failure.NONE, servesDuringMaintenance: false };
+  const guarantees = { survives: Failure.NONE, keepsAcknowledgedWrites: false };
   const isolated = (replicas: number) =>
     rulesOf({ replicas, guarantees }).find(({ alert }) => alert === 'PostgresPrimaryIsolated')?.expr;
   expect(isolated(2)).toBeUndefined();
