@@ -62,7 +62,7 @@ export function claimsOf(path: string, places: Place[]): ClaimPlan[] {
       refuse({
         path,
         what: 'writes',
-        problem: `two new volumes would both be the claim ${name}`,
+        problem: `two new volumes would both be the PVC ${name}`,
         change: 'create only one of them, or use SharedVolume.existing()',
       });
     }

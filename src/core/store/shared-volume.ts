@@ -9,11 +9,11 @@ import { checkedMountAt } from '../props/mount-path';
 import { required, shown } from '../props/values';
 
 /**
- * Options of an existing claim.
+ * Options of an existing PVC.
  */
 export interface ExistingVolumeOptions {
   /**
-   * The access mode of the claim.
+   * The access mode of the PVC.
    * @default ClaimAccess.MANY_NODES
    */
   readonly access?: ClaimAccess;
@@ -27,7 +27,7 @@ export interface ExistingVolumeOptions {
 }
 
 /**
- * Options of a new claim.
+ * Options of a new PVC.
  */
 export interface CreatedVolumeOptions extends ExistingVolumeOptions {
   /**
@@ -43,7 +43,7 @@ export interface CreatedVolumeOptions extends ExistingVolumeOptions {
  */
 export class SharedVolume implements IStore, ISource, ISink {
   /**
-   * Uses an existing claim in the namespace of the workload.
+   * Uses an existing PersistentVolumeClaim (PVC) in the namespace of the workload.
    * @throws if the name or the mount path is not valid
    */
   public static existing(claimName: string, options: ExistingVolumeOptions = {}): SharedVolume {
@@ -57,7 +57,7 @@ export class SharedVolume implements IStore, ISource, ISink {
   }
 
   /**
-   * Creates a claim, which is kept when the workload is deleted. The workload defines its name.
+   * Creates a PersistentVolumeClaim (PVC), which is kept when the workload is deleted. The workload defines its name.
    * @param size 1 MiB or more. It can only grow later, if the class supports that.
    * @throws if the size is less than 1 MiB, or the mount path is not valid
    */
@@ -85,7 +85,7 @@ export class SharedVolume implements IStore, ISource, ISink {
 
   private constructor(private readonly volume: SharedVolumeRequest) {}
 
-  /** The name of the claim, if it exists. */
+  /** The name of the PVC, if it exists. */
   public get flowName(): string {
     return this.volume.claimName ?? 'a new volume';
   }

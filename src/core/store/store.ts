@@ -5,19 +5,19 @@ import { ClaimAccess, ObjectStoreRequest } from '../plan';
  */
 export interface SharedVolumeRequest {
   /**
-   * The name of an existing claim.
-   * @default - a new claim with a name that the workload defines
+   * The name of an existing PVC.
+   * @default - a new PVC with a name that the workload defines
    */
   readonly claimName?: string;
   /** The access mode. */
   readonly access: ClaimAccess;
   /**
-   * Size in bytes of a new claim.
-   * @default - the claim exists
+   * Size in bytes of a new PVC.
+   * @default - the PVC exists
    */
   readonly bytes?: number;
   /**
-   * The storage class of a new claim.
+   * The storage class of a new PVC.
    * @default - the class of the platform
    */
   readonly storageClass?: string;

@@ -50,5 +50,5 @@ export function ifNeverStarted(was: DeclaredRun, is: DeclaredRun): string {
       ? { ...was, name: is.name, savepoint: is.name }
       : { ...was, name: is.name };
   const run = was.name === undefined ? 'the first run' : `run ${was.name}`;
-  return `. If no worker of ${run} has ever started, as with a wrong image, write ${restoreFrom(same)} instead`;
+  return `. If no TaskManager of ${run} has ever started, as with a wrong image, write ${restoreFrom(same)} instead`;
 }

@@ -23,7 +23,7 @@ const JAR = /^local:\/\/(\/[\w.+-]+)+\.jar$/;
 const PYTHON_DRIVER = 'org.apache.flink.client.python.PythonDriver';
 
 /**
- * A program on Apache Flink 1.20 or later, in application mode: each program has separate leaders (JobManagers) and workers (TaskManagers).
+ * A program on Apache Flink 1.20 or later, in application mode: each program has separate JobManagers (`leader` in names) and TaskManagers (`worker`).
  */
 export class FlinkApplication implements IStreamApplication {
   /**

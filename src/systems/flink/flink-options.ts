@@ -3,7 +3,7 @@ import { ContainerResources } from 'cdk8s-plus-27';
 import { FlinkVersion } from './flink-version';
 
 /**
- * How workers store the state that they work with.
+ * How TaskManagers store the state that they work with.
  */
 export enum FlinkStateBackend {
   /** In RocksDB, on disk and in managed memory. The disk limits the size of the state. Checkpoints are incremental. */
@@ -13,7 +13,7 @@ export enum FlinkStateBackend {
 }
 
 /**
- * How the memory of a worker is divided. The heap of the tasks gets the rest.
+ * How the memory of a TaskManager is divided. The heap of the tasks gets the rest.
  */
 export interface FlinkMemoryOptions {
   /**
@@ -41,10 +41,10 @@ export interface FlinkMemoryOptions {
 }
 
 /**
- * The volume of each worker for local recovery.
+ * The volume of each TaskManager for local recovery.
  */
 export interface FlinkLocalRecoveryOptions {
-  /** The size of the volume: more than twice the state of a worker. */
+  /** The size of the volume: more than twice the state of a TaskManager. */
   readonly size: Size;
   /**
    * Name of the StorageClass.
@@ -82,12 +82,12 @@ export interface FlinkOptions {
    */
   readonly arguments?: string[];
   /**
-   * Number of task slots of each worker: 1 to 128. Each slot runs one parallel instance of the program. The slots share the worker's memory.
+   * Number of task slots of each TaskManager: 1 to 128. Each slot runs one parallel instance of the program. The slots share the TaskManager's memory.
    * @default 1
    */
   readonly slotsPerWorker?: number;
   /**
-   * Number of workers. Workers that the parallelism does not need are standbys. They replace a lost worker immediately, before its pod runs again.
+   * Number of TaskManagers. Those that the parallelism does not need are standbys. They replace a lost TaskManager immediately, before its pod runs again.
    * @default - as many as the parallelism needs
    */
   readonly workers?: number;
@@ -100,7 +100,7 @@ export interface FlinkOptions {
    */
   readonly maxParallelism?: number;
   /**
-   * How workers store the state that they work with.
+   * How TaskManagers store the state that they work with.
    * @default - FlinkStateBackend.ROCKSDB with `state`, otherwise FlinkStateBackend.HASHMAP
    */
   readonly stateBackend?: FlinkStateBackend;
@@ -111,29 +111,29 @@ export interface FlinkOptions {
    */
   readonly ignoreUnclaimedState?: boolean;
   /**
-   * CPU and memory of each leader (JobManager).
+   * CPU and memory of each JobManager.
    * @default - half a core, 2 GiB
    */
   readonly leaderResources?: ContainerResources;
   /**
-   * CPU, memory and disk of each worker (TaskManager). `ephemeralStorage` is the disk space for the state in RocksDB. The node must have this much
-   * free space, and a worker that uses more is evicted. It can't be combined with `localRecovery`, which adds a volume for the state.
+   * CPU, memory and disk of each TaskManager. `ephemeralStorage` is the disk space for the state in RocksDB. The node must have this much
+   * free space, and a TaskManager that uses more is evicted. It can't be combined with `localRecovery`, which adds a volume for the state.
    * @default - one core for each slot, 4 GiB of memory, no limit for the disk
    */
   readonly workerResources?: ContainerResources;
   /**
-   * How the memory of a worker is divided.
+   * How the memory of a TaskManager is divided.
    * @default - Flink's defaults
    */
   readonly memory?: FlinkMemoryOptions;
   /**
-   * Adds a volume to each worker, from which it recovers its state after a restart, instead of reading it from the store. Workers are then updated
+   * Adds a volume to each TaskManager, from which it recovers its state after a restart, instead of reading it from the store. TaskManagers are then updated
    * one after the other.
-   * @default - none: restarted workers read all state from the store
+   * @default - none: restarted TaskManagers read all state from the store
    */
   readonly localRecovery?: FlinkLocalRecoveryOptions;
   /**
-   * Environment variables of leaders and workers.
+   * Environment variables of JobManagers and TaskManagers.
    * @default - none
    * @deprecated use `pods.environment` of the construct
    */

@@ -280,7 +280,7 @@ function leader(processor: Processor): ComponentPlan {
     path,
     options.leaderResources,
     'leaderResources',
-    'remove it: leaders keep no state on disk',
+    'remove it: JobManagers keep no state on disk',
   );
   const memory = checkedLeaderMemory(path, resources.memoryBytes ?? 2 * GIB);
   const own = { ...settings, ...leaderMemorySettings(memory) };
@@ -446,7 +446,7 @@ function localVolume(
 ): VolumePlan | undefined {
   if (localRecovery === undefined) return undefined;
   if (!state) {
-    const expected = 'a store for checkpoints, because a restarted worker recovers its part of a checkpoint';
+    const expected = 'a store for checkpoints, because a restarted TaskManager recovers its part of a checkpoint';
     refuse({
       path,
       what: 'localRecovery',
@@ -586,7 +586,7 @@ function groups({ state, request, work, settings }: Processor, [leaders]: Compon
       lossOfOne: LossEffect.PAUSE,
       holdsState: false,
       ...(!state && {
-        moreBy: `write state: ${storeExample(request.site.platform)}, so that a standby leader can take over`,
+        moreBy: `write state: ${storeExample(request.site.platform)}, so that a standby JobManager can take over`,
       }),
     },
     {

@@ -17,7 +17,7 @@ const EXCHANGE: OperationPlan[] = [
   {
     name: 'change of the program',
     automation: AUTOMATIC,
-    how: 'one commit: the Deployments replace the leader and the workers, which keep no state',
+    how: 'one commit: the Deployments replace the JobManager and the TaskManagers, which keep no state',
     source: PAGE,
   },
   { name: 'rescale', automation: AUTOMATIC, how: 'one commit, as for a new program', source: PAGE },

@@ -10,7 +10,7 @@ import { shown } from '../../core/props/values';
 export interface StreamGuarantees {
   /**
    * The largest failure from which it recovers automatically: it pauses, and then continues from its last checkpoint. `NODE` and `ZONE` need a
-   * standby leader on another node or in another zone.
+   * standby JobManager on another node or in another zone.
    * @default Failure.NODE
    */
   readonly survives?: Failure;

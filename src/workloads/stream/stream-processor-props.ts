@@ -23,7 +23,7 @@ export interface StreamProcessorProps {
   /** The number of parallel instances of the program: a whole number of 1 or more. With Flink and `state`, a change needs a new run: `restoreFrom`. */
   readonly parallelism: number;
   /**
-   * The store for its state: checkpoints, savepoints, and the metadata with which a standby leader takes over. Required for Spark. Not for Kafka Streams,
+   * The store for its state: checkpoints, savepoints, and the metadata with which a standby JobManager takes over. Required for Spark. Not for Kafka Streams,
    * which keeps its state in topics. With `survives: Failure.NONE` it can be a volume with `ClaimAccess.ONE_NODE`; the pods then run on the same node.
    * @default - none: after each failure, the processor starts without state. This is a risk that must be accepted, except for one worker with
    * `survives: Failure.NONE`

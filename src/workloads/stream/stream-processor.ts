@@ -103,7 +103,7 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
     return this.workload.object(kind, name);
   }
 
-  /** The selector of all its pods: leaders, workers and tasks. */
+  /** The selector of all its pods: JobManagers, TaskManagers or other workers, and tasks. */
   public toPodSelectorConfig(): PodSelectorConfig {
     return jobPodSelector(this.application.system, this.processorName, this.namespaceName);
   }

@@ -27,7 +27,7 @@ export interface CheckpointOptions {
 }
 
 /**
- * Options of checkpoints on a new claim.
+ * Options of checkpoints on a new PVC.
  */
 export interface CreatedCheckpointOptions extends CheckpointOptions {
   /**
@@ -37,7 +37,7 @@ export interface CreatedCheckpointOptions extends CheckpointOptions {
    */
   readonly storageClass?: string;
   /**
-   * The access mode of the claim. A job with one pod can use `ClaimAccess.ONE_NODE`, and then any storage class.
+   * The access mode of the PVC. A job with one pod can use `ClaimAccess.ONE_NODE`, and then any storage class.
    * @default ClaimAccess.MANY_NODES
    */
   readonly access?: ClaimAccess;
@@ -54,13 +54,13 @@ export interface CheckpointRequest {
  * The store for the checkpoints of a training job. Each run has a separate folder there. The variable `CHECKPOINT_DIR` contains its location.
  */
 export class Checkpoints {
-  /** Checkpoints on an existing claim that many nodes can mount. @throws if the name of the claim or a duration is not valid */
+  /** Checkpoints on an existing PVC that many nodes can mount. @throws if the name of the PVC or a duration is not valid */
   public static claim(claimName: string, options: CheckpointOptions): Checkpoints {
     return new Checkpoints('Checkpoints.claim', SharedVolume.existing(claimName), options);
   }
 
   /**
-   * Checkpoints on a new claim that outlives the runs.
+   * Checkpoints on a new PVC that outlives the runs.
    * @throws if the size is less than 1 MiB or a duration is not valid
    */
   public static create(size: Size, options: CreatedCheckpointOptions): Checkpoints {

@@ -9,7 +9,7 @@ export interface DataSet {
    * `mountAt` of the volume) or an address in an object store (`s3://bucket/path`).
    */
   readonly name: string;
-  /** The store of the data: an existing claim (`SharedVolume.existing`), or an object store. */
+  /** The store of the data: an existing PVC (`SharedVolume.existing`), or an object store. */
   readonly store: IStore;
   /**
    * The folder of the data in its store, `datasets/images`. It becomes the last part of `DATA_<NAME>`.

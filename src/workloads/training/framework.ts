@@ -74,9 +74,9 @@ export interface TrainingRequest {
   readonly secrets?: SecretMountPlan[];
   /** Volumes that are deleted with the pods. */
   readonly volumes: VolumePlan[];
-  /** Where the pods mount the claims. */
+  /** Where the pods mount the PVCs. */
   readonly shared: SharedVolumePlan[];
-  /** The claims that the pods share. */
+  /** The PVCs that the pods share. */
   readonly claims: ClaimPlan[];
   /**
    * The cloud identity (such as an IAM role) that the pods use.

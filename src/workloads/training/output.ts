@@ -43,7 +43,7 @@ export function checkOutputsRead(reader: Construct, data: DataSet[], awaited: Co
     if (store.toRequest().volume && namespaceOf(writer) !== namespaceOf(reader)) {
       refuse({
         ...complaint,
-        problem: `${writer.node.path} writes it to a claim in the namespace ${namespaceOf(writer)}, which pods in ${namespaceOf(reader)} can't mount`,
+        problem: `${writer.node.path} writes it to a PVC in the namespace ${namespaceOf(writer)}, which pods in ${namespaceOf(reader)} can't mount`,
         change: 'declare both jobs in the same namespace, or write the output to an object store',
       });
     }

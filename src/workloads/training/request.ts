@@ -261,8 +261,8 @@ function dataPlace(path: string, { name, store }: DataSet): Place {
     refuse({
       path,
       what: `data.${name}.store`,
-      got: 'a new claim',
-      expected: 'an existing claim, because a new one contains no data',
+      got: 'a new PVC',
+      expected: 'an existing PVC, because a new one contains no data',
       change: `write SharedVolume.existing('${name}')`,
     });
   }

@@ -135,7 +135,7 @@ export interface TrainingJobProps {
   readonly checkpoints?: Checkpoints;
   /**
    * The store for the results, such as prepared data, scores or the final model. The variable `OUTPUT_DIR` contains the location of this run's folder
-   * there, which the program creates. Other jobs read it with `outputAs()`. A new claim is named `<job>-output`, and all runs share it.
+   * there, which the program creates. Other jobs read it with `outputAs()`. A new PVC is named `<job>-output`, and all runs share it.
    * @default - none
    */
   readonly output?: IStore;

@@ -143,7 +143,7 @@ describe('on built-in objects', () => {
       'a release follows the first run',
       {},
       R8,
-      "If no worker of the first run has ever started, as with a wrong image, write restoreFrom: Savepoint.none('r8')",
+      "If no TaskManager of the first run has ever started, as with a wrong image, write restoreFrom: Savepoint.none('r8')",
     ],
     [
       'the state backend changes after a savepoint',

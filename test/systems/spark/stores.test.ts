@@ -118,7 +118,7 @@ test('stores that need different access are refused', () => {
   );
   expect(() => report({ reads, writes: [minio] })).toThrow('Use keys for all S3 stores, or for none');
   expect(() => report({ writes: [1, 2].map((size) => SharedVolume.create(Size.gibibytes(size))) })).toThrow(
-    'two new volumes would both be the claim report-data',
+    'two new volumes would both be the PVC report-data',
   );
 });
 

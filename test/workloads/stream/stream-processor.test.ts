@@ -212,7 +212,7 @@ describe('workers', () => {
       'write the size in localRecovery.size',
     );
     expect(complaint(() => synth({}, { leaderResources: workerResources }))).toContain(
-      'Remove it: leaders keep no state on disk',
+      'Remove it: JobManagers keep no state on disk',
     );
   });
 

@@ -604,7 +604,7 @@ describe('a training job is refused with', () => {
     [
       'data on a new claim, which is empty',
       { data: [{ name: 'images', store: SharedVolume.create(Size.gibibytes(1)) }] },
-      'data.images.store: got a new claim, expected an existing claim',
+      'data.images.store: got a new PVC, expected an existing PVC',
     ],
     [
       'data with an invalid name',

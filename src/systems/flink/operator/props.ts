@@ -18,8 +18,8 @@ export interface FlinkWatchOptions {
    */
   readonly watchesAll?: boolean;
   /**
-   * Whether the operator creates the workers (mode `standalone`), and not the JobManager. The JobManager then needs no permission to create pods, and
-   * a Deployment replaces lost workers. The mode of an existing job can't be changed.
+   * Whether the operator creates the TaskManagers (mode `standalone`), and not the JobManager. The JobManager then needs no permission to create pods, and
+   * a Deployment replaces lost TaskManagers. The mode of an existing job can't be changed.
    * @default false
    */
   readonly standalone?: boolean;

@@ -89,7 +89,7 @@ function warnOfSecret(path: string, statement: string): void {
   warn({
     path,
     what: 'statements',
-    problem: `the value of '${option}' is readable in the manifests and in the log of the leaders`,
+    problem: `the value of '${option}' is readable in the manifests and in the log of the JobManagers`,
     change: 'create that table in a program in Python or Java, which reads the value from pods.secretVariables',
   });
 }

@@ -33,7 +33,7 @@ export interface SweepOptions {
   readonly trialDeadline?: Duration;
   /**
    * Ranks the trials by the number that each writes to the file `TRIAL_SCORE_FILE`. The file `ranking` in the folder of the run lists them, the best
-   * first, as lines `<score> trial-<index> <parameters>`. The checkpoints must be on a claim.
+   * first, as lines `<score> trial-<index> <parameters>`. The checkpoints must be on a PVC.
    * @default - the trials are not ranked
    */
   readonly best?: BestScore;

@@ -136,7 +136,7 @@ export class History {
 
   /** Only the user knows that no worker has started. Without the hint, a run that continues the last state would get advice in its log. */
   private followHint(commit: Commit, says: string): Commit {
-    const [hint] = /If no worker of .* has ever started.*/.exec(says) ?? [];
+    const [hint] = /If no TaskManager of .* has ever started.*/.exec(says) ?? [];
     const getsLog =
       this.now.restoreFrom === undefined || (this.now.restoreFrom[0] === 'named' && this.now.restoreFrom.length === 2);
     if (hint === undefined || this.hasStarted || (getsLog && this.images % 2 === 0)) return commit;

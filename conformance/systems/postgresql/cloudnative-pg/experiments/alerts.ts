@@ -134,7 +134,7 @@ export async function alerts(world: CloudNativePgWorld): Promise<Figures> {
     withValue('replication_lag', 400, onPrimary, {
       alert: 'PostgresStandbyBehind',
       labels: pod,
-      summary: `${primary} is 400 s behind the primary, so a fail-over to it would be slow.`,
+      summary: `${primary} is 400 s behind the primary, so a failover to it would be slow.`,
     }),
     withValue('backends_total', 100, onPrimary, {
       alert: 'PostgresConnectionsNearLimit',
@@ -150,7 +150,7 @@ export async function alerts(world: CloudNativePgWorld): Promise<Figures> {
       alert: 'PostgresArchiveFailing',
       labels: pod,
       summary:
-        'The write-ahead log does not reach the store. A restore would lose the newest writes, and the log fills the volume.',
+        'The write-ahead log (WAL) does not reach the store. A restore would lose the newest writes, and the WAL fills the volume.',
     }),
     withValue(LAST_BACKUP, -2 * 24 * 3600, all, {
       alert: 'PostgresBackupOld',

@@ -32,7 +32,7 @@ export function checkPlan(path: string, version: string, plan: WorkloadPlan): [C
       path,
       what: 'image',
       got: `${leader.image} and ${worker.image}`,
-      expected: 'the same image for leaders and workers, because a FlinkDeployment supports only one',
+      expected: 'the same image for JobManagers and TaskManagers, because a FlinkDeployment supports only one',
       change: 'build one image for both',
     });
   }
@@ -58,7 +58,7 @@ export function checkPlan(path: string, version: string, plan: WorkloadPlan): [C
       path,
       what: 'localRecovery',
       got: `the volume ${durable.name}`,
-      expected: 'none with the operator, because its workers have no persistent volumes',
+      expected: 'none with the operator, because its TaskManagers have no persistent volumes',
       change: 'remove localRecovery or operator',
     });
   }

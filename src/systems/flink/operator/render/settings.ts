@@ -71,7 +71,7 @@ export function checkedSettings(
   if (settings[`${OPERATOR}deployment.rollback.enabled`] === 'true' && !highlyAvailable) {
     refused(
       `${OPERATOR}deployment.rollback.enabled`,
-      'a processor with state, because rollbacks need the metadata of highly available leaders',
+      'a processor with state, because rollbacks need the metadata of highly available JobManagers',
       'declare state, or remove this setting',
     );
   }
@@ -109,7 +109,7 @@ export function checkedSettings(
       path,
       what: 'leaders',
       got: `${leader.replicas} without high availability`,
-      expected: '1, or a processor with state, because a standby needs the stored metadata of the leader',
+      expected: '1, or a processor with state, because a standby needs the stored metadata of the JobManager',
       change: 'declare state',
     });
   }

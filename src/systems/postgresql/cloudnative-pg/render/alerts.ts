@@ -87,7 +87,7 @@ function ofInstances(
             severity: WARNING,
             expression: `cnpg_pg_replication_lag${pods} > 300`,
             forSeconds: 300,
-            summary: '{{ $labels.pod }} is {{ $value }} s behind the primary, so a fail-over to it would be slow.',
+            summary: '{{ $labels.pod }} is {{ $value }} s behind the primary, so a failover to it would be slow.',
           },
         ]),
     diskStalled(`max by (pod) (cnpg_disk_wait_seconds${pods})`, '{{ $labels.pod }}'),
@@ -154,7 +154,7 @@ function ofBackups(plan: WorkloadPlan, pods: string): Alert[] {
       expression: `cnpg_pg_stat_archiver_last_failed_time${pods} > cnpg_pg_stat_archiver_last_archived_time${pods}${onPrimary}`,
       forSeconds: 300,
       summary:
-        'The write-ahead log does not reach the store. A restore would lose the newest writes, and the log fills the volume.',
+        'The write-ahead log (WAL) does not reach the store. A restore would lose the newest writes, and the WAL fills the volume.',
     },
     archiveBehind(plan, pods, onPrimary),
     {

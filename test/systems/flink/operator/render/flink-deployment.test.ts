@@ -324,7 +324,7 @@ describe('the processor is refused', () => {
       {},
       { localRecovery: { size: Size.gibibytes(10) } },
       {},
-      'localRecovery: got the volume work, expected none with the operator, because its workers have no persistent volumes',
+      'localRecovery: got the volume work, expected none with the operator, because its TaskManagers have no persistent volumes',
     ],
     [
       'in a namespace that the operator does not watch',
@@ -473,7 +473,7 @@ describe("a plan that the operator's validator would reject is refused", () => {
     [
       'with two images',
       changed(planned(), () => ({ image: 'other' })),
-      'image: got other and registry.example.com/fraud:8, expected the same image for leaders and workers',
+      'image: got other and registry.example.com/fraud:8, expected the same image for JobManagers and TaskManagers',
     ],
     ['for another system', { ...planned(), system: 'spark' }, 'operator: got flink-operator for spark, expected flink'],
     [
