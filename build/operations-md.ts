@@ -131,14 +131,14 @@ export const OPERATIONS: readonly Operation[] = [
   {
     operation: 'loss of a disk',
     library:
-      'a broker copies its data from the others, and a controller joins as a new voter; an outdated copy never becomes the leader',
+      'a broker copies its data from the others, and a controller joins as a new voter; an outdated replica never becomes the leader',
     person:
       'delete the PVC and the pod if the volume is gone; if a majority of the controllers lost their disks, restore one',
     watched: ['KafkaLogDirectoryOffline', 'KafkaUnderReplicated', 'KafkaOfflinePartitions', 'KafkaUncleanElection'],
   },
   {
     operation: 'backup',
-    library: 'nothing: copies protect against failures, but not against a deleted topic',
+    library: 'nothing: replicas protect against failures, but not against a deleted topic',
     person: '[mirror the topics](mirror.md) to a second cluster',
     watched: [],
   },
