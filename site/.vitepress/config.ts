@@ -29,10 +29,11 @@ export default defineConfig({
   vite: {
     // Compiled pages import Vue, and docs/ has no node_modules.
     resolve: { alias: [{ find: /^vue(?=\/|$)/, replacement: join(SITE, 'node_modules/vue') }] },
-    build: { chunkSizeWarningLimit: 3000 }, // kB; the search index is loaded on demand
+    server: { fs: { allow: [DOCS, SITE] } },
+ build: { chunkSizeWarningLimit: 3000 }, // kB; the search index is loaded on demand
   },
   themeConfig: {
-    nav: [{ text: 'Install', link: `${REPOSITORY}#install` }],
+    nav: [{ text: 'Install', link: '/install' }],
     sidebar: buildSidebar(index),
     outline: [2, 3],
     socialLinks: [{ icon: 'github', link: REPOSITORY }],

@@ -111,6 +111,15 @@ test('a diagram is drawn again for the dark theme', async () => {
   expect(await page.locator('.diagram svg').first().isVisible()).toBe(true);
 });
 
+test('a diagram is not shrunk to the width of a phone', async () => {
+  const desktop = page.viewportSize()!;
+  await page.setViewportSize({ width: 390, height: 800 });
+  await open('commands/README.md');
+  const diagram = await page.locator('.diagram svg').boundingBox();
+  await page.setViewportSize(desktop);
+  expect(diagram!.width).toBeGreaterThan(390);
+});
+
 describe('the search', () => {
   beforeAll(() => open('README.md'));
 

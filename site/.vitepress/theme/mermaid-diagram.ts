@@ -2,10 +2,10 @@
 // eslint-disable-next-line import/no-unresolved -- Vite returns the address of the file, and doesn't spend a minute bundling it
 import mermaidUrl from '@mermaid-js/tiny/dist/mermaid.tiny.js?url';
 import { useData } from 'vitepress';
-import { defineComponent, h, onMounted, ref, watch } from 'vue';
+import { defineComponent, h, onMounted, ref, type VNode, watch } from 'vue';
 
 interface Mermaid {
-  initialize(config: { startOnLoad: boolean; suppressErrorRendering: boolean; theme: 'dark' | 'neutral' }): void;
+  initialize(config: Record<string, unknown>): void;
   render(id: string, source: string): Promise<{ svg: string }>;
 }
 
@@ -31,9 +31,18 @@ function loadMermaid(): Promise<Mermaid> {
 
 async function drawSvg(source: string, isDark: boolean): Promise<string> {
   const mermaid = await loadMermaid();
-  mermaid.initialize({ startOnLoad: false, suppressErrorRendering: true, theme: isDark ? 'dark' : 'neutral' });
+  mermaid.initialize({
+ startOnLoad: false, suppressErrorRendering: true, theme: isDark ? 'dark' : 'neutral', flowchart: { rankSpacing: 30, padding: 8, wrappingWidth: 140 } });
   const { svg } = await mermaid.render(`mermaid-${drawings++}`, source);
   return svg;
+}
+
+/** A wide diagram shrinks to this part of its size, and then scrolls, so that its labels stay legible. */
+const SMALLEST_SCALE = 0.75;
+
+function showSvg(svg: string): VNode {
+  const width = Number(/viewBox="\S+ \S+ (\S+)/.exec(svg)?.[1]);
+  return h('div', { innerHTML: svg, style: { minWidth: `${width * SMALLEST_SCALE}px` } });
 }
 
 /** Shows the source of the diagram until it is drawn, and if that fails. The prop is encoded as a part of a URL. */
@@ -56,7 +65,7 @@ export const MermaidDiagram = defineComponent(
 
     return () =>
       h('figure', { 'class': 'diagram', 'aria-busy': isBusy.value }, [
-        svg.value === undefined ? h('pre', source) : h('div', { innerHTML: svg.value }),
+        svg.value === undefined ? h('pre', source) : showSvg(svg.value),
       ]);
   },
   { props: ['source'] },
