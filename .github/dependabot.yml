@@ -11,3 +11,10 @@ updates:
       - dependency-name: projen
     labels:
       - dependencies
+  - package-ecosystem: npm
+    versioning-strategy: lockfile-only
+    directory: /site
+    schedule:
+      interval: monthly
+    labels:
+      - dependencies

@@ -9,6 +9,13 @@ export function configureSite(project: cdk8s.ConstructLibraryCdk8s, install: git
   project.npmignore?.exclude('/site/');
   project.eslint?.allowDevDeps('**/site/.vitepress/**');
   project.eslint?.addIgnorePattern('!.vitepress'); // ESLint skips folders that begin with a dot
+  project.tryFindObjectFile('.github/dependabot.yml')!.addToArray('updates', {
+    'package-ecosystem': 'npm',
+    'versioning-strategy': 'lockfile-only',
+    'directory': '/site',
+    'schedule': { interval: 'monthly' },
+    'labels': ['dependencies'],
+  });
   defineTasks(project);
   defineWorkflow(project, install);
 }

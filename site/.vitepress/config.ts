@@ -33,10 +33,9 @@ export default defineConfig({
  build: { chunkSizeWarningLimit: 3000 }, // kB; the search index is loaded on demand
   },
   themeConfig: {
-    nav: [{ text: 'Install', link: '/install' }],
+    nav: [{ text: 'Install', link: '/install' }, { text: 'GitHub', link: REPOSITORY }],
     sidebar: buildSidebar(index),
     outline: [2, 3],
-    socialLinks: [{ icon: 'github', link: REPOSITORY }],
     search: {
       provider: 'local',
       options: {
