@@ -126,7 +126,7 @@ export function checkChosenPaths(path: string, { shared = [] }: ComponentPlan, m
     refuse({
       path,
       what: 'mountAt',
-      problem: `the claim ${claim} at ${chosen} overlaps with ${otherClaim ? `the claim ${otherClaim}` : 'another mount'} at ${other}`,
+      problem: `the PVC ${claim} at ${chosen} overlaps with ${otherClaim ? `the PVC ${otherClaim}` : 'another mount'} at ${other}`,
       change: `write another path for one of them, such as mountAt: '/mnt/${claim}' for ${claim}`,
     });
   }

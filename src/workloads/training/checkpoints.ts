@@ -19,7 +19,7 @@ export interface CheckpointOptions {
   /** The longest time that a checkpoint takes, from the stop signal to the last byte. The grace period of the pods is 30 seconds longer. */
   readonly takes: Duration;
   /**
-   * The absolute path at which the pods mount the claim: `/fsx`. It is the first part of `CHECKPOINT_DIR`. The mount hides the image's files there,
+   * The absolute path at which the pods mount the PVC: `/fsx`. It is the first part of `CHECKPOINT_DIR`. The mount hides the image's files there,
    * and no other mount may lie above or below it. Not with an object store.
    * @default - the `mountAt` of the `SharedVolume`, otherwise `/checkpoints`
    */

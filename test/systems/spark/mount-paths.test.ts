@@ -24,7 +24,7 @@ test('event logs follow the path of their volume', () => {
 });
 
 test.each([
-  ['another claim', '/lake', 'overlaps with the claim'],
+  ['another claim', '/lake', 'overlaps with the PVC'],
   ["the executors' local disk", '/var/data', 'overlaps with another mount at /var/data/spark'],
 ])('a path that clashes with %s is refused', (_, mountAt, error) => {
   const writes = [SharedVolume.existing('results', { mountAt })];

@@ -107,17 +107,17 @@ test.each<[string, Partial<TrainingJobProps>, string]>([
   [
     'two claims at one path',
     { ...AT_FSX, cache: volumeAt('/fsx', 'models') },
-    "research/words: mountAt: the claim team at /fsx overlaps with the claim models at /fsx. Write another path for one of them, such as mountAt: '/mnt/team' for team",
+    "research/words: mountAt: the PVC team at /fsx overlaps with the PVC models at /fsx. Write another path for one of them, such as mountAt: '/mnt/team' for team",
   ],
   [
     'a claim above the default path of data',
     { output: volumeAt('/data'), data: [{ name: 'images', store: SharedVolume.existing('images') }] },
-    'the claim team at /data overlaps with the claim images at /data/images',
+    'the PVC team at /data overlaps with the PVC images at /data/images',
   ],
   [
     'a claim below the checkpoints',
     { output: volumeAt('/checkpoints/final') },
-    'the claim team at /checkpoints/final overlaps with the claim kept at /checkpoints',
+    'the PVC team at /checkpoints/final overlaps with the PVC kept at /checkpoints',
   ],
   ['a claim below /tmp', { output: volumeAt('/tmp/out') }, 'overlaps with another mount at /tmp'],
   [
