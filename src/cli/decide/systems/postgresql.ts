@@ -48,7 +48,7 @@ export const POSTGRESQL: System = {
         ...when(survives !== Failure.NONE, {
           id: 'operator/single-replica',
           text: `no server takes over from a failed one while the operator is down (run two replicas of it, ${zones > 1 ? 'in different zones' : 'on different nodes'})`,
-          source: 'docs/postgresql/cloudnative-pg.md#the-operator',
+          source: 'docs/postgresql/cloudnative-pg.md#install-the-operator',
         }),
         ...when(needs.includes(SECOND_SITE), {
           id: 'site/failover',
