@@ -303,6 +303,11 @@ export const DEFAULTS: Record<string, Defaults> = {
     ],
     'spec.minReplicas': 1,
   },
+  // added by Volcano's webhook: mutateSpec in pkg/webhooks/admission/jobs/mutate/mutate_job.go of https://github.com/volcano-sh/volcano
+  'batch.volcano.sh/Job': {
+    'spec.tasks.*.maxRetry': 3,
+    'spec.tasks.*.minAvailable': (({ replicas }) => replicas) as Derived,
+  },
   'batch/CronJob': {
     'spec.concurrencyPolicy': 'Allow',
     'spec.failedJobsHistoryLimit': 1,

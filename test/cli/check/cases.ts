@@ -898,6 +898,17 @@ export const CASES: Record<string, Case[]> = {
       finds: ['spec.queue'],
     },
     {
+      when: "a Volcano Job declares the defaults of Volcano's webhook",
+      before: [volcano({ tasks: [{ name: 'node', replicas: 2 }] })],
+      after: [volcano({ tasks: [{ name: 'node', replicas: 2, minAvailable: 2, maxRetry: 3 }] })],
+    },
+    {
+      when: 'a task of a Volcano Job gets another limit than the default',
+      before: [volcano({ tasks: [{ name: 'node', replicas: 2 }] })],
+      after: [volcano({ tasks: [{ name: 'node', replicas: 2, maxRetry: 4 }] })],
+      finds: ['spec.tasks[node].maxRetry'],
+    },
+    {
       when: 'a Volcano Job needs fewer pods to start',
       before: [volcano({ minAvailable: 3 })],
       after: [volcano({ minAvailable: 2 })],

@@ -16,7 +16,7 @@ import { tfJob } from '../../../../src/systems/training/controllers/training-ope
 const operator = TrainingOperator.existing({ version: '1.9.4' });
 const jobSets = JobSetController.existing({ version: '0.12.0' });
 const trainer = KubeflowTrainer.existing({ version: '2.3.0' });
-const volcano = Volcano.existing({ version: '1.15.1' });
+const volcano = Volcano.existing({ version: '1.15.1', exactAttempts: true });
 
 describe('a training job matches the snapshot', () => {
   test('as a TFJob with a chief, parameter servers and an evaluator', () => {
@@ -158,11 +158,11 @@ test('only the workers get accelerators if each role has its own template', () =
   ).toEqual(['Worker']);
 });
 
-test('attempts becomes a limit that is one higher for the training-operator, which fails a job when the limit is reached', () => {
+test('attempts becomes a limit that is one higher for the training-operator and Volcano, which fail a job when the limit is reached', () => {
   expect(spec(rendered('workers', operator, { attempts: 2 }), 'TFJob').runPolicy.backoffLimit).toBe(7);
   expect(spec(rendered('workers', operator, { attempts: 0 }), 'TFJob').runPolicy.backoffLimit).toBe(0);
   expect(spec(rendered('workers', jobSets, { attempts: 2 }), 'JobSet').failurePolicy.maxRestarts).toBe(2);
-  expect(spec(rendered('workers', volcano, { attempts: 2 }), 'Job').maxRetry).toBe(2);
+  expect(spec(rendered('workers', volcano, { attempts: 2 }), 'Job').maxRetry).toBe(3);
 });
 
 test('a Volcano Job without restarts ends after the first failure, although Volcano reads a limit of 0 as 3', () => {

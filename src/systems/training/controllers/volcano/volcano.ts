@@ -4,9 +4,11 @@ import { VolcanoQueue } from './queue';
 import { VOLCANO } from './release';
 import { volcanoJob } from './render';
 import { volcanoValues } from './values';
+import { warningOnce } from '../../../../core/guarantees/message';
 import { SitePlan } from '../../../../core/plan';
 import { checkSees, customRenderer } from '../../../../operators/custom-resources/custom-renderer';
 import { existing, ExistingOperator } from '../../../../operators/install/existing-operator';
+import { InCharge } from '../../../../operators/install/in-charge';
 import { InstalledOperator } from '../../../../operators/install/installed-by-construct';
 import { chosenNamespaces } from '../../../../operators/install/namespace-choice';
 import { quantities } from '../../../../operators/install/resources';
@@ -43,8 +45,11 @@ export class Volcano extends InstalledOperator implements IVolcano {
     const { version, namespaceName = 'volcano-system', watches, watchesAll = watches === undefined } = options;
     return new ExistingVolcano(
       existing(path, VOLCANO, version, namespaceName, watchedOf(path, watches, watchesAll, namespaceName)),
+      options.exactAttempts,
     );
   }
+
+  private readonly exactAttempts?: boolean;
 
   /**
    * @throws without Argo CD or Flux, without namespaces to manage, if the Kubernetes version is not supported, or if the app has another Volcano
@@ -52,6 +57,7 @@ export class Volcano extends InstalledOperator implements IVolcano {
   constructor(scope: Construct, id: string, props: VolcanoProps) {
     super(scope, id);
     const { path } = this.node;
+    this.exactAttempts = props.exactAttempts;
     const resources = {
       admission: quantities(path, props.admissionResources),
       controller: quantities(path, props.resources),
@@ -73,21 +79,35 @@ export class Volcano extends InstalledOperator implements IVolcano {
 
   /** @internal */
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return mechanismOf(this, path, namespaceName, site);
+    return mechanismOf(this, path, namespaceName, site, this.exactAttempts);
   }
 }
 
 class ExistingVolcano extends ExistingOperator implements IVolcano {
+  constructor(
+    inCharge: InCharge,
+    private readonly exactAttempts?: boolean,
+  ) {
+    super(inCharge);
+  }
+
   public queue(name: string): IWorkQueue {
     return new VolcanoQueue(this, name);
   }
 
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return mechanismOf(this, path, namespaceName, site);
+    return mechanismOf(this, path, namespaceName, site, this.exactAttempts);
   }
 }
 
-function mechanismOf(operator: IInstalledOperator, path: string, namespaceName: string, site: SitePlan): Renderer {
+function mechanismOf(
+  operator: IInstalledOperator,
+  path: string,
+  namespaceName: string,
+  site: SitePlan,
+  exactAttempts?: boolean,
+): Renderer {
   checkSees(operator, path, namespaceName, site);
-  return customRenderer(operator, volcanoJob, true);
+  const counting = { exactAttempts, warn: warningOnce() };
+  return customRenderer(operator, (jobPath, plan, name) => volcanoJob(jobPath, plan, name, counting), true);
 }
