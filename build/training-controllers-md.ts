@@ -44,7 +44,7 @@ function heldBack(work: string): string {
   if (!integration) return 'no';
   return integration.onUntil === undefined
     ? 'yes'
-    : `yes before ${integration.onUntil}, later only if Kueue is configured for it; ${integration.note}`;
+    : `yes before ${integration.onUntil}, later only with \`frameworks\`; ${integration.note}`;
 }
 
 /** Returns the page with updated tables. */

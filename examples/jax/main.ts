@@ -23,7 +23,8 @@ const common = {
   framework: Jax.distributed({ nodes: 1 }),
   resources: { memory: { limit: Size.gibibytes(64) } },
   accelerators: Accelerator.nvidia({ perWorker: 1 }),
-  queue: Kueue.existing({ version: '0.19.2', watches: ['research'] }).queue('research'),
+  // List the node labels and tolerations of your ResourceFlavors here, if they have any.
+  queue: Kueue.existing({ version: '0.19.2', watches: ['research'] }).queue('research', { flavors: [] }),
 };
 const checkpoints = Checkpoints.claim('models', { every: Duration.minutes(10), takes: Duration.seconds(20) });
 

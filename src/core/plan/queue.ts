@@ -1,3 +1,21 @@
+import { TolerationPlan } from './pod';
+
+/**
+ * A group of nodes to which a queue assigns work, such as a ResourceFlavor of Kueue.
+ */
+export interface QueueFlavor {
+  /**
+   * The labels that the queue adds to the node selector of the pods.
+   * @default - none
+   */
+  readonly nodeLabels?: Record<string, string>;
+  /**
+   * The tolerations that the queue adds to the pods. One with a `value` has the operator `Equal`, and one without it `Exists`.
+   * @default - none
+   */
+  readonly tolerations?: TolerationPlan[];
+}
+
 /**
  * A queue in which work waits until the Kubernetes cluster has capacity for all of it.
  */
@@ -27,6 +45,16 @@ export interface QueuePlan {
    * @default - none
    */
   readonly labels?: Record<string, string>;
+  /**
+   * The flavors that the queue controller merges into the pod templates when it admits work.
+   * @default - unknown, or the controller changes no templates
+   */
+  readonly flavors?: QueueFlavor[];
+  /**
+   * Annotations of the object that represents the work, if an unknown flavor can overwrite its node selectors or tolerations.
+   * @default - none
+   */
+  readonly annotationsIfOverwritten?: Record<string, string>;
   /**
    * Annotations of the pods.
    * @default - none

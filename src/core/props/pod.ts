@@ -5,7 +5,7 @@ import { hasToken } from './tokens';
 import { shown } from './values';
 import { Problem, refuse } from '../guarantees/message';
 import { Fields } from '../manifests/value';
-import { PodMountPlan, PodPlan } from '../plan';
+import { PodMountPlan, PodPlan, TolerationPlan } from '../plan';
 import { orNone, withoutUndefined } from '../plan/absent';
 
 /** https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set */
@@ -14,13 +14,39 @@ const KEY =
 const VALUE = /^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$/;
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
+function checker(path: string) {
+  return (what: string, got: unknown, right: boolean, expected: string): void => {
+    if (!right) refuse({ path, what, got: `'${got}'`, expected, change: 'use a valid value' });
+  };
+}
+
+function checkKey(path: string, what: string, key: string): void {
+  const expected = 'a key: an optional domain and a slash, then up to 63 letters, digits, and -_. between them';
+  checker(path)(what, key, KEY.test(key), expected);
+}
+
+/** @throws if a key or a value is not valid */
+export function checkLabels(path: string, what: string, labels: Record<string, string>): void {
+  for (const [key, value] of Object.entries(labels)) {
+    checkKey(path, what, key);
+    const isValid = VALUE.test(String(value)) || hasToken(value);
+    checker(path)(`${what}['${key}']`, value, isValid, 'up to 63 letters, digits, and -_. between them');
+  }
+}
+
+/** @throws if an effect is not valid */
+export function checkTolerations(path: string, what: string, tolerations: TolerationPlan[]): void {
+  for (const { effect } of tolerations) {
+    const isValid = effect === undefined || EFFECTS.includes(effect);
+    checker(path)(what, effect, isValid, `one of ${EFFECTS.join(', ')}, or no effect for all of them`);
+  }
+}
+
 /**
  * Checks the user's additions to pods as the API server would. Custom resources of operators accept any values, and then no pods are created.
  */
 export function checkedPods(path: string, pods: PodPlan | undefined): PodPlan | undefined {
-  const check = (what: string, got: unknown, right: boolean, expected: string) => {
-    if (!right) refuse({ path, what, got: `'${got}'`, expected, change: 'use a valid value' });
-  };
+  const check = checker(path);
   const {
     labels = {},
     annotations = {},
@@ -30,39 +56,13 @@ export function checkedPods(path: string, pods: PodPlan | undefined): PodPlan | 
     imagePullSecrets = [],
     priorityClass,
   } = pods ?? {};
-  for (const [what, map] of [
-    ['pods.labels', labels],
-    ['pods.nodeSelector', nodeSelector],
-    ['pods.annotations', annotations],
-  ] as const) {
-    for (const [key, value] of Object.entries(map)) {
-      check(
-        what,
-        key,
-        KEY.test(key),
-        'a key: an optional domain and a slash, then up to 63 letters, digits, and -_. between them',
-      );
-      if (what !== 'pods.annotations') {
-        check(
-          `${what}['${key}']`,
-          value,
-          VALUE.test(String(value)) || hasToken(value),
-          'up to 63 letters, digits, and -_. between them',
-        );
-      }
-    }
-  }
+  checkLabels(path, 'pods.labels', labels);
+  checkLabels(path, 'pods.nodeSelector', nodeSelector);
+  for (const key of Object.keys(annotations)) checkKey(path, 'pods.annotations', key);
   for (const name of Object.keys(environment)) {
     check('pods.environment', name, name !== '' && !name.includes('='), 'the name of a variable, without =');
   }
-  for (const { effect } of tolerations) {
-    check(
-      'pods.tolerations',
-      effect,
-      effect === undefined || EFFECTS.includes(effect),
-      `one of ${EFFECTS.join(', ')}, or no effect for all of them`,
-    );
-  }
+  checkTolerations(path, 'pods.tolerations', tolerations);
   for (const [what, name] of [
     ...imagePullSecrets.map((secret) => ['pods.imagePullSecrets', secret] as const),
     ...(priorityClass === undefined ? [] : [['pods.priorityClass', priorityClass] as const]),

@@ -10,12 +10,12 @@ interface Integration {
   readonly onUntil?: string;
   /** The feature gate of an integration in alpha, which no version enables by default. */
   readonly gate?: string;
-  /** A note for users who enable it. */
+  /** A note in Markdown for users who enable it. */
   readonly note?: string;
 }
 
 const LEAVING =
-  'deprecated since 0.19, and to be removed, tentatively in 0.20: https://github.com/kubernetes-sigs/kueue/blob/v0.19.2/site/content/en/docs/tasks/run/kubeflow/_index.md';
+  '[deprecated](https://github.com/kubernetes-sigs/kueue/blob/v0.19.2/site/content/en/docs/tasks/run/kubeflow/_index.md), and may be removed in 0.20';
 
 /**
  * The kinds of work that this library renders. By default Kueue enables all that have no gate, but those of the training-operator only before 0.19.

@@ -23,7 +23,7 @@ export interface IKueue extends IInstalledOperator {
   /**
    * Refers to an existing LocalQueue in the namespace of the work. Kueue compares the resources of all pods with a quota; the cluster administrator
    * must make sure that there are enough nodes for the quota.
-   * @throws if the name is not valid
+   * @throws if the name or an option is not valid
    */
   queue(name: string, options?: KueueQueueOptions): IWorkQueue;
 }
@@ -94,7 +94,7 @@ export class Kueue extends InstalledOperator implements IKueue {
     });
   }
   public queue(name: string, options: KueueQueueOptions = {}): IWorkQueue {
-    return new KueueQueue(this, this.frameworks, name, options.priorityClass);
+    return new KueueQueue(this, this.frameworks, name, options);
   }
 }
 
@@ -107,6 +107,6 @@ class ExistingKueue extends ExistingOperator implements IKueue {
   }
 
   public queue(name: string, options: KueueQueueOptions = {}): IWorkQueue {
-    return new KueueQueue(this, this.frameworks, name, options.priorityClass);
+    return new KueueQueue(this, this.frameworks, name, options);
   }
 }

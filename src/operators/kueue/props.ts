@@ -1,3 +1,4 @@
+import { QueueFlavor } from '../../core/plan';
 import { ExistingOperatorOptions, InstalledOperatorProps } from '../install/operator-props';
 
 /**
@@ -48,4 +49,10 @@ export interface KueueQueueOptions {
    * @default - none
    */
   readonly priorityClass?: string;
+  /**
+   * The ResourceFlavors of the queue's ClusterQueue, or an empty list if they have no node labels and no tolerations. Kueue writes these into the work
+   * that it admits. With this list, the manifests do not contradict them, and can be applied again.
+   * @default - unknown: work with a node selector or tolerations gets a warning, and Flux creates it but does not update it or check its health
+   */
+  readonly flavors?: QueueFlavor[];
 }

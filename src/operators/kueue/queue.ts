@@ -1,6 +1,11 @@
+import { Construct } from 'constructs';
 import { INTEGRATIONS } from './frameworks';
+import { KueueQueueOptions } from './props';
+import { warn } from '../../core/guarantees/message';
+import type { PlannedObject } from '../../core/manifests/write/planned-object';
 import { QueuePlan, SitePlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
+import { checkLabels, checkTolerations } from '../../core/props/pod';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { IWorkQueue } from '../../render/operator/work-queue';
 import { checkSees } from '../custom-resources/custom-renderer';
@@ -9,6 +14,8 @@ import { checkedQueue } from '../queues';
 /** https://kueue.sigs.k8s.io/docs/reference/labels-and-annotations/ */
 const QUEUE = 'kueue.x-k8s.io/queue-name';
 const PRIORITY = 'kueue.x-k8s.io/priority-class';
+/** With the value IfNotPresent, Flux only creates an object: https://fluxcd.io/flux/components/kustomize/kustomizations/#controlling-the-apply-behavior-of-resources */
+const FLUX_APPLY = 'kustomize.toolkit.fluxcd.io/ssa';
 
 /** A LocalQueue. A label of the work selects it, and Kueue suspends the work until there is quota for all of its pods. */
 export class KueueQueue implements IWorkQueue {
@@ -16,14 +23,19 @@ export class KueueQueue implements IWorkQueue {
     private readonly kueue: IInstalledOperator,
     private readonly frameworks: string[],
     private readonly name: string,
-    private readonly priorityClass?: string,
+    private readonly options: KueueQueueOptions,
   ) {
     checkedQueue('Kueue.queue', name);
-    if (priorityClass !== undefined) checkedQueue('Kueue.queue', priorityClass);
+    if (options.priorityClass !== undefined) checkedQueue('Kueue.queue', options.priorityClass);
+    for (const { nodeLabels = {}, tolerations = [] } of options.flavors ?? []) {
+      checkLabels('Kueue.queue', 'flavors.nodeLabels', nodeLabels);
+      checkTolerations('Kueue.queue', 'flavors.tolerations', tolerations);
+    }
   }
 
   public _queue(path: string, namespaceName: string, site: SitePlan): QueuePlan {
     checkSees(this.kueue, path, namespaceName, site);
+    const { flavors, priorityClass } = this.options;
     return {
       name: this.name,
       keptBy: this.kueue.operatorName,
@@ -33,11 +45,25 @@ export class KueueQueue implements IWorkQueue {
       // webhooks of Kueue suspend the work, and Kueue resumes it: https://kueue.sigs.k8s.io/docs/tasks/run/jobs/; the queue can be stopped, and the
       // work deactivated: https://kueue.sigs.k8s.io/docs/reference/kueue.v1beta1/ (LocalQueueSpec.stopPolicy, WorkloadSpec.active)
       heldBackBy: `stopPolicy: Hold in the LocalQueue ${this.name}, or active: false in the Workload that Kueue creates`,
-      labels: withoutUndefined({ [QUEUE]: this.name, [PRIORITY]: this.priorityClass }),
+      labels: withoutUndefined({ [QUEUE]: this.name, [PRIORITY]: priorityClass }),
+      // a rejected apply of one object would keep Flux from applying all others
+      ...(flavors ? { flavors } : { annotationsIfOverwritten: { [FLUX_APPLY]: 'IfNotPresent' } }),
     };
   }
 
-  public _attach(): void {}
+  public _attach(scope: Construct): void {
+    const mayBeOverwritten = scope.node.children.some(
+      (child) => (child as Partial<PlannedObject>).renderedAnnotations?.[FLUX_APPLY] !== undefined,
+    );
+    if (!mayBeOverwritten) return;
+    warn({
+      path: scope.node.path,
+      what: 'queue',
+      problem:
+        'if a ResourceFlavor adds node labels or tolerations to those of the pods, a second apply with kubectl or Argo CD fails. Flux only creates the job, and does not check its health',
+      change: `write queue('${this.name}', { flavors: [{ nodeLabels, tolerations }] }) with the flavors of the ClusterQueue, or flavors: [] if they have neither`,
+    });
+  }
 }
 
 /** Returns how to declare the current frameworks plus one more. */

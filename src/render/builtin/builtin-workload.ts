@@ -31,6 +31,7 @@ import type * as k8s from '../../core/manifests/k8s';
 import { itemsOf } from '../../core/manifests/value';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { ComponentLife, ComponentPlan, TaskPlan, WorkloadPlan } from '../../core/plan';
+import { withFlavors } from '../queue-flavors';
 import { Rendering } from '../renderer';
 import { addedContainers, checkVolumeReferences, MountingPods, mountsOf } from '../volume-references';
 import { componentConnections, egressPolicy } from './egress/policy';
@@ -236,5 +237,6 @@ function podOwners(path: string, plan: WorkloadPlan, component: ComponentPlan): 
 function work(path: string, plan: WorkloadPlan, component: ComponentPlan): Manifest[] {
   const { schedule, after } = component.finish ?? {};
   const job = workJob(path, plan, component);
-  return after ? waitingJob(path, plan, component, job) : [scheduledJob(job, schedule)];
+  if (after) return waitingJob(path, plan, component, job);
+  return [schedule ? scheduledJob(job, schedule) : withFlavors(path, plan, job)];
 }

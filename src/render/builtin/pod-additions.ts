@@ -4,7 +4,7 @@ import { Problem, refuse, warn } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { PodPlan, SitePlan, TolerationPlan } from '../../core/plan';
 
-function toleration({ key, value, effect }: TolerationPlan): k8s.Toleration {
+export function toleration({ key, value, effect }: TolerationPlan): k8s.Toleration {
   return {
     effect,
     key,

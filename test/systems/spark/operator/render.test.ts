@@ -10,6 +10,7 @@ import {
 } from '../../../../src';
 import { driverOf, find, manifestsOf, OPERATOR as operator, python, report, sessions } from '../declare';
 
+const FLUX_APPLY = 'kustomize.toolkit.fluxcd.io/ssa';
 const volcano = Volcano.existing({ version: '1.15.1' }).queue('reports');
 const kueue = Kueue.existing({ version: '0.19.2', frameworks: ['sparkoperator.k8s.io/sparkapplication'] }).queue(
   'reports',
@@ -99,6 +100,32 @@ test('Kueue finds the application by its label, and its nodes outside of the tem
     undefined,
     { 'eks.amazonaws.com/capacityType': 'SPOT' },
   ]);
+});
+
+describe("Kueue adds a flavor's tolerations to those of an application", () => {
+  const frameworks = ['sparkoperator.k8s.io/sparkapplication'];
+  const flavors = [{ nodeLabels: { pool: 'batch' }, tolerations: [{ key: 'pool' }] }];
+  const declared = Kueue.existing({ version: '0.19.2', frameworks }).queue('reports', { flavors });
+  const pods = { tolerations: [{ key: 'team' }] };
+
+  test('so it has both if the flavor is declared', () => {
+    const { metadata, spec } = find(report({ operator, queue: declared, pods }), 'SparkApplication');
+    const both = [
+      { key: 'team', operator: 'Exists' },
+      { key: 'pool', operator: 'Exists' },
+    ];
+    expect([spec.driver.tolerations, spec.executor.tolerations]).toEqual([both, both]);
+    expect(metadata.annotations?.[FLUX_APPLY]).toBeUndefined();
+  });
+
+  test('so Flux only creates it if the flavor is unknown, but still updates a schedule', () => {
+    const annotationsOf = (kind: string, props = {}) =>
+      find(report({ operator, queue: kueue, pods, ...props }), kind).metadata.annotations;
+    expect(annotationsOf('SparkApplication')[FLUX_APPLY]).toBe('IfNotPresent');
+    expect(
+      annotationsOf('ScheduledSparkApplication', { run: undefined, schedule: '0 4 * * *' })?.[FLUX_APPLY],
+    ).toBeUndefined();
+  });
 });
 
 test('jobs and streams have the same operations on both ways', () => {

@@ -1,5 +1,5 @@
 import { applicationSpec } from './application';
-import { queued } from './queue';
+import { queueAnnotations, queued } from './queue';
 import { refuse } from '../../../../core/guarantees/message';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
@@ -63,7 +63,10 @@ function resource(
     executor,
     volcano,
   });
-  const own = metadata(plan, plan.name, undefined, acceptedRisks(plan));
+  const own = metadata(plan, plan.name, undefined, {
+    ...acceptedRisks(plan),
+    ...(!schedule && queueAnnotations(plan, spec)),
+  });
   // the operator copies the labels of a schedule to its runs, so they are also in the queue
   const common = { apiVersion: API_VERSION, metadata: { ...own, labels: { ...labels, ...own!.labels } } };
   const suspend = suspended || undefined;

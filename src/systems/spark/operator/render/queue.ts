@@ -4,6 +4,7 @@ import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { SPARK_WORK, VOLCANO_SCHEDULER } from '../../../../operators/queues';
 import { specAdditions } from '../../../../render/builtin/pod-additions';
 import { bytes, cpu } from '../../../../render/builtin/quantity';
+import { flavoredPlacement } from '../../../../render/queue-flavors';
 import { queueLabels } from '../../../../render/queued';
 
 /** The pods of an application, and whether its operator creates PodGroups. */
@@ -27,8 +28,16 @@ export function queued(
     spec:
       plan.queue.scheduler === VOLCANO_SCHEDULER
         ? inVolcano(path, plan.queue.name, spec, pods)
-        : inKueue(path, spec, pods),
+        : inKueue(path, plan, spec, pods),
   };
+}
+
+/** Returns the annotations of an application whose tolerations an unknown flavor can overwrite. */
+export function queueAnnotations(
+  { queue }: WorkloadPlan,
+  { driver, executor }: ApplicationSpec,
+): Record<string, string> | undefined {
+  return driver.tolerations || executor.tolerations ? queue?.annotationsIfOverwritten : undefined;
 }
 
 /**
@@ -60,7 +69,12 @@ function inVolcano(
 }
 
 /** Kueue chooses a flavor by these fields, and ignores the templates: pkg/controller/jobs/sparkapplication at the tag v0.19.2. */
-function inKueue(path: string, spec: ApplicationSpec, { driver, executor }: Queued): ApplicationSpec {
+function inKueue(
+  path: string,
+  plan: WorkloadPlan,
+  spec: ApplicationSpec,
+  { driver, executor }: Queued,
+): ApplicationSpec {
   if (spec.dynamicAllocation) {
     refuse({
       path,
@@ -71,7 +85,9 @@ function inKueue(path: string, spec: ApplicationSpec, { driver, executor }: Queu
   }
   const placed = ({ pod }: ComponentPlan) => {
     const { nodeSelector, tolerations } = specAdditions(pod);
-    return { nodeSelector, tolerations };
+    // this node selector is merged by key, so the labels of a flavor cause no conflict; a schedule is never admitted itself
+    if (driver.finish?.schedule) return { nodeSelector, tolerations };
+    return { nodeSelector, tolerations: flavoredPlacement(path, plan, { nodeSelector, tolerations }).tolerations };
   };
   return {
     ...spec,

@@ -3,6 +3,7 @@ import { DoneWhen, RolePlan, WorkloadPlan } from '../../../../core/plan';
 import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
 import { countingOf, failurePolicy } from '../../../../render/builtin/job';
 import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { withFlavors } from '../../../../render/queue-flavors';
 import { queueLabels } from '../../../../render/queued';
 import { JOB_SET } from '../abilities';
 import { Training, trainingOf } from '../asked';
@@ -95,11 +96,11 @@ export function jobSet(path: string, plan: WorkloadPlan, name: string): Manifest
   const own = metadata(plan, plan.name, training.component.name, acceptedRisks(plan));
   return [
     ...around(path, plan, training),
-    {
+    withFlavors(path, plan, {
       apiVersion: 'jobset.x-k8s.io/v1alpha2',
       kind: 'JobSet',
       metadata: { ...own, labels: { ...queueLabels(path, plan, JOB_SET.work), ...own.labels } },
       spec: { ...jobSetSpec(path, plan, training), suspend: training.component.finish?.suspended || undefined },
-    },
+    }),
   ];
 }

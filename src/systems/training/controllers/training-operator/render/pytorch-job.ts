@@ -2,6 +2,7 @@ import { runPolicy, withDeadline } from './run-policy';
 import { WorkloadPlan } from '../../../../../core/plan';
 import { acceptedRisks } from '../../../../../render/builtin/accepted-risks';
 import { Manifest, metadata } from '../../../../../render/builtin/manifest';
+import { withFlavors } from '../../../../../render/queue-flavors';
 import { queueLabels } from '../../../../../render/queued';
 import { PYTORCH_JOB } from '../../abilities';
 import { trainingOf } from '../../asked';
@@ -39,7 +40,7 @@ export function pyTorchJob(path: string, plan: WorkloadPlan, name: string, gangs
   const own = metadata(plan, plan.name, component.name, acceptedRisks(plan));
   return [
     ...around(path, plan, training),
-    {
+    withFlavors(path, plan, {
       apiVersion: 'kubeflow.org/v1',
       kind: 'PyTorchJob',
       metadata: { ...own, labels: { ...queueLabels(path, plan, PYTORCH_JOB.work), ...own!.labels } },
@@ -58,6 +59,6 @@ export function pyTorchJob(path: string, plan: WorkloadPlan, name: string, gangs
         },
         runPolicy: runPolicy(path, plan, training, gangs),
       },
-    },
+    }),
   ];
 }

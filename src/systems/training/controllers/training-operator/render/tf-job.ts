@@ -3,6 +3,7 @@ import { refuse } from '../../../../../core/guarantees/message';
 import { DoneWhen, RolePlan, WorkloadPlan } from '../../../../../core/plan';
 import { acceptedRisks } from '../../../../../render/builtin/accepted-risks';
 import { Manifest, metadata } from '../../../../../render/builtin/manifest';
+import { withFlavors } from '../../../../../render/queue-flavors';
 import { queueLabels } from '../../../../../render/queued';
 import { TF_JOB } from '../../abilities';
 import { Training, trainingOf } from '../../asked';
@@ -26,7 +27,7 @@ export function tfJob(path: string, plan: WorkloadPlan, name: string, gangs: boo
   const own = metadata(plan, plan.name, component.name, acceptedRisks(plan));
   return [
     ...around(path, plan, training),
-    {
+    withFlavors(path, plan, {
       apiVersion: 'kubeflow.org/v1',
       kind: 'TFJob',
       metadata: { ...own, labels: { ...queueLabels(path, plan, TF_JOB.work), ...own.labels } },
@@ -37,7 +38,7 @@ export function tfJob(path: string, plan: WorkloadPlan, name: string, gangs: boo
           ranks.roles.map((role) => [replicaOf(path, role), replicaSpec(path, plan, training, role)]),
         ),
       },
-    },
+    }),
   ];
 }
 

@@ -1,0 +1,106 @@
+/*
+ * A queue that admits work merges the node labels and tolerations of a flavor into its pod templates. An apply replaces each of these two fields as a
+ * whole, so a manifest must contain the merged value or omit the field. Otherwise a second apply conflicts with the queue, and a forced one changes an
+ * immutable template. Source: pkg/podset/podset.go at the tag v0.19.2 of https://github.com/kubernetes-sigs/kueue.
+ */
+import { sortedJson } from './builtin/content-hash';
+import { toleration } from './builtin/pod-additions';
+import { refuse } from '../core/guarantees/message';
+import type * as k8s from '../core/manifests/k8s';
+import { isMap } from '../core/manifests/value';
+import { QueueFlavor, WorkloadPlan } from '../core/plan';
+
+type Placement = Pick<k8s.PodSpec, 'affinity' | 'nodeSelector' | 'tolerations'>;
+type Labels = Record<string, string>;
+
+/** A Job or a custom resource with pod templates. */
+interface Work {
+  readonly metadata?: Pick<k8s.ObjectMeta, 'annotations'>;
+  readonly spec?: unknown;
+}
+
+/** Returns the work in a form that can be applied again after its admission. If the flavors are unknown, it is only annotated. */
+export function withFlavors<T extends Work>(path: string, plan: WorkloadPlan, work: T): T {
+  const { flavors, annotationsIfOverwritten } = plan.queue ?? {};
+  if (flavors) return { ...work, spec: mapPodSpecs(work.spec, (pod) => flavoredPlacement(path, plan, pod)) };
+  const isPlaced = ({ nodeSelector, tolerations }: Placement) => Boolean(nodeSelector ?? tolerations);
+  if (!annotationsIfOverwritten || !podSpecsIn(work.spec).some(isPlaced)) return work;
+  const annotations = { ...work.metadata?.annotations, ...annotationsIfOverwritten };
+  return { ...work, metadata: { ...work.metadata, annotations } };
+}
+
+/**
+ * Returns a placement that no declared flavor changes.
+ * @throws if all flavors contradict the node selector
+ */
+export function flavoredPlacement(path: string, { queue }: WorkloadPlan, placement: Placement): Placement {
+  if (!queue?.flavors?.length) return placement;
+  const { nodeSelector, tolerations } = placement;
+  const flavors = queue.flavors.filter((flavor) => fits(flavor, nodeSelector));
+  if (flavors.length === 0) {
+    refuse({
+      path,
+      what: 'queue',
+      problem: `the nodeLabels of each flavor of ${queue.name} contradict the node selector ${sortedJson(nodeSelector)}, so the job would never be admitted`,
+      change: 'select the nodes of a flavor, or add the missing flavor to flavors',
+    });
+  }
+  return {
+    ...placement,
+    ...(nodeSelector && selectedNodes(placement.affinity, nodeSelector, flavors)),
+    tolerations: tolerations && withTolerationsOf(flavors, tolerations),
+  };
+}
+
+function fits({ nodeLabels = {} }: QueueFlavor, selector: Labels = {}): boolean {
+  return Object.entries(selector).every(([key, value]) => (nodeLabels[key] ?? value) === value);
+}
+
+/** If the merged selector depends on the flavor, the field is left to the queue, and a node affinity selects the same nodes. */
+function selectedNodes(affinity: k8s.Affinity | undefined, selector: Labels, flavors: QueueFlavor[]): Placement {
+  const merged = flavors.map(({ nodeLabels }) => ({ ...selector, ...nodeLabels }));
+  if (merged.every((one) => sortedJson(one) === sortedJson(merged[0]))) return { nodeSelector: merged[0] };
+  return { nodeSelector: undefined, affinity: requiringLabels(affinity, selector) };
+}
+
+/** A node must match one of the terms, so each term gets the labels. */
+function requiringLabels(affinity: k8s.Affinity | undefined, labels: Labels): k8s.Affinity {
+  const required = Object.keys(labels)
+    .sort()
+    .map((key): k8s.NodeSelectorRequirement => ({ key, operator: 'In', values: [labels[key]] }));
+  const terms = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [{}];
+  const nodeSelectorTerms = terms.map((term) => ({
+    ...term,
+    matchExpressions: [...(term.matchExpressions ?? []), ...required],
+  }));
+  return {
+    ...affinity,
+    nodeAffinity: { ...affinity?.nodeAffinity, requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } },
+  };
+}
+
+/** Appends the missing tolerations, as the queue would. */
+function withTolerationsOf(flavors: QueueFlavor[], declared: k8s.Toleration[]): k8s.Toleration[] {
+  const all = [...declared];
+  for (const added of flavors.flatMap(({ tolerations = [] }) => tolerations.map(toleration))) {
+    if (!all.some((one) => sortedJson(one) === sortedJson(added))) all.push(added);
+  }
+  return all;
+}
+
+function isPodSpec(value: unknown): value is k8s.PodSpec {
+  return isMap(value) && Array.isArray(value.containers);
+}
+
+/** Each kind has its pod templates in other fields. */
+function podSpecsIn(value: unknown): k8s.PodSpec[] {
+  if (isPodSpec(value)) return [value];
+  return isMap(value) || Array.isArray(value) ? Object.values(value).flatMap(podSpecsIn) : [];
+}
+
+function mapPodSpecs(value: unknown, change: (pod: k8s.PodSpec) => object): unknown {
+  if (isPodSpec(value)) return change(value);
+  if (Array.isArray(value)) return value.map((item) => mapPodSpecs(item, change));
+  if (!isMap(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, mapPodSpecs(inner, change)]));
+}
