@@ -11,6 +11,8 @@ export interface Delivered {
   readonly files: Files;
   /** The names for the charts of the previous stage, if there is one. */
   readonly after: string[];
+  /** Returns its objects. Called at synthesis. */
+  readonly objects: () => ApiObject[];
   /** Returns the health checks of its kinds. Called at synthesis. */
   readonly health: () => ResourceHealth[];
 }
@@ -27,6 +29,8 @@ export interface Delivery {
   readonly title: string;
   /** Returns the tool's own objects by construct ID. */
   objects(delivered: Delivered[]): Record<string, ApiObjectProps>;
+  /** Returns further objects of the tool, which depend on the content of the charts. Called at synthesis. */
+  lateObjects?(delivered: Delivered[]): Record<string, ApiObjectProps>;
   /** Adds the annotations that the tool needs to an object. */
   mark(object: ApiObject): void;
 }

@@ -1,12 +1,14 @@
-import { ApiObject, ApiObjectProps, Duration, Lazy } from 'cdk8s';
+import { ApiObject, ApiObjectMetadata, ApiObjectProps, Duration, Lazy } from 'cdk8s';
 import { Delivered, Delivery } from './delivery';
 import { FluxOptions } from './flux-options';
+import { CREATED_FIRST, hasRuntimes, onlyRuntimes, runtimesName } from './flux-runtimes';
 import { FluxSource } from './flux-source';
 import { annotation, isKept } from './marks';
 import { checkedName } from './names';
 import { ResourceHealth } from './resource-health';
 import { StatusCheck } from './status-check';
 import { refuse } from '../core/guarantees/message';
+import { orNone } from '../core/plan/absent';
 import { exampleWith, nearestDuration } from '../core/props/typed-values';
 
 const GROUP = 'kustomize.toolkit.fluxcd.io';
@@ -43,36 +45,53 @@ export function flux(options: FluxOptions): Delivery {
   const serviceAccountName =
     options.serviceAccountName && checkedName(path, 'serviceAccountName', options.serviceAccountName);
 
-  const kustomization = ({ name, stage, files, after, health }: Delivered): ApiObjectProps => {
-    const dependsOn = [...after, ...(stage === 'definitions' ? [] : others)];
-    return {
-      apiVersion: `${GROUP}/v1`,
-      kind: 'Kustomization',
-      metadata: { name, namespace: namespaceName },
-      spec: {
-        // the data systems must survive the deletion of this object
-        deletionPolicy: 'Orphan',
-        ...(dependsOn.length > 0 && { dependsOn: dependsOn.map((other) => ({ name: other })) }),
-        healthCheckExprs: Lazy.any({ produce: () => expressions(health()) }),
-        interval: written(interval),
-        path: `./${files.folder}`,
-        prune: stage !== 'definitions',
-        retryInterval: '1m',
-        serviceAccountName,
-        sourceRef: { kind: source._kind, name: source._name, namespace: source._namespaceName },
-        timeout: written(timeout),
-        wait: true,
-      },
-    };
-  };
+  const kustomization = (metadata: ApiObjectMetadata, { files }: Delivered, spec: object): ApiObjectProps => ({
+    apiVersion: `${GROUP}/v1`,
+    kind: 'Kustomization',
+    metadata: { ...metadata, namespace: namespaceName },
+    spec: {
+      // the data systems must survive the deletion of this object
+      deletionPolicy: 'Orphan',
+      interval: written(interval),
+      path: `./${files.folder}`,
+      retryInterval: '1m',
+      serviceAccountName,
+      sourceRef: { kind: source._kind, name: source._name, namespace: source._namespaceName },
+      timeout: written(timeout),
+      ...spec,
+    },
+  });
+  const dependencies = ({ stage, after }: Delivered, ...more: string[]) =>
+    orNone([...after, ...(stage === 'definitions' ? [] : others), ...more].map((name) => ({ name })));
+  const forChart = (chart: Delivered): ApiObjectProps =>
+    kustomization({ name: chart.name }, chart, {
+      dependsOn: Lazy.any({
+        produce: () =>
+          hasRuntimes(chart.objects()) ? dependencies(chart, runtimesName(chart.name)) : dependencies(chart),
+      }),
+      healthCheckExprs: Lazy.any({ produce: () => expressions(chart.health()) }),
+      prune: chart.stage !== 'definitions',
+      wait: true,
+    });
+  const forRuntimes = (chart: Delivered): ApiObjectProps =>
+    kustomization({ name: runtimesName(chart.name), annotations: { [CREATED_FIRST]: 'true' } }, chart, {
+      dependsOn: dependencies(chart),
+      patches: onlyRuntimes(),
+      prune: false,
+    });
 
   return {
     namespaceName,
     takesSingleFiles: false,
     runsHooks: false,
     title: 'Flux',
-    objects: (delivered) =>
-      Object.fromEntries(delivered.map((one) => [`kustomization-${one.name}`, kustomization(one)])),
+    objects: (delivered) => Object.fromEntries(delivered.map((one) => [`kustomization-${one.name}`, forChart(one)])),
+    lateObjects: (delivered) =>
+      Object.fromEntries(
+        delivered
+          .filter(({ objects }) => hasRuntimes(objects()))
+          .map((one) => [`runtimes-${one.name}`, forRuntimes(one)]),
+      ),
     mark: (object) => {
       if (isKept(object)) addUnlessSaid(object, PRUNE);
       if (SUBSTITUTED.test(JSON.stringify(object.toJson()))) addUnlessSaid(object, SUBSTITUTE);

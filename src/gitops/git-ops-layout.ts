@@ -1,4 +1,4 @@
-import { ApiObject, App, Chart, Names } from 'cdk8s';
+import { ApiObject, ApiObjectProps, App, Chart, Names } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
 import { Placement, problems } from './checks';
 import { Delivered, Delivery } from './delivery';
@@ -69,6 +69,7 @@ const layouts = new WeakSet<IConstruct>();
 export class GitOpsLayout extends Chart {
   private readonly placements: Placement[];
   private readonly delivery: Delivery;
+  private readonly delivered: Delivered[];
   private readonly existingNamespaces: string[];
   private checked?: { readonly objects: number; readonly errors: string[] };
 
@@ -93,16 +94,23 @@ export class GitOpsLayout extends Chart {
         change: 'write workloads: [chart]',
       });
     }
-    const delivered = this.placements.map(({ chart, stage, name }): Delivered => ({
+    this.delivered = this.placements.map(({ chart, stage, name }): Delivered => ({
       name,
       stage,
       files: filesOf(chart, folder),
       after: this.before(stage),
+      objects: () => objectsOf(chart),
       health: () => healthOf(objectsOf(chart), health),
     }));
-    for (const [objectId, object] of Object.entries(delivery.objects(delivered))) new ApiObject(this, objectId, object);
+    this.addMissing(delivery.objects(this.delivered));
     watchNames(this);
     this.node.addValidation({ validate: () => this.findings() });
+  }
+
+  private addMissing(objects: Record<string, ApiObjectProps>): void {
+    for (const [id, object] of Object.entries(objects)) {
+      if (!this.node.tryFindChild(id)) new ApiObject(this, id, object);
+    }
   }
 
   private place(stage: Stage, chart: Chart): Placement {
@@ -157,12 +165,13 @@ export class GitOpsLayout extends Chart {
 
   /**
    * cdk8s validates once for each chart before it renders. The result is reused until objects are added.
-   * The annotations are added here, because objects can be created after the layout.
+   * The annotations and late objects are added here, because objects can be created after the layout.
    */
   private findings(): string[] {
     const objects = this.node.root.node.findAll().length;
     if (this.checked?.objects !== objects) {
       for (const { chart } of this.placements) objectsOf(chart).forEach((object) => this.delivery.mark(object));
+      this.addMissing(this.delivery.lateObjects?.(this.delivered) ?? {});
       warnOfForgotten(this.node.root);
       this.checked = { objects, errors: problems(this, this.placements, this.existingNamespaces) };
     }

@@ -148,3 +148,33 @@ test.each([
 test('a source with an invalid name is refused', () => {
   expect(() => FluxSource.gitRepository('Shop')).toThrow("FluxSource: name: got 'Shop'");
 });
+
+describe('a chart with a TrainingRuntime', () => {
+  function kustomizations(chartId = 'training'): any[] {
+    const app = folders();
+    const chart = chartWith(app, chartId);
+    const layout = new GitOpsLayout(app, 'shop', {
+      tool: flux(),
+      operators: [chartWith(app, 'trainer')],
+      workloads: [chart],
+    });
+    // after the layout
+    object(chart, 'TrainingRuntime', 'mnist-r7', { apiVersion: 'trainer.kubeflow.org/v1alpha1' });
+    layout.toJson();
+    return layout.toJson().slice(1);
+  }
+
+  test('waits for a Kustomization that creates only its runtimes and namespaces, and prunes nothing', () => {
+    const [chart, runtimes, ...others] = kustomizations();
+    expect(others).toEqual([]);
+    expect(chart.spec.dependsOn).toEqual([{ name: 'shop-trainer' }, { name: 'shop-training-runtimes' }]);
+    expect(runtimes.spec.path).toBe(chart.spec.path);
+    expect(golden([runtimes])).toMatchSnapshot();
+  });
+
+  test('gets a valid name for that Kustomization if its own name is long', () => {
+    const names = ['a', 'b'].map((last) => kustomizations(`${'x'.repeat(57)}${last}`)[1].metadata.name);
+    expect(names.map((name) => name.length)).toEqual([63, 63]);
+    expect(names[0]).not.toBe(names[1]);
+  });
+});

@@ -347,3 +347,15 @@ withTool('helm')('with helm', () => {
     expect(findings('--charts', pulled)).toMatchObject([{ path: 'spec.chart.spec.version', judged: false }]);
   });
 });
+
+test('a runtime is pruned with its chart, although the Kustomization that creates it first does not prune', () => {
+  const first = kustomization('training-runtimes', './training', { prune: false });
+  first.metadata.annotations = { 'cdk8s-data/created-first': 'true' };
+  repo.write('delivery/runtimes.yaml', first);
+  repo.write('delivery/training.yaml', kustomization('training', './training'));
+  repo.write('training/settings.yaml', configMap('a', {}));
+  repo.write('training/runtime.yaml', resource('trainer.kubeflow.org/v1alpha1/TrainingRuntime', 'r1', {}, IN_SHOP));
+  repo.commit();
+  remove('training/runtime.yaml');
+  expect(findings().map(({ rule }) => rule)).toEqual([expect.not.stringMatching('change/kept')]);
+});

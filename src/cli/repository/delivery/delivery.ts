@@ -12,10 +12,11 @@ import { addDeployed, Controller, declareOwner, Owner, ownerKey, ownerText } fro
 import { Deployment, Renderer } from './renderer';
 import { Chart, Source, Surroundings } from './source';
 import { mergedValues, parsedValues } from './values';
-import { keyOf, kindOf, KubeObject, nameOf } from '../../../core/manifests/kube-object';
+import { annotationOf, keyOf, kindOf, KubeObject, nameOf } from '../../../core/manifests/kube-object';
 import { indexed } from '../../../core/manifests/once';
 import { Note } from '../../../core/manifests/read/manifests';
 import { at, same } from '../../../core/manifests/value';
+import { CREATED_FIRST } from '../../../gitops/flux-runtimes';
 import { progress } from '../../command/progress';
 import { textOf } from '../kustomization';
 import { Tree } from '../kustomize';
@@ -33,8 +34,9 @@ const CONTROLLERS = new Map<string, Controller>([
 const MOST_OWNERS = 10_000;
 const MOST_LEVELS = 20;
 
+/** The Kustomization that creates the runtimes of a chart owns nothing, because that of the chart takes them over. */
 export function isOwner(object: KubeObject): boolean {
-  return CONTROLLERS.has(kindOf(object));
+  return CONTROLLERS.has(kindOf(object)) && annotationOf(object, CREATED_FIRST) === undefined;
 }
 
 /** An object of the input as it is written, or as its kustomization or chart renders it. */
