@@ -52,6 +52,20 @@ export function flavoredPlacement(path: string, { queue }: WorkloadPlan, placeme
   };
 }
 
+/** Returns the keys of the work's tolerations that are lost if those of a declared flavor replace them. */
+export function replacedTolerations(flavors: QueueFlavor[], work: Work): string[] {
+  const lost = podSpecsIn(work.spec).flatMap(({ nodeSelector, tolerations = [] }) =>
+    flavors
+      .filter((flavor) => fits(flavor, nodeSelector) && flavor.tolerations?.length)
+      .flatMap((flavor) => tolerations.filter((one) => !includes(flavor.tolerations!.map(toleration), one))),
+  );
+  return [...new Set(lost.map(({ key }) => key ?? 'all taints'))];
+}
+
+function includes(tolerations: k8s.Toleration[], wanted: k8s.Toleration): boolean {
+  return tolerations.some((one) => sortedJson(one) === sortedJson(wanted));
+}
+
 function fits({ nodeLabels = {} }: QueueFlavor, selector: Labels = {}): boolean {
   return Object.entries(selector).every(([key, value]) => (nodeLabels[key] ?? value) === value);
 }
@@ -83,7 +97,7 @@ function requiringLabels(affinity: k8s.Affinity | undefined, labels: Labels): k8
 function withTolerationsOf(flavors: QueueFlavor[], declared: k8s.Toleration[]): k8s.Toleration[] {
   const all = [...declared];
   for (const added of flavors.flatMap(({ tolerations = [] }) => tolerations.map(toleration))) {
-    if (!all.some((one) => sortedJson(one) === sortedJson(added))) all.push(added);
+    if (!includes(all, added)) all.push(added);
   }
   return all;
 }

@@ -26,7 +26,7 @@ const common = {
 };
 const times = { every: Duration.minutes(10), takes: Duration.seconds(15) };
 const team = SharedVolume.existing('team');
-const queue = Kueue.existing({ version: '0.19.2', watches: ['research'] }).queue('research');
+const queue = Kueue.existing({ version: '0.19.2', watches: ['research'] }).queue('research', { flavors: [] });
 const eks = Platform.eks({ region: 'eu-central-1', storageClass: 'gp3', kubernetesVersion: '1.34' });
 const gke = Platform.gke({ region: 'us-east5', kubernetesVersion: '1.34' });
 const s3 = ObjectStore.s3({

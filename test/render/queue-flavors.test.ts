@@ -90,6 +90,18 @@ test('flavors change neither a TrainJob, which Kueue patches in a separate field
   expect(objects(undefined, nightly, [SPOT])).toEqual(objects(undefined, nightly));
 });
 
+test("a TrainJob gets a warning if a flavor's tolerations would replace its own", () => {
+  const trainer = KubeflowTrainer.existing({ version: '2.3.0' });
+  const warnings = (...flavors: QueueFlavor[]) =>
+    warningsOf(() =>
+      rendered('single', trainer, { queue: kueue.queue('research', { flavors }), pods, acceptedRisks: [] }),
+    );
+  expect(warnings({ tolerations: [{ key: 'price' }] })).toEqual([
+    expect.stringContaining('no longer tolerate gpu after a restart'),
+  ]);
+  expect(warnings(SPOT, RESERVED)).toEqual([]);
+});
+
 test('the labels of a node selector are added to each term of an existing node affinity', () => {
   const inZone = (zone: string) => ({ key: 'zone', operator: 'In' as const, values: [zone] });
   const required = (...terms: object[][]): any => ({

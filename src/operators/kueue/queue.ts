@@ -8,6 +8,7 @@ import { withoutUndefined } from '../../core/plan/absent';
 import { checkLabels, checkTolerations } from '../../core/props/pod';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { IWorkQueue } from '../../render/operator/work-queue';
+import { replacedTolerations } from '../../render/queue-flavors';
 import { checkSees } from '../custom-resources/custom-renderer';
 import { checkedQueue } from '../queues';
 
@@ -52,12 +53,28 @@ export class KueueQueue implements IWorkQueue {
   }
 
   public _attach(scope: Construct): void {
-    const mayBeOverwritten = scope.node.children.some(
-      (child) => (child as Partial<PlannedObject>).renderedAnnotations?.[FLUX_APPLY] !== undefined,
-    );
-    if (!mayBeOverwritten) return;
+    const objects = scope.node.children.filter((child): child is PlannedObject => 'renderedAnnotations' in child);
+    const { path } = scope.node;
+    if (objects.some(({ renderedAnnotations }) => FLUX_APPLY in renderedAnnotations)) this.warnOfUnknownFlavors(path);
+    const runtime = objects.find(({ kind }) => kind === 'TrainingRuntime');
+    if (runtime) this.warnOfReplacedTolerations(path, runtime);
+  }
+
+  /** Kueue patches a TrainJob with the tolerations of the flavor alone. JobSet keeps the others only until it creates the Jobs again. */
+  private warnOfReplacedTolerations(path: string, runtime: PlannedObject): void {
+    const lost = replacedTolerations(this.options.flavors ?? [], runtime.content());
+    if (lost.length === 0) return;
     warn({
-      path: scope.node.path,
+      path,
+      what: 'queue',
+      problem: `the tolerations of a ResourceFlavor replace those of a TrainJob, so its pods no longer tolerate ${lost.join(', ')} after a restart`,
+      change: "add the job's tolerations to the ResourceFlavor and to flavors, or use a JobSetController",
+    });
+  }
+
+  private warnOfUnknownFlavors(path: string): void {
+    warn({
+      path,
       what: 'queue',
       problem:
         'if a ResourceFlavor adds node labels or tolerations to those of the pods, a second apply with kubectl or Argo CD fails. Flux only creates the job, and does not check its health',
