@@ -38,7 +38,13 @@ import { VERSION as FLINK } from './systems/flink/declaration';
 import { countingImage } from './systems/flink/job';
 import { totalsImage } from './systems/flink/pipeline/job';
 import { VERSION } from './systems/kafka/declaration';
-import { Installable, installableJobset, installableTrainingOperator } from './systems/training/operators';
+import {
+  Installable,
+  installableJobset,
+  installableKueue,
+  installableTrainer,
+  installableTrainingOperator,
+} from './systems/training/operators';
 
 /** Programs that a run needs in addition to those for builds. */
 const PROGRAMS: Record<string, string> = {
@@ -146,6 +152,8 @@ async function trainingParts(
   const operators: [TrainingPart, () => Promise<Installable>][] = [
     ['training-operator', installableTrainingOperator],
     ['jobset', installableJobset],
+    ['trainer', installableTrainer],
+    ['kueue', installableKueue],
   ];
   for (const [name, installable] of operators.filter(([each]) => asked.has(each))) {
     const operator = await installable();

@@ -1,5 +1,6 @@
 // Simulates Flux's source-controller: serves the files of the newest commit over HTTP, and updates the status of a GitRepository.
 import { createHash } from 'crypto';
+import { once } from 'events';
 import * as http from 'http';
 import { AddressInfo } from 'net';
 import { Contents } from './app';
@@ -40,6 +41,7 @@ export class Source {
 
   /** Notifies Flux of the newest commit. Returns its revision. */
   public async publish(commit: string): Promise<string> {
+    if (!this.server.listening) await once(this.server, 'listening');
     this.archive = this.repository.archive();
     const revision = `deploy@sha1:${commit}`;
     const digest = `sha256:${createHash('sha256').update(this.archive).digest('hex')}`;

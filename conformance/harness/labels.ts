@@ -201,6 +201,7 @@ const COUNTS = {
   substituted: '# substituted',
   systems: '# system(s)',
   taken: '# accepted',
+  unchangedObjects: '# objects unchanged',
   uncheckedKinds: '# kind(s) not checked',
   underMinIsr: '# partition(s) with too few copies in sync',
   unknownDefaults: '# unexpected default(s)',

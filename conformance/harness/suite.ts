@@ -7,7 +7,7 @@ import type { KafkaDeclaration } from '../systems/kafka/declaration';
 export type FlinkJob = 'counting:1' | 'counting:2' | 'totals:1';
 
 /** The frameworks and training operators. */
-export type TrainingPart = 'pytorch' | 'tensorflow' | 'training-operator' | 'jobset';
+export type TrainingPart = 'pytorch' | 'tensorflow' | 'training-operator' | 'jobset' | 'trainer' | 'kueue';
 
 export interface Suite {
   readonly name: string;

@@ -7,8 +7,10 @@ import {
   API_SERVER_VERSIONS,
   ARGO_CD_VERSION,
   JOBSET_VERSION,
+  KUEUE_VERSION,
   KUSTOMIZE_CONTROLLER_VERSION,
   PROMTOOL_VERSION,
+  TRAINER_VERSION,
   TRAINING_OPERATOR_VERSION,
 } from '../harness/artifacts';
 import { Input, keyOf } from '../harness/artifacts/cache';
@@ -87,6 +89,8 @@ const TRAINING: Readonly<Record<TrainingPart, { readonly inputs: readonly Input[
     inputs: controlled(JOBSET_VERSION),
     said: `JobSet ${JOBSET_VERSION}, and manifests made for ${JOBSET_VERSION}`,
   },
+  'trainer': { inputs: controlled(TRAINER_VERSION), said: `Kubeflow Trainer ${TRAINER_VERSION}` },
+  'kueue': { inputs: controlled(KUEUE_VERSION), said: `Kueue ${KUEUE_VERSION}` },
 };
 
 /** Returns the recipes of the images that the suite's pods use. */

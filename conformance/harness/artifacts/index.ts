@@ -18,6 +18,8 @@ const KUSTOMIZE_CONTROLLER = 'github.com/fluxcd/kustomize-controller';
 const PROMETHEUS = 'github.com/prometheus/prometheus';
 const TRAINING_OPERATOR = 'github.com/kubeflow/training-operator';
 const JOBSET = 'sigs.k8s.io/jobset';
+const TRAINER = 'github.com/kubeflow/trainer/v2';
+const KUEUE = 'sigs.k8s.io/kueue';
 const VERSITYGW = 'github.com/versity/versitygw';
 const CLOUDNATIVE_PG = 'github.com/cloudnative-pg/cloudnative-pg';
 const BARMAN_PLUGIN = 'github.com/cloudnative-pg/plugin-barman-cloud';
@@ -188,31 +190,56 @@ export async function promtool(): Promise<{ readonly program: string }> {
   return { program: join(folder, 'promtool') };
 }
 
-export const TRAINING_OPERATOR_VERSION = pinned('training-operator', TRAINING_OPERATOR);
-export const JOBSET_VERSION = pinned('jobset', JOBSET);
+export const TRAINING_OPERATOR_VERSION = pinned('training', TRAINING_OPERATOR);
+export const JOBSET_VERSION = pinned('training', JOBSET);
+export const TRAINER_VERSION = pinned('training', TRAINER);
+export const KUEUE_VERSION = pinned('training', KUEUE);
 
-/** The operator for TFJob, PyTorchJob and similar kinds. `manifests` contains the manifests of its release for Kustomize; the CRDs are below base/crds. */
-export async function trainingOperator(): Promise<{ readonly program: string; readonly manifests: string }> {
-  const folder = await goProgram({
-    name: 'training-operator',
-    module: TRAINING_OPERATOR,
-    package: `${TRAINING_OPERATOR}/cmd/training-operator.v1`,
-    also: async (to, source) => copied(join(await source(TRAINING_OPERATOR), 'manifests'), join(to, 'manifests')),
-    inputs: ['manifests'],
-  });
-  return { program: join(folder, 'training-operator'), manifests: join(folder, 'manifests') };
+/** A controller for training jobs. `manifests` contains the manifests of its release for Kustomize. */
+export interface TrainingController {
+  readonly program: string;
+  readonly manifests: string;
 }
 
-/** The controller for JobSets. `manifests` contains the manifests of its release for Kustomize; the CRD is below components/crd/bases. */
-export async function jobset(): Promise<{ readonly program: string; readonly manifests: string }> {
+/** The controllers share one go.mod, so that their dependencies are compiled once. `manifests`: their folder in the module. */
+async function trainingController(
+  name: string,
+  module: string,
+  main: string,
+  manifests: string,
+): Promise<TrainingController> {
   const folder = await goProgram({
-    name: 'jobset',
-    module: JOBSET,
-    package: JOBSET,
-    also: async (to, source) => copied(join(await source(JOBSET), 'config'), join(to, 'manifests')),
-    inputs: ['config'],
+    name,
+    folder: join(__dirname, 'go', 'training'),
+    module,
+    package: main,
+    also: async (to, source) => copied(join(await source(module), manifests), join(to, 'manifests')),
+    inputs: [manifests],
   });
-  return { program: join(folder, 'jobset'), manifests: join(folder, 'manifests') };
+  return { program: join(folder, name), manifests: join(folder, 'manifests') };
+}
+
+/** The operator for TFJob, PyTorchJob and similar kinds. */
+export function trainingOperator(): Promise<TrainingController> {
+  return trainingController(
+    'training-operator',
+    TRAINING_OPERATOR,
+    `${TRAINING_OPERATOR}/cmd/training-operator.v1`,
+    'manifests',
+  );
+}
+
+export function jobset(): Promise<TrainingController> {
+  return trainingController('jobset', JOBSET, JOBSET, 'config');
+}
+
+/** Kubeflow Trainer, the controller for TrainJobs. */
+export function trainer(): Promise<TrainingController> {
+  return trainingController('trainer', TRAINER, `${TRAINER}/cmd/trainer-controller-manager`, 'manifests');
+}
+
+export function kueue(): Promise<TrainingController> {
+  return trainingController('kueue', KUEUE, `${KUEUE}/cmd/kueue`, 'config');
 }
 
 export const VERSITYGW_VERSION = pinned('versitygw', VERSITYGW);
@@ -295,8 +322,7 @@ export const ARTIFACTS: Readonly<Record<string, () => Promise<string>>> = {
   'argocd': async () => (await argoCd()).bin,
   'kustomize-controller': async () => dirname((await kustomizeController()).program),
   'promtool': async () => dirname((await promtool()).program),
-  'training-operator': async () => dirname((await trainingOperator()).program),
-  'jobset': async () => dirname((await jobset()).program),
+  'training': async () => dirname((await Promise.all([trainingOperator(), jobset(), trainer(), kueue()]))[0].program),
   'versitygw': async () => dirname((await versitygw()).program),
   'cloudnative-pg': async () => dirname((await Promise.all([cloudNativePg(), barmanPlugin()]))[0].program),
 };

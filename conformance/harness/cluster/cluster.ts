@@ -114,14 +114,14 @@ export class LocalCluster {
   }
 
   /** Starts Flux's kustomize-controller, with the CRDs that it needs. */
-  public async startFlux(): Promise<void> {
+  public async startFlux(flags: readonly string[] = []): Promise<void> {
     const { flux } = this.parts;
     if (!flux) {
       throw new Error('this run has no Flux, because none of its suites needs it');
     }
     await install(this.api, flux.crds);
     await this.api.applyAll(SOURCES);
-    this.processes.start('flux', fluxArgv(flux.program, this.admin, this.parts.folder));
+    this.processes.start('flux', [...fluxArgv(flux.program, this.admin, this.parts.folder), ...flags]);
   }
 
   public async stopFlux(): Promise<void> {

@@ -128,12 +128,12 @@ export class Api {
     });
   }
 
-  /** Server-side apply with strict field validation. */
+  /** Server-side apply with strict field validation. By default it takes over the fields of other managers. */
   public async apply(
     object: KubeObject,
-    options: { readonly manager?: string; readonly dryRun?: boolean } = {},
+    options: { readonly manager?: string; readonly dryRun?: boolean; readonly force?: boolean } = {},
   ): Promise<Answer> {
-    const query = `fieldManager=${options.manager ?? MANAGER}&force=true&fieldValidation=Strict${options.dryRun ? '&dryRun=All' : ''}`;
+    const query = `fieldManager=${options.manager ?? MANAGER}&force=${options.force ?? true}&fieldValidation=Strict${options.dryRun ? '&dryRun=All' : ''}`;
     const answer = await this.request(
       'PATCH',
       `${await this.pathOf(object)}?${query}`,

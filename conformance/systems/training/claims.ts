@@ -1,5 +1,6 @@
 // The claims of the experiments with training jobs.
 import { EVERYDAY_TRAINING_CLAIMS } from './everyday/claims';
+import { QUEUED_TRAINING_CLAIMS } from './queues/claims';
 import { Claim, claim, DERIVED } from '../../harness/claim';
 import { Rule } from 'cdk8s-data';
 
@@ -131,6 +132,9 @@ export const TRAINING_CLAIMS: readonly Claim[] = [
     [],
     'the training operator and JobSet are installed with the manifests of their releases',
   ),
+  operated('tfjob-again', DERIVED, [], 'a second apply does not change a running TFJob or its pods'),
+  operated('pytorchjob-again', DERIVED, [], 'a second apply does not change a running PyTorchJob or its pods'),
+  operated('jobset-again', DERIVED, [], 'a second apply does not change a running JobSet or its pods'),
   operated(
     'tfjob-kill-worker',
     DERIVED,
@@ -198,5 +202,6 @@ export const TRAINING_CLAIMS: readonly Claim[] = [
     [Rule.CHECKPOINT_DURABLE],
     'the store of the checkpoints answers no request until all pods were stopped for that: all restart; the same final loss',
   ),
+  ...QUEUED_TRAINING_CLAIMS,
   ...EVERYDAY_TRAINING_CLAIMS,
 ];

@@ -7,6 +7,7 @@ import { condition } from '../../harness/kubernetes/status';
 import { whileStoreHangs } from '../../harness/object-store';
 import { Broken, expected } from '../../harness/promises/broken';
 import { Figures, seconds } from '../../harness/record';
+import { PYTORCH_IMAGE } from '../../images/pytorch/recipe';
 import { PyTorch, TrainingJobProps } from 'cdk8s-data';
 
 /** Returns the number of failed pods. Only the status of a built-in Job contains it. */
@@ -153,6 +154,14 @@ export async function evict(world: TrainingWorld, run: string, name: string): Pr
   });
   expected(figures.failedPods === 0, `after the eviction: got ${figures.failedPods} failed pods, expected none`);
   return figures;
+}
+
+/** Starts a job whose pods only wait, and applies it again when all three run. */
+export async function applyTwice(world: TrainingWorld, run: string): Promise<Figures> {
+  await world.apply(run, { image: PYTORCH_IMAGE, command: ['sleep', '3600'] });
+  const allRun = (pods: KubeObject[]) => pods.filter(({ status }) => status.phase === 'Running').length === 3;
+  await world.api.until('all pods run', world.selection, allRun, PATIENCE_SECONDS);
+  return { unchangedObjects: await world.applyAgain() };
 }
 
 /** Applies the same run with another image. The API server rejects it, and the existing job stays unchanged. */

@@ -2,10 +2,20 @@
 // modules.
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { join } from 'path';
-import { parse, stringify } from 'yaml';
-import { jobset, JOBSET_VERSION, trainingOperator, TRAINING_OPERATOR_VERSION } from '../../harness/artifacts';
+import { parse, parseAllDocuments, stringify } from 'yaml';
+import {
+  jobset,
+  JOBSET_VERSION,
+  kueue,
+  KUEUE_VERSION,
+  trainer,
+  TRAINER_VERSION,
+  trainingOperator,
+  TRAINING_OPERATOR_VERSION,
+} from '../../harness/artifacts';
 import { artifact } from '../../harness/artifacts/cache';
 import { LocalCluster } from '../../harness/cluster/cluster';
+import { KubeObject } from '../../harness/kubernetes/api';
 import { baseEnv, baseLayer } from '../../images/base/recipe';
 import { writeImage } from '../../images/image';
 import { keyOf } from '../../images/trainers';
@@ -14,6 +24,8 @@ const OPERATOR_IMAGE = `ghcr.io/kubeflow/training-v1/training-operator:v${TRAINI
 /** The image in the manifests of JobSet's module. */
 const STAGING = 'us-central1-docker.pkg.dev/k8s-staging-images/jobset/jobset';
 const JOBSET_IMAGE = `registry.k8s.io/jobset/jobset:v${JOBSET_VERSION}`;
+const TRAINER_IMAGE = `ghcr.io/kubeflow/trainer/trainer-controller-manager:v${TRAINER_VERSION}`;
+const KUEUE_IMAGE = `registry.k8s.io/kueue/kueue:v${KUEUE_VERSION}`;
 /** The image of an init container. In it, a worker of a PyTorchJob waits until the name of the master can be resolved. */
 const WAITING_IMAGE = 'docker.io/library/alpine:3.10';
 /**
@@ -79,6 +91,16 @@ export async function installableJobset(): Promise<Installable> {
   return { images: [await managerImage('jobset', JOBSET_IMAGE, program)], manifests };
 }
 
+export async function installableTrainer(): Promise<Installable> {
+  const { program, manifests } = await trainer();
+  return { images: [await managerImage('trainer', TRAINER_IMAGE, program)], manifests };
+}
+
+export async function installableKueue(): Promise<Installable> {
+  const { program, manifests } = await kueue();
+  return { images: [await managerImage('kueue', KUEUE_IMAGE, program)], manifests };
+}
+
 /** The location of the controller in the manifests of a release, and its image. */
 interface Release {
   readonly overlay: string;
@@ -87,6 +109,8 @@ interface Release {
   readonly image: string;
   /** The name of the image in the manifests, which is replaced by `image`. */
   readonly named: string;
+  /** A resource of the overlay that is not installed. */
+  readonly without?: string;
 }
 
 const RELEASES: Readonly<Record<string, Release>> = {
@@ -104,16 +128,55 @@ const RELEASES: Readonly<Record<string, Release>> = {
     image: JOBSET_IMAGE,
     named: STAGING,
   },
+  'trainer': {
+    overlay: 'overlays/manager',
+    namespace: 'kubeflow-system',
+    deployment: 'kubeflow-trainer-controller-manager',
+    image: TRAINER_IMAGE,
+    named: TRAINER_IMAGE.split(':')[0],
+    // Kustomize would download it
+    without: '../../third-party/jobset',
+  },
+  'kueue': {
+    overlay: 'default',
+    namespace: 'kueue-system',
+    deployment: 'kueue-controller-manager',
+    image: KUEUE_IMAGE,
+    named: 'us-central1-docker.pkg.dev/k8s-staging-images/kueue/kueue',
+  },
 };
+
+interface InstallOptions {
+  /** The namespaces that its webhooks handle. Default: those of the release. */
+  readonly watches?: readonly string[];
+  /** Files that replace those of the release, by their path. */
+  readonly files?: Record<string, string>;
+}
+
+/** Adapts an object of a release to a cluster without a registry. */
+function adapted(object: KubeObject, watches: readonly string[] | undefined): KubeObject[] {
+  // While Kueue's API for pending workloads is down, no namespace can be deleted.
+  if (object.kind === 'APIService') return [];
+  if (object.kind === 'Deployment') object.spec.template.spec.containers[0].imagePullPolicy = 'IfNotPresent';
+  if (!object.webhooks || !watches) return [object];
+  const matchExpressions = [{ key: 'kubernetes.io/metadata.name', operator: 'In', values: watches }];
+  return [
+    {
+      ...object,
+      webhooks: object.webhooks.map((one: object) => ({ ...one, namespaceSelector: { matchExpressions } })),
+    },
+  ];
+}
 
 /** An operator that is installed in the cluster with the manifests of its release. */
 export class InstalledRelease {
-  private readonly folder: string;
+  private readonly file: string;
   private readonly release: Release;
 
   constructor(
     private readonly cluster: LocalCluster,
     name: string,
+    { watches, files = {} }: InstallOptions = {},
   ) {
     const manifests = cluster.parts.training[name];
     if (!manifests) {
@@ -122,15 +185,28 @@ export class InstalledRelease {
     this.release = RELEASES[name];
     const all = join(cluster.parts.folder, name);
     cpSync(manifests, all, { recursive: true });
-    this.folder = join(all, this.release.overlay);
-    const file = join(this.folder, 'kustomization.yaml'),
-      kustomization = parse(readFileSync(file, 'utf8'));
-    const [newName, newTag] = this.release.image.split(':');
-    writeFileSync(file, stringify({ ...kustomization, images: [{ name: this.release.named, newName, newTag }] }));
+    this.file = join(all, 'release.json');
+    for (const [file, text] of Object.entries(files)) {
+      writeFileSync(join(all, file), text);
+    }
+    const items = this.rendered(join(all, this.release.overlay)).flatMap((object) => adapted(object, watches));
+    writeFileSync(this.file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
+  }
+
+  private rendered(overlay: string): KubeObject[] {
+    const { image, named, without } = this.release;
+    const file = join(overlay, 'kustomization.yaml');
+    const kustomization = parse(readFileSync(file, 'utf8'));
+    const [newName, newTag] = image.split(':');
+    const resources = kustomization.resources.filter((resource: string) => resource !== without);
+    writeFileSync(file, stringify({ ...kustomization, resources, images: [{ name: named, newName, newTag }] }));
+    const output = join(overlay, 'rendered.yaml');
+    this.run('kustomize', overlay, `--output=${output}`);
+    return parseAllDocuments(readFileSync(output, 'utf8')).map((document) => document.toJS());
   }
 
   public apply(): void {
-    this.run('apply', '--server-side', '-k', this.folder);
+    this.run('apply', '--server-side', '-f', this.file);
   }
 
   /**
@@ -150,13 +226,13 @@ export class InstalledRelease {
   }
 
   public remove(): void {
-    this.run('delete', '--ignore-not-found', `--timeout=${SECONDS}s`, '-k', this.folder);
+    this.run('delete', '--ignore-not-found', `--timeout=${SECONDS}s`, '-f', this.file);
   }
 
   private run(...args: string[]): void {
     const { code, err } = this.cluster.api.run(...args);
     if (code !== 0) {
-      throw new Error(`kubectl ${args[0]} of ${this.folder}: ${err}`);
+      throw new Error(`kubectl ${args[0]} of ${this.file}: ${err}`);
     }
   }
 }

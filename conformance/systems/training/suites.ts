@@ -1,6 +1,7 @@
 // The suites of training jobs.
 import { BUILT_IN, BY_OPERATORS, declare as declareTraining, WATCHED } from './declared';
 import { EVERYDAY_TRAINING } from './everyday/suite';
+import { QUEUED_TRAINING } from './queues/suite';
 import { Suite } from '../../harness/suite';
 
 export const TRAINING_SUITES: readonly Suite[] = [
@@ -40,5 +41,6 @@ export const TRAINING_SUITES: readonly Suite[] = [
     objectStore: true,
     long: true,
   },
+  QUEUED_TRAINING,
   EVERYDAY_TRAINING,
 ];

@@ -9,12 +9,14 @@ import { namespaceOf, removeNamespace } from '../../harness/kubernetes/namespace
 import { condition } from '../../harness/kubernetes/status';
 import { installObjectStore } from '../../harness/object-store';
 import { poll } from '../../harness/poll';
-import { Broken } from '../../harness/promises/broken';
+import { Broken, expected } from '../../harness/promises/broken';
 import { TrainingJobProps } from 'cdk8s-data';
 
 /** A time limit that is longer than any experiment takes. */
 export const PATIENCE_SECONDS = 600;
 const WEBHOOK_TRIES = 30;
+/** For some seconds after an operator has restarted, the Service of its webhook may lead to the old pod. A webhook's cache may lack a new runtime. */
+const PASSING_REFUSAL = /failed calling webhook|runtime.* not found/i;
 
 /** The conditions of finished and failed jobs, by kind. */
 const DONE: Record<string, string> = {
@@ -22,6 +24,7 @@ const DONE: Record<string, string> = {
   TFJob: 'Succeeded',
   PyTorchJob: 'Succeeded',
   JobSet: 'Completed',
+  TrainJob: 'Complete',
 };
 const FAILED = 'Failed';
 
@@ -64,6 +67,25 @@ export class TrainingWorld {
 
   /** Applies the manifests of a run. */
   public async apply(run: string, changes: Partial<TrainingJobProps> = {}): Promise<void> {
+    this.run = run;
+    this.applied = this.broken(declare(this.declaration, run, changes));
+    await this.deliver(run);
+  }
+
+  /** Applies the same manifests again, and returns their number. Throws if that is rejected, or changes an object or replaces a pod. */
+  public async applyAgain(): Promise<number> {
+    const before = await this.states();
+    await this.deliverAgain();
+    const after = await this.states();
+    const changed = Object.keys(before).filter((name) => before[name] !== after[name]);
+    expected(
+      changed.length === 0,
+      `a second apply changed ${changed.map((name) => `${name}: ${before[name]} to ${after[name]}`)}`,
+    );
+    return this.applied.length;
+  }
+
+  protected async deliver(_run: string): Promise<void> {
     const { name, ...place } = namespaceOf(this.namespace).metadata;
     await this.api.apply({
       apiVersion: 'v1',
@@ -73,19 +95,38 @@ export class TrainingWorld {
     if (this.declaration.inBucket) {
       this.bucket ??= await installObjectStore(this.local, this.namespace);
     }
-    this.run = run;
-    this.applied = this.broken(declare(this.declaration, run, changes));
-    // For some seconds after an operator has restarted, the Service of its webhook may still lead to the old pod.
     for (let tries = 1; ; tries++) {
       try {
         return await this.api.applyAll(this.applied);
       } catch (failed) {
-        if (tries === WEBHOOK_TRIES || !/failed calling webhook/.test(String(failed))) {
+        if (tries === WEBHOOK_TRIES || !PASSING_REFUSAL.test(String(failed))) {
           throw failed;
         }
         await new Promise((go) => setTimeout(go, 1000));
       }
     }
+  }
+
+  /** Without force, a field that a controller has changed is a conflict. */
+  protected async deliverAgain(): Promise<void> {
+    for (const object of this.applied) {
+      await this.api.apply(object, { force: false }).catch((refused: Error) => {
+        throw new Broken(`a second apply was rejected: ${refused.message}`);
+      });
+    }
+  }
+
+  /** Returns the identity and the generation of the job, of its other objects and of its active pods. Each change of a spec raises the generation. */
+  private async states(): Promise<Record<string, string>> {
+    const states: Record<string, string> = {};
+    for (const { apiVersion, kind, metadata } of this.applied) {
+      const { uid, generation } = (await this.api.get(apiVersion, kind, metadata.name, this.namespace))!.metadata;
+      states[`${kind} ${metadata.name}`] = `${uid}/${generation}`;
+    }
+    for (const { metadata } of await this.pods()) {
+      if (!metadata.deletionTimestamp) states[`Pod ${metadata.name}`] = metadata.uid!;
+    }
+    return states;
   }
 
   public async remove(): Promise<void> {

@@ -143,7 +143,6 @@ export const TRAINER: Project = {
   api: 'v1alpha1',
   topTwoPercent: 35,
   released: '2026-08-06',
-  notRun: true,
   source: `${GITHUB}/kubeflow/trainer/blob/v2.3.0/README.md`,
 };
 
@@ -165,7 +164,6 @@ export const KUEUE: Project = {
   api: 'v1beta2',
   topTwoPercent: 23,
   released: '2026-08-20',
-  notRun: true,
   source: `${GITHUB}/kubernetes-sigs/kueue/blob/v0.19.2/README.md`,
 };
 

@@ -5,7 +5,7 @@ import { CATALOGUE } from '../../../src/catalogue/operators';
 import { withDefaults } from '../../../src/cli/decide/answers';
 import { belowFloor, maturityRisks } from '../../../src/cli/decide/maturity';
 import { needsOf } from '../../../src/cli/decide/needs';
-import { KUEUE, Project, STRIMZI } from '../../../src/cli/decide/projects';
+import { Project, STRIMZI, VOLCANO } from '../../../src/cli/decide/projects';
 import { isService } from '../../../src/cli/decide/system';
 import { SYSTEMS } from '../../../src/cli/decide/systems';
 import { DataRole } from '../../../src/core/props/decision';
@@ -51,7 +51,7 @@ test('each system that can get a YES has a suite in docs/reference/proof.md', ()
 });
 
 test('an operator that no test ran has that risk', () => {
-  expect([STRIMZI, KUEUE].map((project) => maturityRisks(project).map(({ id }) => id))).toEqual([
+  expect([STRIMZI, VOLCANO].map((project) => maturityRisks(project).map(({ id }) => id))).toEqual([
     [],
     ['operator/not-run'],
   ]);

@@ -12,7 +12,7 @@ import {
   TF_JOB_WORKERS,
   TrainingDeclaration,
 } from '../declared';
-import { accept, beginBroken, change, giveUp, hang, interrupt, outlive, train } from '../experiments';
+import { accept, applyTwice, beginBroken, change, giveUp, hang, interrupt, outlive, train } from '../experiments';
 import { InstalledRelease } from '../operators';
 import { TrainingWorld } from '../world';
 
@@ -58,6 +58,14 @@ afterAll(() => {
   } // with their CRDs, because another suite has other CRDs with the same names
   cluster?.api.close();
 });
+
+test.each([
+  ['TFJob', TF_JOB_SERVERS],
+  ['PyTorchJob', PYTORCH_JOB],
+  ['JobSet', JOB_SET],
+])('a second apply does not change a running %s', (kind, declaration) =>
+  record(`${kind.toLowerCase()}-again`, () => applyTwice(world(declaration), 'r0')),
+);
 
 test('a JobSet fails without a restart if some of its pods are still pending at the start deadline', () =>
   record('jobset-start-deadline', () => giveUp(world(JOB_SET_CROWDED), 'r0', /FailJobSet/)));
