@@ -64,7 +64,8 @@ export const STRIMZI: CatalogueEntry = {
     { number: 9090, from: 'operator', to: 'controllers and brokers: control plane' },
     { number: 9091, from: 'operator', to: 'brokers: replication listener' },
     { number: 8443, from: 'operator', to: 'brokers and controllers: agent' },
-    { number: 8083, from: 'operator', to: 'Kafka Connect: REST' },
+    // While Strimzi tries to apply a connector, it does not create the workers: both hold the lock of the KafkaConnect.
+    { number: 8083, from: 'operator', to: 'Kafka Connect: REST', mayLackEndpoints: true },
     { number: 9090, from: 'operator', to: 'Cruise Control: REST' },
     { number: 8080, from: 'monitoring', to: 'operator: metrics', deployments: ['strimzi-cluster-operator'] },
   ],

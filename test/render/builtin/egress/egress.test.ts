@@ -184,6 +184,20 @@ describe("the operators' pods", () => {
     ]);
   });
 
+  test.each([
+    ['reaches', ON, true],
+    ['with listed addresses does not reach', { egress: { apiServerAddresses: ['10.0.0.0/28'] } }, false],
+  ])('Strimzi %s the Service of workers that do not exist yet', async (_, network, reaches) => {
+    const chart = chartOn(network);
+    const install = OperatorInstall.vendored({ folder: await vendored({ 'strimzi@1.2.0': strimzi() }) });
+    new StrimziOperator(chart, 'strimzi', { version: '1.2.0', install, watches: ['orders'] });
+    const manifests = chart.toJson();
+    const operator = pod(podTemplates(manifests)[0].template.metadata.labels);
+    const serviceAddress = '10.96.0.7/32';
+    expect(mayConnect(manifests, operator, serviceAddress, 8083)).toBe(reaches);
+    expect(mayConnect(manifests, operator, serviceAddress, 9091)).toBe(false);
+  });
+
   test('an operator from a chart causes a warning, until the program says that it has no policies', () => {
     const props = { version: '1.30.2', chartVersion: '0.29.0', install: OperatorInstall.flux() };
     new CloudNativePg(chartOn(ON), 'cnpg', { ...props, networkPolicies: false });
