@@ -20,6 +20,14 @@ import { run } from '../../../../src/cli/main';
 import { DRAIN_CLEANER } from '../../../../src/systems/kafka/strimzi/drain-cleaner/release';
 import { drainCleaner, strimzi, vendored } from '../../../operators/vendor/stand-ins';
 
+const RESTRICTED = {
+  allowPrivilegeEscalation: false,
+  capabilities: { drop: ['ALL'] },
+  readOnlyRootFilesystem: true,
+  runAsNonRoot: true,
+  seccompProfile: { type: 'RuntimeDefault' },
+};
+
 let install: OperatorInstall;
 beforeAll(async () => {
   install = OperatorInstall.vendored({
@@ -105,6 +113,11 @@ describe('a vendored Drain Cleaner is installed with its operator', () => {
     expect(object('PodDisruptionBudget').spec.maxUnavailable).toBe(1);
   });
 
+  test('with pods that a namespace with the level restricted admits, which those of the release are not', () => {
+    const [container] = installed().object('Deployment').spec.template.spec.containers;
+    expect(container.securityContext).toEqual(RESTRICTED);
+  });
+
   test('and can be patched', () => {
     expect(installed().operator.object('Deployment', 'strimzi-drain-cleaner').name).toBe('strimzi-drain-cleaner');
   });
@@ -147,6 +160,7 @@ test.each([
     namespace: { create: false, name: 'strimzi' },
     secret: { ca_bundle: '' },
     replicaCount: 2,
+    securityContext: RESTRICTED,
     podDisruptionBudget: { create: true, minAvailable: 1 },
     topologySpreadConstraints: ['kubernetes.io/hostname', 'topology.kubernetes.io/zone'].map((topologyKey) => ({
       labelSelector: { matchLabels: { app: 'strimzi-drain-cleaner' } },

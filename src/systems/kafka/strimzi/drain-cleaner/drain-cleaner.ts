@@ -1,12 +1,14 @@
 import { Construct } from 'constructs';
 import { DRAIN_CLEANER } from './release';
 import { refuse } from '../../../../core/guarantees/message';
+import type * as k8s from '../../../../core/manifests/k8s';
 import { orNone, withoutUndefined } from '../../../../core/plan/absent';
 import { withoutAddedContainers } from '../../../../core/props/pod';
 import { notInChart, podValues, pullSecrets } from '../../../../operators/install/helm';
 import { Asked, Installation } from '../../../../operators/install/installation';
 import { InstalledOperatorProps } from '../../../../operators/install/operator-props';
 import { apart } from '../../../../operators/vendor/controller';
+import { containerSecurity } from '../../../../render/builtin/pod-security';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
 
 /** Installs the Drain Cleaner in the same way as its operator: with the same namespace, registry and number of pods. */
@@ -28,11 +30,19 @@ export function installDrainCleaner(
     (asked) => ({
       watched: 'all',
       environment: {},
-      controllers: { [DRAIN_CLEANER.controllers[0].name]: { replicas: asked.replicas } },
+      controllers: { [DRAIN_CLEANER.controllers[0].name]: { replicas: asked.replicas, securityContext: security() } },
       values: (inherited) => values(asked, { ...props, ...inherited }),
     }),
     certManager,
   );
+}
+
+/**
+ * Its release and its chart set no security context, unlike those of the operator. A namespace with the level `restricted` would refuse its pods, and the
+ * API server would then allow evictions without it. The image has the user 1001.
+ */
+function security(): k8s.SecurityContext {
+  return { ...containerSecurity(), runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } };
 }
 
 /** Returns the values for its chart: helm-charts/helm3/strimzi-drain-cleaner/values.yaml at the tag 1.6.0. */
@@ -54,6 +64,7 @@ function values(asked: Asked, { imageRegistry, pods }: InstalledOperatorProps): 
     // otherwise both the chart and cert-manager write a certificate authority, and the chart's is not valid
     secret: { ca_bundle: '' },
     replicaCount: asked.replicas,
+    securityContext: security(),
     ...(several && {
       podDisruptionBudget: { create: true, minAvailable: asked.replicas! - 1 },
       topologySpreadConstraints: apart({ app: 'strimzi-drain-cleaner' }, asked.site),
