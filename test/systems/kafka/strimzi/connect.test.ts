@@ -26,6 +26,17 @@ describe('Kafka Connect on Strimzi', () => {
     });
   });
 
+  test('gives a worker minutes to start, and waits longer for /health than the 10 s that it may take', () => {
+    const { spec } = synth(workers({ cluster: STRIMZI }).chart).find('KafkaConnect', 'connect');
+    expect(spec.livenessProbe).toEqual({
+      failureThreshold: 4,
+      initialDelaySeconds: 180,
+      periodSeconds: 30,
+      timeoutSeconds: 30,
+    });
+    expect(spec.readinessProbe).toEqual({ periodSeconds: 5, timeoutSeconds: 15 });
+  });
+
   test('has a KafkaConnector for each connector, which Strimzi restarts or stops', () => {
     const { chart, connect } = workers({ cluster: STRIMZI });
     connect.addConnector('archive', { ...SINK, parallelism: 2, suspended: true, config: { 'flush.size': '9' } });

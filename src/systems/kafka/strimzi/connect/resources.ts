@@ -22,6 +22,9 @@ const MOUNTS = '/mnt';
 /** Variables of start.sh. Strimzi has fields for them. */
 const OF_SCRIPT = ['KAFKA_HEAP_OPTS', 'WORKER_OPTS'];
 
+/** The time before a worker's first liveness probe. */
+const START_SECONDS = 180;
+
 /** The scripts that restart a worker after a mounted Secret has changed. */
 const RENEWAL_PATH = `${MOUNTS}/etc/kafka-connect/renewal`;
 const HOOK = 'strimzi-hook.sh';
@@ -62,8 +65,10 @@ export function kafkaConnect(
       groupId,
       image: request.image,
       jvmOptions: { '-Xms': heap, '-Xmx': heap },
+      livenessProbe: livenessProbe(worker),
       metricsConfig: metricsConfig(plan),
       offsetStorageTopic,
+      readinessProbe: { periodSeconds: worker.gate!.everySeconds, timeoutSeconds: worker.gate!.timeoutSeconds },
       replicas: worker.replicas,
       resources: limited(plan.site, resources(worker.resources)),
       statusStorageTopic,
@@ -83,6 +88,20 @@ export function kafkaConnect(
       },
       version: plan.version,
     },
+  };
+}
+
+/**
+ * Strimzi's probes ask `/health`, which fails while a worker starts its tasks, and may take 10 s. With Strimzi's defaults the kubelet ends a worker that
+ * needs more than 80 s to start, and there is no startup probe.
+ */
+function livenessProbe({ alive }: ComponentPlan): object {
+  const { everySeconds, timeoutSeconds, failures } = alive!;
+  return {
+    failureThreshold: failures,
+    initialDelaySeconds: START_SECONDS,
+    periodSeconds: everySeconds,
+    timeoutSeconds,
   };
 }
 
