@@ -4,6 +4,7 @@ import { Rule } from 'cdk8s-data';
 
 const operators = claim('operators');
 const own = claim('own-operator');
+const prometheus = claim('prometheus-operator');
 
 export const OPERATOR_CLAIMS: readonly Claim[] = [
   operators(
@@ -27,6 +28,7 @@ export const OPERATOR_CLAIMS: readonly Claim[] = [
     [],
     'the CRD, the permissions and two controllers of the example are installed: a Cache becomes Ready, and so do its pods',
   ),
+  own('second-apply', DERIVED, [], 'a second apply of the operator and of the Cache changes nothing'),
   own('change', DERIVED, [], 'the number of pods changes, then the memory, which replaces the pods'),
   own('scale', DERIVED, [], '`kubectl scale` changes the number of pods of the Cache'),
   own(
@@ -66,4 +68,36 @@ export const OPERATOR_CLAIMS: readonly Claim[] = [
     'control: while no controller runs, new Caches are rejected in the watched namespace and accepted in all others',
   ),
   own('remove', DERIVED, [], 'the Cache is deleted, and with it its Deployment, Service and pods'),
+
+  prometheus(
+    'install',
+    DERIVED,
+    [],
+    'the operator starts a Prometheus server, with the CRDs of `PrometheusDefinitions`; its webhook refuses an invalid rule',
+  ),
+  prometheus(
+    'all-systems',
+    DERIVED,
+    [],
+    'the webhook admits the rules of all systems, with and without their operators; Prometheus evaluates each rule, and has a job for each PodMonitor',
+  ),
+  prometheus(
+    'other-collector',
+    DERIVED,
+    [],
+    'control: `collectorNamespace` names another namespace, and Prometheus finds the exporters but does not reach them',
+  ),
+  prometheus(
+    'scraped',
+    DERIVED,
+    [],
+    'Prometheus scrapes PostgreSQL and Valkey through their NetworkPolicies, and no alert is active',
+  ),
+  prometheus('second-apply', DERIVED, [], 'a second apply changes nothing, with cert-manager and the mutating webhook'),
+  prometheus(
+    'no-primary',
+    DERIVED,
+    [],
+    'both servers are stopped: their alerts fire after the declared waiting time, and end when the servers are back',
+  ),
 ];

@@ -9,7 +9,8 @@ import { condition, isReady } from '../harness/kubernetes/status';
 import { installObjectStore } from '../harness/object-store';
 import { poll } from '../harness/poll';
 import { Broken, expected } from '../harness/promises/broken';
-import { ActiveAlert, Prometheus } from '../harness/watching/prometheus';
+import { Prometheus } from '../harness/watching/prometheus';
+import { ActiveAlert } from '../harness/watching/prometheus-api';
 import { forPrometheusOperator } from '../harness/watching/scraped';
 
 /** Longer than the kubelet needs to measure a volume again, and than a rolling restart. */

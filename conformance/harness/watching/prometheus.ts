@@ -1,31 +1,18 @@
 // A real Prometheus server for one namespace, with kube-state-metrics. Both are processes beside the test, and scrape as kube-prometheus-stack does.
 import { mkdirSync, renameSync, writeFileSync } from 'fs';
 import { join } from 'path';
+import { PrometheusApi } from './prometheus-api';
 import { Rules } from './promtool';
 import { kubeStateMetrics, prometheusServer } from '../artifacts/prometheus';
 import { LocalCluster } from '../cluster/cluster';
 import { HOST } from '../cluster/network';
 import { KubeObject } from '../kubernetes/api';
-import { expected } from '../promises/broken';
 
 const INTERVAL = '5s';
 /** Replaces the `for` of each alert, so that an experiment need not wait for 15 minutes. The expressions are unchanged. */
 const HELD = '5s';
 
-export interface ActiveAlert {
-  readonly labels: Record<string, string>;
-  readonly annotations: Record<string, string>;
-  readonly state: 'pending' | 'firing';
-  /** The time since which its condition holds. */
-  readonly activeAt: string;
-}
-
-interface Series {
-  readonly metric: Record<string, string>;
-  readonly value: [number, string];
-}
-
-export class Prometheus {
+export class Prometheus extends PrometheusApi {
   private readonly folder: string;
   private discovery?: NodeJS.Timeout;
 
@@ -35,6 +22,7 @@ export class Prometheus {
     private readonly namespace: string,
     private readonly port: number,
   ) {
+    super(`127.0.0.1:${port}`);
     this.folder = join(cluster.parts.folder, `prometheus-${namespace}`);
   }
 
@@ -83,32 +71,6 @@ export class Prometheus {
     for (const name of ['prometheus', 'kube-state-metrics']) {
       await this.cluster.processes.stop(`${name}-${this.namespace}`);
     }
-  }
-
-  public async query(expression: string): Promise<Series[]> {
-    return (await this.get<{ result: Series[] }>(`query?query=${encodeURIComponent(expression)}`)).result;
-  }
-
-  /** Returns the pending and the firing alerts. Throws if a rule can't be evaluated, because it would look silent. */
-  public async alerts(): Promise<ActiveAlert[]> {
-    const { groups } = await this.get<{
-      groups: { rules: { name: string; lastError?: string; alerts: ActiveAlert[] }[] }[];
-    }>('rules');
-    const rules = groups.flatMap((group) => group.rules);
-    for (const { name, lastError } of rules) {
-      expected(!lastError, `${name} can't be evaluated: ${lastError}`);
-    }
-    return rules.flatMap(({ alerts }) => alerts);
-  }
-
-  private async get<T>(path: string): Promise<T> {
-    const answer = (await (
-      await fetch(`http://127.0.0.1:${this.port}/api/v1/${path}`, { signal: AbortSignal.timeout(20_000) })
-    ).json()) as { data: T; error?: string };
-    if (answer.error) {
-      throw new Error(`${decodeURIComponent(path)}: ${answer.error}`);
-    }
-    return answer.data;
   }
 
   private async configuration(): Promise<object> {

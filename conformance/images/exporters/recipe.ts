@@ -1,44 +1,9 @@
-// The images of redis_exporter and postgres_exporter. As in the official images, each is one static program.
-import { cpSync, mkdirSync } from 'fs';
-import { basename, dirname, join } from 'path';
-import { goProgram, pinned } from '../../harness/artifacts/go';
-import { cachedImage, SuiteImage } from '../suite-image';
+// The images of redis_exporter and postgres_exporter.
+import { goProgramImage } from '../go-program';
 
-interface Exporter {
-  /** The folder with go.mod. */
-  readonly name: string;
-  readonly module: string;
-  /** The main package, below the module. */
-  readonly main: string;
-  readonly repository: string;
-  /** The path of the program in the official image. */
-  readonly path: string;
-  readonly user: string;
-}
-
-function exporterImage({ name, module, main, repository, path, user }: Exporter): SuiteImage {
-  const folder = join(__dirname, name),
-    version = pinned(folder, module),
-    program = basename(path);
-  const build = async () => {
-    const built = join(await goProgram({ name, folder, program, module, package: module + main }), program);
-    return cachedImage(
-      name,
-      { name: `${repository}:v${version}`, layers: [], entrypoint: [path], user },
-      {
-        inputs: [built],
-        fill: (root) => {
-          mkdirSync(join(root, dirname(path)), { recursive: true });
-          cpSync(built, join(root, path));
-        },
-      },
-    );
-  };
-  return { build, sources: ['images/exporters'], said: `${program} ${version}` };
-}
-
-export const REDIS_EXPORTER = exporterImage({
+export const REDIS_EXPORTER = goProgramImage({
   name: 'redis-exporter',
+  folder: 'images/exporters/redis-exporter',
   module: 'github.com/oliver006/redis_exporter',
   main: '',
   repository: 'docker.io/oliver006/redis_exporter',
@@ -46,8 +11,9 @@ export const REDIS_EXPORTER = exporterImage({
   user: '59000:59000',
 });
 
-export const POSTGRES_EXPORTER = exporterImage({
+export const POSTGRES_EXPORTER = goProgramImage({
   name: 'postgres-exporter',
+  folder: 'images/exporters/postgres-exporter',
   module: 'github.com/prometheus-community/postgres_exporter',
   main: '/cmd/postgres_exporter',
   repository: 'quay.io/prometheuscommunity/postgres-exporter',

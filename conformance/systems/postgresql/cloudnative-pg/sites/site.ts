@@ -6,7 +6,8 @@ import { namespaceOf } from '../../../../harness/kubernetes/namespace';
 import { condition, isReady } from '../../../../harness/kubernetes/status';
 import { installObjectStore } from '../../../../harness/object-store';
 import { poll } from '../../../../harness/poll';
-import { ActiveAlert, Prometheus } from '../../../../harness/watching/prometheus';
+import { Prometheus } from '../../../../harness/watching/prometheus';
+import { ActiveAlert } from '../../../../harness/watching/prometheus-api';
 import { forPrometheusOperator } from '../../../../harness/watching/scraped';
 import { CLUSTER, DATABASE } from '../declaration';
 import { API_VERSION, CloudNativePgWorld } from '../world';
@@ -52,6 +53,10 @@ export class Site extends CloudNativePgWorld {
     }
     this.applied = next;
     this.monitoring = objects.filter(forPrometheusOperator);
+  }
+
+  public objects(): KubeObject[] {
+    return this.applied;
   }
 
   /** Waits for the setup Job of the manifests that were applied last. */
