@@ -27,13 +27,16 @@ export class OperatorWorld {
     return this.cache.metadata.namespace!;
   }
 
-  /** Applies all objects except the Cache. */
+  /** All objects except the Cache. */
+  public get operator(): KubeObject[] {
+    return this.objects.filter((o) => o.kind !== 'Cache');
+  }
+
   public async install(): Promise<void> {
-    const all = this.objects.filter((o) => o.kind !== 'Cache');
     for (const name of this.namespaces) {
       await this.api.apply(namespaceOf(name));
     }
-    await this.api.applyAll(all);
+    await this.api.applyAll(this.operator);
     await this.trustWebhook();
   }
 

@@ -2,6 +2,7 @@
 import { App, Chart } from 'cdk8s';
 import { CACHE } from '../../../examples/own-operator/cache';
 import { clusterOfThisRun, Ground } from '../../harness/ground';
+import { secondApply } from '../../harness/promises/second-apply';
 import { recorder } from '../../harness/record';
 import {
   change,
@@ -36,6 +37,9 @@ afterAll(async () => {
 });
 
 test('the operator is installed, and a Cache becomes Ready', () => record('install', () => install(world)));
+
+test('a second apply changes nothing', () =>
+  record('second-apply', () => secondApply(world.api, [...world.operator, world.cache])));
 
 test('a change of the spec is applied to the pods', () => record('change', () => change(world)));
 

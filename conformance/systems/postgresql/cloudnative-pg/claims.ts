@@ -25,6 +25,12 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
     'all objects are applied at once: three instances start in three zones, a client writes, and the first backup is completed',
   ),
   main(
+    'second-apply',
+    DERIVED,
+    [],
+    'a second apply of the operator, its plugin and the cluster changes nothing, after the webhooks and controllers have acted',
+  ),
+  main(
     'pooler',
     DERIVED,
     [Rule.SECURITY_ENCRYPTED],
@@ -255,6 +261,7 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
     'two commits move the primary: the other site has all rows, its client logs in with its own password, and a new database is set up',
     'planned move to the other site',
   ),
+  sites('second-apply', DERIVED, [], 'after the move, a second apply changes nothing at either site'),
   sites('move-back', KEEPS, [], 'the same in the other direction, without a new clone'),
   sites('cancel', KEEPS, [], 'the demoted site is promoted with its own token, and the other follows it again'),
   sites(

@@ -67,7 +67,8 @@ async function manifests(watches: string[], egress?: EgressPlan): Promise<KubeOb
 }
 
 export class InstalledCloudNativePg {
-  private objects: KubeObject[] = [];
+  /** The objects of the operator and of its plugin. */
+  public objects: KubeObject[] = [];
 
   public constructor(private readonly api: Api) {}
 

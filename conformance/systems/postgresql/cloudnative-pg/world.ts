@@ -50,11 +50,16 @@ export class CloudNativePgWorld {
   /** Applies a declaration without pruning. */
   public async apply(declaration: Declaration, ...defects: Defect[]): Promise<void> {
     this.declaration = declaration;
-    const objects = declare(declaration).filter((object) => !forPrometheusOperator(object));
+    const objects = this.objects();
     for (const defect of defects) {
       defect(objects.find(({ kind }) => kind === 'Cluster')!.spec);
     }
     await this.api.applyAll(objects);
+  }
+
+  /** Returns the declared objects. The cluster has no Prometheus operator, so those for it are omitted. */
+  public objects(): KubeObject[] {
+    return declare(this.declaration).filter((object) => !forPrometheusOperator(object));
   }
 
   public of(kind: string, apiVersion = 'v1', labels?: string): Selection {

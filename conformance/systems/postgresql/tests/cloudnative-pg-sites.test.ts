@@ -1,4 +1,5 @@
 // PostgreSQL at two sites on the real CloudNativePG. Two namespaces with two stores stand for two Kubernetes clusters.
+import { secondApply } from '../../../harness/promises/second-apply';
 import { Figures, recorder } from '../../../harness/record';
 import { OperatorFixture } from '../cloudnative-pg/fixture';
 import { EAST, WEST } from '../cloudnative-pg/sites/declaration';
@@ -31,6 +32,8 @@ describe('two sites', () => {
   test('begin with an installed cluster', () => record('second-site', () => experiments.addSecondSite(pair)));
   test('have no traffic between them', () => record('no-traffic', () => experiments.noTraffic(pair)));
   test('move the primary', () => record('move', () => experiments.move(pair, pair.east, pair.west)));
+  test('are not changed by a second apply', () =>
+    record('second-apply', () => secondApply(pair.east.api, [...pair.east.objects(), ...pair.west.objects()])));
   test('move it back', () => record('move-back', () => experiments.move(pair, pair.west, pair.east)));
   test('cancel a move', () => record('cancel', () => experiments.move(pair, pair.east, pair.east)));
   test('fail over without the store of the primary', () =>

@@ -1,4 +1,5 @@
 // PostgreSQL on the real CloudNativePG. The witness writes through the pooler during all experiments.
+import { secondApply } from '../../../harness/promises/second-apply';
 import { recorder, seconds } from '../../../harness/record';
 import { COMPLETE, ENLARGED, REDUCED, REVOKED } from '../cloudnative-pg/declaration';
 import { alerts } from '../cloudnative-pg/experiments/alerts';
@@ -28,6 +29,9 @@ test('three instances are installed in three zones, and take their first backup'
     await firstBackup(world);
     return { ready };
   }));
+
+test('a second apply of the operator and of the cluster changes nothing', () =>
+  record('second-apply', () => secondApply(world.api, [...fixture.operator.objects, ...world.objects()])));
 
 test('the sessions of a client come from the pooler', () => record('pooler', () => pooled(world)));
 
