@@ -100,6 +100,7 @@ function addFlink(chart: Chart): void {
   new StreamProcessor(chart, 'stopping', { ...flink, upgrade: Savepoint.to('second') });
   new StreamProcessor(chart, 'restored', { ...flink, restoreFrom: Savepoint.named('second') });
   new StreamProcessor(chart, 'rollback', { ...flink, restoreFrom: Savepoint.named('second', 'third') });
+  new StreamProcessor(chart, 'released', { ...flink, release: '1' });
   const operator = FlinkOperator.existing({ version: '1.15.0', watches, standalone: true });
   new StreamProcessor(chart, 'standalone', { ...flink, operator });
 }

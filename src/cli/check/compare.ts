@@ -36,7 +36,7 @@ export interface Finding {
   readonly environments?: readonly string[];
 }
 
-/** Compares two sets of manifests. Objects that fail come first, then those with data, each with the worst first; and within each object the worst finding. */
+/** Compares two sets of manifests. Objects that fail come first, then those with data, each with the worst first and stream processors before their objects; and within each object the worst finding. */
 export function compare(previous: KubeObject[], next: KubeObject[]): Finding[] {
   const world = worldOf(previous, next);
   return sorted(
@@ -112,16 +112,28 @@ interface Rank {
   readonly failing: number;
   readonly data: DataSign;
   readonly worst: number;
+  /** Whether it describes the state of a stream processor, which the findings of its objects don't show. */
+  readonly isProcessor: boolean;
 }
 
 function rankOf(findings: Finding[]): Rank {
   const worst = findings.reduce((most, { class: of }) => Math.max(most, badness(of)), 0);
   const fails = findings.some(({ class: of }) => stops(of));
-  return { failing: fails ? worst : 0, data: strongest(findings.map(({ data }) => data)), worst };
+  return {
+    failing: fails ? worst : 0,
+    data: strongest(findings.map(({ data }) => data)),
+    worst,
+    isProcessor: findings[0].object.kind === 'StreamProcessor',
+  };
 }
 
 function compareRanks(a: Rank, b: Rank): number {
-  return b.failing - a.failing || compareSigns(a.data, b.data) || b.worst - a.worst;
+  return (
+    b.failing - a.failing ||
+    compareSigns(a.data, b.data) ||
+    b.worst - a.worst ||
+    Number(b.isProcessor) - Number(a.isProcessor)
+  );
 }
 
 function id(name: ObjectName): string {

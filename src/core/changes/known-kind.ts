@@ -24,6 +24,8 @@ export enum Effect {
   EXPIRED = 'expired',
   /** The work starts again without its state. */
   STATE_LOST = 'state lost',
+  /** A stream continues from another state than its last one, which stays in the store. */
+  STATE_REPLACED = 'state replaced',
   /** The work stops, because the task or the savepoint that it continues from is missing. */
   UNPREPARED = 'unprepared',
   /** Stored data is read by an image with other libraries. */

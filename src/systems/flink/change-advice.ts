@@ -1,4 +1,5 @@
 import { DeclaredRun, goesBack, nextName, restoreFrom } from './declared-run';
+import { Effect } from '../../core/changes/known-kind';
 import { SystemChange } from '../../core/changes/system-change';
 
 /*
@@ -35,7 +36,37 @@ export function twoCommits(was: DeclaredRun, savepoint: string): string {
 
 /** Returns the part of the declaration that the running program already has. */
 export function current(was: DeclaredRun): string {
-  return was.name === undefined ? '' : `${restoreFrom(was)} and `;
+  return was.name === undefined || was.release !== undefined ? '' : `${restoreFrom(was)} and `;
+}
+
+/** Returns the value of `restoreFrom` as a release has it, or undefined if the run continues from the last state. */
+export function restoreCode(run: DeclaredRun): string | undefined {
+  if (run.release !== undefined) return run.restore;
+  if (run.name === undefined || run.name === run.savepoint) return undefined;
+  return backTo({ ...run, redeploys: false }, run.name);
+}
+
+/** Returns a name for the savepoint of `upgrade`. */
+export function savepointName(was: DeclaredRun): string {
+  return was.release === undefined ? nextName(was.name) : '<new name>';
+}
+
+/** Returns the `restoreFrom` with which the changed program starts without state. */
+export function withoutState(was: DeclaredRun, is: DeclaredRun): string {
+  const hasNewName = is.name !== undefined && is.name !== was.name;
+  const name = hasNewName ? is.name : nextName(was.name);
+  return `restoreFrom: Savepoint.none('${is.release === undefined ? name : '<new name>'}')`;
+}
+
+/** Returns the finding for `suspended`. `savepoint`: a name for `upgrade`, if the job has transactions that may time out. */
+export function pause(savepoint?: string): OfProcessor {
+  const commits =
+    savepoint === undefined
+      ? ''
+      : '. If its last transactions are not yet committed, a pause longer than their timeout loses their records: for such a pause, ' +
+        `apply upgrade: Savepoint.to('${savepoint}') first`;
+  const todo = `its pods stop without a savepoint, and the job continues from its last checkpoint when suspended is removed${commits}`;
+  return { effect: Effect.CONTENTS, path: ['suspended'], is: true, todo };
 }
 
 /**

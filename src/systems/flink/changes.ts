@@ -1,13 +1,15 @@
-import { current, ifNeverStarted, instead, OfProcessor, twoCommits } from './change-advice';
+import { current, ifNeverStarted, instead, OfProcessor, pause, savepointName, twoCommits } from './change-advice';
 import { ageOf, DeclaredRun, goesBack, nextName, restoreFrom, RunAge, runOf } from './declared-run';
 import { savepointRecord } from './identity';
-import { misfits } from './state-fit';
+import { releaseRemoved, toRelease } from './release-changes';
+import { keyGroups, misfits, unclaimedState, unreadableCheckpoint } from './state-fit';
 import { Effect } from '../../core/changes/known-kind';
 import { CompareSystems, DeclaredSystem, sameSystem, SystemChange } from '../../core/changes/system-change';
 
 /*
  * Each run of a stream processor with state is a separate Job. It starts from the last checkpoint of the previous run, or from a savepoint. Flink
- * stores the result of an ended job under the ID of its run, and never starts that run again (docs/flink/README.md, Release a new version).
+ * stores the result of an ended job under the ID of its run, and never starts that run again (docs/flink/named-runs.md). release-changes.ts judges
+ * processors with `release`.
  */
 
 /** Reports how changed manifests affect the state of each processor. */
@@ -44,6 +46,8 @@ function changed(was: DeclaredRun, is: DeclaredRun): (OfProcessor | undefined)[]
     return [{ effect: Effect.STATE_LOST, path: ['state'], was: 'present', todo }];
   }
   if (is.byOperator) return is.empty ? [startedEmpty(was, is)] : [handedOver(was, is), ...misfits(was, is, false)];
+  if (is.release !== undefined) return toRelease(was, is);
+  if (was.release !== undefined) return [releaseRemoved(was)];
   if (was.name === is.name) {
     return [
       was.upgrade === undefined ? stopped(was, is) : notContinued(was, is),
@@ -60,6 +64,7 @@ function changed(was: DeclaredRun, is: DeclaredRun): (OfProcessor | undefined)[]
   return [
     anotherRun(was, is) ?? (fromEarlierRun ? undefined : keyGroups(was, is)) ?? rolledBack(was, is) ?? begins(was, is),
     fromEarlierRun ? keyGroupsOfEarlierRun(was, is) : undefined,
+    unclaimedState(was, is),
     stopped(was, is),
     paused(was, is),
     ...misfits(was, is, goesBack(is) && is.savepoint !== was.upgrade),
@@ -69,15 +74,22 @@ function changed(was: DeclaredRun, is: DeclaredRun): (OfProcessor | undefined)[]
 /** The changes of an operator's job that its FlinkDeployment alone doesn't show. operator/changes.ts has the others. */
 function changedOnOperator(was: DeclaredRun, is: DeclaredRun): (OfProcessor | undefined)[] {
   if (!is.keepsState) return [];
+  if (is.release !== undefined) return toRelease(was, is);
   if (!is.byOperator) {
-    return is.empty ? [] : [takenFromOperator(was, is) ?? keyGroups(was, is), ...misfits(was, is, false)];
+    if (is.empty) return [startedEmpty(was, is)];
+    return [
+      takenFromOperator(was, is) ?? keyGroups(was, is) ?? replacedState(was, is),
+      unclaimedState(was, is),
+      ...misfits(was, is, false),
+    ];
   }
   if (was.redeploys && !is.redeploys) {
     const todo = `the job keeps its state, but a revert of this change would cancel it, and the guard would refuse the old start. Write ${restoreFrom(was)} again`;
     return [{ effect: Effect.UNPREPARED, path: ['restoreFrom'], was: was.name, todo }];
   }
   const redeploys = is.redeploys === true && (was.name !== is.name || was.path !== is.path);
-  if (!redeploys) return [otherFolder(was, { ...is, path: undefined }), ...misfits(was, is, false)];
+  if (!redeploys)
+    {return [otherFolder(was, { ...is, path: undefined }), unclaimedState(was, is), ...misfits(was, is, false)];}
   if (was.name !== is.name && ageOf(was.name, is.name) === RunAge.FORMER) {
     const todo = `the operator cancels the job to start run ${is.name} again, which the guard refuses if there is later state. Write ${restoreFrom(was)} again`;
     return [{ effect: Effect.UNPREPARED, path: ['restoreFrom'], was: was.name, is: is.name, todo }];
@@ -90,24 +102,25 @@ function takenFromOperator(was: DeclaredRun, is: DeclaredRun): OfProcessor | und
   const first = was.suspended
     ? 'Write'
     : 'First apply suspended: true with the operator, which stops the job with a savepoint. Then write';
-  const todo = `the job starts without the state that it has with the operator. ${first} restoreFrom: Savepoint.named('<new name>') without operator`;
+  const todo = `the job starts without the state that it has with the operator. ${first} release, such as release: '1', without operator`;
   return { effect: Effect.STATE_LOST, path: ['operator'], was: 'present', todo };
 }
 
 function startedEmpty(was: DeclaredRun, is: DeclaredRun): OfProcessor {
   const todo = `the job starts without state, and its sources start where the program defines. The earlier state stays in ${was.folder}`;
-  return { effect: Effect.CONTENTS, path: ['restoreFrom'], was: was.name, is: is.name, todo };
+  return { effect: Effect.STATE_REPLACED, path: ['restoreFrom'], was: was.name, is: is.name, todo };
+}
+
+/** A run from a path or from the start of another run. The manifests don't show whether that is the last state. */
+function replacedState(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
+  if (is.path === undefined && !goesBack(is)) return undefined;
+  const todo = `the job starts from ${is.path ?? `the savepoint ${is.savepoint}`}. If that is not its last state, it processes all later records again`;
+  return { effect: Effect.STATE_REPLACED, path: ['restoreFrom'], was: was.name, is: is.name, todo };
 }
 
 function paused(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
   if (was.suspended || !is.suspended || (is.upgrade !== undefined && was.name === is.name)) return undefined;
-  const commits =
-    is.transactions && was.upgrade === undefined
-      ? '. If its last transactions are not yet committed, a pause longer than their timeout loses their records: for such a pause, ' +
-        `apply upgrade: Savepoint.to('${nextName(is.name)}') first`
-      : '';
-  const todo = `its pods stop without a savepoint, and the job continues from its last checkpoint when suspended is removed${commits}`;
-  return { effect: Effect.CONTENTS, path: ['suspended'], is: true, todo };
+  return pause(is.transactions && was.upgrade === undefined ? nextName(is.name) : undefined);
 }
 
 function notResumed(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
@@ -186,20 +199,6 @@ function continues(was: DeclaredRun, is: DeclaredRun): boolean {
   );
 }
 
-/** An explicit maxParallelism must be equal to that of the savepoint: Checkpoints.loadAndValidateCheckpoint. */
-function keyGroups(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
-  if (was.maxParallelism === is.maxParallelism || was.maxParallelism === undefined) return undefined;
-  return {
-    effect: Effect.UNPREPARED,
-    path: ['maxParallelism'],
-    was: was.maxParallelism,
-    is: is.maxParallelism,
-    todo:
-      `Flink refuses state that was written with another maxParallelism, so the job never starts. Write maxParallelism: ${was.maxParallelism}, ` +
-      `or start without state: restoreFrom: Savepoint.none('${is.name ?? nextName(was.name)}')`,
-  };
-}
-
 /** The manifests don't show the maxParallelism of a run before the previous one. It can differ if the previous run started without state. */
 function keyGroupsOfEarlierRun(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
   if (was.maxParallelism === is.maxParallelism && !was.empty) return undefined;
@@ -218,7 +217,7 @@ function rolledBack(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined 
     return { effect: Effect.UNPREPARED, path: ['restoreFrom'], was: was.name, is: is.name, todo: waits };
   }
   const todo = `the job goes back to the savepoint ${is.savepoint}, and processes all later records again${ifNeverStarted(was, is)}`;
-  return { effect: Effect.CONTENTS, path: ['restoreFrom'], was: was.name, is: is.name, todo };
+  return { effect: Effect.STATE_REPLACED, path: ['restoreFrom'], was: was.name, is: is.name, todo };
 }
 
 /** A run that starts from a checkpoint of the previous run. Another state backend can read savepoints, but no checkpoints. */
@@ -229,14 +228,8 @@ function fromCheckpoint(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefi
     const todo = `no savepoint is written first, and the new run looks for the last state in ${is.folder}, where there is none. ${first}`;
     return { effect: Effect.UNPREPARED, path: ['state'], was: was.folder, is: is.folder, todo };
   }
-  if (was.stateBackend !== is.stateBackend) {
-    const todo = `no savepoint is written first, and another state backend can't read a checkpoint, so the job never starts. ${first}`;
-    return { effect: Effect.UNPREPARED, path: ['stateBackend'], was: was.stateBackend, is: is.stateBackend, todo };
-  }
-  if (was.unaligned && (was.image !== is.image || was.program !== is.program || was.script !== is.script)) {
-    const todo = `no savepoint is written first, and a program with other operators or record types can't read an unaligned checkpoint. ${first}`;
-    return { effect: Effect.UNPREPARED, path: ['restoreFrom'], was: was.name, is: is.name, todo };
-  }
+  const unreadable = unreadableCheckpoint(was, is, first);
+  if (unreadable) return unreadable;
   const once =
     ageOf(was.name, is.name) === RunAge.UNKNOWN
       ? `. Run ${is.name} must be new: Flink doesn't start a run again that has ended`
@@ -253,8 +246,9 @@ function afterRollback(was: DeclaredRun, is: DeclaredRun): string {
 
 /** A run that follows `upgrade`. If the job never ran, there is no savepoint, and the run starts from the last state in the store. */
 function fromSavepoint(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
-  const replacedState = was.name !== undefined && was.name !== was.savepoint;
-  if (!is.recovers || !replacedState || was.folder !== is.folder) return otherFolder(was, is);
+  if (is.path !== undefined) return replacedState(was, is);
+  const hadOtherStart = was.name !== undefined && was.name !== was.savepoint;
+  if (!is.recovers || !hadOtherStart || was.folder !== is.folder) return otherFolder(was, is);
   return {
     effect: Effect.CONTENTS,
     path: ['restoreFrom'],
@@ -268,13 +262,13 @@ function fromSavepoint(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefin
 function otherFolder(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
   if (was.folder === is.folder || is.path !== undefined) return undefined;
   const todo = `the job starts from a savepoint in ${was.folder}. Its pods must be able to read that folder until the first checkpoint in the new one is complete`;
-  return { effect: Effect.CONTENTS, path: ['state'], was: was.folder, is: is.folder, todo };
+  return { effect: Effect.STATE_REPLACED, path: ['state'], was: was.folder, is: is.folder, todo };
 }
 
 /** An operator takes over. It starts the job from the declared path of a savepoint, and without a path it starts the job without state. */
 function handedOver(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
-  if (is.path !== undefined && was.upgrade !== undefined) return keyGroups(was, is);
-  const savepoint = was.upgrade ?? nextName(was.name);
+  if (is.path !== undefined && was.upgrade !== undefined) return keyGroups(was, is) ?? replacedState(was, is);
+  const savepoint = was.upgrade ?? savepointName(was);
   const { name, namespace } = was.processor;
   const first =
     was.upgrade === undefined
@@ -297,7 +291,12 @@ function handedOver(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined 
 function removed(was: DeclaredRun, added: DeclaredSystem[]): OfProcessor | undefined {
   const { name, namespace } = was.processor;
   const renamed = added.map(runOf).find((run) => run && !run.byOperator && run.program === was.program);
-  if (renamed && renamed.path === undefined && !renamed.empty) {
+  // A restoreFrom that was only left in the program doesn't show that the new start is intended.
+  const hasNewStart =
+    renamed &&
+    (renamed.path !== undefined || renamed.empty) &&
+    !(renamed.restore !== undefined && renamed.restore === was.restore);
+  if (renamed && !hasNewStart) {
     const { processor } = renamed;
     const keep = processor.name === name ? `keep the namespace ${namespace}` : `write processorName: '${name}'`;
     const todo = `${processor.namespace}/${processor.name} seems to be its new name. State is found by name and namespace, so it starts without state: ${keep}`;
@@ -306,13 +305,13 @@ function removed(was: DeclaredRun, added: DeclaredSystem[]): OfProcessor | undef
   if (was.upgrade !== undefined) return undefined;
   const todo =
     `its job ends without a savepoint. If it has a new name, write processorName: '${name}'. If it is to end, apply it ${was.suspended ? 'without suspended and ' : ''}with ` +
-    `${current(was)}upgrade: Savepoint.to('${nextName(was.name)}') first, and remove it in a later change`;
+    `${current(was)}upgrade: Savepoint.to('${savepointName(was)}') first, and remove it in a later change`;
   return { effect: Effect.UNPREPARED, path: [], todo };
 }
 
 /** A new processor with `restoreFrom`, for example because its declaration was copied for a new environment. */
 function withoutFormerRun(is: DeclaredRun | undefined): OfProcessor | undefined {
-  if (is?.savepoint === undefined) return undefined;
+  if (is?.savepoint === undefined || is.release !== undefined) return undefined;
   const todo = `it waits for the state of a previous run, but there was none, so it never starts. Remove restoreFrom. If ${is.processor.name} ran before, let this rule through`;
   return { effect: Effect.UNPREPARED, path: ['restoreFrom'], is: is.name, todo };
 }

@@ -1,15 +1,31 @@
-import { FACTS_FILE, GUARD, LEADER, noStatePath, savepointRecord, WORKER } from './identity';
+import {
+  FACTS_FILE,
+  GUARD,
+  LEADER,
+  noStatePath,
+  RELEASE_VARIABLE,
+  RESTORE_VARIABLE,
+  savepointRecord,
+  WORKER,
+} from './identity';
+import { IGNORE_UNCLAIMED } from './run';
 import { SQL_DRIVER } from './sql/program';
 import { DeclaredSystem } from '../../core/changes/system-change';
 import { jsonText } from '../../core/manifests/json-text';
 import { at, Fields, mapsOf } from '../../core/manifests/value';
+import { compareReleases } from '../../workloads/stream/release-number';
 import { SAVEPOINT_LENGTH } from '../../workloads/stream/savepoint-name';
 
 /** A run of a stream processor, as its manifests describe it: the Job of its leaders, or the operator's object. */
 export interface DeclaredRun {
   readonly processor: DeclaredSystem;
-  /** Undefined for the first run. */
+  /** The name in `restoreFrom`. Undefined for the first run. */
   readonly name?: string;
+  readonly release?: string;
+  /** The `restoreFrom` of a release, as it is written in a program. */
+  readonly restore?: string;
+  /** The release in `Savepoint.startOfRelease`. */
+  readonly startOfRelease?: string;
   /** The path of the savepoint from which it starts, if the declaration contains it. */
   readonly path?: string;
   /** The name of that savepoint, if the declaration contains no path. */
@@ -37,6 +53,8 @@ export interface DeclaredRun {
   readonly stateBackend?: string;
   /** Whether its checkpoints contain records in flight, which only the same job graph can restore. */
   readonly unaligned?: boolean;
+  /** Whether it skips the state of operators that its program lacks. */
+  readonly skipsState: boolean;
   readonly image?: string;
   /** The folder in the store where it keeps its state. */
   readonly folder?: string;
@@ -86,10 +104,26 @@ export function runOf(processor: DeclaredSystem): DeclaredRun | undefined {
     maxParallelism: setting('pipeline.max-parallelism'),
     stateBackend: setting('state.backend.type'),
     unaligned: setting('execution.checkpointing.unaligned.enabled') === 'true',
+    skipsState: leader.command.some((word) => word.endsWith('/ignore-unclaimed.sh')),
     image: worker?.environment.IMAGE,
     folder: setting('high-availability.storageDir')?.replace(/\/ha$/, ''),
     program: leader.command.slice(2, leader.command.indexOf('--')).join(' '),
     script: leader.command.includes(SQL_DRIVER) ? leader.command[leader.command.length - 1] : undefined,
+    ...(leader.environment[RELEASE_VARIABLE] !== undefined && releaseOf(leader.environment, worker?.environment)),
+  };
+}
+
+/** Reads the variables of scripts/start-release.sh. */
+function releaseOf(ofLeader: Record<string, string>, ofWorker: Record<string, string> = {}): Partial<DeclaredRun> {
+  const empty = ofWorker.RESTORE_PATH?.endsWith(noStatePath('')) === true;
+  return {
+    release: ofLeader[RELEASE_VARIABLE],
+    restore: ofLeader[RESTORE_VARIABLE],
+    name: ofWorker.RESTORE_NAME,
+    path: empty ? undefined : ofWorker.RESTORE_PATH,
+    savepoint: ofWorker.RESTORE_RUN,
+    startOfRelease: ofWorker.RESTORE_RELEASE,
+    empty,
   };
 }
 
@@ -115,6 +149,8 @@ function operatorsRun(processor: DeclaredSystem, spec: Fields): DeclaredRun {
     suspended: at(spec, 'job', 'state') === 'suspended',
     keepsState: at(spec, 'job', 'upgradeMode') !== 'stateless',
     byOperator: true,
+    skipsState: String(at(spec, 'flinkConfiguration', IGNORE_UNCLAIMED)) === 'true',
+    image: spec.image,
     ...(maxParallelism !== undefined && { maxParallelism: String(maxParallelism) }),
     program: '',
   };
@@ -163,9 +199,15 @@ export enum RunAge {
 export function ageOf(was: string | undefined, is: string | undefined): RunAge {
   if (is === undefined) return RunAge.FORMER;
   if (was === undefined) return RunAge.NEW;
-  const [former, run] = [was, is].map(partsOf);
+  const [former, run] = [was, is].map(versionOf);
   if (!former || !run || former.stem !== run.stem) return RunAge.UNKNOWN;
-  return run.number > former.number ? RunAge.NEW : RunAge.FORMER;
+  return compareReleases(run.version, former.version) > 0 ? RunAge.NEW : RunAge.FORMER;
+}
+
+/** Splits `r8` into `r` and `8`, and `v1-4-2` into `v` and `1.4.2`. */
+function versionOf(name: string): { stem: string; version: string } | undefined {
+  const [, stem, numbers] = /^(.*?)(\d+(?:-\d+)*)$/.exec(name) ?? [];
+  return numbers === undefined ? undefined : { stem, version: numbers.replace(/-/g, '.') };
 }
 
 /** Returns a name that none of the runs had: `r10` after `r9` and `r8`. */

@@ -13,6 +13,22 @@ export enum FlinkStateBackend {
 }
 
 /**
+ * The least severe messages that Flink and the program log.
+ */
+export enum FlinkLogLevel {
+  /** All messages. */
+  TRACE = 'TRACE',
+  /** Details for debugging. */
+  DEBUG = 'DEBUG',
+  /** Normal events, such as each checkpoint. */
+  INFO = 'INFO',
+  /** Warnings and errors. */
+  WARN = 'WARN',
+  /** Only errors. */
+  ERROR = 'ERROR',
+}
+
+/**
  * How the memory of a TaskManager is divided. The heap of the tasks gets the rest.
  */
 export interface FlinkMemoryOptions {
@@ -132,6 +148,11 @@ export interface FlinkOptions {
    * @default - none: restarted TaskManagers read all state from the store
    */
   readonly localRecovery?: FlinkLocalRecoveryOptions;
+  /**
+   * The level of Log4j's root logger in JobManagers and TaskManagers. With `state` and without an operator, a change needs a higher `release`.
+   * @default FlinkLogLevel.INFO
+   */
+  readonly logLevel?: FlinkLogLevel;
   /**
    * Environment variables of JobManagers and TaskManagers.
    * @default - none

@@ -9,9 +9,11 @@ import {
   LEADER,
   leaderName,
   recordOf,
+  runName,
   WORKER,
 } from './identity';
 import { warnOfImageVersion } from './image';
+import { logFile } from './logging';
 import {
   checkedLeaderMemory,
   checkedWorkerMemory,
@@ -24,6 +26,7 @@ import {
 import { operations } from './operations';
 import { leaderPorts, LEADER_RPC, METRICS_PORT_PLAN, REST_PORT, WORKER_RPC, workerPorts } from './ports';
 import { progressOf } from './progress';
+import { releaseScripts, releaseVariables, restoreVariables, START_RELEASE, warnOfNeedlessRestore } from './release';
 import {
   declaredPath,
   factsFile,
@@ -63,6 +66,7 @@ import {
   EndpointRole,
   Failure,
   FarewellPlan,
+  FilePlan,
   GroupPlan,
   LossEffect,
   PermissionPlan,
@@ -135,6 +139,7 @@ export function flinkPlan(
   const state = request.state && stateOf(request, version, request.state);
   const stores = storeAccess(request, version, state);
   checkRun(request, program);
+  warnOfNeedlessRestore(request);
   checkEnvironment(path, options);
   const settings = readable(path, version, {
     ...jobSettings(work, backend, state, request.checkpointSeconds),
@@ -284,8 +289,9 @@ function leader(processor: Processor): ComponentPlan {
   );
   const memory = checkedLeaderMemory(path, resources.memoryBytes ?? 2 * GIB);
   const own = { ...settings, ...leaderMemorySettings(memory) };
-  const { files, ...rest } = common(processor, own, 'start-leader.sh', leaderCommand(program));
-  const dropsState = options.ignoreUnclaimedState && restoreFrom && !restoreFrom.empty;
+  const { files, ...rest } = common(processor, own, script('start-leader.sh'), leaderCommand(program));
+  const hasStart = request.release !== undefined || (restoreFrom !== undefined && !restoreFrom.empty);
+  const dropsState = options.ignoreUnclaimedState && hasStart;
   return {
     ...rest,
     ...(dropsState && { command: ['bash', `${RUN_PATH}/files/${IGNORE_UNCLAIMED}`, ...leaderCommand(program)] }),
@@ -305,21 +311,21 @@ function leader(processor: Processor): ComponentPlan {
     volumes: [{ name: 'work', path: WORK_PATH, durable: false }],
     gate: { command: [], http: { port: REST_PORT, path: '/config' }, everySeconds: 5, timeoutSeconds: 5, failures: 3 },
     alive: check('alive'),
-    environment: { ...environment(processor, LEADER_RPC), ...declaredPath(request) },
+    environment: { ...environment(processor, LEADER_RPC), ...declaredPath(request), ...releaseVariables(request) },
     placement: standby ? placement(request, 2) : [],
   };
 }
 
 const TO_CHANGE =
   "write restoreFrom: Savepoint.named('...') with a new name, so that the changed program continues from the last checkpoint. To stop the current program with a savepoint first, apply upgrade: Savepoint.to('...') with the same name";
+const TO_RELEASE = 'raise release, so that the changed program continues from the last checkpoint';
 
 /** Returns the fields of leaders with state. Their metadata is stored under the ID of the run, so a changed program needs a new run. */
 function fixedRun(request: StreamRequest): Pick<ComponentPlan, 'life' | 'run' | 'update' | 'finish'> {
-  const { restoreFrom } = request;
   return {
     life: ComponentLife.RUN_TO_COMPLETION,
-    ...(restoreFrom && { run: restoreFrom.name }),
-    update: { order: UpdateOrder.REPLACE, asks: TO_CHANGE },
+    ...withoutUndefined({ run: runName(request) }),
+    update: { order: UpdateOrder.REPLACE, asks: request.release === undefined ? TO_CHANGE : TO_RELEASE },
     finish: { doneWhen: DoneWhen.ANY, attempts: FOR_EVER, inPlace: true, ...suspension(request) },
   };
 }
@@ -392,7 +398,7 @@ function worker(processor: Processor, division: Division): ComponentPlan {
   const { files, ...rest } = common(
     processor,
     { ...settings, ...local, ...workerMemorySettings(memory, division) },
-    'start-worker.sh',
+    request.release === undefined ? script('start-worker.sh') : plainScript(START_RELEASE),
     words,
   );
   return {
@@ -400,7 +406,7 @@ function worker(processor: Processor, division: Division): ComponentPlan {
     files: [
       ...files,
       plainScript(WORKER_ALIVE),
-      ...(state ? [...RUN_SCRIPTS.map(plainScript), factsFile(request, options)] : []),
+      ...(state ? [...runScripts(request), factsFile(request, options)] : []),
     ],
     name: WORKER,
     life: volume ? ComponentLife.MEMBER : ComponentLife.STATELESS,
@@ -430,6 +436,8 @@ function worker(processor: Processor, division: Division): ComponentPlan {
     environment: {
       ...environment(processor, WORKER_RPC),
       ...declaredPath(request),
+      ...releaseVariables(request),
+      ...restoreVariables(request, state),
       IMAGE: pulledImage(processor),
       IMAGE_FILE: `${LEADERS_PATH}/${IMAGE_FILE}`,
       ...(volume && { RESOURCE_ID: 'true' }),
@@ -437,6 +445,10 @@ function worker(processor: Processor, division: Division): ComponentPlan {
     placement: placement(request, work.workers).map((place) => ({ ...place, hard: false })),
     update: { order: volume ? UpdateOrder.SERIAL : UpdateOrder.ALL_AT_ONCE },
   };
+}
+
+function runScripts({ release }: StreamRequest): FilePlan[] {
+  return release === undefined ? RUN_SCRIPTS.map(plainScript) : releaseScripts();
 }
 
 function localVolume(
@@ -481,7 +493,7 @@ function localVolume(
 function common(
   { request, options, image, state, stores }: Processor,
   settings: Record<string, string>,
-  start: string,
+  start: FilePlan,
   words: string[],
 ) {
   const { namespaceName, name } = request;
@@ -493,13 +505,15 @@ function common(
   const secretVariables = [...stores.secretVariables, ...(options.secretEnvironment ?? [])];
   return {
     image,
-    command: ['bash', `${RUN_PATH}/files/${start}`, ...words],
+    command: ['bash', `${RUN_PATH}/files/${start.name}`, ...words],
     user: FLINK_USER,
     userName: 'flink',
     settings,
     files: [
       configFile(options.version, whole),
-      ...['log4j-console.properties', 'check.sh', 'flink-member.sh', start].map(script),
+      logFile(request.path, options.logLevel),
+      ...['check.sh', 'flink-member.sh'].map(script),
+      start,
     ],
     runPath: RUN_PATH,
     secrets: request.secrets,

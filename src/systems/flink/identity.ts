@@ -1,3 +1,4 @@
+import { createHash } from 'crypto';
 import { refuse } from '../../core/guarantees/message';
 import { SAVEPOINT_LENGTH } from '../../workloads/stream/savepoint-name';
 import { StreamRequest } from '../../workloads/stream/stream-application';
@@ -10,16 +11,36 @@ export const GUARD = 'guard';
 /** The file with the facts that `check` needs and that no other part of the manifests shows. */
 export const FACTS_FILE = 'facts';
 
+/** The variables of JobManagers and TaskManagers with `release`, and with `restoreFrom` beside it. */
+export const RELEASE_VARIABLE = 'PROCESSOR_RELEASE';
+export const RESTORE_VARIABLE = 'RESTORE_FROM';
+
 /** The user `flink` of the official image. */
 export const FLINK_USER = 9999;
+
+/** A longer release would leave too few characters for the hash. */
+const LONGEST_WHOLE_RELEASE = 7;
+const RELEASE_END_LENGTH = 4;
+
+/**
+ * Returns the name of a run, or undefined for the first named run. That of a release is its number, or the end of a long one, and a hash:
+ * `1-4-2-5c8a1e`. The hash keeps it apart from earlier named runs, whose names may be versions too.
+ */
+export function runName({ release, restoreFrom }: Pick<StreamRequest, 'release' | 'restoreFrom'>): string | undefined {
+  if (release === undefined) return restoreFrom?.name;
+  const shown = release.length <= LONGEST_WHOLE_RELEASE ? release : release.slice(-RELEASE_END_LENGTH);
+  const hash = createHash('sha256').update(release).digest('hex');
+  return `${shown.replace(/^\./, '').replace(/\./g, '-')}-${hash}`.slice(0, SAVEPOINT_LENGTH);
+}
 
 /**
  * Returns the name under which a run finds its metadata in the API server. Each run has a different one. Names of processors contain no dots, so this
  * name can't be equal to that of a run of another processor. Flink derives names of ConfigMaps and values of labels from it
  * (KubernetesLeaderElectionHaServices), which may contain dots.
  */
-export function clusterIdOf({ name, restoreFrom }: StreamRequest): string {
-  return restoreFrom === undefined ? name : `${name}.${restoreFrom.name}`;
+export function clusterIdOf(request: StreamRequest): string {
+  const run = runName(request);
+  return run === undefined ? request.name : `${request.name}.${run}`;
 }
 
 /** Returns `high-availability.cluster-id`, which defines the folder of the blobs and the job's ID. */
@@ -54,7 +75,9 @@ export function savepointRecord(name: string, savepoint: string): string {
  * Returns the name of the ConfigMap with the path from which this run starts. Undefined if it starts without state, and if the declaration contains
  * the path.
  */
-export function recordOf({ name, restoreFrom }: StreamRequest): string | undefined {
+export function recordOf(request: StreamRequest): string | undefined {
+  const { name, release, restoreFrom } = request;
+  if (release !== undefined) return savepointRecord(name, runName(request)!);
   if (restoreFrom === undefined || restoreFrom.empty || restoreFrom.path !== undefined) return undefined;
   return savepointRecord(name, restoreFrom.savepoint ?? restoreFrom.name);
 }
@@ -86,6 +109,7 @@ export function checkName({ path, name }: StreamRequest): void {
 }
 
 /** Returns the name of the Job with the leaders of a run, and of the ConfigMap with their files. */
-export function leaderName({ name, restoreFrom }: StreamRequest): string {
-  return restoreFrom === undefined ? `${name}-${LEADER}` : `${name}-${LEADER}-${restoreFrom.name}`;
+export function leaderName(request: StreamRequest): string {
+  const run = runName(request);
+  return run === undefined ? `${request.name}-${LEADER}` : `${request.name}-${LEADER}-${run}`;
 }

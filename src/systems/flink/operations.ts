@@ -8,7 +8,7 @@ const NEW_RUN: OperationPlan[] = [
   {
     name: 'change of the program',
     automation: HELPER,
-    how: 'one commit with a new name in restoreFrom: the new run starts from the last checkpoint, or from a savepoint if upgrade was applied first',
+    how: 'one commit with a higher release: the job continues from the last checkpoint, or from a savepoint if upgrade was applied first',
     source: PAGE,
   },
   { name: 'rescale', automation: HELPER, how: 'one commit, as for a new program', source: PAGE },

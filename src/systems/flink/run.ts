@@ -21,7 +21,7 @@ export const RUN_SCRIPTS = [
   'worker.sh',
 ];
 
-const IGNORE_UNCLAIMED = 'execution.state-recovery.ignore-unclaimed-state';
+export const IGNORE_UNCLAIMED = 'execution.state-recovery.ignore-unclaimed-state';
 
 /** Returns the arguments of the workers' scripts: worker.sh. */
 export function workerArguments(request: StreamRequest, state: FlinkState): string[] {
@@ -41,16 +41,20 @@ export function workerPermissions(request: StreamRequest): PermissionPlan[] {
   ];
   const record = recordOf(request);
   if (record === undefined) return [{ ...configMaps, verbs: ['list', 'watch'] }];
-  return [
+  const permissions: PermissionPlan[] = [
     { ...configMaps, verbs: ['create', 'list', 'watch'] },
     { ...configMaps, verbs: ['get'], resourceNames: [record] },
-    ...(request.restoreFrom?.savepoint === undefined ? [{ ...pods, verbs: ['list'] }] : []),
   ];
+  const isRelease = request.release !== undefined;
+  if (isRelease || request.restoreFrom?.savepoint === undefined) permissions.push({ ...pods, verbs: ['list'] });
+  // A release deletes the Jobs of earlier ones, whose names are unknown.
+  if (isRelease) permissions.push({ apiGroup: 'batch', resource: 'jobs', verbs: ['delete', 'list'] });
+  return permissions;
 }
 
-/** Returns the variable with the path of `Savepoint.at`. */
-export function declaredPath({ restoreFrom }: StreamRequest): Record<string, string> {
-  return restoreFrom?.path === undefined ? {} : { SAVEPOINT: restoreFrom.path };
+/** Returns the variable with the path of `Savepoint.at` in a named run. */
+export function declaredPath({ release, restoreFrom }: StreamRequest): Record<string, string> {
+  return release !== undefined || restoreFrom?.path === undefined ? {} : { SAVEPOINT: restoreFrom.path };
 }
 
 /** Returns the start of the program for an operator, which can only replace a state with a path. */

@@ -272,10 +272,11 @@ const UNREAD: readonly (readonly [keys: RegExp, problem: string, change: string]
     "remove it, or write operator: FlinkOperator.existing({ version: '1.15.0', autoscaling: {} })",
   ],
   [
-    /^env\.log\.(level|max|dir)$/,
-    'it has no effect, because the pods log to the console at the level INFO',
-    'remove it',
+    /^env\.log\.level$/,
+    "it has no effect, because Log4j's configuration in the pods doesn't read it",
+    'remove it, and write the level in logLevel of the application, with the next release',
   ],
+  [/^env\.log\.(max|dir)$/, 'it has no effect, because the pods log to the console', 'remove it'],
   [/^yarn\./, 'it has no effect, because only Flink on YARN reads it', 'remove it'],
 ];
 

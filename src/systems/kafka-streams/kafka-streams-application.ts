@@ -22,6 +22,7 @@ const UNSUPPORTED: [keyof StreamProcessorProps, string, string][] = [
     'Kafka Streams makes no checkpoints, but commits its offsets',
     "remove it, or write config: { 'commit.interval.ms': '1000' } in the application",
   ],
+  ['release', 'Kafka Streams rolls out each change without a number, and continues with its state', 'remove release'],
   ['upgrade', NO_SAVEPOINTS, 'remove upgrade'],
   ['restoreFrom', NO_SAVEPOINTS, 'remove restoreFrom'],
   ['operator', 'Kafka Streams runs on built-in objects only', 'remove operator'],

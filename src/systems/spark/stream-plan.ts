@@ -16,6 +16,14 @@ const DELETE_LOST_NODES = ['aks', 'eks', 'gke'];
 
 /** Refuses props that Spark has no use for. */
 export function checkStreamProps(path: string, props: StreamProcessorProps): void {
+  if (props.release !== undefined) {
+    refuse({
+      path,
+      what: 'release',
+      problem: 'Spark applies each change without a number, and continues from the checkpoint',
+      change: 'remove release',
+    });
+  }
   for (const what of ['upgrade', 'restoreFrom'] as const) {
     if (props[what] === undefined) continue;
     refuse({

@@ -1,3 +1,4 @@
+import { checkedRelease } from './release-number';
 import { SAVEPOINT_LENGTH } from './savepoint-name';
 import { refuse } from '../../core/guarantees/message';
 import { respelled } from '../../core/props/typed-values';
@@ -19,6 +20,11 @@ export interface SavepointRequest {
    * @default - name
    */
   readonly savepoint?: string;
+  /**
+   * The release whose start the run goes back to. `name` is then that release too.
+   * @default - none
+   */
+  readonly release?: string;
   /**
    * Whether the run starts without state.
    * @default false
@@ -44,12 +50,13 @@ export interface SavepointOptions {
 }
 
 /**
- * The complete state of a stream processor at one moment, from which a changed program can continue. Its name identifies the run that starts from it.
+ * The complete state of a stream processor at one moment, from which a changed program can continue. With `release`, its name is a one-time
+ * token. Without `release`, the name also identifies the run that starts from it.
  */
 export class Savepoint {
   /**
    * A new savepoint, with which the processor is stopped, for `upgrade`.
-   * @param name the name of the run that will start from it: at most 12 lower-case letters, digits and hyphens; it can be used only once
+   * @param name at most 12 lower-case letters, digits and hyphens; it can be used only once. Without `release`, it is the name of the next run
    * @throws if the name is not valid
    */
   public static to(name: string): Savepoint {
@@ -57,7 +64,18 @@ export class Savepoint {
   }
 
   /**
-   * The last state of the previous run, for `restoreFrom`: the savepoint of `Savepoint.to` with the same name or, if there is none, the last
+   * The state that a release started from, for a rollback with `restoreFrom` and `release`. If that release was skipped or never started, it is the
+   * start of the next one that did. If there is none, as in a new environment, the job continues from its last state.
+   * @param release the first faulty release: `1.4.2`
+   * @throws if the release is not valid
+   */
+  public static startOfRelease(release: string): Savepoint {
+    const checked = checkedRelease('Savepoint.startOfRelease', release);
+    return new Savepoint({ name: checked, release: checked });
+  }
+
+  /**
+   * The last state of the previous run, for `restoreFrom` without `release`: the savepoint of `Savepoint.to` with the same name or, if there is none, the last
    * checkpoint. To roll back, pass the name of the faulty run and a new name: the new run starts from the state that the faulty one started from.
    * @param name the name of the savepoint
    * @param run the name of the run that starts from it, which can be used only once; the default is the name of the savepoint
@@ -72,7 +90,7 @@ export class Savepoint {
   /**
    * A savepoint or a retained checkpoint with a known path, for `restoreFrom`, such as a savepoint that was taken manually or by another processor.
    * @param path the path that the system reported: `s3://shop-flink/fraud/savepoints/r8/savepoint-5c8a1e-1234567890ab`
-   * @param name the name of the run that starts from it
+   * @param name a one-time token; without `release`, the name of the run that starts from it
    * @throws if the path or the name is not valid
    */
   public static at(path: string, name: string, options: SavepointOptions = {}): Savepoint {
@@ -93,9 +111,8 @@ export class Savepoint {
   }
 
   /**
-   * No state, for `restoreFrom`: the run starts as a first run does. The state of earlier runs stays in the store. Use it to start again on purpose,
-   * or after a first run whose workers never started.
-   * @param name the name of the run, which can be used only once
+   * No state, for `restoreFrom`: the run starts as a first run does. The state of earlier runs stays in the store.
+   * @param name a one-time token; without `release`, the name of the run
    * @throws if the name is not valid
    */
   public static none(name: string): Savepoint {

@@ -54,6 +54,11 @@ export interface StreamRequest {
   /** ConfigMaps that its pods need to connect to them. */
   readonly configs: ConfigMountPlan[];
   /**
+   * The release: numbers and dots, without leading zeros. The plan must then have a component whose `run` is derived from it.
+   * @default - none: `restoreFrom` names the run
+   */
+  readonly release?: string;
+  /**
    * The savepoint with which it is stopped.
    * @default - none: it continues to run
    */

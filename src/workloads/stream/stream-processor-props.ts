@@ -20,7 +20,7 @@ export interface StreamProcessorProps {
    * `SparkApplication.jar({ ... })`, or a custom application.
    */
   readonly application: IStreamApplication;
-  /** The number of parallel instances of the program: a whole number of 1 or more. With Flink and `state`, a change needs a new run: `restoreFrom`. */
+  /** The number of parallel instances of the program: a whole number of 1 or more. With Flink and `state`, a change needs a higher `release`. */
   readonly parallelism: number;
   /**
    * The store for its state: checkpoints, savepoints, and the metadata with which a standby JobManager takes over. Required for Spark. Not for Kafka Streams,
@@ -63,15 +63,24 @@ export interface StreamProcessorProps {
    */
   readonly operator?: IStreamOperator;
   /**
+   * A number that grows with each change of the program, its arguments, parallelism or version: a build number such as `'42'`, or a version such as
+   * `'1.4.2'`. Each release stops the previous one and continues from the last state in the store. A lower release never starts. Only for Flink with
+   * `state` and without `operator`; other processors apply changes without it.
+   * @default - none: each change needs a new name in `restoreFrom`
+   */
+  readonly release?: string;
+  /**
    * Stops the processor with a savepoint: `Savepoint.to('r8')`. Apply it in a separate commit, without other changes, before a change that can't
    * start from a checkpoint, such as another state backend.
    * @default - none
    */
   readonly upgrade?: Savepoint;
   /**
-   * The state from which this run starts: `Savepoint.named('r8')`. Each change of the program, its arguments, parallelism or version needs a new
-   * name. Keep the value until the next change. `Savepoint.none('r8')` starts without state. Flink only.
-   * @default - none: the first run, which starts without state
+   * Replaces the state of a Flink job: `Savepoint.startOfRelease('1.4.2')` rolls it back, `Savepoint.at(...)` reads a path, and
+   * `Savepoint.none('backfill')` starts without state. With `release`, each value takes effect once, and can stay in the program.
+   *
+   * Without `release` and `operator`, it also names the run: each change of the program needs a new name, as in `Savepoint.named('r8')`.
+   * @default - the last state with `release` or `operator`; otherwise the first run, which starts without state
    */
   readonly restoreFrom?: Savepoint;
   /**
@@ -83,7 +92,7 @@ export interface StreamProcessorProps {
   /**
    * The exporter of the processor's metrics: `Metrics.ofSystem()`. It also adds scraping, alerts
    * and network access for Prometheus.
-   * Flink loads its reporter at the start, so adding it to a running processor with state needs a new name in `restoreFrom`, or an operator.
+   * Flink loads its reporter at the start, so adding it to a running processor with state needs a higher `release`, or an operator.
    * @default - none: no metrics and no alerts
    */
   readonly metrics?: Metrics;

@@ -4,6 +4,7 @@ import { Construct } from 'constructs';
 import { connections } from './connections';
 import { checkLagAlert, maxLagOf } from './max-lag';
 import { withPodsOnOneNode } from './one-node';
+import { checkReleaseIsUsed, releaseOf } from './release';
 import { stateStore } from './state-store';
 import { IStreamApplication, StreamRequest } from './stream-application';
 import { resolveStreamGuarantees } from './stream-guarantees';
@@ -66,6 +67,7 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
     const request = withResolvedTokens(this, declared);
     const plan = withSuspension(request, withPodsOnOneNode(this.application.plan(request)));
     checkLagAlert(request, plan);
+    checkReleaseIsUsed(request, plan);
     const naming = {
       prop: `processorName '${this.processorName}'`,
       change: 'give one of them another processorName, or its chart another namespace',
@@ -139,6 +141,14 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
         change: `write upgrade: Savepoint.to('${stop.name}')`,
       });
     }
+    if (stop?.release !== undefined) {
+      refuse({
+        path,
+        what: 'upgrade',
+        problem: 'Savepoint.startOfRelease starts a run, and stops none',
+        change: 'move it to restoreFrom',
+      });
+    }
     if (stop?.empty) {
       refuse({
         path,
@@ -180,6 +190,7 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
         delivery: promise.delivery ?? Delivery.AT_LEAST_ONCE,
         ...flowOptions,
       }),
+      release: releaseOf(path, props, begin),
       upgrade: stop,
       restoreFrom: begin,
       ...(props.suspended && { suspended: true }),

@@ -22,7 +22,7 @@ import { verdictOf } from '../../../src/cli/check/verdict';
 import { released } from '../../cli/check/released';
 import { jar } from '../../workloads/stream/declare';
 
-// Each change that docs/flink/README.md and docs/flink/operator.md describe, with the verdict that they state.
+// Each change that the pages in docs/flink describe, with the verdict that they state.
 
 interface Program
   extends
@@ -99,7 +99,11 @@ function check(was: Program | any[], is: Program | any[]) {
   return { exitCode, says: findings.map(({ todo }) => todo ?? '').join('\n') };
 }
 
-const { at, named, none, to } = Savepoint;
+function findingsOf(was: Program, is: Program, allowed: string[] = []) {
+  return verdictOf(compare(manifests(was), manifests(is)), allowed);
+}
+
+const { at, named, none, startOfRelease, to } = Savepoint;
 const PATH = 's3://shop-flink/streams/fraud/savepoints/savepoint-5c8a1e';
 const R8 = { restoreFrom: named('r8') },
   R9 = { restoreFrom: named('r9') },
@@ -119,6 +123,14 @@ const stops = (...cases: Case[]) =>
   test.each(cases)('check stops if %s', (_, was, is, says) => {
     expect(check(was, is)).toEqual({ exitCode: 1, says: expect.stringContaining(says) });
   });
+/** Changes that are right if they are intended. */
+const needsConsent = (...cases: Case[]) =>
+  test.each(cases)('check stops until it is accepted, and says so first, if %s', (_, was, is, says) => {
+    const { exitCode, findings } = findingsOf(was, is);
+    expect([exitCode, findings[0].rule]).toEqual([1, 'change/stream-state']);
+    expect(findings.map(({ todo }) => todo).join()).toContain(says);
+    expect(findingsOf(was, is, ['change/stream-state']).exitCode).toBe(0);
+  });
 
 describe('on built-in objects', () => {
   passes(
@@ -131,7 +143,6 @@ describe('on built-in objects', () => {
     ['a release has a later minor version', R8, { ...R9, version: '2.3.0' }, 'starts from the last checkpoint'],
     ['a release has an earlier patch version', R8, { ...R9, version: '2.2.0' }, 'starts from the last checkpoint'],
     ['a release adds metrics', R8, { ...R9, metrics: Metrics.ofSystem() }, 'starts from the last checkpoint'],
-    ['a release drops unclaimed state', R8, { ...R9, ignoreUnclaimedState: true }, 'starts from the last checkpoint'],
     [
       'a release has fewer workers with volumes',
       { ...R8, ...LOCAL },
@@ -151,25 +162,6 @@ describe('on built-in objects', () => {
       { ...R9, stateBackend: FlinkStateBackend.HASHMAP },
       '',
     ],
-    ['a run goes back', R8, ROLLBACK, 'goes back to the savepoint r8'],
-    [
-      'a run goes back to the start of a rollback',
-      ROLLBACK,
-      { restoreFrom: named('r9', 'r10') },
-      'goes back to the savepoint r9',
-    ],
-    [
-      'a run goes back to the version of its state',
-      { ...R8, version: '2.3.0' },
-      ROLLBACK,
-      'must be from a run with this value too',
-    ],
-    [
-      'a run goes back to a state with another maxParallelism',
-      { restoreFrom: none('r9'), maxParallelism: 120 },
-      { restoreFrom: named('r8', 'r10') },
-      'only starts if run r8 had the maxParallelism 720 too',
-    ],
     [
       'upgrade has a name without an order',
       { restoreFrom: named('a1f') },
@@ -181,12 +173,6 @@ describe('on built-in objects', () => {
       ROLLBACK,
       { restoreFrom: named('r10') },
       "write restoreFrom: Savepoint.named('r8', 'r10') instead",
-    ],
-    [
-      'a run starts without state, with changes that no state allows',
-      { ...R8, version: '1.20.3', reads: ['events'] },
-      { restoreFrom: none('r9'), maxParallelism: 1440, reads: ['events2'] },
-      'starts without state',
     ],
     ['it reads a second cluster', { ...R8, reads: ['events'] }, { ...R9, reads: ['events', 'events2'] }, ''],
     [
@@ -213,7 +199,61 @@ describe('on built-in objects', () => {
     ],
   );
 
+  needsConsent(
+    ['a run goes back', R8, ROLLBACK, 'goes back to the savepoint r8'],
+    [
+      'a run goes back to the start of a rollback',
+      ROLLBACK,
+      { restoreFrom: named('r9', 'r10') },
+      'goes back to the savepoint r9',
+    ],
+    [
+      'a run goes back to the version of its state',
+      { ...R8, version: '2.3.0' },
+      ROLLBACK,
+      'must be from a run with this value too',
+    ],
+    [
+      'a run goes back to a state with another maxParallelism',
+      { restoreFrom: none('r9'), maxParallelism: 120 },
+      { restoreFrom: named('r8', 'r10') },
+      'only starts if run r8 had the maxParallelism 720 too',
+    ],
+    [
+      'a run starts without state, with changes that no state allows',
+      { ...R8, version: '1.20.3', reads: ['events'] },
+      { restoreFrom: none('r9'), maxParallelism: 1440, reads: ['events2'] },
+      'starts without state',
+    ],
+    ['a release drops unclaimed state', R8, { ...R9, ignoreUnclaimedState: true }, 'drops the state of each operator'],
+    [
+      'a pipeline counts up the name in Savepoint.none',
+      { restoreFrom: none('r1') },
+      { restoreFrom: none('r2'), image: 'fraud:2' },
+      'starts without state',
+    ],
+    [
+      'a pipeline counts up the name of a rollback',
+      ROLLBACK,
+      { restoreFrom: named('r8', 'r10') },
+      'goes back to the savepoint r8',
+    ],
+    ['a stopped job starts from a path', { upgrade: to('r9') }, { restoreFrom: at(PATH, 'r9') }, `starts from ${PATH}`],
+    [
+      'a stopped job moves to another store',
+      { upgrade: to('r9') },
+      { ...R9, state: ObjectStore.s3({ bucket: 'new-flink' }) },
+      'must be able to read that folder',
+    ],
+  );
+
   stops(
+    [
+      'a name with a version is reverted',
+      { restoreFrom: named('v1-3-0') },
+      { restoreFrom: named('v1-2-4') },
+      "Write restoreFrom: Savepoint.named('v1-3-0') again",
+    ],
     ['a release is reverted', R9, R8, "Write restoreFrom: Savepoint.named('r9') again"],
     [
       'a run without state is reverted',
@@ -328,6 +368,98 @@ describe('on built-in objects', () => {
   });
 });
 
+describe('with release', () => {
+  const [V1, V2] = [{ release: '1.9.3' }, { release: '1.10.0', image: 'fraud:2' }];
+  const BACK = { restoreFrom: startOfRelease('1.9.0') };
+  const EMPTY = { restoreFrom: none('backfill') };
+  const STOP = { upgrade: to('heap') };
+  const HEAP = { stateBackend: FlinkStateBackend.HASHMAP };
+  const OTHER_STORE = { state: ObjectStore.s3({ bucket: 'new-flink' }) };
+  const CONTINUES = 'continues from its last checkpoint';
+
+  passes(
+    ['the image, the parallelism and the number change', V1, { ...V2, parallelism: 3 }, CONTINUES],
+    ['a rollback stays in the program', { ...V1, ...BACK }, { ...V2, ...BACK }, CONTINUES],
+    ['a start without state stays in the program', { ...V1, ...EMPTY }, { ...V2, ...EMPTY }, CONTINUES],
+    ['a rollback is removed', { ...V1, ...BACK }, V2, "Keep restoreFrom: Savepoint.startOfRelease('1.9.0')"],
+    ['the job is stopped with a savepoint', V1, { ...V1, ...STOP }, 'stops with a savepoint'],
+    ['the state backend changes after a savepoint', { ...V1, ...STOP }, { ...V2, ...HEAP }, 'from its savepoint'],
+    ['it is suspended with transactions', { ...V1, ...ONCE }, { ...V1, ...ONCE, suspended: true }, 'their timeout'],
+    ['the first run moves to it', {}, V1, CONTINUES],
+    ['a named run moves to it', R8, V1, CONTINUES],
+    ['a named rollback moves to it, and stays', ROLLBACK, { ...V1, ...ROLLBACK }, CONTINUES],
+  );
+
+  needsConsent(
+    ['a rollback is added', V1, { ...V2, ...BACK }, 'goes back to the start of release 1.9.0'],
+    ['a start without state is added', V1, { ...V2, ...EMPTY, maxParallelism: 1440 }, 'starts without state'],
+    [
+      'a start without state gets another name',
+      { ...V1, ...EMPTY },
+      { ...V2, restoreFrom: none('b2') },
+      'starts without state',
+    ],
+    [
+      'a path changes under its name',
+      { ...V1, restoreFrom: at(PATH, 'a') },
+      { ...V2, restoreFrom: at(`${PATH}0`, 'a') },
+      `goes back to ${PATH}0`,
+    ],
+    ['the store changes', V1, { ...V2, ...OTHER_STORE }, "First apply upgrade: Savepoint.to('<name>')"],
+    [
+      'the store changes while a restoreFrom stays',
+      { ...V1, ...EMPTY },
+      { ...V2, ...EMPTY, ...OTHER_STORE },
+      'waits if there is none',
+    ],
+    [
+      'ignoreUnclaimedState stays for another program',
+      { ...V1, ignoreUnclaimedState: true },
+      { ...V2, ignoreUnclaimedState: true },
+      'Remove ignoreUnclaimedState',
+    ],
+    ['the move to it is reverted', V1, R8, 'Keep release, with a number above 1.9.3'],
+    ['release is removed', V1, {}, 'Keep release'],
+  );
+
+  stops(
+    ['a release is reverted', V2, V1, 'raise release above 1.10.0'],
+    ['the image changes under the same number', V1, { ...V1, image: 'fraud:2' }, 'raise release, so that'],
+    ['a rollback is added under the same number', V1, { ...V1, ...BACK }, 'raise release, so that'],
+    ['upgrade is removed under the same number', { ...V1, ...STOP }, V1, 'raise release above 1.9.3'],
+    ['upgrade stays in the next release', { ...V1, ...STOP }, { ...V2, ...STOP }, 'Remove upgrade'],
+    ['upgrade is added to a suspended job', V1, { ...V1, ...STOP, suspended: true }, 'Remove suspended'],
+    ['maxParallelism changes', V1, { ...V2, maxParallelism: 1440 }, "Savepoint.none('<new name>')"],
+    ['the state backend changes without a savepoint', V1, { ...V2, ...HEAP }, "upgrade: Savepoint.to('<new name>')"],
+    [
+      'another program would read an unaligned checkpoint',
+      { ...V1, ...UNALIGNED },
+      { ...V2, ...UNALIGNED },
+      'unaligned checkpoint',
+    ],
+    ['Flink 1.20 becomes 2.2', { ...V1, version: '1.20.3' }, V2, "doesn't guarantee that 2.x reads"],
+    [
+      'the construct gets another id while a restoreFrom stays',
+      { ...V1, ...EMPTY },
+      { ...V2, ...EMPTY, id: 'frauds' },
+      "processorName: 'fraud'",
+    ],
+    ['the move reuses the name of the run', R8, { ...V1, restoreFrom: none('r8') }, 'Give it a new name'],
+    ['it replaces the operator of a running job', { operator: 'native' }, V1, 'First apply suspended: true'],
+  );
+
+  test('a new processor may have any release, and a rollback that was left in the program', () => {
+    expect(check([], { ...V2, ...ROLLBACK }).exitCode).toBe(0);
+  });
+
+  test.each([
+    ['passes', V1, V2],
+    ['is stopped', V2, V1],
+  ])('the effect on the state is the first finding of a release that %s', (_, was, is) => {
+    expect(findingsOf(was, is).findings[0]).toMatchObject({ object: { kind: 'StreamProcessor' }, path: 'release' });
+  });
+});
+
 describe('after manifests of 622ad5b', () => {
   test.each<[string, Program, string]>([
     ['a rollback', ROLLBACK, "Write restoreFrom: Savepoint.named('r8', 'r10')"],
@@ -393,6 +525,20 @@ describe('on the operator', () => {
       ['Flink gets a later minor version', { version: '2.1.0' }, {}, 'stops the job with a savepoint'],
       ['the state backend changes', {}, { stateBackend: FlinkStateBackend.HASHMAP }, 'stops the job with a savepoint'],
       [
+        'a release follows a rollback',
+        back('r2'),
+        { ...back('r2'), image: 'fraud:2' },
+        'stops the job with a savepoint',
+      ],
+      ['a path without redeploy is removed', { restoreFrom: at(PATH, 'r2') }, {}, 'the job keeps its state'],
+      ['it is suspended', {}, { suspended: true }, 'keeps the job stopped'],
+      ['it is resumed', { suspended: true }, {}, 'starts the job from its last state'],
+    ]),
+  );
+
+  needsConsent(
+    ...on([
+      [
         'the store changes',
         {},
         { state: ObjectStore.s3({ bucket: 'new-flink' }) },
@@ -407,13 +553,6 @@ describe('on the operator', () => {
       ],
       ['the job goes back to the version of its state', {}, { ...back('r2'), version: '1.20.3' }, 'cancels the job'],
       [
-        'a release follows a rollback',
-        back('r2'),
-        { ...back('r2'), image: 'fraud:2' },
-        'stops the job with a savepoint',
-      ],
-      ['a path without redeploy is removed', { restoreFrom: at(PATH, 'r2') }, {}, 'the job keeps its state'],
-      [
         'the job goes back to a state with another maxParallelism',
         { restoreFrom: none('r2'), maxParallelism: 120 },
         back('r3'),
@@ -425,8 +564,7 @@ describe('on the operator', () => {
         { restoreFrom: none('r2'), maxParallelism: 1440, reads: ['events2'] },
         'starts it without state',
       ],
-      ['it is suspended', {}, { suspended: true }, 'keeps the job stopped'],
-      ['it is resumed', { suspended: true }, {}, 'starts the job from its last state'],
+      ['it drops unclaimed state', {}, { ignoreUnclaimedState: true }, 'drops the state of each operator'],
     ]),
   );
 
@@ -472,7 +610,7 @@ describe('on the operator', () => {
         'operator is removed',
         {},
         { operator: undefined },
-        "Then write restoreFrom: Savepoint.named('<new name>') without operator",
+        "Then write release, such as release: '1', without operator",
       ],
     ]),
   );

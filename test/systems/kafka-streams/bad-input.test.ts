@@ -23,6 +23,7 @@ test.each<[string, Totals, string]>([
     'shop/totals: state: Kafka Streams keeps its state in topics',
   ],
   ['checkpoints', { props: { checkpointEvery: Duration.minutes(1) } }, "write config: { 'commit.interval.ms'"],
+  ['a release', { props: { release: '2' } }, 'release: Kafka Streams rolls out each change without a number'],
   ['a savepoint', { props: { upgrade: Savepoint.to('r2') } }, 'upgrade: Kafka Streams has no savepoints'],
   ['a new run', { props: { restoreFrom: Savepoint.named('r2') } }, 'Remove restoreFrom'],
   [

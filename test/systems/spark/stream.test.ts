@@ -84,6 +84,7 @@ test.each([
 
 test.each<[string, Partial<StreamProcessorProps>, string]>([
   ['no state', { state: undefined }, 'state: Structured Streaming keeps its offsets in a checkpoint'],
+  ['a release', { release: '2' }, 'release: Spark applies each change without a number'],
   ['a savepoint to stop with', { upgrade: Savepoint.to('r2') }, 'upgrade: Spark has no savepoints'],
   ['a savepoint to start from', { restoreFrom: Savepoint.named('r2') }, 'restoreFrom: Spark has no savepoints'],
 ])('%s is refused', (_, props, says) => {

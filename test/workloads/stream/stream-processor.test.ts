@@ -357,10 +357,10 @@ describe('runs', () => {
       expect(judged(synth().objects, synth(next, changed).objects).exitCode).toBe(0);
     });
 
-    test('accepts a commit that returns to the savepoint from which the last run started', () => {
+    test('stops a commit that returns to the savepoint from which the last run started', () => {
       expect(
         judged(synth(next, changed).objects, synth({ restoreFrom: Savepoint.named('r8', 'r9') }).objects).exitCode,
-      ).toBe(0);
+      ).toBe(1);
     });
 
     test('refuses a change without a savepoint, and explains how to make it', () => {

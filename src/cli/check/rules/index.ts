@@ -59,6 +59,7 @@ import { STATE_VERSION } from './state-version';
 import { STATELESS } from './stateless';
 import { STORAGE_VERSION } from './storage-version';
 import { STORED_VERSION } from './stored-version';
+import { STREAM_STATE } from './stream-state';
 import { SUSPENDED } from './suspended';
 import { TASK } from './task';
 import { UNKNOWN_DATA } from './unknown-data';
@@ -88,6 +89,7 @@ export const RULES: RuleDefinition[] = [
   REPLACED,
   REPLACED_STATE,
   REMOVED_STATE,
+  STREAM_STATE,
   FOUNDED_AGAIN,
   REMOVED_CLAIMS,
   RETENTION,

@@ -6,7 +6,8 @@ import { having } from '../known-kinds';
 export const RESTARTED: RuleDefinition = {
   id: 'change/restarted',
   class: ChangeClass.ROLLING_RESTART,
-  proves: 'If an operator changes the pods of its members, it restarts them in its own order.',
+  proves:
+    'If an operator changes the pods of its members, it restarts them in its own order. A higher `release` of a stream processor restarts its job from the last state.',
   source:
     'Strimzi 1.2.0, RestartReason and KafkaRoller: ' +
     'https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/cluster-operator/src/main/java/io/strimzi/operator/cluster/operator/resource/KafkaRoller.java; ' +

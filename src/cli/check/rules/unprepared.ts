@@ -12,7 +12,7 @@ export const UNPREPARED: RuleDefinition = {
   id: 'change/unprepared',
   class: ChangeClass.TWO_STEPS,
   proves:
-    'A new run can start from the state of the previous one. For a stream processor it has a new name and the same `maxParallelism`, and a savepoint is taken ' +
+    'A new run can start from the state of the previous one. For a stream processor it has a higher `release` or a new name, and the same `maxParallelism`, and a savepoint is taken ' +
     'first if the last checkpoint is not enough.',
   source:
     'Kubernetes, Configure a Pod to Use a ConfigMap, Restrictions: ' +

@@ -90,7 +90,7 @@ function restartOf(before: KubeObject, after: KubeObject): string {
 function otherStart(before: KubeObject, after: KubeObject): Consequence[] {
   const fields = [INITIAL_PATH, REDEPLOY_NONCE];
   if (redeploys(before, after)) {
-    return fields.map((path) => ({ effect: Effect.RESTARTED, path, todo: restartOf(before, after) }));
+    return fields.map((path) => ({ effect: Effect.STATE_REPLACED, path, todo: restartOf(before, after) }));
   }
   const path = at(after, ...INITIAL_PATH);
   if (path === undefined || path === at(before, ...INITIAL_PATH)) {

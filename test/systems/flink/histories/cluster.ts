@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, utimesSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { basename, join, relative } from 'node:path';
 import { FlinkPod } from '../scripts/flink';
 
 /*
@@ -10,7 +10,7 @@ import { FlinkPod } from '../scripts/flink';
 const SOURCES = join(__dirname, '../../../../src');
 const MOUNT = 'file:///var/lib/flink/state';
 
-/** The API server, with a file for each ConfigMap. It has no pods, because the manifests are applied with pruning. */
+/** The API server, with a file for each ConfigMap and for each Job of JobManagers. Pods end with their Job, except those in the file `pods`. */
 const API_SERVER = `
   url=\${!#} status=200
   while (($# > 0)); do
@@ -18,13 +18,23 @@ const API_SERVER = `
       --output) output=$2 ;;
       --data) data=$2 ;;
       fieldSelector=metadata.name=*) listed=\${1##*=} ;;
+      labelSelector=*) selected=\${1##*=} ;;
     esac
     shift
   done
   if [[ $url = */pods ]]; then
-    echo '{"items":[]}' >"$output"
+    cat "$API/../pods" >"$output"
+    ls "$API/../jobs" | grep -vx "$selected" | sed 's/.*/{"name":"&"}/' >>"$output"
+  elif [[ $url = */jobs ]]; then
+    cat "$API/../jobs"/\${listed:-*} >"$output"
+  elif [[ $url =~ /jobs/(.*)\\?propagationPolicy=Background ]]; then
+    rm "$API/../jobs/\${BASH_REMATCH[1]}"
   elif [ -n "$listed" ]; then
     cat "$API/$listed" >"$output" 2>/dev/null
+  elif [ -n "$selected" ]; then
+    grep -rh "release-of\\":\\"$selected" "$API" >"$output"
+  elif [[ $url = */configmaps && -z $data ]]; then
+    ls "$API" | sed 's/.*/{"name":"&"}/' >"$output"
   elif [[ $data =~ \\"name\\":\\"([^\\"]+) ]]; then
     status=409
     [ -e "$API/\${BASH_REMATCH[1]}" ] || { status=201; echo "$data" >"$API/\${BASH_REMATCH[1]}"; }
@@ -47,13 +57,16 @@ export class Cluster {
   private clock = 1000;
   /** The state of the running job. */
   private state = '';
+  private isStoreBroken = false;
 
   public constructor() {
     const { pod } = this;
     Object.assign(pod.environment, { SERVICE_ACCOUNT_DIR: pod.path('account'), API: pod.path('api') });
     pod.write('account/token', 'the-token');
     pod.write('account/namespace', 'streams');
+    pod.write('pods', '{"items":[]}');
     pod.folder('api');
+    pod.folder('jobs');
     pod.folder('store');
     pod.command('bin/curl', { run: API_SERVER });
     pod.command('bin/timeout', { code: 0 });
@@ -61,14 +74,27 @@ export class Cluster {
     pod.command('bin/sleep', { run: 'kill $PPID' });
   }
 
+  /** The releases whose Jobs exist. */
+  public get releases(): string[] {
+    return this.jobs.flatMap((job) => this.environment(job).PROCESSOR_RELEASE ?? []);
+  }
+
+  public get hasNamedRun(): boolean {
+    return this.jobs.length > this.releases.length;
+  }
+
   /** Applies the manifests, and restarts all pods. */
-  public apply(objects: any[]): Outcome {
+  public apply(objects: any[], prunes = true): Outcome {
     this.objects = objects;
-    const image = this.environment(this.workers).IMAGE;
+    if (prunes) this.clear('jobs');
+    const { metadata, spec } = this.leaders;
+    const job = { metadata: { labels: { 'job-name': metadata.name } }, spec };
+    this.pod.write(`jobs/${metadata.name}`, JSON.stringify(job, undefined, 2));
+    const { IMAGE: image, PROCESSOR_RELEASE: release } = this.environment(this.workers);
     if (this.workers.spec.replicas === 0 || image.includes(':missing')) return { workerStarted: false, log: '' };
-    const kept = this.runInWorker('keep-run.sh');
+    const kept = this.runInWorker(release === undefined ? 'keep-run.sh' : 'start-release.sh');
     const restored = image.includes(':failing') || this.leaders.spec.suspend ? undefined : this.startLeader();
-    const log = kept + this.runInWorker('start-worker.sh');
+    const log = this.pod.has('started') ? kept : kept + this.runInWorker(basename(this.command[1]));
     const workerStarted = this.pod.has('started');
     this.state = restored ?? '';
     return { workerStarted, restored: workerStarted ? restored : undefined, log };
@@ -80,7 +106,7 @@ export class Cluster {
     const path = `${this.folder}/checkpoints/${this.jobId}/chk-${counter}`;
     this.deleteCheckpoint();
     this.save(path);
-    this.writeConfigMap(this.pointersName, { counter: String(Number(counter) + 1), path, own: 'true' });
+    this.writeConfigMap(this.pointersName, { 'counter': String(Number(counter) + 1), path, 'checkpointID-1': 'own' });
     return this.state;
   }
 
@@ -97,8 +123,31 @@ export class Cluster {
 
   /** Loses the Kubernetes cluster. The store remains. */
   public lose(): void {
-    rmSync(this.pod.path('api'), { recursive: true });
-    this.pod.folder('api');
+    this.clear('api');
+    this.clear('jobs');
+  }
+
+  public emptyStore(): void {
+    this.clear('store');
+  }
+
+  /** Lets all requests to the store fail. Scripts then get several attempts before they count as waiting. */
+  public breakStore(): void {
+    this.isStoreBroken = true;
+    this.pod.environment.ENABLE_BUILT_IN_PLUGINS = 'flink-s3-fs-hadoop-2.3.0.jar';
+    this.pod.command('bin/java', { code: 1, err: 'ls: AccessDenied' });
+    const pauses = `'${this.pod.path('pauses')}'.$PPID`;
+    this.pod.command('bin/sleep', { run: `echo >>${pauses}; (($(wc -l <${pauses}) < 4)) || kill $PPID` });
+  }
+
+  /** Adds the pod of a JobManager that doesn't end with its Job. */
+  public keepPod(name: string): void {
+    this.pod.write('pods', JSON.stringify({ items: [{ metadata: { name } }] }));
+  }
+
+  public stateAt(path: string): string {
+    const metadata = this.pod.read(`${this.inStore(path)}/_metadata`);
+    return metadata.startsWith('\x49\x60\x67\x2d') ? '' : metadata;
   }
 
   /** Returns the checkpoints and savepoints of earlier runs, with their state. */
@@ -124,8 +173,12 @@ export class Cluster {
     }
     const { path } = this.pointers()!;
     if (path === undefined) return '';
-    const metadata = this.pod.read(`${this.inStore(path)}/_metadata`);
-    return metadata.startsWith('\x49\x60\x67\x2d') ? '' : metadata;
+    return this.pod.has(`${this.inStore(path)}/_metadata`) ? this.stateAt(path) : undefined;
+  }
+
+  private clear(folder: string): void {
+    rmSync(this.pod.path(folder), { recursive: true });
+    this.pod.folder(folder);
   }
 
   private runInWorker(script: string): string {
@@ -135,12 +188,13 @@ export class Cluster {
     ).data;
     for (const [name, text] of Object.entries<string>(files)) pod.write(`member/files/${name}`, text);
     rmSync(pod.path('started'), { force: true });
-    const { SAVEPOINT } = this.environment(this.workers);
-    const variables: Record<string, string> = SAVEPOINT === undefined ? {} : { SAVEPOINT: this.local(SAVEPOINT) };
+    const variables = Object.entries(this.environment(this.workers))
+      .filter(([name]) => /^(SAVEPOINT|PROCESSOR_RELEASE|RESTORE_.*)$/.test(name))
+      .map(([name, value]) => [name, this.local(value)]);
     const { out } = pod.run(
       relative(SOURCES, pod.path(`member/files/${script}`)),
-      variables,
-      this.words.map((word) => this.local(word)),
+      Object.fromEntries(variables),
+      this.words.map((word) => (this.isStoreBroken ? word.replace(MOUNT, 's3://bucket') : this.local(word))),
     );
     this.stamp();
     return out;
@@ -154,7 +208,7 @@ export class Cluster {
 
   /** Flink never deletes the state that a job was given. */
   private deleteCheckpoint(): void {
-    const { own, path } = this.pointers()!;
+    const { 'checkpointID-1': own, path } = this.pointers()!;
     if (own) rmSync(this.pod.path(this.inStore(path)), { recursive: true });
   }
 
@@ -199,13 +253,23 @@ export class Cluster {
     return this.objects.find(({ kind, metadata }) => kind === 'Job' && metadata.name.startsWith('fraud-leader'));
   }
 
+  private get jobs(): any[] {
+    return readdirSync(this.pod.path('jobs'))
+      .sort()
+      .map((name) => JSON.parse(this.pod.read(`jobs/${name}`)));
+  }
+
+  private get command(): string[] {
+    return this.workers.spec.template.spec.containers[0].command;
+  }
+
   private get workers(): any {
     return this.objects.find(({ kind }) => kind === 'Deployment');
   }
 
   /** The arguments of the worker: the folder, the HA id, the id of the job, and more. */
   private get words(): string[] {
-    return this.workers.spec.template.spec.containers[0].command.slice(2);
+    return this.command.slice(2);
   }
 
   private get folder(): string {

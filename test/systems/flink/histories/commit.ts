@@ -4,13 +4,14 @@ import { compare } from '../../../../src/cli/check/compare';
 import { verdictOf } from '../../../../src/cli/check/verdict';
 import { synth } from '../../../workloads/stream/declare';
 
-/** The call in `restoreFrom`: `['named', 'r8', 'r9']`. Its last argument is the name of the run. */
-export type Call = ['named' | 'at' | 'none', ...string[]];
+/** The call in `restoreFrom`: `['named', 'r8', 'r9']`. Without `release`, its last argument is the name of the run. */
+export type Call = ['named' | 'at' | 'none' | 'startOfRelease', ...string[]];
 
 /** The program in git. */
 export interface Commit {
   /** The tag. The pods of one that begins with `missing` never start, and the job of one that begins with `failing` never runs. */
   readonly image: string;
+  readonly release?: string;
   readonly restoreFrom?: Call;
   readonly upgrade?: string;
   readonly suspended?: boolean;
@@ -23,13 +24,14 @@ export function runOf({ restoreFrom }: Commit): string {
 const synthesized = new WeakMap<Commit, any[]>();
 
 export function manifestsOf(commit: Commit): any[] {
-  const { image, restoreFrom, upgrade, suspended } = commit;
+  const { image, release, restoreFrom, upgrade, suspended } = commit;
   if (!synthesized.has(commit)) {
     synthesized.set(
       commit,
       synth(
         {
           state: SharedVolume.create(Size.gibibytes(1)),
+          release,
           restoreFrom: restoreFrom && Savepoint[restoreFrom[0]](restoreFrom[1], restoreFrom[2]),
           upgrade: upgrade === undefined ? undefined : Savepoint.to(upgrade),
           suspended,
@@ -42,11 +44,16 @@ export function manifestsOf(commit: Commit): any[] {
 }
 
 /** Runs `check`, and returns its texts. Those about the processor come before those about its objects. */
-export function check(was: Commit, is: Commit): { stops: boolean; says: string } {
-  const { exitCode, findings } = verdictOf(compare(manifestsOf(was), manifestsOf(is)), []);
+export function check(was: Commit, is: Commit): { stops: boolean; needsOnlyConsent: boolean; says: string } {
+  const found = compare(manifestsOf(was), manifestsOf(is));
+  const { exitCode, findings } = verdictOf(found, []);
   const texts = (ofProcessor: boolean) =>
     findings.filter(({ object }) => (object.kind === 'StreamProcessor') === ofProcessor).map(({ todo }) => todo ?? '');
-  return { stops: exitCode !== 0, says: [...texts(true), ...texts(false)].join('\n') };
+  return {
+    stops: exitCode !== 0,
+    needsOnlyConsent: verdictOf(found, ['change/stream-state']).exitCode === 0,
+    says: [...texts(true), ...texts(false)].join('\n'),
+  };
 }
 
 /** Returns the first value for `restoreFrom` that a text advises, as a reader would copy it. */

@@ -1,5 +1,6 @@
 import { Cluster } from './cluster';
 import { advised, Call, check, Commit, manifestsOf, runOf } from './commit';
+import { Origin } from './release-history';
 
 /*
  * A user who commits changes, and does what `check` and the logs advise. After each step the job must run from the state that the manual
@@ -82,6 +83,12 @@ export class History {
     return [...this.starts.keys()].slice(1);
   }
 
+  /** The point from which the processor moves to releases. */
+  public get origin(): Origin {
+    const { cluster, story, now, hasStarted, lastStarted, starts } = this;
+    return { cluster, story, commit: now, hasStarted, last: lastStarted, starts };
+  }
+
   public remove(): void {
     this.cluster.remove();
   }
@@ -119,8 +126,13 @@ export class History {
   private passCheck(wanted: Commit): { commit: Commit; says: string } {
     let commit = wanted;
     for (let round = 0; round <= MOST_ADVICE; round++) {
-      const { stops, says } = check(this.now, commit);
-      if (!stops || says.includes('If it no longer runs, let this rule through')) return { commit, says };
+      const { stops, says, needsOnlyConsent } = check(this.now, commit);
+      const [method, , run] = commit.restoreFrom ?? [];
+      const replacesState = runOf(commit) !== runOf(this.now) && (method !== 'named' || run !== undefined);
+      const isLastSavepoint = method === 'named' && commit.restoreFrom![1] === this.now.upgrade;
+      if (replacesState && !isLastSavepoint && !stops) throw new Error(`check passes ${JSON.stringify(commit)}`);
+      if (!stops || needsOnlyConsent || says.includes('If it no longer runs, let this rule through'))
+        {return { commit, says };}
       this.story.push(`check stops ${JSON.stringify(commit)}: ${says.split('\n')[0]}`);
       commit = this.corrected(commit, says);
     }

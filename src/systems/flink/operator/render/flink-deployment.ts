@@ -17,6 +17,7 @@ import { networkPolicy } from '../../../../render/builtin/network-policy';
 import { podMonitor } from '../../../../render/builtin/pod-monitor';
 import { componentRoles } from '../../../../render/builtin/role';
 import { componentAccounts } from '../../../../render/builtin/service-account';
+import { logConfiguration } from '../../logging';
 
 /** The version and settings of the operator that runs a stream processor. */
 export interface FlinkWay {
@@ -77,6 +78,7 @@ export function flinkDeployment(path: string, plan: WorkloadPlan, way: FlinkWay)
           replicas: leader.replicas,
           resource: resource(plan, leader),
         },
+        logConfiguration: logConfiguration(leader),
         mode: way.standalone ? 'standalone' : 'native',
         serviceAccount: serviceAccountName(plan, leader.name),
         taskManager: {

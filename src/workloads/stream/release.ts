@@ -1,0 +1,73 @@
+import { checkedRelease, compareReleases } from './release-number';
+import { SavepointRequest } from './savepoint';
+import { StreamRequest } from './stream-application';
+import { StreamProcessorProps } from './stream-processor-props';
+import { refuse } from '../../core/guarantees/message';
+import { WorkloadPlan } from '../../core/plan';
+
+/** Returns the checked `release`. @throws if the other props contradict it */
+export function releaseOf(
+  path: string,
+  props: StreamProcessorProps,
+  restoreFrom?: SavepointRequest,
+): string | undefined {
+  const release = props.release === undefined ? undefined : checkedRelease(path, props.release);
+  if (restoreFrom?.release !== undefined) checkRollback(path, props, release, restoreFrom.release);
+  if (release === undefined) return undefined;
+  if (props.operator !== undefined) {
+    refuse({
+      path,
+      what: 'release',
+      problem: 'the operator applies each change with the state of the job, and compares no numbers',
+      change: 'remove release',
+    });
+  }
+  if (props.state === undefined) {
+    refuse({
+      path,
+      what: 'release',
+      problem: 'a processor without state applies each change directly, and records no releases',
+      change: 'remove release, or add state',
+    });
+  }
+  return release;
+}
+
+function checkRollback(path: string, props: StreamProcessorProps, release: string | undefined, faulty: string): void {
+  const what = 'restoreFrom';
+  if (props.operator !== undefined) {
+    refuse({
+      path,
+      what,
+      problem: 'the operator records no releases',
+      change: 'go back to the path of a savepoint with Savepoint.at(path, name, { redeploy: true })',
+    });
+  }
+  if (release === undefined) {
+    refuse({
+      path,
+      what,
+      problem: 'Savepoint.startOfRelease needs a processor with release',
+      change: `add release, with a number above ${faulty}`,
+    });
+  }
+  if (compareReleases(faulty, release) >= 0) {
+    refuse({
+      path,
+      what,
+      problem: `release ${faulty} is not before this release, ${release}`,
+      change: `raise release above ${faulty}, because a rollback is a new release`,
+    });
+  }
+}
+
+/** @throws if the application has ignored `release` */
+export function checkReleaseIsUsed({ path, release }: StreamRequest, plan: WorkloadPlan): void {
+  if (release === undefined || plan.components.some(({ run }) => run !== undefined)) return;
+  refuse({
+    path,
+    what: 'release',
+    problem: `the application for ${plan.system} starts no new run for a release`,
+    change: 'remove release, or let plan() of the application derive run of a component from request.release',
+  });
+}

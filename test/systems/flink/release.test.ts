@@ -1,0 +1,95 @@
+import { FlinkLogLevel, FlinkOperator, FlinkVersion, Savepoint, StreamProcessorProps } from '../../../src';
+import { compareReleases } from '../../../src/workloads/stream/release-number';
+import { complaint, declare, jar, synth } from '../../workloads/stream/declare';
+
+const OPERATOR = { operator: FlinkOperator.existing({ version: '1.15.0', watches: ['streams'] }) };
+
+const jobOf = (props: Partial<StreamProcessorProps>) => synth(props).objects.find(({ kind }) => kind === 'Job');
+
+describe('the Job of a release', () => {
+  test.each([
+    ['42', 'fraud-leader-42-73475cb40'],
+    ['1.4.2', /^fraud-leader-1-4-2-[0-9a-f]{6}$/],
+    ['20261229.101', /^fraud-leader-101-[0-9a-f]{8}$/],
+  ])('%s has a name with its number and a hash', (release, name) => {
+    expect(jobOf({ release }).metadata.name).toMatch(name);
+  });
+
+  test('is the same for all spellings of the number', () => {
+    expect(jobOf({ release: 'v2026.01.00' })).toEqual(jobOf({ release: '2026.1.0' }));
+  });
+
+  test('fits the longest name of a processor', () => {
+    expect(() => declare({ release: '1.10.100.1000' }, {}, 'f'.repeat(41))).not.toThrow();
+  });
+});
+
+test('releases are ordered by their numbers', () => {
+  const ordered = ['1', '1.4', '1.4.0', '1.9.3', '1.10.0', '9', '10', '9007199254740992', '9007199254740993'];
+  expect([...ordered].reverse().sort(compareReleases)).toEqual(ordered);
+});
+
+test('the scripts of a release never advise a named run', () => {
+  const { data } = synth({ release: '1' }).find('ConfigMap', 'fraud-worker');
+  expect(Object.values(data).join('\n')).not.toMatch(/Savepoint\.named|new run with restoreFrom/);
+});
+
+test('only the TaskManagers of a release may delete Jobs', () => {
+  const rule = { apiGroups: ['batch'], resources: ['jobs'], verbs: ['delete', 'list'] };
+  expect(synth({ release: '1' }).find('Role', 'fraud-worker').rules).toContainEqual(rule);
+  expect(synth({ restoreFrom: Savepoint.named('r2') }).find('Role', 'fraud-worker').rules).not.toContainEqual(rule);
+});
+
+test('a release skips the state of removed operators with ignoreUnclaimedState', () => {
+  const job = synth({ release: '2' }, { ignoreUnclaimedState: true }).objects.find(({ kind }) => kind === 'Job');
+  expect(job.spec.template.spec.containers[0].command[1]).toContain('ignore-unclaimed.sh');
+});
+
+test('a restoreFrom that only names the last state gets a warning, and changes nothing', () => {
+  const stderr = jest.spyOn(process.stderr, 'write').mockImplementation(() => true);
+  const { objects } = synth({ release: '2', restoreFrom: Savepoint.named('r8') });
+  const warnings = stderr.mock.calls.join();
+  stderr.mockRestore();
+  expect(warnings).toContain("Savepoint.named('r8') has no effect");
+  expect(objects).toEqual(synth({ release: '2' }).objects);
+});
+
+const rollback = { restoreFrom: Savepoint.startOfRelease('1.10.0') };
+const ignoring = { system: 'flink', plan: (request: any) => jar().plan({ ...request, release: undefined }) };
+
+test.each<[string, Partial<StreamProcessorProps>, string]>([
+  ['the hash of a commit', { release: '5c8a1e0' }, "Write the pipeline's build number"],
+  ['a pre-release', { release: '1.4.2-rc1' }, 'releases must have an order'],
+  ['an empty variable', { release: '' }, "Write the pipeline's build number"],
+  ['a number that is no string', { release: 42 as never }, "Write '42'"],
+  ['the operator', { release: '1', ...OPERATOR }, 'Remove release'],
+  ['a processor without state', { release: '1', state: undefined }, 'Remove release, or add state'],
+  ['an application that ignores it', { release: '1', application: ignoring }, 'starts no new run for a release'],
+  ['a rollback without release', rollback, 'Add release, with a number above 1.10.0'],
+  ['a rollback with the operator', { ...rollback, ...OPERATOR }, '{ redeploy: true }'],
+  ['a rollback under the number of the faulty release', { ...rollback, release: '1.10.0' }, 'Raise release above'],
+  ['a rollback to a later release', { ...rollback, release: '1.9.3' }, 'Raise release above 1.10.0'],
+  ['a rollback in upgrade', { release: '2', upgrade: rollback.restoreFrom }, 'Move it to restoreFrom'],
+])('%s is refused', (_, props, says) => {
+  expect(complaint(() => declare(props))).toContain(says);
+});
+
+describe('logLevel', () => {
+  const FILE = 'log4j-console.properties';
+  const DEBUG = { logLevel: FlinkLogLevel.DEBUG };
+
+  test.each(['fraud-leader', 'fraud-worker'])('is in the ConfigMap %s', (name) => {
+    expect(synth({}, DEBUG).find('ConfigMap', name).data[FILE]).toContain('rootLogger.level = DEBUG\n');
+  });
+
+  test('is in the FlinkDeployment, unless it is the default', () => {
+    const version = FlinkVersion.of('2.2.1');
+    const specOf = (options: object) => synth(OPERATOR, { version, ...options }).find('FlinkDeployment', 'fraud').spec;
+    expect(specOf(DEBUG).logConfiguration[FILE]).toContain('rootLogger.level = DEBUG\n');
+    expect(specOf({}).logConfiguration).toBeUndefined();
+  });
+
+  test('must be a known level', () => {
+    expect(complaint(() => declare({}, { logLevel: 'verbose' as never }))).toContain('TRACE, DEBUG, INFO');
+  });
+});

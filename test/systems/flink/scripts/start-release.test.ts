@@ -1,0 +1,129 @@
+import { Cluster } from '../histories/cluster';
+import { Call, Commit, manifestsOf } from '../histories/commit';
+
+// The cases that the histories don't reach. The TaskManager runs the scripts of the synthesized manifests.
+
+let cluster: Cluster;
+beforeEach(() => {
+  cluster = new Cluster();
+});
+afterEach(() => cluster.remove());
+
+const release = (number: string, more: Partial<Commit> = {}) =>
+  cluster.apply(manifestsOf({ image: 'good', release: number, ...more }), false);
+const waits = (says: string) => ({ workerStarted: false, log: expect.stringContaining(says) });
+
+/** Releases the program, and returns the state of its first checkpoint. */
+function checkpointed(number: string, more: Partial<Commit> = {}): string {
+  release(number, more);
+  return cluster.checkpoint();
+}
+
+describe('with a store that can not be read', () => {
+  test('the first release waits instead of starting without state', () => {
+    cluster.breakStore();
+    expect(release('1')).toMatchObject(waits("can't be read, so the last state is unknown"));
+  });
+
+  test('a new release leaves the previous JobManagers alone', () => {
+    checkpointed('1');
+    cluster.breakStore();
+    expect(release('2')).toMatchObject(waits("can't be read"));
+    expect(cluster.releases).toEqual(['1', '2']);
+  });
+
+  test('a TaskManager of the running release starts with a warning', () => {
+    checkpointed('1');
+    cluster.breakStore();
+    expect(release('1')).toMatchObject({ workerStarted: true, log: expect.stringContaining('warning: ') });
+  });
+
+  test('a lower release is refused because of the records in the cluster', () => {
+    checkpointed('1.9.3');
+    checkpointed('1.10.0');
+    cluster.breakStore();
+    expect(release('1.9.3')).toMatchObject(waits('refused: release 1.9.3 is lower than release 1.10.0'));
+  });
+});
+
+describe('with an empty store in a cluster that records state', () => {
+  test('a release waits', () => {
+    checkpointed('1');
+    cluster.emptyStore();
+    expect(release('2')).toMatchObject(waits('Check that this is the right store'));
+  });
+
+  test('a release after a named run that was stopped with a savepoint waits', () => {
+    cluster.apply(manifestsOf({ image: 'good' }));
+    cluster.checkpoint();
+    cluster.stop('r2');
+    cluster.emptyStore();
+    expect(release('2')).toMatchObject(waits('the ConfigMap fraud-savepoint-r2 shows'));
+  });
+
+  test('a Savepoint.none that was left in the program is not applied again', () => {
+    checkpointed('1', { restoreFrom: ['none', 'backfill'] });
+    cluster.emptyStore();
+    expect(release('2', { restoreFrom: ['none', 'backfill'] })).toMatchObject(waits('the right store'));
+  });
+
+  test('a new Savepoint.none starts the job', () => {
+    checkpointed('1');
+    cluster.emptyStore();
+    expect(release('2', { restoreFrom: ['none', 'new-store'] })).toMatchObject({ restored: '' });
+  });
+});
+
+test('a release starts with an empty store if no earlier one had a checkpoint', () => {
+  release('1');
+  cluster.emptyStore();
+  expect(release('2')).toMatchObject({ restored: '' });
+});
+
+test('a lower release is refused after the loss of the Kubernetes cluster', () => {
+  checkpointed('10');
+  cluster.lose();
+  expect(release('9')).toMatchObject(waits('refused: release 9 is lower than release 10'));
+});
+
+test('a late release neither starts nor deletes the Job of a higher one that has not begun', () => {
+  checkpointed('1');
+  release('3', { image: 'missing' });
+  expect(release('2')).toMatchObject(waits('has the higher release 3'));
+  expect(cluster.releases).toEqual(['1', '2', '3']);
+});
+
+test('the revert of a release that never started continues the previous one', () => {
+  const state = checkpointed('1');
+  release('2', { image: 'missing' });
+  expect(release('1')).toMatchObject({ restored: state });
+});
+
+test('a release reads the last state only after the pods of earlier JobManagers have ended', () => {
+  checkpointed('1');
+  cluster.keepPod('fraud-leader-x7k2p');
+  expect(release('2')).toMatchObject(waits('waiting until pod fraud-leader-x7k2p'));
+  expect(cluster.releases).toEqual(['2']);
+});
+
+test('a restoreFrom that is added without a higher release is not ignored, also in a new Kubernetes cluster', () => {
+  checkpointed('1');
+  const added: Partial<Commit> = { restoreFrom: ['none', 'backfill'] };
+  expect(release('1', added)).toMatchObject(waits('To apply it, raise release'));
+  cluster.lose();
+  expect(release('1', added)).toMatchObject(waits('To apply it, raise release'));
+});
+
+test('a corrected path is applied under the same name', () => {
+  const [first] = ['1', '2', '3'].map((number) => checkpointed(number));
+  const { path } = cluster.earlierStates().find(({ state }) => state === first)!;
+  release('4', { image: 'failing', restoreFrom: ['at', `${path}0`, 'repair'] });
+  expect(release('5', { restoreFrom: ['at', path, 'repair'] })).toMatchObject({ restored: first });
+});
+
+test.each<{ restoreFrom: Call }>([{ restoreFrom: ['startOfRelease', '3'] }, { restoreFrom: ['named', 'r8', 'r9'] }])(
+  'a new environment starts although the program has the rollback $restoreFrom',
+  (commit) => {
+    expect(release('7', commit)).toMatchObject({ restored: '' });
+  },
+);
