@@ -4,6 +4,7 @@ import { Rule } from 'cdk8s-data';
 
 const flink = claim('flink', 'Flink');
 const flinkRuns = claim('flink-runs');
+const releases = claim('flink-releases');
 const hangs = claim('flink-hangs', 'Flink');
 const flinkControl = claim('flink-controls');
 const everyday = claim('flink-everyday');
@@ -185,6 +186,48 @@ export const FLINK_CLAIMS: readonly Claim[] = [
     '`suspended` is added and removed: all pods end, and the job continues from its last checkpoint',
   ),
   flinkRuns('without-state', DERIVED, [], '`Savepoint.none` follows runs with state: the job starts without state'),
+  releases(
+    'five-releases',
+    ONCE,
+    [Rule.DELIVERY_END_TO_END],
+    'five releases change only the image and the number, without pruning, and one image does not exist: each record is counted once',
+  ),
+  releases(
+    'lower-release',
+    ONCE,
+    [],
+    'an earlier release is applied again: its TaskManager refuses to start, and the next release continues from the last checkpoint',
+  ),
+  releases(
+    'cluster-lost',
+    ONCE,
+    [Rule.CHECKPOINT_DURABLE],
+    'all objects are lost, and the same release is applied: it continues from its last checkpoint',
+  ),
+  releases(
+    'roll-back-once',
+    DERIVED,
+    [],
+    'three releases have the same `Savepoint.startOfRelease`: the first never starts, the second goes back, and the third continues from the second',
+  ),
+  releases(
+    'without-state-once',
+    DERIVED,
+    [],
+    'two releases have the same `Savepoint.none`, and all objects are lost between them: only the first starts without state',
+  ),
+  releases(
+    'move',
+    ONCE,
+    [],
+    '`release` is added to a named run that keeps its `Savepoint.none`: the job continues from the last checkpoint',
+  ),
+  releases(
+    'bucket',
+    ONCE,
+    [],
+    'with the state in a bucket, a release changes the parallelism and the log level, and the next one goes back to its start',
+  ),
   flinkControl(
     'nothing-kept',
     POINT,

@@ -9,6 +9,7 @@ import {
   Delivery,
   Failure,
   FlinkApplication,
+  FlinkLogLevel,
   FlinkVersion,
   Metrics,
   Platform,
@@ -42,6 +43,10 @@ export interface FlinkDeclaration {
   readonly stateless?: boolean;
   /** Whether each worker keeps a copy of its state on its own volume. */
   readonly localRecovery?: boolean;
+  readonly release?: string;
+  /** The release whose start the job goes back to. */
+  readonly startOfRelease?: string;
+  readonly logLevel?: FlinkLogLevel;
   /** The name of the savepoint with which the job stops. */
   readonly upgrade?: string;
   /** The name of the savepoint from which the job starts. */
@@ -83,6 +88,7 @@ export function declare(d: FlinkDeclaration): KubeObject[] {
         ...(d.extra ? ['--extra', 'true'] : []),
       ],
       ignoreUnclaimedState: d.ignoreUnclaimedState,
+      logLevel: d.logLevel,
       leaderResources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.gibibytes(1) } },
       workerResources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(1280) } },
       // Without Java's second compiler (C2), because it uses more CPU time than it saves in processes that run for minutes on two cores
@@ -103,6 +109,8 @@ export function declare(d: FlinkDeclaration): KubeObject[] {
       ...(!d.stateless && { delivery: Delivery.EXACTLY_ONCE, recoveryPoint: Duration.seconds(5) }),
     },
     metrics: Metrics.ofSystem(),
+    release: d.release,
+    ...(d.startOfRelease && { restoreFrom: Savepoint.startOfRelease(d.startOfRelease) }),
     ...(d.upgrade && { upgrade: Savepoint.to(d.upgrade) }),
     ...(d.restoreFrom && { restoreFrom: Savepoint.named(d.restoreFrom, d.run) }),
     ...(d.emptyRun && { restoreFrom: Savepoint.none(d.emptyRun) }),

@@ -3,6 +3,7 @@ import { declare as declareStream } from './declaration';
 import { CHANGED_SQL, declare as declareEveryday, PYTHON, SQL } from './everyday/declaration';
 import { AT_LEAST_ONCE, declare as declarePipeline, EXACTLY_ONCE } from './pipeline/declaration';
 import { releasedProcessor } from './released';
+import { RELEASES } from './releases';
 import { COMMITS } from './runs';
 import * as flink from './worlds';
 import { Suite } from '../../harness/suite';
@@ -43,6 +44,21 @@ export const FLINK_SUITES: readonly Suite[] = [
     worlds: [],
     declared: () => Object.values(COMMITS).flatMap((commit) => declareStream({ ...flink.HISTORY, ...commit })),
     jobs: ['counting:1'],
+    powerOverNodes: true,
+    nodes: true,
+    long: true,
+  },
+  {
+    name: 'flink-releases',
+    file: 'systems/flink/tests/flink-releases.test.ts',
+    about: 'a pipeline releases a Flink job with only an image and a number, and each record is counted exactly once',
+    worlds: [],
+    declared: () =>
+      [flink.RELEASED, flink.RELEASED_IN_BUCKET, flink.MOVED].flatMap((first) =>
+        RELEASES.flatMap((commit) => declareStream({ ...first, ...commit })),
+      ),
+    jobs: ['counting:1', 'counting:2'],
+    objectStore: true,
     powerOverNodes: true,
     nodes: true,
     long: true,

@@ -4,6 +4,7 @@ import * as path from 'path';
 import { counted, Counted } from './counted';
 import { declare, FlinkDeclaration, OUT, PROCESSOR } from './declaration';
 import { PATIENCE_SECONDS, Processor } from './processor';
+import { runName } from '../../../src/systems/flink/identity';
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { volumeFolder } from '../../harness/cluster/volumes';
 import { KubeObject, Selection } from '../../harness/kubernetes/api';
@@ -37,7 +38,8 @@ export class FlinkWorld extends Processor {
   }
 
   protected get run(): string | undefined {
-    return this.declaration.emptyRun ?? this.declaration.run ?? this.declaration.restoreFrom;
+    const { release, emptyRun, run, restoreFrom } = this.declaration;
+    return runName({ release }) ?? emptyRun ?? run ?? restoreFrom;
   }
 
   /**
@@ -48,18 +50,26 @@ export class FlinkWorld extends Processor {
     declaration: FlinkDeclaration = this.declaration,
     written: KubeObject[] = declare(declaration),
   ): Promise<void> {
+    const before = this.objects;
+    await this.applyWithoutPruning(declaration, written);
+    const declared = this.objects.map(nameOf);
+    for (const object of before.filter((one) => !declared.includes(nameOf(one)))) {
+      await this.api.delete(object);
+    }
+  }
+
+  /** Applies the namespace and the manifests, like `kubectl apply`. */
+  public async applyWithoutPruning(
+    declaration: FlinkDeclaration,
+    written: KubeObject[] = declare(declaration),
+  ): Promise<void> {
     this.declaration = declaration;
     await this.api.apply(namespaceOf(this.namespace));
     if (declaration.inBucket) {
       this.bucket ??= await installObjectStore(this.cluster, this.namespace);
     }
-    const before = this.objects;
     this.objects = written.filter((object) => !forPrometheusOperator(object)).map(this.broken);
     await this.api.applyAll(this.objects);
-    const declared = this.objects.map(nameOf);
-    for (const object of before.filter((one) => !declared.includes(nameOf(one)))) {
-      await this.api.delete(object);
-    }
   }
 
   public async remove(): Promise<void> {

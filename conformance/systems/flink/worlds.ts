@@ -41,6 +41,11 @@ export const LOST_WITH_BUCKET: FlinkDeclaration = { ...LOST, namespace: 'lost-bu
 /** A small processor for sequences of commits. */
 export const HISTORY: FlinkDeclaration = { ...LOST, namespace: 'history' };
 
+/** Small processors with `release`. The one that moves to it has a standby and two TaskManagers with volumes. */
+export const RELEASED: FlinkDeclaration = { ...LOST, namespace: 'flink-releases' };
+export const RELEASED_IN_BUCKET: FlinkDeclaration = { ...LOST, namespace: 'flink-releases-bucket', inBucket: true };
+export const MOVED: FlinkDeclaration = { ...PAIR, namespace: 'flink-moved', localRecovery: true };
+
 /** A processor that does not store its state. */
 export const STATELESS: FlinkDeclaration = {
   ...PAIR,

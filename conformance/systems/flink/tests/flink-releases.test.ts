@@ -1,0 +1,49 @@
+// Releases of a Flink job that change only the image and the number.
+import { LocalCluster } from '../../../harness/cluster/cluster';
+import { Figures, recorder } from '../../../harness/record';
+import { FlinkDeclaration } from '../declaration';
+import { Pipeline } from '../releases';
+import { FlinkWorld } from '../world';
+import { MOVED, RELEASED, RELEASED_IN_BUCKET } from '../worlds';
+
+let cluster: LocalCluster;
+
+beforeAll(async () => {
+  cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
+});
+afterAll(() => cluster?.api.close());
+
+describe('a job that a pipeline releases', () => {
+  const record = recorder('flink-releases', true);
+  let world: FlinkWorld;
+  let pipeline: Pipeline;
+
+  beforeAll(() => {
+    world = new FlinkWorld(cluster, RELEASED);
+    pipeline = new Pipeline(world);
+  });
+  afterAll(() => world.remove());
+
+  test('counts each record once in five releases, one of them without an image', () =>
+    record('five-releases', () => pipeline.releaseFiveTimes()));
+
+  test('never starts a lower release', () => record('lower-release', () => pipeline.revert()));
+
+  test('continues by itself after the loss of the Kubernetes cluster', () =>
+    record('cluster-lost', () => pipeline.loseCluster()));
+
+  test('is rolled back once', () => record('roll-back-once', () => pipeline.rollBack()));
+
+  test('starts without state once', () => record('without-state-once', () => pipeline.startWithoutState()));
+});
+
+function runAlone(id: string, first: FlinkDeclaration, run: (pipeline: Pipeline) => Promise<Figures>) {
+  const world = new FlinkWorld(cluster, first);
+  return recorder('flink-releases', false)(id, () => run(new Pipeline(world))).finally(() => world.remove());
+}
+
+test('a named run moves to releases with its state', () =>
+  runAlone('move', MOVED, (pipeline) => pipeline.moveFromNamedRun()));
+
+test('a job with its state in a bucket is rescaled and rolled back', () =>
+  runAlone('bucket', RELEASED_IN_BUCKET, (pipeline) => pipeline.releaseInBucket()));
