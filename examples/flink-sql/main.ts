@@ -34,6 +34,7 @@ new StreamProcessor(chart, 'archive', {
     statements: readFileSync(join(__dirname, 'archive.sql'), 'utf8'),
   }),
   parallelism: 2,
+  release: '1',
   state: ObjectStore.s3Compatible({ ...minio, bucket: 'flink' }),
   reads: [orders],
   writes: [largeOrders, ObjectStore.s3Compatible({ ...minio, bucket: 'lake', path: 'orders' })],

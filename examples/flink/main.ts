@@ -15,7 +15,7 @@ const app = new App();
 Platform.eks({ region: 'eu-central-1', kubernetesVersion: '1.34', storageClass: 'gp3' }).applyTo(app);
 const chart = new Chart(app, 'fraud', { namespace: 'streams' });
 
-// A leader with a standby, and three workers with two slots each. The sensors can be read again, and repeated writes to the ledger have no effect.
+// A JobManager with a standby, and three TaskManagers with two slots each. The sensors can be read again, and repeated writes to the ledger have no effect.
 new StreamProcessor(chart, 'fraud', {
   application: FlinkApplication.jar({
     version: FlinkVersion.V2_3_0,
@@ -26,6 +26,8 @@ new StreamProcessor(chart, 'fraud', {
     slotsPerWorker: 2,
   }),
   parallelism: 6,
+  // Raise it with each change. The job then continues from its last checkpoint.
+  release: '1.0',
   pods: { secretVariables: [{ name: 'LEDGER_PASSWORD', secretName: 'ledger', key: 'password' }] },
   state: ObjectStore.s3({
     bucket: 'shop-flink',

@@ -37,6 +37,7 @@ new StreamProcessor(chart, 'fraud', {
     workerResources: { cpu: { request: Cpu.units(1) }, memory: { limit: Size.gibibytes(4) } },
   }),
   parallelism: 6,
+  release: '1.0',
   state: ObjectStore.s3Compatible({
     bucket: 'flink',
     endpoint: 'https://minio.storage.svc:9000',

@@ -32,6 +32,7 @@ new StreamProcessor(chart, 'totals', {
     script: '/opt/flink/usrlib/totals.py',
   }),
   parallelism: 2,
+  release: '1.0',
   state: ObjectStore.s3Compatible({
     bucket: 'flink',
     endpoint: 'https://minio.storage.svc:9000',

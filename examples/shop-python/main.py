@@ -134,6 +134,7 @@ def shop(chart: Chart, production: bool) -> None:
             worker_resources=sized(1280),
         ),
         parallelism=replicas,
+        release="1.0",
         state=bucket("flink") if production else SharedVolume.create(Size.gibibytes(1), access=ClaimAccess.ONE_NODE),
         reads=[shipped],
         writes=[Sink.idempotent(orders_by_jdbc)],

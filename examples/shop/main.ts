@@ -127,6 +127,7 @@ function shop(chart: Chart, production: boolean): void {
       workerResources: sized(1280),
     }),
     parallelism: replicas,
+    release: '1.0',
     state: production ? bucket('flink') : SharedVolume.create(Size.gibibytes(1), { access: ClaimAccess.ONE_NODE }),
     reads: [shipped],
     writes: [Sink.idempotent(ordersByJdbc)],
