@@ -43,7 +43,7 @@ export interface MetricsOptions {
 export interface JmxExporterOptions extends MetricsOptions {
   /**
    * An image, with tag or digest, that contains the exporter's Java agent (version 1.0.1 or later) and the program `cp`. An init container
-   * copies the agent; nothing else of the image is used. docs/kafka/README.md shows how to build a small image.
+   * copies the agent; nothing else of the image is used. docs/metrics.md shows how to build a small image.
    * @default - Strimzi's Kafka image, which contains the agent, because the exporter's project publishes no image
    */
   readonly image?: string;
