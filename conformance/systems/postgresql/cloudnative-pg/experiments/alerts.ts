@@ -26,10 +26,7 @@ export function needed(rules: Rules): string[] {
 }
 
 /** Times are relative to now, because the clock of promtool starts at 0. */
-export async function scrapeInstance(
-  { metadata, status }: Pick<KubeObject, 'metadata' | 'status'>,
-  metrics: readonly string[],
-): Promise<Sample[]> {
+export async function scrapeInstance({ metadata, status }: KubeObject, metrics: readonly string[]): Promise<Sample[]> {
   const text = await (
     await fetch(`http://${status.podIP}:${PORT}/metrics`, { signal: AbortSignal.timeout(30_000) })
   ).text();
@@ -60,14 +57,15 @@ async function scraped(world: CloudNativePgWorld): Promise<Sample[]> {
   );
   return (
     await Promise.all(
-      pods.map(async ({ metadata, spec, status }) => {
+      pods.map((pod) => {
+        const { metadata, spec } = pod;
         expected(
           spec.containers[0].ports.some(
             (each: Record<string, unknown>) => each.name === port && each.containerPort === PORT,
           ),
           `${metadata.name} has no port ${port}`,
         );
-        return scrapeInstance({ metadata, status }, metrics);
+        return scrapeInstance(pod, metrics);
       }),
     )
   ).flat();
