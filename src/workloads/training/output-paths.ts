@@ -4,7 +4,7 @@ import { Construct } from 'constructs';
 import { TrainingRequest } from './framework';
 import { OutputPath, outputsOfCommand, outputsOfVariables } from './output-arguments';
 import { TrainingJobProps } from './training-props';
-import { message, warningOnce } from '../../core/guarantees/message';
+import { message, warn, warningOnce } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { isWithin, overlap } from '../../core/props/mount-path';
 import { podTemplatesIn } from '../grantees/pod-templates';
@@ -14,28 +14,44 @@ const RUNTIME_FOLDERS = ['/dev', '/proc'];
 /** Top folders in which images have their programs, so a mount there is not suggested. */
 const IMAGE_FOLDER = /^\/(app|bin|code|etc|home|lib|lib64|opt|sbin|src|sys|usr|var|root|work|workspace)$/;
 
+/** The variables with a folder to write to, each with the prop that defines it. */
+const FOLDER_VARIABLES = { CHECKPOINT_DIR: 'checkpoints', OUTPUT_DIR: 'output' };
+
 /**
  * Warns of each output path in the command or the variables of a job that its pods can't write, because the trainer would fail only at its first
  * save. It reads the mounts from the manifests, so that those of patches count.
  */
 export function watchOutputPaths(job: Construct, request: TrainingRequest, props: TrainingJobProps): void {
+  warnOfUndefinedFolders(request);
   const outputs = [
     ...outputsOfCommand(request.args ? 'args' : 'command', request.args ?? request.command),
     ...outputsOfVariables('pods.environment', request.pods.environment),
   ];
   if (outputs.length === 0) return;
-  const warn = warningOnce();
+  const warnOnce = warningOnce();
   const validate = () => {
     const mounts = trainerMounts(job);
     for (const output of outputs) {
       const reason = findReadOnlyReason(output, mounts, request);
       if (reason === undefined) continue;
       const problem = `${output.name} is ${output.written}, ${reason}, so the trainer fails when it first writes there`;
-      warn(message({ path: request.path, what: output.what, problem, change: fix(output, mounts, request, props) }));
+      warnOnce(
+        message({ path: request.path, what: output.what, problem, change: fix(output, mounts, request, props) }),
+      );
     }
     return [];
   };
   job.node.addValidation({ validate });
+}
+
+/** Kubernetes leaves a reference to an undefined variable in the argument, so the trainer gets a relative path. */
+function warnOfUndefinedFolders({ path, args = [], environment, pods }: TrainingRequest): void {
+  for (const [variable, prop] of Object.entries(FOLDER_VARIABLES)) {
+    const isDefined = variable in environment || variable in (pods.environment ?? {});
+    if (isDefined || !args.some((word) => word.includes(`$(${variable})`))) continue;
+    const problem = `the job has no variable ${variable}, so the trainer gets the text $(${variable}) as its folder, and can't write there`;
+    warn({ path, what: 'args', problem, change: `declare ${prop}` });
+  }
 }
 
 /** Returns the mounts of the containers that train, wherever the controller has their templates. */
