@@ -51,7 +51,23 @@ export interface Contents {
   readonly unmarked?: boolean;
   /** Whether the CRD of Caches and their namespace were removed. */
   readonly leftOut?: boolean;
+  /** Whether it has a Job that never completes, with the labels of Flink's JobManagers. */
+  readonly endlessJob?: boolean;
 }
+
+const ENDLESS_JOB = {
+  apiVersion: 'batch/v1',
+  kind: 'Job',
+  metadata: {
+    name: 'endless',
+    labels: {
+      'app.kubernetes.io/component': 'leader',
+      'app.kubernetes.io/managed-by': 'cdk8s-data',
+      'app.kubernetes.io/name': 'flink',
+    },
+  },
+  spec: { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'pause', image: PAUSE_IMAGE }] } } },
+};
 
 let controller: string | undefined;
 
@@ -100,6 +116,9 @@ export function synthesize(repository: string, tool: Tool, contents: Contents = 
     metadata: { name: SCRIPTS, ...marks },
     data: { 'greet.sh': SCRIPT },
   });
+  if (contents.endlessJob) {
+    new ApiObject(shop, 'endless', ENDLESS_JOB);
+  }
   if (unmarked) {
     const { metadata } = foundation.apiObjects.find(({ kind }) => kind === 'CustomResourceDefinition')!;
     metadata.addAnnotation(...PRUNED[tool]);

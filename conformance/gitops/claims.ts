@@ -137,6 +137,12 @@ export const GITOPS_CLAIMS: readonly Claim[] = [
     'control: without dependencies between the Kustomizations, objects are rejected at first, and everything becomes healthy later',
   ),
   flux(
+    'endless-job',
+    DERIVED,
+    [],
+    "with a Job that never completes, as that of Flink's JobManagers, the Kustomization becomes Ready; with `wait: true` it does not",
+  ),
+  flux(
     'no-marks',
     DERIVED,
     [],

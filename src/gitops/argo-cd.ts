@@ -2,6 +2,7 @@ import { ApiObject, ApiObjectProps } from 'cdk8s';
 import { argoCdHealthChecks } from './argo-cd-health';
 import { ArgoCdOptions } from './argo-cd-options';
 import { Delivered, Delivery } from './delivery';
+import { isEndlessJob } from './endless-jobs';
 import { annotation, isDefinition, isKept } from './marks';
 import { checkedName } from './names';
 import { STAGES } from './stage';
@@ -11,6 +12,7 @@ import { SYNC_OPTIONS } from '../core/manifests/size';
 import { lazy } from '../core/manifests/write/lazy';
 
 const WAVE = 'argocd.argoproj.io/sync-wave';
+const IGNORE_HEALTH = 'argocd.argoproj.io/ignore-healthcheck';
 
 /** Keeps an object when it is removed from git or when its Application is deleted: https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/ */
 const KEPT = ['Prune=false', 'Delete=false'];
@@ -70,8 +72,10 @@ export function argoCd(options: ArgoCdOptions): Delivery {
       ...(options.healthChecks && { 'health-checks': healthChecks(namespaceName, delivered) }),
     }),
     mark: (object) => {
-      if (!isKept(object)) return;
-      addOptions(object, [...(isDefinition(object) ? [ON_THE_SERVER] : []), ...KEPT]);
+      if (isKept(object)) addOptions(object, [...(isDefinition(object) ? [ON_THE_SERVER] : []), ...KEPT]);
+      if (isEndlessJob(object) && annotation(object, IGNORE_HEALTH) === undefined) {
+        object.metadata.addAnnotation(IGNORE_HEALTH, 'true');
+      }
     },
   };
 }

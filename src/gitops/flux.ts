@@ -1,5 +1,6 @@
 import { ApiObject, ApiObjectMetadata, ApiObjectProps, Duration, Lazy } from 'cdk8s';
 import { Delivered, Delivery } from './delivery';
+import { fluxHealthChecks, isEndlessJob } from './endless-jobs';
 import { FluxOptions } from './flux-options';
 import { CREATED_FIRST, hasRuntimes, onlyRuntimes, runtimesName } from './flux-runtimes';
 import { FluxSource } from './flux-source';
@@ -70,8 +71,9 @@ export function flux(options: FluxOptions): Delivery {
           hasRuntimes(chart.objects()) ? dependencies(chart, runtimesName(chart.name)) : dependencies(chart),
       }),
       healthCheckExprs: Lazy.any({ produce: () => expressions(chart.health()) }),
+      healthChecks: Lazy.any({ produce: () => fluxHealthChecks(chart.objects(), chart.health()) }),
       prune: chart.stage !== 'definitions',
-      wait: true,
+      wait: Lazy.any({ produce: () => !chart.objects().some(isEndlessJob) }),
     });
   const forRuntimes = (chart: Delivered): ApiObjectProps =>
     kustomization({ name: runtimesName(chart.name), annotations: { [CREATED_FIRST]: 'true' } }, chart, {

@@ -209,6 +209,25 @@ test('an unhealthy commit is reported, and delays the commit that fixes it until
     return { limit: FLUX_TIMEOUT_SECONDS, mended };
   }));
 
+test('a Job that never completes keeps a Kustomization from becoming Ready only if it waits for all objects', () =>
+  record('endless-job', async () => {
+    const { image } = (await cache('sessions'))!.spec;
+    const shop = IN_ORDER[2];
+    const revision = (await source.commit({ caches: { sessions: image }, endlessJob: true }))!;
+    await api.until(
+      'the health check of the former Kustomization fails',
+      KUSTOMIZATIONS,
+      (all) => all.some((one) => one.metadata.name === shop && /Job\/.*\/endless/.test(readyOf(one)?.message)),
+      PATIENCE_SECONDS,
+    );
+    await api.apply(kustomization(shop));
+    const took = await seconds(() => ready(revision));
+    await source.commit({ caches: { sessions: image } });
+    await api.apply(kustomization(shop));
+    await world.gone({ apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'endless', namespace: SHOP } });
+    return { ready: took };
+  }));
+
 test('deployed objects remain when the Kustomizations are deleted', () =>
   record('orphan', async () => {
     const before = await world.versions(objects());

@@ -1,0 +1,33 @@
+/* Both tools consider a Job healthy only when it is complete, so a chart with a Job that runs a server would never become healthy. */
+import { ApiObject } from 'cdk8s';
+import { kindOf } from './marks';
+import { ResourceHealth } from './resource-health';
+
+/** The labels of the Job with Flink's JobManagers. */
+const JOB_MANAGERS = {
+  'app.kubernetes.io/component': 'leader',
+  'app.kubernetes.io/managed-by': 'cdk8s-data',
+  'app.kubernetes.io/name': 'flink',
+};
+
+const WORKLOADS = ['apps/DaemonSet', 'apps/Deployment', 'apps/StatefulSet', 'batch/Job'];
+
+export function isEndlessJob(object: ApiObject): boolean {
+  return (
+    kindOf(object) === 'batch/Job' &&
+    Object.entries(JOB_MANAGERS).every(([key, value]) => object.metadata.getLabel(key) === value)
+  );
+}
+
+/**
+ * Returns the `healthChecks` of a Kustomization that can't wait for all its objects, or undefined if it can. An expression for Jobs would have no
+ * effect, because Flux asks its own reader first: getClientAndPoller in kustomize-controller 1.9.4.
+ */
+export function fluxHealthChecks(objects: ApiObject[], health: ResourceHealth[]): object[] | undefined {
+  if (!objects.some(isEndlessJob)) return undefined;
+  const kinds = [...WORKLOADS, ...health.map(({ group, kind }) => `${group}/${kind}`)];
+  return objects
+    .filter((object) => kinds.includes(kindOf(object)) && !isEndlessJob(object))
+    .map((object) => object.toJson())
+    .map(({ apiVersion, kind, metadata: { name, namespace } }) => ({ apiVersion, kind, name, namespace }));
+}
