@@ -184,7 +184,17 @@ export class Hangs {
       Promise.race([this.system.scrape(member).catch(() => interval), interval]),
     );
     await interval;
-    scrapes.push((await Promise.all(responses)).flat());
+    const samples = await Promise.all(responses);
+    scrapes.push(samples.flatMap((seen, i) => [...seen, this.up(this.members[i], seen)]));
+  }
+
+  /** Returns the sample that Prometheus records for each target. */
+  private up({ pod }: Member, seen: readonly Sample[]): Sample {
+    return {
+      metric: 'up',
+      labels: `namespace="${this.system.namespace}",pod="${pod}"`,
+      value: Number(seen.length > 0),
+    };
   }
 
   /** Evaluates the alerts at the time of the last scrape. */

@@ -148,7 +148,7 @@ export const CASSANDRA_CLAIMS: readonly Claim[] = [
     'hung-disk',
     KEEPS,
     [Rule.REPLICATION_COPIES, Rule.STORAGE_DURABLE],
-    "a member's volume is frozen: `CassandraDiskStalled` names it, and writes continue before and after its pod is deleted",
+    "a member's volume is frozen: `CassandraMemberStalled` names it, and writes continue before and after its pod is deleted",
     'the disk of a member keeps hanging',
   ),
   control(

@@ -131,12 +131,12 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
       'requests time out or copies drop writes: the members are overloaded',
     ),
     alert(
-      'DiskStalled',
+      'MemberStalled',
       Rule.STORAGE_DURABLE,
       WARNING,
-      1,
-      `min by (pod) (min_over_time(${of(ACTIVE_WRITES)}[2m])) > 0 and sum by (pod) (increase(${of(APPLIED_WRITES)}[2m])) == 0`,
-      '{{ $labels.pod }} has writes in progress and completes none: its disk hangs, and the next failure stops the ring',
+      2,
+      stalledMembers(request),
+      '{{ $labels.pod }} completes no writes, or does not respond: its disk may hang, and the next failure stops the ring',
     ),
     alert(
       'RepairOverdue',
@@ -172,6 +172,18 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
       'the Job {{ $labels.job_name }} failed and does not try again',
     ),
   ];
+}
+
+/**
+ * A thread that waits for a page of the commit log stops the whole JVM, and with it the exporter. One that waits for fsync
+ * blocks only the writes. A pod that waits for its turn to join has never had metrics.
+ */
+function stalledMembers(request: PlanRequest): string {
+  const of = seriesOf(request);
+  const notScraped = `up{pod=~"${request.name}-${NODE}-[0-9]+"} == 0`;
+  const silent = `last_over_time(${of(UP)}[1h]) and on (pod, instance) ${notScraped}`;
+  const blocked = `${of(ACTIVE_WRITES)} > 0 and on (pod) increase(${of(APPLIED_WRITES)}[2m]) == 0`;
+  return `max by (pod) (${silent}) or max by (pod) (${blocked})`;
 }
 
 function dashboard(request: PlanRequest): DashboardPlan {

@@ -7,9 +7,11 @@ import { expected } from '../../../harness/promises/broken';
 import { Figures } from '../../../harness/record';
 import { Firing, Rules, summaryOf, tryMoments } from '../../../harness/watching/promtool';
 import { lasting, Sample, scrape, valuesOf } from '../../../harness/watching/scraped';
-import { declare, MEMBER } from '../declaration';
+import { declare, MEMBER, MEMBERS } from '../declaration';
 import { CassandraWorld } from '../world';
 
+const ACTIVE_WRITES = 'cassandra_active_writes';
+const APPLIED_WRITES = 'cassandra_applied_writes_total';
 const PORT = 9404,
   UP = 'cassandra_up_members';
 
@@ -37,9 +39,20 @@ function scraped(world: CassandraWorld, pods: readonly KubeObject[]): Promise<Sa
   });
 }
 
-async function onlyFiring(rules: Rules, what: string, seen: readonly Sample[], firing: Firing[]): Promise<void> {
+/** Repeats the samples. A repeated counter of writes would look like a stall, so it grows unless that is meant. */
+function seriesOf(seen: readonly Sample[], stalledPod?: string): Record<string, string> {
+  const series = lasting(seen);
+  for (const { metric, labels, value } of seen) {
+    const isStalled = labels.endsWith(`pod="${stalledPod}"`);
+    if (metric === APPLIED_WRITES && !isStalled) series[`${metric}{${labels}}`] = `${value}+10x240`;
+    if (metric === ACTIVE_WRITES) series[`${metric}{${labels}}`] = '1x240';
+  }
+  return series;
+}
+
+async function onlyFiring(rules: Rules, what: string, series: Record<string, string>, firing: Firing[]): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'conformance-alerts-'));
-  await tryMoments(folder, rules, [{ what, series: lasting(seen), at: '100m', firing }]).finally(() =>
+  await tryMoments(folder, rules, [{ what, series, at: '100m', firing }]).finally(() =>
     rmSync(folder, { recursive: true }),
   );
 }
@@ -54,7 +67,11 @@ export async function silent(world: CassandraWorld): Promise<Figures> {
     needed.size > 0 && missing.length === 0,
     `the alerts or the dashboard need metrics that are not exported: ${missing}`,
   );
-  await onlyFiring(rules, 'a healthy ring', seen, []);
+  await onlyFiring(rules, 'a healthy ring', seriesOf(seen), []);
+  const alert = 'CassandraMemberStalled';
+  const pod = `${MEMBERS}-0`;
+  const summary = summaryOf(rules, alert).replace('{{ $labels.pod }}', pod);
+  await onlyFiring(rules, 'a member completes no writes', seriesOf(seen, pod), [{ alert, labels: { pod }, summary }]);
   return { series: seen.length, alerts: rules.groups.flatMap((group) => group.rules).length };
 }
 
@@ -62,7 +79,7 @@ export async function silent(world: CassandraWorld): Promise<Figures> {
 export async function warnsOfOne(world: CassandraWorld, others: readonly KubeObject[]): Promise<void> {
   const rules = rulesOf(world),
     alert = 'CassandraMemberDown';
-  await onlyFiring(rules, 'one member is down', await scraped(world, others), [
+  await onlyFiring(rules, 'one member is down', seriesOf(await scraped(world, others)), [
     { alert, summary: summaryOf(rules, alert).replace('{{ $value }}', `${others.length}`) },
   ]);
 }

@@ -29,7 +29,7 @@ beforeAll(async () => {
     namespace,
     installation,
     rules: rulesOf(world),
-    blamingAlerts: ['CassandraDiskStalled'],
+    blamingAlerts: ['CassandraMemberStalled'],
     scrape: ({ pod }) => scrapeMembers(world, [pod]),
   });
   useDisks(cluster.parts.folder, namespace);
@@ -44,7 +44,7 @@ afterAll(async () => {
 
 test('an alert names a member whose volume hangs, and writes continue when its pod is deleted', () =>
   record('hung-disk', () =>
-    hangs.blamed('hung-disk', 'member', 'CassandraDiskStalled', async ({ pod }, writes) => {
+    hangs.blamed('hung-disk', 'member', 'CassandraMemberStalled', async ({ pod }, writes) => {
       await writes.goesOn(PATIENCE_SECONDS);
       await cluster.api.delete(
         { apiVersion: 'v1', kind: 'Pod', metadata: { name: pod, namespace } },

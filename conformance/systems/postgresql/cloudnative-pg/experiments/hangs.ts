@@ -87,14 +87,8 @@ export class CloudNativePgHangs extends Hangs {
     }
   }
 
-  /** Adds the series `up`, which Prometheus has for each target. */
   private async scrape(member: Member, metrics: readonly string[]): Promise<Sample[]> {
-    if (member.group !== 'instances') {
-      return [];
-    }
-    const pod = await this.pod(member);
-    const seen = member.pod === this.unreachable ? [] : await scrapeInstance(pod, metrics);
-    const labels = `namespace="${pod.metadata.namespace}",pod="${member.pod}"`;
-    return [...seen, { metric: 'up', labels, value: Number(seen.length > 0) }];
+    const isScraped = member.group === 'instances' && member.pod !== this.unreachable;
+    return isScraped ? scrapeInstance(await this.pod(member), metrics) : [];
   }
 }
