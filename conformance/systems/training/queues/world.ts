@@ -140,7 +140,7 @@ export class FluxWorld extends QueuedWorld {
     new ApiObject(chart, 'queue', localQueue(this.queued));
     const job = new TrainingJob(chart, JOB, propsOf(this.declaration, run));
     if (this.changes.alwaysApplied) {
-      job.object('Job', job.jobName).metadata.addAnnotation('kustomize.toolkit.fluxcd.io/ssa', 'Override');
+      job.object('Job', this.job.metadata.name).metadata.addAnnotation('kustomize.toolkit.fluxcd.io/ssa', 'Override');
     }
     const tool = GitOpsTool.flux({ timeout: Duration.seconds(HEALTH_SECONDS) });
     new GitOpsLayout(app, 'delivery', { tool, workloads: [chart] });
