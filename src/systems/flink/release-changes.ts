@@ -109,7 +109,7 @@ function otherStore(was: DeclaredRun, is: DeclaredRun): Found {
 function restoreRemoved(was: DeclaredRun, is: DeclaredRun): Found {
   const restore = restoreCode(was);
   if (restore === undefined || is.restore !== undefined) return undefined;
-  const todo = `if no TaskManager has started since restoreFrom was added, it is never applied. Keep restoreFrom: ${restore}, which takes effect only once`;
+  const todo = `if no TaskManager has started since restoreFrom was added, it is never applied. If one has, removing it doesn't undo it. Keep restoreFrom: ${restore}, which takes effect only once`;
   return { effect: Effect.CONTENTS, path: ['restoreFrom'], was: restore, todo };
 }
 

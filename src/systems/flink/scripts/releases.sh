@@ -4,6 +4,7 @@
 # The store has them beside the history of runs, so that they outlive the Kubernetes cluster:
 #   runs/<release>.release  the name of the Job with the JobManagers of a release that has begun
 #   runs/<id>.restored      a `restoreFrom` that was applied
+#   runs/<release>.replaced the last state before a release that applied a `restoreFrom`, for a person who undoes it
 # The ConfigMap with the start of a release has the same facts as labels, so that they also hold if the store is changed or can't be read.
 #
 # Each function fails if it can't reach the store or the API server.
@@ -79,8 +80,38 @@ read_store() {
   store_restores=$(sed '/\.release$/d' <<< "$files")
 }
 
+cluster_has() {
+  [[ " ${cluster_releases[*]} " = *" $1 "* ]]
+}
+
+store_has() {
+  [[ " ${store_releases[*]} " = *" $1 "* ]]
+}
+
 has_begun_in_cluster() {
-  [[ " ${cluster_releases[*]} " = *" $RELEASE "* ]]
+  cluster_has "$RELEASE"
+}
+
+# Prints the releases in the store that are higher than all of this cluster. A cluster without releases may be the successor of a lost one.
+releases_from_elsewhere() {
+  local release own
+  ((${#cluster_releases[@]} > 0)) || return 0
+  own=$(highest_of "${cluster_releases[@]}")
+  for release in "${store_releases[@]}"; do
+    if [ "$(highest_of "$own" "$release")" != "$own" ]; then
+      echo "$release"
+    fi
+  done
+}
+
+# checkpoints_of RELEASE: prints the files of its checkpoints.
+checkpoints_of() {
+  local job start
+  job=$(leaders_of "$1") || return 1
+  start=$(store_text "$STATE/runs/$job.start") || return 1
+  if [[ $start =~ [0-9a-f]{32} ]]; then
+    store_files "$STATE/checkpoints/${BASH_REMATCH[0]}/chk-*/_metadata"
+  fi
 }
 
 restore_is_due() {
@@ -102,15 +133,31 @@ find_state_in_cluster() {
   done
 }
 
-# start_of_release RELEASE: prints the path that a release started from, or nothing if it got no start.
-start_of_release() {
+# leaders_of RELEASE: prints the name of the Job with its JobManagers.
+leaders_of() {
   local text
   text=$(store_text "$STATE/runs/$1.release") || return 1
-  start_of "$(grep "^$PROCESSOR-leader-" <<< "$text")"
+  grep "^$PROCESSOR-leader-" <<< "$text" || true
+}
+
+# start_of_release RELEASE: prints the path that a release started from, or nothing if it got no start.
+start_of_release() {
+  local job
+  job=$(leaders_of "$1") || return 1
+  start_of "$job"
 }
 
 write_release() {
   echo "$LEADERS" | store_write "$STATE/runs/$RELEASE.release"
+}
+
+# write_replaced PATH: keeps the first path, because a second attempt finds the declared state as the last one.
+write_replaced() {
+  local written
+  written=$(store_files "$STATE/runs/$RELEASE.replaced") || return 1
+  if [ -z "$written" ]; then
+    echo "$1" | store_write "$STATE/runs/$RELEASE.replaced"
+  fi
 }
 
 write_restore() {

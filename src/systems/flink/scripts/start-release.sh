@@ -4,6 +4,7 @@
 #
 # Guarantees:
 # - It refuses to start if the store or the cluster records a higher release.
+# - It doesn't continue from the checkpoints of a release that another cluster ran after the last release of this one.
 # - It deletes the Jobs of earlier JobManagers, and reads the last state only after their pods have ended.
 # - A release starts without state only if that is declared, or if the store can be read and neither it nor the cluster records state.
 # - A `restoreFrom` is applied once. Until a checkpoint follows, the history of runs (runs.sh) passes its state on to later releases.
@@ -27,13 +28,32 @@ set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/releases.sh"
 
 readonly STORE_TRIES=3
+readonly SHARED_FOLDER_PAGE=docs/flink/releases.md#separate-two-clusters-that-share-a-folder
 
 refuse_earlier_release() {
   local highest
   highest=$(highest_of "$RELEASE" "${cluster_releases[@]}" "${store_releases[@]}")
-  if [ "$highest" != "$RELEASE" ]; then
-    refuse "release $RELEASE is lower than release $highest, which has already started. To run this program, raise release above $highest"
+  if [ "$highest" = "$RELEASE" ]; then
+    return 0
   fi
+  local fix="To run this program, raise release above $highest"
+  if [ -n "$(releases_from_elsewhere)" ]; then
+    fix="This cluster has no record of it. If another cluster uses $STATE too, see $SHARED_FOLDER_PAGE. Otherwise raise release above $highest"
+  fi
+  refuse "release $RELEASE is lower than release $highest, which has already started. $fix"
+}
+
+# A release without a checkpoint doesn't count, because a pod of this cluster may have ended between its two records.
+last_state_is_own() {
+  local release checkpoints
+  for release in $(releases_from_elsewhere); do
+    checkpoints=$(checkpoints_of "$release") || return 1
+    if [ -n "$checkpoints" ]; then
+      tell "waiting: $STATE has checkpoints of release $release, which did not run in this cluster, so the last state may be that of another" \
+        "environment. Choose the state with restoreFrom: see $SHARED_FOLDER_PAGE"
+      return 1
+    fi
+  done
 }
 
 # Deletes the Jobs of earlier releases and of named runs. The Job of a higher release stays, because its TaskManagers may be about to start.
@@ -84,11 +104,17 @@ find_last_state() {
 # Sets `path` to the start of the first release from RESTORE_RELEASE on. If none of them ran here, there is nothing to undo.
 find_start_of_release() {
   local release
-  for release in $(printf '%s\n' "${store_releases[@]}" | sort -V); do
-    if [ "$release" != "$RELEASE" ] && [ "$(highest_of "$release" "$RESTORE_RELEASE")" = "$release" ]; then
-      path=$(start_of_release "$release") || return 1
-      [ -z "$path" ] || return 0
+  for release in $(printf '%s\n' "${store_releases[@]}" "${cluster_releases[@]}" | sort -Vu); do
+    if [ "$release" = "$RELEASE" ] || [ "$(highest_of "$release" "$RESTORE_RELEASE")" != "$release" ]; then
+      continue
     fi
+    if ! store_has "$release"; then
+      tell "waiting: release $release ran in this cluster, but $STATE has no record of its start." \
+        "Raise release and write restoreFrom: Savepoint.at('<path>', '<new name>'), with the path in the ConfigMap with the label cdk8s-data/release=$release"
+      return 1
+    fi
+    path=$(start_of_release "$release") || return 1
+    [ -z "$path" ] || return 0
   done
   tell "no release since $RESTORE_RELEASE has started with this store, so there is nothing to roll back"
   find_last_state
@@ -122,6 +148,19 @@ find_declared_state() {
   fi
 }
 
+# Later releases would inherit a wrong path. One in another store is not checked, because this script may lack the settings to read it.
+declared_state_exists() {
+  local metadata folder=${path%/_metadata}
+  if [[ $path != "$STATE"/* ]] || [ "$path" = "$NO_STATE" ]; then
+    return 0
+  fi
+  metadata=$(store_files "${folder%/}/_metadata") || return 1
+  if [ -z "$metadata" ]; then
+    tell "waiting: $path has no file _metadata, so it is no complete checkpoint or savepoint. Correct or remove restoreFrom, and raise release"
+    return 1
+  fi
+}
+
 # Fails if `restoreFrom` was added to a release that has already run.
 may_restore() {
   local checkpoints
@@ -137,8 +176,10 @@ may_restore() {
 begin_from_declared_state() {
   local last
   find_declared_state || return 1
+  declared_state_exists || return 1
   last=$(last_state) || return 1
   write_release || return 1
+  write_replaced "$last" || return 1
   provide "$path" || return 1
   write_start "$LEADERS" "$JOB_ID" "$path" || return 1
   write_restore || return 1
@@ -183,6 +224,8 @@ may_start() {
   refuse_earlier_release
   if restore_is_due; then
     may_restore || return 1
+  elif ! has_begun_in_cluster; then
+    last_state_is_own || return 1
   fi
   delete_former_leaders || return 1
   if has_begun_in_cluster; then

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, rmSync, statSync, utimesSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, utimesSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { FlinkPod } from '../scripts/flink';
 
@@ -125,6 +125,23 @@ export class Cluster {
   public lose(): void {
     this.clear('api');
     this.clear('jobs');
+  }
+
+  /** Runs commits in a second Kubernetes cluster with the same store. */
+  public elsewhere(commits: () => void): void {
+    const folders = ['api', 'jobs'].map((folder) => this.pod.path(folder));
+    folders.forEach((folder) => cpSync(folder, `${folder}.own`, { recursive: true }));
+    this.lose();
+    commits();
+    for (const folder of folders) {
+      rmSync(folder, { recursive: true });
+      renameSync(`${folder}.own`, folder);
+    }
+  }
+
+  /** Returns the path of a file in the folder `runs` of the store. */
+  public runsFile(name: string): string {
+    return this.pod.path(`store/${this.files().find((file) => file.endsWith(`runs/${name}`))}`);
   }
 
   public emptyStore(): void {

@@ -1,3 +1,4 @@
+import { readFileSync, rmSync } from 'node:fs';
 import { Cluster } from '../histories/cluster';
 import { Call, Commit, manifestsOf } from '../histories/commit';
 
@@ -112,6 +113,50 @@ test('a restoreFrom that is added without a higher release is not ignored, also 
   expect(release('1', added)).toMatchObject(waits('To apply it, raise release'));
   cluster.lose();
   expect(release('1', added)).toMatchObject(waits('To apply it, raise release'));
+});
+
+describe('with a folder in which another cluster has run a higher release', () => {
+  let own: string;
+  beforeEach(() => {
+    own = checkpointed('41');
+    cluster.elsewhere(() => checkpointed('42'));
+  });
+
+  test('the refusal of the running release names the other cluster', () => {
+    expect(release('41')).toMatchObject(waits('If another cluster uses'));
+  });
+
+  test('the next release waits until its state is chosen', () => {
+    expect(release('43')).toMatchObject(waits('has checkpoints of release 42, which did not run in this cluster'));
+    const { path } = cluster.earlierStates().find(({ state }) => state === own)!;
+    expect(release('44', { restoreFrom: ['at', path, 'own'] })).toMatchObject({ restored: own });
+  });
+});
+
+test('a release continues after one of which only the store has a record, if that has no checkpoint', () => {
+  const state = checkpointed('41');
+  cluster.elsewhere(() => release('42'));
+  expect(release('43')).toMatchObject({ restored: state });
+});
+
+test('a path without a checkpoint is not passed on to the next release', () => {
+  checkpointed('1');
+  const last = checkpointed('2');
+  const [{ path }] = cluster.earlierStates();
+  expect(release('3', { restoreFrom: ['at', `${path}0`, 'typo'] })).toMatchObject(waits('has no file _metadata'));
+  expect(release('4')).toMatchObject({ restored: last });
+});
+
+test('the store keeps the path of the state that a restoreFrom has replaced', () => {
+  const state = checkpointed('1');
+  checkpointed('2', { restoreFrom: ['none', 'backfill'] });
+  expect(cluster.stateAt(readFileSync(cluster.runsFile('2.replaced'), 'utf8').trim())).toBe(state);
+});
+
+test('a rollback waits if the record of the faulty release was deleted from the store', () => {
+  ['41', '42', '43'].forEach((number) => checkpointed(number));
+  rmSync(cluster.runsFile('42.release'));
+  expect(release('44', { restoreFrom: ['startOfRelease', '42'] })).toMatchObject(waits('has no record of its start'));
 });
 
 test('a corrected path is applied under the same name', () => {
