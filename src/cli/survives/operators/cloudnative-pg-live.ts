@@ -61,7 +61,7 @@ function poolerFaults(reply: Reply): Fault[] {
   const host = factOf(reply, 'unreachable');
   if (host === undefined) return [];
   const text = host === OWN_ADDRESS ? 'answers no client' : `gets no answer from ${host}`;
-  return [{ effect: 'impaired', member: reply.member.name, text, page: `${PAGE}#pooler` }];
+  return [{ effect: 'impaired', member: reply.member.name, text, page: `${PAGE}#connection-pooling-with-pgbouncer` }];
 }
 
 function backupsOf(cluster: KubeObject, inventory: Inventory): Backups | undefined {

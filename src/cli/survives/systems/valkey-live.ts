@@ -51,7 +51,7 @@ function memberFault(reply: Reply): Fault[] {
   ];
   const volume = volumeFault(reply);
   const [sentinel, proxy] = [factOf(reply, 'sentinel'), factOf(reply, 'proxy')];
-  const frozen = 'docs/valkey/README.md#frozen-processes';
+  const frozen = 'docs/valkey/README.md#frozen-processes-and-probes';
   if (!reply.facts.has('role')) return impaired(volume ?? 'does not answer', `${ALERTS}#valkeyservernotanswering`);
   // a cache has a small volume that it doesn't write to
   if (volume && reply.member.pool.storage.value !== 'pod') return impaired(volume, `${ALERTS}#valkeyvolumefilling`);
