@@ -39,7 +39,7 @@ export function queryReferences(plan: WorkloadPlan): object | undefined {
 /** Renders the ConfigMaps with the queries. */
 export function queryObjects(plan: WorkloadPlan): k8s.ConfigMap[] {
   if (!plan.monitoring) return [];
-  return Object.entries(queriesOf(plan)).map(([name, query]) => {
+  return Object.entries(queriesOf(plan)).map(([name, query]): k8s.ConfigMap => {
     const named = metadata(plan, name);
     return {
       apiVersion: 'v1',
