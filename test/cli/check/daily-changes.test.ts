@@ -60,10 +60,18 @@ test('a Kafka cluster gets a topic, partitions, a user and a longer retention, a
 test.each([
   ['the first release', undefined, Savepoint.named('r2')],
   ['a later release', Savepoint.named('r2'), Savepoint.named('r3')],
-  ['a rollback', Savepoint.named('r3'), Savepoint.named('r3', 'r4')],
 ])('%s of a stream in one commit passes with --strict', (_, was, is) => {
   const findings = compare(synthesized({ restoreFrom: was }), synthesized({ image: '2.0', restoreFrom: is }));
   expect(verdictOf(findings, [], { strict: true }).exitCode).toBe(0);
+});
+
+test('a rollback of a stream in one commit passes with --strict only when it is accepted', () => {
+  const findings = compare(
+    synthesized({ restoreFrom: Savepoint.named('r3') }),
+    synthesized({ image: '2.0', restoreFrom: Savepoint.named('r3', 'r4') }),
+  );
+  expect(verdictOf(findings, [], { strict: true }).exitCode).toBe(1);
+  expect(verdictOf(findings, ['change/stream-state'], { strict: true }).exitCode).toBe(0);
 });
 
 test('a changed stream needs a new run even if Flux replaces its Job', () => {

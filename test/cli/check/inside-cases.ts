@@ -333,20 +333,6 @@ export const INSIDE_CASES: Record<string, Case[]> = {
       'Run 3f9c2a1 must be new',
     ),
     stream(
-      'a stream goes back to an older savepoint',
-      { restoreFrom: named('r8'), recovers: 'r8' },
-      { restoreFrom: named('r9'), recovers: 'r8' },
-      ['restoreFrom'],
-      'goes back to the savepoint r8',
-    ),
-    stream(
-      'a stopped stream continues with another location for its state',
-      { upgrade: to('r8') },
-      { restoreFrom: named('r8'), bucket: 'new-flink' },
-      ['state'],
-      's3://shop-flink/streams/fraud. Its pods must be able to read',
-    ),
-    stream(
       'a stopped stream continues and is stopped again',
       { upgrade: to('r8') },
       { restoreFrom: named('r8'), upgrade: to('r9') },
@@ -411,6 +397,30 @@ export const INSIDE_CASES: Record<string, Case[]> = {
     ),
     stream('only the ID of the construct changes', {}, { id: 'frauds', processorName: 'fraud' }),
     stream('a stream without state is renamed', { stateless: true }, { id: 'frauds', stateless: true }),
+  ],
+  'change/stream-state': [
+    stream(
+      'a stream goes back to an older savepoint',
+      { restoreFrom: named('r8'), recovers: 'r8' },
+      { restoreFrom: named('r9'), recovers: 'r8' },
+      ['restoreFrom'],
+      'goes back to the savepoint r8',
+    ),
+    stream(
+      'a stopped stream continues with another location for its state',
+      { upgrade: to('r8') },
+      { restoreFrom: named('r8'), bucket: 'new-flink' },
+      ['state'],
+      's3://shop-flink/streams/fraud. Its pods must be able to read',
+    ),
+    stream(
+      'a stream starts without state',
+      { restoreFrom: named('r8') },
+      { restoreFrom: Savepoint.none('r9') },
+      ['restoreFrom'],
+      'without state',
+    ),
+    stream('a stream continues from its last state', { restoreFrom: named('r8') }, { restoreFrom: named('r9') }),
   ],
   'change/unprepared': [
     stream(

@@ -25,17 +25,16 @@ test('each cell and each risk has a source, and the pages of this library exist'
   expect(sources.filter((source) => !/^(https:\/\/|docs\/)/.test(source ?? ''))).toEqual([]);
   for (const source of new Set(sources.filter((one) => one!.startsWith('docs/')))) {
     const [file, fragment] = source!.split('#');
-    const headings = [...readFileSync(join(__dirname, '../../..', file), 'utf8').matchAll(/^#+ (.*)$/gm)];
-    if (fragment) {
-      expect(
-        headings.map(([, heading]) =>
-          heading
-            .toLowerCase()
-            .replace(/[^\w -]/g, '')
-            .replace(/ /g, '-'),
-        ),
-      ).toContain(fragment);
-    }
+    const page = readFileSync(join(__dirname, '../../..', file), 'utf8');
+    const headings = [...page.matchAll(/^#+ (.*)$/gm)].map(([, heading]) =>
+      heading
+        .toLowerCase()
+        .replace(/[^\w -]/g, '')
+        .replace(/ /g, '-'),
+    );
+    // Stored decision records cite the former address of a renamed heading.
+    const anchors = [...page.matchAll(/<a id="([^"]+)"/g)].map(([, id]) => id);
+    if (fragment) expect([...headings, ...anchors]).toContain(fragment);
   }
 });
 
