@@ -1,8 +1,9 @@
 import { OPERATIONS } from './operations';
+import { archiveFolder } from '../backups';
 import { backupObjects } from './render/backups';
 import { cluster } from './render/cluster';
-import { database } from './render/database';
 import { queryObjects } from './render/custom-queries';
+import { database } from './render/database';
 import { monitoringObjects } from './render/monitoring';
 import { clusterLabels, createdSecrets } from './render/names';
 import { connections, networkPolicy } from './render/network-policy';
@@ -14,7 +15,6 @@ import { FreeFields } from '../../../operators/custom-resources/patched-fields';
 import { isRunBy } from '../../../operators/install/one-operator';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
-import { archiveFolder } from '../backups';
 
 const FREE_FIELDS: FreeFields = {
   Cluster: [
