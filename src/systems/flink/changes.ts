@@ -88,8 +88,9 @@ function changedOnOperator(was: DeclaredRun, is: DeclaredRun): (OfProcessor | un
     return [{ effect: Effect.UNPREPARED, path: ['restoreFrom'], was: was.name, todo }];
   }
   const redeploys = is.redeploys === true && (was.name !== is.name || was.path !== is.path);
-  if (!redeploys)
-    {return [otherFolder(was, { ...is, path: undefined }), unclaimedState(was, is), ...misfits(was, is, false)];}
+  if (!redeploys) {
+    return [otherFolder(was, { ...is, path: undefined }), unclaimedState(was, is), ...misfits(was, is, false)];
+  }
   if (was.name !== is.name && ageOf(was.name, is.name) === RunAge.FORMER) {
     const todo = `the operator cancels the job to start run ${is.name} again, which the guard refuses if there is later state. Write ${restoreFrom(was)} again`;
     return [{ effect: Effect.UNPREPARED, path: ['restoreFrom'], was: was.name, is: is.name, todo }];

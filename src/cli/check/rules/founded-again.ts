@@ -13,8 +13,7 @@ export const FOUNDED_AGAIN: RuleDefinition = {
   class: ChangeClass.DESTROYS_DATA,
   proves:
     'A system is bootstrapped only once. If another component of this library bootstrapped it again, the new members would not know the existing data.',
-  source:
-    'By definition of the bootstrap: exactly one member bootstraps a system, once (docs/design-decisions.md).',
+  source: 'By definition of the bootstrap: exactly one member bootstraps a system, once (docs/design-decisions.md).',
   judge: ({ before, after }, open, world) => {
     const record = recordOf(after);
     if (!after || record === undefined || recordOf(before) === record) return [];

@@ -131,8 +131,9 @@ export class History {
       const replacesState = runOf(commit) !== runOf(this.now) && (method !== 'named' || run !== undefined);
       const isLastSavepoint = method === 'named' && commit.restoreFrom![1] === this.now.upgrade;
       if (replacesState && !isLastSavepoint && !stops) throw new Error(`check passes ${JSON.stringify(commit)}`);
-      if (!stops || needsOnlyConsent || says.includes('If it no longer runs, let this rule through'))
-        {return { commit, says };}
+      if (!stops || needsOnlyConsent || says.includes('If it no longer runs, let this rule through')) {
+        return { commit, says };
+      }
       this.story.push(`check stops ${JSON.stringify(commit)}: ${says.split('\n')[0]}`);
       commit = this.corrected(commit, says);
     }
