@@ -9,6 +9,7 @@ import { Project, STRIMZI, VOLCANO } from '../../../src/cli/decide/projects';
 import { isService } from '../../../src/cli/decide/system';
 import { SYSTEMS } from '../../../src/cli/decide/systems';
 import { DataRole } from '../../../src/core/props/decision';
+import { fragments } from '../../docs/fragments';
 
 const MECHANISMS = SYSTEMS.flatMap((system) =>
   system.mechanisms(withDefaults(system, {})).map((mechanism) => ({ system, mechanism })),
@@ -25,16 +26,8 @@ test('each cell and each risk has a source, and the pages of this library exist'
   expect(sources.filter((source) => !/^(https:\/\/|docs\/)/.test(source ?? ''))).toEqual([]);
   for (const source of new Set(sources.filter((one) => one!.startsWith('docs/')))) {
     const [file, fragment] = source!.split('#');
-    const page = readFileSync(join(__dirname, '../../..', file), 'utf8');
-    const headings = [...page.matchAll(/^#+ (.*)$/gm)].map(([, heading]) =>
-      heading
-        .toLowerCase()
-        .replace(/[^\w -]/g, '')
-        .replace(/ /g, '-'),
-    );
-    // Stored decision records cite the former address of a renamed heading.
-    const anchors = [...page.matchAll(/<a id="([^"]+)"/g)].map(([, id]) => id);
-    if (fragment) expect([...headings, ...anchors]).toContain(fragment);
+    const addresses = fragments(join(__dirname, '../../..', file));
+    if (fragment) expect([...addresses]).toContain(fragment);
   }
 });
 
