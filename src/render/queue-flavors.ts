@@ -7,7 +7,7 @@ import { sortedJson } from './builtin/content-hash';
 import { toleration } from './builtin/pod-additions';
 import { refuse } from '../core/guarantees/message';
 import type * as k8s from '../core/manifests/k8s';
-import { isMap } from '../core/manifests/value';
+import { mapPodSpecs, podSpecsIn } from '../core/manifests/pod-specs';
 import { QueueFlavor, WorkloadPlan } from '../core/plan';
 
 type Placement = Pick<k8s.PodSpec, 'affinity' | 'nodeSelector' | 'tolerations'>;
@@ -100,21 +100,4 @@ function withTolerationsOf(flavors: QueueFlavor[], declared: k8s.Toleration[]): 
     if (!includes(all, added)) all.push(added);
   }
   return all;
-}
-
-function isPodSpec(value: unknown): value is k8s.PodSpec {
-  return isMap(value) && Array.isArray(value.containers);
-}
-
-/** Each kind has its pod templates in other fields. */
-function podSpecsIn(value: unknown): k8s.PodSpec[] {
-  if (isPodSpec(value)) return [value];
-  return isMap(value) || Array.isArray(value) ? Object.values(value).flatMap(podSpecsIn) : [];
-}
-
-function mapPodSpecs(value: unknown, change: (pod: k8s.PodSpec) => object): unknown {
-  if (isPodSpec(value)) return change(value);
-  if (Array.isArray(value)) return value.map((item) => mapPodSpecs(item, change));
-  if (!isMap(value)) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, mapPodSpecs(inner, change)]));
 }

@@ -4,7 +4,8 @@ import { FreeFields, patchedFields } from './patched-fields';
 import { refuse } from '../../core/guarantees/message';
 import { withImages } from '../../core/manifests/image-fields';
 import type * as k8s from '../../core/manifests/k8s';
-import { isMap } from '../../core/manifests/value';
+import { podSpecsIn } from '../../core/manifests/pod-specs';
+import { at } from '../../core/manifests/value';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { ContentPlan, Duty, PrincipalPlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 import { componentConnections, Connecting, egressPolicy } from '../../render/builtin/egress/policy';
@@ -133,7 +134,7 @@ export class CustomWorkload implements Rendering {
     if (this.plan.components.every(({ pod }) => addedContainers(pod).length === 0)) return [];
     return this.objects.flatMap((object) =>
       podSpecsIn(object.toJson().spec).map((spec) => {
-        const { containers, volumes } = mountsOf(spec);
+        const { containers, volumes } = mountsOf(withExtraVolumes(spec));
         const owner = `${object.kind} ${object.plainName}`;
         return { owner, containers, volumes: [...volumes, ...(this.operating.volumes ?? [])], isComplete: false };
       }),
@@ -157,12 +158,9 @@ export function customJob(
   return new CustomWorkload(scope, plan, { name: operatorName, duties: [], objects, ...operating }, objects(plan));
 }
 
-/** Finds the parts of a custom resource that list containers. Their volumes are beside them, or in `extraVolumes`. */
-function podSpecsIn(value: unknown): Partial<k8s.PodSpec>[] {
-  if (Array.isArray(value)) return value.flatMap(podSpecsIn);
-  if (!isMap(value)) return [];
-  if (Array.isArray(value.containers)) return [{ ...value, volumes: value.volumes ?? value.extraVolumes?.volumes }];
-  return Object.values(value).flatMap(podSpecsIn);
+/** Some operators have the volumes of a pod in `extraVolumes`. */
+function withExtraVolumes(spec: k8s.PodSpec): k8s.PodSpec {
+  return { ...spec, volumes: spec.volumes ?? at(spec, 'extraVolumes', 'volumes') };
 }
 
 /** The rules don't read custom resources, so a patch below `spec` contradicts the guarantees unless it is known to be harmless. */
