@@ -117,6 +117,13 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
   ),
 
   hangs(
+    'frozen',
+    KEEPS,
+    COPIES,
+    'all processes of the primary are stopped with SIGSTOP: it is killed, and writes continue without a person',
+    'the primary stays frozen',
+  ),
+  hangs(
     'hung-disk',
     KEEPS,
     [...COPIES, Rule.STORAGE_DURABLE],

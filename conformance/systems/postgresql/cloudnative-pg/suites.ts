@@ -51,7 +51,7 @@ export const CLOUDNATIVE_PG_SUITES: readonly Suite[] = [
     name: 'cloudnative-pg-hangs',
     file: 'systems/postgresql/tests/cloudnative-pg-hangs.test.ts',
     about:
-      'an alert names a primary on CloudNativePG that is Ready but blocks all commits, and its runbook replaces it',
+      'a frozen primary on CloudNativePG is killed; an alert names one that is Ready but blocks all commits, and its runbook replaces it',
     declared: () => declare(HANGING),
     sources: ['gray-failures/faults.ts'],
     alerts: true,

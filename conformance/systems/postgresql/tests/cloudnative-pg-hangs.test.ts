@@ -1,4 +1,4 @@
-// Tests the alerts and runbooks of PostgreSQL on CloudNativePG with faults that don't end by themselves.
+// Tests the probes, alerts and runbooks of PostgreSQL on CloudNativePG with faults that don't end by themselves.
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { removeDisks, useDisks } from '../../../harness/cluster/disks';
 import { clusterOfThisRun } from '../../../harness/ground';
@@ -25,6 +25,9 @@ afterAll(async () => {
   removeDisks(cluster.parts.folder, HANGING.namespace);
   cluster.api.close();
 });
+
+test('a frozen primary is killed, and writes continue without a person', () =>
+  record('frozen', () => hangs.frozenPrimary()));
 
 test('an alert names a primary whose volume hangs, and its runbook unblocks the commits', () =>
   record('hung-disk', () => hangs.blockedPrimary('hung-disk', 'PostgresDiskStalled')));

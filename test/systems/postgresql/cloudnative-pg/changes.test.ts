@@ -96,6 +96,14 @@ test.each<[string, typeof cluster, object, object, string, string]>([
     'can lose commits',
   ],
   ['another minor version', cluster, image('17.2'), image('17.4'), 'restarted', 'one of them becomes the primary'],
+  [
+    'another probe',
+    cluster,
+    {},
+    { probes: { liveness: { terminationGracePeriodSeconds: 30 } } },
+    'restarted',
+    'one of them becomes the primary',
+  ],
   ['another major version', cluster, image('17.2'), image('18.1'), 'version-step', 'pg_upgrade'],
   ['another setting', cluster, image('17.2'), image('17.2', { work_mem: '8MB' }), 'restarted', 'reloads its settings'],
   [

@@ -1,4 +1,4 @@
-// Tests the alerts and the runbook for a primary that stays Ready while it blocks all commits.
+// Tests the probe for a frozen primary, and the alerts and the runbook for one that stays Ready while it blocks all commits.
 import { setTimeout as sleep } from 'timers/promises';
 import { needed, rulesOf, scrapeInstance } from './alerts';
 import { FaultName } from '../../../../gray-failures/faults';
@@ -36,6 +36,19 @@ export class CloudNativePgHangs extends Hangs {
       scrape: (member) => this.scrape(member, needed(rulesOf(world))),
     });
     this.world = world;
+  }
+
+  /** The poolers have sessions with the frozen server, which end only when it is killed. */
+  public frozenPrimary(): Promise<Figures> {
+    return this.whileWriting(async (writes) => {
+      const victim = this.withRole('primary');
+      const before = await this.pod(victim);
+      return this.during('frozen-process', victim, async () => {
+        const restartedAfter = await seconds(() => this.untilRestarted(victim, before));
+        await writes.goesOn(PROMOTION_SECONDS);
+        return { restartedAfter };
+      });
+    });
   }
 
   /** Follows the runbook, which must bring the writes back while the fault lasts. */

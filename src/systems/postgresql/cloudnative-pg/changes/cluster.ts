@@ -48,6 +48,7 @@ const PODS = [
   'postgresql.extensions',
   'postgresql.shared_preload_libraries',
   'priorityClassName',
+  'probes',
   'resources',
   'schedulerName',
   'securityContext',

@@ -95,6 +95,7 @@ export function cluster(
       primaryLease: several ? primaryLease(plan) : undefined,
       primaryUpdateMethod: several ? 'switchover' : 'restart',
       priorityClassName,
+      probes: PROBES,
       projectedVolumeTemplate: projectedVolume(server.pod),
       replicationSlots: Lazy.any({ produce: () => (copiesSlots() ? FAILOVER_SLOTS : undefined) }),
       resources: limited(plan.site, resources(server.resources)),
@@ -106,6 +107,12 @@ export function cluster(
     },
   };
 }
+
+/**
+ * A frozen server ignores SIGTERM, and its sessions hang until it is killed, also after a failover. By default the kubelet waits for the whole `stopDelay`
+ * after a failed liveness probe.
+ */
+const PROBES = { liveness: { terminationGracePeriodSeconds: 30 } };
 
 /** The operator loads the library only if one of its settings is declared, and otherwise drops the extension. This is the default value. */
 const STATISTICS = { 'pg_stat_statements.track': 'top' };

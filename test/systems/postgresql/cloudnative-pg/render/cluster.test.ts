@@ -272,3 +272,7 @@ test('standbys look for a new primary more often than by default, unless config 
     undefined,
   ]);
 });
+
+test('a frozen instance is killed long before the time for a planned stop ends', () => {
+  expect(specOf({})).toMatchObject({ probes: { liveness: { terminationGracePeriodSeconds: 30 } }, stopDelay: 300 });
+});
