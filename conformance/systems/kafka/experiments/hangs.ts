@@ -70,7 +70,11 @@ export class KafkaHangs extends Hangs {
         await this.world.api.delete(await this.pod(healthy));
         await sleep(60_000);
         const log = await this.world.api.logs(this.world.namespace, healthy.pod, 'broker');
-        expected(/^stop: delayed/m.test(log) && !/^stop: safe/m.test(log), `${healthy.pod} was not delayed`);
+        const hookLines = log.match(/^stop: .*/gm)?.join('\n') ?? '';
+        expected(
+          hookLines.includes('stop: delayed') && !hookLines.includes('stop: safe'),
+          `${healthy.pod} was not delayed:\n${hookLines}`,
+        );
       });
       return { observed: 60 };
     });

@@ -108,6 +108,9 @@ admin_configuration() {
   {
     echo "default.api.timeout.ms=$(($1 * 900))"
     echo "request.timeout.ms=$(($1 * 900))"
+    # The client sends its calls to random brokers. By default it waits 10 to 30 s for each one that is cut off, before it tries another.
+    echo 'socket.connection.setup.timeout.ms=1000'
+    echo 'socket.connection.setup.timeout.max.ms=2000'
     if [ "${TLS:-false}" = true ]; then
       pem_store "$TLS_DIR/admin" "$MEMBER_DIR/admin.pem"
       echo 'security.protocol=SSL'

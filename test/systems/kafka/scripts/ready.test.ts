@@ -227,6 +227,15 @@ describe('broker', () => {
     );
   });
 
+  test('a tool gives up soon on a broker that is cut off', () => {
+    broker(0);
+    partitions('');
+    ready();
+    expect(member.read('member/admin.properties')).toContain(
+      'socket.connection.setup.timeout.ms=1000\nsocket.connection.setup.timeout.max.ms=2000\n',
+    );
+  });
+
   test('with TLS, each call uses the current admin certificate', () => {
     broker(0);
     for (const file of ['tls.crt', 'tls.key', 'ca.crt']) member.write(`tls/admin/${file}`, `first ${file}\n`);
