@@ -72,7 +72,7 @@ export class KafkaHangs extends Hangs {
         const log = await this.world.api.logs(this.world.namespace, healthy.pod, 'broker');
         const hookLines = log.match(/^stop: .*/gm)?.join('\n') ?? '';
         expected(
-          hookLines.includes('stop: delayed') && !hookLines.includes('stop: safe'),
+          /^stop: delayed/m.test(hookLines) && !/^stop: safe/m.test(hookLines),
           `${healthy.pod} was not delayed:\n${hookLines}`,
         );
       });
