@@ -45,33 +45,41 @@ call_seconds() {
   if ((left > STOP_CHECK_SECONDS)); then echo "$STOP_CHECK_SECONDS"; else echo $((left > 1 ? left : 1)); fi
 }
 
-# find_held FILTER: stores the partitions in $held that match the filter, are in sync on this broker, and have fewer in-sync replicas than replicas.
+# find_held [FILTER]: stores the partitions in $held that match the filter, are in sync on this broker, and have fewer in-sync replicas than replicas.
 #
 # It omits a partition that another broker can take over: this broker is its only in-sync replica, and one of its eligible leader replicas
-# (ELR, KIP-966) is running, which shows in the ISR of a partition that this broker fails to follow. Such a partition refuses writes until
+# (ELR, KIP-966) is running, which shows in the ISR of a partition that another broker leads. Such a partition refuses writes until
 # this broker stops, and that replica has all committed messages.
 find_held() {
-  describe_partitions "$(call_seconds)" "$1" || return 1
+  describe_partitions "$(call_seconds)" "$@" || return 1
   held=$(awk -v id=",$(node_id)," '
     function size(list) { return gsub(/[0-9]+/, "&", list) }
     function can_be_taken_over(eligible,    ids, i) {
-      for (i = split(eligible, ids, ","); i > 0; i--) if (ids[i] != "" && index(running, "," ids[i] ",")) return 1
+      for (i = split(eligible, ids, ","); i > 0; i--) if (ids[i] in running) return 1
       return 0
     }
-    index($2, id) && !index($3, id) { running = running $3 }
+    $6 != id && $6 ~ /^,[0-9]+,$/ { for (i = split($3, in_sync, ","); i > 0; i--) if (in_sync[i] != "") running[in_sync[i]] = 1 }
     index($3, id) && size($3) < size($2) { name[++count] = $1; eligible_of[count] = ($3 == id ? $5 : "") }
     END { for (i = 1; i <= count; i++) if (!can_be_taken_over(eligible_of[i])) print name[i] }' <<<"$partitions")
+}
+
+is_only_in_sync_replica() {
+  awk -v id=",$(node_id)," '$3 == id { found = 1 } END { exit !found }' <<<"$partitions"
 }
 
 broker_may_leave() {
   local filter held needed=$MEMBER_DIR/needed-partitions
   # Usually no partition is under-replicated, and a single call is enough. Only otherwise min.insync.replicas matters.
   find_held --under-replicated-partitions || return 1
+  if [ -n "$held" ] && is_only_in_sync_replica; then
+    # If only the connections to this broker fail, the partitions of the other brokers are fully replicated. So list them too.
+    find_held || return 1
+  fi
   [ -n "$held" ] || return 0
   echo "$held" >"$needed"
   for filter in --under-min-isr-partitions --at-min-isr-partitions; do
     find_held "$filter" || return 1
-    held=$(grep -Fx -f "$needed" <<<"$held") || true # only the first list shows which brokers can take over
+    held=$(grep -Fx -f "$needed" <<<"$held") || true # these lists do not show which brokers can take over
     if [ -n "$held" ]; then
       reason="$(wc -l <<<"$held") partitions would have fewer than min.insync.replicas in-sync replicas, such as $(head -n 3 <<<"$held" | tr '\n' ' ')"
       return 1

@@ -63,7 +63,7 @@ describe('broker', () => {
 
   test('a partition that is already below the minimum delays the stop too', () => {
     const alone = '\tTopic: a\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0\tElr: 1\n';
-    broker(0, { '--under-replicated-partitions': alone, '--under-min-isr-partitions': alone });
+    broker(0, { '--under-replicated-partitions': alone, '--under-min-isr-partitions': alone, '--describe': alone });
     stop();
     expect(log()).toContain('although still unsafe');
   });
@@ -143,6 +143,7 @@ describe('broker', () => {
         '--under-replicated-partitions': all,
         '--under-min-isr-partitions': lines(/^.*\tIsr: \d\t.*$/gm),
         '--at-min-isr-partitions': lines(/^.*\tIsr: \d,\d\t.*$/gm),
+        '--describe': all,
       });
       stop();
     };
@@ -164,6 +165,29 @@ describe('broker', () => {
 
     test('it delays its stop if the eligible replica of a partition is not seen running', () => {
       cutOff(0, `${CUT_OFF}\tTopic: a\tPartition: 0\tLeader: 0\tReplicas: 0,1,12\tIsr: 0\tElr: 12\n`);
+      expect(log()).toContain('1 partitions would have fewer than min.insync.replicas in-sync replicas, such as a-0');
+    });
+  });
+
+  describe('while broker 0 is the only in-sync replica of the partition that it leads', () => {
+    const blocked = '\tTopic: a\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0\tElr: 1\n';
+    const stopBeside = (otherPartition: string) => {
+      broker(0, {
+        '--under-replicated-partitions': blocked,
+        '--under-min-isr-partitions': blocked,
+        '--at-min-isr-partitions': '',
+        '--describe': blocked + otherPartition,
+      });
+      stop({ STOP_WAIT_SECONDS: '3' });
+    };
+
+    test('it stops at once if it still follows the others, because only their connections to it fail', () => {
+      stopBeside('\tTopic: a\tPartition: 1\tLeader: 1\tReplicas: 1,2,0\tIsr: 1,2,0\tElr: \n');
+      expect(log()).toBe('stop: safe to stop\n');
+    });
+
+    test('it delays its stop if the eligible replica is only in the ISR of an offline partition', () => {
+      stopBeside('\tTopic: b\tPartition: 0\tLeader: none\tReplicas: 1\tIsr: 1\tElr: \n');
       expect(log()).toContain('1 partitions would have fewer than min.insync.replicas in-sync replicas, such as a-0');
     });
   });
