@@ -20,7 +20,9 @@ export interface Victim {
 }
 
 export type EndFault = () => Promise<void>;
+export type Fault = (victim: Victim) => Promise<EndFault>;
 
+/** The faults of the schedules. */
 export const FAULTS = {
   'frozen-process': freeze,
   'frozen-sidecar': freeze,
@@ -33,7 +35,7 @@ export const FAULTS = {
   'no-dns': (victim) => cutSystemFromPort(victim, 53),
   'no-api-server': (victim) => cutSystemFromPort(victim, 6443),
   'crash': crash,
-} satisfies Record<string, (victim: Victim) => Promise<EndFault>>;
+} satisfies Record<string, Fault>;
 
 export type FaultName = keyof typeof FAULTS;
 
@@ -119,9 +121,12 @@ function cutFrom(victim: Victim, others: readonly Member[]): Promise<EndFault> {
 /** The member's connections to all other members hang, while their connections to it work. */
 function dropOwnConnections(victim: Victim): Promise<EndFault> {
   const others = victim.members.filter(({ pod }) => pod !== victim.member.pod);
-  return dropPackets(victim, (addresses) =>
-    between(addresses([victim.member]), addresses(others)).map((rule) => `${rule} --match conntrack --ctdir ORIGINAL`),
-  );
+  return dropPackets(victim, (addresses) => openedBy(addresses([victim.member]), addresses(others)));
+}
+
+/** The connections of its peers to the member hang, while its own connections work. */
+export function dropIncomingConnections(victim: Victim): Promise<EndFault> {
+  return dropPackets(victim, (addresses) => openedBy(addresses(peers(victim)), addresses([victim.member])));
 }
 
 /** No member reaches this port of the control plane. Clients and the kubelets still do. */
@@ -135,6 +140,11 @@ function cutSystemFromPort(victim: Victim, port: number): Promise<EndFault> {
 
 function between(sources: readonly string[], destinations: readonly string[]): string[] {
   return sources.flatMap((source) => destinations.map((to) => `FORWARD --source ${source} --destination ${to}`));
+}
+
+/** Matches only the connections that the sources have opened. */
+function openedBy(sources: readonly string[], destinations: readonly string[]): string[] {
+  return between(sources, destinations).map((rule) => `${rule} --match conntrack --ctdir ORIGINAL`);
 }
 
 /**

@@ -1,6 +1,6 @@
 // Experiments with faults that don't end by themselves: the controls of probes, and alerts that name the faulty member.
 import { setTimeout as sleep } from 'timers/promises';
-import { FaultName, FAULTS } from './faults';
+import { Fault, FaultName, FAULTS } from './faults';
 import { Installation, Member, Target, Writes } from './target';
 import { LocalCluster } from '../harness/cluster/cluster';
 import { KubeObject } from '../harness/kubernetes/api';
@@ -74,7 +74,7 @@ export class Hangs {
 
   /** The alert must name the member and no other. `runbook` runs while the fault lasts. */
   public blamed(
-    fault: FaultName,
+    fault: FaultName | Fault,
     role: string,
     alert: string,
     runbook: (victim: Member, writes: Writes) => Promise<Figures>,
@@ -102,11 +102,12 @@ export class Hangs {
     return { ...(await writes.judge()), ...figures };
   }
 
-  protected async during<T>(fault: FaultName, member: Member, action: () => Promise<T>): Promise<T> {
+  protected async during<T>(fault: FaultName | Fault, member: Member, action: () => Promise<T>): Promise<T> {
     const { cluster, members } = this;
     const { namespace, roles } = this.system;
     const { container } = roles.find(({ name }) => name === member.role)!;
-    const end = await FAULTS[fault]({ cluster, namespace, member, members, container });
+    const begin = typeof fault === 'string' ? FAULTS[fault] : fault;
+    const end = await begin({ cluster, namespace, member, members, container });
     return action().finally(end);
   }
 

@@ -319,10 +319,17 @@ export const KAFKA_CLAIMS: readonly Claim[] = [
     'a broker stays cut off from the other brokers',
   ),
   hangs(
+    'unreachable',
+    KEEPS,
+    [Rule.REPLICATION_COPIES, Rule.ELECTION_CLEAN],
+    'the same if the other brokers do not reach it, while it still reaches them',
+    'a broker stays unreachable for the other brokers',
+  ),
+  hangs(
     'healthy-deleted',
     SERVES,
     [],
-    'control: during that fault the preStop hook delays the stop of a healthy broker',
+    'control: while a broker is cut off, the preStop hook delays the stop of a healthy one',
   ),
   hangs(
     'hung-disk',

@@ -1,7 +1,7 @@
 // Tests the probes, the preStop hook and the runbooks with faults that don't end by themselves.
 import { setTimeout as sleep } from 'timers/promises';
 import { rulesOf, scraped } from './watching';
-import { FaultName } from '../../../gray-failures/faults';
+import { Fault, FaultName } from '../../../gray-failures/faults';
 import { Hangs } from '../../../gray-failures/hangs';
 import { Member } from '../../../gray-failures/target';
 import { LocalCluster } from '../../../harness/cluster/cluster';
@@ -51,7 +51,7 @@ export class KafkaHangs extends Hangs {
   }
 
   /** The runbook of the alert must bring the writes back while the fault lasts. */
-  public blockedLeader(fault: FaultName, alert: string): Promise<Figures> {
+  public blockedLeader(fault: FaultName | Fault, alert: string): Promise<Figures> {
     return this.blamed(fault, 'broker', alert, async (victim, writes) => {
       if (fault === 'hung-disk') {
         await this.peersAreProtected(victim);

@@ -1,4 +1,5 @@
 // Tests the probes, the preStop hook and the runbooks of Kafka with faults that don't end by themselves.
+import { dropIncomingConnections } from '../../../gray-failures/faults';
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { removeDisks, useDisks } from '../../../harness/cluster/disks';
 import { clusterOfThisRun } from '../../../harness/ground';
@@ -44,6 +45,9 @@ test('a long recovery is not interrupted', () =>
 
 test('an alert names a broker that is cut off from its peers, and its runbook unblocks the partitions', () =>
   record('isolated', () => hangs.blockedLeader('partition-from-peers', 'KafkaBrokerIsolated')));
+
+test('the same holds if only the connections to that broker hang', () =>
+  record('unreachable', () => hangs.blockedLeader(dropIncomingConnections, 'KafkaBrokerIsolated')));
 
 test('a healthy broker delays its stop while another is cut off', () =>
   record('healthy-deleted', () => hangs.healthyBrokerIsDeleted()));
