@@ -1,10 +1,16 @@
 // Runs commands in the pod of a client, with the variables and files of its grant.
+import { setTimeout as sleep } from 'timers/promises';
 import { CLIENT_CONTAINER, CLIENT_LABEL, PSQL } from './witness';
 import { Api } from '../../harness/kubernetes/api';
 import { isReady } from '../../harness/kubernetes/status';
 
 /** A time limit that also holds on a busy machine. */
 export const PATIENCE_SECONDS = 240;
+
+/** After an outage, PgBouncer refuses a client with its last error, and only then connects to the server again. */
+const CACHED_ERROR = 'server_login_retry';
+/** Enough for each pooler to refuse one. */
+const LOGIN_RETRIES = 3;
 
 export interface Outcome {
   readonly code: number;
@@ -62,7 +68,12 @@ export class Client {
 
   /** Runs SQL, and returns the rows with `|` between the columns. */
   public async query(sql: string, variables?: Readonly<Record<string, string>>): Promise<string[]> {
-    const { code, out, err } = await this.attempt(sql, variables);
+    let outcome = await this.attempt(sql, variables);
+    for (let retry = 0; retry < LOGIN_RETRIES && outcome.err.includes(CACHED_ERROR); retry++) {
+      await sleep(1000);
+      outcome = await this.attempt(sql, variables);
+    }
+    const { code, out, err } = outcome;
     if (code !== 0) {
       throw new Error(`${this.name}: ${sql}: ${err.trim()}`);
     }
