@@ -124,6 +124,13 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
     'the primary stays frozen',
   ),
   hangs(
+    'frozen-server',
+    KEEPS,
+    COPIES,
+    'only the processes of PostgreSQL are stopped, and not the instance manager: `PostgresPrimaryIsolated` names the primary, and writes continue after its runbook',
+    'the primary stays frozen, except for its instance manager',
+  ),
+  hangs(
     'hung-disk',
     KEEPS,
     [...COPIES, Rule.STORAGE_DURABLE],

@@ -29,6 +29,9 @@ afterAll(async () => {
 test('a frozen primary is killed, and writes continue without a person', () =>
   record('frozen', () => hangs.frozenPrimary()));
 
+test('an alert names a frozen server beside a running instance manager, and its runbook unblocks the commits', () =>
+  record('frozen-server', () => hangs.frozenServer()));
+
 test('an alert names a primary whose volume hangs, and its runbook unblocks the commits', () =>
   record('hung-disk', () => hangs.blockedPrimary('hung-disk', 'PostgresDiskStalled')));
 

@@ -1,7 +1,7 @@
 // Tests the probe for a frozen primary, and the alerts and the runbook for one that stays Ready while it blocks all commits.
 import { setTimeout as sleep } from 'timers/promises';
 import { needed, rulesOf, scrapeInstance } from './alerts';
-import { FaultName } from '../../../../gray-failures/faults';
+import { Fault, FaultName, FAULTS } from '../../../../gray-failures/faults';
 import { Hangs } from '../../../../gray-failures/hangs';
 import { Member } from '../../../../gray-failures/target';
 import { LocalCluster } from '../../../../harness/cluster/cluster';
@@ -51,8 +51,18 @@ export class CloudNativePgHangs extends Hangs {
     });
   }
 
+  /** The instance manager, which is process 1, keeps running. So it passes the liveness probe, and renews the primary's lease. */
+  public frozenServer(): Promise<Figures> {
+    const freezeServer: Fault = async (victim) => {
+      const thaw = await FAULTS['frozen-process'](victim);
+      await this.world.run(await this.pod(victim.member), 'bash', '-c', 'kill -CONT 1');
+      return thaw;
+    };
+    return this.blockedPrimary(freezeServer, 'PostgresPrimaryIsolated');
+  }
+
   /** Follows the runbook, which must bring the writes back while the fault lasts. */
-  public blockedPrimary(fault: FaultName, alert: string): Promise<Figures> {
+  public blockedPrimary(fault: FaultName | Fault, alert: string): Promise<Figures> {
     return this.blamed(fault, 'primary', alert, async (victim, writes) => {
       const resumedAfter = await seconds(async () => {
         await this.replacePrimary(victim);
@@ -70,7 +80,7 @@ export class CloudNativePgHangs extends Hangs {
     }));
   }
 
-  protected async during<T>(fault: FaultName, member: Member, action: () => Promise<T>): Promise<T> {
+  protected async during<T>(fault: FaultName | Fault, member: Member, action: () => Promise<T>): Promise<T> {
     this.unreachable = fault === 'partition' ? member.pod : undefined;
     try {
       return await super.during(fault, member, action);
