@@ -172,10 +172,21 @@ export class Hangs {
         return await this.checkBlame(scrapes, [{ alert, labels, summary }]);
       } catch (error) {
         if (scrapes.length * SCRAPE_SECONDS >= ALERT_SECONDS) {
-          throw new Broken(`${alert} does not name ${pod} alone: ${(error as Error).message}`);
+          throw new Broken(
+            `${alert} does not name ${pod} alone: ${(error as Error).message}\n${this.seriesReadBy(alert, scrapes)}`,
+          );
         }
       }
     }
+  }
+
+  /** Returns a line for each recorded series in the alert's expression. They show why it did not fire. */
+  private seriesReadBy(alert: string, scrapes: readonly Sample[][]): string {
+    const { expr } = this.system.rules.groups.flatMap(({ rules }) => rules).find((rule) => rule.alert === alert)!;
+    const read = scrapes.map((seen) => seen.filter(({ metric }) => expr.includes(`${metric}{`)));
+    return Object.entries(recordedSeries(read))
+      .map(([series, values]) => `${series} ${values}`)
+      .join('\n');
   }
 
   /** A member that does not respond within the interval has no samples. */
