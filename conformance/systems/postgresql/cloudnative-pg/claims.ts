@@ -117,6 +117,12 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
   ),
 
   hangs(
+    'gaps',
+    DERIVED,
+    [],
+    'simulated metrics: a scrape that lacks the results of queries does not delay `PostgresPrimaryIsolated`',
+  ),
+  hangs(
     'frozen',
     KEEPS,
     COPIES,

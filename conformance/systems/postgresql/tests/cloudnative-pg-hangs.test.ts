@@ -4,6 +4,7 @@ import { removeDisks, useDisks } from '../../../harness/cluster/disks';
 import { clusterOfThisRun } from '../../../harness/ground';
 import { recorder } from '../../../harness/record';
 import { HANGING } from '../cloudnative-pg/declaration';
+import { gapsInMetrics } from '../cloudnative-pg/experiments/alerts';
 import { CloudNativePgHangs } from '../cloudnative-pg/experiments/hangs';
 import { OperatedCluster } from '../cloudnative-pg/gray-failures';
 
@@ -25,6 +26,9 @@ afterAll(async () => {
   removeDisks(cluster.parts.folder, HANGING.namespace);
   cluster.api.close();
 });
+
+test('a gap in the metrics of the standbys does not delay the alert for their primary', () =>
+  record('gaps', () => gapsInMetrics(installation.world)));
 
 test('a frozen primary is killed, and writes continue without a person', () =>
   record('frozen', () => hangs.frozenPrimary()));

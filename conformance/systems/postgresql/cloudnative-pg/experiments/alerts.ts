@@ -2,9 +2,9 @@
 import { KubeObject } from '../../../../harness/kubernetes/api';
 import { expected } from '../../../../harness/promises/broken';
 import { Figures } from '../../../../harness/record';
-import { Moment, Rules, tryAlerts } from '../../../../harness/watching/promtool';
+import { Moment, Rules, summaryOf, tryAlerts } from '../../../../harness/watching/promtool';
 import { lasting, Sample } from '../../../../harness/watching/scraped';
-import { declare } from '../declaration';
+import { CLUSTER, declare } from '../declaration';
 import { CloudNativePgWorld, HEALING_SECONDS } from '../world';
 
 const PORT = 9187;
@@ -176,4 +176,31 @@ export async function alerts(world: CloudNativePgWorld): Promise<Figures> {
     metrics: metrics.length,
     alerts: new Set(faults.flatMap(({ firing }) => firing.map(({ alert }) => alert))).size,
   };
+}
+
+/** Evaluates the alert for an isolated primary with simulated gaps in the metrics of both standbys. The values are 30 s apart. */
+export function gapsInMetrics(world: CloudNativePgWorld): Promise<Figures> {
+  const alert = 'PostgresPrimaryIsolated';
+  const [group] = rulesOf(world).groups;
+  const rules = { groups: [{ ...group, rules: group.rules.filter((rule) => rule.alert === alert) }] };
+  const [primary, ...standbys] = [1, 2, 3].map((number) => `${CLUSTER}-${number}`);
+  const of = (pod: string) => `{namespace="${world.namespace}",pod="${pod}"}`;
+  const series = (receiver: string, up = '1x6') =>
+    Object.fromEntries([
+      [`cnpg_pg_replication_in_recovery${of(primary)}`, '0 stale'],
+      [`up${of(primary)}`, '1 0x5'],
+      ...standbys.flatMap((pod) => [
+        [`cnpg_pg_replication_in_recovery${of(pod)}`, receiver.replace(/0/g, '1')],
+        [`cnpg_pg_replication_is_wal_receiver_up${of(pod)}`, receiver],
+        [`up${of(pod)}`, up],
+      ]),
+    ]);
+  const summary = summaryOf(rules, alert).replace('{{ $labels.pod }}', primary);
+  const named = { alert, labels: { pod: primary }, summary };
+  const moments = [
+    { what: 'a scrape has no results of queries', series: series('1 1 0 stale 0 0 0'), firing: [named] },
+    { what: 'the standbys reconnect after a gap', series: series('1 1 0 0 0 stale 1'), firing: [] },
+    { what: 'the standbys stop', series: series('1 1 0 0 0 stale', '1x4 0 0'), firing: [] },
+  ];
+  return tryAlerts([rules, moments.map((moment) => ({ ...moment, at: '3m' }))]);
 }

@@ -114,11 +114,16 @@ function ofInstances(
 /**
  * All standbys run and none receives WAL, so the fault is at the primary. Prometheus may not reach that either, so the
  * expression takes its last role, for as long as the pod is a target.
+ *
+ * It also takes the last values of the standbys that respond. A scrape lacks the results of all queries if it coincides
+ * with a change of the Cluster, as in a failover, and each such gap would delay the alert by two minutes.
  */
 function primaryIsolated(pods: string, replicas: number): Alert {
   const inRecovery = `cnpg_pg_replication_in_recovery${pods}`;
   const primary = `last_over_time(${inRecovery}[1h]) == 0 and on (pod, instance) up${pods}`;
-  const disconnected = `${inRecovery} == 1 and on (pod) cnpg_pg_replication_is_wal_receiver_up${pods} == 0`;
+  const standbys = `last_over_time(${inRecovery}[90s]) == 1 and on (pod, instance) up${pods} == 1`;
+  const receivesWal = `last_over_time(cnpg_pg_replication_is_wal_receiver_up${pods}[90s])`;
+  const disconnected = `${standbys} and on (pod, instance) ${receivesWal} == 0`;
   return {
     name: 'PostgresPrimaryIsolated',
     rule: 'replication/copies',
