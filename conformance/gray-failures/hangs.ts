@@ -7,7 +7,7 @@ import { KubeObject } from '../harness/kubernetes/api';
 import { containerId, isReady } from '../harness/kubernetes/status';
 import { Broken, expected } from '../harness/promises/broken';
 import { Figures, seconds, secondsSince } from '../harness/record';
-import { Moment, Rules, summaryOf, tryAlerts } from '../harness/watching/promtool';
+import { alertNamed, Moment, onlyAlerts, Rules, summaryOf, tryAlerts } from '../harness/watching/promtool';
 import { recordedSeries, Sample } from '../harness/watching/scraped';
 
 /** The time within which an alert must name the faulty member. */
@@ -182,7 +182,7 @@ export class Hangs {
 
   /** Returns a line for each recorded series in the alert's expression. They show why it did not fire. */
   private seriesReadBy(alert: string, scrapes: readonly Sample[][]): string {
-    const { expr } = this.system.rules.groups.flatMap(({ rules }) => rules).find((rule) => rule.alert === alert)!;
+    const { expr } = alertNamed(this.system.rules, alert);
     const read = scrapes.map((seen) => seen.filter(({ metric }) => expr.includes(`${metric}{`)));
     return Object.entries(recordedSeries(read))
       .map(([series, values]) => `${series} ${values}`)
@@ -211,11 +211,8 @@ export class Hangs {
 
   /** Evaluates the alerts at the time of the last scrape. */
   private async checkBlame(scrapes: readonly Sample[][], firing: Moment['firing']): Promise<void> {
-    const groups = this.system.rules.groups.map(({ name, rules }) => ({
-      name,
-      rules: rules.filter(({ alert }) => this.system.blamingAlerts.includes(alert)),
-    }));
+    const rules = onlyAlerts(this.system.rules, (name) => this.system.blamingAlerts.includes(name));
     const at = `${(scrapes.length - 1) * SCRAPE_SECONDS}s`;
-    await tryAlerts([{ groups }, [{ what: 'the recorded series', series: recordedSeries(scrapes), at, firing }]]);
+    await tryAlerts([rules, [{ what: 'the recorded series', series: recordedSeries(scrapes), at, firing }]]);
   }
 }

@@ -10,7 +10,7 @@ import { namespaceOf } from '../harness/kubernetes/namespace';
 import { expected } from '../harness/promises/broken';
 import { Stranger } from '../harness/promises/stranger';
 import { Figures, seconds } from '../harness/record';
-import { rulesIn } from '../harness/watching/promtool';
+import { alertsIn, rulesIn } from '../harness/watching/promtool';
 
 const STORE_KEYS = 'store-keys';
 
@@ -197,8 +197,8 @@ export async function backupAlerts(world: WatchedWorld, { key, lastBackup }: Bro
 
 /** No alert of the declaration lacks an experiment. The test cluster's cert-manager serves no metrics, so `certificate-alerts` has that on certificates. */
 export function allFired(world: WatchedWorld): Figures {
-  const declared = rulesIn(world.system.declare({ metrics: true }))
-    .groups.flatMap(({ rules }) => rules.map(({ alert }) => alert))
+  const declared = alertsIn(rulesIn(world.system.declare({ metrics: true })))
+    .map(({ alert }) => alert)
     .filter((alert) => alert !== `${world.system.prefix}CertificateNotRenewed`);
   const untried = declared.filter((alert) => !world.fired.has(alert));
   expected(untried.length === 0, `no experiment has made ${untried.join(', ')} fire`);

@@ -1,6 +1,6 @@
 // The alert for a WAL archive that falls behind, with simulated series of CloudNativePG. It needs no cluster.
 import { recorder } from '../../harness/record';
-import { Moment, rulesIn, tryAlerts } from '../../harness/watching/promtool';
+import { alertsIn, Moment, onlyAlerts, rulesIn, tryAlerts } from '../../harness/watching/promtool';
 import { ARCHIVE, CLUSTER, declare } from '../declaration';
 
 const POD = `${CLUSTER}-1`;
@@ -36,8 +36,8 @@ const MOMENTS = [
 
 test('an archive that is further behind than the RPO raises an alert, although no upload fails', () =>
   recorder('archive-alerts', false)('moments', async () => {
-    const [group] = rulesIn(declare({ ...ARCHIVE, metrics: true })).groups;
-    const rules = group.rules.filter(({ alert }) => alert.startsWith('PostgresArchive'));
-    expect(rules.map(({ alert }) => alert)).toContain(BEHIND.alert);
-    return tryAlerts([{ groups: [{ ...group, rules }] }, MOMENTS.map((moment) => ({ ...moment, at: '20m' }))]);
+    const declared = rulesIn(declare({ ...ARCHIVE, metrics: true }));
+    const rules = onlyAlerts(declared, (name) => name.startsWith('PostgresArchive'));
+    expect(alertsIn(rules).map(({ alert }) => alert)).toContain(BEHIND.alert);
+    return tryAlerts([rules, MOMENTS.map((moment) => ({ ...moment, at: '20m' }))]);
   }));

@@ -1,6 +1,6 @@
 // The alerts of drills, with simulated series of kube-state-metrics. It needs no cluster.
 import { recorder } from '../../harness/record';
-import { Moment, Rules, rulesIn, tryAlerts } from '../../harness/watching/promtool';
+import { alertsIn, Moment, onlyAlerts, Rules, rulesIn, tryAlerts } from '../../harness/watching/promtool';
 import { ARCHIVE, CLUSTER, Declaration, declare, DUMPS, VALKEY } from '../declaration';
 
 const JOB = `${CLUSTER}-drill-29000000`;
@@ -9,7 +9,7 @@ const DAY = 24 * 3600;
 const lasting = (value: number) => `${value}x20`;
 
 function trial(declaration: Declaration, prefix: string): [Rules, Moment[]] {
-  const [group] = rulesIn(declare({ ...declaration, metrics: true })).groups;
+  const rules = rulesIn(declare({ ...declaration, metrics: true }));
   const namespace = `namespace="${declaration.namespace}"`;
   const cronJob = (metric: string, value: number) => ({
     [`kube_cronjob_${metric}{${namespace}, cronjob="${CLUSTER}-drill"}`]: lasting(value),
@@ -66,15 +66,12 @@ function trial(declaration: Declaration, prefix: string): [Rules, Moment[]] {
     { what: 'the last drill passed eight days ago', series: passed(8 * DAY), firing: [overdue] },
     { what: 'no drill has ever passed', series: cronJob('created', -8 * DAY), firing: [overdue] },
   ];
-  return [
-    { groups: [{ ...group, rules: group.rules.filter(({ alert }) => alert.includes('Drill')) }] },
-    moments.map((moment) => ({ ...moment, at: '5m' })),
-  ];
+  return [onlyAlerts(rules, (name) => name.includes('Drill')), moments.map((moment) => ({ ...moment, at: '5m' }))];
 }
 
 test('each outcome of a drill raises its alert, and no other', () =>
   recorder('drill-alerts', false)('moments', async () => {
     const trials = [trial(VALKEY, 'Valkey'), trial(DUMPS, 'Postgres'), trial(ARCHIVE, 'Postgres')];
-    expect(trials.map(([{ groups }]) => groups[0].rules.length)).toEqual([3, 3, 3]);
+    expect(trials.map(([rules]) => alertsIn(rules).length)).toEqual([3, 3, 3]);
     return tryAlerts(...trials);
   }));

@@ -1,7 +1,7 @@
 // The alerts for certificates that are not renewed, with simulated series of cert-manager. It needs no cluster.
 import { KubeObject } from '../../harness/kubernetes/api';
 import { recorder } from '../../harness/record';
-import { Moment, Rules, rulesIn, tryAlerts } from '../../harness/watching/promtool';
+import { alertsIn, Moment, onlyAlerts, Rules, rulesIn, tryAlerts } from '../../harness/watching/promtool';
 import { MONITORED } from '../monitored';
 
 /** The alerts are evaluated after three hours. */
@@ -26,12 +26,11 @@ function momentsOf(alert: string, { metadata: { name, namespace } }: KubeObject)
 
 function trial(prefix: string, objects: KubeObject[]): [Rules, Moment[]] {
   const name = `${prefix}CertificateNotRenewed`;
-  const [group] = rulesIn(objects).groups;
-  const rules = group.rules.filter(({ alert }) => alert === name);
+  const rules = onlyAlerts(rulesIn(objects), (alert) => alert === name);
   const certificates = objects.filter(({ kind }) => kind === 'Certificate');
-  expect(rules).toHaveLength(1);
+  expect(alertsIn(rules)).toHaveLength(1);
   expect(certificates.length).toBeGreaterThan(1);
-  return [{ groups: [{ ...group, rules }] }, certificates.flatMap((certificate) => momentsOf(name, certificate))];
+  return [rules, certificates.flatMap((certificate) => momentsOf(name, certificate))];
 }
 
 test('each certificate of a cluster raises the alert when its renewal is overdue', () =>

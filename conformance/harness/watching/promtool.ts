@@ -48,7 +48,6 @@ export async function checkRules(folder: string, rules: Rules): Promise<string> 
 
 /** Evaluates the alerts with the series of each moment. Throws an error if an expected alert is missing, another one fires, or a summary is different. */
 export async function tryMoments(folder: string, rules: Rules, moments: readonly Moment[]): Promise<string> {
-  const all = rules.groups.flatMap((group) => group.rules);
   written(folder, 'rules.yaml', rules);
   const file = written(folder, 'moments.yaml', {
     rule_files: ['rules.yaml'],
@@ -57,7 +56,7 @@ export async function tryMoments(folder: string, rules: Rules, moments: readonly
       name: what,
       interval: INTERVAL,
       input_series: Object.entries(series).map(([name, values]) => ({ series: name, values })),
-      alert_rule_test: all.map((rule) => ({
+      alert_rule_test: alertsIn(rules).map((rule) => ({
         eval_time: at,
         alertname: rule.alert,
         exp_alerts: firing
@@ -77,8 +76,25 @@ export function rulesIn(objects: readonly KubeObject[]): Rules {
   return objects.find(({ kind }) => kind === 'PrometheusRule')!.spec;
 }
 
+export function alertsIn({ groups }: Rules): AlertRule[] {
+  return groups.flatMap(({ rules }) => rules);
+}
+
+export function alertNamed(rules: Rules, name: string): AlertRule {
+  return alertsIn(rules).find(({ alert }) => alert === name)!;
+}
+
 export function summaryOf(rules: Rules, alert: string): string {
-  return rules.groups.flatMap((group) => group.rules).find((rule) => rule.alert === alert)!.annotations.summary;
+  return alertNamed(rules, alert).annotations.summary;
+}
+
+/** Throws an error if no alert is selected, because a trial without rules passes whenever it expects none to fire. */
+export function onlyAlerts({ groups }: Rules, selected: (name: string) => boolean): Rules {
+  const rules = {
+    groups: groups.map((group) => ({ ...group, rules: group.rules.filter(({ alert }) => selected(alert)) })),
+  };
+  if (alertsIn(rules).length === 0) throw new Error('none of the alerts is selected');
+  return rules;
 }
 
 /** Checks each set of rules, and evaluates it with its moments. A set without moments is only checked. */

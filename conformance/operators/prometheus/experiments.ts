@@ -6,7 +6,7 @@ import { poll } from '../../harness/poll';
 import { Broken, expected } from '../../harness/promises/broken';
 import { Figures, seconds } from '../../harness/record';
 import { ActiveAlert, PrometheusApi, ScrapeTarget } from '../../harness/watching/prometheus-api';
-import { rulesIn } from '../../harness/watching/promtool';
+import { alertsIn, rulesIn } from '../../harness/watching/promtool';
 
 /** The pods with an exporter: one beside PostgreSQL, and the server of Valkey. */
 const EXPORTERS = 2;
@@ -84,7 +84,7 @@ export async function stopServers({ cluster: { api }, prometheus }: InstalledPro
 }
 
 function alertNames(rule: KubeObject): string[] {
-  return rulesIn([rule]).groups.flatMap(({ rules }) => rules.map(({ alert }) => alert));
+  return alertsIn(rulesIn([rule])).map(({ alert }) => alert);
 }
 
 function named(name: string): (alert: ActiveAlert) => boolean {

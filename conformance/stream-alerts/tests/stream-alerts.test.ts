@@ -1,6 +1,6 @@
 // Evaluates the alerts of stream processors with promtool, on series that the real systems have exported.
 import { recorder } from '../../harness/record';
-import { rulesIn, tryAlerts } from '../../harness/watching/promtool';
+import { onlyAlerts, rulesIn, tryAlerts } from '../../harness/watching/promtool';
 import { declare, FLINK, KAFKA_STREAMS, SPARK } from '../declaration';
 import { OF_FLINK, OF_KAFKA_STREAMS, OF_PAUSE, OF_SPARK } from '../moments';
 
@@ -14,11 +14,8 @@ test('a Spark stream pages when it keeps crashing or is behind', () =>
 
 test('Flink pages when it is behind', () =>
   record('flink', () => {
-    const [group] = rulesIn(declare(FLINK)).groups;
-    return tryAlerts([
-      { groups: [{ ...group, rules: group.rules.filter(({ alert }) => alert === 'StreamLagging') }] },
-      OF_FLINK,
-    ]);
+    const rules = onlyAlerts(rulesIn(declare(FLINK)), (name) => name === 'StreamLagging');
+    return tryAlerts([rules, OF_FLINK]);
   }));
 
 test('a pause pages nobody', () =>

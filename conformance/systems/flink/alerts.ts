@@ -2,7 +2,7 @@
 import { declare } from './declaration';
 import { FlinkWorld } from './world';
 import { Broken } from '../../harness/promises/broken';
-import { checkRules, Moment, Rules, tryMoments } from '../../harness/watching/promtool';
+import { alertsIn, checkRules, Moment, Rules, tryMoments } from '../../harness/watching/promtool';
 import { Sample, scrape, valuesOf } from '../../harness/watching/scraped';
 
 const PORT = 9249;
@@ -21,7 +21,7 @@ export async function alerts(
   const rules = declare(world.declaration).find((o) => o.kind === 'PrometheusRule')!.spec as Rules;
   await checkRules(folder, rules);
   const seen = await scraped(world);
-  const all = rules.groups.flatMap((group) => group.rules);
+  const all = alertsIn(rules);
   const asked = new Set(all.flatMap(({ expr }) => expr.match(/\bflink_\w+(?=\{)/g) ?? []));
   const missing = [...asked].filter((metric) => valuesOf(seen, metric).length === 0);
   if (asked.size === 0 || missing.length > 0) {

@@ -5,7 +5,7 @@ import { join } from 'path';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { expected } from '../../../harness/promises/broken';
 import { Figures } from '../../../harness/record';
-import { Firing, Rules, summaryOf, tryMoments } from '../../../harness/watching/promtool';
+import { alertsIn, Firing, Rules, summaryOf, tryMoments } from '../../../harness/watching/promtool';
 import { lasting, Sample, scrape, valuesOf } from '../../../harness/watching/scraped';
 import { declare, MEMBER, MEMBERS } from '../declaration';
 import { CassandraWorld } from '../world';
@@ -72,7 +72,7 @@ export async function silent(world: CassandraWorld): Promise<Figures> {
   const pod = `${MEMBERS}-0`;
   const summary = summaryOf(rules, alert).replace('{{ $labels.pod }}', pod);
   await onlyFiring(rules, 'a member completes no writes', seriesOf(seen, pod), [{ alert, labels: { pod }, summary }]);
-  return { series: seen.length, alerts: rules.groups.flatMap((group) => group.rules).length };
+  return { series: seen.length, alerts: alertsIn(rules).length };
 }
 
 /** While one member is down, the metrics of the others must fire exactly the alert for it. */

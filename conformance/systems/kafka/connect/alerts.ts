@@ -3,7 +3,7 @@ import { MISTAKEN_MIRROR, SINK } from './declaration';
 import { ConnectWorld, WORKER, WORKERS } from './world';
 import { expected } from '../../../harness/promises/broken';
 import { Figures } from '../../../harness/record';
-import { Firing, tryAlerts } from '../../../harness/watching/promtool';
+import { Firing, onlyAlerts, tryAlerts } from '../../../harness/watching/promtool';
 import { lasting, Sample, scrape, valuesOf } from '../../../harness/watching/scraped';
 
 const METRICS_PORT = 9404;
@@ -24,10 +24,8 @@ async function mustFire(world: ConnectWorld, names: RegExp, firing: (seen: Sampl
     const earlier = before.find((sample) => sample.metric === FETCHES && sample.labels === labels)?.value ?? 0;
     series[`${FETCHES}{${labels}}`] = `${value}+${value - earlier}x240`;
   }
-  const groups = world
-    .rules('connect')
-    .groups.map((group) => ({ ...group, rules: group.rules.filter(({ alert }) => names.test(alert)) }));
-  await tryAlerts([{ groups }, [{ what: 'the real series', series, at: '90m', firing: firing(seen) }]]);
+  const rules = onlyAlerts(world.rules('connect'), (name) => names.test(name));
+  await tryAlerts([rules, [{ what: 'the real series', series, at: '90m', firing: firing(seen) }]]);
   return { series: seen.length, alerts: firing(seen).length };
 }
 

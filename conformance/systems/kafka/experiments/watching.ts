@@ -2,7 +2,7 @@
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { isReady } from '../../../harness/kubernetes/status';
 import { Broken } from '../../../harness/promises/broken';
-import { Firing, Rules, summaryOf, tryMoments } from '../../../harness/watching/promtool';
+import { alertsIn, Firing, Rules, summaryOf, tryMoments } from '../../../harness/watching/promtool';
 import { forPrometheusOperator, lasting, Sample, scrape, valuesOf } from '../../../harness/watching/scraped';
 import { declare } from '../declaration';
 import { FENCED, LEADER, UNDER_MIN_ISR, UNDER_REPLICATED } from '../moments';
@@ -20,7 +20,7 @@ export function withoutOperator(object: KubeObject): KubeObject | undefined {
 export async function silent(world: KafkaWorld, folder: string): Promise<{ series: number; alerts: number }> {
   const rules = rulesOf(world),
     seen = await scraped(world);
-  const expressions = rules.groups.flatMap((group) => group.rules).map(({ expr }) => expr);
+  const expressions = alertsIn(rules).map(({ expr }) => expr);
   const asked = new Set(expressions.flatMap((expr) => expr.match(/\bkafka_\w+(?=\{)/g) ?? []));
   const missing = [...asked].filter((metric) => valuesOf(seen, metric).length === 0);
   if (missing.length > 0) {

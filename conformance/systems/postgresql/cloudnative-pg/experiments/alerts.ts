@@ -2,7 +2,7 @@
 import { KubeObject } from '../../../../harness/kubernetes/api';
 import { expected } from '../../../../harness/promises/broken';
 import { Figures } from '../../../../harness/record';
-import { Moment, Rules, summaryOf, tryAlerts } from '../../../../harness/watching/promtool';
+import { alertsIn, Moment, onlyAlerts, Rules, summaryOf, tryAlerts } from '../../../../harness/watching/promtool';
 import { lasting, Sample } from '../../../../harness/watching/scraped';
 import { CLUSTER, declare } from '../declaration';
 import { CloudNativePgWorld, HEALING_SECONDS } from '../world';
@@ -18,11 +18,7 @@ export function rulesOf(world: CloudNativePgWorld): Rules {
 
 /** The metrics in the alerts, except those of the kubelet, which has none for the folders that are the volumes here. */
 export function needed(rules: Rules): string[] {
-  return [
-    ...new Set(
-      rules.groups.flatMap((group) => group.rules).flatMap(({ expr }) => expr.match(/\b(cnpg|barman)_\w+/g) ?? []),
-    ),
-  ];
+  return [...new Set(alertsIn(rules).flatMap(({ expr }) => expr.match(/\b(cnpg|barman)_\w+/g) ?? []))];
 }
 
 /** Times are relative to now, because the clock of promtool starts at 0. */
@@ -85,7 +81,7 @@ export async function alerts(world: CloudNativePgWorld): Promise<Figures> {
       seen = await scraped(world);
       return (
         seen.some(({ metric, value }) => metric === LAST_BACKUP && value > -3600) &&
-        // The samples are repeated, so a WAL file that waits now would wait for ever.
+        // The samples are repeated, so a WAL file that waits now would wait forever.
         seen.some(
           ({ labels, value }) => labels.includes('"ready"') && labels.endsWith(`"${primary}"`) && value === 0,
         ) &&
@@ -181,8 +177,7 @@ export async function alerts(world: CloudNativePgWorld): Promise<Figures> {
 /** Evaluates the alert for an isolated primary with simulated gaps in the metrics of both standbys. The values are 30 s apart. */
 export function gapsInMetrics(world: CloudNativePgWorld): Promise<Figures> {
   const alert = 'PostgresPrimaryIsolated';
-  const [group] = rulesOf(world).groups;
-  const rules = { groups: [{ ...group, rules: group.rules.filter((rule) => rule.alert === alert) }] };
+  const rules = onlyAlerts(rulesOf(world), (name) => name === alert);
   const [primary, ...standbys] = [1, 2, 3].map((number) => `${CLUSTER}-${number}`);
   const of = (pod: string) => `{namespace="${world.namespace}",pod="${pod}"}`;
   const series = (receiver: string, up = '1x6') =>
