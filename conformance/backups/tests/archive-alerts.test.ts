@@ -11,7 +11,7 @@ const BEHIND = {
   summary: `The WAL archive of ${POD} is more than 150 s behind. A restore would lose these writes.`,
 };
 
-/** The series of an instance none of whose uploads has failed, with a sample every 30 s. */
+/** The series of an instance without a failed upload, with a sample every 30 s. */
 function instance(waiting: string, archived: string, inRecovery = 0): Moment['series'] {
   return {
     [`cnpg_collector_pg_wal_archive_status{${LABELS}, value="ready"}`]: waiting,
@@ -25,7 +25,7 @@ function instance(waiting: string, archived: string, inRecovery = 0): Moment['se
 
 const MOMENTS = [
   { what: 'an idle server', series: instance('0x40', '7x40'), firing: [] },
-  { what: 'a busy server whose files wait for a minute', series: instance('40x40', '0+20x40'), firing: [] },
+  { what: 'a busy server with files that wait for a minute', series: instance('40x40', '0+20x40'), firing: [] },
   { what: 'a bulk load outruns the archive', series: instance('0+10x40', '0+20x40'), firing: [BEHIND] },
   { what: 'a short queue that moves slowly', series: instance('10x40', '0+1x40'), firing: [BEHIND] },
   { what: 'one upload hangs', series: instance('0x20 1x19', '7x40'), firing: [BEHIND] },

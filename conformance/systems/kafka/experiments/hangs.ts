@@ -61,7 +61,7 @@ export class KafkaHangs extends Hangs {
     });
   }
 
-  /** The preStop hook must still delay a healthy broker, whose stop would block the remaining partitions. */
+  /** The preStop hook must still delay a healthy broker, because its stop would block the remaining partitions. */
   public healthyBrokerIsDeleted(): Promise<Figures> {
     return this.whileWriting(async () => {
       const [isolated, healthy] = this.members.filter(({ role }) => role === 'broker');

@@ -52,7 +52,7 @@ test('the same holds if only the connections to that broker hang', () =>
 test('a healthy broker delays its stop while another is cut off', () =>
   record('healthy-deleted', () => hangs.healthyBrokerIsDeleted()));
 
-test('an alert names a broker whose volume hangs, and its runbook unblocks the partitions', () =>
+test('an alert names a broker with a hung volume, and its runbook unblocks the partitions', () =>
   record('hung-disk', () => hangs.blockedLeader('hung-disk', 'KafkaBrokerStalled')));
 
 test('the preStop hooks do not delay an uninstall', () => record('uninstall', () => hangs.uninstall()));

@@ -36,7 +36,7 @@ test('a frozen primary is killed, and writes continue without a person', () =>
 test('an alert names a frozen server beside a running instance manager, and its runbook unblocks the commits', () =>
   record('frozen-server', () => hangs.frozenServer()));
 
-test('an alert names a primary whose volume hangs, and its runbook unblocks the commits', () =>
+test('an alert names a primary with a hung volume, and its runbook unblocks the commits', () =>
   record('hung-disk', () => hangs.blockedPrimary('hung-disk', 'PostgresDiskStalled')));
 
 test('an alert names a primary that is cut off from all pods, and its runbook unblocks the commits', () =>
