@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154 # kafka-member.sh sets quorum, partitions and reason
 # Asks Kafka with the functions and the credentials of a member's probes. Fails with the reason if a tool does.
 #   kafka.sh quorum      prints `node ID DIRECTORY STATUS MILLISECONDS-BEHIND` for each controller and broker
-#   kafka.sh partitions  prints `under-replicated` and `under-min-isr`, each with `PARTITION REPLICAS ISR ADDING ELR`
+#   kafka.sh partitions  prints `under-replicated` and `under-min-isr`, each with `PARTITION REPLICAS ISR ADDING ELR LEADER`
 
 TOOL_SECONDS=45
 
