@@ -180,10 +180,10 @@ export function gapsInMetrics(world: CloudNativePgWorld): Promise<Figures> {
   const rules = onlyAlerts(rulesOf(world), (name) => name === alert);
   const [primary, ...standbys] = [1, 2, 3].map((number) => `${CLUSTER}-${number}`);
   const of = (pod: string) => `{namespace="${world.namespace}",pod="${pod}"}`;
-  const series = (receiver: string, up = '1x6') =>
+  const series = (receiver: string, up = '1x8') =>
     Object.fromEntries([
       [`cnpg_pg_replication_in_recovery${of(primary)}`, '0 stale'],
-      [`up${of(primary)}`, '1 0x5'],
+      [`up${of(primary)}`, '1 0x7'],
       ...standbys.flatMap((pod) => [
         [`cnpg_pg_replication_in_recovery${of(pod)}`, receiver.replace(/0/g, '1')],
         [`cnpg_pg_replication_is_wal_receiver_up${of(pod)}`, receiver],
@@ -192,10 +192,19 @@ export function gapsInMetrics(world: CloudNativePgWorld): Promise<Figures> {
     ]);
   const summary = summaryOf(rules, alert).replace('{{ $labels.pod }}', primary);
   const named = { alert, labels: { pod: primary }, summary };
+  // If Prometheus copies the labels of pods, a switchover ends the series of both instances.
+  const formerPrimary = `cnpg_pg_replication_in_recovery${of(standbys[0]).replace('}', ',role="primary"}')}`;
   const moments = [
-    { what: 'a scrape has no results of queries', series: series('1 1 0 stale 0 0 0'), firing: [named] },
-    { what: 'the standbys reconnect after a gap', series: series('1 1 0 0 0 stale 1'), firing: [] },
-    { what: 'the standbys stop', series: series('1 1 0 0 0 stale', '1x4 0 0'), firing: [] },
+    { what: 'a scrape has no results of queries', series: series('1 1 0 stale 0x4'), firing: [named] },
+    { what: 'the same at an interval of 60 s', series: series('1 _ 0 _ stale _ 0 _ 0'), firing: [named] },
+    { what: 'the standbys reconnect after a gap', series: series('1 1 0x4 stale 1'), firing: [] },
+    { what: 'the standbys stop', series: series('1 1 0x4 stale', '1x6 0 0'), firing: [] },
+    { what: 'only their instance managers still run', series: series('1 1 1 1 0 stale'), firing: [] },
+    {
+      what: 'a standby was the primary',
+      series: { ...series('1 1 0x6'), [formerPrimary]: '0 stale' },
+      firing: [named],
+    },
   ];
-  return tryAlerts([rules, moments.map((moment) => ({ ...moment, at: '3m' }))]);
+  return tryAlerts([rules, moments.map((moment) => ({ ...moment, at: '4m' }))]);
 }

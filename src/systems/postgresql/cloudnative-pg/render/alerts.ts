@@ -116,20 +116,24 @@ function ofInstances(
  * expression takes its last role, for as long as the pod is a target.
  *
  * It also takes the last values of the standbys that respond. A scrape lacks the results of all queries if it coincides
- * with a change of the Cluster, as in a failover, and each such gap would delay the alert by two minutes.
+ * with a change of the Cluster, as in a failover, and each such gap would restart the alert's wait. The wait is as long
+ * as the range, so a single scrape can't fire the alert.
+ *
+ * If Prometheus copies the labels of pods, a switchover starts new series, and the ended ones keep the former roles.
  */
 function primaryIsolated(pods: string, replicas: number): Alert {
   const inRecovery = `cnpg_pg_replication_in_recovery${pods}`;
-  const primary = `last_over_time(${inRecovery}[1h]) == 0 and on (pod, instance) up${pods}`;
-  const standbys = `last_over_time(${inRecovery}[90s]) == 1 and on (pod, instance) up${pods} == 1`;
-  const receivesWal = `last_over_time(cnpg_pg_replication_is_wal_receiver_up${pods}[90s])`;
-  const disconnected = `${standbys} and on (pod, instance) ${receivesWal} == 0`;
+  const receivesWal = `cnpg_pg_replication_is_wal_receiver_up${pods}`;
+  const recent = (series: string) => `last_over_time(${series}[${MIN_RANGE_SECONDS}s])`;
+  const wasPrimary = `last_over_time(${inRecovery}[1h]) == 0 and on (pod, instance) up${pods}`;
+  const primary = `${wasPrimary} unless on (pod) ${inRecovery} == 1`;
+  const disconnected = `${recent(inRecovery)} == 1 and ${recent(receivesWal)} == 0 and on (pod, instance) up${pods} == 1`;
   return {
     name: 'PostgresPrimaryIsolated',
     rule: 'replication/copies',
     severity: CRITICAL,
-    expression: `max by (pod) (${primary}) and on () count(${disconnected}) >= ${replicas - 1}`,
-    forSeconds: 120,
+    expression: `max by (pod) (${primary}) and on () count(max by (pod) (${disconnected})) >= ${replicas - 1}`,
+    forSeconds: MIN_RANGE_SECONDS,
     summary: 'All standbys run, but none reaches the primary {{ $labels.pod }}, and the operator has not replaced it.',
   };
 }
