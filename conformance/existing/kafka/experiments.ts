@@ -65,7 +65,9 @@ export class SharedKafka {
 
   /** The clients of the declared cluster start when its broker is Ready, and so before its Job has created their ACLs. */
   public async runSpring(): Promise<Figures> {
-    const ofDev = declareShop(Commit.MIRRORED).filter(({ metadata }) => /^dev\b|^spring-dev|^ui$/.test(metadata.name));
+    // The name of a ClusterRole starts with the namespace and a colon.
+    const names = /(^|:)dev\b|^spring-dev|^ui$/;
+    const ofDev = declareShop(Commit.MIRRORED).filter(({ metadata }) => names.test(metadata.name));
     await this.api.applyAll(ofDev.filter(({ kind }) => kind !== 'Deployment'));
     await this.shop.ready('dev-broker');
     await this.api.applyAll(ofDev);
