@@ -193,7 +193,7 @@ export function gapsInMetrics(world: CloudNativePgWorld): Promise<Figures> {
   const summary = summaryOf(rules, alert).replace('{{ $labels.pod }}', primary);
   const named = { alert, labels: { pod: primary }, summary };
   // If Prometheus copies the labels of pods, a switchover ends the series of both instances.
-  const formerPrimary = `cnpg_pg_replication_in_recovery${of(standbys[0]).replace('}', ',role="primary"}')}`;
+  const formerPrimary = `cnpg_pg_replication_in_recovery{namespace="${world.namespace}",pod="${standbys[0]}",role="primary"}`;
   const moments = [
     { what: 'a scrape has no results of queries', series: series('1 1 0 stale 0x4'), firing: [named] },
     { what: 'the same at an interval of 60 s', series: series('1 _ 0 _ stale _ 0 _ 0'), firing: [named] },
