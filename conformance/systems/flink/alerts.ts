@@ -2,7 +2,7 @@
 import { declare } from './declaration';
 import { FlinkWorld } from './world';
 import { Broken } from '../../harness/promises/broken';
-import { alertsIn, checkRules, Moment, Rules, tryMoments } from '../../harness/watching/promtool';
+import { alertsIn, checkRules, Moment, rulesIn, tryMoments } from '../../harness/watching/promtool';
 import { Sample, scrape, valuesOf } from '../../harness/watching/scraped';
 
 const PORT = 9249;
@@ -18,7 +18,7 @@ export async function alerts(
   world: FlinkWorld,
   folder: string,
 ): Promise<{ series: number; alerts: number; moments: number }> {
-  const rules = declare(world.declaration).find((o) => o.kind === 'PrometheusRule')!.spec as Rules;
+  const rules = rulesIn(declare(world.declaration));
   await checkRules(folder, rules);
   const seen = await scraped(world);
   const all = alertsIn(rules);

@@ -5,7 +5,7 @@ import { join } from 'path';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { expected } from '../../../harness/promises/broken';
 import { Figures } from '../../../harness/record';
-import { alertsIn, Firing, Rules, summaryOf, tryMoments } from '../../../harness/watching/promtool';
+import { alertsIn, Firing, Rules, rulesIn, summaryOf, tryMoments } from '../../../harness/watching/promtool';
 import { lasting, Sample, scrape, valuesOf } from '../../../harness/watching/scraped';
 import { declare, MEMBER, MEMBERS } from '../declaration';
 import { CassandraWorld } from '../world';
@@ -15,8 +15,7 @@ const APPLIED_WRITES = 'cassandra_applied_writes_total';
 const PORT = 9404,
   UP = 'cassandra_up_members';
 
-export const rulesOf = (world: CassandraWorld) =>
-  declare(world.declaration).find(({ kind }) => kind === 'PrometheusRule')!.spec as Rules;
+export const rulesOf = (world: CassandraWorld) => rulesIn(declare(world.declaration));
 
 export function scrapeMembers({ api, namespace }: CassandraWorld, pods: readonly string[]): Promise<Sample[]> {
   return scrape(

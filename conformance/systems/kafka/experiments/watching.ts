@@ -2,7 +2,7 @@
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { isReady } from '../../../harness/kubernetes/status';
 import { Broken } from '../../../harness/promises/broken';
-import { alertsIn, Firing, Rules, summaryOf, tryMoments } from '../../../harness/watching/promtool';
+import { alertsIn, Firing, Rules, rulesIn, summaryOf, tryMoments } from '../../../harness/watching/promtool';
 import { forPrometheusOperator, lasting, Sample, scrape, valuesOf } from '../../../harness/watching/scraped';
 import { declare } from '../declaration';
 import { FENCED, LEADER, UNDER_MIN_ISR, UNDER_REPLICATED } from '../moments';
@@ -61,7 +61,7 @@ export async function twoGone(world: KafkaWorld, folder: string): Promise<{ unde
 }
 
 export function rulesOf(world: KafkaWorld): Rules {
-  return declare(world.declaration).find((o) => o.kind === 'PrometheusRule')!.spec as Rules;
+  return rulesIn(declare(world.declaration));
 }
 
 function sum(seen: readonly Sample[], metric: string): number {

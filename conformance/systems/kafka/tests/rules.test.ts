@@ -3,7 +3,7 @@ import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';
 import { recorder } from '../../../harness/record';
-import { alertsIn, checkRules, Rules, tryMoments } from '../../../harness/watching/promtool';
+import { alertsIn, checkRules, rulesIn, tryMoments } from '../../../harness/watching/promtool';
 import { declare } from '../declaration';
 import { exported } from '../exported';
 import { MBEANS, SERIES } from '../mbeans';
@@ -13,7 +13,7 @@ import { WATCHED } from '../worlds';
 const record = recorder('rules', false);
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'conformance-rules-'));
 const objects = declare(WATCHED);
-const rules = objects.find((o) => o.kind === 'PrometheusRule')!.spec as Rules;
+const rules = rulesIn(objects);
 const alerts = alertsIn(rules).map(({ alert }) => alert);
 
 afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));

@@ -2,7 +2,15 @@
 import { KubeObject } from '../../../../harness/kubernetes/api';
 import { expected } from '../../../../harness/promises/broken';
 import { Figures } from '../../../../harness/record';
-import { alertsIn, Moment, onlyAlerts, Rules, summaryOf, tryAlerts } from '../../../../harness/watching/promtool';
+import {
+  alertsIn,
+  Moment,
+  onlyAlerts,
+  Rules,
+  rulesIn,
+  summaryOf,
+  tryAlerts,
+} from '../../../../harness/watching/promtool';
 import { lasting, Sample } from '../../../../harness/watching/scraped';
 import { CLUSTER, declare } from '../declaration';
 import { CloudNativePgWorld, HEALING_SECONDS } from '../world';
@@ -13,7 +21,7 @@ const LAST_BACKUP = 'barman_cloud_cloudnative_pg_io_last_available_backup_timest
 const AT = '90m';
 
 export function rulesOf(world: CloudNativePgWorld): Rules {
-  return declare(world.declaration).find(({ kind }) => kind === 'PrometheusRule')!.spec;
+  return rulesIn(declare(world.declaration));
 }
 
 /** The metrics in the alerts, except those of the kubelet, which has none for the folders that are the volumes here. */
