@@ -202,6 +202,7 @@ export function gapsInMetrics(world: CloudNativePgWorld): Promise<Figures> {
   const named = { alert, labels: { pod: primary }, summary };
   // If Prometheus copies the labels of pods, a switchover ends the series of both instances.
   const formerPrimary = `cnpg_pg_replication_in_recovery{namespace="${world.namespace}",pod="${standbys[0]}",role="primary"}`;
+  const ofSecondJob = `{namespace="${world.namespace}",pod="${standbys[0]}",job="second"}`;
   const moments = [
     { what: 'a scrape has no results of queries', series: series('1 1 0 stale 0x4'), firing: [named] },
     { what: 'the same at an interval of 60 s', series: series('1 _ 0 _ stale _ 0 _ 0'), firing: [named] },
@@ -212,6 +213,16 @@ export function gapsInMetrics(world: CloudNativePgWorld): Promise<Figures> {
       what: 'a standby was the primary',
       series: { ...series('1 1 0x6'), [formerPrimary]: '0 stale' },
       firing: [named],
+    },
+    {
+      what: 'one standby is connected, and the other one is scraped twice',
+      series: {
+        ...series('1 1 0x6'),
+        [`cnpg_pg_replication_is_wal_receiver_up${of(standbys[1])}`]: '1x8',
+        [`cnpg_pg_replication_in_recovery${ofSecondJob}`]: '1x8',
+        [`cnpg_pg_replication_is_wal_receiver_up${ofSecondJob}`]: '1 1 0x6',
+      },
+      firing: [],
     },
   ];
   return tryAlerts([rules, moments.map((moment) => ({ ...moment, at: '4m' }))]);
