@@ -23,14 +23,16 @@ export interface Outcome {
 
 type Texts = Record<string, string>;
 
+interface SecretVolume {
+  readonly secretName: string;
+  readonly optional?: boolean;
+  readonly items?: { readonly key: string; readonly path: string }[];
+}
+
 interface Volume {
   readonly name: string;
   readonly configMap?: { readonly name: string };
-  readonly secret?: {
-    readonly secretName: string;
-    readonly optional?: boolean;
-    readonly items?: { readonly key: string; readonly path: string }[];
-  };
+  readonly secret?: SecretVolume;
 }
 
 interface Variable {
@@ -100,7 +102,7 @@ export class Stage {
 
   /**
    * Writes the ConfigMaps and Secrets of a workload's first container below a folder, and returns that folder.
-   * @throws if a required Secret is missing, because the pod would not start
+   * @throws if a required Secret or one of its keys is missing, because the pod would not start
    */
   public mount(objects: KubeObject[], workload: KubeObject, pod = 'pod'): string {
     this.objects = objects;
@@ -109,12 +111,7 @@ export class Stage {
     const { containers, volumes } = podOf(workload);
     for (const { name, mountPath } of containers[0].volumeMounts) {
       const { secret, configMap } = (volumes as Volume[]).find((volume) => volume.name === name) ?? {};
-      const files = secret ? this.secrets.get(secret.secretName) : this.configMap(configMap?.name);
-      if (secret && !secret.optional && !files) {
-        throw new Error(`the pod does not start without the Secret ${secret.secretName}`);
-      }
-      const items = files && secret?.items?.map(({ key, path }) => [path, files[key]]);
-      this.write(join(pod, mountPath), items ? Object.fromEntries(items) : files);
+      this.write(join(pod, mountPath), secret ? this.filesOf(secret) : this.configMap(configMap?.name));
     }
     return root;
   }
@@ -153,6 +150,17 @@ export class Stage {
       if (server.kill('SIGINT')) await once(server, 'exit');
     }
     rmSync(this.folder, { recursive: true });
+  }
+
+  /** Like the kubelet, it omits the missing keys of an optional Secret. */
+  private filesOf({ secretName, optional, items }: SecretVolume): Texts {
+    const data = this.secrets.get(secretName);
+    if (!data && !optional) throw new Error(`the pod does not start without the Secret ${secretName}`);
+    if (!data || !items) return data ?? {};
+
+    const missing = items.find(({ key }) => !(key in data));
+    if (missing && !optional) throw new Error(`the pod does not start without ${missing.key} in ${secretName}`);
+    return Object.fromEntries(items.filter(({ key }) => key in data).map(({ key, path }) => [path, data[key]]));
   }
 
   private valueOf({ value, valueFrom }: Variable): string | undefined {
