@@ -112,8 +112,9 @@ export async function postgresConnections(world: WatchedWorld): Promise<Figures>
 
 /** The disk hangs while a client commits. The position of the runbook stands still, and the commit completes when the disk returns. */
 export async function stalledDisk(world: WatchedWorld): Promise<Figures> {
-  const position = () => asSuperuser(world, 'SELECT pg_current_wal_flush_lsn()');
-  // The first login after a restart and the first insert create files. They would hang before the commit, without a wait event.
+  const untracked = 'PGOPTIONS=-c pg_stat_statements.track=none';
+  const position = () => inServer(world, 'env', untracked, 'psql', '-At', '-c', 'SELECT pg_current_wal_flush_lsn()');
+  // The first login after a restart and the first insert write other files. They would hang before the commit, without a wait event.
   await as(world, CLIENT, 'orders', 'INSERT INTO orders VALUES (-1)');
   await world.isSilent('DiskStalled');
   const disk = await Disk.at(world.disk);
