@@ -4,7 +4,7 @@ import { LocalCluster } from '../harness/cluster/cluster';
 import { useDisks } from '../harness/cluster/disks';
 import { volumeFolder } from '../harness/cluster/volumes';
 import { Api, KubeObject, Selection } from '../harness/kubernetes/api';
-import { namespaceOf } from '../harness/kubernetes/namespace';
+import { namespaceOf, removeAtOnce } from '../harness/kubernetes/namespace';
 import { condition, isReady } from '../harness/kubernetes/status';
 import { installObjectStore } from '../harness/object-store';
 import { poll } from '../harness/poll';
@@ -46,6 +46,11 @@ export class WatchedWorld {
     await this.settled();
     const claim = await api.get('v1', 'PersistentVolumeClaim', `data-${system.name}-server-0`, namespace);
     this.disk = volumeFolder(cluster.parts.folder, claim!);
+  }
+
+  public async remove(): Promise<void> {
+    await this.prometheus.stop();
+    await removeAtOnce(this.api, this.namespace, [], PATIENCE_SECONDS);
   }
 
   /** The cluster has no Prometheus operator, so its objects are omitted. */

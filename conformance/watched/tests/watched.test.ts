@@ -48,7 +48,7 @@ async function watch(name: string, system: WatchedSystem, port: number, experime
     await world.install();
     await experiments(world, (step, experiment) => record(`${name}-${step}`, async () => experiment(world)));
   } finally {
-    await world.prometheus.stop();
+    await world.remove();
   }
 }
 
