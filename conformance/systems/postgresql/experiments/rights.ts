@@ -59,7 +59,18 @@ async function openSession(world: PostgresWorld, login: Record<string, string>):
   return { ended };
 }
 
-const NO_LOGIN = /not permitted to log in/;
+/** A removed user has neither LOGIN nor a password. The server checks the password first, so only the catalog shows both. */
+async function lockedOut(what: string, world: PostgresWorld, login: Record<string, string>): Promise<void> {
+  rejected(
+    `a login of ${what}`,
+    await world.writer.client.attempt('SELECT 1', login),
+    /password authentication failed/,
+  );
+  const locked = await world.asSuperuser(
+    `SELECT rolname FROM pg_authid WHERE rolname = '${login.PGUSER}' AND NOT rolcanlogin AND rolpassword IS NULL`,
+  );
+  expected(locked.length === 1, `${what} still has LOGIN or a password`);
+}
 
 /**
  * Removes the grant of the second writer: its session ends, and its tables stay. Then the Job of the earlier manifests runs again, as if its node had
@@ -74,7 +85,7 @@ export async function removeGrant(world: PostgresWorld): Promise<Figures> {
   const session = await openSession(world, login);
   const done = await seconds(() => world.settle({ ...world.declaration, writers: [] }));
   rejected('the session of a removed user', await session.ended, /terminating connection/);
-  rejected('a login of a removed user', await client.attempt('SELECT 1', login), NO_LOGIN);
+  await lockedOut('a removed user', world, login);
   await client.query('UPDATE receipts SET id = 2');
 
   const current = world.objects.map(nameOf);
@@ -87,7 +98,7 @@ export async function removeGrant(world: PostgresWorld): Promise<Figures> {
     (jobs) => jobs.every((one) => one.metadata.name !== job.metadata.name || condition(one, 'Complete')),
     PATIENCE_SECONDS,
   );
-  rejected('a login of a removed user after the older Job', await client.attempt('SELECT 1', login), NO_LOGIN);
+  await lockedOut('a removed user after the older Job', world, login);
   expected(
     !left.some(({ metadata }) => metadata.name === job.metadata.name),
     'the older Job counts as complete, so its declaration could not be applied again',
@@ -125,7 +136,7 @@ export async function goBack(world: PostgresWorld): Promise<Figures> {
   const login = await loginOf(world, 'intern');
   await client.query('SELECT 1', login);
   const done = await seconds(() => settle(without));
-  rejected('a login of a user that the earlier declaration lacks', await client.attempt('SELECT 1', login), NO_LOGIN);
+  await lockedOut('a user that the earlier declaration lacks', world, login);
   await settle(withIntern);
   await client.query('SELECT 1', login);
   return { done };
