@@ -221,7 +221,7 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
     'taken-over',
     KEEPS,
     [],
-    'one apply takes over three instances of the release 622ad5b while a client writes; no instance restarts',
+    'one apply takes over three instances of the release 622ad5b while a client writes; they restart one at a time',
   ),
   lost(
     'volumes',

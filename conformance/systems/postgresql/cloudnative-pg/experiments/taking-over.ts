@@ -4,6 +4,7 @@ import { join } from 'path';
 import { gunzipSync } from 'zlib';
 import { parseAllDocuments } from 'yaml';
 import { archiveAll, firstBackup } from './backups';
+import { roll } from './maintenance';
 import { namespaceOf } from '../../../../harness/kubernetes/namespace';
 import { containerId } from '../../../../harness/kubernetes/status';
 import { installObjectStore } from '../../../../harness/object-store';
@@ -40,7 +41,10 @@ async function backUp(world: CloudNativePgWorld): Promise<void> {
   );
 }
 
-/** The witness keeps its pods, and so the password and the authority that it started with. */
+/**
+ * The release has another liveness probe, so the operator replaces each instance.
+ * The witness keeps its pods, and so the password and the authority that it started with.
+ */
 export async function takeOver(world: CloudNativePgWorld): Promise<Figures> {
   await installRelease(world);
   const containers = async () =>
@@ -48,13 +52,13 @@ export async function takeOver(world: CloudNativePgWorld): Promise<Figures> {
       .map((pod) => containerId(pod))
       .sort()
       .join();
-  const before = await containers(),
-    began = Date.now();
-  await world.apply(world.declaration);
+  const began = Date.now();
+  const { mostDown } = await roll(world, world.declaration);
+  const replaced = await containers();
   await world.setUp();
   await backUp(world);
   await archiveAll(world);
   await world.healthy();
-  expected((await containers()) === before, 'an instance has restarted');
-  return world.writer.judge(began);
+  expected((await containers()) === replaced, 'an instance has restarted again after the rolling restart');
+  return { ...(await world.writer.judge(began)), mostDown };
 }
