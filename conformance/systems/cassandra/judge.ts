@@ -34,36 +34,40 @@ export async function addressOf(world: CassandraWorld, pod: KubeObject): Promise
   return (await lineOf(world, await ringOf(world, pod), pod))!.address;
 }
 
+/** The ring that this member reports, as soon as all its members are up. */
+function ringWhenUp(world: CassandraWorld, reporter: KubeObject): Promise<Status[]> {
+  return world.eventually(`${reporter.metadata.name} reports all members as up`, async () => {
+    const seen = await ringOf(world, reporter);
+    if (seen.some(({ state }) => state !== 'UN')) {
+      throw new Error(JSON.stringify(seen));
+    }
+    return seen;
+  });
+}
+
 /** Each of these pods must report a ring of exactly these pods, all of them up. Unless there is only one, each rack must be the zone of its pod, and have its share of the members. */
 export async function oneRing(world: CassandraWorld, pods: readonly KubeObject[]): Promise<void> {
-  await Promise.all(
-    pods.map(async (reporter) => {
-      const { name } = reporter.metadata;
-      const ring = await world.eventually(`${name} reports all members as up`, async () => {
-        const seen = await ringOf(world, reporter);
-        if (seen.some(({ state }) => state !== 'UN')) {
-          throw new Error(JSON.stringify(seen));
-        }
-        return seen;
-      });
+  // All members answer before the first check. Otherwise a failed check can leave the others polling a deleted namespace.
+  const rings = await Promise.all(pods.map((reporter) => ringWhenUp(world, reporter)));
+  for (const [index, ring] of rings.entries()) {
+    const { name } = pods[index].metadata;
+    expected(
+      ring.length === pods.length,
+      `there is not exactly one ring: that of ${name} has ${ring.length} members, expected ${pods.length}`,
+    );
+    if (world.declaration.oneCopy) {
+      continue;
+    }
+    for (const pod of pods) {
+      const rack = (await lineOf(world, ring, pod))?.rack,
+        zone = world.cluster.zoneOfNode(pod.spec.nodeName);
+      expected(rack === zone, `${pod.metadata.name} is in ${zone}, but ${name} reports the rack ${rack}`);
       expected(
-        ring.length === pods.length,
-        `there is not exactly one ring: that of ${name} has ${ring.length} members, expected ${pods.length}`,
+        ring.filter((line) => line.rack === rack).length <= Math.ceil(pods.length / ZONES.length),
+        `the racks are unequal: ${ring.map((line) => line.rack)}`,
       );
-      if (world.declaration.oneCopy) {
-        return;
-      }
-      for (const pod of pods) {
-        const rack = (await lineOf(world, ring, pod))?.rack,
-          zone = world.cluster.zoneOfNode(pod.spec.nodeName);
-        expected(rack === zone, `${pod.metadata.name} is in ${zone}, but ${name} reports the rack ${rack}`);
-        expected(
-          ring.filter((line) => line.rack === rack).length <= Math.ceil(pods.length / ZONES.length),
-          `the racks are unequal: ${ring.map((line) => line.rack)}`,
-        );
-      }
-    }),
-  );
+    }
+  }
 }
 
 /** Waits until each of these members reports another one as down. */
