@@ -38,7 +38,7 @@ shop (Redis 7.4, 1 primary, 3 replicas)  ${file}:1
   node drained      pauses                 no replica takes over while the primary is down
   rolling restart   pauses                 no replica takes over while the primary is down
   volume lost       LOSES DATA             the primary starts empty, and the replicas copy it
-  -> accept this: Sentinel shortens the outage, but a failover may lose the last writes (node lost, zone lost, volume lost)
+  -> accept this: Sentinel shortens the outage, but a failover may lose the last writes (node lost, zone lost)
       StatefulSet/shop-master env REDIS_REPLICATION_MODE: master
       StatefulSet/shop-master spec.replicas: 1
       StatefulSet/shop-master spec.volumeClaimTemplates[data]: claim
@@ -46,6 +46,10 @@ shop (Redis 7.4, 1 primary, 3 replicas)  ${file}:1
       StatefulSet/shop-master env REDIS_REPLICATION_MODE: master
       StatefulSet/shop-master spec.replicas: 1
       StatefulSet/shop-replica spec.replicas: 3
+  -> accept this only for a cache: with three servers and a Sentinel beside each, a failover keeps all but the last writes (volume lost)
+      StatefulSet/shop-master env REDIS_REPLICATION_MODE: master
+      StatefulSet/shop-master spec.replicas: 1
+      StatefulSet/shop-master spec.volumeClaimTemplates[data]: claim
 
 not judged: it has a PVC, but runs no known system
   StatefulSet/wiki  ${wiki}:1

@@ -20,13 +20,15 @@ interface FixedPrimary extends Replication {
   readonly unwritten?: Omit<Outcome, 'verdict'>;
   /** The change that adds a failover. */
   readonly change: string;
-  /** The advice for a crash and a lost volume, if that failover would lose writes. */
+  /** The advice for a crash, if that failover would lose writes. */
   readonly afterCrash?: string;
+  /** The advice for a crash in which the primary loses its data, if that failover would lose writes. */
+  readonly afterDataLoss?: string;
 }
 
 /** A primary that no replica replaces: the first pod of the first pool. All other pods are replicas. */
 export function fixedPrimary(pools: readonly Pool[], options: FixedPrimary): Part {
-  const { synchronous = 0, required = 0, afterCrash = options.change } = options;
+  const { synchronous = 0, required = 0, afterCrash = options.change, afterDataLoss = options.change } = options;
   const replicas = sizeOf(pools) - 1;
   const primaryIn = (down: readonly Down[]) => down.find(({ pod }) => pod.pool === pools[0] && pod.ordinal === 0);
   const interrupts = (down: readonly Down[]) => primaryIn(down) !== undefined || replicas - down.length < required;
@@ -56,8 +58,7 @@ export function fixedPrimary(pools: readonly Pool[], options: FixedPrimary): Par
     fields: options.fields ?? [],
     judge({ down, cause }) {
       const primary = primaryIn(down);
-      const change = cause === 'crash' ? afterCrash : options.change;
-      if (primary?.empty) return withoutData(down, change);
+      if (primary?.empty) return withoutData(down, cause === 'crash' ? afterDataLoss : options.change);
       if (primary && cause === 'crash' && options.unwritten) return { verdict: 'loses-data', ...options.unwritten };
       if (!interrupts(down)) return { verdict: 'serves', reason: 'the primary keeps running' };
       if (!primary) return interruption(down, interrupts, lacksReplicas(required), `run ${required + 1} replicas`);
@@ -65,7 +66,7 @@ export function fixedPrimary(pools: readonly Pool[], options: FixedPrimary): Par
         down,
         interrupts,
         replicas === 0 ? 'the only instance is down' : 'no replica takes over while the primary is down',
-        change,
+        cause === 'crash' ? afterCrash : options.change,
       );
     },
   };

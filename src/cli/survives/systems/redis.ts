@@ -171,6 +171,8 @@ export function unwatched(pools: readonly Pool[], settings: Settings, defaults: 
       : undefined,
     change: `run ${sizeOf(pools) < 3 ? 'three servers with a Sentinel beside each' : 'a Sentinel beside each server'}, if a failover after a crash may lose the last writes`,
     afterCrash: 'accept this: Sentinel shortens the outage, but a failover may lose the last writes',
+    afterDataLoss:
+      'accept this only for a cache: with three servers and a Sentinel beside each, a failover keeps all but the last writes',
     fields: fieldsOf(settings.variable('replication.mode'), required),
   });
 }
