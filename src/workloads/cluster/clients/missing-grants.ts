@@ -4,7 +4,7 @@ import { IConstruct } from 'constructs';
 import type { GrantRecorder } from './grant-recorder';
 import { message, Problem, warningOnce } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { once } from '../../../core/manifests/once';
+import { indexed, once } from '../../../core/manifests/once';
 import { itemsOf, mapOf } from '../../../core/manifests/value';
 import { chartNamespace } from '../../../core/props/construct';
 import { selects } from '../../../render/builtin/read-back';
@@ -63,9 +63,8 @@ export class GrantRecord implements GrantRecorder {
     this.peers.push(peer);
   }
 
-  /** Returns a warning if containers of these pods lack a grant that they use. */
+  /** Returns a warning if containers of these pods, which are in one of `namespaces`, lack a grant that they use. */
   public findMissingGrant(pods: Pods): Problem | undefined {
-    if (!this.namespaces.has(pods.namespaceName)) return undefined;
     const { spec } = pods.template;
     const containers = [...itemsOf(spec.initContainers), ...itemsOf(spec.containers)];
     const ungranted = containers.filter((container) => !this.hasFiles(container));
@@ -141,33 +140,34 @@ const recordsOf = once<GrantRecord[], IConstruct>((root) => {
   return records;
 });
 
+/** Compares pods only with the grants and ConfigMaps of their namespace, so that the time is proportional to the number of stacks. */
 function findMissingGrants(root: IConstruct, records: GrantRecord[]): Problem[] {
-  const namespaces = new Set(records.flatMap((record) => [...record.namespaces]));
-  if (namespaces.size === 0) return [];
+  const recordsIn = indexed(records, (record) => [...record.namespaces]);
+  if (recordsIn.size === 0) return [];
   const objects = root.node
     .findAll()
     .filter(ApiObject.isApiObject)
-    .filter((object) => namespaces.has(namespaceOf(object)) && !belongsToLibrary(object));
+    .filter((object) => recordsIn.has(namespaceOf(object)) && !belongsToLibrary(object));
+  const configMapsIn = indexed(
+    objects.filter(({ kind }) => kind === 'ConfigMap'),
+    (object) => [namespaceOf(object)],
+  );
   return objects
     .filter(({ kind }) => !WITHOUT_PODS.includes(kind))
-    .flatMap((object) => podsOf(object, objects))
-    .flatMap((pods) => records.flatMap((record) => record.findMissingGrant(pods) ?? []));
+    .flatMap((object) => podsOf(object, configMapsIn.get(namespaceOf(object)) ?? []))
+    .flatMap((pods) => recordsIn.get(pods.namespaceName)!.flatMap((record) => record.findMissingGrant(pods) ?? []));
 }
 
 function namespaceOf({ metadata, chart }: ApiObject): string {
   return metadata.namespace ?? chartNamespace(chart) ?? '';
 }
 
-function podsOf(object: ApiObject, others: ApiObject[]): Pods[] {
+/** `configMaps`: those of the object's namespace. */
+function podsOf(object: ApiObject, configMaps: ApiObject[]): Pods[] {
   const manifest = object.toJson();
   if (isHelmTest(manifest)) return [];
   const namespaceName = namespaceOf(object);
-  const configMap = (name: string) => {
-    const found = others.find(
-      (other) => other.kind === 'ConfigMap' && other.name === name && namespaceOf(other) === namespaceName,
-    );
-    return mapOf(found?.toJson().data);
-  };
+  const configMap = (name: string) => mapOf(configMaps.find((each) => each.name === name)?.toJson().data);
   return podTemplatesIn(manifest).map(({ pod }) => ({ object, namespaceName, template: pod, configMap }));
 }
 

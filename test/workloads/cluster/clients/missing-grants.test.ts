@@ -1,7 +1,8 @@
-import { ApiObject, Chart, Testing } from 'cdk8s';
+import { ApiObject, App, Chart, Testing } from 'cdk8s';
 import { Namespaces, Pods } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { PostgresCluster } from '../../../../src';
+import { GrantRecord } from '../../../../src/workloads/cluster/clients/missing-grants';
 import { warningsOf } from '../../../warnings';
 import { deployment, deploymentManifest, postgres, shop, valkey } from '../../grantees/shop';
 
@@ -112,5 +113,38 @@ describe('an init container of a granted workload', () => {
     expect(wiki.toJson().spec.template.spec.initContainers[0].command[2]).toBe(
       'awk 1 /etc/ca-bundle-sources/*.crt /etc/ssl/certs/ca-certificates.crt > /etc/ca-bundle/ca.crt',
     );
+  });
+});
+
+describe('an app with a stack in each of several namespaces', () => {
+  /** The worker of each stack reads a ConfigMap of the same name, which has that stack's value. */
+  function stacks(values: string[]): Chart {
+    const app = new App();
+    const charts = values.map((value, index) => {
+      const chart = new Chart(app, `shop-${index}`, { namespace: `shop-${index}` });
+      postgres(chart).addDatabase('site').grantReadWrite(deployment(chart, 'front'));
+      deployment(chart, 'worker', {
+        containers: [container('main', { envFrom: [{ configMapRef: { name: 'env' } }] })],
+      });
+      new ApiObject(chart, 'env', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'env' }, data: { value } });
+      return chart;
+    });
+    return charts[0];
+  }
+
+  test('causes a warning only for the namespace in which the ConfigMap names a granted file', () => {
+    expect(warnings(stacks(['plain', CA, 'plain']))).toEqual([expect.stringMatching(/^shop-1\/db: Deployment worker/)]);
+  });
+
+  test('needs a number of comparisons that is proportional to the number of stacks', () => {
+    const comparisons = (count: number) => {
+      const compare = jest.spyOn(GrantRecord.prototype, 'findMissingGrant');
+      warnings(stacks(Array(count).fill('plain')));
+      const { length } = compare.mock.calls;
+      compare.mockRestore();
+      return length;
+    };
+    expect(comparisons(1)).toBeGreaterThan(0);
+    expect(comparisons(4)).toBe(4 * comparisons(1));
   });
 });
