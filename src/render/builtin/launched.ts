@@ -1,7 +1,6 @@
 import { podTemplate } from './pod';
 import { claimTemplate, durableVolumes } from './volumes';
 import type * as k8s from '../../core/manifests/k8s';
-import { plainDocument } from '../../core/manifests/write/plain-yaml';
 import { embeddedYaml } from '../../core/manifests/write/yaml-texts';
 import { ComponentPlan, WorkloadPlan } from '../../core/plan';
 
@@ -38,7 +37,7 @@ export function withLaunchedPods(path: string, plan: WorkloadPlan, component: Co
     .map((launched) => {
       const pod: k8s.Pod = { apiVersion: 'v1', kind: 'Pod', ...launchedTemplate(path, plan, launched) };
       // JSON drops undefined fields and shared references
-      return [launched.launchedBy!.variable, embeddedYaml(plainDocument(JSON.parse(JSON.stringify(pod))))];
+      return [launched.launchedBy!.variable, embeddedYaml(JSON.parse(JSON.stringify(pod)))];
     });
   return manifests.length === 0
     ? component

@@ -1,6 +1,5 @@
 import { ApiObject, ApiObjectProps, JsonPatch, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
-import { plainDocument } from './plain-yaml';
 import { hasCustomResolvers } from './resolvers';
 import { sortedKeys } from '../value';
 
@@ -29,9 +28,7 @@ export class PlainObject extends ApiObject {
     const usual = this.applied.length === 0 && !process.env.CDK8S_DISABLE_SORT && !hasCustomResolvers(this);
     const { apiVersion, kind, metadata, ...rest } = this.manifest;
     const plain = usual ? plainCopy(rest) : NOT_PLAIN;
-    return plain === NOT_PLAIN
-      ? super.toJson()
-      : plainDocument({ apiVersion, kind, metadata: this.metadata.toJson(), ...plain });
+    return plain === NOT_PLAIN ? super.toJson() : { apiVersion, kind, metadata: this.metadata.toJson(), ...plain };
   }
 
   /** The rendered content without patches. */

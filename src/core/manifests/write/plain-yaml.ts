@@ -1,5 +1,7 @@
+import { isMap } from '../value';
+
 /*
- * Writes the library's objects as YAML, with the same bytes as cdk8s. Its writer decides again for each key and value how to write it, which takes four
+ * Writes manifests as YAML, with the same bytes as cdk8s. Its writer decides again for each key and value how to write it, which takes four
  * fifths of a synthesis. This module only writes the indentation of maps and lists. It asks cdk8s once how to write a text, and remembers the answer.
  */
 
@@ -18,17 +20,14 @@ const SAMPLE = {
 
 class Unsupported extends Error {}
 
-const plainDocuments = new WeakSet<object>();
-
-/** Marks a document in which no object occurs twice, so that cdk8s would write no aliases. */
-export function plainDocument<T extends object>(document: T): T {
-  plainDocuments.add(document);
-  return document;
-}
-
-/** Returns a faster form of the writer. It passes all documents on that are not marked, and all if that version of cdk8s has another layout. */
+/**
+ * Returns a faster form of the writer. It passes a document on to cdk8s unless it is a map of plain data in which no object occurs twice. It passes
+ * all documents on if that version of cdk8s has another layout.
+ */
 export function fasterWriter(stringify: Stringify): Stringify {
   const known = new Map<unknown, string>();
+  /** The maps and lists of the current document. cdk8s writes an alias for each repetition. */
+  const written = new Set<object>();
 
   /** `indent`: that of the value's further lines. */
   function scalar(value: unknown, indent: string): string {
@@ -50,6 +49,8 @@ export function fasterWriter(stringify: Stringify): Stringify {
     if (typeof value !== 'object' || value === null) return space + scalar(value, indent);
     const inner = `${indent}  `;
     if (!Array.isArray(value) && Object.getPrototypeOf(value) !== Object.prototype) throw new Unsupported();
+    if (written.has(value)) throw new Unsupported();
+    written.add(value);
     const entries = Array.isArray(value)
       ? Array.from(value, (item) => `-${write(item, inner, ' ', ' ')}`)
       : Object.entries(value).map(([key, item]) => {
@@ -60,11 +61,15 @@ export function fasterWriter(stringify: Stringify): Stringify {
     return opening + entries.join(`\n${indent}`);
   }
 
-  const whole = (document: unknown) => `${write(document, '', '', '')}\n`;
+  function whole(document: unknown): string {
+    written.clear();
+    return `${write(document, '', '', '')}\n`;
+  }
+
   if (whole(SAMPLE) !== stringify(SAMPLE)) return stringify;
   return (document) => {
     try {
-      return plainDocuments.has(document as object) ? whole(document) : stringify(document);
+      return isMap(document) ? whole(document) : stringify(document);
     } catch (error) {
       if (error instanceof Unsupported) return stringify(document);
       throw error;

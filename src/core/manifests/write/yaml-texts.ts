@@ -98,7 +98,7 @@ function quoted(text: string, indent?: string): string {
   return `"${lines.reduce((all, line, at) => (at === lines.length - 1 && line === '' ? `${all}\\n` : `${all}\\n\\\n${indent}${line.replace(/^ /, '\\ ')}`))}"`;
 }
 
-/** The faster form of each writer of cdk8s. It remembers how texts are written. */
+/** The faster form of each writer of cdk8s. It remembers how texts are written, until a synthesis ends. */
 const fasterWriters = new WeakMap<object, (document: unknown) => string>();
 
 /** Returns a replacement for a `Yaml.stringify` that writes strings so that all parsers read the same value. */
@@ -158,9 +158,12 @@ export function keepTexts({ node: { root } }: IConstruct): void {
 
 function inOwnApps<T>(method: (this: App) => T, writer: typeof Yaml): (this: App) => T {
   return function () {
-    return ownApps.has(this)
-      ? withKeptTexts(() => validatedOnce(this, () => method.call(this)), writer)
-      : method.call(this);
+    if (!ownApps.has(this)) return method.call(this);
+    try {
+      return withKeptTexts(() => validatedOnce(this, () => method.call(this)), writer);
+    } finally {
+      fasterWriters.delete(writer.stringify);
+    }
   };
 }
 

@@ -1,6 +1,6 @@
 import { Yaml } from 'cdk8s';
 import { stringify } from 'yaml';
-import { fasterWriter, plainDocument } from '../../../../src/core/manifests/write/plain-yaml';
+import { fasterWriter } from '../../../../src/core/manifests/write/plain-yaml';
 import { fc } from '../../../seeded';
 
 const ofCdk8s = (document: unknown) => Yaml.stringify(document);
@@ -55,7 +55,7 @@ test('any document has the same bytes as with cdk8s', () => {
   const write = fasterWriter(ofCdk8s);
   fc.assert(
     fc.property(value, (spec) => {
-      expect(write(plainDocument({ spec }))).toBe(ofCdk8s({ spec }));
+      expect(write({ spec })).toBe(ofCdk8s({ spec }));
     }),
     { numRuns: 3000 },
   );
@@ -65,14 +65,29 @@ test('cdk8s is asked once for each text that may need quotes, and for no whole d
   const asked = jest.fn(ofCdk8s);
   const write = fasterWriter(asked);
   asked.mockClear();
-  for (const _ of [1, 2]) write(plainDocument({ metadata: { labels: ['a: b', 'a: b', 'orders'] } }));
+  for (const _ of [1, 2]) write({ metadata: { labels: ['a: b', 'a: b', 'orders'] } });
   expect(asked.mock.calls).toEqual([[['a: b']]]);
 });
 
-test('documents of others keep their aliases', () => {
-  const shared = { a: 1 };
+test.each([[{ a: 1 }], [[1]], [{}]])('the object %j gets an alias if it occurs twice in a document', (shared) => {
   expect(fasterWriter(ofCdk8s)({ first: shared, second: shared })).toContain('second: *');
 });
+
+test('an object that two documents share does not pass them on to cdk8s', () => {
+  const asked = jest.fn(ofCdk8s);
+  const write = fasterWriter(asked);
+  asked.mockClear();
+  const labels = { application: 'orders' };
+  expect([write({ labels }), write({ labels })]).toEqual(Array(2).fill('labels:\n  application: orders\n'));
+  expect(asked).not.toHaveBeenCalled();
+});
+
+test.each([[undefined], [null], ['two\nlines\n'], [['a', 'b']], [{}], [{ created: new Date(0) }]])(
+  'the unusual document %j has the same bytes as with cdk8s',
+  (document) => {
+    expect(fasterWriter(ofCdk8s)(document)).toBe(ofCdk8s(document));
+  },
+);
 
 test.each([{ indentSeq: false, lineWidth: 0 }, { lineWidth: 80 }, { indent: 4, lineWidth: 0 }])(
   'a cdk8s with the layout %j writes everything itself',
