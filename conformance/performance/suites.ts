@@ -7,7 +7,7 @@ import { BACKUP_PLUGIN, CLOUDNATIVE_PG } from '../images/cloudnative-pg/recipe';
 import { COUNTS } from '../images/kafka-streams/recipe';
 import { POSTGRESQL } from '../images/postgresql/recipe';
 import { SPARK_JARS } from '../images/spark-jars/recipe';
-import { HAPROXY, VALKEY_9 } from '../images/valkey/recipe';
+import { HAPROXY, VALKEY, VALKEY_9 } from '../images/valkey/recipe';
 import { declare as declareCassandra } from '../systems/cassandra/declaration';
 import { declare as declareFlink } from '../systems/flink/declaration';
 import { declare as declareStreams, INSTALLED } from '../systems/kafka-streams/declaration';
@@ -41,7 +41,7 @@ export const PERFORMANCE_SUITES: readonly Suite[] = [
   }),
   suite('valkey', 'three pods of Valkey; the pause of a handover, and the cost of the proxy', {
     declared: () => declareValkey(declared.VALKEY),
-    images: [VALKEY_9, HAPROXY, BASH],
+    images: [VALKEY_9, VALKEY, HAPROXY, BASH],
   }),
   suite('cassandra', 'three members of Cassandra', {
     declared: () => declareCassandra(declared.CASSANDRA),

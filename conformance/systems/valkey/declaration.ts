@@ -27,6 +27,8 @@ export interface ValkeyDeclaration {
   /** Whether there is a user for programs outside of the app, with its password in `OUTSIDER_SECRET`. They get the certificate authority from `caSecretName`. */
   readonly outsider?: boolean;
   readonly image?: string;
+  /** The version of the client's image. Default: that of the servers. */
+  readonly clientVersion?: ValkeyVersion;
   /** Further users, which may read all keys. */
   readonly readers?: readonly string[];
   /** Whether pods may share a node, for more pods than the cluster has nodes. */
@@ -62,6 +64,7 @@ export function declare(declaration: ValkeyDeclaration): KubeObject[] {
     readsOtherFormats,
     outsider,
     image,
+    clientVersion = version,
     readers = [],
     crowded,
   } = declaration;
@@ -101,7 +104,7 @@ export function declare(declaration: ValkeyDeclaration): KubeObject[] {
   });
   client.addContainer({
     name: CLIENT,
-    image: `docker.io/valkey/valkey:${version.version}`,
+    image: `docker.io/valkey/valkey:${clientVersion.version}`,
     imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT,
     command: ['sleep', 'infinity'],
     resources: { memory: { request: Size.mebibytes(64), limit: Size.mebibytes(64) } },
