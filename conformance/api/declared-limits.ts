@@ -229,7 +229,14 @@ export const DECLARED_LIMITS: readonly DeclaredLimit[] = [
     'spec.tls.trustedCertificates[]',
   ),
   ...never('KafkaConnect', OURS, 'enum', 'spec.authentication.type', 'spec.metricsConfig.type'),
-  ...never('KafkaConnect', OURS, 'minimum', 'spec.template.pod.terminationGracePeriodSeconds'),
+  ...never(
+    'KafkaConnect',
+    OURS,
+    'minimum',
+    'spec.livenessProbe.*',
+    'spec.readinessProbe.*',
+    'spec.template.pod.terminationGracePeriodSeconds',
+  ),
   ...never(
     'KafkaConnect',
     SIZE,
