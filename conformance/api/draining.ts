@@ -9,7 +9,7 @@ const PATIENCE_SECONDS = 60;
 const objectOf = (d: KafkaDeclaration, kind: string, prefix: string) =>
   declare(d).find((o) => o.kind === kind && o.metadata.name.startsWith(`${CLUSTER}-${prefix}`))!;
 
-function complete(api: Api, job: KubeObject): Promise<KubeObject> {
+async function patchAsComplete(api: Api, job: KubeObject): Promise<void> {
   const now = new Date(Date.now() + 1000).toISOString().replace(/\.\d+/, '');
   const conditions = ['SuccessCriteriaMet', 'Complete'].map((type) => ({
     type,
@@ -17,35 +17,26 @@ function complete(api: Api, job: KubeObject): Promise<KubeObject> {
     lastProbeTime: now,
     lastTransitionTime: now,
   }));
-  return api.get(job.apiVersion, job.kind, job.metadata.name, job.metadata.namespace).then((stored) =>
-    api.patch(
-      job,
-      {
-        status: {
-          active: 0,
-          ready: 0,
-          terminating: 0,
-          succeeded: 1,
-          startTime: stored!.status?.startTime ?? now,
-          completionTime: now,
-          conditions,
-        },
-      },
-      '/status',
-    ),
-  );
+  const stored = await api.get(job.apiVersion, job.kind, job.metadata.name, job.metadata.namespace);
+  const startTime = stored!.status?.startTime ?? now;
+  const status = { active: 0, ready: 0, terminating: 0, succeeded: 1, startTime, completionTime: now, conditions };
+  await api.patch(job, { status }, '/status');
+}
+
+/** The controller of Jobs may set the start time between the read and the patch, and the API server then refuses another one. It is set only once. */
+async function complete(api: Api, job: KubeObject): Promise<void> {
+  try {
+    await patchAsComplete(api, job);
+  } catch (error) {
+    if (!String(error).includes('status.startTime')) throw error;
+    await patchAsComplete(api, job);
+  }
 }
 
 /** Applies a cluster, and completes its Job. While that Job runs, both policies of the guard refuse fewer brokers, and the API server reports either. */
-export async function installBrokers(cluster: LocalCluster, api: Api, installed: KafkaDeclaration): Promise<void> {
+export async function installBrokers(api: Api, installed: KafkaDeclaration): Promise<void> {
   await api.applyAll(declare(installed));
-  // The API server refuses another start time, which the controller of Jobs may set at the same moment.
-  const completes = () =>
-    complete(api, objectOf(installed, 'Job', 'sync')).then(
-      () => true,
-      () => false,
-    );
-  await cluster.until('the first Job is complete', completes, PATIENCE_SECONDS);
+  await complete(api, objectOf(installed, 'Job', 'sync'));
 }
 
 /** `installed` has six brokers, and is applied. Three of them drain, and are removed too early, twice, and then in time. */

@@ -215,7 +215,7 @@ describe.each(['usual', 'newest'] as const)('the %s API server with the guard `s
   beforeAll(async () => {
     api = await server(which);
     await api.apply(namespaceOf(growing.namespace));
-    await installBrokers(cluster, api, growing);
+    await installBrokers(api, growing);
     const refuses = () =>
       api.apply(brokers(cut), { dryRun: true }).then(
         () => false,
