@@ -25,7 +25,8 @@ class Unsupported extends Error {}
  * all documents on if that version of cdk8s has another layout.
  */
 export function fasterWriter(stringify: Stringify): Stringify {
-  const known = new Map<unknown, string>();
+  /** The written values, for each depth. A key that contained the depth would copy each script at each lookup. */
+  const knownAt: Map<unknown, string>[] = [];
   /** The maps and lists of the current document. cdk8s writes an alias for each repetition. */
   const written = new Set<object>();
 
@@ -34,12 +35,12 @@ export function fasterWriter(stringify: Stringify): Stringify {
     if (typeof value === 'string' && PLAIN.test(value)) return value;
     if (!['string', 'number', 'boolean'].includes(typeof value) || Object.is(value, -0)) throw new Unsupported();
     const depth = typeof value === 'string' && value.includes('\n') ? indent.length / 2 : 1;
-    const key = typeof value === 'string' ? `${depth} ${value}` : value;
-    let text = known.get(key);
+    const known = (knownAt[depth] ??= new Map<unknown, string>());
+    let text = known.get(value);
     if (text === undefined) {
       const nested = Array.from({ length: depth }).reduce((inner) => [inner], value);
       text = stringify(nested).slice(2 * depth, -1);
-      known.set(key, text);
+      known.set(value, text);
     }
     return text;
   }
