@@ -43,6 +43,8 @@ export class PlannedWorkload {
   private readonly principals: (() => PrincipalPlan)[] = [];
   private readonly conflicts: ConflictPlan[] = [];
   private readonly warnOnce = warningOnce();
+  /** Whether `changeTogether` is running. */
+  private collectsChanges = false;
   private checked?: { readonly state: string; readonly errors: string[] };
 
   /** `pods`: the user's additions to the pods of tasks that are declared later. `naming`: the names from which object names are made. */
@@ -111,7 +113,7 @@ export class PlannedWorkload {
       componentName,
       [...(this.lateSecrets.get(componentName) ?? []), secret].sort((a, b) => (a.name < b.name ? -1 : 1)),
     );
-    this.rendering.replacePods({ ...this.base, components: this.components });
+    this.renderPods();
   }
 
   /** Adds mounts or variables to the pods of a component. */
@@ -120,6 +122,22 @@ export class PlannedWorkload {
       componentName,
       change(this.changed.get(componentName) ?? this.base.components.find(({ name }) => name === componentName)!),
     );
+    this.renderPods();
+  }
+
+  /** Runs a function that changes the pods several times, and renders them once at its end. */
+  public changeTogether(makeChanges: () => void): void {
+    this.collectsChanges = true;
+    try {
+      makeChanges();
+    } finally {
+      this.collectsChanges = false;
+    }
+    this.renderPods();
+  }
+
+  private renderPods(): void {
+    if (this.collectsChanges || this.changed.size + this.lateSecrets.size === 0) return;
     this.rendering.replacePods({ ...this.base, components: this.components });
   }
 

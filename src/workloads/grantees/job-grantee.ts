@@ -32,7 +32,9 @@ export class JobGrantee implements Grantee {
   /** Takes the job's pods, and makes the postponed grants. `hasKeytool`: whether an init container can write a trust store for Java. */
   public planned(workload: PlannedWorkload, hasKeytool = false): void {
     this.components = workload.components.map(({ name }) => mainContainer(workload, name, hasKeytool));
-    for (const grant of this.waiting) grant();
+    workload.changeTogether(() => {
+      for (const grant of this.waiting) grant();
+    });
   }
 
   public peer(): INetworkPolicyPeer {

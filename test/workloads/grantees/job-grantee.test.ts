@@ -22,6 +22,7 @@ import {
   TrainingOperator,
   Volcano,
 } from '../../../src';
+import { BuiltinWorkload } from '../../../src/render/builtin/builtin-workload';
 import { podTemplatesIn } from '../../../src/workloads/grantees/pod-templates';
 
 const store = ObjectStore.s3({ bucket: 'shop', region: 'eu-central-1' });
@@ -293,6 +294,18 @@ test('a processor that reads a topic keeps its user in later grants', () => {
   expect(() => topic.grantProduce(job, { user: events.addUser('other') })).toThrow(
     "expected 'work', as which the workload is already connected",
   );
+});
+
+test('the pods of a job are rendered again once for all grants of its reads', () => {
+  const chart = shop();
+  const orders = postgres(chart).addDatabase('orders').withOptions({ url: 'ORDERS_URL' });
+  const replacePods = jest.spyOn(BuiltinWorkload.prototype, 'replacePods');
+  batch(chart, { run: 'r1', reads: [orders] });
+  const { length: renderings } = replacePods.mock.calls;
+  replacePods.mockRestore();
+
+  expect(renderings).toBe(1);
+  expect(podsOfWork(chart).map(({ spec }) => 'ORDERS_URL' in variables(spec.containers[0]))).toEqual([true, true]);
 });
 
 test('each kind of job can be admitted', () => {
