@@ -133,11 +133,11 @@ export class PlannedWorkload {
     } finally {
       this.collectsChanges = false;
     }
-    this.renderPods();
+    if (this.changed.size + this.lateSecrets.size > 0) this.renderPods();
   }
 
   private renderPods(): void {
-    if (this.collectsChanges || this.changed.size + this.lateSecrets.size === 0) return;
+    if (this.collectsChanges) return;
     this.rendering.replacePods({ ...this.base, components: this.components });
   }
 
