@@ -59,6 +59,7 @@ const DURATIONS = {
   handedOver: 'data handed over in # s',
   heal: 'healthy again after # s',
   healthy: 'healthy after # s',
+  idleAfter: 'idle after # s',
   limit: 'a timeout of # s',
   lockedOut: 'the old key locked out after # s',
   mended: 'fixed after # s',

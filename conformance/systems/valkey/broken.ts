@@ -21,6 +21,9 @@ export const trustsSentinels = edited('server.sh', /may_be_primary \|\| return 1
 /** The Sentinels take no action during an experiment. */
 export const slowSentinels = edited('sentinel.conf', /(down-after-milliseconds primary) \d+/, '$1 600000');
 
+/** Nothing ends a busy loop of a Sentinel. */
+export const noReconnect = edited('sentinel.sh', /^watch_for_busy_loop &\n/m, '');
+
 /** A primary accepts writes without replicas, which is Valkey's default. */
 export const writesAlone = edited('valkey.conf', /min-replicas-to-write \d+/, 'min-replicas-to-write 0');
 

@@ -4,6 +4,7 @@ import { Rule } from 'cdk8s-data';
 
 const LIMITED = 'a failure loses at most 15 s of writes',
   NOT_WIPED = 'an emptied primary does not wipe its replicas';
+const IDLE_AGAIN = 'a Sentinel leaves a busy loop without a restart';
 const RESTARTED = 'a frozen process is restarted',
   LEFT_ALONE = 'a probe restarts no busy process, and removes no serving pod from the Service';
 const proves = claim('valkey', 'Valkey'),
@@ -24,6 +25,7 @@ export const VALKEY_CLAIMS: readonly Claim[] = [
     [Rule.SECURITY_ENCRYPTED],
     'the certificate is renewed; all servers and Sentinels show it, and no container restarts',
   ),
+  proves('rejected', IDLE_AGAIN, [], 'the connections of a Sentinel are rejected with ICMP for 3 s'),
   proves(
     'handover',
     SERVES,
@@ -141,6 +143,7 @@ export const VALKEY_CLAIMS: readonly Claim[] = [
     'the commands of docs/valkey/README.md make a backup, and restore it after a key was renamed',
   ),
   proves('install-redis', DERIVED, [], 'the same cache is installed with the image of Redis 7.2'),
+  proves('rejected-redis', IDLE_AGAIN, [], 'the connections of a Sentinel of Redis are rejected for 3 s'),
   proves('drain-redis', SERVES, [Rule.DISRUPTION_BUDGET], 'the primary of Redis is evicted'),
   proves('kill-redis', SURVIVES_NODE, [], 'the primary of Redis is killed, and restarts without data'),
   probes('frozen-proxy', RESTARTED, [], 'a proxy gets SIGSTOP; its pod leaves the Service, and new connections work'),
@@ -198,4 +201,5 @@ export const VALKEY_CLAIMS: readonly Claim[] = [
     [],
     'control: without the filter, connections without a timeout hang when the primary is cut off, also without retries',
   ),
+  control('busy-loop', IDLE_AGAIN, [], 'control: a Sentinel that does not reconnect is still in its loop after 30 s'),
 ];

@@ -1,7 +1,7 @@
 // Experiments with failures of processes, disks, zones and the network.
-import { execFileSync } from 'child_process';
 import { setTimeout as sleep } from 'timers/promises';
 import { LOSS_SECONDS, lostWrites, unplanned } from './judge';
+import { filterPackets } from './packet-filter';
 import { PATIENCE_SECONDS, PROXY_PORT, SERVER_PORT, ValkeyWorld } from './world';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { containerId } from '../../harness/kubernetes/status';
@@ -84,35 +84,13 @@ export function loseZone(world: ValkeyWorld, seconds = PATIENCE_SECONDS): Promis
   });
 }
 
-/** Drops all packets between one pod and the others, in their network namespaces. Returns the function that ends this. */
+/** Drops all packets between one pod and the others. Returns the function that ends this. */
 function cutOff(world: ValkeyWorld, pod: KubeObject, others: KubeObject[]): () => void {
-  const ip = (...args: string[]) => execFileSync('ip', args, { env: world.cluster.processEnv(), encoding: 'utf8' });
-  const addresses = ip('-all', 'netns', 'exec', 'ip', '-oneline', 'address').split('netns: ');
-  const namespaceOf = ({ status }: KubeObject) =>
-    addresses.find((text) => text.includes(` ${status.podIP}/`))!.split('\n')[0];
-  const change = (verb: string) =>
-    others
-      .flatMap((other) => [
-        [pod, other],
-        [other, pod],
-      ])
-      .forEach(([from, to]) =>
-        ip(
-          'netns',
-          'exec',
-          namespaceOf(to),
-          'iptables',
-          '--wait',
-          verb,
-          'INPUT',
-          '--source',
-          from.status.podIP,
-          '--jump',
-          'DROP',
-        ),
-      );
-  change('--insert');
-  return () => change('--delete');
+  const directions = others.flatMap((other) => [
+    { from: pod, to: other },
+    { from: other, to: pod },
+  ]);
+  return filterPackets(world, directions, ['--jump', 'DROP']);
 }
 
 /**

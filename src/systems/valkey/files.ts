@@ -118,6 +118,7 @@ export function serverFiles(settings: ServerSettings): FilePlan[] {
           settingsFile('sentinel.conf', sentinelSettings(failoverSeconds)),
           script('sentinel.sh'),
           script('late-failover.sh'),
+          script('busy-loop.sh'),
           script('proxy.sh'),
           proxyFile(failoverSeconds),
         ]

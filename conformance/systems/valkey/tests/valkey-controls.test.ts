@@ -3,7 +3,17 @@ import { LocalCluster } from '../../../harness/cluster/cluster';
 import { Broken } from '../../../harness/promises/broken';
 import { mustFailWith } from '../../../harness/promises/must-fail';
 import { recorder } from '../../../harness/record';
-import { noBudget, noFilter, noPause, retries, slowSentinels, trustsSentinels, writesAlone } from '../broken';
+import {
+  noBudget,
+  noFilter,
+  noPause,
+  noReconnect,
+  retries,
+  slowSentinels,
+  trustsSentinels,
+  writesAlone,
+} from '../broken';
+import { rejectSentinel } from '../busy-loop';
 import { CACHE, STORE, TUNED } from '../declaration';
 import { emptyPrimary, killPrimary, loseZone, partition, stopAll } from '../failures';
 import { writeOldKey } from '../judge';
@@ -59,4 +69,10 @@ test('without the filter, clients hang when the primary stops answering, even if
   world = new ValkeyWorld(cluster, { ...CACHE, namespace: 'unfiltered' }, [noFilter]);
   await install(world);
   await mustFail('hanging-partition', HANG, () => partition(world, 20));
+});
+
+test('a Sentinel that does not reconnect stays in its busy loop', async () => {
+  world = new ValkeyWorld(cluster, { ...CACHE, namespace: 'spinning' }, [noReconnect]);
+  await install(world);
+  await mustFail('busy-loop', /still in a busy loop/, () => rejectSentinel(world, 30));
 });

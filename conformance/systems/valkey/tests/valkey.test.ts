@@ -1,6 +1,7 @@
 // Valkey as a cache, with volumes, as one instance that grows, and with the image of Redis.
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { Figures, recorder } from '../../../harness/record';
+import { rejectSentinel } from '../busy-loop';
 import { CACHE, REDIS, SINGLE, SINGLE_STORE, STORE, TUNED, ValkeyDeclaration } from '../declaration';
 import { continueWithoutMissing, restore } from '../documented';
 import { emptyPrimary, killPrimary, loseZone, partition, stopAll } from '../failures';
@@ -38,6 +39,7 @@ function experiments(
 experiments('a cache of three', 'install', CACHE, [
   ['grant', 'a workload can do what was granted and nothing else', useGrant],
   ['renew', 'a renewed certificate is used without a restart', renew],
+  ['rejected', 'a Sentinel whose connections were rejected leaves its busy loop', rejectSentinel],
   ['handover', 'no client without a timeout hangs after a handover', handOver],
   ['roll', 'a rolling restart loses no acknowledged write', roll],
   ['drain', "a drain of the primary's node loses no acknowledged write", drain],
@@ -79,6 +81,7 @@ experiments('one instance with a volume', 'install-single-volume', SINGLE_STORE,
 ]);
 
 experiments('Redis 7.2', 'install-redis', REDIS, [
+  ['rejected-redis', 'a Sentinel of Redis leaves its busy loop', rejectSentinel],
   ['drain-redis', 'the primary hands over without a loss', drain],
   ['kill-redis', 'a killed primary does not wipe its replicas', killPrimary],
 ]);

@@ -7,11 +7,14 @@
 # - The members are listed again at each start. So a lone Sentinel never counts as a majority, and removed pods are forgotten.
 # - The process restarts when users, passwords or the certificate change, because Sentinel has no command that reloads a certificate.
 # - If the Sentinels notice a failure too late to accept any replica, late-failover.sh gives them one.
+# - If a socket error keeps the Sentinel in a busy loop, busy-loop.sh ends it.
 
 # shellcheck source=common.sh
 . "${BASH_SOURCE%/*}/common.sh"
 # shellcheck source=late-failover.sh
 . "${BASH_SOURCE%/*}/late-failover.sh"
+# shellcheck source=busy-loop.sh
+. "${BASH_SOURCE%/*}/busy-loop.sh"
 
 CONFIGURATION=$DATA/sentinel.conf
 
@@ -63,4 +66,5 @@ start_sentinel() {
 # It stops at once, even while its server hands over. Restarted Sentinels would otherwise meet that of a removed pod, and count it as a voter.
 trap 'exit 0' TERM
 watch_for_late_failover &
+watch_for_busy_loop &
 supervise start_sentinel credentials_version
