@@ -22,6 +22,7 @@ const flink = (options: Partial<d.FlinkJarOptions>) =>
       jar: 'local:///count.jar',
       ...options,
     }),
+    release: '1',
     parallelism: 2,
     state: d.ObjectStore.s3({ bucket: 'state' }),
   });

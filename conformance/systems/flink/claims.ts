@@ -187,6 +187,18 @@ export const FLINK_CLAIMS: readonly Claim[] = [
   ),
   flinkRuns('without-state', DERIVED, [], '`Savepoint.none` follows runs with state: the job starts without state'),
   releases(
+    'kill-worker',
+    ONCE,
+    [Rule.CHECKPOINT_DURABLE],
+    'the JobManager opens its own RPC connection to each TaskManager; one of them is killed, and the job continues from a checkpoint',
+  ),
+  releases(
+    'shared-connections',
+    DERIVED,
+    [],
+    'control: the JobManager of a named run answers on the connections of its TaskManagers',
+  ),
+  releases(
     'five-releases',
     ONCE,
     [Rule.DELIVERY_END_TO_END],

@@ -53,10 +53,12 @@ export const FLINK_SUITES: readonly Suite[] = [
     file: 'systems/flink/tests/flink-releases.test.ts',
     about: 'a pipeline releases a Flink job with only an image and a number, and each record is counted exactly once',
     worlds: [],
-    declared: () =>
-      [flink.RELEASED, flink.RELEASED_IN_BUCKET, flink.MOVED].flatMap((first) =>
+    declared: () => [
+      ...[flink.CRASHING, flink.NAMED_RUN].flatMap(declareStream),
+      ...[flink.RELEASED, flink.RELEASED_IN_BUCKET, flink.MOVED].flatMap((first) =>
         RELEASES.flatMap((commit) => declareStream({ ...first, ...commit })),
       ),
+    ],
     jobs: ['counting:1', 'counting:2'],
     objectStore: true,
     powerOverNodes: true,

@@ -46,6 +46,10 @@ export const RELEASED: FlinkDeclaration = { ...LOST, namespace: 'flink-releases'
 export const RELEASED_IN_BUCKET: FlinkDeclaration = { ...LOST, namespace: 'flink-releases-bucket', inBucket: true };
 export const MOVED: FlinkDeclaration = { ...PAIR, namespace: 'flink-moved', localRecovery: true };
 
+/** A release with a TaskManager that crashes, and the same job as a named run. */
+export const CRASHING: FlinkDeclaration = { ...PAIR, namespace: 'flink-crash', release: '1' };
+export const NAMED_RUN: FlinkDeclaration = { ...PAIR, namespace: 'flink-named-run' };
+
 /** A processor that does not store its state. */
 export const STATELESS: FlinkDeclaration = {
   ...PAIR,

@@ -2,6 +2,7 @@ import { FlinkJarOptions, FlinkOptions, FlinkPythonOptions, FlinkSqlOptions } fr
 import { flinkPlan, Program } from './flink-plan';
 import { FlinkVersion } from './flink-version';
 import { SHADED_PACKAGE } from './kafka-connector';
+import { warnOfStalledRestart } from './rpc-connections';
 import { warnOfUnreadSettings } from './settings';
 import { sqlProgram } from './sql/program';
 import { checkedStatements } from './sql/statements';
@@ -113,8 +114,11 @@ export class FlinkApplication implements IStreamApplication {
   }
 
   /** Flink's file sink commits its files with each checkpoint. @internal */
-  public _accept(path: string, { operator }: StreamProcessorProps): FlowOptions {
-    if (operator === undefined) warnOfUnreadSettings(path, this.options.config);
+  public _accept(path: string, props: StreamProcessorProps): FlowOptions {
+    if (props.operator === undefined) {
+      warnOfUnreadSettings(path, this.options.config);
+      warnOfStalledRestart(path, props, this.options.config);
+    }
     return { stores: true, storeEnd: FlowEnd.TRANSACTIONAL, shadedPackage: SHADED_PACKAGE };
   }
 }

@@ -27,6 +27,7 @@ import { operations } from './operations';
 import { leaderPorts, LEADER_RPC, METRICS_PORT_PLAN, REST_PORT, WORKER_RPC, workerPorts } from './ports';
 import { progressOf } from './progress';
 import { releaseScripts, releaseVariables, restoreVariables, START_RELEASE, warnOfNeedlessRestore } from './release';
+import { rpcSettings } from './rpc-connections';
 import {
   declaredPath,
   factsFile,
@@ -501,6 +502,7 @@ function common(
     ...settings,
     ...(state && identitySettings(namespaceName, clusterIdOf(request), haIdOf(request))),
     ...addressSettings(state ? undefined : `${name}-${LEADER}.${namespaceName}.svc`),
+    ...rpcSettings(request, options.config),
   };
   const secretVariables = [...stores.secretVariables, ...(options.secretEnvironment ?? [])];
   return {

@@ -87,17 +87,23 @@ test('a value without an output is resolved by the outputs of its tokens', () =>
   expect(JSON.stringify(chart.toJson())).toContain('s3://shop-state-1a2b-logs');
 });
 
+/** Without this option, a named run gets another warning. */
+const OWN_CONNECTIONS = { config: { 'env.java.opts.all': '-Dpekko.remote.classic.use-passive-connections=off' } };
+
 test('a missing output is named with its construct', () => {
-  flink(chartOn({}, { resolvers: [resolverOf(tokens('Token'))] }), {
-    store: ObjectStore.s3({ bucket: '${Token[TOKEN.99]}' }),
-  });
+  const store = ObjectStore.s3({ bucket: '${Token[TOKEN.99]}' });
+  flink(chartOn({}, { resolvers: [resolverOf(tokens('Token'))] }), { store }, OWN_CONNECTIONS);
   expect(warnings()).toMatch(
     /^warning: shop\/fraud: \$\{Token\[TOKEN.99\]\}: .*Declare a CfnOutput or TerraformOutput[^\n]*\n$/,
   );
 });
 
 test('the region of a stack without an env gets another hint, because no output helps', () => {
-  flink(chartOn({ region: '${Token[AWS.Region.4]}' }, { resolvers: [resolverOf(tokens('Token'))] }), {});
+  flink(
+    chartOn({ region: '${Token[AWS.Region.4]}' }, { resolvers: [resolverOf(tokens('Token'))] }),
+    {},
+    OWN_CONNECTIONS,
+  );
   expect(warnings()).toMatch(/^[^\n]*Give the stack an env[^\n]*\n$/);
 });
 

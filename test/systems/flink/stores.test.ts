@@ -56,6 +56,8 @@ describe('a bucket', () => {
         's3.path.style.access': 'true',
       });
     }
+    warned.mockClear();
+    synth({ ...props, release: '1' });
     expect(warned).not.toHaveBeenCalled();
   });
 

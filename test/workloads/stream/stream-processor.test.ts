@@ -585,8 +585,8 @@ describe('Kafka', () => {
   test('a parallelism above the number of partitions gives a warning', () => {
     const warned = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
     try {
-      pipeline();
-      pipeline({ parallelism: 6, reads: [Source.external('sensors')] });
+      pipeline({ release: '1' });
+      pipeline({ release: '1', parallelism: 6, reads: [Source.external('sensors')] });
       expect(warned).not.toHaveBeenCalled();
       pipeline({ parallelism: 6 });
       expect(warned.mock.calls.join()).toContain(
@@ -739,8 +739,9 @@ describe('stores', () => {
     const warned = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
     const store = { bucket: 'flink', secretName: 'keys' };
     try {
-      synth({ state: ObjectStore.s3Compatible({ ...store, endpoint: 'http://minio.storage.svc:9000' }) });
+      synth({ release: '1', state: ObjectStore.s3Compatible({ ...store, endpoint: 'http://minio.storage.svc:9000' }) });
       const { find } = synth({
+        release: '1',
         state: ObjectStore.s3Compatible({ ...store, endpoint: 'http://s3.storage.svc:9000', region: 'us-east-1' }),
       });
       expect(configuration(find, 'fraud-worker')).toMatchObject({ 's3.endpoint.region': 'us-east-1' });

@@ -1,10 +1,14 @@
 // Releases of a Flink job that change only the image and the number.
 import { LocalCluster } from '../../../harness/cluster/cluster';
+import { Broken } from '../../../harness/promises/broken';
+import { mustFailWith } from '../../../harness/promises/must-fail';
 import { Figures, recorder } from '../../../harness/record';
 import { FlinkDeclaration } from '../declaration';
+import { install, killWorker } from '../experiments';
 import { Pipeline } from '../releases';
+import { leaderOpensConnections } from '../rpc-connections';
 import { FlinkWorld } from '../world';
-import { MOVED, RELEASED, RELEASED_IN_BUCKET } from '../worlds';
+import { CRASHING, MOVED, NAMED_RUN, RELEASED, RELEASED_IN_BUCKET } from '../worlds';
 
 let cluster: LocalCluster;
 
@@ -12,6 +16,29 @@ beforeAll(async () => {
   cluster = await LocalCluster.join(process.env.CONFORMANCE_RUN!);
 });
 afterAll(() => cluster?.api.close());
+
+describe('the JobManager', () => {
+  const record = recorder('flink-releases', false);
+  const mustFail = mustFailWith(record, Broken);
+  let world: FlinkWorld;
+
+  afterEach(() => world.remove());
+
+  test('of a release opens its own connections, and continues after a TaskManager is killed', () => {
+    world = new FlinkWorld(cluster, CRASHING);
+    return record('kill-worker', async () => {
+      await install(world);
+      await leaderOpensConnections(world);
+      return killWorker(world);
+    });
+  });
+
+  test('of a named run answers on the connections of its TaskManagers', async () => {
+    world = new FlinkWorld(cluster, NAMED_RUN);
+    await install(world);
+    await mustFail('shared-connections', /has opened 0 connections/, () => leaderOpensConnections(world));
+  });
+});
 
 describe('a job that a pipeline releases', () => {
   const record = recorder('flink-releases', true);
