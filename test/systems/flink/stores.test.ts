@@ -26,8 +26,9 @@ function minio(bucket: string, change: Partial<S3CompatibleOptions> = {}): Objec
 
 /** Returns the pods of leaders and workers. Leaders list the files of a source, so both need the access. */
 function pods(props: Partial<StreamProcessorProps>): any[] {
-  const { find } = synth(props);
-  return [find('Job', 'fraud-leader'), find('Deployment', 'fraud-worker')].map(({ spec }) => spec.template.spec);
+  const { find, objects } = synth(props);
+  const leaders = objects.find(({ kind, metadata }) => kind === 'Job' && metadata.name.startsWith('fraud-leader'));
+  return [leaders, find('Deployment', 'fraud-worker')].map(({ spec }) => spec.template.spec);
 }
 
 const variable = (pod: any, name: string) => pod.containers[0].env.find((each: any) => each.name === name);
@@ -42,7 +43,7 @@ afterEach(() => warned.mockRestore());
 
 describe('a bucket', () => {
   test('gives plugin, endpoint and keys to a processor whose state is on a volume', () => {
-    const props = { ...ON_VOLUME, writes: [minio('lake')] };
+    const props = { ...ON_VOLUME, release: '1', writes: [minio('lake')] };
     for (const pod of pods(props)) {
       expect(variable(pod, 'ENABLE_BUILT_IN_PLUGINS').value).toBe(PLUGIN);
       expect(variable(pod, 'AWS_SECRET_ACCESS_KEY').valueFrom.secretKeyRef).toEqual({
@@ -50,14 +51,12 @@ describe('a bucket', () => {
         key: 'secret-key',
       });
     }
-    for (const name of ['fraud-leader', 'fraud-worker']) {
+    for (const name of ['fraud-leader-1', 'fraud-worker']) {
       expect(configuration(synth(props).find, name)).toMatchObject({
         's3.endpoint': 'http://minio:9000',
         's3.path.style.access': 'true',
       });
     }
-    warned.mockClear();
-    synth({ ...props, release: '1' });
     expect(warned).not.toHaveBeenCalled();
   });
 
