@@ -11,12 +11,14 @@ export async function leaderOpensConnections(world: Processor): Promise<void> {
   const leader = (await world.leader())!;
   const command = ['cat', '/proc/net/tcp', '/proc/net/tcp6'];
   const { out } = await world.api.exec(world.namespace, leader.metadata.name, 'leader', command);
-  const opened = out.split('\n').filter(isConnectionToWorker).length;
+  const reached = new Set(out.split('\n').flatMap(connectedWorker)).size;
   const workers = (await world.members('worker')).length;
-  expected(opened >= workers, `the JobManager has opened ${opened} connections to its ${workers} TaskManagers`);
+  expected(reached >= workers, `the JobManager has opened connections to ${reached} of its ${workers} TaskManagers`);
 }
 
-function isConnectionToWorker(line: string): boolean {
+/** Returns the remote address of a socket if it is connected to a TaskManager's RPC port. */
+function connectedWorker(line: string): string[] {
   const [, , remoteAddress, state] = line.trim().split(/\s+/);
-  return state === ESTABLISHED && parseInt(remoteAddress.split(':')[1], 16) === WORKER_RPC;
+  const toWorker = state === ESTABLISHED && parseInt(remoteAddress.split(':')[1], 16) === WORKER_RPC;
+  return toWorker ? [remoteAddress] : [];
 }

@@ -36,7 +36,7 @@ describe('the JobManager', () => {
   test('of a named run answers on the connections of its TaskManagers', async () => {
     world = new FlinkWorld(cluster, NAMED_RUN);
     await install(world);
-    await mustFail('shared-connections', /has opened 0 connections/, () => leaderOpensConnections(world));
+    await mustFail('shared-connections', /has opened connections to 0 of/, () => leaderOpensConnections(world));
   });
 });
 
