@@ -10,6 +10,7 @@ import { cacheFolder } from './harness/artifacts/cache';
 import { writeParts } from './harness/cluster/parts';
 import { jest } from './harness/jest';
 import { passedSuites } from './harness/journal';
+import { collectLogs } from './harness/kept-logs';
 import { newRun, removeLeftovers, removeRun } from './harness/leftovers';
 import { Suite } from './harness/suite';
 import { changedSince, commitToProve } from './proof/commit';
@@ -160,22 +161,15 @@ async function onOwnCluster(
   );
   stop = () => inner.kill('SIGKILL'); // the rest of this function cleans up
   const end = ended(inner);
+  const keepLogs = process.env.CONFORMANCE_LOGS ? collectLogs(folder, process.env.CONFORMANCE_LOGS) : undefined;
   try {
     const last = gatherLast(clustered).then((more) => writeParts({ ...parts, run, folder, ...more }));
     return await Promise.race([end, last.then(() => end)]); // a failed build ends the run
   } finally {
     inner.kill('SIGKILL');
     await end;
-    keepLogs(folder);
+    keepLogs?.();
     removeRun(cache, run);
-  }
-}
-
-/** CONFORMANCE_LOGS is a folder in which the cluster's logs are kept. */
-function keepLogs(folder: string): void {
-  const to = process.env.CONFORMANCE_LOGS;
-  if (to) {
-    fs.cpSync(path.join(folder, 'log'), to, { recursive: true });
   }
 }
 
