@@ -114,6 +114,7 @@ export function component(cluster: Cluster, member: Member): ComponentPlan {
         'log4j2.yaml',
         'kafka-member.sh',
         'start.sh',
+        'free-space.sh',
         'alive.sh',
         'ready.sh',
         'stop.sh',

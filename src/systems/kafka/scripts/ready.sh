@@ -63,6 +63,7 @@ check_controller() {
 caught_up=no
 if marked caught-up; then caught_up=yes; fi
 until listening; do
+  [ ! -s "$MEMBER_DIR/volume-problem" ] || not_ready "$(cat "$MEMBER_DIR/volume-problem")"
   [ "$caught_up" = no ] && ((SECONDS < READY_LISTEN_SECONDS)) || not_ready 'the server does not listen yet'
   sleep 1
 done

@@ -6,6 +6,7 @@
 # - A quorum is only bootstrapped if prepare.sh has decided it. The decision becomes invalid when the disk is formatted.
 #   Controllers with other empty disks join the quorum (KIP-853 --no-initial-controllers, KIP-1186 controller.quorum.auto.join.enable).
 # - A volume of another cluster is rejected before the server reads it.
+# - The server does not start on a full volume (free-space.sh).
 # - Java becomes process 1 and gets the SIGTERM that starts the controlled shutdown. With TLS, renew.sh runs beside it.
 #
 # Environment: CLUSTER_ID, NODE_ID_OFFSET, HEADLESS, ADVERTISED (a list of `LISTENER:port`, with the member's name as the host, or
@@ -18,6 +19,8 @@ set -euo pipefail
 
 # shellcheck source=kafka-member.sh
 . "$(dirname "${BASH_SOURCE[0]}")/kafka-member.sh"
+# shellcheck source=free-space.sh
+. "$(dirname "${BASH_SOURCE[0]}")/free-space.sh"
 
 refuse() {
   echo "refused: $*" >&2
@@ -75,6 +78,7 @@ format_disk() {
   fi
 }
 
+wait_for_free_space
 wait_for_own_name || refuse "$(own_name) does not resolve; the headless Service must publish not-ready addresses"
 [ "${TLS:-false}" != true ] || pem_store "$TLS_DIR/member" "$MEMBER_DIR/keystore.pem"
 write_properties

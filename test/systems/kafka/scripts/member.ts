@@ -41,6 +41,17 @@ exec ${TIMEOUT} "$@"`,
     );
     this.unrecorded('getent', '');
     this.unrecorded('sync', '');
+    this.unrecorded('df', `cat '${this.path('df-output')}'`);
+    this.volume({ sizeMib: 1024, freeMib: 1024 });
+  }
+
+  /** Sets what `df -Pk` prints. */
+  public volume({ sizeMib, freeMib }: { sizeMib: number; freeMib: number }): void {
+    const blocks = [sizeMib, sizeMib - freeMib, freeMib].map((mib) => mib * 1024).join(' ');
+    this.write(
+      'df-output',
+      `Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sdb ${blocks} 99% /var/lib/kafka/data\n`,
+    );
   }
 
   /** Creates a stand-in that `calls()` does not list. */
