@@ -235,7 +235,7 @@ export const ALERTS: readonly AlertDefinition[] = [
     severity: CRITICAL,
     forSeconds: MINUTE,
     summary:
-      'only {{ $value | humanizePercentage }} of {{ $labels.persistentvolumeclaim }} are free: a member whose disk is full stops',
+      'only {{ $value | humanizePercentage }} of {{ $labels.persistentvolumeclaim }} are free: a member whose disk is full stops, and with an operator its restart can delete data',
     why: '3 % for a minute, as in kubernetes-mixin (storage_alerts)',
     expression: (watched) => `${freeSpace(watched)} < 0.03`,
   },

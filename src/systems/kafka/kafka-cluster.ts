@@ -3,6 +3,7 @@ import { Construct, IConstruct } from 'constructs';
 import { declaredConnection, KafkaClientOptions, propertiesWith } from './client-properties';
 import { ExistingKafka } from './existing/existing-kafka';
 import { ExistingKafkaProps } from './existing/existing-options';
+import { warnOfUnwatchedVolumes } from './full-volumes';
 import { BROKER, KAFKA_USER } from './identity';
 import { KafkaAuthentication } from './kafka-authentication';
 import { KafkaClients } from './kafka-clients';
@@ -137,6 +138,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
         this._addTask(SECRETS_TASK, () => this.users.secrets.asTask(plan, this.home.image, KAFKA_USER, check));
       },
     });
+    warnOfUnwatchedVolumes(this.node.path, props);
     this.node.addValidation({ validate: () => this.warnOfUnreachable() });
     this._clients = new KafkaClients(this, this.users, {
       version: this.plan.version,

@@ -6,6 +6,7 @@ import {
   DataStorage,
   KafkaCluster,
   KafkaVersion,
+  Metrics,
   OperatorInstall,
   Platform,
 } from '../../../../src';
@@ -55,7 +56,7 @@ test("with the operator's licence, the members use it and nothing is printed", (
 
 test("Confluent's own settings cause a warning only without its operator", () => {
   const config = { 'confluent.balancer.heal.uneven.load.trigger': 'ANY_UNEVEN_LOAD' };
-  declare({ config });
+  declare({ config, metrics: Metrics.ofSystem() });
   expect(stderr).not.toHaveBeenCalled();
   declare({ config, operator: undefined });
   expect(stderr).toHaveBeenCalledWith(expect.stringContaining('brokers ignore'));
