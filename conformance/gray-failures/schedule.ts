@@ -85,6 +85,11 @@ export function seededPair(seed: number, roles: readonly Role[]): Schedule {
   return { steps: [first, second], rollingRestart: pick([undefined, undefined, pick([0, delay])]), seed };
 }
 
+/** Returns a schedule in which these members restart on full disks. Replicas grow at the same rate, so their disks fill together. */
+export function restartOnFullDisks(...members: string[]): string {
+  return members.map((member) => `full-disk ${member} 0-${ALONE_SECONDS}, crash ${member} 10`).join(', ');
+}
+
 export function formatSchedule({ steps, rollingRestart }: Schedule): string {
   const parts = steps.map(({ fault, role, index, sidecar, from, until }) => {
     const place = `${role}${index > 0 ? `.${index}` : ''}${sidecar ? `/${sidecar}` : ''}`;

@@ -3,6 +3,7 @@ import { PATIENCE_SECONDS } from './client';
 import { CassandraDeclaration, declare, DISKS, MEMBER, MEMBERS } from './declaration';
 import { nothingLost, oneRing, writesContinue } from './judge';
 import { CassandraWorld } from './world';
+import { restartOnFullDisks } from '../../gray-failures/schedule';
 import { Installation, Target } from '../../gray-failures/target';
 import { rolledOut, rolloutRestart } from '../../harness/kubernetes/rollout';
 
@@ -13,7 +14,7 @@ export const CASSANDRA_TARGET: Target = {
   system: 'Cassandra',
   namespace: DECLARATION.namespace,
   roles: [{ name: 'member', count: DECLARATION.replicas, container: MEMBER }],
-  kept: {},
+  kept: { 'restart-on-full-disks': restartOnFullDisks('member', 'member.1', 'member.2') },
   exceptions: [],
   recoverySeconds: 2 * PATIENCE_SECONDS,
   declared: () => declare(DECLARATION),

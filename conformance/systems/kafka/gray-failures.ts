@@ -4,6 +4,7 @@ import { readEachOnce } from './experiments/experiment';
 import { install } from './experiments/installation';
 import { Component, CONNECTED, KafkaWorld, PATIENCE_SECONDS } from './world';
 import { HANGING } from './worlds';
+import { restartOnFullDisks } from '../../gray-failures/schedule';
 import { Installation, Member, Target, Writes } from '../../gray-failures/target';
 import { rolloutRestart } from '../../harness/kubernetes/rollout';
 
@@ -19,7 +20,14 @@ export const KAFKA_TARGET: Target = {
     { name: 'active-controller', count: 1, container: 'controller' },
     { name: 'standby-controller', count: 2, container: 'controller' },
   ],
-  kept: {},
+  kept: {
+    'brokers-restart-on-full-disks': restartOnFullDisks('broker', 'broker.1', 'broker.2'),
+    'controllers-restart-on-full-disks': restartOnFullDisks(
+      'active-controller',
+      'standby-controller',
+      'standby-controller.1',
+    ),
+  },
   exceptions: [],
   // It includes a rolling restart, and the back-off of a container that has crashed repeatedly.
   recoverySeconds: 600,

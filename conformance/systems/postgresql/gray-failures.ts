@@ -3,6 +3,7 @@ import { PATIENCE_SECONDS } from './client';
 import { declare, PostgresDeclaration } from './declaration';
 import { PostgresWorld, SERVER } from './world';
 import { PEER_FAULTS } from '../../gray-failures/faults';
+import { restartOnFullDisks } from '../../gray-failures/schedule';
 import { Target } from '../../gray-failures/target';
 import { rolloutRestart, rolledOut } from '../../harness/kubernetes/rollout';
 
@@ -14,7 +15,10 @@ export const POSTGRESQL_TARGET: Target = {
   system: 'PostgreSQL, one instance',
   namespace: DECLARATION.namespace,
   roles: [{ name: 'server', count: 1, container: SERVER, without: PEER_FAULTS }],
-  kept: { 'stale-socket-lock': 'no-dns server 0-30, crash server 0' },
+  kept: {
+    'stale-socket-lock': 'no-dns server 0-30, crash server 0',
+    'restart-on-full-disks': restartOnFullDisks('server'),
+  },
   exceptions: [],
   // a single server has no peer that could miss it
   unseenByStatus: ['partition'],

@@ -4,6 +4,7 @@ import { judgeFailure } from './judge';
 import { install } from './maintenance';
 import { PATIENCE_SECONDS, ValkeyWorld } from './world';
 import { EndFault, FaultName, FAULTS } from '../../gray-failures/faults';
+import { restartOnFullDisks } from '../../gray-failures/schedule';
 import { Installation, Member, Target } from '../../gray-failures/target';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { rolloutRestart } from '../../harness/kubernetes/rollout';
@@ -61,6 +62,7 @@ export const VALKEY_TARGET: Target = {
     'crash-without-dns': 'no-dns primary 0-35, crash primary 3',
     'two-crashes-without-dns': 'no-dns primary 0-65, crash primary 3, crash replica 20',
     'crash-after-full-disk': 'no-dns replica 0-30, full-disk primary 0-30, crash primary 45',
+    'restart-on-full-disks': restartOnFullDisks('primary', 'replica', 'replica.1'),
   },
   events: { 'crash-without-dns': 'the primary crashes during 35 s without DNS' },
   exceptions: [],

@@ -3,6 +3,7 @@ import { CLUSTER, Declaration, declare } from './declaration';
 import { InstalledCloudNativePg } from './operator';
 import { API_VERSION, CloudNativePgWorld, CONTAINER, POOLER_CONTAINER } from './world';
 import { DISK_FAULTS, PEER_FAULTS } from '../../../gray-failures/faults';
+import { restartOnFullDisks } from '../../../gray-failures/schedule';
 import { Installation, Member, Target, Writes } from '../../../gray-failures/target';
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { RESTARTED_AT } from '../../../harness/kubernetes/rollout';
@@ -79,7 +80,7 @@ export const CLOUDNATIVE_PG_TARGET: Target = {
     { name: 'standby', count: 2, container: CONTAINER },
     { name: 'pooler', count: 2, container: POOLER_CONTAINER, without: [...DISK_FAULTS, ...PEER_FAULTS] },
   ],
-  kept: {},
+  kept: { 'restart-on-full-disks': restartOnFullDisks('primary', 'standby', 'standby.1') },
   exceptions: [],
   recoverySeconds: 360,
   declared: () => declare(DECLARATION),
