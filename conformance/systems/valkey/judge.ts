@@ -1,7 +1,7 @@
 // Compares the acknowledged writes with the data of a cluster.
 import { CLIENT } from './declaration';
 import { PATIENCE_SECONDS, ValkeyWorld } from './world';
-import { Writer } from './writer';
+import { TIMEOUT_SECONDS, Writer } from './writer';
 import { expected } from '../../harness/promises/broken';
 import { Figures } from '../../harness/record';
 
@@ -63,10 +63,16 @@ export async function unplanned(
   return { ...(await judgeFailure(world, writer)), ...figures };
 }
 
+/** Returns for how long writes were acknowledged and then lost. A pause beyond the writer's timeout separates two losses, and does not count. */
+export function secondsOfLoss(times: readonly number[]): number {
+  const gaps = times.slice(1).map((time, i) => time - times[i]);
+  return gaps.filter((gap) => gap <= TIMEOUT_SECONDS * 1000).reduce((sum, gap) => sum + gap, 0) / 1000;
+}
+
 /** Stops a writer after a failure. Its lost writes must be within the documented limit. */
 export async function judgeFailure(world: ValkeyWorld, writer: Writer): Promise<Figures> {
   const lost = await lostWrites(world, writer);
-  const seconds = lost.length === 0 ? 0 : (lost.at(-1)! - lost[0]) / 1000;
+  const seconds = secondsOfLoss(lost);
   expected(seconds <= LOSS_SECONDS, `the writes of ${seconds} s are lost, expected at most ${LOSS_SECONDS} s`);
   return { acknowledged: writer.acknowledged.size, lostInFailure: lost.length, longestGap: writer.longestGap };
 }

@@ -6,6 +6,9 @@ import { Broken } from '../../harness/promises/broken';
 /** The longest time that a writer runs, if an experiment fails without stopping it. */
 const MOST_SECONDS = 600;
 
+/** The time after which a write counts as failed. */
+export const TIMEOUT_SECONDS = 3;
+
 export class Writer {
   /** The times in milliseconds since 1970, by member. */
   public readonly acknowledged = new Map<string, number>();
@@ -51,7 +54,7 @@ export class Writer {
     let connection: Connection | undefined;
     for (let member = 0; !this.stopped && Date.now() < this.began + MOST_SECONDS * 1000; member++) {
       try {
-        connection ??= await Connection.open(this.login, 3);
+        connection ??= await Connection.open(this.login, TIMEOUT_SECONDS);
         await connection.send('SADD', this.key, String(member));
         this.acknowledged.set(String(member), Date.now());
         await sleep(5);
