@@ -47,7 +47,7 @@ has_free_space() {
   fi
   needed=$(needed_kib "$size")
   if ((available < needed)); then
-    echo "the volume has $((available / 1024)) MiB free, and log recovery needs $(((needed + 1023) / 1024)) MiB. Expand the PVC"
+    echo "the volume has less than $(((needed + 1023) / 1024)) MiB free, so log recovery could delete data. Expand the PVC"
     return 1
   fi
 }
@@ -58,18 +58,18 @@ accepts_write() {
   error=$(dd if=/dev/zero of="$file" bs=1024k count=1 conv=fsync 2>&1) || code=$?
   rm -f "$file" 2> /dev/null
   if ((code != 0)); then
-    echo "the volume refuses a write (${error%%$'\n'*}). Expand or repair it"
+    echo "the volume refuses a write (${error%%$'\n'*}), so log recovery could delete data. Expand or repair the volume"
     return 1
   fi
 }
 
-# The readiness probe reports the content of $MEMBER_DIR/volume-problem.
+# The readiness probe reports the content of $MEMBER_DIR/volume-problem, and `cdk8s-data status` recognizes the line in the log.
 wait_for_free_space() {
   local problem logged=''
   trap 'exit 143' TERM # process 1 ignores a signal that it does not handle
   while [ -f "$DATA_DIR/meta.properties" ] && ! problem=$(has_free_space && accepts_write); do
     if [ "$problem" != "$logged" ]; then
-      echo "the server waits, because Kafka could delete data if it started: $problem" | tee "$MEMBER_DIR/volume-problem"
+      echo "waiting: $problem" | tee "$MEMBER_DIR/volume-problem"
       logged=$problem
     fi
     sleep "$SPACE_PAUSE_SECONDS"

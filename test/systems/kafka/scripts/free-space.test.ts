@@ -25,7 +25,7 @@ function expectToNeed(neededMib: number, sizeMib: number) {
   member.volume({ sizeMib, freeMib: neededMib - 1 });
   expect(member.script('start')).toMatchObject({
     code: TERMINATED,
-    out: expect.stringContaining(`has ${neededMib - 1} MiB free, and log recovery needs ${neededMib} MiB`),
+    out: expect.stringContaining(`has less than ${neededMib} MiB free`),
   });
   expect(hasStarted()).toBe(false);
 
@@ -65,7 +65,7 @@ test('a waiting member starts when its volume has grown, and leaves no file on i
   copyFileSync(member.path('df-output'), member.path('grown'));
   member.volume({ sizeMib: 512, freeMib: 0 });
   member.unrecorded('sleep', `cp '${member.path('grown')}' '${member.path('df-output')}'`);
-  expect(member.script('start')).toMatchObject({ code: 0, out: expect.stringContaining('has 0 MiB free') });
+  expect(member.script('start')).toMatchObject({ code: 0, out: expect.stringContaining('waiting: ') });
   expect(hasStarted()).toBe(true);
   expect(readdirSync(member.path('data/log'))).toEqual(['meta.properties', 'orders-0']);
   expect(member.script('ready').out).toBe('not ready: the server does not listen yet\n');
@@ -84,7 +84,7 @@ test('a member waits if its volume has free blocks, but a quota refuses a write'
   member.unrecorded('dd', "printf 'dd: Quota exceeded\\n1+0 records in\\n' >&2; exit 1");
   expect(member.script('start')).toMatchObject({
     code: TERMINATED,
-    out: expect.stringContaining('the volume refuses a write (dd: Quota exceeded).'),
+    out: expect.stringContaining('the volume refuses a write (dd: Quota exceeded),'),
   });
   expect(hasStarted()).toBe(false);
 });
