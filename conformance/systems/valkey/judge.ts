@@ -63,8 +63,13 @@ export async function unplanned(
   return { ...(await judgeFailure(world, writer)), ...figures };
 }
 
-/** Returns for how long writes were acknowledged and then lost. A pause beyond the writer's timeout separates two losses, and does not count. */
-export function secondsOfLoss(times: readonly number[]): number {
+/**
+ * Returns the time from the first lost write to the last, without outages. An outage is a time without any
+ * acknowledgement that exceeds the writer's timeout.
+ */
+export function secondsOfLoss(lost: readonly number[], acknowledged: readonly number[]): number {
+  if (lost.length === 0) return 0;
+  const times = acknowledged.filter((time) => time >= lost[0] && time <= lost.at(-1)!);
   const gaps = times.slice(1).map((time, i) => time - times[i]);
   return gaps.filter((gap) => gap <= TIMEOUT_SECONDS * 1000).reduce((sum, gap) => sum + gap, 0) / 1000;
 }
@@ -72,7 +77,7 @@ export function secondsOfLoss(times: readonly number[]): number {
 /** Stops a writer after a failure. Its lost writes must be within the documented limit. */
 export async function judgeFailure(world: ValkeyWorld, writer: Writer): Promise<Figures> {
   const lost = await lostWrites(world, writer);
-  const seconds = secondsOfLoss(lost);
+  const seconds = secondsOfLoss(lost, [...writer.acknowledged.values()]);
   expected(seconds <= LOSS_SECONDS, `the writes of ${seconds} s are lost, expected at most ${LOSS_SECONDS} s`);
   return { acknowledged: writer.acknowledged.size, lostInFailure: lost.length, longestGap: writer.longestGap };
 }

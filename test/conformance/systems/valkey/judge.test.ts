@@ -11,5 +11,13 @@ test.each([
   ['one write before an outage, and one after it', [0, 16_498], 0],
   ['two failovers that each lose writes', [...writes(0, 10), ...writes(40, 48)], 18],
 ])('the length of a loss with %s', (_, times, seconds) => {
-  expect(secondsOfLoss(times)).toBe(seconds);
+  expect(secondsOfLoss(times, times)).toBe(seconds);
+});
+
+test('single losses among writes that are kept count as one long loss', () => {
+  expect(secondsOfLoss([10_000, 20_000, 30_000], writes(0, 60))).toBe(20);
+});
+
+test('only the outage between two losses is left out', () => {
+  expect(secondsOfLoss([8_000, 33_000], [...writes(0, 10), ...writes(30, 60)])).toBe(5);
 });
