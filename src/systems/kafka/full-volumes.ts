@@ -1,10 +1,11 @@
 // Kafka deletes log segments if it starts on a full volume. On built-in objects, scripts/free-space.sh prevents that start.
 import { warn } from '../../core/guarantees/message';
+import { PromisePlan } from '../../core/plan/promise';
 import { ClusterProps } from '../../workloads/cluster/cluster-props';
 
 /** An operator starts Kafka with its own scripts, so only an alert protects the data. */
-export function warnOfUnwatchedVolumes(path: string, { operator, metrics, guarantees }: ClusterProps): void {
-  if (!operator || metrics || guarantees?.keepsAcknowledgedWrites === false) return;
+export function warnOfUnwatchedVolumes(path: string, { operator, metrics }: ClusterProps, promise: PromisePlan): void {
+  if (!operator || metrics || !promise.keepsAcknowledgedWrites) return;
   warn({
     path,
     what: 'operator',

@@ -138,7 +138,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
         this._addTask(SECRETS_TASK, () => this.users.secrets.asTask(plan, this.home.image, KAFKA_USER, check));
       },
     });
-    warnOfUnwatchedVolumes(this.node.path, props);
+    warnOfUnwatchedVolumes(this.node.path, props, this.promise);
     this.node.addValidation({ validate: () => this.warnOfUnreachable() });
     this._clients = new KafkaClients(this, this.users, {
       version: this.plan.version,
