@@ -1,5 +1,6 @@
 import { copyFileSync, readdirSync, rmSync } from 'node:fs';
 import { Member } from './member';
+import { clusterWith, crash, KAFKA, statusOf } from '../../../cli/status/programs';
 
 let member: Member;
 afterEach(() => member.remove());
@@ -33,6 +34,15 @@ function expectToNeed(neededMib: number, sizeMib: number) {
   expect(member.script('start').code).toBe(0);
   expect(hasStarted()).toBe(true);
 }
+
+test('status reads the log of a waiting broker as a full volume', async () => {
+  prepare('broker');
+  member.volume({ sizeMib: GIB, freeMib: 0 });
+  const cluster = clusterWith(KAFKA);
+  crash(cluster.find('Pod', 'events-broker-0'));
+  cluster.logs['events-broker-0'] = member.script('start').out;
+  expect(await statusOf(cluster)).toContain('its volume is full');
+});
 
 test('a controller needs space for the metadata log', () => {
   prepare('controller');
