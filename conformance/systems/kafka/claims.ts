@@ -110,6 +110,12 @@ export const KAFKA_CLAIMS: readonly Claim[] = [
     'a node is drained',
   ),
   kafka(
+    'delete-starting',
+    SERVES,
+    [Rule.SHUTDOWN_GRACE],
+    'the pod of a broker is deleted at five moments of its start: it ends each time without being killed',
+  ),
+  kafka(
     'kill-broker',
     SURVIVES_NODE,
     [Rule.REPLICATION_COPIES, Rule.AVAILABILITY_SINGLE_POINT],

@@ -13,6 +13,7 @@ import {
   rollWithoutZone,
 } from '../experiments/crashes';
 import { installWithFounderLate, installWithZoneMissing } from '../experiments/installation';
+import { deleteWhileStarting } from '../experiments/interrupted-start';
 import { drain, evictTwo, roll } from '../experiments/maintenance';
 import { topicLife } from '../experiments/topics';
 import { KafkaWorld } from '../world';
@@ -80,6 +81,9 @@ describe('the three brokers', () => {
   });
   test('allow a node drain', async () => {
     await record('drain', async () => drain(three, (await three.member('broker', 1)).spec.nodeName));
+  });
+  test('stop if their pod is deleted during the start', async () => {
+    await record('delete-starting', () => deleteWhileStarting(three));
   });
   test('keep all messages after a broker is killed', async () => {
     await record('kill-broker', () => killOne(cluster, three, 'broker', 1));

@@ -112,6 +112,7 @@ wait_for_reports() {
   done
 }
 
+trap 'exit 143' TERM # process 1 ignores a signal that it does not handle
 if was_bootstrapped; then
   restore_marker
 elif ((ordinal > 0)); then

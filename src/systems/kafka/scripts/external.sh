@@ -42,5 +42,6 @@ wait_for_certificate() {
   done
 }
 
+trap 'exit 143' TERM # process 1 ignores a signal that it does not handle
 wait_for_certificate
 exec bash "$files/start.sh"

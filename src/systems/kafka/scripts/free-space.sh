@@ -7,11 +7,10 @@
 # Guarantees:
 # - A member with data starts only if its volume has space for the recovery and accepts a write.
 # - Until then the container keeps running, so `kubectl exec` works, and the server starts without a back-off when the volume has grown.
-# - SIGTERM ends the wait.
 #
-# Environment: as in kafka-member.sh, and SPACE_PAUSE_SECONDS (5).
+# Environment: as in kafka-member.sh.
 
-: "${SPACE_PAUSE_SECONDS:=5}"
+readonly SPACE_PAUSE_SECONDS=5
 
 # Kafka recovers the metadata log at every start.
 readonly METADATA_KIB=$((16 * 1024))
@@ -66,7 +65,6 @@ accepts_write() {
 # The readiness probe reports the content of $MEMBER_DIR/volume-problem, and `cdk8s-data status` recognizes the line in the log.
 wait_for_free_space() {
   local problem logged=''
-  trap 'exit 143' TERM # process 1 ignores a signal that it does not handle
   while [ -f "$DATA_DIR/meta.properties" ] && ! problem=$(has_free_space && accepts_write); do
     if [ "$problem" != "$logged" ]; then
       echo "waiting: $problem" | tee "$MEMBER_DIR/volume-problem"
@@ -75,5 +73,4 @@ wait_for_free_space() {
     sleep "$SPACE_PAUSE_SECONDS"
   done
   rm -f "$MEMBER_DIR/volume-problem"
-  trap - TERM
 }

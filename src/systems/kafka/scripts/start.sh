@@ -7,6 +7,7 @@
 #   Controllers with other empty disks join the quorum (KIP-853 --no-initial-controllers, KIP-1186 controller.quorum.auto.join.enable).
 # - A volume of another cluster is rejected before the server reads it.
 # - The server does not start on a full volume (free-space.sh).
+# - A pod that is deleted during the start ends, instead of running a server until it is killed.
 # - Java becomes process 1 and gets the SIGTERM that starts the controlled shutdown. With TLS, renew.sh runs beside it.
 #
 # Environment: CLUSTER_ID, NODE_ID_OFFSET, HEADLESS, ADVERTISED (a list of `LISTENER:port`, with the member's name as the host, or
@@ -78,6 +79,17 @@ format_disk() {
   fi
 }
 
+# The mark is removed, because it would outlast the container in a pod that shares its process namespace.
+exit_if_stopping() {
+  if marked stopping; then
+    rm "$MEMBER_DIR/stopping"
+    echo 'not starting Kafka, because the container is being stopped'
+    exit 143
+  fi
+}
+
+trap 'exit 143' TERM # process 1 ignores a signal that it does not handle
+exit_if_stopping
 wait_for_free_space
 wait_for_own_name || refuse "$(own_name) does not resolve; the headless Service must publish not-ready addresses"
 [ "${TLS:-false}" != true ] || pem_store "$TLS_DIR/member" "$MEMBER_DIR/keystore.pem"
@@ -96,4 +108,8 @@ KAFKA_HEAP_OPTS="${KAFKA_HEAP_OPTS:--Xmx1G -Xms1G} $(class_archive)" # unlike KA
 export KAFKA_HEAP_OPTS
 export KAFKA_LOG4J_OPTS="-Dlog4j2.configurationFile=$MEMBER_DIR/files/log4j2.yaml"
 unset KAFKA_DEBUG CLASSPATH DAEMON_MODE INCLUDE_TEST_JARS
+
+# Kafka's launcher does not handle SIGTERM. Without the trap, stop.sh waits for Java. If it has seen the trap, it has left its mark before.
+trap - TERM
+exit_if_stopping
 exec "$KAFKA_HOME/bin/kafka-server-start.sh" "$properties"

@@ -133,9 +133,27 @@ leave_if_uninstalled() {
   exit 0
 }
 
+# Process 1 ignores a signal that it does not handle. SigCgt has a bit for each handled signal, and SIGTERM is 15 (proc_pid_status(5)).
+ignores_sigterm() {
+  local handled
+  handled=$(awk '$1 == "SigCgt:" { print $2 }' "$PROC/1/status" 2>/dev/null)
+  [ -n "$handled" ] && (((16#$handled & 1 << 14) == 0))
+}
+
+# The kubelet sends SIGTERM only once. A server that missed it would join the cluster, and be killed at the end of the grace period.
+interrupt_start() {
+  mark stopping
+  while ignores_sigterm && ((SECONDS < deadline)); do
+    sleep 0.2
+  done
+}
+
 may_leave() {
   # A member that does not listen (because it still recovers its logs, or has never started) can stop at any time.
-  listening || return 0
+  if ! listening; then
+    interrupt_start
+    return 0
+  fi
   leave_if_uninstalled
   if is_stuck; then return 0; fi
   [ -z "${CONTROLLER_PORT:-}" ] || controller_may_leave || return 1

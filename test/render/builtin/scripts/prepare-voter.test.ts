@@ -130,3 +130,14 @@ describe('with reports of empty volumes', () => {
     });
   });
 });
+
+test('SIGTERM ends the wait for the other members, and nothing is bootstrapped', () => {
+  pod.command('bin/sleep', { run: 'kill -TERM "$PPID"' });
+  const { code } = pod.run('render/builtin/scripts/prepare-voter.sh', {
+    HOSTNAME: 'events-controller-0',
+    FOUNDING_DIR: pod.path('volume-0/founding'),
+    EMPTY_REPORTS: 'empty-1 empty-2',
+  });
+  expect(code).toBe(143);
+  expect(pod.has(MARKER)).toBe(false);
+});

@@ -68,6 +68,7 @@ write_settings() {
   } > "$WORK_DIR/worker.properties"
 }
 
+trap 'exit 143' TERM # process 1 ignores a signal that it does not handle
 install_plugins
 write_settings
 bash "$files/renew.sh" $$ &

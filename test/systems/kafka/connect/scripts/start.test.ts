@@ -40,6 +40,12 @@ describe('start.sh', () => {
     expect([programs(), box.has(`work/plugins/${checksum('other')}`)]).toEqual([['wget'], false]);
   });
 
+  test('starts no worker if the pod is deleted during a download', () => {
+    box.command('bin/wget', { run: 'kill -TERM "$PPID"; printf classes > "$5"' });
+    expect(start({ PLUGINS: `${checksum('classes')} ${URL}\n` }).code).toBe(143);
+    expect(programs()).toEqual(['wget']);
+  });
+
   test('puts an IPv6 address into brackets', () => {
     start({ POD_IP: 'fd00::7' });
     expect(box.read('work/worker.properties')).toContain('listeners=http://[fd00::7]:8083\n');
