@@ -70,9 +70,14 @@ report_empty_volume() {
   fi
 }
 
-# prepare.sh handles all other answers.
+# An error must not end the wait, because prepare.sh would bootstrap if its own request succeeded.
 marker_is_missing() {
   kube_get "$config_maps/$FOUNDING_MARKER"
+  if [[ $kube_status != 200 && $kube_status != 404 ]]; then
+    echo "refused: ConfigMap $NAMESPACE/$FOUNDING_MARKER can't be read (answer: $kube_status), so it is unknown whether the cluster has data." \
+      "403 means that the service account lacks get on it" >&2
+    exit 1
+  fi
   [ "$kube_status" = 404 ]
 }
 

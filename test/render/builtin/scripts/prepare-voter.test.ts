@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs';
+import { renameSync, rmSync } from 'node:fs';
 import { apiServer } from './api-server';
 import { Sandbox } from './sandbox';
 
@@ -119,6 +119,20 @@ describe('with reports of empty volumes', () => {
     for (const ordinal of [1, 2]) start(ordinal, REPORTS);
     rmSync(pod.path(MARKER));
     expect(start(0, REPORTS).founds).toBe(true);
+  });
+
+  test.each(['403', '429', '503', 'silent'])('one failed request (%s) does not let it bootstrap', (failure) => {
+    pod.write('api/mode', failure);
+    renameSync(pod.path('bin/wget'), pod.path('wget'));
+    pod.command('bin/wget', { run: `trap 'rm -f ${pod.path('api/mode')}' EXIT; ${pod.path('wget')} "$@"` });
+    const outcome = pod.run('render/builtin/scripts/prepare-voter.sh', {
+      ...REPORTS,
+      HOSTNAME: 'events-controller-0',
+      FOUNDING_DIR: pod.path('volume-0'),
+      KUBE_API_TRIES: '1',
+    });
+    expect(pod.has(MARKER)).toBe(false);
+    expect(outcome).toMatchObject({ code: 1, out: expect.stringContaining("orders/founded can't be read") });
   });
 
   test('an empty member does not start without its report', () => {
