@@ -149,6 +149,10 @@ interrupt_start() {
 }
 
 may_leave() {
+  # A combined member already votes while its broker recovers the logs. Until then it is checked as a controller.
+  if [ -n "${CONTROLLER_PORT:-}" ] && ! listening; then
+    local PORTS=$CONTROLLER_PORT BROKER_PORT=''
+  fi
   # A member that does not listen (because it still recovers its logs, or has never started) can stop at any time.
   if ! listening; then
     interrupt_start

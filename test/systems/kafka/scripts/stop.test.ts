@@ -230,6 +230,18 @@ describe('controller', () => {
     expect(log()).toContain('only 1 of the other 2 controllers are caught up, and the quorum would lose its majority');
   });
 
+  test('a combined member delays its stop for the quorum while its broker still recovers', () => {
+    controller(0, lags(1002));
+    stop({ BROKER_PORT: '9091' });
+    expect(log()).toContain('the quorum would lose its majority');
+  });
+
+  test('a combined member does not ask its recovering broker', () => {
+    controller(0, QUORUM);
+    stop({ BROKER_PORT: '9091' });
+    expect(log()).toBe('stop: safe to stop\n');
+  });
+
   test('a controller that lags stops at once, because the majority does not need it', () => {
     controller(2, lags(1002));
     stop();
