@@ -17,7 +17,9 @@ rules=$here/jmx-exporter.yaml
 
 # seconds OPTION: prints a date of the certificate as a Unix time.
 seconds() {
-  date -d "$(openssl x509 -noout "$1" -in "$certificate" | cut -d = -f 2)" +%s
+  local line
+  line=$(openssl x509 -noout "$1" -in "$certificate") || return 1
+  date -d "${line#*=}" +%s
 }
 
 # metric NAME ATTRIBUTE VALUE: prints a rule with a constant value. It needs an attribute that every JVM has and that no other rule uses.

@@ -81,3 +81,10 @@ test('with TLS, the exporter also exports the start and the end of the certifica
     rule(CERTIFICATE_END, 'Uptime', validTo),
   ]);
 });
+
+test('an image without openssl exports no dates of the certificate', () => {
+  member = new Member('broker', 0, { METRICS_AGENT: '/opt/jmx-exporter/agent.jar', METRICS_PORT: '9404', TLS: 'true' });
+  member.write('files/jmx-exporter.yaml', exporterRules('orders/events').content);
+  member.unrecorded('openssl', 'exit 127');
+  expect(member.script('start-watched', {}, ['bash', '-c', 'echo "$KAFKA_OPTS"']).out).toBe(`${agent()}\n`);
+});
