@@ -113,7 +113,7 @@ export const KAFKA_CLAIMS: readonly Claim[] = [
     'delete-starting',
     SERVES,
     [Rule.SHUTDOWN_GRACE],
-    'the pod of a broker is deleted at five moments of its start: it ends each time without being killed',
+    "the pod of a broker is deleted during its start script, and during Kafka's launcher: it ends without being killed",
   ),
   kafka(
     'kill-broker',

@@ -1,38 +1,74 @@
 // Deletes the pod of a broker that is starting, as a drain or an uninstall may do.
+// On an idle node each script ends within a second, so the experiment pauses it, as a busy node would.
+import { readFileSync } from 'fs';
 import { setTimeout as sleep } from 'timers/promises';
 import { Figures, underLoad } from './experiment';
+import { LocalCluster } from '../../../harness/cluster/cluster';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { KafkaWorld } from '../world';
 
-/** The seconds after the init container. They spread over the start script, Kafka's launcher and the start of Java. */
-const MOMENTS = [0, 0.3, 0.6, 1.2, 3];
+/** The start script, and Kafka's launcher. */
+const SCRIPTS = ['/start.sh', '/kafka-run-class.sh'];
+
+/** Long enough for the kubelet to run the preStop hook and send SIGTERM. */
+const PAUSE_SECONDS = 15;
 
 /** A broker that misses SIGTERM keeps its pod for the whole grace period of 600 s. */
-const REPLACEMENT_SECONDS = 180;
+const REPLACEMENT_SECONDS = 120;
 
-export function deleteWhileStarting(world: KafkaWorld): Promise<Figures> {
+/** A script may end between two looks at the processes. */
+const MOST_STARTS = 4;
+
+export function deleteWhileStarting(cluster: LocalCluster, world: KafkaWorld): Promise<Figures> {
   return underLoad(world, { copiesSuffice: true }, async () => {
-    await replaceBroker(world, 'when it was Ready');
-    for (const seconds of MOMENTS) {
-      await sleep(seconds * 1000);
-      await replaceBroker(world, `${seconds} s after its init container`);
+    for (const script of SCRIPTS) {
+      const { pod, pid } = await restartUntil(cluster, world, script);
+      process.kill(pid, 'SIGSTOP');
+      await world.api.delete(pod);
+      await sleep(PAUSE_SECONDS * 1000);
+      process.kill(pid, 'SIGCONT');
+      await successorOf(world, pod, `that was deleted in ${script}`);
+      await world.allReady();
     }
-    await world.allReady();
   });
 }
 
-/** Deletes the pod of a broker, and returns when the init container of the next pod has ended. */
-async function replaceBroker(world: KafkaWorld, moment: string): Promise<void> {
-  const pod = await world.member('broker', 1);
-  const isPreparedSuccessor = ({ metadata, status }: KubeObject) =>
-    metadata.name === pod.metadata.name &&
-    metadata.uid !== pod.metadata.uid &&
-    status?.initContainerStatuses?.at(-1)?.state.terminated !== undefined;
-  await world.api.delete(pod);
-  await world.api.until(
-    `${world.namespace}: the broker that was deleted ${moment} is replaced`,
+/** Restarts a broker, and returns while its process 1 runs the script. */
+async function restartUntil(cluster: LocalCluster, world: KafkaWorld, script: string) {
+  let pod = await world.member('broker', 1);
+  for (let start = 0; start < MOST_STARTS; start++) {
+    await world.api.delete(pod);
+    pod = await successorOf(world, pod, 'that was running');
+    const find = (text: string) => cluster.processesOf(pod).find((pid) => isFirstProcessWith(pid, text));
+    const end = Date.now() + REPLACEMENT_SECONDS * 1000;
+    while (Date.now() < end && find('java\0') === undefined) {
+      const pid = find(script);
+      if (pid !== undefined) return { pod, pid };
+      await sleep(5);
+    }
+  }
+  throw new Error(`${world.namespace}: ${script} was not seen in ${MOST_STARTS} starts of a broker`);
+}
+
+/** Returns whether a process is process 1 of its container, and has the text in its command line. */
+function isFirstProcessWith(pid: number, text: string): boolean {
+  const read = (file: string) => readFileSync(`/proc/${pid}/${file}`, 'utf8');
+  try {
+    return /^NSpid:.*\t1$/m.test(read('status')) && read('cmdline').includes(text);
+  } catch {
+    return false; // it has ended
+  }
+}
+
+/** Returns the next pod with the same name as soon as it has a node. */
+async function successorOf(world: KafkaWorld, pod: KubeObject, which: string): Promise<KubeObject> {
+  const isSuccessor = ({ metadata, spec }: KubeObject) =>
+    metadata.name === pod.metadata.name && metadata.uid !== pod.metadata.uid && spec.nodeName !== undefined;
+  const pods = await world.api.until(
+    `${world.namespace}: the broker ${which} is replaced`,
     world.pods('broker'),
-    (pods) => pods.some(isPreparedSuccessor),
+    (all) => all.some(isSuccessor),
     REPLACEMENT_SECONDS,
   );
+  return { ...pods.find(isSuccessor)!, apiVersion: 'v1', kind: 'Pod' };
 }

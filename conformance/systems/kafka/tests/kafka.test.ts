@@ -83,7 +83,7 @@ describe('the three brokers', () => {
     await record('drain', async () => drain(three, (await three.member('broker', 1)).spec.nodeName));
   });
   test('stop if their pod is deleted during the start', async () => {
-    await record('delete-starting', () => deleteWhileStarting(three));
+    await record('delete-starting', () => deleteWhileStarting(cluster, three));
   });
   test('keep all messages after a broker is killed', async () => {
     await record('kill-broker', () => killOne(cluster, three, 'broker', 1));
