@@ -88,8 +88,11 @@ broker_may_leave() {
 }
 
 controller_may_leave() {
+  describe_quorum "$(call_seconds)" && majority_remains
+}
+
+majority_remains() {
   local voters others
-  describe_quorum "$(call_seconds)" || return 1
   voters=$(awk '$3 == "Leader" || $3 == "Follower"' <<<"$quorum")
   # Waiting does not help the quorum if this member is its only voter, or not a voter.
   if (($(wc -l <<<"$voters") == 1)) || ! grep -q "^$(node_id) $(own_directory) " <<<"$voters"; then return 0; fi
@@ -148,13 +151,19 @@ interrupt_start() {
   done
 }
 
-may_leave() {
-  # A combined member already votes while its broker recovers the logs. Until then it is checked as a controller.
-  if [ -n "${CONTROLLER_PORT:-}" ] && ! listening; then
-    local PORTS=$CONTROLLER_PORT BROKER_PORT=''
+# A combined member already votes while its broker recovers the logs. Its broker also waits if there is no quorum, and then the stop may be the
+# repair. So here a failed check does not count as unsafe.
+is_needed_voter() {
+  if [ -z "${CONTROLLER_PORT:-}" ] || ! PORTS=$CONTROLLER_PORT listening || is_uninstalled; then
+    return 1
   fi
-  # A member that does not listen (because it still recovers its logs, or has never started) can stop at any time.
+  describe_quorum "$STOP_ANSWER_SECONDS" && ! majority_remains
+}
+
+may_leave() {
+  # A member that does not listen (because it still recovers its logs, or has never started) serves no partition.
   if ! listening; then
+    if is_needed_voter; then return 1; fi
     interrupt_start
     return 0
   fi

@@ -242,6 +242,20 @@ describe('controller', () => {
     expect(log()).toBe('stop: safe to stop\n');
   });
 
+  test('a combined member that waits for a quorum stops, because that may be the repair', () => {
+    controller(0, QUORUM);
+    member.command('kafka/bin/kafka-metadata-quorum.sh', { code: 1, err: 'TimeoutException' });
+    stop({ BROKER_PORT: '9091' });
+    expect(log()).toBe('stop: safe to stop\n');
+  });
+
+  test('a combined member that is still starting does not delay an uninstall', () => {
+    controller(0, lags(1002));
+    member.unrecorded('getent', '[ "$2" = kubernetes.default.svc ]');
+    stop({ BROKER_PORT: '9091' });
+    expect(log()).toBe('stop: safe to stop\n');
+  });
+
   test('a controller that lags stops at once, because the majority does not need it', () => {
     controller(2, lags(1002));
     stop();
