@@ -1,12 +1,11 @@
 import { copyFileSync, readdirSync, rmSync } from 'node:fs';
-import { Member } from './member';
+import { Member, TERMINATED } from './member';
 import { clusterWith, crash, KAFKA, statusOf } from '../../../cli/status/programs';
 
 let member: Member;
 afterEach(() => member.remove());
 
 const GIB = 1024;
-const TERMINATED = 143;
 
 /** A member that has crashed. If it waits, its pod is deleted during the first pause. */
 function prepare(role: 'broker' | 'controller', partitions = 1, environment = {}) {
@@ -20,19 +19,17 @@ function prepare(role: 'broker' | 'controller', partitions = 1, environment = {}
   member.unrecorded('sleep', 'kill -TERM "$PPID"');
 }
 
-const hasStarted = () => member.calls().some((call) => call.startsWith('kafka-server-start.sh'));
-
 function expectToNeed(neededMib: number, sizeMib: number) {
   member.volume({ sizeMib, freeMib: neededMib - 1 });
   expect(member.script('start')).toMatchObject({
     code: TERMINATED,
     out: expect.stringContaining(`has less than ${neededMib} MiB free`),
   });
-  expect(hasStarted()).toBe(false);
+  expect(member.hasStarted()).toBe(false);
 
   member.volume({ sizeMib, freeMib: neededMib });
   expect(member.script('start').code).toBe(0);
-  expect(hasStarted()).toBe(true);
+  expect(member.hasStarted()).toBe(true);
 }
 
 test('status reads the log of a waiting broker as a full volume', async () => {
@@ -76,7 +73,7 @@ test('a waiting member starts when its volume has grown, and leaves no file on i
   member.volume({ sizeMib: 512, freeMib: 0 });
   member.unrecorded('sleep', `cp '${member.path('grown')}' '${member.path('df-output')}'`);
   expect(member.script('start')).toMatchObject({ code: 0, out: expect.stringContaining('waiting: ') });
-  expect(hasStarted()).toBe(true);
+  expect(member.hasStarted()).toBe(true);
   expect(readdirSync(member.path('data/log'))).toEqual(['meta.properties', 'orders-0']);
   expect(member.script('ready').out).toBe('not ready: the server does not listen yet\n');
 });
@@ -96,7 +93,7 @@ test('a member waits if its volume has free blocks, but a quota refuses a write'
     code: TERMINATED,
     out: expect.stringContaining('the volume refuses a write (dd: Quota exceeded),'),
   });
-  expect(hasStarted()).toBe(false);
+  expect(member.hasStarted()).toBe(false);
 });
 
 test.each([
@@ -106,7 +103,7 @@ test.each([
   prepare('broker');
   arrange();
   expect(member.script('start').code).toBe(0);
-  expect(hasStarted()).toBe(true);
+  expect(member.hasStarted()).toBe(true);
 });
 
 test('a member without data has nothing to recover, and does not wait', () => {
@@ -116,5 +113,5 @@ test('a member without data has nothing to recover, and does not wait', () => {
   member.command('kafka/bin/kafka-storage.sh', { run: `touch '${member.path('data/log/meta.properties')}'; exit 0` });
   member.volume({ sizeMib: GIB, freeMib: 1 });
   expect(member.script('start').code).toBe(0);
-  expect(hasStarted()).toBe(true);
+  expect(member.hasStarted()).toBe(true);
 });

@@ -1,6 +1,4 @@
-import { Member } from './member';
-
-const TERMINATED = 143;
+import { Member, TERMINATED } from './member';
 
 /** SigCgt in /proc/1/status. */
 const LAUNCHER = '0000000000010002';
@@ -17,7 +15,6 @@ beforeEach(() => {
 afterEach(() => member.remove());
 
 const statusWith = (handled: string) => `SigIgn:\t0000000000000004\nSigCgt:\t${handled}\n`;
-const hasStarted = () => member.calls().some((call) => call.startsWith('kafka-server-start.sh'));
 
 test("the hook holds SIGTERM back until Java has replaced Kafka's launcher", () => {
   member.write('proc/1/status', statusWith(LAUNCHER));
@@ -43,7 +40,7 @@ test('the launcher does not start between the hook and SIGTERM', () => {
   member.write('proc/1/status', statusWith(START_SCRIPT));
   member.unrecorded('getent', `bash '${member.path('files/stop.sh')}'`);
   expect(member.script('start').code).toBe(TERMINATED);
-  expect(hasStarted()).toBe(false);
+  expect(member.hasStarted()).toBe(false);
 });
 
 test('a member that has missed SIGTERM between two scripts does not begin to wait', () => {
@@ -63,7 +60,7 @@ test('the next container of the same pod starts', () => {
   member.script('stop');
   member.process(9000);
   expect(member.script('start').code).toBe(0);
-  expect(hasStarted()).toBe(true);
+  expect(member.hasStarted()).toBe(true);
 });
 
 describe('SIGTERM ends the wait', () => {

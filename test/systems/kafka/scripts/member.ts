@@ -8,6 +8,9 @@ export function recorded(name: string): string {
   return readFileSync(join(__dirname, 'recorded', `${name}.txt`), 'utf8');
 }
 
+/** The exit code of a script that has handled SIGTERM. */
+export const TERMINATED = 143;
+
 const TIMEOUT = execFileSync('sh', ['-c', 'command -v timeout'], { encoding: 'utf8' }).trim();
 
 /** The pod of one member, with stand-ins for Kafka's tools. */
@@ -58,6 +61,10 @@ exec ${TIMEOUT} "$@"`,
   public unrecorded(name: string, script: string): void {
     this.write(`bin/${name}`, `#!/usr/bin/env bash\n${script}\n`);
     chmodSync(this.path(`bin/${name}`), 0o755);
+  }
+
+  public hasStarted(): boolean {
+    return this.calls().some((call) => call.startsWith('kafka-server-start.sh'));
   }
 
   public hangVolume(): void {
