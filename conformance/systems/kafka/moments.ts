@@ -333,7 +333,7 @@ export const MOMENTS: readonly Moment[] = [
     {
       alert: 'KafkaVolumeFull',
       labels: claim(CONTROLLERS[1]),
-      summary: `only 2% of data-${CONTROLLERS[1]} are free: a member whose disk is full stops`,
+      summary: `only 2% of data-${CONTROLLERS[1]} are free: a member whose disk is full stops, and with an operator its restart can delete data`,
     },
   ),
 
