@@ -13,6 +13,7 @@ const SYNONYMS = [
   'postgresql postgres pg',
   'cloudnativepg cnpg',
   'kubernetes k8s',
+  'argocd argo',
   'database db',
   'certificate cert',
   'configuration config',
@@ -43,12 +44,12 @@ const INNER_WORD = /(?<=[a-z\d])(?=[A-Z][a-z])/;
 /** Such as `KafkaOfflinePartitions`. */
 const ALERT_NAME = /^(?:[A-Z][a-z\d]+){2,}$/;
 
-/** Verbs that are one word as a noun. */
-const PHRASAL_VERBS = /\b(back[ -]up|set[ -]up|fail[ -]over|switch[ -]over|roll[ -]back|roll[ -]out)\b/gi;
+/** Names that are also written as one word, and verbs that are one word as a noun. */
+const COMPOUNDS = /\b(argo[ -]cd|back[ -]up|set[ -]up|fail[ -]over|switch[ -]over|roll[ -]back|roll[ -]out)\b/gi;
 
 /** Splits a text into words. Indexed text has the entities of HTML. */
 function tokenize(text: string): string[] {
-  const plain = text.replace(/&#?\w+;/g, ' ').replace(PHRASAL_VERBS, (verb) => verb.replace(/[ -]/, ''));
+  const plain = text.replace(/&#?\w+;/g, ' ').replace(COMPOUNDS, (compound) => compound.replace(/[ -]/, ''));
   return plain.match(/[\p{L}\p{N}]+/gu) ?? [];
 }
 

@@ -130,6 +130,8 @@ describe('the search', () => {
     ['how do I restore postgres to a point in time', /^tasks\/restore\.html#.*pitr/],
     ['Which Kafka versions are supported?', /^reference\/versions\.html/],
     ['can I train on spot nodes', /^training\/.*spot/],
+    ['argocd sync order', /^gitops\.html#sync-order/],
+    ['will I lose data if I rename or delete a construct', /^tasks\/rename\.html/],
   ])('answers the question "%s" within three hits', async (query, answer) => {
     expect(await firstThree(query)).toContainEqual(expect.stringMatching(answer));
   });
@@ -142,6 +144,10 @@ describe('the search', () => {
 
   test('takes a phrasal verb for its noun', async () => {
     expect(await addresses('back up valkey')).toEqual(await addresses('backup valkey'));
+  });
+
+  test.each(['argocd', 'ArgoCD', 'argo'])('takes "%s" for Argo CD', async (name) => {
+    expect(await addresses(`${name} sync order`)).toEqual(await addresses('Argo CD sync order'));
   });
 
   test('reads a long question to its end', async () => {

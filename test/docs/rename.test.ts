@@ -1,0 +1,49 @@
+// Follows docs/tasks/rename.md with the first program of each system's page.
+import { readFileSync } from 'fs';
+import { join } from 'path';
+import { App, Chart } from 'cdk8s';
+import { runProgram } from './run-program';
+import { snippetsOf } from './snippets';
+import { warningsOf } from '../workloads/training/declare';
+
+const DOCS = join(__dirname, '../../docs');
+
+/** Returns the prop that the page's table has for a construct. */
+function namePropOf(construct: string): string {
+  const page = readFileSync(join(DOCS, 'tasks/rename.md'), 'utf8');
+  const row = page.split('\n').find((line) => line.startsWith('|') && line.includes(`\`${construct}\``))!;
+  return /`(\w+)` \|$/.exec(row)![1];
+}
+
+function manifestsOf(program: string): string {
+  const app = new App();
+  let manifests = '';
+  warningsOf(() => {
+    runProgram(program, new Chart(app, 'shop', { namespace: 'shop' }));
+    manifests = app.synthYaml();
+  });
+  return manifests;
+}
+
+test.each([
+  ['PostgresCluster', 'postgresql/README.md'],
+  ['PostgresCluster', 'postgresql/cloudnative-pg.md'],
+  ['KafkaCluster', 'kafka/README.md'],
+  ['ValkeyCluster', 'valkey/README.md'],
+  ['CassandraCluster', 'cassandra/README.md'],
+  ['CassandraCluster', 'cassandra/k8ssandra.md'],
+  ['KafkaConnect', 'kafka/connect.md'],
+  ['StreamProcessor', 'flink/README.md'],
+  ['StreamProcessor', 'kafka-streams/README.md'],
+  ['StreamProcessor', 'spark/streaming.md'],
+  ['BatchJob', 'spark/README.md'],
+  ['TrainingJob', 'training/README.md'],
+])('with another ID, the %s of %s keeps its manifests only if it keeps its name', (construct, page) => {
+  const program = snippetsOf(join(DOCS, page))[0].statements!;
+  const [declaration, formerId] = new RegExp(`new ${construct}\\(chart, '(.+?)', \\{`).exec(program)!;
+  const renamed = (props: string) => program.replace(declaration, `new ${construct}(chart, 'renamed', { ${props}`);
+  const deployed = manifestsOf(program);
+
+  expect(manifestsOf(renamed(''))).not.toBe(deployed);
+  expect(manifestsOf(renamed(`${namePropOf(construct)}: '${formerId}',`))).toBe(deployed);
+});
