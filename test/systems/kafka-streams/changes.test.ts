@@ -135,6 +135,12 @@ test.each<Case>([
   ['more partitions', {}, { partitions: 12 }, 'Keep partitions: 6'],
   ['a version that can not open the stores', {}, version('4.2.0'), 'versions before 4.3'],
   [
+    'a downgrade whose PVCs must be deleted',
+    {},
+    version('4.2.0'),
+    'kubectl delete -n shop --wait=false pvc/state-totals-worker-N',
+  ],
+  [
     'another address of an external cluster',
     external('old:9092'),
     external('new:9092'),

@@ -86,8 +86,10 @@ function downgrade(was: DeclaredSystem, is: DeclaredSystem): OfProcessor[] {
   const reaches = (version: string, minor: number[]) => compareMinors(version, minor.join('.')) >= 0;
   const format = NEW_FORMATS.find((first) => reaches(from, first) && !reaches(to, first));
   if (!format) return [];
+  const pod = `${was.name}-${WORKER}-N`;
+  const inNamespace = was.namespace === undefined ? '' : ` -n ${was.namespace}`;
   const todo =
     `versions before ${format.join('.')} can't open the stores on the volumes. Let this rule through, and when a pod has the older version, delete ` +
-    `its PVC and then the pod, so that it restores its state: kubectl delete --wait=false pvc/state-${was.name}-${WORKER}-N pod/${was.name}-${WORKER}-N`;
+    `its PVC and then the pod, so that it restores its state: kubectl delete${inNamespace} --wait=false pvc/state-${pod} pod/${pod}`;
   return [{ effect: Effect.UNPREPARED, path: ['version'], was: from, is: to, todo }];
 }

@@ -31,7 +31,7 @@ exit_if_in_conflict() {
   if [ -n "$conflicts" ]; then
     echo "$conflicts" >&2
     keep_connection_secrets
-    echo "refused: nothing was changed. If the Job has failed when the server is corrected, run kubectl delete job $CURRENT_TASK, and apply again." >&2
+    echo "refused: nothing was changed. If the Job has failed when the server is corrected, run kubectl delete -n $api_namespace job $CURRENT_TASK, and apply again." >&2
     exit 1
   fi
 }

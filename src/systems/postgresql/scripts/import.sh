@@ -119,7 +119,7 @@ exit_unless_first_import() {
   elif [[ -n $record && $record != "$identifier" ]]; then
     refuse "the database $DATABASE was imported before, but has lost its data. The source lacks all later changes, so the database stays closed." \
       'Restore a backup, or remove importFrom to start without data.' \
-      "To copy the source again, run kubectl delete configmap/$RECORD_MAP job/$CURRENT_TASK, and apply."
+      "To copy the source again, run kubectl delete -n $api_namespace configmap/$RECORD_MAP job/$CURRENT_TASK, and apply."
   fi
 }
 
@@ -152,7 +152,7 @@ report_obstacles() {
   find_writers >> "$work/report"
   cat "$work/report"
   if grep --quiet '^obstacle' "$work/report"; then
-    refuse "nothing was copied. Remove these obstacles, run kubectl delete job $CURRENT_TASK, and apply again."
+    refuse "nothing was copied. Remove these obstacles, run kubectl delete -n $api_namespace job $CURRENT_TASK, and apply again."
   fi
 }
 
@@ -224,7 +224,7 @@ refuse_if_source_has_changed() {
   writers=$(find_writers)
   if [ -n "$writers" ]; then
     echo "$writers"
-    refuse "the source had writers during the copy, so the copy is discarded. Stop them, run kubectl delete job $CURRENT_TASK, and apply again."
+    refuse "the source had writers during the copy, so the copy is discarded. Stop them, run kubectl delete -n $api_namespace job $CURRENT_TASK, and apply again."
   fi
 }
 

@@ -13,8 +13,9 @@
 #   RESTORE  a hash of restore, if the program has it. A cluster that is created again has a new password for this Job, so it needs a new Job
 
 # The ScheduledBackup takes its first backup only when it is created.
+# shellcheck disable=SC2154 # openssl-api.sh sets $api_namespace
 delete_command() {
-  echo "kubectl delete clusters.postgresql.cnpg.io,scheduledbackups $CLUSTER"
+  echo "kubectl delete -n $api_namespace clusters.postgresql.cnpg.io,scheduledbackups $CLUSTER"
 }
 
 restore_steps() {

@@ -13,5 +13,6 @@ echo "this site is a replica of $OTHER_SITE, from which it gets its databases an
 echo "if the Job $CLUSTER-1-full-recovery fails, read the log of its container plugin-barman-cloud."
 echo "- With 'Expected empty archive', the store of this site has the log of an earlier cluster. Give it a new path."
 echo "- Otherwise check that $OTHER_SITE has completed a backup, and that this site can read its store."
-echo "Then run kubectl delete clusters.postgresql.cnpg.io,scheduledbackups $CLUSTER at this site, which deletes its claims, and apply again."
+# shellcheck disable=SC2154 # openssl-api.sh sets $api_namespace
+echo "Then run kubectl delete -n $api_namespace clusters.postgresql.cnpg.io,scheduledbackups $CLUSTER at this site, which deletes its claims, and apply again."
 exit 0

@@ -20,6 +20,7 @@ test('the Job of a replica site creates the passwords, and ends without a connec
     OTHER_SITE: 'east',
   });
   expect(result).toMatchObject({ code: 0, out: expect.stringContaining('this site is a replica of east') });
+  expect(result.out).toContain('kubectl delete -n shop clusters.postgresql.cnpg.io,scheduledbackups db ');
   expect(callsOf(box(), 'POST').join()).toContain('"name":"db-web-password"');
   expect(callsOf(box(), 'psql')).toEqual([]);
 });

@@ -117,8 +117,9 @@ export async function loseClusterAndVolume(world: CloudNativePgWorld): Promise<F
 
 /** Runs the command in the log of the setup Job, and applies the program that the log asks for. */
 export async function followAdvice(world: CloudNativePgWorld, restoring: Declaration): Promise<Figures> {
-  const [, command] = /run kubectl (delete [^ ]+ [\w-]+)/.exec(await logged(world, SETUP_PODS, /run kubectl delete/))!;
-  const { code, err } = world.api.run(...command.split(' '), '-n', world.namespace);
+  const log = await logged(world, SETUP_PODS, /run kubectl delete/);
+  const [, command] = /run kubectl (delete -n [\w-]+ [^ ]+ [\w-]+)/.exec(log)!;
+  const { code, err } = world.api.run(...command.split(' '));
   expected(code === 0, `kubectl ${command}: ${err}`);
   await instancesAreGone(world);
   const restoredAfter = await seconds(async () => {
