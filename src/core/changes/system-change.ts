@@ -66,3 +66,8 @@ export function sameSystem(of: DeclaredSystem, systems: DeclaredSystem[]): Decla
     named.find(({ namespace }) => namespace === undefined || of.namespace === undefined)
   );
 }
+
+/** Returns kubectl's option for the namespace of a system, with a leading space. Empty if the manifests specify no namespace. */
+export function namespaceOption({ namespace }: DeclaredSystem): string {
+  return namespace === undefined ? '' : ` -n ${namespace}`;
+}

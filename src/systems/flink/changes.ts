@@ -4,7 +4,13 @@ import { savepointRecord } from './identity';
 import { releaseRemoved, toRelease } from './release-changes';
 import { keyGroups, misfits, unclaimedState, unreadableCheckpoint } from './state-fit';
 import { Effect } from '../../core/changes/known-kind';
-import { CompareSystems, DeclaredSystem, sameSystem, SystemChange } from '../../core/changes/system-change';
+import {
+  CompareSystems,
+  DeclaredSystem,
+  namespaceOption,
+  sameSystem,
+  SystemChange,
+} from '../../core/changes/system-change';
 
 /*
  * Each run of a stream processor with state is a separate Job. It starts from the last checkpoint of the previous run, or from a savepoint. Flink
@@ -270,7 +276,6 @@ function otherFolder(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined
 function handedOver(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
   if (is.path !== undefined && was.upgrade !== undefined) return keyGroups(was, is) ?? replacedState(was, is);
   const savepoint = was.upgrade ?? savepointName(was);
-  const { name, namespace } = was.processor;
   const first =
     was.upgrade === undefined
       ? `First apply the program that runs now, without operator, with ${current(was)}upgrade: Savepoint.to('${savepoint}'). Then write`
@@ -285,7 +290,7 @@ function handedOver(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined 
     is: 'present',
     todo:
       `${why}. ${first} restoreFrom: Savepoint.at('<path>', '${savepoint}') together with operator, with the path from ` +
-      `kubectl get configmap ${savepointRecord(name, savepoint)}${namespace === undefined ? '' : ` -n ${namespace}`} -o jsonpath='{.data.path}'`,
+      `kubectl get configmap ${savepointRecord(was.processor.name, savepoint)}${namespaceOption(was.processor)} -o jsonpath='{.data.path}'`,
   };
 }
 

@@ -1,6 +1,6 @@
 import { hasStores, OfProcessor, properties, settingOf } from './processor';
 import { Effect } from '../../../core/changes/known-kind';
-import { DeclaredSystem } from '../../../core/changes/system-change';
+import { DeclaredSystem, namespaceOption } from '../../../core/changes/system-change';
 import { compareMinors } from '../../../core/props/version';
 import { SOURCES_FILE, VERSION_FILE, WORKER } from '../identity';
 
@@ -87,9 +87,8 @@ function downgrade(was: DeclaredSystem, is: DeclaredSystem): OfProcessor[] {
   const format = NEW_FORMATS.find((first) => reaches(from, first) && !reaches(to, first));
   if (!format) return [];
   const pod = `${was.name}-${WORKER}-N`;
-  const inNamespace = was.namespace === undefined ? '' : ` -n ${was.namespace}`;
   const todo =
     `versions before ${format.join('.')} can't open the stores on the volumes. Let this rule through, and when a pod has the older version, delete ` +
-    `its PVC and then the pod, so that it restores its state: kubectl delete${inNamespace} --wait=false pvc/state-${pod} pod/${pod}`;
+    `its PVC and then the pod, so that it restores its state: kubectl delete${namespaceOption(was)} --wait=false pvc/state-${pod} pod/${pod}`;
   return [{ effect: Effect.UNPREPARED, path: ['version'], was: from, is: to, todo }];
 }
