@@ -1,10 +1,8 @@
 // Follows docs/tasks/rename.md with the first program of each system's page.
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { App, Chart } from 'cdk8s';
-import { runProgram } from './run-program';
+import { manifestsOf } from './run-program';
 import { snippetsOf } from './snippets';
-import { warningsOf } from '../workloads/training/declare';
 
 const DOCS = join(__dirname, '../../docs');
 
@@ -13,16 +11,6 @@ function namePropOf(construct: string): string {
   const page = readFileSync(join(DOCS, 'tasks/rename.md'), 'utf8');
   const row = page.split('\n').find((line) => line.startsWith('|') && line.includes(`\`${construct}\``))!;
   return /`(\w+)` \|$/.exec(row)![1];
-}
-
-function manifestsOf(program: string): string {
-  const app = new App();
-  let manifests = '';
-  warningsOf(() => {
-    runProgram(program, new Chart(app, 'shop', { namespace: 'shop' }));
-    manifests = app.synthYaml();
-  });
-  return manifests;
 }
 
 test.each([
