@@ -10,6 +10,8 @@ const FOLDER = join(__dirname, 'go');
 const SECONDS = 3600;
 /** The environment does not depend on the machine, so the same inputs give the same program. The programs are static, so that they run in an empty image. */
 const ENV = { CGO_ENABLED: '0', GOFLAGS: '', GOTOOLCHAIN: 'local', GOWORK: 'off' };
+/** By default, the compiler spends much of its time collecting garbage. These settings don't change the program, so they are no input of an artifact. */
+const LARGER_HEAP = { GOGC: '1000', GOMEMLIMIT: '4GiB' };
 
 interface GoProgram {
   /** The folder below go/, which is also the program's name. */
@@ -49,14 +51,14 @@ function goMod(folder: string): string {
   return readFileSync(join(resolve(FOLDER, folder), 'go.mod'), 'utf8');
 }
 
-/** Builds run one at a time, because each uses all cores, and up to 3 GB of memory for linking. */
+/** Builds run one at a time, because each uses all cores, and about 4 GiB of memory for linking. */
 let turn: Promise<unknown> = Promise.resolve();
 
 /** Returns the folder with the program. */
 export async function goProgram(told: GoProgram): Promise<string> {
   const { name, folder: cwd = join(FOLDER, name), program = name, module, variables = () => ({}), tags, also } = told;
   need({ go: goNeeded(cwd) });
-  const run = (args: string[]) => command('go', args, { cwd, env: ENV, seconds: SECONDS });
+  const run = (args: string[]) => command('go', args, { cwd, env: { ...ENV, ...LARGER_HEAP }, seconds: SECONDS });
   const version = module && pinned(cwd, module);
   const flags = Object.entries(variables(version ?? '')).map(([variable, value]) => `-X ${variable}=${value}`);
   const build = [
