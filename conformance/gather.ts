@@ -13,6 +13,7 @@ import {
   argoCd,
   certManager,
   coredns,
+  etcd,
   kube,
   kustomizeController,
   kwok,
@@ -50,6 +51,7 @@ import {
 const PROGRAMS: Record<string, string> = {
   git: 'git',
   openssl: 'openssl',
+  micromamba: 'micromamba',
   mvn: 'Maven',
   java: 'a JDK',
   python3: 'Python 3',
@@ -94,6 +96,7 @@ export async function gatherAlone(suites: readonly Suite[]): Promise<void> {
 export async function gather(suites: readonly Suite[], up: boolean): Promise<Omit<Parts, Own | Last>> {
   const { env } = await tools();
   const { bin, version } = await kube();
+  const store = await etcd();
   const dns = await coredns();
   const certificates = await certManager();
   const enforcer = await networkPolicies();
@@ -133,7 +136,7 @@ export async function gather(suites: readonly Suite[], up: boolean): Promise<Omi
   images.push(...training.images);
   const operators = { flux, argoCd: argo, training: training.manifests };
   const addOns = { coredns: dns.program, certManager: certificates, networkPolicies: enforcer.program };
-  return { cache: cacheFolder(), kube: bin, version, ...addOns, ...operators, images, env };
+  return { cache: cacheFolder(), kube: bin, etcd: store.program, version, ...addOns, ...operators, images, env };
 }
 
 /** Returns the images of trainers and operators, and the operators' manifests by name. */

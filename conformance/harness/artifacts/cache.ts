@@ -30,7 +30,7 @@ export type Input =
 export interface Recipe {
   /** The artifact's name, of letters, digits, dots and dashes: `kube`. */
   readonly name: string;
-  /** The name in messages, if it differs: `kube 1.34.4`. */
+  /** The name in messages, if it differs: `etcd 3.6.4`. */
   readonly title?: string;
   /** All inputs on which the result depends. */
   readonly inputs: readonly Input[];

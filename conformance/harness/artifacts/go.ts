@@ -6,7 +6,7 @@ import { command } from './command';
 import { need } from './machine';
 
 const FOLDER = join(__dirname, 'go');
-/** The longest build, of all Kubernetes components without a cache, takes up to 15 minutes on two cores. */
+/** The longest build, of an API server or Argo CD without a cache, takes up to 15 minutes on two cores. */
 const SECONDS = 3600;
 /** The environment does not depend on the machine, so the same inputs give the same program. The programs are static, so that they run in an empty image. */
 const ENV = { CGO_ENABLED: '0', GOFLAGS: '', GOTOOLCHAIN: 'local', GOWORK: 'off' };

@@ -1,7 +1,8 @@
-// The components of a cluster. Each is built on first use. Their versions are only defined in go/*/go.mod.
+// The components of a cluster. Each is built on first use. go/*/go.mod has the versions of the Go programs.
 import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'fs';
 import { dirname, join } from 'path';
 import { command } from './command';
+import { condaPrograms } from './conda';
 import { goNeeded, goProgram, pinned } from './go';
 import { atLeast, lacking } from './machine';
 import { tools } from './tools';
@@ -24,21 +25,15 @@ const VERSITYGW = 'github.com/versity/versitygw';
 const CLOUDNATIVE_PG = 'github.com/cloudnative-pg/cloudnative-pg';
 const BARMAN_PLUGIN = 'github.com/cloudnative-pg/plugin-barman-cloud';
 
-const COMPONENTS = [
-  'etcd',
-  'kube-apiserver',
-  'kube-controller-manager',
-  'kube-proxy',
-  'kube-scheduler',
-  'kubectl',
-  'kubelet',
-];
+const ETCD = 'go.etcd.io/etcd/server/v3';
+
+const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-proxy', 'kube-scheduler', 'kubectl', 'kubelet'];
 
 /** API servers for acceptance tests, by the folder below go/: the oldest version that can be built, and the newest. */
 const API_SERVERS = ['apiserver-1.28', 'apiserver-1.36'];
 
 /** The version of the clusters in the tests. */
-export const KUBERNETES_VERSION = pinned('kube', KUBERNETES);
+export const KUBERNETES_VERSION = '1.34.3';
 
 /** The versions of `apiServer`, oldest first. */
 export const API_SERVER_VERSIONS: readonly string[] = API_SERVERS.map((name) => pinned(name, KUBERNETES));
@@ -55,16 +50,17 @@ function kubernetesVersion(version: string): Record<string, string> {
   );
 }
 
-/** etcd and Kubernetes. `bin` is the folder with etcd, kube-apiserver, kube-controller-manager, kube-proxy, kube-scheduler, kubectl and kubelet. */
+/** Kubernetes from conda-forge. `bin` is the folder with its COMPONENTS. */
 export async function kube(): Promise<{ readonly bin: string; readonly version: string }> {
-  const bin = await goProgram({
-    name: 'kube',
-    module: KUBERNETES,
-    variables: kubernetesVersion,
-    also: async (folder) => COMPONENTS.forEach((component) => symlinkSync('kube', join(folder, component))),
-    inputs: COMPONENTS,
-  });
-  return { bin, version: KUBERNETES_VERSION };
+  const packages = ['server', 'node', 'client'].map((part) => `kubernetes-${part}=${KUBERNETES_VERSION}`);
+  return { bin: await condaPrograms('kube', packages, COMPONENTS), version: KUBERNETES_VERSION };
+}
+
+export const ETCD_VERSION = pinned('etcd', ETCD);
+
+/** etcd is built, because the version of conda-forge is too old for Kubernetes. */
+export async function etcd(): Promise<{ readonly program: string }> {
+  return { program: join(await goProgram({ name: 'etcd', module: ETCD, package: ETCD }), 'etcd') };
 }
 
 /** The API server with one of API_SERVER_VERSIONS. */
@@ -310,6 +306,7 @@ function joined(documents: readonly string[]): string {
 /** Builds an artifact by name, and returns its folder. */
 export const ARTIFACTS: Readonly<Record<string, () => Promise<string>>> = {
   'kube': async () => (await kube()).bin,
+  'etcd': async () => dirname((await etcd()).program),
   'tools': async () => (await tools()).folder,
   'pause': async () => dirname((await pause()).program),
   'coredns': async () => dirname((await coredns()).program),
@@ -330,7 +327,7 @@ export const ARTIFACTS: Readonly<Record<string, () => Promise<string>>> = {
 /** Returns descriptions of the tools that this machine lacks to build all artifacts. */
 export function missing(): string[] {
   const versions = Object.keys(ARTIFACTS)
-    .filter((name) => name !== 'tools')
+    .filter((name) => name !== 'tools' && name !== 'kube')
     .map(goNeeded);
   return lacking({
     go: versions.reduce((highest, version) => (atLeast(version, highest) ? version : highest)),

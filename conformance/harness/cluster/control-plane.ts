@@ -26,7 +26,7 @@ export function startEtcd(parts: Parts, processes: Processes, name = 'etcd', por
   const url = `http://127.0.0.1:${port}`,
     peer = `http://127.0.0.1:${port + 1}`;
   processes.start(name, [
-    path.join(parts.kube, 'etcd'),
+    parts.etcd,
     `--name=${name}`,
     `--data-dir=${path.join(parts.folder, name)}`,
     '--unsafe-no-fsync',

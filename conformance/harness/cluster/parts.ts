@@ -10,8 +10,9 @@ export interface Parts {
   readonly folder: string;
   /** The cache with the artifacts. It must be on the same file system as `folder`, because of hard links. */
   readonly cache: string;
-  /** The folder with etcd, kube-apiserver, kube-controller-manager, kube-scheduler, kubelet, kube-proxy and kubectl. */
+  /** The folder with kube-apiserver, kube-controller-manager, kube-scheduler, kubelet, kube-proxy and kubectl. */
   readonly kube: string;
+  readonly etcd: string;
   /** The Kubernetes version. */
   readonly version: string;
   readonly coredns: string;

@@ -1,25 +1,27 @@
-// The images of examples/own-engine: etcd from the program that contains Kubernetes, and Debian with curl.
+// The images of examples/own-engine: etcd, and Debian with curl.
 import { cpSync } from 'fs';
 import { join } from 'path';
-import { kube } from '../../harness/artifacts';
-import { pinned } from '../../harness/artifacts/go';
+import { etcd, ETCD_VERSION } from '../../harness/artifacts';
 import { DEBIAN_PATH, debianLayer } from '../debian/recipe';
 import { cachedImage, SuiteImage } from '../suite-image';
-
-const VERSION = pinned('kube', 'go.etcd.io/etcd/server/v3');
 
 /** Like the official image, it has no shell. It lacks etcdctl and etcdutl. */
 export const ETCD: SuiteImage = {
   build: async () => {
-    const program = join((await kube()).bin, 'kube');
+    const { program } = await etcd();
     return cachedImage(
       'etcd',
-      { name: `gcr.io/etcd-development/etcd:v${VERSION}`, layers: [], env: { PATH: '/usr/local/bin' }, cmd: ['etcd'] },
+      {
+        name: `gcr.io/etcd-development/etcd:v${ETCD_VERSION}`,
+        layers: [],
+        env: { PATH: '/usr/local/bin' },
+        cmd: ['etcd'],
+      },
       { inputs: [program], fill: (root) => cpSync(program, join(root, 'usr/local/bin/etcd')) },
     );
   },
   sources: ['images/etcd'],
-  said: `etcd ${VERSION}`,
+  said: `etcd ${ETCD_VERSION}`,
 };
 
 export const CURL: SuiteImage = {
