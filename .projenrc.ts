@@ -1,6 +1,9 @@
 import { cdk8s, github, javascript, typescript, YamlFile } from 'projen';
+import { configureLint } from './projenrc/lint';
 import { ADD_PYTHON_HINTS, configureRelease, RELEASE_OPTIONS, TOOLCHAINS } from './projenrc/release';
+import { RUNS_ON, SETUP_MICROMAMBA } from './projenrc/runner';
 import { configureSite } from './projenrc/site';
+import { configureTests } from './projenrc/tests';
 
 const project = new cdk8s.ConstructLibraryCdk8s({
   name: 'cdk8s-data',
@@ -15,11 +18,11 @@ const project = new cdk8s.ConstructLibraryCdk8s({
   packageManager: javascript.NodePackageManager.NPM,
   bin: { 'cdk8s-data': 'bin/cdk8s-data' },
   projenrcTs: true,
-  runner: typescript.TypeScriptRunner.tsx({ typeCheck: false }), // so that ts-node and swc are not needed
+  runner: typescript.TypeScriptRunner.tsx({ typeCheck: false }), // so that ts-node is not needed
 
   minNodeVersion: '20.16.0',
   jsiiVersion: '~6.0.0',
-  typescriptVersion: '~6.0.0', // the version in jsii; ts-jest rejects 7
+  typescriptVersion: '~6.0.0', // the version in jsii
   cdk8sVersion: '2.68.11', // the minimum of cdk8s-plus-27
   constructsVersion: '10.3.0',
   peerDeps: ['cdk8s-plus-27@^2.9.0'],
@@ -34,7 +37,6 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     'constructs@^10.3.0',
     'fast-check@^4',
     'kubernetes-models@^4', // only its types: src/core/manifests/k8s.ts
-    'jest-environment-node@^30', // test/setup/environment.cjs extends it
     'playwright-core@^1', // drives the Chromium of the machine, and downloads no browser
     'tsx@^4',
   ],
@@ -47,39 +49,9 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     include: ['../examples/**/*.ts', '../bench/**/*.ts', '../conformance/**/*.ts'],
     exclude: ['../examples/*/node_modules'],
   },
-  jestOptions: {
-    jestVersion: '^30',
-    updateSnapshot: javascript.UpdateSnapshot.NEVER, // only `npm run test:update` changes snapshots
-    junitReporting: false,
-    jestConfig: {
-      collectCoverage: false,
-      coveragePathIgnorePatterns: ['<rootDir>/(?!src/)'],
-      globalSetup: '<rootDir>/test/setup/stand-ins.cjs',
-      testEnvironment: '<rootDir>/test/setup/environment.cjs',
-      maxWorkers: '100%', // jest would leave one core free; it reads a percentage above 100 as a number of workers
-      additionalOptions: {
-        // reading a global is slow in jest's sandbox
-        sandboxInjectedGlobals: ['Array', 'JSON', 'Map', 'Math', 'Number', 'Object', 'Set', 'String'],
-        workerGracefulExitTimeout: 10_000, // on a busy machine, jest would take a slow exit for a leak
-      },
-      testTimeout: 120_000, // some tests start programs, which takes long on a busy machine
-      moduleNameMapper: { '^cdk8s-data$': '<rootDir>/src' },
-    },
-  },
-  eslintOptions: {
-    dirs: ['src', 'test', 'examples', 'bench', 'build', 'conformance'],
-    tsconfigPath: './test/tsconfig.json', // it resolves the import 'cdk8s-data'
-    commandOptions: { fix: false },
-  },
-  prettier: true,
-  prettierOptions: {
-    settings: {
-      printWidth: 120,
-      singleQuote: true,
-      quoteProps: javascript.QuoteProps.CONSISTENT,
-      embeddedLanguageFormatting: javascript.EmbeddedLanguageFormatting.OFF, // it would change the text of templates
-    },
-  },
+  jest: false, // see configureTests
+  eslint: false, // see configureLint
+  workflowRunsOn: RUNS_ON,
 
   githubOptions: { mergify: false, pullRequestLint: false },
   pullRequestTemplate: false,
@@ -107,40 +79,7 @@ for (const dir of ['examples', 'bench', 'build', 'conformance']) {
   config.addExtends(project.tsconfigDev);
   project.npmignore?.exclude(`/${dir}/`);
 }
-// Programs and manifests of released versions must not change.
-project.eslint?.addIgnorePattern('/test/fixtures/released/');
 project.gitattributes.addAttributes('/test/fixtures/released/**', 'linguist-generated');
-project.eslint?.allowDevDeps('**/examples/**');
-project.eslint?.allowDevDeps('**/bench/**');
-project.eslint?.allowDevDeps('**/build/**');
-project.eslint?.allowDevDeps('**/conformance/**');
-project.eslint?.addRules({
-  'no-nested-ternary': 'error',
-  'no-restricted-syntax': [
-    'error',
-    {
-      selector: 'SpreadElement > ConditionalExpression > ObjectExpression[properties.length=0]',
-      message: 'Write the optional field itself, withoutUndefined({ ... }), or ...(condition && { ... }).',
-    },
-  ],
-});
-project.eslint?.addOverride({
-  files: ['src/render/builtin/**'],
-  rules: { '@typescript-eslint/no-explicit-any': 'error' },
-});
-
-// Prettier formats only TypeScript, and neither frozen nor generated files.
-project.prettier?.ignoreFile?.addPatterns(
-  '*.*',
-  '!*.ts',
-  '/test/fixtures/released/',
-  '/src/systems/kafka/setting-definitions.ts',
-  '/src/systems/kafka-streams/setting-names.ts',
-);
-project.addTask('format', {
-  description: 'Format the TypeScript files',
-  exec: 'prettier --write --cache --log-level warn "**/*.ts"',
-});
 
 // compile: the library reads shell scripts from lib/. This folder is deleted first, so that removed files are not published.
 project.compileTask.reset('rm -rf lib');
@@ -162,46 +101,17 @@ project.npmrc.addConfig(
 // The tools work without the install scripts of these dependencies. Without a decision here, npm lists them after each install.
 project.package.addField(
   'allowScripts',
-  Object.fromEntries(['@parcel/watcher', 'backport', 'esbuild', 'unrs-resolver'].map((name) => [name, false])),
+  Object.fromEntries(
+    ['@parcel/watcher', '@swc/core', 'backport', 'esbuild', 'unrs-resolver'].map((name) => [name, false]),
+  ),
 );
 
 // Python users run package:python in a fresh clone, so it compiles first.
 project.tasks.tryFind('package:python')?.prependSpawn(project.compileTask);
 project.tasks.tryFind('package:python')?.exec(ADD_PYTHON_HINTS);
 
-// projen sets ts-jest, whatever the options say.
-project.jest!.config.transform = { '\\.ts$': '<rootDir>/test/setup/transformer.cjs' };
-
-const typecheck = project.addTask('typecheck', {
-  description: 'Check the types of the library, the tests and the examples',
-  exec: 'tsc -p test/tsconfig.json --incremental --tsBuildInfoFile .cache/test.tsbuildinfo',
-});
-project.addTask('format:check', {
-  description: 'Check the format of the TypeScript files',
-  exec: 'prettier --check --cache --log-level warn "**/*.ts"',
-});
-// Prettier can skip unchanged files. ESLint can't, because its rules read the types of other files.
-project.eslint?.addRules({ 'prettier/prettier': 'off' });
-
-// test: only jest uses more than one core, so the other steps run in pairs. Some tests read the compiled library.
-project.testTask.reset('node build/in-parallel.mjs compile typecheck');
-project.testTask.execArgs(['jest', '--ci'], { receiveArgs: true });
-project.testTask.exec('node build/in-parallel.mjs eslint format:check');
-
-// The script of the page of `survives` runs in browsers. It has the types of the DOM, which the library must not see.
-const pageScripts = 'src/cli/survives/page/scripts';
-new javascript.TypescriptConfig(project, {
-  fileName: `${pageScripts}/tsconfig.json`,
-  include: ['*.mjs'],
-  exclude: [],
-  compilerOptions: { allowJs: true, checkJs: true, noEmit: true, lib: ['es2022', 'dom'], types: ['node'] },
-}).addExtends(project.tsconfig!);
-project.eslint?.addLintPattern(`${pageScripts}/page.mjs`);
-typecheck.exec(`tsc -p ${pageScripts}`);
-project.addTask('test:browser', {
-  description: 'Test the page of `survives` in Chromium (after compile)',
-  exec: 'jest --ci --testMatch "**/test/cli/**/*.browser.ts"',
-});
+const eslint = configureLint(project);
+configureTests(project);
 
 project.addTask('rosetta', {
   description: 'Compile the snippets of README.md and of the docstrings (after compile)',
@@ -223,26 +133,21 @@ project.addTask('proof', {
   execArgs: ['tsx', '--tsconfig', 'conformance/tsconfig.json', 'conformance/proof/command.ts'],
   receiveArgs: true,
 });
+project.addTask('lint:scripts', {
+  description: 'Check the shell and Python scripts (needs micromamba and Python)',
+  execArgs: ['build/with-tools.sh', 'build/lint-scripts.sh'],
+  receiveArgs: true,
+});
 project.addTask('lint:workflows', {
-  description: 'Check the workflows with actionlint (needs Go)',
-  exec: 'go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12',
+  description: 'Check the workflows with actionlint (needs micromamba)',
+  exec: 'build/with-tools.sh actionlint',
 });
 new YamlFile(project, '.github/actionlint.yaml', {
   // shellcheck objects to the style of projen's own steps.
   obj: { paths: { '.github/workflows/release.yml': { ignore: ['SC2015', 'SC2086', 'SC2236'] } } },
 });
 configureRelease(project);
-for (const task of [
-  'build',
-  'clobber',
-  'compat',
-  'eject',
-  'package',
-  'post-compile',
-  'pre-compile',
-  'test:watch',
-  'watch',
-]) {
+for (const task of ['build', 'clobber', 'compat', 'eject', 'package', 'post-compile', 'pre-compile', 'watch']) {
   project.removeTask(task);
 }
 
@@ -264,7 +169,7 @@ project.npmignore?.exclude(
   '/rosetta/',
 );
 
-const onRunner = { runsOn: ['ubuntu-latest'], permissions: { contents: github.workflows.JobPermission.READ } };
+const onRunner = { runsOn: RUNS_ON, permissions: { contents: github.workflows.JobPermission.READ } };
 const install = [
   github.WorkflowSteps.checkout(),
   { uses: 'actions/setup-node@v7', with: { 'node-version': '22', 'cache': 'npm' } },
@@ -278,9 +183,13 @@ tests.addJob('test', {
   timeoutMinutes: 60,
   steps: [
     ...install,
+    SETUP_MICROMAMBA,
     { run: 'npm test' },
+    { run: 'build/with-tools.sh npm run test:tools' },
+    { run: 'npm run lint' },
     { run: 'npm run proof -- --dry-run' },
-    { run: 'sudo apt-get update && sudo apt-get install --yes shellcheck shfmt && build/lint-scripts.sh' },
+    { run: 'npm run lint:scripts' },
+    { run: 'npm run lint:workflows' },
   ],
 });
 tests.addJob('packages', {
@@ -289,7 +198,6 @@ tests.addJob('packages', {
   steps: [
     ...install,
     ...TOOLCHAINS,
-    { run: 'npm run lint:workflows' },
     { run: 'npm run package-all' },
     { run: 'npm run rosetta' },
     { run: 'build/install-packages.sh' },
@@ -297,7 +205,7 @@ tests.addJob('packages', {
   ],
 });
 
-configureSite(project, install);
+configureSite(project, eslint, install);
 
 // The suites of .ci/run use stand-ins. This workflow pulls the official images (docs/reference/images.md).
 const images = project.github!.addWorkflow('official-images');

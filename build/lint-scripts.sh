@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Runs shellcheck and shfmt on shell scripts, and ruff on Python, except for the files in build/unlinted-scripts.txt.
-# Needs shellcheck, shfmt and Python; installs ruff itself. With --fix, it formats the files instead of printing the differences.
+# `npm run lint:scripts` runs it with the pinned shellcheck and shfmt. It installs ruff itself, which needs Python.
+# With --fix, it formats the files instead of printing the differences.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

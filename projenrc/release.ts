@@ -1,5 +1,6 @@
 // The workflow `release`. CONTRIBUTING.md says how to start it, and which accounts it needs.
 import { cdk8s, github, release } from 'projen';
+import { RUNS_ON, SETUP_MICROMAMBA } from './runner';
 
 const { JobPermission } = github.workflows;
 
@@ -22,7 +23,7 @@ const AS_TESTED = { prePublishSteps: [] };
 export const RELEASE_OPTIONS = {
   releaseTrigger: release.ReleaseTrigger.workflowDispatch(),
   releaseEnvironment: ENVIRONMENT,
-  releaseWorkflowSetupSteps: TOOLCHAINS,
+  releaseWorkflowSetupSteps: [...TOOLCHAINS, SETUP_MICROMAMBA],
   releaseWorkflowEnv: { RELEASE_VERSION: '${{ inputs.version }}' },
   workflowNodeVersion: '24', // trusted publishing needs npm 11.5.1
   jsiiReleaseVersion: '0.2.1061', // publib runs with the credentials, so it is pinned
@@ -74,6 +75,8 @@ function defineTasks(project: cdk8s.ConstructLibraryCdk8s): void {
   steps.exec('rm -rf dist');
   steps.spawn(task('bump'));
   steps.spawn(project.testTask);
+  steps.exec('build/with-tools.sh npm run test:tools');
+  steps.spawn(task('lint'));
   steps.spawn(task('package-all'));
   steps.exec('build/install-packages.sh');
   steps.spawn(task('unbump'));
@@ -86,7 +89,7 @@ function provenanceJob(): github.workflows.Job {
     name: 'Attest the provenance',
     needs: ['release', 'release_github'],
     if: '${{ !inputs.dry_run }}',
-    runsOn: ['ubuntu-latest'],
+    runsOn: RUNS_ON,
     permissions: { contents: JobPermission.READ, idToken: JobPermission.WRITE, attestations: JobPermission.WRITE },
     steps: [
       github.WorkflowSteps.downloadArtifact({

@@ -1,14 +1,20 @@
 // The website of the manual. site/ has its own package.json, because an install from git installs the library's devDependencies.
-import { cdk8s, github } from 'projen';
+import { cdk8s, github, javascript } from 'projen';
+import { RUNS_ON } from './runner';
+import { NATIVE_TSC } from './tests';
 
 const { JobPermission } = github.workflows;
 
 /** Adds the site's tasks and its workflow. `install` has the steps that install the library's dependencies. */
-export function configureSite(project: cdk8s.ConstructLibraryCdk8s, install: github.workflows.JobStep[]): void {
+export function configureSite(
+  project: cdk8s.ConstructLibraryCdk8s,
+  eslint: javascript.Eslint,
+  install: github.workflows.JobStep[],
+): void {
   project.gitignore.exclude('/site/dist/');
   project.npmignore?.exclude('/site/');
-  project.eslint?.allowDevDeps('**/site/.vitepress/**');
-  project.eslint?.addIgnorePattern('!.vitepress'); // ESLint skips folders that begin with a dot
+  eslint.allowDevDeps('**/site/.vitepress/**');
+  eslint.addIgnorePattern('!.vitepress'); // ESLint skips folders that begin with a dot
   project.tryFindObjectFile('.github/dependabot.yml')!.addToArray('updates', {
     'package-ecosystem': 'npm',
     'versioning-strategy': 'lockfile-only',
@@ -34,9 +40,10 @@ function defineTasks(project: cdk8s.ConstructLibraryCdk8s): void {
     description: 'Check the source of the website, and test its pages and its search in Chromium (after site)',
     env: { ESLINT_USE_FLAT_CONFIG: 'false', NODE_NO_WARNINGS: '1' },
     steps: [
-      { exec: 'tsc -p site' },
+      { exec: `${NATIVE_TSC} -p site` },
       { exec: 'eslint --ext .ts site/.vitepress' },
-      { exec: 'jest --ci --testMatch "**/test/site/*.browser.ts"' },
+      { exec: 'oxlint --type-aware site/.vitepress' },
+      { exec: 'jest --ci --config test/setup/browser.config.cjs test/site' },
     ],
   });
 }
@@ -46,7 +53,7 @@ function defineWorkflow(project: cdk8s.ConstructLibraryCdk8s, install: github.wo
   const workflow = project.github!.addWorkflow('site');
   workflow.on({ pullRequest: {}, push: { branches: ['main'] }, workflowDispatch: {} });
   workflow.addJob('build', {
-    runsOn: ['ubuntu-latest'], // it has Chrome
+    runsOn: RUNS_ON, // it has Chrome
     permissions: { contents: JobPermission.READ },
     timeoutMinutes: 20,
     steps: [
@@ -59,7 +66,7 @@ function defineWorkflow(project: cdk8s.ConstructLibraryCdk8s, install: github.wo
   workflow.addJob('deploy', {
     if: onMain,
     needs: ['build'],
-    runsOn: ['ubuntu-latest'],
+    runsOn: RUNS_ON,
     permissions: { pages: JobPermission.WRITE, idToken: JobPermission.WRITE },
     environment: { name: 'github-pages', url: '${{ steps.deployment.outputs.page_url }}' },
     concurrency: 'github-pages',

@@ -7,7 +7,7 @@ on:
   workflow_dispatch: {}
 jobs:
   exist:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: read
     steps:
@@ -25,7 +25,7 @@ jobs:
         run: npx tsx build/images/exist.ts
     timeout-minutes: 20
   smoke:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: read
     steps:
@@ -50,7 +50,7 @@ jobs:
         run: kubectl get events --all-namespaces --sort-by=.lastTimestamp
     timeout-minutes: 90
   shop:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: read
     steps:

@@ -18,7 +18,7 @@ concurrency:
   cancel-in-progress: false
 jobs:
   release:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: read
     outputs:
@@ -62,6 +62,8 @@ jobs:
         with:
           go-version: stable
           cache: false
+      - id: auto_af7a685d
+        uses: mamba-org/setup-micromamba@v2
       - name: release
         id: release
         run: npx projen release
@@ -101,7 +103,7 @@ jobs:
       - release_pypi
       - release_golang
       - release_npm
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: write
     environment: release
@@ -135,7 +137,7 @@ jobs:
   release_maven:
     name: Publish to Maven Central
     needs: release
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: read
     environment: release
@@ -173,7 +175,7 @@ jobs:
   release_pypi:
     name: Publish to PyPI
     needs: release
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: read
       id-token: write
@@ -206,7 +208,7 @@ jobs:
   release_golang:
     name: Publish to GitHub Go Module Repository
     needs: release
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: read
     environment: release
@@ -241,7 +243,7 @@ jobs:
   release_npm:
     name: Publish to npm
     needs: release
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       id-token: write
       contents: read
@@ -275,7 +277,7 @@ jobs:
     needs:
       - release
       - release_github
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: read
       id-token: write

@@ -9,7 +9,7 @@ on:
   workflow_dispatch: {}
 jobs:
   test:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: read
     steps:
@@ -23,15 +23,23 @@ jobs:
           cache: npm
       - id: auto_9db3f780
         run: npm ci
+      - id: auto_af7a685d
+        uses: mamba-org/setup-micromamba@v2
       - id: auto_328e123c
         run: npm test
+      - id: auto_bbe650f1
+        run: build/with-tools.sh npm run test:tools
+      - id: auto_326d9800
+        run: npm run lint
       - id: auto_4d908369
         run: npm run proof -- --dry-run
-      - id: auto_ed9f1bb5
-        run: sudo apt-get update && sudo apt-get install --yes shellcheck shfmt && build/lint-scripts.sh
+      - id: auto_8238ae89
+        run: npm run lint:scripts
+      - id: auto_2bbc32ce
+        run: npm run lint:workflows
     timeout-minutes: 60
   packages:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: read
     steps:
@@ -59,8 +67,6 @@ jobs:
         with:
           go-version: stable
           cache: false
-      - id: auto_2bbc32ce
-        run: npm run lint:workflows
       - id: auto_5ec540a7
         run: npm run package-all
       - id: auto_40be6b72

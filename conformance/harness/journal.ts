@@ -16,7 +16,8 @@ export interface Conditions {
 
 /** A passed experiment, or the end of a suite in which all tests passed. */
 type Entry = { readonly suite: string } & (
-  ({ readonly experiment: string } & Experiment) | { readonly passed: Conditions }
+  | ({ readonly experiment: string } & Experiment)
+  | { readonly passed: Conditions }
 );
 
 export interface PassedSuite extends Conditions {

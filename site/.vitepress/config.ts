@@ -30,10 +30,13 @@ export default defineConfig({
     // Compiled pages import Vue, and docs/ has no node_modules.
     resolve: { alias: [{ find: /^vue(?=\/|$)/, replacement: join(SITE, 'node_modules/vue') }] },
     server: { fs: { allow: [DOCS, SITE] } },
- build: { chunkSizeWarningLimit: 3000 }, // kB; the search index is loaded on demand
+    build: { chunkSizeWarningLimit: 3000 }, // kB; the search index is loaded on demand
   },
   themeConfig: {
-    nav: [{ text: 'Install', link: '/install' }, { text: 'GitHub', link: REPOSITORY }],
+    nav: [
+      { text: 'Install', link: '/install' },
+      { text: 'GitHub', link: REPOSITORY },
+    ],
     sidebar: buildSidebar(index),
     outline: [2, 3],
     search: {

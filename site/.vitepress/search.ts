@@ -85,7 +85,7 @@ export const MINI_SEARCH: NonNullable<DefaultTheme.LocalSearchOptions['miniSearc
   searchOptions: {
     processTerm: toTerms,
     boost: { title: 2.5, titles: 1.5, text: 1 },
- boostDocument: (address, _term, headings) => weighPage(address) * weighSection(headings as Headings),
+    boostDocument: (address, _term, headings) => weighPage(address) * weighSection(headings as Headings),
     // Only the last word may be incomplete, and only a long one misspelled.
     prefix: (term, position, terms) => position === terms.length - 1 && term.length > 2,
     fuzzy: (term) => (term.length > 5 ? 1 : false),

@@ -1,5 +1,5 @@
-import { execFileSync, spawnSync } from 'child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'fs';
+import { spawnSync } from 'child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { dirname, join } from 'path';
 import { stringify } from 'yaml';
@@ -16,6 +16,7 @@ import { usage as types } from '../../src/cli/types/cli';
 import { usage } from '../../src/cli/vendor/cli';
 
 const REPOSITORY = join(__dirname, '..', '..');
+const LAUNCHER = join(REPOSITORY, 'bin/cdk8s-data');
 
 test.each([
   [
@@ -72,27 +73,13 @@ describe('bin/cdk8s-data as a process', () => {
     return path;
   }
 
-  /** Runs a copy of the launcher, with a lib/ that loads the TypeScript sources. */
-  function launch(...words: string[]) {
-    const launcher = join(home, 'package/bin/cdk8s-data');
-    mkdirSync(dirname(launcher), { recursive: true });
-    copyFileSync(join(REPOSITORY, 'bin/cdk8s-data'), launcher);
-    write(
-      'package/lib/cli/main.js',
-      `module.exports = require(${JSON.stringify(join(REPOSITORY, 'src/cli/main.ts'))});\n`,
-    );
-    return spawnSync(process.execPath, ['--import', 'tsx', launcher, ...words], { cwd: REPOSITORY, encoding: 'utf8' });
-  }
+  const launchWithInput = (input: string, ...words: string[]) =>
+    spawnSync(process.execPath, [LAUNCHER, ...words], { cwd: REPOSITORY, encoding: 'utf8', input });
+  const launch = (...words: string[]) => launchWithInput('', ...words);
 
   test('reads standard input to its end, such as the output of kubectl or helm', () => {
     const old = write('old.yaml', stringify(ours()));
-    const piped = (input: string, ...words: string[]) =>
-      spawnSync(process.execPath, ['--import', 'tsx', join(home, 'package/bin/cdk8s-data'), 'check', ...words], {
-        cwd: REPOSITORY,
-        encoding: 'utf8',
-        input,
-      });
-    launch('--help');
+    const piped = (input: string, ...words: string[]) => launchWithInput(input, 'check', ...words);
     const long = `# ${'a comment '.repeat(20_000)}\n`;
     expect(piped(`${long}---\n${stringify(ours({ spec: { replicas: 2 } }))}`, '--previous', old, '-')).toMatchObject({
       status: 1,
@@ -102,12 +89,6 @@ describe('bin/cdk8s-data as a process', () => {
       status: 2,
       stderr: expect.stringContaining('got the previous manifests'),
     });
-  });
-
-  test('is executable', () => {
-    expect(execFileSync('git', ['ls-files', '-s', 'bin/cdk8s-data'], { cwd: REPOSITORY, encoding: 'utf8' })).toMatch(
-      /^100755 /,
-    );
   });
 
   test('exits with the code of the command, and writes errors to stderr', () => {

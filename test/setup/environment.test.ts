@@ -1,16 +1,16 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 const COUNTS = `import { next } from './counter'; test('counts', () => expect([next(), next()]).toEqual([1, 2]));`;
 const FILES = {
   'passes.test.ts': `
-    import { execSync } from 'node:child_process';
+    import { execFileSync } from 'node:child_process';
     process.stderr.write('unwanted, while loading');
     test('passes', () => {
       process.stderr.write('unwanted, in a test');
-      execSync('echo unwanted, of a child >&2');
+      execFileSync(process.execPath, ['-e', 'console.error("unwanted, of a child")']);
     });`,
   // Jest quotes the source of a failure, so the output differs from it in case.
   'fails.test.ts': `
@@ -34,7 +34,7 @@ let output: string;
 
 beforeAll(() => {
   const root = join(__dirname, '../..');
-  const { testEnvironment, transform } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).jest;
+  const { testEnvironment, transform } = jest.requireActual('./common.config.cjs');
   const rootDir = mkdtempSync(join(tmpdir(), 'cdk8s-data-'));
   try {
     for (const [name, text] of Object.entries(FILES)) writeFileSync(join(rootDir, name), text);
@@ -74,7 +74,7 @@ test('a failure names its line and column in the TypeScript source', () => {
   expect(output).toContain('fails.test.ts:9:13');
 });
 
-test('a syntax error fails its file, although the compiler could repair it', () => {
+test('a syntax error fails its file', () => {
   expect(output).toContain('FAIL ./does-not-parse.test.ts');
 });
 

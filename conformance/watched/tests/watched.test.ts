@@ -70,8 +70,7 @@ test.concurrent('PostgreSQL gets metrics without a restart, and each alert fires
     await step('stalled-disk', stalledDisk);
     await step('all', allFired);
     await step('off', turnOff);
-  }),
-);
+  }));
 
 test.concurrent('Valkey gets metrics and keeps its keys, and each alert fires for its fault', () =>
   watch('valkey', VALKEY, 19100, async (world, step) => {
@@ -93,5 +92,4 @@ test.concurrent('Valkey gets metrics and keeps its keys, and each alert fires fo
     await step('no-primary', noPrimary);
     await step('backups', () => backupAlerts(world, store));
     await step('all', allFired);
-  }),
-);
+  }));

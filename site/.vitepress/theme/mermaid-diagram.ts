@@ -32,7 +32,11 @@ function loadMermaid(): Promise<Mermaid> {
 async function drawSvg(source: string, isDark: boolean): Promise<string> {
   const mermaid = await loadMermaid();
   mermaid.initialize({
- startOnLoad: false, suppressErrorRendering: true, theme: isDark ? 'dark' : 'neutral', flowchart: { rankSpacing: 30, padding: 8, wrappingWidth: 140 } });
+    startOnLoad: false,
+    suppressErrorRendering: true,
+    theme: isDark ? 'dark' : 'neutral',
+    flowchart: { rankSpacing: 30, padding: 8, wrappingWidth: 140 },
+  });
   const { svg } = await mermaid.render(`mermaid-${drawings++}`, source);
   return svg;
 }

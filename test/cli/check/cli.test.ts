@@ -265,8 +265,13 @@ describe('wrong usage', () => {
   });
 });
 
+jest.mock('../../../src/cli/check/compare', () => {
+  const actual = jest.requireActual('../../../src/cli/check/compare');
+  return { ...actual, compareSides: jest.fn(actual.compareSides) };
+});
+
 test('a bug in the command has the exit code 2', () => {
-  const broken = jest.spyOn(comparison, 'compareSides').mockImplementation(() => {
+  jest.mocked(comparison.compareSides).mockImplementationOnce(() => {
     throw new RangeError('too deep');
   });
   write('old/a.yaml', configMap({}));
@@ -276,7 +281,6 @@ test('a bug in the command has the exit code 2', () => {
     out: '',
     err: expect.stringMatching(/^an error in cdk8s-data itself, please report it: RangeError: too deep\n/),
   });
-  broken.mockRestore();
 });
 
 test.each([['--help'], ['-h'], ['--previous', 'x', '-h']])('%s %s prints the usage', (...words) => {

@@ -21,7 +21,8 @@
 #   RECORD_MAP          the ConfigMap that records the import
 #   CURRENT_TASK        the name of this Job
 #   CURRENT_MAP         the ConfigMap with the name of the newest Job
-# shellcheck disable=SC2317 # step calls the functions that print statements
+# shellcheck disable=SC2153 # the Job sets DATABASE
+# shellcheck disable=SC2317,SC2329 # step calls the functions that print statements
 set -euo pipefail
 
 files=$(dirname "${BASH_SOURCE[0]}")

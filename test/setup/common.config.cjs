@@ -1,0 +1,14 @@
+// The options that all kinds of tests below test/ share.
+const { join } = require('node:path');
+
+module.exports = {
+  rootDir: join(__dirname, '../..'),
+  // swc compiles file by file, and `npm run typecheck` checks the types.
+  transform: { '\\.ts$': ['@swc/jest', { jsc: { target: 'es2022' } }] },
+  testEnvironment: '<rootDir>/test/setup/environment.cjs',
+  moduleNameMapper: { '^cdk8s-data$': '<rootDir>/src' },
+  // Reading a global is slow in jest's sandbox.
+  sandboxInjectedGlobals: ['Array', 'JSON', 'Map', 'Math', 'Number', 'Object', 'Set', 'String'],
+  clearMocks: true,
+  coveragePathIgnorePatterns: ['<rootDir>/(?!src/)'],
+};
